@@ -12,9 +12,9 @@ namespace {
 
 using Made = std::unique_ptr<Lock>;
 
-template <class Kind>
+template <class LockType>
 Made make_on_redis(const LockOptions& options, const LockPlace& place) {
-  return redis::on_one_node(std::make_unique<Kind>(options, place), options, place);
+  return redis::on_one_node(std::make_unique<LockType>(options, place), options, place);
 }
 
 /// Who is refused leaves the task out, or the job.

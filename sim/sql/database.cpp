@@ -82,7 +82,7 @@ void Database::execute(Session& session, const Statement& statement, Clocks now)
   result.value = null;
   result.found.clear();
   if (statement.begins && session.state == TransactionState::none)
-    run_at_once(session, {.kind = Statement::Kind::begin});
+    run_at_once(session, {.kind = StatementKind::begin});
 
   if (session.state == TransactionState::closed) {
     result.error = Error::connection_lost;
@@ -96,25 +96,24 @@ void Database::execute(Session& session, const Statement& statement, Clocks now)
 }
 
 bool Database::run_at_once(Session& session, const Statement& statement) {
-  using Kind = Statement::Kind;
   switch (statement.kind) {
-    case Kind::begin:
+    case StatementKind::begin:
       session.state = TransactionState::open;
       return true;
-    case Kind::commit:
-    case Kind::rollback:
-      end_transaction(session, statement.kind == Kind::commit && session.state == TransactionState::open);
+    case StatementKind::commit:
+    case StatementKind::rollback:
+      end_transaction(session, statement.kind == StatementKind::commit && session.state == TransactionState::open);
       session.state = TransactionState::none;
       return true;
-    case Kind::savepoint:
+    case StatementKind::savepoint:
       session.has_savepoint = true;
       session.changes_at_savepoint = session.changes.size();
       session.touched_at_savepoint = session.touched;
       return true;
-    case Kind::set_lock_timeout:
+    case StatementKind::set_lock_timeout:
       session.lock_timeout = statement.timeout;
       return true;
-    case Kind::select: {
+    case StatementKind::select: {
       const Commit now = snapshot(session, session.isolation == Isolation::repeatable_read);
       const auto look = [&](const Record& record) {
         const Version* row = table_.seen(record, session, now);
@@ -226,15 +225,15 @@ Commit Database::oldest_snapshot() const {
 
 Value Database::evaluate(const Term& term, Value present, const Session& session) const {
   switch (term.kind) {
-    case Term::Kind::none:
+    case TermKind::none:
       return present;
-    case Term::Kind::value:
+    case TermKind::value:
       return term.value;
-    case Term::Kind::sum:
+    case TermKind::sum:
       return present == null ? null : present + term.value;
-    case Term::Kind::now:
+    case TermKind::now:
       return session.now.ns() + term.value;
-    case Term::Kind::clock:
+    case TermKind::clock:
       return now_.wall.ns() + term.value;
   }
   return null;
@@ -242,7 +241,7 @@ Value Database::evaluate(const Term& term, Value present, const Session& session
 
 bool Database::holds(const Statement& statement, const Row& row, const Session& session) const {
   for (const Condition& condition : statement.where) {
-    if (condition.with.kind == Term::Kind::none) continue;
+    if (condition.with.kind == TermKind::none) continue;
     const Value value = row[static_cast<std::size_t>(condition.column)];
     const Value with = evaluate(condition.with, null, session);
     if (value == null || with == null) return false;  // of a comparison with NULL nobody knows

@@ -23,22 +23,21 @@ void Mariadb::restart() {
 }
 
 bool Mariadb::run_at_once(Session& session, const Statement& statement) {
-  using Kind = Statement::Kind;
   session.now = now_.wall;
   switch (statement.kind) {
-    case Kind::begin:  // commits a transaction that is open
+    case StatementKind::begin:  // commits a transaction that is open
       if (session.state == TransactionState::open) end_transaction(session, true);
       return Database::run_at_once(session, statement);
-    case Kind::rollback_to_savepoint:
+    case StatementKind::rollback_to_savepoint:
       undo(session, session.changes_at_savepoint);
       if (!session.touched_at_savepoint) release(session, Lasts::transaction);  // else its locks stay
       return true;
-    case Kind::advisory_unlock:
-    case Kind::advisory_unlock_all:
-    case Kind::advisory_holder:
+    case StatementKind::advisory_unlock:
+    case StatementKind::advisory_unlock_all:
+    case StatementKind::advisory_holder:
       advisory_unlock(session, statement);
       return true;
-    case Kind::select:
+    case StatementKind::select:
       session.touched = true;
       return Database::run_at_once(session, statement);
     default:
@@ -49,13 +48,13 @@ bool Mariadb::run_at_once(Session& session, const Statement& statement) {
 Task<void> Mariadb::run(Session& session, const Statement& statement) {
   session.locks_name = false;
   switch (statement.kind) {
-    case Statement::Kind::advisory_lock:
-    case Statement::Kind::try_advisory_lock:
+    case StatementKind::advisory_lock:
+    case StatementKind::try_advisory_lock:
       session.locks_name = true;
       return advisory_lock(session, statement);
-    case Statement::Kind::insert:
-    case Statement::Kind::insert_or_ignore:
-    case Statement::Kind::insert_or_take_expired:
+    case StatementKind::insert:
+    case StatementKind::insert_or_ignore:
+    case StatementKind::insert_or_take_expired:
       session.touched = true;
       return insert(session, statement);
     default:
@@ -67,11 +66,10 @@ Task<void> Mariadb::run(Session& session, const Statement& statement) {
 // --- rows ---------------------------------------------------------------------------------------------------------
 
 Task<void> Mariadb::change(Session& session, Statement statement) {
-  using Kind = Statement::Kind;
   const bool scans = statement.key == all_rows;
   const bool locks_gaps = session.isolation == Isolation::repeatable_read;
-  const bool writes = statement.kind == Kind::update || statement.kind == Kind::remove;
-  const LockMode asked{.exclusive = statement.kind != Kind::select_for_share};
+  const bool writes = statement.kind == StatementKind::update || statement.kind == StatementKind::remove;
+  const LockMode asked{.exclusive = statement.kind != StatementKind::select_for_share};
   Result& result = session.result;
   session.overwrites = false;
 
@@ -101,7 +99,7 @@ Task<void> Mariadb::change(Session& session, Statement statement) {
         ++result.matched;
         if (!writes) {
           find(session, record, record.newest.row);
-        } else if (statement.kind == Kind::remove) {
+        } else if (statement.kind == StatementKind::remove) {
           ++result.rows;
           table_.remove(session, record);
           to_purge_.push_back(&record);
@@ -123,11 +121,10 @@ Task<void> Mariadb::change(Session& session, Statement statement) {
 }
 
 Task<void> Mariadb::insert(Session& session, Statement statement) {
-  using Kind = Statement::Kind;
   Record& record = table_.at(statement.key);
   const Row row = changed(statement, {null, null, null, null}, session);  // its times are those before any waiting
   Result& result = session.result;
-  session.overwrites = statement.kind == Kind::insert_or_take_expired;
+  session.overwrites = statement.kind == StatementKind::insert_or_take_expired;
   for (;;) {
     if (!record.in_index) {
       LockQueue& gap = behind(record).locks;
@@ -148,8 +145,8 @@ Task<void> Mariadb::insert(Session& session, Statement statement) {
       if (session.fail(co_await wait(session, record.locks, {.mode = mode})) != Error::none) co_return;
       continue;
     }
-    if (statement.kind == Kind::insert) session.fail(Error::duplicate_key);
-    if (statement.kind != Kind::insert_or_take_expired) co_return;
+    if (statement.kind == StatementKind::insert) session.fail(Error::duplicate_key);
+    if (statement.kind != StatementKind::insert_or_take_expired) co_return;
     const Value until = record.newest.row[static_cast<std::size_t>(Column::until)];
     if (until == null || until > session.now.ns() || row == record.newest.row) co_return;
     table_.write(session, record, row);
@@ -252,7 +249,7 @@ Task<void> Mariadb::advisory_lock(Session& session, Statement statement) {
     hold(session, queue, claim);
     co_return;
   }
-  const bool waits = statement.kind == Statement::Kind::advisory_lock && statement.timeout > Duration(0);
+  const bool waits = statement.kind == StatementKind::advisory_lock && statement.timeout > Duration(0);
   const Error error = waits ? co_await Wait(*this, session, queue, claim, statement.timeout) : Error::lock_timeout;
   if (error == Error::lock_timeout)
     result.value = 0;
@@ -265,7 +262,7 @@ Task<void> Mariadb::advisory_lock(Session& session, Statement statement) {
 /// RELEASE_LOCK, RELEASE_ALL_LOCKS, IS_USED_LOCK.
 void Mariadb::advisory_unlock(Session& session, const Statement& statement) {
   Value& value = session.result.value;
-  if (statement.kind == Statement::Kind::advisory_unlock_all) {
+  if (statement.kind == StatementKind::advisory_unlock_all) {
     value = 0;
     for (LockQueue* queue : session.locked) {
       const Claim* claim = queue->is_advisory ? queue->held_by(session, exclusive_lock) : nullptr;
@@ -276,7 +273,7 @@ void Mariadb::advisory_unlock(Session& session, const Statement& statement) {
   LockQueue& queue = advisory(statement.id);
   if (queue.claims.empty()) return;  // nobody's: NULL
   Claim& holder = queue.claims.front();
-  if (statement.kind == Statement::Kind::advisory_holder) {
+  if (statement.kind == StatementKind::advisory_holder) {
     value = static_cast<Value>(holder.session->client);
     return;
   }

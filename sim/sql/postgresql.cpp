@@ -3,24 +3,23 @@
 namespace lockstep::sql {
 
 bool Postgresql::run_at_once(Session& session, const Statement& statement) {
-  using Kind = Statement::Kind;
   if (session.state == TransactionState::none) session.now = now_.wall;
-  const bool ends = statement.kind == Kind::commit || statement.kind == Kind::rollback ||
-                    statement.kind == Kind::rollback_to_savepoint;
+  const bool ends = statement.kind == StatementKind::commit || statement.kind == StatementKind::rollback ||
+                    statement.kind == StatementKind::rollback_to_savepoint;
   if (session.state == TransactionState::failed && !ends) {
     session.fail(Error::in_failed_transaction);
     return true;
   }
   switch (statement.kind) {
-    case Kind::savepoint:
+    case StatementKind::savepoint:
       if (session.has_savepoint) keep_savepoint(session);
       return Database::run_at_once(session, statement);
-    case Kind::rollback_to_savepoint:
+    case StatementKind::rollback_to_savepoint:
       back_to_savepoint(session);
       session.state = TransactionState::open;
       return true;
-    case Kind::advisory_unlock:
-    case Kind::advisory_unlock_all:
+    case StatementKind::advisory_unlock:
+    case StatementKind::advisory_unlock_all:
       snapshot(session, session.isolation == Isolation::repeatable_read);  // it is a SELECT
       session.result.value = static_cast<Value>(advisory_unlock(session, statement));
       return true;
@@ -31,12 +30,12 @@ bool Postgresql::run_at_once(Session& session, const Statement& statement) {
 
 Task<void> Postgresql::run(Session& session, const Statement& statement) {
   switch (statement.kind) {
-    case Statement::Kind::insert:
-    case Statement::Kind::insert_or_ignore:
-    case Statement::Kind::insert_or_take_expired:
+    case StatementKind::insert:
+    case StatementKind::insert_or_ignore:
+    case StatementKind::insert_or_take_expired:
       return insert(session, statement);
-    case Statement::Kind::advisory_lock:
-    case Statement::Kind::try_advisory_lock:
+    case StatementKind::advisory_lock:
+    case StatementKind::try_advisory_lock:
       return advisory_lock(session, statement);
     default:
       return change(session, statement);
@@ -46,10 +45,9 @@ Task<void> Postgresql::run(Session& session, const Statement& statement) {
 // --- rows ---------------------------------------------------------------------------------------------------------
 
 Task<void> Postgresql::change(Session& session, Statement statement) {
-  using Kind = Statement::Kind;
   const bool scans = statement.key == all_rows;
   const Commit start = snapshot(session, scans || session.isolation == Isolation::repeatable_read);
-  const bool exclusive = statement.kind != Kind::select_for_share;
+  const bool exclusive = statement.kind != StatementKind::select_for_share;
   Result& result = session.result;
 
   const std::vector<Record*>& records = table_.by_name();
@@ -62,9 +60,9 @@ Task<void> Postgresql::change(Session& session, Statement statement) {
       const bool fits = locked == Locked::as_seen ||
                         (locked == Locked::changed && holds(statement, record.newest.row, session));
       if (fits) {
-        if (statement.kind == Kind::update)
+        if (statement.kind == StatementKind::update)
           table_.write(session, record, changed(statement, record.newest.row, session));
-        if (statement.kind == Kind::remove)
+        if (statement.kind == StatementKind::remove)
           table_.remove(session, record);
         else
           find(session, record, record.newest.row);
@@ -137,7 +135,6 @@ LockQueue& Postgresql::end_of(const Claim& claim) {
 }
 
 Task<void> Postgresql::insert(Session& session, Statement statement) {
-  using Kind = Statement::Kind;
   Record& record = table_.at(statement.key);
   const bool is_repeatable = session.isolation == Isolation::repeatable_read;
   const Commit start = snapshot(session, is_repeatable);
@@ -149,7 +146,7 @@ Task<void> Postgresql::insert(Session& session, Statement statement) {
       continue;
     }
     if (!record.newest.exists) break;
-    if (statement.kind == Kind::insert) {
+    if (statement.kind == StatementKind::insert) {
       session.fail(Error::duplicate_key);
       co_return;
     }
@@ -158,7 +155,7 @@ Task<void> Postgresql::insert(Session& session, Statement statement) {
       session.fail(Error::serialization_failure);
       co_return;
     }
-    if (statement.kind == Kind::insert_or_ignore) co_return;
+    if (statement.kind == StatementKind::insert_or_ignore) co_return;
     const Locked locked = co_await lock_row(session, record, record.newest, true, IfLocked::wait);
     if (locked == Locked::failed) co_return;
     if (locked != Locked::as_seen) continue;
@@ -192,7 +189,7 @@ Task<void> Postgresql::advisory_lock(Session& session, Statement statement) {
   }
   const Claim claim{.mode = mode, .lasts = how_long};
   // Who only tries does not pass anybody who waits, even with a lock of the other kind in hand.
-  const bool tries = statement.kind == Statement::Kind::try_advisory_lock;
+  const bool tries = statement.kind == StatementKind::try_advisory_lock;
   if (queue.blocker(session, mode, 0, tries ? queue.claims.size() : place_for(session, queue)) == nullptr)
     hold(session, queue, claim);
   else if (tries)
@@ -202,7 +199,7 @@ Task<void> Postgresql::advisory_lock(Session& session, Statement statement) {
 }
 
 bool Postgresql::advisory_unlock(Session& session, const Statement& statement) {
-  if (statement.kind == Statement::Kind::advisory_unlock_all) {
+  if (statement.kind == StatementKind::advisory_unlock_all) {
     release(session, Lasts::session, Lasts::session);
     return true;
   }

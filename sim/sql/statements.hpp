@@ -27,16 +27,17 @@ using Value = std::int64_t;
 inline constexpr Value null = INT64_MIN;
 using Row = std::array<Value, columns>;
 
+enum class TermKind : std::uint8_t {
+  none,   ///< the column stays as it is
+  value,
+  sum,    ///< the column's own value plus this one
+  now,    ///< now() plus this one: in PostgreSQL the start of the transaction, in MariaDB that of the statement
+  clock,  ///< clock_timestamp() or SYSDATE() plus this one: the very moment in which it is looked at
+};
+
 /// What is written into a column, or compared with it.
 struct Term {
-  enum class Kind : std::uint8_t {
-    none,   ///< the column stays as it is
-    value,
-    sum,    ///< the column's own value plus this one
-    now,    ///< now() plus this one: in PostgreSQL the start of the transaction, in MariaDB that of the statement
-    clock,  ///< clock_timestamp() or SYSDATE() plus this one: the very moment in which it is looked at
-  };
-  Kind kind = Kind::none;
+  TermKind kind = TermKind::none;
   Value value = 0;
 };
 using Terms = std::array<Term, columns>;
@@ -51,30 +52,30 @@ struct Condition {
 /// A lock with a number instead of a row (pg_advisory_lock, GET_LOCK).
 using AdvisoryId = std::int64_t;
 
-struct Statement {
-  enum class Kind : std::uint8_t {
-    begin,
-    commit,
-    rollback,
-    savepoint,
-    rollback_to_savepoint,
-    insert,
-    insert_or_ignore,        ///< ON CONFLICT DO NOTHING, INSERT IGNORE
-    insert_or_take_expired,  ///< inserts, or overwrites the whole row if its lock_until <= now()
-    update,
-    remove,
-    select,             ///< a plain read, which never waits
-    select_for_update,
-    select_for_share,
-    advisory_lock,
-    try_advisory_lock,
-    advisory_unlock,
-    advisory_unlock_all,
-    advisory_holder,    ///< IS_USED_LOCK
-    set_lock_timeout,
-  };
+enum class StatementKind : std::uint8_t {
+  begin,
+  commit,
+  rollback,
+  savepoint,
+  rollback_to_savepoint,
+  insert,
+  insert_or_ignore,        ///< ON CONFLICT DO NOTHING, INSERT IGNORE
+  insert_or_take_expired,  ///< inserts, or overwrites the whole row if its lock_until <= now()
+  update,
+  remove,
+  select,             ///< a plain read, which never waits
+  select_for_update,
+  select_for_share,
+  advisory_lock,
+  try_advisory_lock,
+  advisory_unlock,
+  advisory_unlock_all,
+  advisory_holder,    ///< IS_USED_LOCK
+  set_lock_timeout,
+};
 
-  Kind kind{};
+struct Statement {
+  StatementKind kind{};
   Key key = all_rows;
   bool begins = false;               ///< a transaction, if none is open: what drivers do where autocommit is off
   Terms set{};                       ///< of an insert: the whole row

@@ -11,13 +11,13 @@ namespace {
 
 Part part_of(const Request& request) { return static_cast<Part>(request.version); }
 
-struct Place {
+struct NodeNaming {
   std::string_view folder, prefix;
 };
-constexpr Place place_of(Part part) {
-  constexpr std::array<Place, 5> places = {
+constexpr NodeNaming naming_of(Part part) {
+  constexpr std::array<NodeNaming, 5> namings = {
       {{"", "lock-"}, {"", "__READ__"}, {"", "__WRIT__"}, {"/locks", "lock-"}, {"/leases", "lease-"}}};
-  return places[static_cast<std::size_t>(part)];
+  return namings[static_cast<std::size_t>(part)];
 }
 
 /// "_c_NAME-", as Curator's protected creations have it.
@@ -30,7 +30,7 @@ void append_protection(std::string& path, std::uint64_t name) {
 }
 
 bool is_writer(const DataTree::Node& node) {
-  const std::string_view mark = place_of(Part::write).prefix;
+  const std::string_view mark = naming_of(Part::write).prefix;
   return node.name.find(mark) != std::string::npos;
 }
 
@@ -39,7 +39,7 @@ bool is_writer(const DataTree::Node& node) {
 void LockNodes::go_to_parent(Resource lock, Part part) {
   std::array<char, 10> digits{};
   const auto end = std::to_chars(digits.data(), digits.data() + digits.size(), lock.value).ptr;
-  path_.assign("/lock-").append(digits.data(), end).append(place_of(part).folder);
+  path_.assign("/lock-").append(digits.data(), end).append(naming_of(part).folder);
 }
 
 const DataTree::Node* LockNodes::numbered(const DataTree::Node& parent, std::int64_t number) const {
@@ -89,7 +89,7 @@ Reply LockNodes::create(const Request& request, Zxid zxid) {
   }
   path_.append("/");
   append_protection(path_, static_cast<std::uint64_t>(request.argument));
-  path_.append(place_of(part).prefix);
+  path_.append(naming_of(part).prefix);
   const Create node{.path = path_, .ephemeral = true, .sequential = true};
   const Written written = tree_->write(node, session_of(request), zxid, watches_);
   if (written.error != Error::ok) return no;

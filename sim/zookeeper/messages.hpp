@@ -25,12 +25,12 @@ struct Transaction {
 
 /// What all servers have alike.
 struct State {
-  struct Session {
+  struct SessionRecord {
     Duration timeout{0};
     ProcessId client{};
   };
   DataTree tree;
-  std::map<SessionId, Session> sessions;
+  std::map<SessionId, SessionRecord> sessions;
 
   /// For the trace alone: of nodes with which locks are held, by czxid.
   struct Creator {

@@ -43,13 +43,13 @@ class Sessions {
   MonotonicTime next_tick(MonotonicTime now) const;
 
  private:
-  struct Session {
+  struct Expiry {
     Duration timeout;
     MonotonicTime ends;
   };
 
   SessionTimes times_;
-  std::map<SessionId, Session> sessions_;
+  std::map<SessionId, Expiry> sessions_;
 };
 
 }  // namespace lockstep::zookeeper

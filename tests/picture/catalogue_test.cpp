@@ -27,7 +27,7 @@ const std::map<std::string, RecordingPtr>& catalogue() {
 TimelinePicture picture_of(const Recording& recording, Scale scale, float width, float height, Theme theme,
                            bool details = false) {
   const Look look(theme);
-  const Metrics metrics(16);
+  const FontMetrics metrics(16);
   const Axis axis = recording.scene.axis(scale);
   TimelineInput input{.recording = recording,
                       .axis = axis,
@@ -90,7 +90,7 @@ std::string role_words(const Recording& recording, const std::string& process, T
 }  // namespace
 
 TEST_CASE("no label of any story lies on another one", "[picture][catalogue]") {
-  const Metrics metrics(16);
+  const FontMetrics metrics(16);
   for (const auto& [name, recording] : catalogue())
     for (const auto& [scale, details] : ways_to_look) {
       const TimelinePicture picture = picture_of(*recording, scale, 950, 640, Theme::dark, details);
@@ -112,7 +112,7 @@ TEST_CASE("no label of any story lies on another one", "[picture][catalogue]") {
 }
 
 TEST_CASE("no label of any story is crossed by what is drawn over it", "[picture][catalogue]") {
-  const Metrics metrics(16);
+  const FontMetrics metrics(16);
   const Look look(Theme::dark);
   for (const auto& [name, recording] : catalogue())
     for (const auto& [scale, details] : ways_to_look) {

@@ -34,7 +34,7 @@ struct Painted {
   RecordingPtr recording = two_inside();
   Axis axis = recording->scene.axis(Scale::linear);
   Look look{Theme::dark};
-  Metrics metrics{16};
+  FontMetrics metrics{16};
   TimelineInput input{
       .recording = *recording, .axis = axis, .look = look, .metrics = metrics, .width = 1200, .height = 700};
 
@@ -121,7 +121,7 @@ TEST_CASE("zooming out never hides a violation, and a crowd stays within the bud
   REQUIRE_FALSE(run.violations.empty());
   const Recording recording(Scenario{}, std::move(run));
   const Look look(Theme::dark);
-  const Metrics metrics(16);
+  const FontMetrics metrics(16);
   for (const Scale scale : {Scale::linear, Scale::steps}) {
     const Axis axis = recording.scene.axis(scale);
     TimelineInput input{
@@ -167,7 +167,7 @@ TEST_CASE("an empty run is a picture too", "[picture][timeline]") {
   const Recording recording(Scenario{}, std::move(run));
   const Axis axis = recording.scene.axis(Scale::linear);
   const Look look(Theme::light);
-  const Metrics metrics(16);
+  const FontMetrics metrics(16);
   TimelineInput input{
       .recording = recording, .axis = axis, .look = look, .metrics = metrics, .width = 640, .height = 480};
   input.view.fit_all(axis);

@@ -9,14 +9,12 @@
 namespace lockstep::sql {
 namespace {
 
-using Kind = Statement::Kind;
-
 /// A database with one row, "a", whose n is 5.
 template <class Product>
 struct Bench {
   explicit Bench(const Limits& limits = {}) : database(limits) {
     a = database.table().key("a");
-    run(connect(), {.kind = Kind::insert, .key = a, .set = {{{}, {}, {}, {Term::Kind::value, 5}}}});
+    run(connect(), {.kind = StatementKind::insert, .key = a, .set = {{{}, {}, {}, {TermKind::value, 5}}}});
   }
 
   Session& connect() { return database.connect(Isolation::read_committed); }
@@ -38,15 +36,15 @@ struct Bench {
   }
   std::int64_t n() {
     Session& reader = connect();
-    run(reader, {.kind = Kind::select, .key = a});
+    run(reader, {.kind = StatementKind::select, .key = a});
     const std::int64_t found = reader.result.found.empty() ? -1 : reader.result.found.front().row[3];
     database.disconnect(reader, now());
     return found;
   }
   Statement set_n(Value value) const {
-    return {.kind = Kind::update, .key = a, .set = {{{}, {}, {}, {Term::Kind::value, value}}}};
+    return {.kind = StatementKind::update, .key = a, .set = {{{}, {}, {}, {TermKind::value, value}}}};
   }
-  Statement lock() const { return {.kind = Kind::select_for_update, .key = a}; }
+  Statement lock() const { return {.kind = StatementKind::select_for_update, .key = a}; }
 
   Product database;
   Key a = 0;
@@ -59,13 +57,13 @@ struct Bench {
 TEST_CASE("a restart keeps what was committed, and frees every lock", "[sql]") {
   Bench<Mariadb> bench;
   Session& first = bench.connect();
-  bench.run(first, {.kind = Kind::begin});
+  bench.run(first, {.kind = StatementKind::begin});
   bench.run(first, bench.set_n(1));
-  bench.run(first, {.kind = Kind::advisory_lock, .id = 7, .timeout = 1s});
+  bench.run(first, {.kind = StatementKind::advisory_lock, .id = 7, .timeout = 1s});
   bench.database.restart();
   CHECK(bench.n() == 5);
   Session& second = bench.connect();
-  CHECK(bench.run(second, {.kind = Kind::try_advisory_lock, .id = 7}));
+  CHECK(bench.run(second, {.kind = StatementKind::try_advisory_lock, .id = 7}));
   CHECK(second.result.value == 1);
   CHECK(bench.run(second, bench.set_n(2)));
   CHECK(bench.n() == 2);
@@ -74,20 +72,20 @@ TEST_CASE("a restart keeps what was committed, and frees every lock", "[sql]") {
 TEST_CASE("the update of a client that is gone is executed when its turn comes", "[sql]") {
   Bench<Postgresql> bench;
   Session& holder = bench.connect();
-  bench.run(holder, {.kind = Kind::begin});
+  bench.run(holder, {.kind = StatementKind::begin});
   bench.run(holder, bench.lock());
   Session& waiter = bench.connect();
   REQUIRE_FALSE(bench.run(waiter, bench.set_n(9)));
   bench.database.disconnect(waiter, bench.now());
   CHECK(bench.n() == 5);
-  bench.run(holder, {.kind = Kind::commit});
+  bench.run(holder, {.kind = StatementKind::commit});
   CHECK(bench.n() == 9);
 }
 
 TEST_CASE("an idle transaction is ended after its limit, and who waits for its row goes on", "[sql]") {
   Bench<Postgresql> bench({.idle_in_transaction_timeout = 2s});
   Session& holder = bench.connect();
-  bench.run(holder, {.kind = Kind::begin});
+  bench.run(holder, {.kind = StatementKind::begin});
   bench.run(holder, bench.set_n(1));
   Session& waiter = bench.connect();
   REQUIRE_FALSE(bench.run(waiter, bench.set_n(9)));
@@ -96,16 +94,16 @@ TEST_CASE("an idle transaction is ended after its limit, and who waits for its r
   bench.wait(1ms);
   CHECK(bench.ended(waiter));
   CHECK(bench.n() == 9);
-  bench.run(holder, {.kind = Kind::commit});
+  bench.run(holder, {.kind = StatementKind::commit});
   CHECK(holder.result.error == Error::connection_lost);
 }
 
 TEST_CASE("a session outside of a transaction has an idle limit of its own, counted from its last statement", "[sql]") {
   Bench<Mariadb> bench({.idle_timeout = 2s});
   Session& session = bench.connect();
-  bench.run(session, {.kind = Kind::advisory_lock, .id = 7, .timeout = 1s});
+  bench.run(session, {.kind = StatementKind::advisory_lock, .id = 7, .timeout = 1s});
   bench.wait(1500ms);
-  bench.run(session, {.kind = Kind::select, .key = bench.a});
+  bench.run(session, {.kind = StatementKind::select, .key = bench.a});
   bench.wait(1999ms);
   CHECK(session.state == TransactionState::none);
   bench.wait(1ms);
@@ -116,17 +114,17 @@ TEST_CASE("MariaDB serves a row's queue in order; PostgreSQL lets chance decide 
   const auto order = [](auto& bench) {
     bench.database.choose_first = [](std::size_t count) { return count - 1; };  // whoever came last
     Session& holder = bench.connect();
-    bench.run(holder, {.kind = Kind::begin});
+    bench.run(holder, {.kind = StatementKind::begin});
     bench.run(holder, bench.set_n(0));
     std::vector<Session*> waiters;
     for (int i = 1; i <= 3; ++i) {
       waiters.push_back(&bench.connect());
-      bench.run(*waiters.back(), {.kind = Kind::begin});
+      bench.run(*waiters.back(), {.kind = StatementKind::begin});
       REQUIRE_FALSE(bench.run(*waiters.back(), bench.set_n(i)));
     }
     std::string served;
     for (Session* last = &holder; served.size() < 3;) {
-      bench.run(*last, {.kind = Kind::commit});
+      bench.run(*last, {.kind = StatementKind::commit});
       for (std::size_t i = 0; i < waiters.size(); ++i) {
         if (waiters[i] == last || std::count(bench.finished.begin(), bench.finished.end(), waiters[i]) == 0) continue;
         last = waiters[i];
@@ -147,10 +145,10 @@ TEST_CASE("limits that are over leave no trace behind", "[sql]") {
   Session& one = bench.connect();
   Session& other = bench.connect();
   for (int i = 0; i < 1'000; ++i) {
-    bench.run(one, {.kind = Kind::begin});
+    bench.run(one, {.kind = StatementKind::begin});
     bench.run(one, bench.set_n(i));
     REQUIRE_FALSE(bench.run(other, bench.set_n(-i)));
-    bench.run(one, {.kind = Kind::commit});
+    bench.run(one, {.kind = StatementKind::commit});
     bench.wait(1ms);
   }
   CHECK(bench.database.next_limit() > MonotonicTime(bench.passed + 7h));  // nobody waits for a lock

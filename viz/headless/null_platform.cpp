@@ -9,7 +9,7 @@ namespace lockstep::viz {
 NullPlatform::NullPlatform(int width, int height, float scale, const FontFiles& files)
     : NullPlatform(width, height, letters_for(scale), files) {}
 
-NullPlatform::NullPlatform(int width, int height, const Metrics& sizes, const FontFiles& files)
+NullPlatform::NullPlatform(int width, int height, const FontMetrics& sizes, const FontFiles& files)
     : context_(ImGui::CreateContext()), width_(width), height_(height) {
   ImGui::SetCurrentContext(context_);
   ImGuiIO& io = ImGui::GetIO();

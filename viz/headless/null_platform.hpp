@@ -13,7 +13,7 @@ class NullPlatform {
   /// Size in pixels; `scale` 2 is what a HiDPI screen asks for.
   NullPlatform(int width, int height, float scale, const FontFiles& files);
   /// With letters as high as `sizes` says.
-  NullPlatform(int width, int height, const Metrics& sizes, const FontFiles& files);
+  NullPlatform(int width, int height, const FontMetrics& sizes, const FontFiles& files);
   ~NullPlatform();
   NullPlatform(const NullPlatform&) = delete;
   NullPlatform& operator=(const NullPlatform&) = delete;

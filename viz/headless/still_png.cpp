@@ -26,7 +26,7 @@ std::string still_png(const Scenario& scenario, const Run& run, Occasion occasio
   const Format format = format_for(occasion, scale_for(occasion));
   NullPlatform platform(64, 64, format.metrics(), find_fonts());
   const Still still =
-      draw_still(Recording(scenario, run), {.occasion = occasion}, format, FontMetrics(platform.fonts()));
+      draw_still(Recording(scenario, run), {.occasion = occasion}, format, LoadedFontMetrics(platform.fonts()));
   platform.resize(static_cast<int>(still.width), static_cast<int>(still.height));
   platform.frame(1, [&] { draw_sheet(still.sheet, *ImGui::GetBackgroundDrawList(), {0, 0}, platform.fonts()); });
   return png_of(platform.picture(Colour(0xFFFFFF)));

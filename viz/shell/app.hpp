@@ -39,7 +39,7 @@ class App {
 
   TimelineView& timeline() { return timeline_; }
   const TimelineView& timeline() const { return timeline_; }
-  const Metrics& metrics() const { return metrics_; }
+  const FontMetrics& metrics() const { return metrics_; }
   Panel* panel(std::string_view name);
 
  private:
@@ -52,7 +52,7 @@ class App {
   void splitter(Ui& ui, const char* name, const Area& area, bool is_upright, float& part, float whole);
 
   const Fonts& fonts_;
-  FontMetrics metrics_;
+  LoadedFontMetrics metrics_;
   ActionList actions_;
   Marks marks_;
   Outbox outbox_;

@@ -51,9 +51,9 @@ FontFiles find_fonts(const std::string& preferred) {
   return files;
 }
 
-Metrics letters_for(float scale) { return Metrics(std::floor(16 * scale)); }
+FontMetrics letters_for(float scale) { return FontMetrics(std::floor(16 * scale)); }
 
-Fonts::Fonts(ImGuiIO& io, const FontFiles& files, const Metrics& sizes) : asked_(sizes) {
+Fonts::Fonts(ImGuiIO& io, const FontFiles& files, const FontMetrics& sizes) : asked_(sizes) {
   ranges_ = {0x0020, 0x00FF, 0x0100, 0x017F, 0x0370, 0x03FF, 0x2010, 0x2027, 0x2070,
              0x209F, 0x2190, 0x22FF, 0x25A0, 0x25FF, 0x2713, 0x2718, 0};
   for (int i = 0; i < face_count; ++i) {
@@ -80,7 +80,7 @@ Fonts::Fonts(ImGuiIO& io, const FontFiles& files, const Metrics& sizes) : asked_
   io.FontDefault = of(Face::text);
 }
 
-float FontMetrics::width(Face face, std::string_view text) const {
+float LoadedFontMetrics::width(Face face, std::string_view text) const {
   return fonts_->of(face)->CalcTextSizeA(fonts_->size(face), 1e9F, 0, text.data(), text.data() + text.size()).x;
 }
 

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/report/picture/metrics.hpp"
+#include "sim/report/picture/font_metrics.hpp"
 #include "viz/shell/imgui_compat.hpp"
 #include "viz/shell/picture_names.hpp"
 
@@ -22,30 +22,30 @@ struct FontFiles {
 FontFiles find_fonts(const std::string& preferred = "");
 
 /// The letters of a window: whole pixels, on a screen that wants everything `scale` times as large.
-Metrics letters_for(float scale);
+FontMetrics letters_for(float scale);
 
 /// The faces of one atlas. Needs: the context's fonts have not been built yet.
 class Fonts {
  public:
   /// `sizes`: how high the faces are.
-  Fonts(ImGuiIO& io, const FontFiles& files, const Metrics& sizes);
+  Fonts(ImGuiIO& io, const FontFiles& files, const FontMetrics& sizes);
 
   ImFont* of(Face face) const { return faces_[static_cast<std::size_t>(face)]; }
   float size(Face face) const { return sizes_[static_cast<std::size_t>(face)]; }
   float em() const { return asked_.em(); }
-  const Metrics& asked() const { return asked_; }
+  const FontMetrics& asked() const { return asked_; }
 
  private:
-  Metrics asked_;
+  FontMetrics asked_;
   std::vector<ImWchar> ranges_;  // the atlas reads them later
   std::array<ImFont*, face_count> faces_{};
   std::array<float, face_count> sizes_{};
 };
 
 /// What letters of these fonts take.
-class FontMetrics final : public Metrics {
+class LoadedFontMetrics final : public FontMetrics {
  public:
-  explicit FontMetrics(const Fonts& fonts) : Metrics(fonts.asked()), fonts_(&fonts) {}
+  explicit LoadedFontMetrics(const Fonts& fonts) : FontMetrics(fonts.asked()), fonts_(&fonts) {}
   float width(Face face, std::string_view text) const override;
 
  private:

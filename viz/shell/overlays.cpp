@@ -15,7 +15,7 @@ namespace lockstep::viz {
 namespace {
 
 /// `text`, ended with an ellipsis so that it is no wider than `wide`.
-std::string cut(const Metrics& metrics, Face face, std::string text, float wide) {
+std::string cut(const FontMetrics& metrics, Face face, std::string text, float wide) {
   if (metrics.width(face, text) <= wide) return text;
   while (!text.empty() && metrics.width(face, text + "\u2026") > wide) {
     text.pop_back();

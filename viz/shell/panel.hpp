@@ -22,7 +22,7 @@ namespace lockstep::viz {
 /// What drawing needs besides the model.
 struct Ui {
   const Fonts& fonts;
-  const Metrics& metrics;
+  const FontMetrics& metrics;
   const Look& look;
   Marks& marks;
   Outbox& outbox;

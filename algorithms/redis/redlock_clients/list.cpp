@@ -10,9 +10,9 @@
 namespace lockstep::redlock_clients {
 namespace {
 
-template <class Kind>
+template <class LockType>
 redis::Made make_on_all(const LockOptions& options, const LockPlace& place) {
-  return redis::wrapped(std::make_unique<Kind>(options, place), options, place, place.nodes);
+  return redis::wrapped(std::make_unique<LockType>(options, place), options, place, place.nodes);
 }
 
 /// ioredis waits for an answer for as long as it takes.

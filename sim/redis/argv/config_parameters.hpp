@@ -7,7 +7,7 @@
 namespace lockstep::redis {
 
 struct Parameter {
-  enum Kind : std::uint8_t {
+  enum ValueType : std::uint8_t {
     text,
     number,  ///< from `low` to `high`
     memory,  ///< such as 100mb
@@ -19,7 +19,7 @@ struct Parameter {
 
   const char* name;
   const char* value;
-  Kind kind;
+  ValueType kind;
   std::int64_t low = 0, high = 0;
   const char* choices = "";  ///< separated by ", "
 };

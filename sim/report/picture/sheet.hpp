@@ -9,7 +9,7 @@
 #include <vector>
 
 #include "sim/report/picture/colour.hpp"
-#include "sim/report/picture/metrics.hpp"
+#include "sim/report/picture/font_metrics.hpp"
 
 namespace lockstep::picture {
 

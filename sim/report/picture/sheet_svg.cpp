@@ -42,7 +42,7 @@ std::string box(const Area& a, float inset = 0) {
 
 }  // namespace
 
-std::string svg_of(const Sheet& sheet, float width, float height, const Metrics& metrics) {
+std::string svg_of(const Sheet& sheet, float width, float height, const FontMetrics& metrics) {
   std::string out = fmt::format(
       "<svg xmlns=\"http://www.w3.org/2000/svg\" width=\"{0}\" height=\"{1}\" viewBox=\"0 0 {0} {1}\" "
       "font-family=\"Inter, Roboto, Noto Sans, DejaVu Sans, sans-serif\">\n",

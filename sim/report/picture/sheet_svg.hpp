@@ -4,14 +4,14 @@
 #include <string>
 #include <string_view>
 
-#include "sim/report/picture/metrics.hpp"
+#include "sim/report/picture/font_metrics.hpp"
 #include "sim/report/picture/sheet.hpp"
 
 namespace lockstep::picture {
 
 /// `metrics`: what the sheet was laid out with. Words are as wide as they say, whichever font the reader has. The same
 /// sheet gives the same bytes everywhere: numbers are written from integers.
-std::string svg_of(const Sheet& sheet, float width, float height, const Metrics& metrics);
+std::string svg_of(const Sheet& sheet, float width, float height, const FontMetrics& metrics);
 
 /// With the five characters that XML reserves written as entities, and control characters as spaces.
 std::string xml_text(std::string_view text);

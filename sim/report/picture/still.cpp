@@ -21,7 +21,7 @@ constexpr Sign signs_of_a_slide[] = {Sign::squeezed, Sign::wants,   Sign::lost_m
 
 class StillPainter {
  public:
-  StillPainter(const Recording& recording, const StillOptions& options, const Format& format, const Metrics& metrics)
+  StillPainter(const Recording& recording, const StillOptions& options, const Format& format, const FontMetrics& metrics)
       : recording_(recording),
         options_(options),
         format_(format),
@@ -50,7 +50,7 @@ class StillPainter {
     all.fill({0, 0, format_.width, height}, look_.ground);
     all.add(above, {0, 0});
     all.add(sheet_, {0, 0});
-    return {std::move(all), Metrics(metrics_), format_.width, height};
+    return {std::move(all), FontMetrics(metrics_), format_.width, height};
   }
 
  private:
@@ -173,7 +173,7 @@ class StillPainter {
   const StillOptions& options_;
   const Format& format_;
   const Excerpt excerpt_;
-  const Metrics& metrics_;
+  const FontMetrics& metrics_;
   const Look look_;
   Sheet sheet_;
   float y_ = 0;
@@ -194,7 +194,7 @@ Format format_for(Occasion occasion, float scale) {
 }
 
 Still draw_still(const Recording& recording, const StillOptions& options, const Format& format,
-                 const Metrics& metrics) {
+                 const FontMetrics& metrics) {
   return StillPainter(recording, options, format, metrics).paint();
 }
 

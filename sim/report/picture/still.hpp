@@ -25,20 +25,20 @@ struct Format {
   /// 540 pt, as in the usual programs for slides.
   float least = 0;
 
-  Metrics metrics() const { return Metrics(em, least); }
+  FontMetrics metrics() const { return FontMetrics(em, least); }
 };
 /// `scale`: 2 for twice as many pixels of everything.
 Format format_for(Occasion occasion, float scale = 1);
 
 struct Still {
   Sheet sheet;
-  Metrics metrics;
+  FontMetrics metrics;
   float width = 0, height = 0;
 };
 
 Still draw_still(const Recording& recording, const StillOptions& options = {});
 /// With other letters or another size. `metrics`: of the letters that it will be drawn with.
-Still draw_still(const Recording& recording, const StillOptions& options, const Format& format, const Metrics& metrics);
+Still draw_still(const Recording& recording, const StillOptions& options, const Format& format, const FontMetrics& metrics);
 std::string still_svg(const Recording& recording, const StillOptions& options = {});
 
 }  // namespace lockstep::picture

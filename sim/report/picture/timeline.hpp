@@ -9,7 +9,7 @@
 
 #include "sim/report/picture/legend.hpp"
 #include "sim/report/picture/look.hpp"
-#include "sim/report/picture/metrics.hpp"
+#include "sim/report/picture/font_metrics.hpp"
 #include "sim/report/picture/recording.hpp"
 #include "sim/report/picture/sheet.hpp"
 #include "sim/report/picture/view.hpp"
@@ -28,7 +28,7 @@ struct TimelineInput {
   const Recording& recording;
   const Axis& axis;
   const Look& look;
-  const Metrics& metrics;
+  const FontMetrics& metrics;
   View view;
   float width = 800, height = 600;  ///< pixels
   float scroll = 0;                 ///< pixels that the lanes are moved up by

@@ -35,7 +35,7 @@ std::size_t TimelineInput::rows_of(const Lane& lane) const {
 
 Layout lay_out(const TimelineInput& input) {
   const Recording& recording = input.recording;
-  const Metrics& metrics = input.metrics;
+  const FontMetrics& metrics = input.metrics;
   const float width = input.width, height = input.height;
   const Scene& scene = recording.scene;
   const float em = metrics.em();

@@ -81,7 +81,7 @@ class SqlReplay {
 
   json table() {
     sql::Session& reader = *sessions_.at("");
-    database_->execute(reader, {.kind = sql::Statement::Kind::select}, clocks());
+    database_->execute(reader, {.kind = sql::StatementKind::select}, clocks());
     return words_.rows(database_->table(), reader.result.found);
   }
 

@@ -8,8 +8,9 @@ namespace {
 
 using nlohmann::json;
 using sql::Column;
+using sql::StatementKind;
 using sql::Term;
-using Kind = sql::Statement::Kind;
+using sql::TermKind;
 
 constexpr std::int64_t ms = 1'000'000;
 
@@ -59,12 +60,12 @@ sql::Value SqlWords::owner(const std::string& name) {
 }
 
 Term SqlWords::term(Column column, const json& value) {
-  if (value.is_null()) return {Term::Kind::value, sql::null};
-  if (value.is_string()) return {Term::Kind::value, owner(value.get<std::string>())};
+  if (value.is_null()) return {TermKind::value, sql::null};
+  if (value.is_string()) return {TermKind::value, owner(value.get<std::string>())};
   const std::int64_t unit = column == Column::until ? ms : 1;
-  if (value.is_number()) return {Term::Kind::value, value.get<std::int64_t>() * unit};
+  if (value.is_number()) return {TermKind::value, value.get<std::int64_t>() * unit};
   const auto member = value.begin();
-  return {named<Term::Kind>(member.key(), {{"add", Term::Kind::sum}, {"now", Term::Kind::now}, {"clock", Term::Kind::clock}}),
+  return {named<TermKind>(member.key(), {{"add", TermKind::sum}, {"now", TermKind::now}, {"clock", TermKind::clock}}),
           member->get<std::int64_t>() * unit};
 }
 
@@ -79,31 +80,31 @@ sql::Terms SqlWords::terms(const json& columns) {
 }
 
 sql::Statement SqlWords::insert(sql::Table& table, const json& row) {
-  return {.kind = Kind::insert, .key = table.key(row.at("name").get<std::string>()), .set = terms(row)};
+  return {.kind = StatementKind::insert, .key = table.key(row.at("name").get<std::string>()), .set = terms(row)};
 }
 
 sql::Statement SqlWords::statement(sql::Table& table, const json& step) {
   const std::string name = step.at("op").get<std::string>();
   sql::Statement statement = step.contains("row") ? insert(table, step.at("row")) : sql::Statement{};
-  statement.kind = named<Kind>(name, {{"begin", Kind::begin},
-                                      {"commit", Kind::commit},
-                                      {"rollback", Kind::rollback},
-                                      {"savepoint", Kind::savepoint},
-                                      {"rollback_to_savepoint", Kind::rollback_to_savepoint},
-                                      {"insert_unique", Kind::insert},
-                                      {"insert_or_ignore", Kind::insert_or_ignore},
-                                      {"insert_or_take_expired", Kind::insert_or_take_expired},
-                                      {"update_if", Kind::update},
-                                      {"delete_if", Kind::remove},
-                                      {"select", Kind::select},
-                                      {"select_for_update", Kind::select_for_update},
-                                      {"select_for_share", Kind::select_for_share},
-                                      {"advisory_lock", Kind::advisory_lock},
-                                      {"try_advisory_lock", Kind::try_advisory_lock},
-                                      {"advisory_unlock", Kind::advisory_unlock},
-                                      {"advisory_unlock_all", Kind::advisory_unlock_all},
-                                      {"advisory_holder", Kind::advisory_holder},
-                                      {"set_lock_timeout", Kind::set_lock_timeout}});
+  statement.kind = named<StatementKind>(name, {{"begin", StatementKind::begin},
+                                      {"commit", StatementKind::commit},
+                                      {"rollback", StatementKind::rollback},
+                                      {"savepoint", StatementKind::savepoint},
+                                      {"rollback_to_savepoint", StatementKind::rollback_to_savepoint},
+                                      {"insert_unique", StatementKind::insert},
+                                      {"insert_or_ignore", StatementKind::insert_or_ignore},
+                                      {"insert_or_take_expired", StatementKind::insert_or_take_expired},
+                                      {"update_if", StatementKind::update},
+                                      {"delete_if", StatementKind::remove},
+                                      {"select", StatementKind::select},
+                                      {"select_for_update", StatementKind::select_for_update},
+                                      {"select_for_share", StatementKind::select_for_share},
+                                      {"advisory_lock", StatementKind::advisory_lock},
+                                      {"try_advisory_lock", StatementKind::try_advisory_lock},
+                                      {"advisory_unlock", StatementKind::advisory_unlock},
+                                      {"advisory_unlock_all", StatementKind::advisory_unlock_all},
+                                      {"advisory_holder", StatementKind::advisory_holder},
+                                      {"set_lock_timeout", StatementKind::set_lock_timeout}});
   if (step.contains("key")) statement.key = table.key(step.at("key").get<std::string>());
   if (step.contains("set")) statement.set = terms(step.at("set"));
   if (step.contains("where")) {

@@ -1,4 +1,4 @@
-#include "sim/report/picture/metrics.hpp"
+#include "sim/report/picture/font_metrics.hpp"
 
 #include <array>
 #include <cmath>
@@ -24,9 +24,9 @@ bool is_unit(std::string_view word) {
 
 }  // namespace
 
-float Metrics::font_size(Face face) const { return std::floor(height(face) + 0.5F) * 0.83F; }
+float FontMetrics::font_size(Face face) const { return std::floor(height(face) + 0.5F) * 0.83F; }
 
-float Metrics::width(Face face, std::string_view text) const {
+float FontMetrics::width(Face face, std::string_view text) const {
   std::uint32_t thousandths = 0;
   for (const char c : text) {
     const auto byte = static_cast<unsigned char>(c);
@@ -40,7 +40,7 @@ float Metrics::width(Face face, std::string_view text) const {
   return static_cast<float>(thousandths) / 1000 * font_size(face) * (is_heavy ? heavier : 1.0F);
 }
 
-std::string wrapped(std::string_view text, const Metrics& metrics, Face face, float wide) {
+std::string wrapped(std::string_view text, const FontMetrics& metrics, Face face, float wide) {
   if (metrics.width(face, text) <= wide && text.find('\n') == std::string_view::npos) return std::string(text);
   std::string out;
   std::string line;

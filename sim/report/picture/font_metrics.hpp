@@ -27,13 +27,13 @@ constexpr float relative_size(Face face) {
   return 1.0F;
 }
 
-class Metrics {
+class FontMetrics {
  public:
   /// `least`: no letters are lower than that, whichever face they have.
-  explicit Metrics(float em, float least = 0) : em_(em), least_(least) {}
-  virtual ~Metrics() = default;
-  Metrics(const Metrics&) = default;
-  Metrics& operator=(const Metrics&) = default;
+  explicit FontMetrics(float em, float least = 0) : em_(em), least_(least) {}
+  virtual ~FontMetrics() = default;
+  FontMetrics(const FontMetrics&) = default;
+  FontMetrics& operator=(const FontMetrics&) = default;
 
   float em() const { return em_; }
   float height(Face face) const { return std::max(em_ * relative_size(face), least_); }
@@ -50,6 +50,6 @@ class Metrics {
 };
 
 /// With line breaks, at blanks only and never between a number and its unit, so that no line is wider than `wide`.
-std::string wrapped(std::string_view text, const Metrics& metrics, Face face, float wide);
+std::string wrapped(std::string_view text, const FontMetrics& metrics, Face face, float wide);
 
 }  // namespace lockstep::picture
