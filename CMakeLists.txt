@@ -4,7 +4,7 @@ project(lockstep VERSION 0.1.0 LANGUAGES CXX
 
 include(GNUInstallDirs)
 list(APPEND CMAKE_MODULE_PATH ${CMAKE_CURRENT_SOURCE_DIR}/cmake)
-include(LockstepModule)
+include(LockstepLibrary)
 include(LockstepDependencies)
 include(LockstepGui)
 
@@ -22,32 +22,14 @@ add_compile_options(-Wno-missing-field-initializers)  # designated initialisers 
 if(CMAKE_CXX_COMPILER_ID STREQUAL "GNU" AND CMAKE_CXX_COMPILER_VERSION VERSION_LESS 13)
   add_compile_options(-Wno-restrict)  # GCC bug 105651: sees overlaps in std::string that cannot be
 endif()
-set(CMAKE_UNITY_BUILD_BATCH_SIZE 0 CACHE STRING "With CMAKE_UNITY_BUILD: so many sources are compiled as one; 0: a whole folder")
+set(CMAKE_UNITY_BUILD_BATCH_SIZE 0 CACHE STRING "With CMAKE_UNITY_BUILD: so many sources are compiled as one; 0: a whole library")
 if(CMAKE_UNITY_BUILD AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   add_compile_options(-Wno-subobject-linkage)  # takes the sources of a unit for headers
 endif()
 include(LockstepSanitize)
 
-# An arrow of the architecture is a link here: each folder sees those it names and no others.
-add_subdirectory(sim/kernel)
-add_subdirectory(sim/trace)
-add_subdirectory(sim/model)
-add_subdirectory(sim/service)
-add_subdirectory(sim/lock)
-add_subdirectory(sim/raft)
-add_subdirectory(sim/redis)
-add_subdirectory(sim/etcd)
-add_subdirectory(sim/zookeeper)
-add_subdirectory(sim/sql)
-add_subdirectory(sim/consul)
-add_subdirectory(sim/chubby)
-add_subdirectory(sim/wlock)
-add_subdirectory(sim/check)
+add_subdirectory(sim)
 add_subdirectory(algorithms)
-add_subdirectory(sim/story)
-add_subdirectory(sim/report)
-add_subdirectory(sim/study)
-add_subdirectory(sim/program)
 add_subdirectory(tests/bench)
 add_subdirectory(tests/conformance)
 add_subdirectory(viz)
@@ -56,7 +38,5 @@ if(LOCKSTEP_TESTS)
   add_subdirectory(tests)
   add_subdirectory(tests/scripts)
 endif()
-
-lockstep_sanitize_parts()
 
 include(LockstepInstall)

@@ -14,13 +14,10 @@ foreach(program lockstep lockstep-bench lockstep-viz conformance redis-conforman
   endif()
 endforeach()
 
-set(libraries "")
-foreach(library kernel trace model service lock raft redis redis_argv etcd zookeeper consul sql chubby wlock services check algorithms format story exports picture telling report study choose matrix sweep ranks commands later_commands)
-  if(TARGET lockstep_${library})
-    list(APPEND libraries lockstep_${library})
-  endif()
+foreach(folder sim algorithms)
+  get_directory_property(libraries DIRECTORY ${folder} LOCKSTEP_LIBRARIES)
+  install(TARGETS ${libraries} EXPORT lockstepTargets ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR})
 endforeach()
-install(TARGETS ${libraries} EXPORT lockstepTargets ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR})
 install(EXPORT lockstepTargets NAMESPACE lockstep:: DESTINATION ${package_folder})
 
 install(DIRECTORY sim algorithms DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/lockstep

@@ -1,12 +1,17 @@
 # One test program per folder here, named after the layer it tests.
 lockstep_require(Catch2 "libcatch2-dev (on Debian 12 from bookworm-backports)" 3)
 list(APPEND CMAKE_MODULE_PATH ${Catch2_DIR})
-set(CMAKE_UNITY_BUILD_BATCH_SIZE 8)
 if(CMAKE_UNITY_BUILD)
   add_compile_options(-Wno-shadow)  # the helpers of another file
 endif()
 add_compile_options($<$<CONFIG:Release>:-Og>)  # what they test is optimised, they themselves need not be
 include(Catch)
+
+# The headers that most tests need, compiled once for all.
+add_library(test_headers OBJECT support/precompiled.cpp)
+target_link_libraries(test_headers PRIVATE lockstep::core Catch2::Catch2)
+target_precompile_headers(test_headers PRIVATE <catch2/catch_test_macros.hpp> <filesystem> <fstream>
+                          ${PROJECT_SOURCE_DIR}/sim/model/world.hpp)
 
 function(lockstep_tests folder)
   cmake_parse_arguments(TESTS "" "" "LINKS" ${ARGN})
@@ -15,7 +20,8 @@ function(lockstep_tests folder)
     return()
   endif()
   add_executable(test-${folder} ${sources})
-  target_link_libraries(test-${folder} PRIVATE ${TESTS_LINKS} Catch2::Catch2WithMain)
+  target_link_libraries(test-${folder} PRIVATE ${TESTS_LINKS} lockstep::core Catch2::Catch2WithMain)
+  target_precompile_headers(test-${folder} REUSE_FROM test_headers)
   target_compile_definitions(test-${folder} PRIVATE LOCKSTEP_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
   catch_discover_tests(test-${folder} TEST_PREFIX "${folder}: " DISCOVERY_MODE PRE_TEST)
 endfunction()
@@ -35,7 +41,6 @@ lockstep_tests(sql LINKS lockstep::sql)
 lockstep_tests(check LINKS lockstep::check)
 lockstep_tests(algorithms LINKS lockstep::report)
 lockstep_tests(tidy)
-target_include_directories(test-tidy PRIVATE ${PROJECT_SOURCE_DIR})
 lockstep_tests(steady_state LINKS lockstep::story)
 lockstep_tests(examples LINKS lockstep::algorithms lockstep::redis)
 lockstep_tests(story LINKS lockstep::later_commands)
@@ -71,11 +76,12 @@ if(LOCKSTEP_HAS_IMGUI)
                        $<TARGET_FILE:lockstep>
                        ${PROJECT_SOURCE_DIR}/scenarios/6-redlock/redlock-pause-after-check.json ${scale}
                        ${CMAKE_BINARY_DIR}/pictures)
-      set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900 PROCESSORS 2)
+      set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900 PROCESSORS 2 COST 500)
     endforeach()
   endif()
 endif()
 add_subdirectory(determinism)
+add_subdirectory(sanitized)
 
 # Runs whose outcome can be worked out on paper, and the table of docs/known-answers.md.
 file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/known_answers/*.cpp)
@@ -85,7 +91,7 @@ target_link_libraries(known-answers PRIVATE lockstep::study)
 add_test(NAME "known answers: the simulator agrees with the closed forms, and the document with the simulator"
          COMMAND known-answers ${PROJECT_SOURCE_DIR})
 set_tests_properties("known answers: the simulator agrees with the closed forms, and the document with the simulator"
-                     PROPERTIES TIMEOUT 900)
+                     PROPERTIES TIMEOUT 900 COST 100)
 
 # What a real Redis answered: see redis-corpus/README.md.
 file(GLOB corpus CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/redis-corpus/*.jsonl)

@@ -1,22 +1,12 @@
 # The viewer. Its panels need Dear ImGui, the window also GLFW and OpenGL.
-foreach(folder story lab)
-  if(EXISTS ${CMAKE_CURRENT_SOURCE_DIR}/${folder}/CMakeLists.txt)
-    add_subdirectory(${folder})
-  endif()
-endforeach()
+
+# What a run says, read from its trace: state at a moment, questions, causes, search.
+lockstep_library(viz_story OPTIMISE -O2 PARTS story LINKS lockstep::telling)
+# Editing a story and running it again: parameters, faults by hand, branches, seeds, odds, view files, lessons.
+lockstep_library(viz_lab OPTIMISE -Og PARTS lab LINKS lockstep::study lockstep::viz_story)
 
 if(LOCKSTEP_HAS_IMGUI)
-  file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/shell/*.cpp ${CMAKE_CURRENT_SOURCE_DIR}/panels/*.cpp
-       ${CMAKE_CURRENT_SOURCE_DIR}/headless/*.cpp)
-  add_library(lockstep_viz STATIC ${sources})
-  add_library(lockstep::viz ALIAS lockstep_viz)
-  target_include_directories(lockstep_viz PUBLIC ${PROJECT_SOURCE_DIR})
-  target_link_libraries(lockstep_viz PUBLIC lockstep::picture imgui::imgui fmt::fmt Threads::Threads)
-  foreach(part viz_story viz_lab)
-    if(TARGET lockstep::${part})
-      target_link_libraries(lockstep_viz PUBLIC lockstep::${part})
-    endif()
-  endforeach()
+  lockstep_library(viz OPTIMISE -O2 PARTS shell panels headless LINKS lockstep::viz_lab imgui::imgui)
 
   add_executable(lockstep-viz viz_main.cpp)
   target_link_libraries(lockstep-viz PRIVATE lockstep::viz lockstep::later_commands CLI11::CLI11)
@@ -28,4 +18,5 @@ if(LOCKSTEP_HAS_IMGUI)
 
   add_executable(lockstep-viz-bench bench/viz_bench_main.cpp)
   target_link_libraries(lockstep-viz-bench PRIVATE lockstep::viz lockstep::later_commands)
+  lockstep_optimise(-Og lockstep-viz lockstep-viz-bench)
 endif()

@@ -7,7 +7,7 @@
 #include "sim/program/command_line.hpp"
 #include "sim/program/commands.hpp"
 #include "sim/program/scenario_files.hpp"
-#include "sim/story/lessons.hpp"
+#include "sim/story/format/lessons.hpp"
 #include "viz/headless/screenshot.hpp"
 #include "viz/headless/still_png.hpp"
 #include "viz/lab/lessons.hpp"

@@ -32,6 +32,8 @@ class History::Reader {
 
  private:
   void read(const Fact& fact, std::size_t index) {
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wswitch"  // the facts of Raft are no enumerators of FactKind
     switch (fact.kind) {
       case FactKind::acquire_started:
       case FactKind::granted:
@@ -86,6 +88,7 @@ class History::Reader {
       default:
         break;
     }
+#pragma GCC diagnostic pop
   }
 
   void read_about_lock(const Fact& fact, std::size_t index) {

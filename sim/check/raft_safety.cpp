@@ -41,6 +41,8 @@ class RaftSafety {
     fact_ = index;
     const Fact& fact = trace_.facts()[index];
     Log& log = logs_[fact.process.value];
+#pragma GCC diagnostic push
+#pragma GCC diagnostic ignored "-Wswitch"  // the facts of Raft are no enumerators of FactKind
     switch (fact.kind) {
       case raft::fact::term_begun:
         log.is_one = true;
@@ -69,6 +71,7 @@ class RaftSafety {
       default:
         break;
     }
+#pragma GCC diagnostic pop
   }
 
  private:

@@ -99,6 +99,6 @@ struct Ziggurat {
     }
   }
 };
-inline constexpr Ziggurat ziggurat{};
+extern const Ziggurat ziggurat;
 
 }  // namespace lockstep::random

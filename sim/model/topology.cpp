@@ -9,11 +9,11 @@
 namespace lockstep {
 namespace {
 
-struct Edge {
+struct LinkWeight {
   std::int64_t expected_ns = 0;
   std::size_t quality = 0;
 };
-using Graph = boost::adjacency_list<boost::vecS, boost::vecS, boost::directedS, boost::no_property, Edge>;
+using Graph = boost::adjacency_list<boost::vecS, boost::vecS, boost::directedS, boost::no_property, LinkWeight>;
 
 }  // namespace
 
@@ -51,7 +51,7 @@ void Topology::add_link(Host from, Host to, LinkQuality quality) {
   qualities_.push_back(std::make_unique<LinkQuality>(std::move(quality)));
   if (!links_) links_ = std::make_unique<Links>();
   while (boost::num_vertices(links_->graph) < places_.size()) boost::add_vertex(links_->graph);
-  boost::add_edge(from, to, Edge{expected, qualities_.size() - 1}, links_->graph);
+  boost::add_edge(from, to, LinkWeight{expected, qualities_.size() - 1}, links_->graph);
 }
 
 const LinkQuality* Topology::direct_quality(Host from, Host to) const {
@@ -88,7 +88,7 @@ std::vector<const LinkQuality*> Topology::route(Host from, Host to) {
       usable, from,
       boost::predecessor_map(boost::make_iterator_property_map(previous.begin(), boost::get(boost::vertex_index, graph)))
           .distance_map(boost::make_iterator_property_map(distance.begin(), boost::get(boost::vertex_index, graph)))
-          .weight_map(boost::get(&Edge::expected_ns, graph)));
+          .weight_map(boost::get(&LinkWeight::expected_ns, graph)));
   if (previous[to] == to) return {direct_quality(from, to)};  // no path of links: the default one
   std::vector<const LinkQuality*> path;
   for (Host at = to; at != from; at = previous[at])

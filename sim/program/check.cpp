@@ -1,4 +1,5 @@
 // `lockstep check`: validation only. Nothing is run, and every problem of every file is reported.
+#include <CLI/CLI.hpp>
 #include <memory>
 #include <ostream>
 

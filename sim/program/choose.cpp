@@ -1,6 +1,7 @@
 // `lockstep choose`: which lock for my system?
 #include <fmt/format.h>
 
+#include <CLI/CLI.hpp>
 #include <map>
 #include <memory>
 #include <ostream>

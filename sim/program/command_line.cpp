@@ -1,5 +1,6 @@
 #include "sim/program/command_line.hpp"
 
+#include <CLI/CLI.hpp>
 #include <optional>
 #include <ostream>
 

@@ -2,7 +2,6 @@
 // action runs once the whole command line has been understood.
 #pragma once
 
-#include <CLI/CLI.hpp>
 #include <functional>
 #include <ostream>
 #include <string>

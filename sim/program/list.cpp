@@ -1,4 +1,5 @@
 // `lockstep list`: what there is, with one line each.
+#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <array>
 #include <memory>
@@ -9,9 +10,9 @@
 #include "sim/program/scenario_files.hpp"
 #include "sim/report/table.hpp"
 #include "sim/story/format/json_text.hpp"
+#include "sim/story/format/lessons.hpp"
 #include "sim/story/format/suggestion.hpp"
 #include "sim/story/format/vocabulary.hpp"
-#include "sim/story/lessons.hpp"
 
 namespace lockstep {
 namespace {

@@ -1,5 +1,6 @@
 #include "sim/program/run_options.hpp"
 
+#include <CLI/CLI.hpp>
 #include <charconv>
 
 #include "sim/story/format/problem.hpp"

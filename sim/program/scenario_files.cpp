@@ -6,10 +6,10 @@
 #include <ostream>
 
 #include "sim/report/table.hpp"
-#include "sim/story/catalogue.hpp"
+#include "sim/story/format/catalogue.hpp"
+#include "sim/story/format/lessons.hpp"
 #include "sim/story/format/reader.hpp"
 #include "sim/story/format/suggestion.hpp"
-#include "sim/story/lessons.hpp"
 
 namespace lockstep {
 namespace {

@@ -1,6 +1,7 @@
 // `lockstep schema`: the JSON Schema of a scenario file, for editors, and the tables of its reference page.
 #include "sim/story/format/schema.hpp"
 
+#include <CLI/CLI.hpp>
 #include <fstream>
 #include <memory>
 #include <ostream>

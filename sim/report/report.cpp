@@ -62,9 +62,7 @@ Table verdict_table(const VerdictColumns& widths, bool timing) {
   return Table(std::move(columns));
 }
 
-using Page = TextPage;
-
-void write_settings(Page& page, const Summary& summary) {
+void write_settings(TextPage& page, const Summary& summary) {
   page.heading("Settings");
   std::size_t width = 0;
   for (const SettingLine& setting : summary.settings) width = std::max(width, setting.name.size());
@@ -102,7 +100,7 @@ std::string words_of_jobs(const Summary& summary) {
   return counted(summary.number("jobs"), "job") + (text.empty() ? ", none of them twice or never" : text);
 }
 
-void write_counts(Page& page, const Summary& summary) {
+void write_counts(TextPage& page, const Summary& summary) {
   page.heading("What happened");
   const RunCounters& counters = summary.counters;
   page.hanging(fmt::format("simulated {}: ", words_of(summary.simulated)),
@@ -140,7 +138,7 @@ void write_counts(Page& page, const Summary& summary) {
 }
 
 /// The three verdicts that arguments about locks mix up, and the rest.
-void write_verdicts(Page& page, const Console& console, const Summary& summary) {
+void write_verdicts(TextPage& page, const Console& console, const Summary& summary) {
   struct Group {
     std::string_view name, meaning;
     std::vector<Check> checks;
@@ -182,7 +180,7 @@ void write_verdicts(Page& page, const Console& console, const Summary& summary) 
   if (untold > 0) page.line(fmt::format("... and {} more", untold));
 }
 
-void write_expectations(Page& page, const Console& console, const Summary& summary, bool is_changed) {
+void write_expectations(TextPage& page, const Console& console, const Summary& summary, bool is_changed) {
   if (summary.expectations.empty()) return;
   page.heading(is_changed ? "Next to the story as it is written" : "Expected");
   for (const JudgedExpectation& expectation : summary.expectations) {
@@ -249,7 +247,7 @@ std::string closing_line(std::size_t total, std::size_t as_expected) {
 }
 
 std::string full_report(const Console& console, const Summary& summary, const ReportOptions& options) {
-  Page page(console, page_width_of(console));
+  TextPage page(console, page_width_of(console));
   page.heading(plain(summary.title.empty() ? summary.name : summary.title));
   if (!summary.question.empty()) page.paragraph(summary.question);
   if (!summary.source.empty()) page.hanging("Source: ", summary.source);

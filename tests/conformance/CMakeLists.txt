@@ -6,3 +6,4 @@ add_executable(conformance conformance_main.cpp)
 add_executable(redis-conformance redis_conformance_main.cpp)  # an older name for conformance redis
 target_link_libraries(conformance PRIVATE lockstep_conformance)
 target_link_libraries(redis-conformance PRIVATE lockstep_conformance)
+lockstep_optimise(-Og lockstep_conformance)

@@ -22,6 +22,28 @@ command -v ninja >/dev/null && generator=Ninja
 launcher=
 command -v ccache >/dev/null && launcher=-DCMAKE_CXX_COMPILER_LAUNCHER=ccache
 
+# compare COMPILER LEVEL
+compare() {
+  build=$1$2
+  # shellcheck disable=SC2086 # an empty launcher is no argument
+  if ! {
+    "$cmake" ${generator:+-G "$generator"} -S "$source_folder" -B "$build" -DCMAKE_CXX_COMPILER="$1" \
+      -DCMAKE_BUILD_TYPE= -DCMAKE_CXX_FLAGS="$2" -DCMAKE_UNITY_BUILD=ON -DLOCKSTEP_TESTS=ON \
+      -DLOCKSTEP_GUI=OFF -DLOCKSTEP_MPI=OFF $launcher &&
+      "$cmake" --build "$build" --target digests --parallel 1
+  } >"$build.log" 2>&1; then
+    tail -n 30 "$build.log" >&2
+    fail "no build with $1 $2"
+  fi
+  "$build/bin/digests" "$catalogue" >"$build.txt" || fail "$1 $2 could not run the catalogue"
+  if ! cmp -s own.txt "$build.txt"; then
+    diff own.txt "$build.txt" >&2 || true
+    fail "$1 $2 gives other digests than the present build ($own)"
+  fi
+  printf '%s %s: the same digests\n' "$1" "$2"
+}
+
+started=
 for compiler in g++ clang++; do
   if ! command -v "$compiler" >/dev/null; then
     printf '%s is not installed: its digests are not compared\n' "$compiler"
@@ -34,22 +56,10 @@ for compiler in g++ clang++; do
         continue
         ;;
     esac
-    build=$compiler$level
-    # shellcheck disable=SC2086 # an empty launcher is no argument
-    if ! {
-      "$cmake" ${generator:+-G "$generator"} -S "$source_folder" -B "$build" -DCMAKE_CXX_COMPILER="$compiler" \
-        -DCMAKE_BUILD_TYPE= -DCMAKE_CXX_FLAGS="$level" -DCMAKE_UNITY_BUILD=ON -DLOCKSTEP_TESTS=ON \
-        -DLOCKSTEP_GUI=OFF $launcher &&
-        "$cmake" --build "$build" --target digests --parallel 2
-    } >"$build.log" 2>&1; then
-      tail -n 30 "$build.log" >&2
-      fail "no build with $compiler $level"
-    fi
-    "$build/bin/digests" "$catalogue" >"$build.txt" || fail "$compiler $level could not run the catalogue"
-    if ! cmp -s own.txt "$build.txt"; then
-      diff own.txt "$build.txt" >&2 || true
-      fail "$compiler $level gives other digests than the present build ($own)"
-    fi
-    printf '%s %s: the same digests\n' "$compiler" "$level"
+    compare "$compiler" "$level" &
+    started="$started $!"
   done
 done
+status=0
+for process in $started; do wait "$process" || status=1; done
+exit "$status"

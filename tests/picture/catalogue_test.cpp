@@ -5,23 +5,31 @@
 
 #include "sim/report/picture/range_stats.hpp"
 #include "sim/report/picture/timeline.hpp"
-#include "sim/story/catalogue.hpp"
+#include "sim/story/format/catalogue.hpp"
 #include "sim/story/format/reader.hpp"
 
 namespace lockstep::picture {
 namespace {
 
-const std::map<std::string, RecordingPtr>& catalogue() {
-  static const std::map<std::string, RecordingPtr> all = [] {
-    std::map<std::string, RecordingPtr> found;
-    for (const std::string& file : scenarios_below(std::string(LOCKSTEP_SOURCE_DIR) + "/scenarios").files) {
-      ReadResult read = read_scenario_file(file);
-      REQUIRE(read.scenario);
-      found[stem_of(file)] = record(std::move(*read.scenario));
-    }
-    return found;
-  }();
+const std::string stories = std::string(LOCKSTEP_SOURCE_DIR) + "/scenarios";
+
+RecordingPtr record_file(const std::string& file) {
+  ReadResult read = read_scenario_file(file);
+  REQUIRE(read.scenario);
+  return record(std::move(*read.scenario));
+}
+
+std::map<std::string, RecordingPtr> catalogue() {
+  std::map<std::string, RecordingPtr> all;
+  for (const std::string& file : scenarios_below(stories).files) all[stem_of(file)] = record_file(file);
   return all;
+}
+
+const Recording& recorded(const std::string& name) {
+  static std::map<std::string, RecordingPtr> kept;
+  RecordingPtr& recording = kept[name];
+  if (!recording) recording = record_file(story_named(name, stories).value());
+  return *recording;
 }
 
 TimelinePicture picture_of(const Recording& recording, Scale scale, float width, float height, Theme theme,
@@ -61,7 +69,7 @@ bool crosses(const Primitive& line, const Area& box) {
 
 /// How many labels on the plot have these words.
 std::size_t told(const std::string& story, const std::string& words, Scale scale = Scale::linear) {
-  const Recording& recording = *catalogue().at(story);
+  const Recording& recording = recorded(story);
   const TimelinePicture picture = picture_of(recording, scale, 1600, 1000, Theme::dark);
   std::size_t count = 0;
   for (const Primitive& p : picture.sheet.primitives())
@@ -71,7 +79,7 @@ std::size_t told(const std::string& story, const std::string& words, Scale scale
   return count;
 }
 
-std::string reason_of_story(const std::string& name) { return catalogue().at(name)->reason; }
+std::string reason_of_story(const std::string& name) { return recorded(name).reason; }
 
 std::string role_words(const Recording& recording, const std::string& process, TrueTime at) {
   for (const Lane& lane : recording.scene.lanes) {
@@ -138,7 +146,7 @@ TEST_CASE("no label of any story is crossed by what is drawn over it", "[picture
 }
 
 TEST_CASE("a bar that is too short for its holder's name has it beside", "[picture][catalogue]") {
-  const Recording& recording = *catalogue().at("losers-prolong-the-lock");
+  const Recording& recording = recorded("losers-prolong-the-lock");
   const TimelinePicture picture = picture_of(recording, Scale::linear, 950, 640, Theme::light);
   bool found = false;
   for (const Primitive& p : picture.sheet.primitives())
@@ -241,7 +249,7 @@ TEST_CASE("the reason is what the story is about", "[picture][catalogue][reason]
 }
 
 TEST_CASE("a node's lane knows what the node takes itself for", "[picture][catalogue]") {
-  const Recording& recording = *catalogue().at("failover-loses-the-lock");
+  const Recording& recording = recorded("failover-loses-the-lock");
   CHECK(role_words(recording, "m", TrueTime(0s)) == "master");
   CHECK(role_words(recording, "r1", TrueTime(1s)) == "replica of m");
   CHECK(role_words(recording, "r1", TrueTime(8s)) == "master");
@@ -249,7 +257,7 @@ TEST_CASE("a node's lane knows what the node takes itself for", "[picture][catal
 }
 
 TEST_CASE("a replica's copy of a key has the colour of the client that set it", "[picture][catalogue]") {
-  const Recording& recording = *catalogue().at("failover-keeps-the-lock");
+  const Recording& recording = recorded("failover-keeps-the-lock");
   std::size_t copies = 0;
   for (std::size_t i = 0; i < recording.story.keys.size(); ++i) {
     const exports::KeyLease& key = recording.story.keys[i];
@@ -262,7 +270,7 @@ TEST_CASE("a replica's copy of a key has the colour of the client that set it", 
 
 TEST_CASE("whoever is inside without a key on the servers is in doubt, nobody else", "[picture][catalogue]") {
   const auto doubts = [](const std::string& story, const std::string& client) {
-    const Recording& recording = *catalogue().at(story);
+    const Recording& recording = recorded(story);
     for (const Lane& lane : recording.scene.lanes)
       if (recording.trace().name_of(lane.process) == client) return lane.doubts.items().size();
     return std::size_t{99};
@@ -276,7 +284,7 @@ TEST_CASE("whoever is inside without a key on the servers is in doubt, nobody el
 }
 
 TEST_CASE("a stretch is counted", "[picture][range]") {
-  const Recording& recording = *catalogue().at("redlock-pause-after-check");
+  const Recording& recording = recorded("redlock-pause-after-check");
   const RangeStats all = stats_of(recording, TrueTime(), recording.trace().end());
   CHECK(all.facts == recording.fact_count());
   CHECK(all.sent == recording.story.trips.size());
@@ -289,7 +297,7 @@ TEST_CASE("a stretch is counted", "[picture][range]") {
   CHECK(before.violations == 0);
   CHECK(before.too_many_inside == Duration(0));
   CHECK(before.facts < all.facts);
-  const Recording& readers = *catalogue().at("curator-readers");
+  const Recording& readers = recorded("curator-readers");
   CHECK(stats_of(readers, TrueTime(), readers.trace().end()).too_many_inside == Duration(0));
 }
 

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "sim/report/picture/sheet_svg.hpp"
-#include "sim/story/catalogue.hpp"
+#include "sim/story/format/catalogue.hpp"
 #include "sim/story/format/reader.hpp"
 #include "sim/trace/store_operations.hpp"
 #include "tests/support/sample_traces.hpp"

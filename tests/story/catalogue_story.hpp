@@ -6,7 +6,7 @@
 #include <string>
 
 #include "scenario_text.hpp"
-#include "sim/story/catalogue.hpp"
+#include "sim/story/format/catalogue.hpp"
 #include "sim/story/run.hpp"
 
 namespace lockstep::testing {

@@ -4,7 +4,7 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "sim/program/run_options.hpp"
-#include "sim/story/catalogue.hpp"
+#include "sim/story/format/catalogue.hpp"
 #include "sim/story/format/reader.hpp"
 
 using namespace lockstep;

@@ -6,7 +6,7 @@
 #include <set>
 
 #include "scenario_text.hpp"
-#include "sim/story/catalogue.hpp"
+#include "sim/story/format/catalogue.hpp"
 #include "sim/story/format/reader.hpp"
 
 using namespace lockstep;

@@ -1,12 +1,12 @@
 // The order in which the stories are to be learnt from.
-#include "sim/story/lessons.hpp"
+#include "sim/story/format/lessons.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 #include <filesystem>
 #include <fstream>
 #include <set>
 
-#include "sim/story/catalogue.hpp"
+#include "sim/story/format/catalogue.hpp"
 #include "sim/story/format/reader.hpp"
 
 using namespace lockstep;

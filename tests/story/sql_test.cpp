@@ -5,7 +5,7 @@
 #include "scenario_text.hpp"
 #include "sim/sql/facts.hpp"
 #include "sim/sql/settings.hpp"
-#include "sim/story/catalogue.hpp"
+#include "sim/story/format/catalogue.hpp"
 #include "sim/story/run.hpp"
 
 namespace lockstep {

@@ -1,6 +1,6 @@
 // What is written reads back as the same scenario: the whole catalogue, the corners of the format, and edits.
 #include "algorithms/registry.hpp"
-#include "sim/story/catalogue.hpp"
+#include "sim/story/format/catalogue.hpp"
 #include "sim/story/format/write.hpp"
 
 #include <algorithm>

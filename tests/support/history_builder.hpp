@@ -44,7 +44,7 @@ class HistoryBuilder {
   /// `others_max`: so many others may have the lock with it.
   AcquisitionId acquire(ProcessId client, Resource lock, std::int64_t others_max = 0) {
     acquisitions_.push_back({client, lock});
-    const AcquisitionId id(acquisitions_.size());
+    const AcquisitionId id(static_cast<std::uint32_t>(acquisitions_.size()));
     Fact fact = fact_about(id, FactKind::acquire_started);
     fact.value = others_max;
     record(fact);

@@ -7,10 +7,10 @@
 #include <string>
 #include <vector>
 
-#include "sim/story/catalogue.hpp"
+#include "sim/report/telling/told.hpp"
+#include "sim/story/format/catalogue.hpp"
 #include "sim/story/format/reader.hpp"
 #include "sim/story/run.hpp"
-#include "sim/report/telling/told.hpp"
 
 namespace lockstep::testing {
 

@@ -2,8 +2,8 @@
 
 #include <utility>
 
+#include "sim/story/format/lessons.hpp"
 #include "sim/story/format/reader.hpp"
-#include "sim/story/lessons.hpp"
 
 namespace lockstep::viz {
 

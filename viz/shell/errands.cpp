@@ -8,7 +8,7 @@
 #include <fstream>
 
 #include "sim/report/picture/sheet_svg.hpp"
-#include "sim/story/catalogue.hpp"
+#include "sim/story/format/catalogue.hpp"
 #include "sim/story/format/reader.hpp"
 #include "viz/lab/view_file.hpp"
 

@@ -36,11 +36,8 @@ std::optional<std::size_t> previous_event(const Model& model) {
 std::optional<std::size_t> cause(const Model& model) {
   if (!model.has_run()) return std::nullopt;
   const std::size_t here = from(model);
-  const auto& graph = model.recording->causality.graph();
-  const auto vertex = static_cast<std::uint32_t>(here);
   std::optional<std::size_t> same_lane;
-  for (auto [edge, end] = in_edges(vertex, graph); edge != end; ++edge) {
-    const std::size_t before = source(*edge, graph);
+  for (const std::size_t before : model.recording->causality.predecessors(here)) {
     if (model.recording->fact(before).process != model.recording->fact(here).process) return before;
     same_lane = before;
   }
@@ -50,11 +47,8 @@ std::optional<std::size_t> cause(const Model& model) {
 std::optional<std::size_t> consequence(const Model& model) {
   if (!model.has_run()) return std::nullopt;
   const std::size_t here = from(model);
-  const auto& graph = model.recording->causality.graph();
-  const auto vertex = static_cast<std::uint32_t>(here);
   std::optional<std::size_t> same_lane;
-  for (auto [edge, end] = out_edges(vertex, graph); edge != end; ++edge) {
-    const std::size_t after = target(*edge, graph);
+  for (const std::size_t after : model.recording->causality.successors(here)) {
     if (model.recording->fact(after).process != model.recording->fact(here).process) return after;
     same_lane = after;
   }

@@ -76,7 +76,6 @@ constexpr std::size_t looked_at_max = 200'000;  ///< facts before a violation th
 /// The shortest chain from `from` to `to`, both included; empty when there is none.
 std::vector<std::size_t> chain(const Causality& causality, std::size_t from, std::size_t to) {
   if (from >= to || to - from > looked_at_max) return {};
-  const auto& graph = causality.graph();
   // Every edge points forward, so breadth-first from `from` over [from, to] is enough.
   std::vector<std::uint32_t> before(to - from + 1, UINT32_MAX);
   std::vector<std::size_t> queue = {from};
@@ -84,9 +83,7 @@ std::vector<std::size_t> chain(const Causality& causality, std::size_t from, std
   for (std::size_t at = 0; at < queue.size(); ++at) {
     const std::size_t fact = queue[at];
     if (fact == to) break;
-    const auto edges = boost::out_edges(static_cast<std::uint32_t>(fact), graph);
-    for (auto edge = edges.first; edge != edges.second; ++edge) {
-      const std::size_t next = boost::target(*edge, graph);
+    for (const std::size_t next : causality.successors(fact)) {
       if (next > to || before[next - from] != UINT32_MAX) continue;
       before[next - from] = static_cast<std::uint32_t>(fact - from);
       queue.push_back(next);

@@ -1,6 +1,7 @@
 // `lockstep compare`: two scenarios, or one and a change of it, under the same weather.
 #include <fmt/format.h>
 
+#include <CLI/CLI.hpp>
 #include <ostream>
 
 #include "sim/program/commands.hpp"

@@ -1,6 +1,7 @@
 // `lockstep export`: one run's trace in a format that other tools, or people, can read.
 #include <fmt/format.h>
 
+#include <CLI/CLI.hpp>
 #include <memory>
 #include <ostream>
 

@@ -1,6 +1,7 @@
 // `lockstep merge`: the journals of shards, or of interrupted sweeps, put together.
 #include <fmt/format.h>
 
+#include <CLI/CLI.hpp>
 #include <ostream>
 
 #include "sim/program/commands.hpp"

@@ -1,6 +1,7 @@
 // `lockstep sweep`: a scenario run many times, at every combination of some parameters.
 #include <fmt/format.h>
 
+#include <CLI/CLI.hpp>
 #include <algorithm>
 #include <ostream>
 

@@ -4,14 +4,13 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <boost/graph/graph_traits.hpp>
 #include <map>
 #include <optional>
 #include <vector>
 
+#include "sim/report/exports/causality.hpp"
 #include "sim/report/exports/formats.hpp"
 #include "sim/report/exports/narrator.hpp"
-#include "sim/trace/causality.hpp"
 
 namespace lockstep {
 namespace {
@@ -117,11 +116,8 @@ std::string export_dot(const ExportInput& input, const DotLimits& limits) {
     last[process] = i;
   }
   // Messages: the edges of the graph that change the process.
-  const Causality::Graph& graph = causality.graph();
   for (const std::size_t i : shown) {
-    const auto edges = boost::out_edges(static_cast<std::uint32_t>(i), graph);
-    for (auto edge = edges.first; edge != edges.second; ++edge) {
-      const std::size_t to = boost::target(*edge, graph);
+    for (const std::size_t to : causality.successors(i)) {
       if (!is_drawn[to] || trace.facts()[to].process == trace.facts()[i].process) continue;
       const bool is_reply = trace.facts()[i].outcome != Outcome::none;
       out += fmt::format("  f{} -> f{} [constraint=true, style={}, color=\"{}\", penwidth=1.3];\n", i, to,

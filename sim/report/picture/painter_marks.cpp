@@ -47,7 +47,7 @@ int telling(MarkLook look) {
 }
 
 /// More than that on one spot are a crowd.
-constexpr std::size_t few = 8;
+constexpr std::size_t small_group = 8;
 
 }  // namespace
 
@@ -128,7 +128,7 @@ void Painter::paint_marks(const Lane& lane, const LaneBox& box, float y) {
       [&](float x0, float x1, const Group& group) {
         const std::vector<Item>& items = marks.items();
         if (!all && group.weight != Weight::danger) return;
-        if (group.count <= few) {
+        if (group.count <= small_group) {
           std::size_t best = group.item;
           for (std::size_t i = group.first; i < group.first + group.count; ++i)
             if (items[i].weight == items[best].weight &&

@@ -5,11 +5,11 @@
 #include <optional>
 #include <string>
 
+#include "sim/report/exports/causality.hpp"
 #include "sim/report/exports/narrator.hpp"
 #include "sim/report/exports/story.hpp"
 #include "sim/report/picture/scene.hpp"
 #include "sim/story/run.hpp"
-#include "sim/trace/causality.hpp"
 
 namespace lockstep::picture {
 

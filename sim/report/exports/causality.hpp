@@ -12,9 +12,8 @@
 // Every edge points forward in the trace, so the order of the facts is already a topological order.
 #pragma once
 
-#include <boost/graph/compressed_sparse_row_graph.hpp>
 #include <cstddef>
-#include <cstdint>
+#include <memory>
 #include <vector>
 
 #include "sim/trace/trace.hpp"
@@ -23,12 +22,15 @@ namespace lockstep {
 
 class Causality {
  public:
-  using Graph = boost::compressed_sparse_row_graph<boost::bidirectionalS, boost::no_property, boost::no_property,
-                                                   boost::no_property, std::uint32_t, std::uint32_t>;
-
   /// Takes time and memory in proportion to the trace.
   /// Needs: fewer than 2^31 facts.
   explicit Causality(const Trace& trace);
+  ~Causality();
+
+  /// The facts with an edge to `fact`: the step before it, and the sending of what it delivers.
+  std::vector<std::size_t> predecessors(std::size_t fact) const;
+  /// The facts with an edge from `fact`.
+  std::vector<std::size_t> successors(std::size_t fact) const;
 
   /// All facts that happen before `fact`, in order of the trace, without `fact` itself.
   std::vector<std::size_t> causal_past(std::size_t fact) const;
@@ -39,10 +41,9 @@ class Causality {
   /// Whether `a` could have had an influence on `b`. Never true of a fact and itself.
   bool happens_before(std::size_t a, std::size_t b) const;
 
-  const Graph& graph() const { return graph_; }
-
  private:
-  Graph graph_;
+  struct Graph;  // Boost.Graph compiles slowly, so it stays out of this header
+  std::unique_ptr<const Graph> graph_;
 };
 
 }  // namespace lockstep

@@ -1,5 +1,7 @@
-#include "sim/trace/causality.hpp"
+#include "sim/report/exports/causality.hpp"
 
+#include <boost/graph/compressed_sparse_row_graph.hpp>
+#include <cstdint>
 #include <utility>
 
 #include "sim/trace/flat_index.hpp"
@@ -8,6 +10,8 @@ namespace lockstep {
 namespace {
 
 using Vertex = std::uint32_t;
+using Dag = boost::compressed_sparse_row_graph<boost::bidirectionalS, boost::no_property, boost::no_property,
+                                               boost::no_property, Vertex, Vertex>;
 using Edges = std::vector<std::pair<Vertex, Vertex>>;
 
 bool is_done_by_the_network(FactKind kind) {
@@ -64,15 +68,28 @@ Edges edges_of(const Trace& trace) {
   return edges;
 }
 
-Causality::Graph graph_of(const Trace& trace) {
-  const Edges edges = edges_of(trace);
-  return Causality::Graph(boost::edges_are_unsorted_multi_pass, edges.begin(), edges.end(),
-                          static_cast<Vertex>(trace.facts().size()));
-}
-
 }  // namespace
 
-Causality::Causality(const Trace& trace) : graph_(graph_of(trace)) {}
+struct Causality::Graph {
+  Graph(const Edges& edges, std::size_t facts)
+      : dag(boost::edges_are_unsorted_multi_pass, edges.begin(), edges.end(), static_cast<Vertex>(facts)) {}
+  Dag dag;
+};
+
+Causality::Causality(const Trace& trace) : graph_(std::make_unique<Graph>(edges_of(trace), trace.facts().size())) {}
+Causality::~Causality() = default;
+
+std::vector<std::size_t> Causality::predecessors(std::size_t fact) const {
+  std::vector<std::size_t> found;
+  const auto [begin, end] = boost::in_edges(static_cast<Vertex>(fact), graph_->dag);
+  for (auto edge = begin; edge != end; ++edge) found.push_back(boost::source(*edge, graph_->dag));
+  return found;
+}
+
+std::vector<std::size_t> Causality::successors(std::size_t fact) const {
+  const auto [begin, end] = boost::adjacent_vertices(static_cast<Vertex>(fact), graph_->dag);
+  return {begin, end};
+}
 
 // Facts are in topological order, so one sweep back from `fact` meets every vertex after all of its
 // successors that count: no queue, no recursion.
@@ -83,8 +100,8 @@ std::vector<std::size_t> Causality::causal_past(std::size_t fact) const {
   for (std::size_t i = fact + 1; i-- > 0;) {
     if (!reached[i]) continue;
     ++count;
-    const auto [begin, end] = boost::in_edges(static_cast<Vertex>(i), graph_);
-    for (auto edge = begin; edge != end; ++edge) reached[boost::source(*edge, graph_)] = true;
+    const auto [begin, end] = boost::in_edges(static_cast<Vertex>(i), graph_->dag);
+    for (auto edge = begin; edge != end; ++edge) reached[boost::source(*edge, graph_->dag)] = true;
   }
   std::vector<std::size_t> past;
   past.reserve(count);
@@ -94,15 +111,15 @@ std::vector<std::size_t> Causality::causal_past(std::size_t fact) const {
 }
 
 std::vector<std::size_t> Causality::causal_future(std::size_t fact) const {
-  const std::size_t all = boost::num_vertices(graph_);
+  const std::size_t all = boost::num_vertices(graph_->dag);
   std::vector<bool> reached(all, false);
   reached.at(fact) = true;
   std::vector<std::size_t> future;
   for (std::size_t i = fact; i < all; ++i) {
     if (!reached[i]) continue;
     if (i != fact) future.push_back(i);
-    const auto [begin, end] = boost::out_edges(static_cast<Vertex>(i), graph_);
-    for (auto edge = begin; edge != end; ++edge) reached[boost::target(*edge, graph_)] = true;
+    const auto [begin, end] = boost::out_edges(static_cast<Vertex>(i), graph_->dag);
+    for (auto edge = begin; edge != end; ++edge) reached[boost::target(*edge, graph_->dag)] = true;
   }
   return future;
 }
@@ -113,9 +130,9 @@ bool Causality::happens_before(std::size_t a, std::size_t b) const {
   reached[b - a] = true;
   for (std::size_t i = b; i > a; --i) {
     if (!reached[i - a]) continue;
-    const auto [begin, end] = boost::in_edges(static_cast<Vertex>(i), graph_);
+    const auto [begin, end] = boost::in_edges(static_cast<Vertex>(i), graph_->dag);
     for (auto edge = begin; edge != end; ++edge) {
-      const std::size_t source = boost::source(*edge, graph_);
+      const std::size_t source = boost::source(*edge, graph_->dag);
       if (source == a) return true;
       if (source > a) reached[source - a] = true;
     }

@@ -1,5 +1,5 @@
 // Happens-before: what could have had an influence on what.
-#include "sim/trace/causality.hpp"
+#include "sim/report/exports/causality.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 
@@ -137,7 +137,20 @@ TEST_CASE("a link that is cut and the end of the run are no step of any process"
 }
 
 TEST_CASE("an empty trace has an empty order", "[trace][causality]") {
-  CHECK(boost::num_vertices(Causality(Trace()).graph()) == 0);
+  const Causality causality{Trace()};
+  CHECK_THROWS_AS(causality.causal_future(0), std::out_of_range);
+}
+
+TEST_CASE("a delivery comes right after its sending and after the receiver's last step", "[trace][causality]") {
+  Conversation story;
+  const std::size_t sending = story.sent(story.alice, story.node_1, 1);
+  const std::size_t step = story.step(story.node_1);
+  const std::size_t delivery = story.delivered(story.alice, story.node_1, 1);
+  const Causality causality(story.trace());
+
+  CHECK(causality.predecessors(delivery) == Facts{sending, step});
+  CHECK(causality.successors(sending) == Facts{delivery});
+  CHECK(causality.successors(delivery).empty());
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-#include "sim/story/catalogue.hpp"
+#include "sim/story/format/catalogue.hpp"
 
 #include <algorithm>
 #include <filesystem>
@@ -19,14 +19,13 @@ bool is_scenario_file(const fs::path& path) {
   return name.front() != '.' && ends_with(name, ".json") && !ends_with(name, ".schema.json");
 }
 
-bool is_digit(char c) { return c >= '0' && c <= '9'; }
-
 // As a reader counts: 9-redis-cluster before 10-etcd.
 bool comes_before(const std::string& a, const std::string& b) {
+  const auto digit = [](char c) { return c >= '0' && c <= '9'; };
   const auto [x, y] = std::mismatch(a.begin(), a.end(), b.begin(), b.end());
-  const auto digits_a = std::find_if_not(x, a.end(), is_digit) - x;
-  const auto digits_b = std::find_if_not(y, b.end(), is_digit) - y;
-  const bool within_a_number = (x != a.begin() && is_digit(*std::prev(x))) || (digits_a > 0 && digits_b > 0);
+  const auto digits_a = std::find_if_not(x, a.end(), digit) - x;
+  const auto digits_b = std::find_if_not(y, b.end(), digit) - y;
+  const bool within_a_number = (x != a.begin() && digit(*std::prev(x))) || (digits_a > 0 && digits_b > 0);
   return within_a_number && digits_a != digits_b ? digits_a < digits_b : a < b;
 }
 

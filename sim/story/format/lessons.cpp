@@ -1,10 +1,10 @@
-#include "sim/story/lessons.hpp"
+#include "sim/story/format/lessons.hpp"
 
 #include <algorithm>
 #include <filesystem>
 #include <fstream>
 
-#include "sim/story/catalogue.hpp"
+#include "sim/story/format/catalogue.hpp"
 #include "sim/story/format/reader.hpp"
 
 namespace lockstep {

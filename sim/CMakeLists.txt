@@ -1,0 +1,77 @@
+# The libraries, from the bottom up. docs/performance.md says why each is optimised as it is.
+
+# The simulated world, and the verdicts about a run of it.
+lockstep_library(core FOLDERS kernel trace model service lock check LINKS Boost::headers fmt::fmt)
+if(CMAKE_UNITY_BUILD AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
+  # g++ inlines less in a long source than in many short ones, unless it may let the source grow.
+  target_compile_options(lockstep_core PRIVATE $<$<CONFIG:Release>:--param=inline-unit-growth=200>)
+endif()
+
+# Redis as locks use it, and every other command as a client sends it. Each of the two calls the other.
+lockstep_library(redis OPTIMISE -O2 PARTS redis redis/replication redis/sentinel redis/cluster redis/libraries
+                 LINKS lockstep::core lockstep::redis_argv)
+lockstep_library(redis_argv OPTIMISE -O1 PARTS redis/argv redis/argv/commands redis/argv/lua
+                 LINKS lockstep::redis PkgConfig::LUA)
+
+# The other lock services, and the list of all.
+lockstep_library(services OPTIMISE -O2 FOLDERS raft etcd zookeeper sql consul chubby wlock PARTS service/list
+                 LINKS lockstep::redis)
+
+# A file becomes a scenario; a scenario becomes a world, and a world a run.
+lockstep_library(format OPTIMISE -Og PARTS story/format
+                 LINKS lockstep::algorithms lockstep::services nlohmann_json::nlohmann_json)
+lockstep_library(story OPTIMISE -O2 PARTS story LINKS lockstep::format Threads::Threads)
+
+# What a newcomer asks first: run, choose, check, list.
+lockstep_library(commands OPTIMISE -Og FOLDERS report study study/choose PARTS program
+                 LINKS lockstep::story $<BUILD_INTERFACE:CLI11::CLI11>)
+# Where the catalogue is: in the source tree that was built, or, once installed, beside the program.
+file(RELATIVE_PATH installed_catalogue "/${CMAKE_INSTALL_BINDIR}" "/${CMAKE_INSTALL_DATADIR}/lockstep/scenarios")
+target_compile_definitions(lockstep_commands
+  PUBLIC LOCKSTEP_VERSION="${PROJECT_VERSION}"
+  PRIVATE LOCKSTEP_SOURCE_CATALOGUE="${PROJECT_SOURCE_DIR}/scenarios" LOCKSTEP_INSTALLED_CATALOGUE="${installed_catalogue}")
+add_executable(lockstep-plain EXCLUDE_FROM_ALL program/plain_main.cpp)
+target_link_libraries(lockstep-plain PRIVATE lockstep::commands)
+
+# One run as files for other tools, as a picture, and in sentences. No window, no Dear ImGui.
+lockstep_library(exports OPTIMISE -Og PARTS report/exports LINKS lockstep::services nlohmann_json::nlohmann_json)
+# The viewer walks this graph, of up to millions of facts, at a click.
+set_source_files_properties(report/exports/causality.cpp PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O2>)
+lockstep_library(picture OPTIMISE -O2 FOLDERS report/picture report/telling LINKS lockstep::story lockstep::exports)
+
+# All other commands.
+lockstep_library(later_commands OPTIMISE -Og FOLDERS study/sweep study/matrix study/ranks PARTS program/later
+                 LINKS lockstep::commands lockstep::picture)
+add_executable(lockstep program/lockstep_main.cpp)
+target_link_libraries(lockstep PRIVATE lockstep::later_commands)
+lockstep_optimise(-Og lockstep lockstep-plain)
+
+# A sweep's journal knows from which sources its program was built.
+file(GLOB_RECURSE deciding CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/sim/*.?pp ${PROJECT_SOURCE_DIR}/algorithms/*.?pp)
+list(FILTER deciding EXCLUDE REGEX "/sim/(report/(exports|picture)|program)/")
+set(script ${PROJECT_SOURCE_DIR}/cmake/SourceFingerprint.cmake)
+set(header ${CMAKE_CURRENT_BINARY_DIR}/study/sweep/source_fingerprint.hpp)
+add_custom_command(OUTPUT ${header}
+                   COMMAND ${CMAKE_COMMAND} -DROOT=${PROJECT_SOURCE_DIR} -DOUT=${header} -P ${script}
+                   DEPENDS ${deciding} ${script}
+                   COMMENT "Fingerprint of the sources")
+add_custom_target(source_fingerprint DEPENDS ${header})
+add_dependencies(lockstep_later_commands source_fingerprint)
+target_include_directories(lockstep_later_commands PRIVATE ${PROJECT_BINARY_DIR})  # as in the sources, from the root
+# Compiled alone, since it changes with every source.
+set_source_files_properties(study/sweep/program_version.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
+
+# Sweeps over several machines. Everything else works without.
+set(LOCKSTEP_HAS_MPI FALSE CACHE INTERNAL "the program knows MPI")
+if(NOT LOCKSTEP_MPI STREQUAL "OFF")
+  find_package(MPI COMPONENTS CXX QUIET)
+  find_package(Boost 1.74 COMPONENTS mpi serialization QUIET)
+  if(MPI_CXX_FOUND AND Boost_MPI_FOUND)
+    set(LOCKSTEP_HAS_MPI TRUE CACHE INTERNAL "the program knows MPI")
+    target_compile_definitions(lockstep_later_commands PRIVATE LOCKSTEP_WITH_MPI)
+    target_link_libraries(lockstep_later_commands PRIVATE Boost::mpi Boost::serialization MPI::MPI_CXX)
+  elseif(LOCKSTEP_MPI STREQUAL "ON")
+    message(FATAL_ERROR "LOCKSTEP_MPI is ON, but Boost.MPI or an MPI was not found. "
+                        "On Debian or Ubuntu: apt-get install libboost-mpi-dev libopenmpi-dev openmpi-bin")
+  endif()
+endif()

@@ -1,1 +1,0 @@
-lockstep_module(chubby LINKS lockstep::raft)

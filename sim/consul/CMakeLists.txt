@@ -1,1 +1,0 @@
-lockstep_module(consul LINKS lockstep::raft)

@@ -1,1 +1,0 @@
-lockstep_module(etcd LINKS lockstep::raft)

@@ -1,1 +1,0 @@
-lockstep_module(lock LINKS lockstep::service)

@@ -1,1 +1,0 @@
-lockstep_module(model LINKS lockstep::trace Boost::headers)

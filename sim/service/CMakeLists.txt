@@ -1,2 +1,0 @@
-lockstep_module(service LINKS lockstep::model)
-add_subdirectory(list)

@@ -1,1 +1,0 @@
-lockstep_module(sql LINKS lockstep::service)

@@ -1,5 +1,0 @@
-lockstep_module(study COLD LINKS lockstep::report Boost::headers fmt::fmt)
-add_subdirectory(choose)
-add_subdirectory(matrix)
-add_subdirectory(sweep)
-add_subdirectory(ranks)

@@ -1,1 +1,0 @@
-lockstep_module(trace LINKS lockstep::kernel Boost::headers)

@@ -1,1 +1,0 @@
-lockstep_module(wlock LINKS lockstep::raft)

@@ -1,1 +1,0 @@
-lockstep_module(zookeeper LINKS lockstep::service)
