@@ -32,7 +32,7 @@ double Stream::exponential_from(std::uint64_t bits, std::uint64_t counter) const
     if (fraction < z.layers[layer].inside) return x;
     const double u = random::unit(random::squares(counter + attempt + 1, key_));
     if (layer == 0) return random::Ziggurat::tail_start - math::log(1.0 - u);
-    if (z.height[layer] + u * (z.height[layer - 1] - z.height[layer]) < math::exp(-x)) return x;
+    if (z.is_under_curve(layer, x, z.height[layer] + u * (z.height[layer - 1] - z.height[layer]))) return x;
   }
   return 1.0;  // 127 rejections in a row: less likely than 1e-200
 }

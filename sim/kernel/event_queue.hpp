@@ -63,7 +63,6 @@ class EventQueue {
   struct Next {
     std::uint64_t time;  ///< in nanoseconds; beyond all times when there is none, or when only top() finds it
     bool is_in_tree;
-    friend bool operator==(const Next&, const Next&) = default;
   };
   Next next() const {
     if (first_.time != beyond) return {first_.time, false};

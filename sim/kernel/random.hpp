@@ -98,6 +98,17 @@ struct Ziggurat {
       layers[i].width = right / unit53;
     }
   }
+
+  /// Whether y < exp(-x), for an x in the part of a layer that sticks out under the next one.
+  /// With d the distance to the layer's right edge, exp(-x) is height * exp(d), and for 0 <= d <= 1 exp(d) lies between
+  /// 1 + d and 1 + d + d * d. These bounds decide nearly all points.
+  bool is_under_curve(unsigned layer, double x, double y) const {
+    constexpr double margin = 1e-12;  // far more than all rounding errors
+    const double d = layers[layer].width * 0x1.0p53 - x;
+    if (y < height[layer] * (1 - margin + d)) return true;
+    if (y > height[layer] * (1 + margin + d + d * d)) return false;
+    return y < math::exp(-x);
+  }
 };
 extern const Ziggurat ziggurat;
 

@@ -54,26 +54,31 @@ bool Simulator::step(TrueTime end) {
   }
 }
 
-/// Pops the earliest event that comes before the limit, advances true time to it and runs it.
-inline bool Simulator::run_one() {
-  for (;;) {
-    const EventQueue::Next next = queue_.next();
-    if (next.time >= bound_) [[unlikely]] {
-      const EventQueue::Key key = queue_.top();
-      if (next_timeout_ < key && next_timeout_ < limit_) {
-        if (step_timeout()) return true;
-        continue;
-      }
-      if (!(key < limit_)) return false;
-      if (queue_.next() != next) continue;  // top() has found one far away, or taken several of one instant out
-    }
-    const TrueTime at{Duration(static_cast<std::int64_t>(next.time))};
-    SIM_ASSERT(at >= now_, "event time went backwards");
-    now_ = at;
-    run(queue_.pop(next));
-    queue_.close();
-    return true;
-  }
+/// Pops the earliest event, advances true time to it and runs it.
+[[gnu::always_inline]] inline void Simulator::advance_to(EventQueue::Next next) {
+  const TrueTime at{Duration(static_cast<std::int64_t>(next.time))};
+  SIM_ASSERT(at >= now_, "event time went backwards");
+  now_ = at;
+  run(queue_.pop(next));
+  queue_.close();
+}
+
+/// Runs the earliest event or timeout; false when none comes before the limit.
+[[gnu::always_inline]] inline bool Simulator::run_one() {
+  const EventQueue::Next next = queue_.next();
+  if (next.time >= bound_) [[unlikely]] return run_one_at_bound();
+  advance_to(next);
+  return true;
+}
+
+/// The same when a timeout or the limit may come first, which takes the whole key to decide and not just the time.
+[[gnu::noinline]] bool Simulator::run_one_at_bound() {
+  const EventQueue::Key key = queue_.top();
+  while (next_timeout_ < key && next_timeout_ < limit_)
+    if (step_timeout()) return true;
+  if (!(key < limit_)) return false;
+  advance_to(queue_.next());
+  return true;
 }
 
 [[gnu::noinline]] void Simulator::post(TrueTime at, EventKind kind, std::uint32_t handle) {

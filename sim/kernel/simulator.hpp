@@ -172,6 +172,8 @@ class Simulator {
     waiter.frame.resume();
   }
   bool run_one();
+  bool run_one_at_bound();
+  void advance_to(EventQueue::Next next);
   bool run_one_by_rank();
   void gather_instant(TrueTime at);
   Subject subject_of(EventQueue::Event event) const;

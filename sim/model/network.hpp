@@ -134,7 +134,12 @@ class Network {
   /// Turns an executed request into its reply and sends it back.
   void reply(MessageHandle handle, const Reply& reply) {
     Message& message = messages_[handle];
-    message.reply = reply;
+    // Field by field: the service has just stored them one by one, and a wider load would have to wait for that.
+    message.reply.outcome = reply.outcome;
+    message.reply.error = reply.error;
+    message.reply.token = reply.token;
+    message.reply.value = reply.value;
+    message.reply.version = reply.version;
     message.wire |= 1;
     message.unsent = false;  // whatever has become of who sent the request
     message.fate = Fate::arrives;

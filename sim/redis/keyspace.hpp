@@ -62,7 +62,7 @@ struct StoredValue {
 class Keyspace {
  public:
   /// The record of a key, present or not. It stays where it is.
-  Record& at(Resource key) {
+  [[gnu::always_inline]] Record& at(Resource key) {
     const std::size_t block = key.value / block_size;
     if (block >= blocks_.size() || !blocks_[block]) [[unlikely]]
       return grow_to(key);

@@ -26,7 +26,7 @@ constexpr bool needs_memory(Operation operation) {
 constexpr Reply one{.outcome = Outcome::yes, .value = 1};
 
 /// Whether the answer is no, and nothing changes: what most requests for a lock learn, and most releases of Redlock.
-bool is_refused(const Request& request, const Record& record) {
+[[gnu::always_inline]] inline bool is_refused(const Request& request, const Record& record) {
   switch (request.operation) {
     case redis::op::set_nx:
     case redis::op::set_nx_px:
@@ -118,7 +118,7 @@ bool RedisNode::would_write(const Request& request, UnixMs now) {
 }
 
 // One typed request against one record.
-Reply RedisNode::perform(const Request& request, ProcessId client, MessageId message, WallTime started) {
+[[gnu::always_inline]] inline Reply RedisNode::perform(const Request& request, ProcessId client, MessageId message, WallTime started) {
   if (redis::op::is_sent_as_text(request.operation)) [[unlikely]]
     return library_door().execute(request, client, message, started);
   const UnixMs now = started.ns() / 1'000'000;

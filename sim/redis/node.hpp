@@ -92,7 +92,7 @@ class RedisNode : public Service {
  private:
   Reply perform(const Request& request, ProcessId client, MessageId message, WallTime started);
   [[gnu::noinline]] Reply carry_out(const Request& request, Record& record, ProcessId client, UnixMs now);
-  Reply execute_with_care(Request request, ProcessId client, MessageId message, WallTime started);
+  [[gnu::noinline]] Reply execute_with_care(Request request, ProcessId client, MessageId message, WallTime started);
   Reply refusal_of(const Request& request, ProcessId client, UnixMs now);
   bool takes_writes();
   void after_message(ProcessId from);

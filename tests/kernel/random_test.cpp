@@ -73,4 +73,21 @@ TEST_CASE("every bit of squares is one half of the time, and pairs of neighbours
   }
 }
 
+TEST_CASE("the ziggurat's bounds decide as the curve itself does, also right beside it", "[kernel][random]") {
+  const random::Ziggurat& ziggurat = random::ziggurat;
+  int wrong = 0;
+  for (unsigned layer = 1; layer < 256; ++layer) {
+    const auto [inside, width] = ziggurat.layers[layer];
+    const std::uint64_t beyond = (std::uint64_t{1} << 53) - 1 - inside;
+    for (std::uint64_t step = 0; step <= 16; ++step) {
+      const double x = static_cast<double>(inside + beyond * step / 16) * width;
+      for (const double off : {1e-15, 1e-11, 1e-7, 1e-3, 1e-1}) {
+        if (!ziggurat.is_under_curve(layer, x, math::exp(-x) * (1 - off))) ++wrong;
+        if (ziggurat.is_under_curve(layer, x, math::exp(-x) * (1 + off))) ++wrong;
+      }
+    }
+  }
+  CHECK(wrong == 0);
+}
+
 }  // namespace lockstep::random
