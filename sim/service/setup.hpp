@@ -23,6 +23,7 @@ struct Setup {
   std::string_view first;     ///< the node that grants locks, or one of several alike
   bool keeps_data = false;    ///< over a crash
   Duration ready{10ms};       ///< so long after its start it knows all its servers
+  std::string_view quick_failover = "{}";  ///< a patch to `scenario`, where it would take more than seconds to replace `first`
 };
 
 }  // namespace lockstep

@@ -20,7 +20,6 @@ inline constexpr std::size_t problems = 100;                         ///< report
 inline constexpr std::size_t name_bytes = 64;
 
 inline constexpr std::uint64_t nodes = 1'000;
-inline constexpr std::uint64_t sentinels = 100;
 inline constexpr std::uint64_t clients = 100'000;  ///< populations expanded
 inline constexpr std::size_t stores = 1'000;
 inline constexpr std::size_t steps = 1'000'000;  ///< of all clients, populations expanded
@@ -28,8 +27,6 @@ inline constexpr double jobs = 100'000;          ///< of a run, on average
 inline constexpr std::uint32_t job_workers = 10'000;
 inline constexpr std::size_t faults = 1'000;
 inline constexpr std::size_t links = 10'000;
-inline constexpr std::size_t save_points = 16;
-inline constexpr std::uint64_t node_bytes = std::uint64_t{256} << 20;  ///< of memory that a node may be given
 inline constexpr std::size_t numbers = 200;    ///< in "expect"
 inline constexpr std::size_t comparisons = 8;  ///< of one number
 inline constexpr std::size_t percentiles = 100;  ///< of one distribution

@@ -8,7 +8,7 @@ namespace {
 // --- /nodes: what they have in common, and how many there are ---
 
 constexpr Setting nodes_rows[] = {
-    {"service", Shape::service, "\"redis\"", "what they are: the lock service that runs on them"},
+    {"service", Shape::service, "", "what they are: the lock service that runs on them"},
     {"count", Shape::natural, "1", "how many"},
     {"prefix", Shape::name, "\"n\"", "their names are the prefix and a number: n1, n2, ..."},
     {"names", Shape::names, "", "their names one by one, instead of a prefix"},

@@ -3,6 +3,7 @@
 
 #include <utility>
 
+#include "sim/service/list/services.hpp"
 #include "sim/story/format/units.hpp"
 #include "sim/story/format/write.hpp"
 #include "sim/story/format/write_parts.hpp"
@@ -106,6 +107,7 @@ void write_settings(const ObjectSettings& settings, const void* object, Write wh
 }
 
 std::string default_text(const ObjectSettings& settings, const Setting& row) {
+  if (row.shape == Shape::service) return Json(lock_services().front()->name).dump();
   if (!row.fallback.empty()) return std::string(row.fallback);
   if (!row.needed.empty() || row.find == nullptr || settings.plain == nullptr) return "";
   if (!settings.fallback.empty()) return std::string(settings.fallback);

@@ -119,7 +119,7 @@ Json story_json(const Algorithm& lock, const Setup& setup, bool fenced) {
                {"clients", {{worker, {{"starts", "6s"}, {"if_server_dies", "fails"}, {"does", steps("30s")}}}, {"other", other("7s")}, {"third", other("25s")}}},
                {"bounds", {{"stuck_lock", "15min"}, {"starvation", "1h"}}}};
   json.merge_patch(Json::parse(setup.scenario));
-  if (json.contains("sentinels")) json["sentinels"]["down_after"] = "1s";
+  json.merge_patch(Json::parse(setup.quick_failover));
   return json;
 }
 
