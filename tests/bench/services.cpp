@@ -24,7 +24,8 @@ std::optional<Scenario> story(std::string_view service, std::string_view algorit
             {{"sleep": {{"exponential": "20ms"}}}}]}}]}}}}}})",
       service, servers, algorithm, clients);
   ReadResult read = read_scenario_text(text, "services.json", "");
-  if (!read.scenario) fmt::print(stderr, "{}", format_problems("services.json", read.problems));
+  // One server is always possible; a service that cannot have several gets no row for them.
+  if (!read.scenario && servers == 1) fmt::print(stderr, "{}", format_problems("services.json", read.problems));
   return std::move(read.scenario);
 }
 
