@@ -66,7 +66,10 @@ std::string what_happened(const Trace& trace, std::span<const Violation> violati
     if (times == 1) return std::string(one.once);
     if (times > 1) return fmt::format(fmt::runtime(one.often), times);
   }
-  return "";
+  // A check without words of its own here is told by its title.
+  const Check first = violations.front().check;
+  const std::size_t times = counts[static_cast<std::size_t>(first)];
+  return fmt::format("Something broke ({}{})", title_of(first), times == 1 ? "" : fmt::format(", {} times", times));
 }
 
 /// "an update was lost and a late write was accepted".

@@ -140,10 +140,11 @@ void write_counts(TextPage& page, const Summary& summary) {
 /// The three verdicts that arguments about locks mix up, and the rest.
 void write_verdicts(TextPage& page, const Console& console, const Summary& summary) {
   struct Group {
-    std::string_view name, meaning;
+    std::string_view name;
+    std::string_view meaning;  ///< of "kept"; empty: the group is shown only when it is broken
     std::vector<Check> checks;
   };
-  const std::vector<Group> groups = {
+  std::vector<Group> groups = {
       {"jobs", "each was done once", {Check::ran_twice, Check::never_ran}},
       {"promise", summary.has_shared_locks ? "no lease overlaps one that it excludes" : "leases do not overlap", {Check::lease_overlap}},
       {"belief", summary.has_shared_locks ? "no more inside than may be together" : "one client inside at a time", {Check::mutual_exclusion}},
@@ -152,18 +153,23 @@ void write_verdicts(TextPage& page, const Console& console, const Summary& summa
       {"progress",
        summary.unmet.empty() ? "who wants the lock gets it" : "nobody waited too long, though not everybody got the lock",
        {Check::stuck_lock, Check::starvation, Check::deadlock}},
-      {"servers", "they agree on one log", {Check::raft_safety}}};
+      {"servers", "", {Check::raft_safety}}};
+  Group other{"other", "", {}};
+  for (std::size_t i = 0; i < check_count; ++i) other.checks.push_back(static_cast<Check>(i));
+  for (const Group& group : groups)
+    for (const Check check : group.checks) std::erase(other.checks, check);
+  groups.push_back(other);
   page.heading("Verdict");
   page.paragraph(summary.conclusion);
   for (const std::string& warning : summary.warnings) page.paragraph(warning);
   for (const Group& group : groups) {
     if (group.name == "jobs" && summary.number("jobs") == 0) continue;
-    if (group.name == "servers" && summary.violation_counts[static_cast<std::size_t>(Check::raft_safety)] == 0) continue;
     std::string broken;
     for (const Check check : group.checks) {
       const std::int64_t count = summary.violation_counts[static_cast<std::size_t>(check)];
       if (count > 0) broken += fmt::format("{}{} {}", broken.empty() ? "" : ", ", name_of(check), count);
     }
+    if (broken.empty() && group.meaning.empty()) continue;
     const std::string word = padded(broken.empty() ? "kept" : "broken", 8);
     page.line(padded(group.name, 10) + styled(console, broken.empty() ? Style::good : Style::bad, word) +
               (broken.empty() ? std::string(group.meaning) : broken));

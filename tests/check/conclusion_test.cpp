@@ -47,6 +47,12 @@ TEST_CASE("a story without a store says nothing of data", "[check][conclusion]")
   CHECK(story.conclusion() == "Two at once.");
 }
 
+TEST_CASE("whichever check alone has found something, the conclusion is a sentence", "[check][conclusion]") {
+  const auto conclusion = [](Check check) { return conclusion_of(Trace(), std::vector<Violation>{{.check = check}}); };
+  for (std::size_t i = 0; i < check_count; ++i) CHECK(conclusion(static_cast<Check>(i)).size() > 10);
+  CHECK(conclusion(Check::raft_safety) == "Something broke (servers disagree).");
+}
+
 TEST_CASE("of a semaphore too many are inside, not two", "[check][conclusion]") {
   HistoryBuilder story;
   const Resource printer = story.resource("printer");

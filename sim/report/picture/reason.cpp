@@ -342,18 +342,9 @@ std::string reason_of(const Trace& trace, const exports::Story& story, const Vio
     case Check::stale_write:
     case Check::lost_update:
       return reason.late_write();
-    case Check::oversold:
-    case Check::foreign_release:
-    case Check::token_order:
-    case Check::starvation:
-    case Check::deadlock:
-    case Check::ran_twice:
-    case Check::never_ran:
-    case Check::raft_safety:
-    case Check::count:
-      break;
+    default:
+      return "";
   }
-  return "";
 }
 
 }  // namespace lockstep::picture
