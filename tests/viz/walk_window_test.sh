@@ -60,7 +60,8 @@ place() {
                   printf "%d %d\n", $2 + margin + part * ($4 - $2 - 2 * margin), $3 + (name ~ /^lab/ ? 0.75 : 0.5) * ($5 - $3) }' places
 }
 
-Xvfb -displayfd 3 -screen 0 "${wide}x${high}x24" -nolisten tcp 3>display >/dev/null 2>&1 &
+# Without -noreset the server restarts whenever its last client leaves, and refuses a viewer that connects just then.
+Xvfb -noreset -displayfd 3 -screen 0 "${wide}x${high}x24" -nolisten tcp 3>display >/dev/null 2>&1 &
 server_pid=$!
 await test -s display || {
   echo "skipped: Xvfb does not start"
@@ -98,9 +99,9 @@ save() {
   await test -s "$2" || fail "$1 does not save $2"
   sleep 0.2
 }
-# A picture is of the last frame; after one has been saved, what was done before it has had a frame.
+# A picture is of the last frame; after a file has been saved, what was done before it has had a frame.
 shoot() {
-  save ctrl+e "$name.png"
+  save ctrl+shift+s "$name.view.json"
   save ctrl+e "$name.png"
   cp "$name.png" "$pictures/walk-$scale-$1.png"
 }

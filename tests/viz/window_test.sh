@@ -27,7 +27,8 @@ fail() {
   exit 1
 }
 
-Xvfb -displayfd 3 -screen 0 1600x1000x24 -nolisten tcp 3>display >/dev/null 2>&1 &
+# Without -noreset the server restarts whenever its last client leaves, and refuses a viewer that connects just then.
+Xvfb -noreset -displayfd 3 -screen 0 1600x1000x24 -nolisten tcp 3>display >/dev/null 2>&1 &
 server_pid=$!
 tries=0
 while [ ! -s display ]; do
