@@ -11,6 +11,19 @@
 namespace lockstep::picture {
 namespace {
 
+/// The flags from `left` to `right` that are at least `gap` apart, in pixels as `x_of` gives them for a time: each stands
+/// for those that follow it more closely. Found by binary search, since a run may have many thousands.
+template <class XOf>
+std::vector<Flag> spaced_flags(const std::vector<Flag>& flags, const XOf& x_of, float left, float right, float gap) {
+  std::vector<Flag> spaced;
+  for (auto next = flags.begin();; ++next) {
+    next = std::partition_point(next, flags.end(), [&](const Flag& flag) { return x_of(flag.at) < left; });
+    if (next == flags.end() || x_of(next->at) > right) return spaced;
+    spaced.push_back(*next);
+    left = x_of(next->at) + gap;
+  }
+}
+
 /// So many violations have a line through all lanes; fewer in a calm picture.
 constexpr std::size_t lines_max = 12, calm_lines_max = 4;
 
@@ -233,21 +246,14 @@ void Painter::paint_names() {
 
 void Painter::paint_flags() {
   const float size = em(0.42F);
-  float last = -1e9F;
+  const float left = layout_.plot.left, right = layout_.plot.right;
+  const auto x_of = [this](std::int64_t time) { return x(time); };
   // A line for each leads the eye; many of them would hide what they lead to.
-  std::size_t seen = 0;
-  for (const Flag& flag : scene_.flags) {
-    const float at = x(flag.at);
-    if (at >= layout_.plot.left && at <= layout_.plot.right && at - last >= 2) ++seen, last = at;
-  }
+  const std::size_t seen = spaced_flags(scene_.flags, x_of, left, right, 2).size();
   const bool are_many = seen > (in_.details ? lines_max : calm_lines_max);
   const float line_end = are_many ? layout_.strips.bottom : layout_.plot.bottom;
-  last = -1e9F;
-  for (const Flag& flag : scene_.flags) {
+  for (const Flag& flag : spaced_flags(scene_.flags, x_of, left - size, right + size, are_many ? size : 2)) {
     const float at = x(flag.at);
-    if (at < layout_.plot.left - size || at > layout_.plot.right + size) continue;
-    if (at - last < (are_many ? size : 2)) continue;  // the one before stands for it
-    last = at;
     sheet_.dashed({at, layout_.ruler.bottom}, {at, line_end}, look_.danger.faded(0.7), em(0.07F));
     const float y = layout_.ruler.bottom;
     const Point sign[3] = {{at - size, y - size * 1.7F}, {at + size, y - size * 1.7F}, {at, y}};
@@ -343,19 +349,18 @@ void Painter::paint_overview() {
   }
   for (const Strip& strip : scene_.strips) {
     float last = -1e9F;
+    double drawn_until = -1;  // the time at `last`
     for (const Item& item : strip.overlaps.items()) {
-      if (item.weight != Weight::danger) continue;
-      const float x0 = at_time(item.begin), x1 = std::max(at_time(item.end), at_time(item.begin) + 2);
+      if (item.weight != Weight::danger || static_cast<double>(item.end) < drawn_until) continue;
+      const float x0 = at_time(item.begin), x1 = std::max(at_time(item.end), x0 + 2);
       if (x1 - last < 2) continue;
       last = x1;
+      drawn_until = in_.axis.time(first + length * (x1 - area.left - pad) / wide);
       sheet_.fill({x0, area.top + em(0.75F), x1, base}, look_.danger.faded(0.45));
     }
   }
-  float last = -1e9F;
-  for (const Flag& flag : scene_.flags) {
+  for (const Flag& flag : spaced_flags(scene_.flags, at_time, area.left, area.right, 3)) {
     const float px = at_time(flag.at), s = em(0.28F);
-    if (px - last < 3) continue;
-    last = px;
     const Point sign[3] = {{px - s, area.top + em(0.15F)}, {px + s, area.top + em(0.15F)}, {px, area.top + em(0.65F)}};
     sheet_.polygon(sign, look_.danger);
     hit({px - s, area.top, px + s, area.top + em(0.7F)}, Hit::Target::flag,
