@@ -147,7 +147,7 @@ class RandomHistory {
     return wait.waits(now_) && hold.is_inside(now_) && wait.lock == hold.lock && wait.client != hold.client;
   }
 
-  static AcquisitionId id(std::size_t i) { return AcquisitionId(i + 1); }
+  static AcquisitionId id(std::size_t i) { return AcquisitionId(static_cast<std::uint32_t>(i + 1)); }
 
   std::mt19937 random_;  // its numbers are fixed by the standard, unlike those of the distributions
   bool crashes_;

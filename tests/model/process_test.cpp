@@ -231,9 +231,9 @@ Task<void> tick(Client& client, int& alive, int& ticks) {
 }  // namespace
 
 TEST_CASE("a crash destroys the program's frames; a restart begins it anew", "[process][crash]") {
+  int alive = 0, ticks = 0;  // before the world, whose frames count down when it is destroyed
   SmallWorld world = one_node();
   ClientProcess& alice = world.client("alice");
-  int alive = 0, ticks = 0;
   alice.set_program([&alive, &ticks](Client& client) { return tick(client, alive, ticks); });
   world.faults({fault(FaultKind::crash, alice.id(), 3500ms, 10s)});
   world.run_until(3s);
@@ -248,9 +248,9 @@ TEST_CASE("a crash destroys the program's frames; a restart begins it anew", "[p
 }
 
 TEST_CASE("a crash while paused ends the pause with the life", "[process][crash][suspend]") {
+  int alive = 0, ticks = 0;  // before the world, whose frames count down when it is destroyed
   SmallWorld world = one_node();
   ClientProcess& alice = world.client("alice");
-  int alive = 0, ticks = 0;
   alice.set_program([&alive, &ticks](Client& client) { return tick(client, alive, ticks); });
   world.faults({fault(GENERATE(FaultKind::stop, FaultKind::suspend), alice.id(), 1500ms, 100s),
                 fault(FaultKind::crash, alice.id(), 5s, 5s)});
@@ -262,9 +262,9 @@ TEST_CASE("a crash while paused ends the pause with the life", "[process][crash]
 }
 
 TEST_CASE("a process that is stopped by its own restart runs nothing before it goes on", "[process][crash][stop]") {
+  int alive = 0, ticks = 0;  // before the world, whose frames count down when it is destroyed
   SmallWorld world = one_node();
   ClientProcess& alice = world.client("alice");
-  int alive = 0, ticks = 0;
   alice.set_program([&alive, &ticks](Client& client) { return tick(client, alive, ticks); });
   world.faults({fault(FaultKind::crash, alice.id(), 2s, 1s),
                 {.when = Trigger{.fact = FactKind::restarted},

@@ -475,7 +475,7 @@ inline Sample troubles() {
   const ProcessId alice = r.process("alice", Role::client), bob = r.process("bob", Role::client);
   const ProcessId carol = r.process("carol", Role::client), n1 = r.process("n1", Role::node);
   const Resource file = r.resource("file");
-  const auto ask = [&](Duration time, ProcessId who, Operation operation, std::uint64_t acquisition,
+  const auto ask = [&](Duration time, ProcessId who, Operation operation, std::uint32_t acquisition,
                        std::uint64_t token, Outcome outcome) {
     const Recorder::Exchange e{.client = who,
                                .server = n1,
@@ -550,7 +550,7 @@ inline Sample two_locks() {
   const ProcessId alice = r.process("alice", Role::client), bob = r.process("bob", Role::client);
   const ProcessId n1 = r.process("n1", Role::node);
   const Resource left = r.resource("left account"), right = r.resource("right account");
-  const auto take = [&](Duration time, ProcessId who, Resource lock, std::uint64_t acquisition, bool is_granted) {
+  const auto take = [&](Duration time, ProcessId who, Resource lock, std::uint32_t acquisition, bool is_granted) {
     const Recorder::Exchange e{.client = who,
                                .server = n1,
                                .operation = redis::op::set_nx_px,
@@ -597,7 +597,7 @@ inline Sample crowd(int clients = 20, int rounds = 60) {
   const ProcessId n1 = r.process("n1", Role::node), shop = r.process("shop", Role::store);
   const Resource stock = r.resource("stock"), bottles = r.resource("bottles");
   Duration now = 100ms;
-  std::uint64_t acquisition = 0;
+  std::uint32_t acquisition = 0;
   for (int round = 0; round < rounds; ++round) {
     const std::size_t winner = static_cast<std::size_t>(round) * 7 % buyers.size();
     const AcquisitionId mine(++acquisition);

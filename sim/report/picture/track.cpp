@@ -35,13 +35,13 @@ Track::Worst Track::worst(std::size_t from, std::size_t to) const {
   return {Weight::calm, from};
 }
 
-std::vector<Track> stack(const std::vector<Item>& items, std::size_t rows_max) {
+std::vector<Track> stack(const std::vector<Item>& items, std::size_t most_rows) {
   std::vector<Track> rows;
   for (const Item& item : items) {
     auto free = std::find_if(rows.begin(), rows.end(),
                              [&item](const Track& row) { return row.empty() || row.end() <= item.begin; });
     if (free == rows.end()) {
-      if (rows.size() < rows_max) rows.emplace_back();
+      if (rows.size() < most_rows) rows.emplace_back();
       free = rows.end() - 1;
       // Nothing of it would be left.
       const bool is_hidden = !free->empty() && item.end > item.begin && item.end <= free->end();

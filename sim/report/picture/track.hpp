@@ -46,7 +46,7 @@ class Track {
   std::vector<std::uint32_t> notable_, danger_;  // indexes of these
 };
 
-/// As many tracks as are needed so that no two items of one overlap; from `rows_max` on, the last one takes all.
-std::vector<Track> stack(const std::vector<Item>& items, std::size_t rows_max);
+/// As many tracks as are needed so that no two items of one overlap; from `most_rows` on, the last one takes all.
+std::vector<Track> stack(const std::vector<Item>& items, std::size_t most_rows);
 
 }  // namespace lockstep::picture
