@@ -25,6 +25,7 @@ endif()
 set(CMAKE_UNITY_BUILD_BATCH_SIZE 0 CACHE STRING "With CMAKE_UNITY_BUILD: so many sources are compiled as one; 0: a whole library")
 if(CMAKE_UNITY_BUILD AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   add_compile_options(-Wno-subobject-linkage)  # takes the sources of a unit for headers
+  add_compile_options(--param=ggc-min-heapsize=786432)  # in kB: no garbage collection while a unit is small
 endif()
 include(LockstepSanitize)
 

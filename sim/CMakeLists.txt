@@ -38,6 +38,9 @@ lockstep_library(exports OPTIMISE -Og PARTS report/exports LINKS lockstep::servi
 # The viewer walks this graph, of up to millions of facts, at a click.
 set_source_files_properties(report/exports/causality.cpp PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O2>)
 lockstep_library(picture OPTIMISE -O2 FOLDERS report/picture report/telling LINKS lockstep::story lockstep::exports)
+if(LOCKSTEP_SANITIZE)
+  target_compile_options(lockstep_picture PRIVATE -O1)  # also in an unoptimised build: the tests paint thousands of frames
+endif()
 
 # All other commands.
 lockstep_library(later_commands OPTIMISE -Og FOLDERS study/sweep study/matrix study/ranks PARTS program/later

@@ -81,7 +81,6 @@ if(LOCKSTEP_HAS_IMGUI)
   endif()
 endif()
 add_subdirectory(determinism)
-add_subdirectory(sanitized)
 
 # Runs whose outcome can be worked out on paper, and the table of docs/known-answers.md.
 file(GLOB sources CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/known_answers/*.cpp)

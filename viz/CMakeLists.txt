@@ -6,7 +6,7 @@ lockstep_library(viz_story OPTIMISE -O2 PARTS story LINKS lockstep::telling)
 lockstep_library(viz_lab OPTIMISE -Og PARTS lab LINKS lockstep::study lockstep::viz_story)
 
 if(LOCKSTEP_HAS_IMGUI)
-  lockstep_library(viz OPTIMISE -O2 PARTS shell panels headless LINKS lockstep::viz_lab imgui::imgui)
+  lockstep_library(viz OPTIMISE -O1 PARTS shell panels headless LINKS lockstep::viz_lab imgui::imgui)
 
   add_executable(lockstep-viz viz_main.cpp)
   target_link_libraries(lockstep-viz PRIVATE lockstep::viz lockstep::later_commands CLI11::CLI11)

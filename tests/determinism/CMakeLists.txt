@@ -7,7 +7,7 @@ if(NOT LOCKSTEP_SANITIZE)
   file(MAKE_DIRECTORY ${work})
   # It begins first (COST) and takes what the other tests leave of the processors (nice).
   add_test(NAME "determinism: the same digests from g++ and clang++, -O0 and -O3"
-           COMMAND nice -n 15 sh ${CMAKE_CURRENT_SOURCE_DIR}/compilers_test.sh $<TARGET_FILE:digests> ${PROJECT_SOURCE_DIR}
+           COMMAND nice -n 10 sh ${CMAKE_CURRENT_SOURCE_DIR}/compilers_test.sh $<TARGET_FILE:digests> ${PROJECT_SOURCE_DIR}
                    "${CMAKE_CXX_COMPILER_ID} ${CMAKE_BUILD_TYPE}"
            WORKING_DIRECTORY ${work})
   set_tests_properties("determinism: the same digests from g++ and clang++, -O0 and -O3" PROPERTIES

@@ -1,6 +1,9 @@
 # compilers_test.sh DIGESTS SOURCE BUILD: the whole catalogue has the same digests from g++ and clang++, at -O0
 # and -O3. DIGESTS is the program of the present build, which BUILD describes ("GNU Release"); it is compared with
 # one of each other kind, made below the working directory and kept for the next time.
+#
+# With LOCKSTEP_SANITIZERS=1 the build of clang++ -O0, which is the fastest to make, has AddressSanitizer and
+# UndefinedBehaviorSanitizer. Beside the catalogue it runs the tests of kernel and model, and a monkey at the viewer.
 set -eu
 digests=$1
 source_folder=$2
@@ -22,28 +25,50 @@ command -v ninja >/dev/null && generator=Ninja
 launcher=
 command -v ccache >/dev/null && launcher=-DCMAKE_CXX_COMPILER_LAUNCHER=ccache
 
-# compare COMPILER LEVEL
-compare() {
-  build=$1$2
+# build FOLDER COMPILER LEVEL SANITIZE JOBS TARGET...
+build() {
+  folder=$1 cxx=$2 flags=$3 sanitize=$4 jobs=$5
+  shift 5
   # shellcheck disable=SC2086 # an empty launcher is no argument
   if ! {
-    "$cmake" ${generator:+-G "$generator"} -S "$source_folder" -B "$build" -DCMAKE_CXX_COMPILER="$1" \
-      -DCMAKE_BUILD_TYPE= -DCMAKE_CXX_FLAGS="$2" -DCMAKE_UNITY_BUILD=ON -DLOCKSTEP_TESTS=ON \
-      -DLOCKSTEP_GUI=OFF -DLOCKSTEP_MPI=OFF $launcher &&
-      "$cmake" --build "$build" --target digests --parallel 1
-  } >"$build.log" 2>&1; then
-    tail -n 30 "$build.log" >&2
-    fail "no build with $1 $2"
+    "$cmake" ${generator:+-G "$generator"} -S "$source_folder" -B "$folder" -DCMAKE_CXX_COMPILER="$cxx" \
+      -DCMAKE_BUILD_TYPE= -DCMAKE_CXX_FLAGS="$flags" -DCMAKE_UNITY_BUILD=ON -DLOCKSTEP_TESTS=ON -DLOCKSTEP_MPI=OFF \
+      -DLOCKSTEP_SANITIZE="$sanitize" -DLOCKSTEP_GUI="$sanitize" $launcher &&
+      "$cmake" --build "$folder" --parallel "$jobs" --target "$@"
+  } >"$folder.log" 2>&1; then
+    tail -n 30 "$folder.log" >&2
+    fail "no build in $folder"
   fi
-  "$build/bin/digests" "$catalogue" >"$build.txt" || fail "$1 $2 could not run the catalogue"
-  if ! cmp -s own.txt "$build.txt"; then
-    diff own.txt "$build.txt" >&2 || true
-    fail "$1 $2 gives other digests than the present build ($own)"
-  fi
-  printf '%s %s: the same digests\n' "$1" "$2"
+}
+
+# compare FOLDER
+compare() {
+  "$1/bin/digests" "$catalogue" >"$1.txt" || fail "$1 could not run the catalogue"
+  diff own.txt "$1.txt" >&2 || fail "$1 gives other digests than the present build ($own)"
+  printf '%s: the same digests\n' "$1"
+}
+
+# plain COMPILER LEVEL
+plain() {
+  build "$1$2" "$1" "$2" OFF 1 digests
+  compare "$1$2"
+}
+
+sanitized() {
+  in=clang++-O0-sanitized
+  build "$in" clang++ -O0 ON 2 digests test-kernel test-model test-viz
+  "$in/bin/test-viz" '[monkey]' &
+  monkey=$!
+  compare "$in"
+  for tests in kernel model; do "$in/bin/test-$tests" || fail "test-$tests under the sanitizers"; done
+  wait "$monkey" || fail "the monkey at the viewer under the sanitizers"
 }
 
 started=
+if [ "${LOCKSTEP_SANITIZERS:-}" = 1 ]; then
+  sanitized &
+  started=$!
+fi
 for compiler in g++ clang++; do
   if ! command -v "$compiler" >/dev/null; then
     printf '%s is not installed: its digests are not compared\n' "$compiler"
@@ -56,7 +81,8 @@ for compiler in g++ clang++; do
         continue
         ;;
     esac
-    compare "$compiler" "$level" &
+    [ "${LOCKSTEP_SANITIZERS:-}:$compiler$level" != 1:clang++-O0 ] || continue
+    plain "$compiler" "$level" &
     started="$started $!"
   done
 done
