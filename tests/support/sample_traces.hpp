@@ -556,7 +556,7 @@ inline Sample two_locks() {
                                .operation = redis::op::set_nx_px,
                                .resource = lock,
                                .acquisition = AcquisitionId(acquisition),
-                               .token = alice_token + (acquisition << 48),
+                               .token = alice_token + (std::uint64_t{acquisition} << 48),
                                .value = ttl_10s_ms,
                                .outcome = is_granted ? Outcome::yes : Outcome::no};
     const Duration done = r.ask(time, e);
