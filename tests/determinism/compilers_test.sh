@@ -25,16 +25,16 @@ command -v ninja >/dev/null && generator=Ninja
 launcher=
 command -v ccache >/dev/null && launcher=-DCMAKE_CXX_COMPILER_LAUNCHER=ccache
 
-# build FOLDER COMPILER LEVEL SANITIZE JOBS TARGET...
+# build FOLDER COMPILER LEVEL SANITIZE NICENESS TARGET...
 build() {
-  folder=$1 cxx=$2 flags=$3 sanitize=$4 jobs=$5
+  folder=$1 cxx=$2 flags=$3 sanitize=$4 niceness=$5
   shift 5
   # shellcheck disable=SC2086 # an empty launcher is no argument
   if ! {
     "$cmake" ${generator:+-G "$generator"} -S "$source_folder" -B "$folder" -DCMAKE_CXX_COMPILER="$cxx" \
       -DCMAKE_BUILD_TYPE= -DCMAKE_CXX_FLAGS="$flags" -DCMAKE_UNITY_BUILD=ON -DLOCKSTEP_TESTS=ON -DLOCKSTEP_MPI=OFF \
       -DLOCKSTEP_SANITIZE="$sanitize" -DLOCKSTEP_GUI="$sanitize" $launcher &&
-      "$cmake" --build "$folder" --parallel "$jobs" --target "$@"
+      nice -n "$niceness" "$cmake" --build "$folder" --parallel 2 --target "$@"
   } >"$folder.log" 2>&1; then
     tail -n 30 "$folder.log" >&2
     fail "no build in $folder"
@@ -50,13 +50,14 @@ compare() {
 
 # plain COMPILER LEVEL
 plain() {
-  build "$1$2" "$1" "$2" OFF 1 digests
+  build "$1$2" "$1" "$2" OFF 9 digests
   compare "$1$2"
 }
 
+# Built before the others, which then keep the second processor busy while these tests run.
 sanitized() {
   in=clang++-O0-sanitized
-  build "$in" clang++ -O0 ON 2 digests test-kernel test-model test-viz
+  build "$in" clang++ -O0 ON 0 digests test-kernel test-model test-viz
   "$in/bin/test-viz" '[monkey]' &
   monkey=$!
   compare "$in"
