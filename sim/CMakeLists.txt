@@ -1,4 +1,16 @@
-# The libraries, from the bottom up. docs/performance.md says why each is optimised as it is.
+# The libraries. Ninja begins them in this order, so those that take longest come first. docs/performance.md says why
+# each is optimised as it is.
+
+# What a newcomer asks first: run, choose, check, list.
+lockstep_library(commands OPTIMISE -Og FOLDERS report study study/choose PARTS program
+                 LINKS lockstep::story $<BUILD_INTERFACE:CLI11::CLI11>)
+# Where the catalogue is: in the source tree that was built, or, once installed, beside the program.
+file(RELATIVE_PATH installed_catalogue "/${CMAKE_INSTALL_BINDIR}" "/${CMAKE_INSTALL_DATADIR}/lockstep/scenarios")
+target_compile_definitions(lockstep_commands
+  PUBLIC LOCKSTEP_VERSION="${PROJECT_VERSION}"
+  PRIVATE LOCKSTEP_SOURCE_CATALOGUE="${PROJECT_SOURCE_DIR}/scenarios" LOCKSTEP_INSTALLED_CATALOGUE="${installed_catalogue}")
+add_executable(lockstep-plain EXCLUDE_FROM_ALL program/plain_main.cpp)
+target_link_libraries(lockstep-plain PRIVATE lockstep::commands)
 
 # The simulated world, and the verdicts about a run of it.
 lockstep_library(core FOLDERS kernel trace model service lock check LINKS Boost::headers fmt::fmt)
@@ -21,17 +33,6 @@ lockstep_library(services OPTIMISE -O2 FOLDERS raft etcd zookeeper sql consul ch
 lockstep_library(format OPTIMISE -Og PARTS story/format
                  LINKS lockstep::algorithms lockstep::services nlohmann_json::nlohmann_json)
 lockstep_library(story OPTIMISE -O2 PARTS story LINKS lockstep::format Threads::Threads)
-
-# What a newcomer asks first: run, choose, check, list.
-lockstep_library(commands OPTIMISE -Og FOLDERS report study study/choose PARTS program
-                 LINKS lockstep::story $<BUILD_INTERFACE:CLI11::CLI11>)
-# Where the catalogue is: in the source tree that was built, or, once installed, beside the program.
-file(RELATIVE_PATH installed_catalogue "/${CMAKE_INSTALL_BINDIR}" "/${CMAKE_INSTALL_DATADIR}/lockstep/scenarios")
-target_compile_definitions(lockstep_commands
-  PUBLIC LOCKSTEP_VERSION="${PROJECT_VERSION}"
-  PRIVATE LOCKSTEP_SOURCE_CATALOGUE="${PROJECT_SOURCE_DIR}/scenarios" LOCKSTEP_INSTALLED_CATALOGUE="${installed_catalogue}")
-add_executable(lockstep-plain EXCLUDE_FROM_ALL program/plain_main.cpp)
-target_link_libraries(lockstep-plain PRIVATE lockstep::commands)
 
 # One run as files for other tools, as a picture, and in sentences. No window, no Dear ImGui.
 lockstep_library(exports OPTIMISE -Og PARTS report/exports LINKS lockstep::services nlohmann_json::nlohmann_json)
