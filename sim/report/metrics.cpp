@@ -59,7 +59,8 @@ std::int64_t percentile(const std::vector<std::int64_t>& sorted, std::int64_t pe
   return sorted[static_cast<std::size_t>(std::max<std::int64_t>(rank, 1) - 1)];
 }
 
-Metrics::Metrics(const Run& run, const Scenario& scenario) {
+Metrics::Metrics(const Run& run, const Scenario& scenario, std::vector<std::string> wanted)
+    : wanted_(std::move(wanted)) {
   add("simulated", run.trace.end().ns());
   add("events", static_cast<std::int64_t>(run.counters.events));
   add("messages", static_cast<std::int64_t>(run.counters.messages));
@@ -74,15 +75,18 @@ Metrics::Metrics(const Run& run, const Scenario& scenario) {
   add("refusals", count_of(FactKind::refused));
   add("releases", count_of(FactKind::release_started));
   add("extensions", count_of(FactKind::extended));
-  for (const std::string_view name : {"failovers", "elections", "dropped_values"}) add(std::string(name), count_own(run.trace, name));
+  for (const std::string_view name : {"failovers", "elections", "dropped_values"})
+    if (wants(name)) add(name, count_own(run.trace, name));
   add("evicted_keys", count_of(FactKind::key_evicted));
 
   count_violations(run);
   const std::int64_t jobs = count_of(FactKind::job_due);
-  for (const Check check : {Check::ran_twice, Check::never_ran}) {
-    const std::string name(name_of(check));
-    add_share("share." + name, value("violations." + name).value_or(0), jobs);
-  }
+  const auto found_by = [&](Check check) {
+    return std::count_if(run.violations.begin(), run.violations.end(),
+                         [&](const Violation& violation) { return violation.check == check; });
+  };
+  add_share("share.ran_twice", found_by(Check::ran_twice), jobs);
+  add_share("share.never_ran", found_by(Check::never_ran), jobs);
   measure_overlaps(run.history);
   measure_locks(run, scenario);
   measure_stores(run, scenario);
@@ -102,14 +106,21 @@ std::int64_t Metrics::count_own(const Trace& trace, std::string_view metric) {
   return count;
 }
 
-void Metrics::add(std::string name, std::int64_t value) {
-  index_.emplace(name, all_.size());
-  all_.push_back({.name = std::move(name), .value = value});
+bool Metrics::wants(std::string_view prefix) const {
+  for (const std::string& name : wanted_)
+    if (name[0] == prefix[0] && starts_with(name, prefix)) return true;
+  return wanted_.empty();
 }
 
-void Metrics::add_share(std::string name, std::int64_t part, std::int64_t whole) {
-  if (whole == 0) return;
-  add(std::move(name), static_cast<std::int64_t>(std::llround(1e9 * static_cast<double>(part) / static_cast<double>(whole))));
+void Metrics::add(std::string_view name, std::int64_t value) {
+  if (!wants(name)) return;
+  index_.emplace(name, all_.size());
+  all_.push_back({.name = std::string(name), .value = value});
+}
+
+void Metrics::add_share(std::string_view name, std::int64_t part, std::int64_t whole) {
+  if (whole == 0 || !wants(name)) return;
+  add(name, static_cast<std::int64_t>(std::llround(1e9 * static_cast<double>(part) / static_cast<double>(whole))));
   all_.back().is_share = true;
 }
 
@@ -161,7 +172,9 @@ void Metrics::count_violations(const Run& run) {
   add("violations", static_cast<std::int64_t>(run.violations.size()));
   if (first) add("first_violation.at", first->ns());
   if (last) add("last_violation.at", last->ns());
+  const bool wants_zeros = wants("violations.") || wants("longest.");
   for (std::size_t i = 0; i < check_count; ++i) {
+    if (!by_check[i].first && !wants_zeros) continue;
     const std::string name(name_of(static_cast<Check>(i)));
     add("violations." + name, by_check[i].count);
     add("longest." + name, by_check[i].longest.count());
@@ -191,7 +204,7 @@ void Metrics::measure_locks(const Run& run, const Scenario& scenario) {
     add("acquire_latency.p99", percentile(waits, 99));
     add("acquire_latency.max", waits.back());
   }
-  add("holders_max", holders_max(history));
+  if (wants("holders_max")) add("holders_max", holders_max(history));
   Duration inside{0};
   for (const Holding& holding : history.beliefs()) inside += holding.end - holding.begin;
   add("time_inside", inside.count());
@@ -200,6 +213,7 @@ void Metrics::measure_locks(const Run& run, const Scenario& scenario) {
     const TrueTime first = first_grant[i];
     if (first != TrueTime::max()) add("first_grant." + std::string(trace.name_of(ProcessId(i))), first.ns());
   }
+  if (!wants("stuck_at_end.")) return;
   // A client that was refused may still come back, but not for ever.
   std::map<Resource, Duration> stuck_at_end;
   const TrueTime end = history.end().at;
@@ -271,7 +285,7 @@ std::optional<std::int64_t> Metrics::value(std::string_view name) const {
 }
 
 std::optional<double> metric(const Run& run, const Scenario& scenario, std::string_view name) {
-  const std::optional<std::int64_t> value = Metrics(run, scenario).value(name);
+  const std::optional<std::int64_t> value = Metrics(run, scenario, {std::string(name)}).value(name);
   if (!value) return std::nullopt;
   return static_cast<double>(*value);
 }

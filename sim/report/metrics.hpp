@@ -52,7 +52,8 @@ struct Metric {
 
 class Metrics {
  public:
-  Metrics(const Run& run, const Scenario& scenario);
+  /// With names in `wanted`, any other number may be left out: making all of them takes as long as a short run.
+  Metrics(const Run& run, const Scenario& scenario, std::vector<std::string> wanted = {});
 
   /// Nothing when there is no such number, or none in this run (the first violation of a run without any).
   std::optional<std::int64_t> value(std::string_view name) const;
@@ -61,8 +62,10 @@ class Metrics {
   const std::vector<Metric>& all() const { return all_; }
 
  private:
-  void add(std::string name, std::int64_t value);
-  void add_share(std::string name, std::int64_t part, std::int64_t whole);
+  /// Whether a number is wanted whose name begins like this.
+  bool wants(std::string_view prefix) const;
+  void add(std::string_view name, std::int64_t value);
+  void add_share(std::string_view name, std::int64_t part, std::int64_t whole);
   static std::int64_t count_own(const Trace& trace, std::string_view metric);
   void count_violations(const Run& run);
   void measure_overlaps(const History& history);
@@ -70,6 +73,7 @@ class Metrics {
   void measure_stores(const Run& run, const Scenario& scenario);
   void measure_servers(const Run& run);
 
+  std::vector<std::string> wanted_;
   std::vector<Metric> all_;
   std::map<std::string, std::size_t, std::less<>> index_;
 };

@@ -42,7 +42,9 @@ std::vector<NumberQuestion> questions_of(const Scenario& scenario) {
 std::vector<FoundNumber> numbers_found(const std::vector<NumberQuestion>& questions, const Run& run, const Scenario& scenario) {
   std::vector<FoundNumber> found;
   if (questions.empty()) return found;
-  const Metrics metrics(run, scenario);
+  std::vector<std::string> names;
+  for (const NumberQuestion& question : questions) names.push_back(question.metric);
+  const Metrics metrics(run, scenario, std::move(names));
   for (const NumberQuestion& question : questions) {
     const std::optional<std::int64_t> value = metrics.value(question.metric);
     found.push_back({value, value && question.bound && holds(*question.bound, static_cast<double>(*value))});

@@ -58,13 +58,13 @@ Measure hit(Check check) {
 
 Measure number(std::string metric) {
   return [metric = std::move(metric)](const Run& run, const Scenario& scenario) {
-    return Reading{static_cast<double>(Metrics(run, scenario).value(metric).value_or(0))};
+    return Reading{static_cast<double>(Metrics(run, scenario, {metric}).value(metric).value_or(0))};
   };
 }
 
 Measure number_is(std::string metric, std::int64_t n) {
   return [metric = std::move(metric), n](const Run& run, const Scenario& scenario) {
-    return Reading{Metrics(run, scenario).value(metric) == n ? 1.0 : 0.0};
+    return Reading{Metrics(run, scenario, {metric}).value(metric) == n ? 1.0 : 0.0};
   };
 }
 

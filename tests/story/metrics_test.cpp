@@ -21,7 +21,9 @@ Run run_of(HistoryBuilder& story, const Bounds& bounds = {}) {
 }
 
 std::optional<std::int64_t> number(const Run& run, std::string_view name, const Scenario& scenario = {}) {
-  return Metrics(run, scenario).value(name);
+  const std::optional<std::int64_t> value = Metrics(run, scenario).value(name);
+  CHECK(Metrics(run, scenario, {std::string(name)}).value(name) == value);
+  return value;
 }
 
 Scenario with_store(std::string store, std::map<std::string, std::int64_t> registers) {
@@ -237,7 +239,7 @@ TEST_CASE("a counter that is sold below zero is oversold by its lowest value", "
   CHECK(number(run, "oversold.shop/price", scenario) == 0);
 }
 
-TEST_CASE("every number that a run has is one that scenarios may compare", "[metrics]") {
+TEST_CASE("every number that a run has is one that scenarios may compare, and a sweep may ask for", "[metrics]") {
   HistoryBuilder story;
   const ProcessId alice = story.client("alice");
   const Resource file = story.resource("file");
@@ -251,6 +253,7 @@ TEST_CASE("every number that a run has is one that scenarios may compare", "[met
   for (const Metric& metric : metrics.all()) {
     INFO(metric.name);
     CHECK(known_metric(metric.name, scenario).has_value());
+    CHECK(Metrics(run, scenario, {"events", metric.name}).value(metric.name) == metric.value);
   }
 }
 
