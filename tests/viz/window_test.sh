@@ -28,7 +28,7 @@ fail() {
 }
 
 # Without -noreset the server restarts whenever its last client leaves, and refuses a viewer that connects just then.
-Xvfb -noreset -displayfd 3 -screen 0 1600x1000x24 -nolisten tcp 3>display >/dev/null 2>&1 &
+Xvfb -noreset -fbdir . -displayfd 3 -screen 0 1600x1000x24 -nolisten tcp 3>display >/dev/null 2>&1 &
 server_pid=$!
 tries=0
 while [ ! -s display ]; do
@@ -77,6 +77,26 @@ sleep 5
 after=$(ticks)
 echo "idle: $((after - before)) ticks of a hundredth of a second in 5 s"
 [ $((after - before)) -le 25 ] || fail "it is busy while nothing happens"
+
+# A window that was hidden is drawn again, although its frame is the same. Xvfb keeps the screen in a file.
+is_drawn() { [ "$(tr -d '\0' <Xvfb_screen0 | wc -c)" -gt 1000000 ]; }
+is_black() { ! is_drawn; }
+await() {
+  tries=0
+  until "$1"; do
+    tries=$((tries + 1))
+    [ "$tries" -lt 100 ] || fail "$2"
+    sleep 0.1
+  done
+}
+xdotool mousemove 0 0 # beside the window, so that nothing in it lights up
+for _ in 1 2; do
+  xdotool windowunmap --sync "$window"
+  await is_black "the window cannot be hidden"
+  xdotool windowmap --sync "$window"
+  await is_drawn "the window stays black when it is shown again"
+done
+xdotool mousemove 700 500
 
 xdotool key ctrl+q
 tries=0

@@ -5,12 +5,15 @@
 #include <backends/imgui_impl_opengl3.h>
 
 #include <algorithm>
+#include <chrono>
 #include <cmath>
 #include <cstdlib>
 #include <filesystem>
 #include <fstream>
 #include <iostream>
 #include <memory>
+#include <string>
+#include <thread>
 
 #include "viz/headless/image.hpp"
 #include "viz/shell/errands.hpp"
@@ -48,6 +51,28 @@ bool is_first_visit() {
   return true;
 }
 
+/// Everything that decides the pixels of a frame, as bytes to compare. The one texture, of the fonts, never changes.
+std::string bytes_of(const ImDrawData& frame, Colour ground, int width, int height) {
+  std::string bytes;
+  const auto append = [&](const auto* values, int count = 1) {
+    if (count > 0) bytes.append(reinterpret_cast<const char*>(values), sizeof *values * static_cast<std::size_t>(count));
+  };
+  append(&ground);
+  append(&width);
+  append(&height);
+  append(&frame.DisplaySize);
+  for (int i = 0; i < frame.CmdListsCount; ++i) {
+    const ImDrawList& list = *frame.CmdLists[i];
+    append(list.VtxBuffer.Data, list.VtxBuffer.Size);
+    append(list.IdxBuffer.Data, list.IdxBuffer.Size);
+    for (const ImDrawCmd& command : list.CmdBuffer) {
+      append(&command.ClipRect);
+      append(&command.ElemCount);
+    }
+  }
+  return bytes;
+}
+
 /// Frames in a row that are drawn after something happened: ImGui needs a few to come to rest.
 constexpr int frames_after_event = 3;
 
@@ -77,6 +102,9 @@ class Window {
       glfwSetWindowUserPointer(window_, this);
       glfwSetDropCallback(window_, [](GLFWwindow* w, int count, const char** paths) {
         if (count > 0) static_cast<Window*>(glfwGetWindowUserPointer(w))->session_->open(paths[0]);
+      });
+      glfwSetWindowRefreshCallback(window_, [](GLFWwindow* w) {
+        static_cast<Window*>(glfwGetWindowUserPointer(w))->on_screen_.clear();
       });
       glfwSetKeyCallback(window_, [](GLFWwindow* w, int key, int, int what, int mods) {
         if (what == GLFW_RELEASE || key < 0) return;
@@ -184,6 +212,13 @@ class Window {
     app.frame(static_cast<float>(width), static_cast<float>(height), seconds);
     ImGui::Render();
     ground_ = Look(app.model.theme).ground;
+    // Without a graphics card a frame takes a tenth of a second, so one that is on the screen already is left out.
+    std::string frame = bytes_of(*ImGui::GetDrawData(), ground_, pixels_wide, pixels_high);
+    if (frame == on_screen_) {
+      std::this_thread::sleep_for(std::chrono::milliseconds(16));  // as swapping the buffers would wait for the screen
+      return;
+    }
+    on_screen_ = std::move(frame);
     render(ground_, pixels_wide, pixels_high);
     glfwSwapBuffers(window_);
   }
@@ -201,6 +236,7 @@ class Window {
   App* app_ = nullptr;
   Errands* session_ = nullptr;
   Colour ground_;
+  std::string on_screen_;  ///< bytes_of() the frame that is shown; empty when the window has lost it
 };
 
 }  // namespace
