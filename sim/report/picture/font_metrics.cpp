@@ -43,31 +43,26 @@ float FontMetrics::width(Face face, std::string_view text) const {
 std::string wrapped(std::string_view text, const FontMetrics& metrics, Face face, float wide) {
   if (metrics.width(face, text) <= wide && text.find('\n') == std::string_view::npos) return std::string(text);
   std::string out;
-  std::string line;
+  std::size_t line = 0;  // where the present line begins
   for (std::size_t at = 0; at < text.size();) {
     std::size_t end = std::min(text.find_first_of(" \n", at), text.size());
     if (end < text.size() && text[end] == ' ') {
       const std::size_t next = std::min(text.find_first_of(" \n", end + 1), text.size());
       if (is_unit(text.substr(end + 1, next - end - 1))) end = next;
     }
-    const std::string word(text.substr(at, end - at));
-    if (!line.empty() && metrics.width(face, line + word) > wide) {
-      while (!line.empty() && line.back() == ' ') line.pop_back();
-      out += line + '\n';
-      line.clear();
-    }
-    line += word;
-    if (end < text.size()) {
-      if (text[end] == '\n') {
-        out += line + '\n';
-        line.clear();
-      } else {
-        line += ' ';
-      }
+    if (at > line && metrics.width(face, text.substr(line, end - line)) > wide) {
+      const std::string_view full = text.substr(line, at - line);
+      out.append(full.substr(0, full.find_last_not_of(' ') + 1)) += '\n';
+      line = at;
     }
     at = end + 1;
+    if (end < text.size() && text[end] == '\n') {
+      out += text.substr(line, at - line);
+      line = at;
+    }
   }
-  return out + line;
+  out += text.substr(line);
+  return out;
 }
 
 }  // namespace lockstep::picture

@@ -52,7 +52,12 @@ constexpr std::size_t small_group = 8;
 }  // namespace
 
 std::string Painter::harm_words(std::size_t fact) const {
-  const std::string_view harm = harm_done_at(fact, in_.recording.run.violations);
+  // A run may have many thousands of violations. They are in order of time, and those of a write have its time.
+  const std::vector<Violation>& all = in_.recording.run.violations;
+  const TrueTime at = in_.recording.fact(fact).at;
+  const auto first = std::partition_point(all.begin(), all.end(), [&](const Violation& one) { return one.at < at; });
+  const auto last = std::partition_point(first, all.end(), [&](const Violation& one) { return one.at == at; });
+  const std::string_view harm = harm_done_at(fact, {first, last});
   return harm.empty() ? "" : fmt::format(", {}", harm);
 }
 
