@@ -1,6 +1,14 @@
 # The libraries. Ninja begins them in this order, so those that take longest come first. docs/performance.md says why
 # each is optimised as it is.
 
+# Precompiled headers can be shared only by libraries with the same flags, which those of a release build are not.
+if(CMAKE_UNITY_BUILD AND NOT CMAKE_BUILD_TYPE STREQUAL "Release" AND NOT CMAKE_CONFIGURATION_TYPES)
+  add_library(lockstep_headers OBJECT ${PROJECT_SOURCE_DIR}/cmake/precompiled.cpp)
+  target_include_directories(lockstep_headers PRIVATE ${PROJECT_SOURCE_DIR})
+  target_link_libraries(lockstep_headers PRIVATE Boost::headers fmt::fmt)
+  target_precompile_headers(lockstep_headers PRIVATE <fmt/format.h> <set> model/world.hpp)
+endif()
+
 # What a newcomer asks first: run, choose, check, list.
 lockstep_library(commands OPTIMISE -Og FOLDERS report study study/choose PARTS program
                  LINKS lockstep::story $<BUILD_INTERFACE:CLI11::CLI11>)
@@ -41,6 +49,7 @@ set_source_files_properties(report/exports/causality.cpp PROPERTIES COMPILE_OPTI
 lockstep_library(picture OPTIMISE -O2 FOLDERS report/picture report/telling LINKS lockstep::story lockstep::exports)
 if(LOCKSTEP_SANITIZE)
   target_compile_options(lockstep_picture PRIVATE -O1)  # also in an unoptimised build: the tests paint thousands of frames
+  set_target_properties(lockstep_picture PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
 endif()
 
 # All other commands.

@@ -8,7 +8,7 @@ add_compile_options($<$<CONFIG:Release>:-Og>)  # what they test is optimised, th
 include(Catch)
 
 # The headers that most tests need, compiled once for all.
-add_library(test_headers OBJECT support/precompiled.cpp)
+add_library(test_headers OBJECT ${PROJECT_SOURCE_DIR}/cmake/precompiled.cpp)
 target_link_libraries(test_headers PRIVATE lockstep::core Catch2::Catch2)
 target_precompile_headers(test_headers PRIVATE <catch2/catch_test_macros.hpp> <filesystem> <fstream>
                           ${PROJECT_SOURCE_DIR}/sim/model/world.hpp)
