@@ -5,7 +5,7 @@
 namespace lockstep::redis {
 namespace {
 
-std::string quoted(std::string_view text) {
+std::string in_quotes(std::string_view text) {
   std::string out = "\"";
   for (const char c : text) {
     const auto byte = static_cast<unsigned char>(c);
@@ -62,7 +62,7 @@ std::string to_text(const RespReply& reply) {
     case RespReply::Type::integer:
       return fmt::format("(integer) {}", reply.number);
     case RespReply::Type::bulk:
-      return quoted(reply.text);
+      return in_quotes(reply.text);
     case RespReply::Type::nil:
       return "(nil)";
     case RespReply::Type::nil_array:
