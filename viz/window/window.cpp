@@ -212,7 +212,7 @@ class Window {
     app.frame(static_cast<float>(width), static_cast<float>(height), seconds);
     ImGui::Render();
     ground_ = Look(app.model.theme).ground;
-    // Without a graphics card a frame takes a tenth of a second, so one that is on the screen already is left out.
+    // Without a graphics card a frame is costly to draw, so one that is on the screen already is left out.
     std::string frame = bytes_of(*ImGui::GetDrawData(), ground_, pixels_wide, pixels_high);
     if (frame == on_screen_) {
       std::this_thread::sleep_for(std::chrono::milliseconds(16));  // as swapping the buffers would wait for the screen
