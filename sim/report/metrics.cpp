@@ -106,6 +106,7 @@ std::int64_t Metrics::count_own(const Trace& trace, std::string_view metric) {
   return count;
 }
 
+/// Called for every number of every run of a sweep, so the first letter is compared before the rest.
 bool Metrics::wants(std::string_view prefix) const {
   for (const std::string& name : wanted_)
     if (name[0] == prefix[0] && starts_with(name, prefix)) return true;
