@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "sim/lock/lock.hpp"
+#include "sim/lock/loss_signal.hpp"
 #include "sim/lock/options.hpp"
 #include "sim/lock/page.hpp"
 #include "sim/service/settings.hpp"
@@ -42,6 +43,11 @@ struct Algorithm {
 
   std::vector<Setting> rows = {};  ///< follows from `options`
   ObjectSettings settings = {};    ///< these rows: what can be set in its LockOptions
+
+  std::string_view version = {};  ///< of the library that it models; empty: it is a published recipe
+  LossSignal loss_signal = LossSignal::watchable;
+  /// What a program watches, in the library's terms; empty: the result of a renewal, so nothing without one.
+  std::string_view loss_signal_name = {};
 
   bool uses(std::string_view option) const;
 };
