@@ -2,7 +2,7 @@
 //
 // A row binds a key of a JSON object to a member of a struct and says in a sentence what it means. Its unit is that of
 // the member's type, its default is what a default-constructed struct has. Reading with all its messages, writing, the
-// JSON Schema, the line on the page that `lockstep run FILE` prints and the table in docs/scenario-reference.md follow
+// JSON Schema, the line on the page that `lockstep run FILE` prints and the table in docs/reference/scenario.md follow
 // from the row:
 //
 //   struct LeaseOptions {

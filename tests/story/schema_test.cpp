@@ -85,9 +85,9 @@ TEST_CASE("the schema completes what the program knows", "[schema]") {
 }
 
 TEST_CASE("the reference documentation lists every key, fault, step, distribution and metric", "[schema][docs]") {
-  const std::string docs = text_of_file(repository_directory() + "/docs/scenario-reference.md");
+  const std::string docs = text_of_file(repository_directory() + "/docs/reference/scenario.md");
   REQUIRE_FALSE(docs.empty());
-  // When it is not: build/bin/lockstep schema --reference docs/scenario-reference.md
+  // When it is not: build/bin/lockstep schema --reference docs/reference/scenario.md
   CHECK(docs == with_tables(docs));
   for (const ObjectSettings* object : all_objects()) {
     for (const Setting* key : keys_of(*object)) {
@@ -106,7 +106,7 @@ TEST_CASE("the reference documentation lists every key, fault, step, distributio
 }
 
 TEST_CASE("every example of the reference documentation is read without a problem", "[schema][docs]") {
-  const std::string docs = text_of_file(repository_directory() + "/docs/scenario-reference.md");
+  const std::string docs = text_of_file(repository_directory() + "/docs/reference/scenario.md");
   std::size_t examples = 0;
   for (std::size_t at = docs.find("```json\n"); at != std::string::npos; at = docs.find("```json\n", at)) {
     at += 8;

@@ -11,9 +11,9 @@ namespace {
 constexpr const char* introduction =
     "# The commands of a simulated Redis node\n"
     "\n"
-    "Printed from the command table (`redis-conformance --commands > docs/redis-commands.md`), and held to it by a "
+    "Printed from the command table (`redis-conformance --commands > docs/reference/redis-commands.md`), and held to it by a "
     "test. These are\n"
-    "the commands of the argv door; [model.md](model.md) lists those that also have a typed request. Those that "
+    "the commands of the argv door; [redis.md](../model/redis.md) lists those that also have a typed request. Those that "
     "are *not modelled*\n"
     "are known with their arguments and flags, and answer with an error that says so.\n"
     "\n"

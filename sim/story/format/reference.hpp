@@ -1,4 +1,4 @@
-// The tables of docs/scenario-reference.md, which say what the rows of all settings say.
+// The tables of docs/reference/scenario.md, which say what the rows of all settings say.
 #pragma once
 
 #include <string>

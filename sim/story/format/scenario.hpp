@@ -1,5 +1,5 @@
 // A scenario as plain data: what a scenario file says after reading and validation, names not yet resolved.
-// docs/scenario-reference.md explains every key; reader.cpp fills this; build.cpp makes a world of it.
+// docs/reference/scenario.md explains every key; reader.cpp fills this; build.cpp makes a world of it.
 #pragma once
 
 #include <algorithm>
