@@ -1,22 +1,34 @@
-# What the README, docs/sweeps.md and docs/which-lock-breaks.md show as the program's output is what it prints.
+# Output that the documentation shows as Markdown is what the programs print: the README's answer, the matrix and the
+# viewer's keys. LOCKSTEP_UPDATE_DOCS=1 rewrites it. Output in code blocks is the subject of doc_examples_test.sh.
 . "$(dirname "$0")/support.sh"
+. "$here/docs_support.sh"
 case "${CXXFLAGS:-}" in *sanitize*) exit 77 ;; esac # thousands of runs of two minutes each
 
+# paragraph PAGE PATTERN: from its first line that matches to the next empty one, the page has the text of ./out.
+paragraph() {
+  awk -v pattern="$2" '
+    !found && $0 ~ pattern { found = skip = 1; while ((getline line <"out") > 0) print line }
+    $0 == "" { skip = 0 }
+    !skip
+    END { exit !found }' "$source_folder/$1" >rendered || fail "expected in $1: $2"
+  settle "$1" rendered
+}
+
+# table PAGE MARK COMMAND...
+table() {
+  page=$1
+  mark="<!-- $2 -->"
+  shift 2
+  echo "$mark" >out
+  "$@" >>out
+  paragraph "$page" "$mark"
+}
+
 says "$source_folder/README.md" "./lockstep choose --ttl 30s --takes 2s..40s --jobs 20/min"
-sed -n 's/^> //p' "$source_folder/README.md" | tr '\n' ' ' >answer
-"$lockstep" choose --ttl 30s --takes 2s..40s --jobs 20/min >out
-sed '/^$/Q' out | tr '\n' ' ' | cmp - answer || fail "the README quotes another answer than this: $(head -5 out)"
+"$lockstep" choose --ttl 30s --takes 2s..40s --jobs 20/min >report
+sed '/^$/Q; s/^/> /' report >out
+answer_in() { sed -n 's/^> //p' "$1" | tr '\n' ' '; } # however it is wrapped
+[ "$(answer_in out)" = "$(answer_in "$source_folder/README.md")" ] || paragraph README.md '^> '
 
-sed -n '/^## A question from practice/,/^## First sweep/p' "$source_folder/docs/sweeps.md" >page
-says page "./lockstep sweep gc-pauses"
-"$lockstep" sweep gc-pauses >out
-"$lockstep" compare gc-pauses --with '/algorithm/fencing=true; /storage/checks_fencing_token=true' >>out
-awk '/^```/ { inside = !inside; next } inside && $0 != "..."' page >shown
-[ "$(wc -l <shown)" -ge 10 ] || fail "expected some lines of output in docs/sweeps.md"
-while IFS= read -r line; do
-  grep -qxF -- "$line" out || fail "docs/sweeps.md shows a line that the program does not print: $line"
-done <shown
-
-sed -n '/<!-- matrix -->/,/^$/p' "$source_folder/docs/which-lock-breaks.md" | sed '1d;$d' >page
-"$lockstep" matrix --markdown >out
-cmp page out || fail "docs/which-lock-breaks.md has another table than ./lockstep matrix --markdown"
+table docs/which-lock-breaks.md matrix "$lockstep" matrix --markdown
+if [ -x "$lockstep-viz" ]; then table docs/reference/viewer-keys.md keys "$lockstep-viz" --key-table; fi

@@ -1,0 +1,35 @@
+# Relative links and anchors in the documentation resolve, and every page is linked from another.
+. "$(dirname "$0")/support.sh"
+. "$here/docs_support.sh"
+
+prose() { awk '/^```/ { code = !code; next } !code' "$1"; }
+
+# As GitHub derives them from headings.
+anchors() {
+  prose "$1" | awk 'sub(/^#+ /, "") {
+    name = tolower($0); gsub(/[^a-z0-9 _-]/, "", name); gsub(/ /, "-", name)
+    earlier = seen[name]++
+    print name (earlier ? "-" earlier : "")
+  }'
+}
+
+echo README.md >linked
+for page in $(pages); do
+  prose "$source_folder/$page" | grep -o '\]([^) ]*)' | sed 's/^..//; s/.$//' | while IFS= read -r link; do
+    case $link in
+      *://* | mailto:*) continue ;;
+      '#'*) target=$source_folder/$page ;;
+      *)
+        target=$(dirname "$source_folder/$page")/${link%%#*}
+        realpath -m --relative-to="$source_folder" "$target" >>linked
+        ;;
+    esac
+    if [ ! -e "$target" ]; then
+      echo "$page: no such file: $link"
+    elif [ "${link#*#}" != "$link" ] && ! anchors "$target" | grep -qxF -- "${link#*#}"; then
+      echo "$page: no such heading: $link"
+    fi
+  done
+done >problems
+pages | grep -vxFf linked | sed 's/$/: no page links to it/' >>problems
+is_empty problems
