@@ -39,7 +39,9 @@ lockstep_library(services OPTIMISE -O2 FOLDERS raft etcd zookeeper sql consul ch
 
 # A file becomes a scenario; a scenario becomes a world, and a world a run.
 lockstep_library(format OPTIMISE -Og PARTS story/format
-                 LINKS lockstep::algorithms lockstep::services nlohmann_json::nlohmann_json)
+                 LINKS lockstep::algorithms lockstep::services lockstep::measurements nlohmann_json::nlohmann_json)
+# The formats of measurement files, which have up to a million rows. This library and the one above call each other.
+lockstep_library(measurements OPTIMISE -O1 PARTS story/format/measurements LINKS lockstep::format Libcsv::Libcsv)
 lockstep_library(story OPTIMISE -O2 PARTS story LINKS lockstep::format Threads::Threads)
 
 # One run as files for other tools, as a picture, and in sentences. No window, no Dear ImGui.

@@ -34,6 +34,13 @@ double normal_share_below(double x) {
   return low;
 }
 
+/// The midpoint rule, with steps that shrink towards the tail.
+Duration mean_of_bounded(const Distribution& distribution) {
+  double sum = 0;
+  for (double tail = 1; tail > 1e-12; tail *= 0.96) sum += 0.04 * tail * ns_of(distribution.quantile(1 - 0.98 * tail));
+  return rounded(sum);
+}
+
 }  // namespace
 
 Distribution Distribution::constant(Duration value) {
@@ -112,11 +119,16 @@ Distribution Distribution::percentiles(std::vector<Percentile> given) {
   SIM_ASSERT(given.size() >= 2, "one percentile alone does not say how far the values lie apart");
   Curve curve;
   for (std::size_t i = 1; i < given.size(); ++i) {
+    // Percent 100 is a maximum. It is reached a hundred times more rarely than the percentile before it, at p99.9 at
+    // the earliest, and caps every draw.
+    const bool is_maximum = given[i].percent == 100;
+    if (is_maximum && i > 1 && given[i].value == given[i - 1].value) break;
+    const double percent = is_maximum ? std::max(99.9, 100 - (100 - given[i - 1].percent) / 100) : given[i].percent;
     SIM_ASSERT(given[i - 1].percent < given[i].percent && given[i - 1].value < given[i].value &&
                    given[i - 1].value > Duration(0),
                "percentiles grow");
     const double from = math::normal_quantile(given[i - 1].percent / 100);
-    const double to = math::normal_quantile(given[i].percent / 100);
+    const double to = math::normal_quantile(percent / 100);
     const double low = math::log(ns_of(given[i - 1].value)), high = math::log(ns_of(given[i].value));
     const double slope = (high - low) / (to - from);
     curve.lines.push_back({to, low - slope * from, slope});
@@ -125,6 +137,7 @@ Distribution Distribution::percentiles(std::vector<Percentile> given) {
   curve.given = std::move(given);
   Distribution d;
   d.kind_ = Family::percentiles;
+  if (curve.given.back().percent == 100) d.max_ = curve.given.back().value;
   d.curve_ = std::make_shared<const Curve>(std::move(curve));
   d.base_ = d.quantile(0.5);
   return d;
@@ -149,7 +162,8 @@ Duration Distribution::quantile(double u) const {
       const double z = math::normal_quantile(std::min(std::max(u, 1e-12), 1.0 - 1e-12));
       auto line = curve_->lines.begin();
       while (z > line->until) ++line;
-      return rounded(math::exp(line->at_zero + line->slope * z));
+      const Duration value = rounded(math::exp(line->at_zero + line->slope * z));
+      return max_ > Duration(0) ? std::min(value, max_) : value;
     }
     case Family::normal: {
       if (scale_ns_ == 0) return std::clamp(base_, min_, max_);
@@ -190,6 +204,7 @@ Duration Distribution::expected() const {
     case Family::lognormal:
       return rounded(ns_of(base_) * math::exp(0.5 * scale_ns_ * scale_ns_));
     case Family::percentiles: {
+      if (max_ > Duration(0)) return mean_of_bounded(*this);
       // Of each piece, the part of its lognormal's mean that comes from there.
       double sum = 0, before = 0;
       for (const Curve::Line& line : curve_->lines) {

@@ -151,6 +151,7 @@ ReadResult read_values(const Json& json, std::string file, std::string base_dire
     root.finish();
     check_rules(at, reading);
   }
+  scenario.notes.sentences.assign(reading.notes.begin(), reading.notes.end());
   if (problems.empty()) return {std::move(scenario), {}};
   sort_problems(json, problems.kept());
   return {std::nullopt, problems.take()};

@@ -1,10 +1,10 @@
-// Distributions: a duration, percentiles, or an object with one key; measured values from a CSV file beside the scenario.
+// Distributions: a duration, percentiles, or an object with one key; measured values from a file beside the scenario.
 #include <algorithm>
-#include <cstdio>
 #include <filesystem>
 #include <system_error>
 
 #include "sim/story/format/limits.hpp"
+#include "sim/story/format/measurements.hpp"
 #include "sim/story/format/reader_parts.hpp"
 #include "sim/story/format/suggestion.hpp"
 #include "sim/story/format/units.hpp"
@@ -96,8 +96,9 @@ std::optional<Distribution> read_percentiles(const JsonCursor& at) {
   const auto members = at.members();
   for (const JsonCursor::Member& member : *members) {
     const std::size_t before = at.problems().count();
-    const auto percent = means_percentile(member.key) ? parse_percentile(member.key) : std::nullopt;
-    if (!means_percentile(member.key)) {
+    const bool is_maximum = member.key == "max" || member.key == "p100";
+    const auto percent = is_maximum ? std::optional(100.0) : parse_percentile(member.key);
+    if (!is_maximum && !means_percentile(member.key)) {
       member.value.complain("is no percentile, as the other keys here are");
     } else if (!percent) {
       at.problems().add({member.value.pointer(), "a percentile between p0 and p100, such as \"p99.9\"",
@@ -126,7 +127,8 @@ std::optional<Distribution> read_percentiles(const JsonCursor& at) {
         point.at.complain("is " + before + " once more");
         return std::nullopt;
       }
-      if (point.value <= last.value) {
+      const bool only_caps = given.size() > 1 && point.percent == 100 && point.value == last.value;
+      if (point.value <= last.value && !only_caps) {
         point.at.expected("more than " + before + " (" + format_duration(last.value) + ")");
         return std::nullopt;
       }
@@ -205,8 +207,8 @@ std::optional<Distribution> read_pareto(const JsonCursor& at) {
 
 // --- measured values ---
 
-/// The text of the file, or nothing after a problem at `at`.
-std::optional<std::string> read_measurements(const JsonCursor& at, const std::string& file,
+/// The path of the file, or nothing after a problem at `at`.
+std::optional<std::string> measurements_path(const JsonCursor& at, const std::string& file,
                                              const std::string& directory) {
   // Only beside the scenario or below: a scenario from a stranger must not read whatever it likes.
   const std::filesystem::path relative(file);
@@ -226,103 +228,24 @@ std::optional<std::string> read_measurements(const JsonCursor& at, const std::st
                                                                                         : ", which does not exist"));
     return std::nullopt;
   }
-  const std::uintmax_t size = std::filesystem::file_size(path, error);
-  if (error || size > limits::csv_bytes) {
-    at.expected("a CSV file of at most " + std::to_string(limits::csv_bytes >> 20) + " MiB",
-                describe(at.value()) + " of " + std::to_string(size) + " bytes");
-    return std::nullopt;
-  }
-  std::FILE* input = std::fopen(path.c_str(), "rb");
-  if (input == nullptr) {
-    at.expected("a CSV file", describe(at.value()) + ", which cannot be read");
-    return std::nullopt;
-  }
-  std::string text(limits::csv_bytes, '\0');
-  text.resize(std::fread(text.data(), 1, text.size(), input));
-  std::fclose(input);
-  return text;
+  return path.string();
 }
 
-/// The cells of one line, without surrounding blanks and quotes.
-std::vector<std::string> cells_of(std::string_view line, char separator) {
-  std::vector<std::string> result;
-  for (;;) {
-    const std::size_t end = line.find(separator);
-    std::string_view cell = line.substr(0, end);
-    const auto strip = [](char c) { return c == ' ' || c == '\t' || c == '\r' || c == '"'; };
-    while (!cell.empty() && strip(cell.front())) cell.remove_prefix(1);
-    while (!cell.empty() && strip(cell.back())) cell.remove_suffix(1);
-    result.emplace_back(cell);
-    if (end == std::string_view::npos) return result;
-    line.remove_prefix(end + 1);
+MeasurementOptions read_measurement_options(ObjectCursor& object) {
+  MeasurementOptions options;
+  if (const auto at = object.take("unit"); at && one_of(*at, "a unit", {"ns", "us", "ms", "s", "min", "h"})) {
+    options.unit = unit_named(at->value().get_ref<const std::string&>());
   }
-}
-
-std::optional<Distribution> parse_measurements(const JsonCursor& at, const std::optional<JsonCursor>& column_at,
-                                               std::string_view text, Duration unit) {
-  std::optional<std::size_t> column;
-  std::string title;
-  if (!column_at) {
-    column = 0;
-  } else if (column_at->is_text()) {
-    title = column_at->value().get<std::string>();
-  } else {
-    const auto number = column_at->natural(1, 10'000);
-    if (!number) return std::nullopt;
-    column = static_cast<std::size_t>(*number - 1);
-  }
-  if (text.substr(0, 3) == "\xEF\xBB\xBF") text.remove_prefix(3);
-  std::vector<Duration> values;
-  char separator = 0;
-  bool first = true;
-  std::size_t line_number = 0;
-  const auto wrong = [&](const std::string& expected, const std::string& found) {
-    at.expected(expected + " in line " + std::to_string(line_number) + " of the file", found);
-    return std::nullopt;
-  };
-  while (!text.empty()) {
-    const std::size_t end = text.find('\n');
-    const std::string_view line = text.substr(0, end);
-    text.remove_prefix(end == std::string_view::npos ? text.size() : end + 1);
-    ++line_number;
-    if (line.find_first_not_of(" \t\r") == std::string_view::npos || line.front() == '#') continue;
-    if (separator == 0) {
-      separator = line.find(';') != std::string_view::npos    ? ';'
-                  : line.find('\t') != std::string_view::npos ? '\t'
-                                                              : ',';
+  if (const auto at = object.take("column")) {
+    if (at->is_text()) {
+      options.column = at->value().get<std::string>();
+    } else {
+      options.column_number = static_cast<std::size_t>(at->natural(1, 10'000).value_or(0));
     }
-    const std::vector<std::string> cells = cells_of(line, separator);
-    if (first) {
-      first = false;
-      if (!column) {
-        for (std::size_t i = 0; i < cells.size() && !column; ++i) {
-          if (cells[i] == title) column = i;
-        }
-        if (!column) {
-          column_at->expected("a column of the file (" + list_of(cells) + ")", quote(title),
-                              suggest(title, cells).value_or(""));
-          return std::nullopt;
-        }
-        continue;
-      }
-      // A first line that is no number is the titles.
-      if (*column < cells.size() && !parse_measured(cells[*column], unit)) continue;
-    }
-    if (*column >= cells.size()) return wrong("a column " + std::to_string(*column + 1), std::to_string(cells.size()));
-    const auto value = parse_measured(cells[*column], unit);
-    if (!value) return wrong("a number", quote(cells[*column]));
-    if (*value < Duration(0)) return wrong("a number that is not negative", quote(cells[*column]));
-    if (values.size() == limits::empirical_values) {
-      at.expected("at most " + std::to_string(limits::empirical_values) + " values in the file", "more");
-      return std::nullopt;
-    }
-    values.push_back(*value);
   }
-  if (values.empty()) {
-    at.expected("at least one value in the file", "none");
-    return std::nullopt;
-  }
-  return Distribution::empirical(std::move(values));
+  if (const auto at = object.take("decimal")) options.decimal_mark = at->word({".", ","}) == std::size_t{1} ? ',' : '.';
+  options.prefers_first_column = options.unit.has_value();  // stored scenarios rely on it, and all of them have a unit
+  return options;
 }
 
 std::optional<Distribution> read_empirical(const JsonCursor& at, const Reading& reading) {
@@ -342,20 +265,22 @@ std::optional<Distribution> read_empirical(const JsonCursor& at, const Reading& 
     }
     return Distribution::empirical(std::move(values));
   }
-  ObjectCursor object(at, ObjectKind::empirical, "an array of durations, or an object with \"file\" and \"unit\"");
+  ObjectCursor object(at, ObjectKind::empirical, "an array of durations, or an object with \"file\"");
   if (!object) return std::nullopt;
   const auto file_at = need(object, "file", "the name of a CSV file");
-  const auto unit_at = need(object, "unit", "the unit of the numbers in the file (ns, us, ms, s, min, h)");
-  const auto column_at = object.take("column");
+  const std::size_t before = at.problems().count();
+  const MeasurementOptions options = read_measurement_options(object);
   const auto file = file_at ? file_at->text("the name of a CSV file") : std::nullopt;
-  std::optional<Duration> unit;
-  if (unit_at && one_of(*unit_at, "a unit", {"ns", "us", "ms", "s", "min", "h"})) {
-    unit = unit_named(unit_at->value().get_ref<const std::string&>());
+  const auto path = file ? measurements_path(*file_at, *file, reading.base_directory) : std::nullopt;
+  if (!path || at.problems().count() != before) return std::nullopt;
+  MeasurementsResult result = read_measurements_file(*path, options);
+  for (Problem& problem : result.problems) {
+    problem.pointer = object.pointer_of(problem.pointer.empty() ? "file" : problem.pointer);
+    at.problems().add(std::move(problem));
   }
-  if (!file) return std::nullopt;
-  const auto text = read_measurements(*file_at, *file, reading.base_directory);
-  if (!text || !unit) return std::nullopt;
-  return parse_measurements(*file_at, column_at, *text, *unit);
+  if (!result.measurements) return std::nullopt;
+  reading.notes.insert(result.measurements->summary);
+  return result.measurements->distribution;
 }
 
 }  // namespace

@@ -41,6 +41,7 @@ struct Reading {
   Json common_algorithm = Json::object();  ///< what the file says of it
   Demands demands;                               ///< what the lock service is asked for
   bool reads_stores = true;                      ///< false when the stores could not be read: names are not judged then
+  mutable std::set<std::string> notes;           ///< for Scenario::notes; an output, like `problems`
 };
 
 // reader_distribution.cpp

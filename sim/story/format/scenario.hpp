@@ -245,6 +245,14 @@ struct Expectations {
   friend bool operator==(const Expectations&, const Expectations&) = default;
 };
 
+/// What the reader understood of the files that a scenario names. It does not affect a run, so it never makes two
+/// scenarios differ.
+struct ReaderNotes {
+  std::vector<std::string> sentences;
+
+  friend bool operator==(const ReaderNotes&, const ReaderNotes&) { return true; }
+};
+
 struct Scenario : Deployment {
   std::string file;  ///< where it came from; the stem is its name
   std::string name;
@@ -263,6 +271,7 @@ struct Scenario : Deployment {
   Bounds bounds;
   Expectations expect;
   std::vector<Choice> choices;  ///< recorded answers
+  ReaderNotes notes;
 
   /// The lock as this client has it.
   const LockOptions& algorithm_of(const ClientSpec& client) const {

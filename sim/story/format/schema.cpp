@@ -355,7 +355,7 @@ Json scenario_schema() {
       {"description", "Two percentiles or more, such as {\"median\": \"50ms\", \"p99.9\": \"5s\"}"},
       {"type", "object"},
       {"properties", {{"median", {{"description", "half of the values are below"}, {"$ref", "#/$defs/duration"}}}}},
-      {"patternProperties", {{"^p[0-9]{1,2}(\\.[0-9]+)?$", refer_to("duration")}}},
+      {"patternProperties", {{"^(p[0-9]{1,2}(\\.[0-9]+)?|p100|max)$", refer_to("duration")}}},
       {"additionalProperties", false},
       {"minProperties", 2}};
   definitions["step"] = step_schema();

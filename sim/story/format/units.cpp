@@ -256,7 +256,9 @@ std::optional<double> parse_percentile(std::string_view name) {
   return percent < 100 ? std::optional(percent) : std::nullopt;
 }
 
-std::string name_of_percentile(double percent) { return percent == 50 ? "median" : fmt::format("p{}", percent); }
+std::string name_of_percentile(double percent) {
+  return percent == 50 ? "median" : percent == 100 ? "max" : fmt::format("p{}", percent);
+}
 
 std::optional<Duration> parse_measured(std::string_view text, Duration unit) {
   std::string_view rest = trimmed(text);

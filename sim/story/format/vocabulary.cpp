@@ -248,9 +248,10 @@ constexpr Setting pareto_keys[] = {
     {"alpha", Shape::number, "", "the share of values above x is (min/x)^alpha; required"},
 };
 constexpr Setting empirical_keys[] = {
-    {"file", Shape::text, "", "a CSV file, relative to the scenario's folder; required"},
-    {"unit", Shape::unit, "", "the unit of its numbers; required"},
-    {"column", Shape::column, "1", "which column: its number, the first is 1, or its title in the first line"},
+    {"file", Shape::text, "", "a CSV or TSV file, JVM GC log or Prometheus histogram, relative to the scenario's folder; required"},
+    {"unit", Shape::unit, "", "the unit of numbers that have none; without it, the header must name one"},
+    {"column", Shape::column, "", "a column's header or number (the first is 1), or a histogram's name and labels"},
+    {"decimal", Shape::text, "", "the decimal mark, \".\" or \",\", where the numbers leave it open"},
 };
 
 constexpr ObjectSettings documents(std::string_view name, std::string_view text, std::span<const Setting> rows) {

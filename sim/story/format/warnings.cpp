@@ -7,7 +7,7 @@
 namespace lockstep {
 
 std::vector<std::string> warnings_of(const Scenario& scenario) {
-  std::vector<std::string> warnings;
+  std::vector<std::string> warnings = scenario.notes.sentences;
   const LockOptions& lock = scenario.algorithm;
   if (lock.extension && lock.extension->every >= lock.ttl)
     warnings.push_back(fmt::format("The lease lasts {} and is renewed every {}: each renewal comes too late.",

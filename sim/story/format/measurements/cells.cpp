@@ -1,0 +1,86 @@
+#include "sim/story/format/measurements/cells.hpp"
+
+#include <algorithm>
+
+#include "sim/kernel/ascii.hpp"
+#include "sim/story/format/scanning.hpp"
+#include "sim/story/format/typed_values.hpp"
+#include "sim/story/format/units.hpp"
+
+namespace lockstep::measuring {
+
+using namespace scanning;
+
+std::optional<CellValue> parse_cell(std::string_view cell, char decimal_mark, Duration unit) {
+  if (decimal_mark == '.') {
+    if (const auto value = parse_measured(cell, unit)) return CellValue{*value};
+  }
+  take_while(cell, "'=\"+");  // spreadsheets mark a number kept as text with ' or ="
+  const std::string_view group_mark = decimal_mark == '.' ? "," : ".";
+  const int sign = skip(cell, "-") ? -1 : 1;
+  std::string text(take_while(cell, digits));
+  if (!text.empty() && text.size() <= 3 && text[0] != '0') {
+    for (auto rest = cell; skip(rest, group_mark) || skip(rest, " ") || skip(rest, "'") || skip(rest, "\xE2\x80\x99");
+         cell = rest) {
+      const std::string_view group = take_while(rest, digits);
+      if (group.size() != 3) break;
+      text += group;
+    }
+  }
+  if (decimal_mark == ',' && contains(cell, ".")) return std::nullopt;
+  if (cell != ".") text += cell;
+  if (decimal_mark == ',' && !contains(text, ", ")) std::replace(text.begin(), text.end(), ',', '.');
+  if (text.starts_with('.')) text.insert(0, "0");
+  if (const auto value = parse_measured(text, unit)) return CellValue{sign * *value};
+  if (const auto value = parse_typed_duration(text).value) return CellValue{sign * *value, true};
+  return std::nullopt;
+}
+
+bool is_numeric(std::string_view cell) { return parse_cell(cell, '.', 1ns) || parse_cell(cell, ',', 1ns); }
+
+bool is_missing(std::string_view cell) {
+  return is_among(lower(cell), {"", "-", "--", "\xE2\x80\x93", "\xE2\x80\x94", "na", "n/a", "#n/a", "nan", "null",
+                                "(null)", "none", "nil", "\\n"});
+}
+
+std::vector<std::string> words_of_header(std::string_view header) {
+  std::vector<std::string> words;
+  char previous = ' ';
+  const auto separates = [](char c) { return contains(" \t\n_-.,:/()[]*", {&c, 1}); };
+  for (const char c : header) {
+    if (!separates(c)) {
+      if (separates(previous) || (lower(c) != c && previous >= 'a' && previous <= 'z')) words.emplace_back();
+      words.back() += lower(c);
+    }
+    previous = c;
+  }
+  return words;
+}
+
+std::optional<Duration> unit_of_header(std::string_view header) {
+  const std::vector<std::string> words = words_of_header(header);
+  for (std::size_t i = words.size(); i-- > 0;) {
+    if (i > 0 && words[i - 1] == "per") return std::nullopt;
+    // A minimum or a field of a date, unless it stands in brackets.
+    const bool is_vague = is_among(words[i], {"min", "m", "d", "w", "minute", "hour", "day", "week"});
+    if (is_vague && !(i + 1 == words.size() && (header.ends_with(')') || header.ends_with(']')))) continue;
+    if (words[i].size() <= 2 && words[i] != "ms" && i + 1 < words.size()) continue;  // "us-east"
+    if (const auto unit = parse_typed_unit(words[i])) return unit;
+  }
+  return std::nullopt;
+}
+
+int duration_score(std::string_view header) {
+  int score = unit_of_header(header) ? 1 : 0;
+  for (const std::string& word : words_of_header(header)) {
+    if (is_among(word, {"duration", "durations", "elapsed", "latency", "took", "taken", "runtime", "pause", "delay"})) {
+      return 2;
+    }
+    if (is_among(word, {"id", "pid", "index", "timestamp", "ts", "epoch", "date", "start", "started", "end", "at"})) {
+      score = -1;
+    }
+  }
+  return score;
+}
+
+}  // namespace lockstep::measuring
