@@ -484,7 +484,7 @@ TEST_CASE("the story is saved as a page that needs nothing else") {
   CHECK(page.find("<svg") != std::string::npos);
   CHECK(page.find("is granted") != std::string::npos);
   CHECK(page.find("How: server-1 was stopped from 1.000 s to 80.000 s") != std::string::npos);
-  const std::string title = "A garbage collection of 79 s";
+  const std::string title = "A GC pause of 79 s";
   std::size_t titles = 0;  // of the window, and above the picture
   for (std::size_t at = page.find(">" + title); at != std::string::npos; at = page.find(">" + title, at + 1)) ++titles;
   CHECK(titles == 2);
