@@ -151,7 +151,7 @@ TEST_CASE("actions with arguments that make no sense are answered in words, and 
                                                            {"lab.set", ""},
                                                            {"lab.odds", "perhaps"},
                                                            {"fault.pause", "nobody 1s 1s"},
-                                                           {"fault.pause", "server-1 cursor soon"},
+                                                           {"fault.pause", "alice cursor soon"},
                                                            {"fault.crash", ""},
                                                            {"fault.drop", "999999"},
                                                            {"fault.drop", "0"},
@@ -412,7 +412,7 @@ TEST_CASE("a view file opens as the very picture that was saved, with the earlie
   using Steps = std::vector<std::pair<std::string, std::string>>;
   const std::vector<std::pair<std::string, Steps>> sessions = {
       {"gc-pause", {{"view.zoom-in", ""}, {"cursor.set", "3s"}, {"bookmark.set-3", ""}, {"theme.toggle", ""}}},
-      {"gc-pause", {{"lab.set", "/algorithm/ttl=45s"}, {"view.zoom-in", ""}, {"filter.set", "server-1"}}},
+      {"gc-pause", {{"lab.set", "/algorithm/ttl=45s"}, {"view.zoom-in", ""}, {"filter.set", "alice"}}},
       {"gc-pause", {{"lab.set", "/algorithm/ttl=45s"}, {"lab.set", "/algorithm/ttl=50s"}}},
       {"gc-pause", {{"lab.set", "/algorithm/ttl=45s"}, {"ghost.drop", ""}}},
       {"gc-pause", {{"lab.set", "/algorithm/ttl=45s"}, {"lab.undo", ""}}},
@@ -483,7 +483,7 @@ TEST_CASE("the story is saved as a page that needs nothing else") {
   const std::string page = text_of_file(file);
   CHECK(page.find("<svg") != std::string::npos);
   CHECK(page.find("is granted") != std::string::npos);
-  CHECK(page.find("How: server-1 was stopped from 1.000 s to 80.000 s") != std::string::npos);
+  CHECK(page.find("How: alice was stopped from 1.000 s to 80.000 s") != std::string::npos);
   const std::string title = "A GC pause of 79 s";
   std::size_t titles = 0;  // of the window, and above the picture
   for (std::size_t at = page.find(">" + title); at != std::string::npos; at = page.find(">" + title, at + 1)) ++titles;
