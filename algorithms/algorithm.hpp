@@ -11,6 +11,7 @@
 #include "sim/lock/loss_signal.hpp"
 #include "sim/lock/options.hpp"
 #include "sim/lock/page.hpp"
+#include "sim/model/server_death.hpp"
 #include "sim/service/settings.hpp"
 
 namespace lockstep {
@@ -48,9 +49,18 @@ struct Algorithm {
   LossSignal loss_signal = LossSignal::watchable;
   /// What a program watches, in the library's terms; empty: the result of a renewal, so nothing without one.
   std::string_view loss_signal_name = {};
+  /// Unless a scenario says otherwise. A library that waits on its connection without a timeout must notice a reset.
+  ServerDeath if_server_dies = ServerDeath::unnoticed;
+  /// Whether a single attempt waits while another client holds the lock; nullptr: it is refused at once.
+  bool (*blocks)(const LockOptions& options) = nullptr;
+  bool is_election = false;  ///< its waiters are standbys, which do not starve
+  Duration ttl_min{0};       ///< its service rejects a TTL outside this range
+  Duration ttl_max = Duration::max();
 
   bool uses(std::string_view option) const;
 };
+
+inline bool always_blocks(const LockOptions&) { return true; }
 
 /// Makes a lock that needs nothing but its options and its place.
 template <class Which>

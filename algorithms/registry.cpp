@@ -24,6 +24,7 @@ std::vector<Algorithm> described(std::vector<Algorithm> list) {
     }
     if (algorithm.uses("place")) named.push_back("place");  // which the lock service describes
     algorithm.options = std::move(named);
+    if (algorithm.loss_signal_name.empty() && !algorithm.uses("extension")) algorithm.loss_signal = LossSignal::never;
     algorithm.settings = lock_settings;
     algorithm.settings.rows = algorithm.rows;
   }

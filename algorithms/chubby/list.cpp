@@ -25,7 +25,9 @@ std::vector<Algorithm> locks() {
      .make = make<ChubbyLock>,
      .page = page_of_lock,
      .stays_alive = true,
-     .has_tokens = true},
+     .has_tokens = true,
+     .loss_signal_name = "the session's expired event",
+     .blocks = always_blocks},
   };
 }
 

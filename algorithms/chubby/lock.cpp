@@ -32,6 +32,7 @@ Task<AcquireResult> ChubbyLock::acquire(Client& client, Resource resource) {
     acquired = co_await client.ask(cell_, request, wait + options_.node_timeout);                     // Step 2
     if (acquired.error == chubby::err::session_expired || session_.id() != session) co_return Outcome::no;
     if (wait == Duration(0) && acquired.no() && acquired.error == ReplyError::none) co_return Outcome::no;
+    if (acquired.error == ReplyError::closed) co_await client.sleep_for(1s);
   } while (!acquired.yes());
   const FencingToken sequencer(static_cast<std::uint64_t>(acquired.version));                         // Step 3
   co_return Lease{.resource = resource, .owner = session, .fencing = sequencer, .valid_until = session_.valid_until()};

@@ -2,6 +2,7 @@
 #include "algorithms/consul/lock.hpp"
 #include "algorithms/consul/pages.hpp"
 #include "algorithms/lists.hpp"
+#include "sim/consul/requests.hpp"
 
 namespace lockstep::consul {
 namespace {
@@ -28,7 +29,13 @@ std::vector<Algorithm> locks() {
      .page = page_of_lock,
      .stays_alive = true,
      .is_usual = true,
-     .has_tokens = true},
+     .has_tokens = true,
+     .version = "Consul api 1",
+     .loss_signal_name = "the channel that Lock() returns",
+     .if_server_dies = ServerDeath::fails,
+     .blocks = always_blocks,
+     .ttl_min = session_ttl_min,
+     .ttl_max = session_ttl_max},
   };
 }
 

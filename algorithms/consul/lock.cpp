@@ -9,6 +9,8 @@ namespace {
 
 constexpr Duration wait_time = 15s;  // of one blocking query (DefaultLockWaitTime)
 constexpr Duration retry_time = 5s;  // DefaultLockRetryTime
+constexpr Duration watch_time = 5min;  // the server's default for a blocking query that names no wait time
+constexpr Duration query_jitter = 1s;  // the server ends a blocking query up to so much later
 
 }  // namespace
 
@@ -28,7 +30,7 @@ Task<AcquireResult> ConsulLock::acquire(Client& client, Resource resource) {
       const Duration wait = std::min(wait_time, client.patience());
       if (wait == Duration(0)) co_return Outcome::no;
       const Request next = consul::read(resource, key.version, wait);
-      key = co_await client.ask(server_, next, wait + options_.node_timeout);
+      key = co_await client.ask(server_, next, wait + query_jitter + options_.node_timeout);
     }
     if (key.unknown() || key.error != ReplyError::none) co_return Outcome::unknown;
     if (key.yes()) {  // it is ours already: the answer to an earlier step 3 was lost
@@ -59,10 +61,13 @@ Task<AcquireResult> ConsulLock::acquire(Client& client, Resource resource) {
 Task<void> ConsulLock::watch(Client& client, Resource resource, OwnerToken session) {
   Reply key;
   do {
-    const Request next = consul::read(resource, key.version, wait_time);
-    key = co_await client.ask(server_, next, wait_time + options_.node_timeout);
+    const Request next = consul::read(resource, key.version, watch_time);
+    key = co_await client.ask(server_, next, Client::no_timeout);
   } while (key.yes() && key.token == session.value);
-  holder_->leases_lost();
+  if (key.unknown() || key.error != ReplyError::none)
+    holder_->lease_watch_failed(resource);
+  else
+    holder_->lease_lost(resource);
 }
 
 Task<Outcome> ConsulLock::release(Client& client, Lease lease) {
@@ -70,6 +75,8 @@ Task<Outcome> ConsulLock::release(Client& client, Lease lease) {
                                 [&lease](const Watch& one) { return one.lock == lease.resource; }),
                  watches_.end());
   const Reply reply = co_await client.ask(server_, consul::release(lease.resource, lease.owner), options_.node_timeout);
+  // Unlock stops renewing its session whether or not the release succeeds, so the key is freed when that expires.
+  if ((reply.unknown() || reply.error != ReplyError::none) && watches_.empty()) session_.forget();
   co_return reply.outcome;
 }
 

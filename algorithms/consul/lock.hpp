@@ -7,8 +7,8 @@
 //            3. acquire the key for our own session
 //            4. refused: another was quicker, or there is a lock-delay. Read the key again: if it belongs to no session, a
 //               lock-delay is in force. Nothing tells us when it ends, so wait 5 s. Go to 2
-//            5. from here on watch the key: when it is not our session's any more, or nobody answers, the lock is lost, and a
-//               channel is closed. A program that does not look at that goes on ("on_refused_renewal": "ignore")
+//            5. from here on watch the key, without a timeout: when it is not our session's any more, or the request fails,
+//               a channel is closed. In a silent partition it stays open. The program need not look at it
 //   Unlock   release the key
 //
 // With LockTryOnce it does not go on with 2 and 4 when LockWaitTime is over.

@@ -23,7 +23,7 @@ class ConsulSession {
   /// Opens a new session unless the present one lives. yes: there is one.
   Task<Outcome> open(Client& client);
   Task<void> close(Client& client);
-  /// It is gone, as an answer of Consul has shown.
+  /// Stops renewing it: it is gone, or is left to expire.
   void forget();
 
   OwnerToken id() const { return id_; }

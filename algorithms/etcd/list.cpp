@@ -33,7 +33,10 @@ std::vector<Algorithm> locks() {
      .page = page_of_mutex,
      .stays_alive = true,
      .is_usual = true,
-     .has_tokens = true},
+     .has_tokens = true,
+     .version = "etcd client 3.5",
+     .loss_signal_name = "Session.Done()",
+     .blocks = always_blocks},
     {.name = "etcd-mutex-3.4",
      .summary = "the same, but who has waited does not look whether its own key is still there",
      .source = "etcd, clientv3/concurrency, Mutex (3.4, issue 11456)",
@@ -43,7 +46,10 @@ std::vector<Algorithm> locks() {
      .make = make_etcd_mutex<AfterWait::trust>,
      .page = page_of_mutex_3_4,
      .stays_alive = true,
-     .has_tokens = true},
+     .has_tokens = true,
+     .version = "etcd client 3.4",
+     .loss_signal_name = "Session.Done()",
+     .blocks = always_blocks},
   };
 }
 

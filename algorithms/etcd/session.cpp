@@ -28,13 +28,17 @@ Task<Outcome> EtcdSession::open(Client& client) {
 Task<void> EtcdSession::keep_alive(Client& client) {
   for (;;) {
     co_await client.sleep_for(keep_alive_period(ttl_));
-    Reply reply;
-    do {
+    // The library checks its own deadline too: after a long pause it needs no reply to end the session.
+    Reply reply{.outcome = Outcome::unknown};
+    while (client.now(options_.clock) < valid_until_) {
       const LocalTime sent = client.now(options_.clock);
       reply = co_await client.ask(member_, etcd::keep_alive(lease_), options_.node_timeout);
-      const LocalTime answered = client.now(options_.clock);
-      if (reply.yes()) valid_until_ = counted_from(sent, answered) + ttl_;
-    } while (reply.unknown() && client.now(options_.clock) < valid_until_);
+      if (reply.yes()) valid_until_ = counted_from(sent, client.now(options_.clock)) + ttl_;
+      if (reply.error == ReplyError::closed)
+        co_await client.sleep_for(500ms);  // retryConnWait
+      else if (!reply.unknown())
+        break;
+    }
     if (!reply.yes()) break;
     holder_->leases_extended(valid_until_);
   }

@@ -80,6 +80,7 @@ Task<AcquireResult> LeaderElection::acquire(Client& client, Resource resource) {
     if (client.patience() <= length) co_return tried;  // the context has ended
     co_await client.sleep_for(length);
   }
+  record.has_stopped = false;
   record.renewing = renew(client, record);
   record.renewing.start();
   co_return Lease{.resource = resource,
@@ -94,10 +95,11 @@ Task<void> LeaderElection::renew(Client& client, Observed& record) {
     // The request that is under way at the deadline is cancelled. The server may carry it out all the same.
     const auto renewed = co_await with_timeout(client.strand(), own_.renew_deadline, renew_in_time(client, record));
     if (!renewed) break;
-    holder_->leases_extended(leads_until(client));
+    holder_->lease_extended(record.lock, leads_until(client));
   }
   co_await give_back(client, record);
-  holder_->leases_lost();
+  record.has_stopped = true;
+  holder_->lease_lost(record.lock);
 }
 
 Task<bool> LeaderElection::renew_in_time(Client& client, Observed& record) {
@@ -111,6 +113,7 @@ Task<bool> LeaderElection::renew_in_time(Client& client, Observed& record) {
 Task<Outcome> LeaderElection::release(Client& client, Lease lease) {
   Observed& record = record_of(lease.resource);
   record.renewing.reset();
+  if (record.has_stopped) co_return Outcome::no;
   const Outcome released = co_await give_back(client, record);
   co_return released;
 }

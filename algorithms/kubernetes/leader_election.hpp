@@ -73,6 +73,7 @@ class LeaderElection : public Lock {
     std::int64_t version = 0;  // 0: there is no record
     LocalTime seen{};          // when it was seen to change
     Task<void> renewing;       // while we lead
+    bool has_stopped = false;  // at the renew deadline, where the library has done its release already
   };
 
   Task<Outcome> try_acquire_or_renew(Client& client, Observed& record);

@@ -27,7 +27,12 @@ std::vector<Algorithm> locks() {
      .make = make<LeaderElection>,
      .page = page_of_leader_election,
      .stays_alive = true,
-     .has_tokens = true},
+     .has_tokens = true,
+     .version = "client-go 0.34",
+     .loss_signal = LossSignal::callback,
+     .loss_signal_name = "OnStoppedLeading",
+     .blocks = always_blocks,
+     .is_election = true},
   };
 }
 

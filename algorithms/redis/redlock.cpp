@@ -39,7 +39,7 @@ Task<AcquireResult> Redlock::acquire(Client& client, Resource resource) {
   if (own_.unlocks_granted)                                             // Step 5
     co_await unlock_granted(client, lease, votes);
   else
-    co_await release(client, lease);
+    co_await unlock_all(client, lease, options_.node_timeout);
   const bool may_have_majority = votes.yes < majority_ && votes.yes + votes.unknown >= majority_;
   co_return may_have_majority ? Outcome::unknown : Outcome::no;
 }
@@ -51,14 +51,16 @@ Task<void> Redlock::unlock_granted(Client& client, Lease lease, Votes votes) {
     if ((votes.granted >> i & 1) != 0) co_await client.ask(nodes_[i], compare_and_delete, options_.node_timeout);
 }
 
-Task<Outcome> Redlock::release(Client& client, Lease lease) {
+Task<Outcome> Redlock::release(Client& client, Lease lease) { return unlock_all(client, lease, holder_timeout()); }
+
+Task<Outcome> Redlock::unlock_all(Client& client, Lease lease, Duration timeout) {
   // Every node, not only those that granted: an unknown reply may hide a key that was set.
   const Request compare_and_delete = redis::compare_and_delete(lease.resource, lease.owner);
   Votes votes;
   if (own_.sequential)
-    votes = co_await ask_in_turn(client, compare_and_delete, nodes_.size());
+    votes = co_await ask_in_turn(client, compare_and_delete, nodes_.size(), timeout);
   else
-    votes.count(co_await client.ask_all(nodes_, compare_and_delete, options_.node_timeout));
+    votes.count(co_await client.ask_all(nodes_, compare_and_delete, timeout));
   if (votes.yes >= majority_) co_return Outcome::yes;
   co_return votes.unknown > 0 ? Outcome::unknown : Outcome::no;
 }
@@ -68,12 +70,13 @@ Task<AcquireResult> Redlock::extend(Client& client, Lease lease) {
   const Request prolong = own_.sets_again ? redis::shared::set_or_keep(lease.resource, lease.owner, options_.ttl)
                                           : redis::compare_and_expire(lease.resource, lease.owner, options_.ttl);
   const LocalTime start = client.now(options_.clock);
-  if (start >= lease.valid_until && !own_.sets_again) co_return Outcome::no;  // only within the validity of the lease
+  if (start >= lease.valid_until && !own_.sets_again && !own_.extends_expired)
+    co_return Outcome::no;  // only within the validity of the lease
   Votes votes;
   if (own_.sequential)
-    votes = co_await ask_in_turn(client, prolong, enough_);
+    votes = co_await ask_in_turn(client, prolong, enough_, holder_timeout());
   else
-    votes.count(co_await client.ask_all(nodes_, prolong, options_.node_timeout, enough_));
+    votes.count(co_await client.ask_all(nodes_, prolong, holder_timeout(), enough_));
   const LocalTime end = client.now(options_.clock);
   const Duration left = validity(end - start);
   if (votes.yes < majority_) co_return votes.refused > nodes_.size() - majority_ ? Outcome::no : Outcome::unknown;
@@ -82,10 +85,11 @@ Task<AcquireResult> Redlock::extend(Client& client, Lease lease) {
   co_return lease;
 }
 
-Task<Redlock::Votes> Redlock::ask_in_turn(Client& client, Request request, std::size_t enough) {
+Task<Redlock::Votes> Redlock::ask_in_turn(Client& client, Request request, std::size_t enough,
+                                          std::optional<Duration> timeout) {
   Votes votes;
   for (const NodeId node : nodes_) {
-    const Reply reply = co_await client.ask(node, request, options_.node_timeout);
+    const Reply reply = co_await client.ask(node, request, timeout.value_or(options_.node_timeout));
     votes.count({&reply, 1});
     if (votes.yes == enough) break;
   }
@@ -129,6 +133,10 @@ constexpr Setting redlock_rows[] = {
         .one_of(whom_to_unlock).quiet(),
     setting<&RedlockOptions::sets_again>("lost_key", "extending a lease, what about a node that has lost the key?")
         .one_of(lost_keys).quiet(),
+    setting<&RedlockOptions::holder_timeout>("holder_timeout", "the timeout per node of a holder's release and renewal")
+        .by_default("node_timeout").quiet(),
+    setting<&RedlockOptions::extends_expired>(
+        "extends_expired", "is a renewal sent even when the lease has expired on the client's clock?").quiet(),
 };
 
 }  // namespace

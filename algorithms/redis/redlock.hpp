@@ -26,6 +26,8 @@ struct RedlockOptions {
   Duration drift_constant = 2ms;    ///< taken off besides
   bool unlocks_granted = false;     ///< after a failure only the nodes that have said yes are unlocked
   bool sets_again = false;          ///< extending a lease sets the key anew on a node that does not have it any more
+  std::optional<Duration> holder_timeout;  ///< for a holder's release and extend, instead of node_timeout
+  bool extends_expired = false;     ///< extend asks the nodes even when the validity is over on the client's clock
 };
 extern const ObjectSettings redlock_settings;  ///< of RedlockOptions
 
@@ -51,7 +53,8 @@ class Redlock : public Lock {
     void count(std::span<const Reply> replies);
   };
   /// One node after the other, until `enough` have said yes.
-  Task<Votes> ask_in_turn(Client& client, Request request, std::size_t enough);
+  Task<Votes> ask_in_turn(Client& client, Request request, std::size_t enough,
+                          std::optional<Duration> timeout = std::nullopt);
   /// Step 5, if only those nodes are unlocked that have said yes.
   Task<void> unlock_granted(Client& client, Lease lease, Votes votes);
   /// What is left of the TTL after `elapsed`, less the allowance for clock drift.
@@ -62,6 +65,9 @@ class Redlock : public Lock {
   std::size_t majority_;
 
  private:
+  Task<Outcome> unlock_all(Client& client, Lease lease, Duration timeout);
+  Duration holder_timeout() const { return own_.holder_timeout.value_or(options_.node_timeout); }
+
   const RedlockOptions& own_;
   Attempts attempts_;
   std::size_t enough_;  // as published all; deviation: with majority_is_enough a majority

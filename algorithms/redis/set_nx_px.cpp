@@ -1,5 +1,6 @@
 #include "algorithms/redis/set_nx_px.hpp"
 
+#include "sim/lock/renewal.hpp"
 #include "sim/redis/requests.hpp"
 
 namespace lockstep {
@@ -61,8 +62,7 @@ Task<AcquireResult> SetNxPx::extend(Client& client, Lease lease) {
   const LocalTime sent = client.now(options_.clock);
   const Reply reply = co_await client.ask(node_, renewal, options_.node_timeout);
   const LocalTime answered = client.now(options_.clock);
-  // An error, such as BUSY, says nothing about whose key it is.
-  if (!reply.yes()) co_return reply.no() && reply.error == ReplyError::none ? Outcome::no : Outcome::unknown;
+  if (!reply.yes()) co_return failed_renewal(reply);
   const bool adds = options_.renewal == Renewal::add;
   lease.valid_until = adds ? lease.valid_until + options_.ttl : end_of_validity(sent, answered);
   co_return lease;

@@ -7,10 +7,10 @@
 // A master that dies takes a grant along that no replica has received; WAIT narrows that window, and does not close
 // it. It undoes nothing: the key stays on the master until step 3 has removed it. And the replica that confirmed need
 // not be the one that is promoted, unless k counts them all; then a single replica that is down stops the lock.
-// Source: redis.io, WAIT; Redisson's check of synchronised replicas.
+// Source: redis.io, WAIT. Redisson's own check is in redisson/replica_check.hpp.
 //
 // Several nodes (Redlock on groups): a majority of them must have k replicas each that confirm.
-// Deviation: an extension is not confirmed, as in Redisson's renewal of a lease that it has.
+// A renewal is not confirmed.
 #pragma once
 
 #include <memory>

@@ -1,12 +1,15 @@
 #include "algorithms/sql/advisory.hpp"
 
+#include <algorithm>
+
 #include "sim/sql/requests.hpp"
 
 namespace lockstep {
 
 Task<AcquireResult> SqlAdvisory::acquire(Client& client, Resource resource) {
   const OwnerToken owner = client.new_owner_token();  // for the trace: the database knows whose session it is
-  const Duration timeout = options_.node_timeout - options_.node_timeout / 10;  // GET_LOCK gives up before we do
+  // GET_LOCK needs a finite timeout, and gives up before we do.
+  const Duration timeout = std::min(options_.node_timeout - options_.node_timeout / 10, LockOptions::no_ttl);
   const Request lock = sql::advisory_lock(resource, owner, timeout, client.patience());
   const Reply reply = co_await client.ask(database_, lock, options_.node_timeout);
   if (reply.unknown()) holder_->leases_lost();  // the connection is closed, and all locks of the session end with it

@@ -23,17 +23,17 @@ constexpr ObjectSettings for_update_settings =
 Task<AcquireResult> SqlForUpdate::acquire(Client& client, Resource resource) {
   const ForUpdateOptions& own = options_.own.as<ForUpdateOptions>();
   const OwnerToken owner = client.new_owner_token();  // for the trace: the database knows whose session it is
-  const Request select = sql::select_for_update(resource, owner, own.if_locked, rows_ == 0, client.patience());
+  const Request select = sql::select_for_update(resource, owner, own.if_locked, rows_.empty(), client.patience());
   const Reply reply = co_await client.ask(database_, select, options_.node_timeout);
 
   const bool found_nothing = reply.no() && reply.error == ReplyError::none;
   if (reply.yes() || (found_nothing && !own.needs_row)) {
-    ++rows_;
+    rows_.push_back(owner);
     co_return Lease{.resource = resource, .owner = owner, .valid_until = LocalTime::never(options_.clock)};
   }
-  if (found_nothing && rows_ > 0) co_return Outcome::no;  // the transaction goes on
-  rows_ = 0;
-  holder_->leases_lost();  // all that it had locked before
+  if (found_nothing && !rows_.empty()) co_return Outcome::no;  // the transaction goes on
+  rows_.clear();
+  holder_->leases_rolled_back();  // all that it had locked before
   if (reply.unknown()) co_return Outcome::unknown;  // the connection is closed, and the transaction ends with it
   const Request rollback = sql::rollback(resource, owner);
   co_await client.ask(database_, rollback, options_.node_timeout);
@@ -41,11 +41,8 @@ Task<AcquireResult> SqlForUpdate::acquire(Client& client, Resource resource) {
 }
 
 Task<Outcome> SqlForUpdate::release(Client& client, Lease lease) {
-  if (rows_ > 1) {
-    --rows_;
-    co_return Outcome::yes;
-  }
-  rows_ = 0;
+  const bool was_locked = std::erase(rows_, lease.owner) > 0;  // not if an earlier transaction had it
+  if (!rows_.empty()) co_return was_locked ? Outcome::yes : Outcome::no;
   const Request commit = sql::commit(lease.resource, lease.owner);
   const Reply reply = co_await client.ask(database_, commit, options_.node_timeout);
   co_return reply.outcome;

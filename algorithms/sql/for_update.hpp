@@ -42,7 +42,7 @@ class SqlForUpdate : public Lock {
   const LockOptions& options_;
   NodeId database_;
   LeaseHolder* holder_ = nullptr;
-  std::size_t rows_ = 0;  // that the open transaction has locked
+  std::vector<OwnerToken> rows_;  // that the open transaction has locked
 };
 
 }  // namespace lockstep

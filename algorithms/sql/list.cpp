@@ -17,9 +17,11 @@ Made make_shedlock(const LockOptions& options, const LockPlace& place) {
   return std::make_unique<ShedLock>(options, place, time);
 }
 
+bool select_blocks(const LockOptions& options) { return options.own.as<ForUpdateOptions>().if_locked == IfLocked::wait; }
+
 const LockOptions& for_update_defaults() {
   static const LockOptions options{
-      .node_timeout = 30s, .retry_delay = Distribution::constant(100ms), .own = Values(for_update_settings)};
+      .node_timeout = Client::no_timeout, .retry_delay = Distribution::constant(100ms), .own = Values(for_update_settings)};
   return options;
 }
 
@@ -30,7 +32,7 @@ const LockOptions& one_node_defaults() {
 
 /// They wait in the database's queue.
 const LockOptions& session_defaults() {
-  static const LockOptions options{.node_timeout = 30s, .retry_delay = Distribution::constant(100ms)};
+  static const LockOptions options{.node_timeout = Client::no_timeout, .retry_delay = Distribution::constant(100ms)};
   return options;
 }
 
@@ -61,7 +63,9 @@ std::vector<Algorithm> locks() {
      .options = {"node_timeout", "retry_count", "retry_delay", "ttl", "clock", "extension"},
      .defaults = shedlock_defaults(),
      .make = make_shedlock<ShedLockTime::client>,
-     .page = page_of_shedlock},
+     .page = page_of_shedlock,
+     .version = "ShedLock 7.9",
+     .loss_signal = LossSignal::never},
     {.name = "shedlock-db-time",
      .summary = "the same, but by the database's clock",
      .source = "lukas-krecan/ShedLock, usingDbTime()",
@@ -69,7 +73,9 @@ std::vector<Algorithm> locks() {
      .options = {"node_timeout", "retry_count", "retry_delay", "ttl", "clock", "extension"},
      .defaults = shedlock_defaults(),
      .make = make_shedlock<ShedLockTime::database>,
-     .page = page_of_shedlock},
+     .page = page_of_shedlock,
+     .version = "ShedLock 7.9",
+     .loss_signal = LossSignal::never},
     {.name = "sql-for-update",
      .summary = "SELECT ... FOR UPDATE: a locked row, for as long as the transaction lasts",
      .source = "PostgreSQL manual, Explicit Locking",
@@ -77,7 +83,10 @@ std::vector<Algorithm> locks() {
      .options = {"node_timeout", "retry_count", "retry_delay"},
      .defaults = for_update_defaults(),
      .make = make<SqlForUpdate>,
-     .page = page_of_for_update},
+     .page = page_of_for_update,
+     .is_reentrant = true,
+     .if_server_dies = ServerDeath::fails,
+     .blocks = select_blocks},
     {.name = "sql-advisory",
      .summary = "an advisory lock: a locked number, for as long as the session lasts",
      .source = "PostgreSQL manual, Advisory Locks; MariaDB manual, GET_LOCK",
@@ -85,7 +94,10 @@ std::vector<Algorithm> locks() {
      .options = {"node_timeout", "retry_count", "retry_delay"},
      .defaults = session_defaults(),
      .make = make<SqlAdvisory>,
-     .page = page_of_advisory},
+     .page = page_of_advisory,
+     .is_reentrant = true,
+     .if_server_dies = ServerDeath::fails,
+     .blocks = always_blocks},
     {.name = "sql-version",
      .summary = "an optimistic version: a row that is taken over when its version has not changed for a whole lease",
      .source = "awslabs/amazon-dynamodb-lock-client",

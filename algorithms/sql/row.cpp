@@ -1,5 +1,6 @@
 #include "algorithms/sql/row.hpp"
 
+#include "sim/lock/renewal.hpp"
 #include "sim/sql/requests.hpp"
 
 namespace lockstep {
@@ -28,7 +29,7 @@ Task<AcquireResult> SqlRow::extend(Client& client, Lease lease) {
   const Request update = sql::prolong_row(lease.resource, lease.owner, options_.ttl);
   const LocalTime sent = client.now(options_.clock);
   const Reply reply = co_await client.ask(database_, update, options_.node_timeout);
-  if (!reply.yes()) co_return reply.outcome;
+  if (!reply.yes()) co_return failed_renewal(reply);
   lease.valid_until = sent + options_.ttl;
   co_return lease;
 }

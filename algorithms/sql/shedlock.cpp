@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/lock/renewal.hpp"
 #include "sim/service/settings.hpp"
 #include "sim/sql/requests.hpp"
 
@@ -46,6 +47,7 @@ Task<AcquireResult> ShedLock::acquire(Client& client, Resource resource) {
 }
 
 Task<Outcome> ShedLock::release(Client& client, Lease lease) {
+  if (known(lease.resource) == nullptr) co_return Outcome::no;
   const Duration at_least = options_.own.as<ShedLockOptions>().at_least;
   const Duration rest = at_least - (since(client, time_) - known(lease.resource)->created);
   const Request update = sql::end_row(lease.resource, lease.owner, std::max(rest, Duration(0)), now(client, time_));
@@ -57,7 +59,7 @@ Task<AcquireResult> ShedLock::extend(Client& client, Lease lease) {
   const LocalTime sent = client.now(options_.clock);
   const Request update = sql::prolong_row(lease.resource, lease.owner, options_.ttl, now(client, time_));
   const Reply reply = co_await client.ask(database_, update, options_.node_timeout);
-  if (!reply.yes()) co_return reply.outcome;
+  if (!reply.yes()) co_return failed_renewal(reply);
   lease.valid_until = sent + options_.ttl;
   co_return lease;
 }

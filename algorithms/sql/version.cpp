@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/lock/renewal.hpp"
 #include "sim/sql/requests.hpp"
 
 namespace lockstep {
@@ -49,7 +50,7 @@ Task<AcquireResult> SqlVersion::extend(Client& client, Lease lease) {
   const LocalTime sent = client.now(options_.clock);
   const Request update = sql::take_version(lease.resource, lease.owner, version);
   const Reply reply = co_await client.ask(database_, update, options_.node_timeout);
-  if (!reply.yes()) co_return reply.outcome;
+  if (!reply.yes()) co_return failed_renewal(reply);
   lease.fencing = after(version);
   lease.valid_until = sent + options_.ttl;
   co_return lease;

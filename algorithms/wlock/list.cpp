@@ -2,12 +2,18 @@
 #include "algorithms/lists.hpp"
 #include "algorithms/wlock/lock.hpp"
 #include "algorithms/wlock/pages.hpp"
+#include "sim/lock/reentrant.hpp"
 
 namespace lockstep::wlock {
 namespace {
 
+std::unique_ptr<Lock> make_wlock(const LockOptions& options, const LockPlace& place) {
+  return std::make_unique<Reentrant>(std::make_unique<WLock>(options, place), OnReentry::renew);
+}
+
 const LockOptions& wlock_defaults() {
   static const LockOptions options{.ttl = 5min,
+                                   .node_timeout = 3s,
                                    .retry_delay = Distribution::constant(1s),
                                    .clock = ClockKind::wall,
                                    .validity_from = ValidityFrom::reply};
@@ -24,9 +30,12 @@ std::vector<Algorithm> locks() {
      .service = "wlock",
      .options = {"node_timeout", "retry_count", "retry_delay", "ttl", "clock", "validity_from", "extension"},
      .defaults = wlock_defaults(),
-     .make = make<WLock>,
+     .make = make_wlock,
      .page = page_of_lock,
-     .has_tokens = true},
+     .is_reentrant = true,
+     .has_tokens = true,
+     .version = "WLock 1.0",
+     .blocks = always_blocks},
   };
 }
 

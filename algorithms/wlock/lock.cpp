@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/lock/renewal.hpp"
 #include "sim/wlock/requests.hpp"
 
 namespace lockstep {
@@ -21,7 +22,7 @@ Task<AcquireResult> WLock::extend(Client& client, Lease lease) {
   const LocalTime sent = client.now(options_.clock);
   const Request request = wlock::renew_lock(lease.resource, owner_, lease.fencing, options_.ttl);
   const Reply reply = co_await client.ask(server_, request, options_.node_timeout);
-  if (!reply.yes()) co_return reply.outcome;
+  if (!reply.yes()) co_return reply.error == wlock::err::token_error ? Outcome::no : failed_renewal(reply);
   lease.valid_until = valid_until(client, sent);
   co_return lease;
 }

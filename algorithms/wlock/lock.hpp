@@ -6,8 +6,8 @@
 //                    when it is given a renewInterval: the option "extension" here
 //   releaseLock      delete the lock, if it still has our version
 //
-// The expire time is 5 s to 5 min. An owner is a thread of a process on a machine, and may take its lock again. Deviation:
-// the library counts how often it has done so; here the first release frees the lock.
+// The expire time is 5 s to 5 min. An owner is a thread of a process on a machine, and may take its lock again.
+// That renews it and raises a hold count in the client (sim/lock/reentrant.hpp).
 //
 // The version is the fencing token: the number of the proposal with which the servers agreed on the owner.
 //

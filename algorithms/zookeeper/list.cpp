@@ -4,6 +4,7 @@
 #include "algorithms/zookeeper/pages.hpp"
 #include "algorithms/zookeeper/plain_node.hpp"
 #include "algorithms/zookeeper/semaphore.hpp"
+#include "sim/lock/reentrant.hpp"
 
 namespace lockstep::zookeeper {
 namespace {
@@ -19,7 +20,8 @@ std::shared_ptr<ZooKeeperSession> session_of(const LockOptions& options, const L
 
 template <Part part>
 Made make_curator_lock(const LockOptions& options, const LockPlace& place) {
-  return std::make_unique<ZooKeeperMutex>(session_of<Library::curator>(options, place), part);
+  auto mutex = std::make_unique<ZooKeeperMutex>(session_of<Library::curator>(options, place), part);
+  return std::make_unique<Reentrant>(std::move(mutex), OnReentry::nothing);
 }
 
 Made make_zookeeper_queue(const LockOptions& options, const LockPlace& place) {
@@ -67,7 +69,11 @@ std::vector<Algorithm> locks() {
      .make = make<ZooKeeperNode>,
      .page = page_of_node,
      .stays_alive = true,
-     .has_tokens = true},
+     .has_tokens = true,
+     .version = "ZooKeeper client 3.9.3",
+     .loss_signal_name = "the Expired event",
+     .if_server_dies = ServerDeath::fails,
+     .blocks = always_blocks},
     {.name = "zookeeper-queue",
      .summary = "a numbered, ephemeral node per client; the lowest one holds the lock",
      .source = "ZooKeeper Recipes and Solutions, Locks",
@@ -77,7 +83,11 @@ std::vector<Algorithm> locks() {
      .make = make_zookeeper_queue,
      .page = page_of_queue,
      .stays_alive = true,
-     .has_tokens = true},
+     .has_tokens = true,
+     .version = "ZooKeeper client 3.9.3",
+     .loss_signal_name = "the Expired event",
+     .if_server_dies = ServerDeath::fails,
+     .blocks = always_blocks},
     {.name = "curator-mutex",
      .summary = "the same queue, with Curator's session",
      .source = "Apache Curator, InterProcessMutex",
@@ -86,9 +96,14 @@ std::vector<Algorithm> locks() {
      .defaults = curator_defaults(),
      .make = make_curator_lock<Part::lock>,
      .page = page_of_curator_mutex,
+     .is_reentrant = true,
      .stays_alive = true,
      .is_usual = true,
-     .has_tokens = true},
+     .has_tokens = true,
+     .version = "Curator 5.4, ZooKeeper client 3.8",
+     .loss_signal_name = "ConnectionState.LOST",
+     .if_server_dies = ServerDeath::fails,
+     .blocks = always_blocks},
     {.name = "curator-read-lock",
      .summary = "the reader's side of a read-write lock: any number of readers at once",
      .source = "Apache Curator, InterProcessReadWriteLock",
@@ -99,7 +114,12 @@ std::vector<Algorithm> locks() {
      .page = page_of_curator_read_lock,
      .others_max = any_number,
      .excluded_by = "curator-write-lock",
-     .stays_alive = true},
+     .is_reentrant = true,
+     .stays_alive = true,
+     .version = "Curator 5.4, ZooKeeper client 3.8",
+     .loss_signal_name = "ConnectionState.LOST",
+     .if_server_dies = ServerDeath::fails,
+     .blocks = always_blocks},
     {.name = "curator-write-lock",
      .summary = "the writer's side of it: one writer, and no readers beside it",
      .source = "Apache Curator, InterProcessReadWriteLock",
@@ -108,8 +128,13 @@ std::vector<Algorithm> locks() {
      .defaults = curator_defaults(),
      .make = make_curator_lock<Part::write>,
      .page = page_of_curator_write_lock,
+     .is_reentrant = true,
      .stays_alive = true,
-     .has_tokens = true},
+     .has_tokens = true,
+     .version = "Curator 5.4, ZooKeeper client 3.8",
+     .loss_signal_name = "ConnectionState.LOST",
+     .if_server_dies = ServerDeath::fails,
+     .blocks = always_blocks},
     {.name = "curator-semaphore",
      .summary = "so many clients at once, each with a lease of its own",
      .source = "Apache Curator, InterProcessSemaphoreV2",
@@ -119,7 +144,11 @@ std::vector<Algorithm> locks() {
      .make = make_curator_semaphore,
      .page = page_of_curator_semaphore,
      .others_max = other_permits,
-     .stays_alive = true},
+     .stays_alive = true,
+     .version = "Curator 5.4, ZooKeeper client 3.8",
+     .loss_signal_name = "ConnectionState.LOST",
+     .if_server_dies = ServerDeath::fails,
+     .blocks = always_blocks},
   };
 }
 

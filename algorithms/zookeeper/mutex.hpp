@@ -19,7 +19,7 @@
 //
 // The zxid of the creation (czxid) grows from holder to holder, also over changes of the leader: it is the fencing token.
 //
-// Deviation: Curator's mutex counts how often its owner has it; here it may be taken once.
+// Curator's locks are reentrant: sim/lock/reentrant.hpp keeps their hold count.
 //
 // Source: zookeeper.apache.org, ZooKeeper Recipes and Solutions (Locks); apache/curator, LockInternals.java,
 // InterProcessMutex.java, InterProcessReadWriteLock.java.

@@ -6,6 +6,12 @@
 #include "sim/zookeeper/requests.hpp"
 
 namespace lockstep {
+namespace {
+
+constexpr Duration socket_cleanup = 100ms;  // ClientCnxnSocketNIO.cleanup sleeps before any event is delivered
+constexpr Duration spin_delay = 1s;         // StaticHostProvider.next, once it has been through all servers
+
+}  // namespace
 
 Task<void> ZooKeeperSession::connected(Client& client) {
   if (!std::exchange(lives_, true)) {
@@ -43,6 +49,7 @@ Task<void> ZooKeeperSession::live(Client& client) {
     is_connected_ = false;
     hearing_.reset();
     client.close_connection(server());
+    co_await client.sleep_for(socket_cleanup);
     holder_->leases_in_doubt();
     ++server_;
   }
@@ -52,12 +59,14 @@ Task<void> ZooKeeperSession::connect(Client& client) {
   static const Distribution delay = Distribution::uniform(0s, 1s);
   const MonotonicTime lost = client.monotonic_now();
   bool hurries = !id_;
+  const std::size_t last_server = hurries ? server_ : server_ - 1;
   for (;;) {
     if (!std::exchange(hurries, false)) {
-      const Duration pause = client.random_delay(delay);
+      const bool tried_all = (server_ - last_server) % servers_.size() == 0;
+      const Duration pause = client.random_delay(delay) + (tried_all ? spin_delay : 0s);
       co_await client.sleep_for(std::min(pause, left_since(lost, client)));
     }
-    if (left_since(lost, client) <= Duration(0)) end();
+    if (left_since(lost, client) <= Duration(0) || is_silent_too_long(client)) end();
     const Duration patience = options_.ttl / static_cast<std::int64_t>(servers_.size());
     const LocalTime sent = client.now(options_.clock);
     const Reply reply = co_await client.ask(server(), zookeeper::connect(id_, options_.ttl),
@@ -66,12 +75,15 @@ Task<void> ZooKeeperSession::connect(Client& client) {
       id_ = OwnerToken(reply.token);
       timeout_ = reply.value * 1ms;
       valid_until_ = sent + timeout_;
+      last_heard_ = client.monotonic_now();
       co_return;
     }
     if (reply.no() && reply.error != ReplyError::closed) {
       end();
       hurries = true;  // to get a new session from the same server
     } else {
+      co_await client.sleep_for(std::min(socket_cleanup, left_since(lost, client)));
+      if (is_silent_too_long(client)) end();
       ++server_;
     }
   }
@@ -81,6 +93,11 @@ Task<void> ZooKeeperSession::connect(Client& client) {
 Duration ZooKeeperSession::left_since(MonotonicTime lost, Client& client) const {
   if (library_ == Library::plain || !id_) return Duration::max();
   return timeout_ - (client.monotonic_now() - lost);
+}
+
+/// The client looks only before and after an attempt to connect, so one that hangs delays the expiry.
+bool ZooKeeperSession::is_silent_too_long(Client& client) const {
+  return library_ == Library::plain && id_ && client.monotonic_now() - last_heard_ >= timeout_ * 4 / 3;
 }
 
 void ZooKeeperSession::end() {
@@ -101,6 +118,7 @@ Task<void> ZooKeeperSession::stay_connected(Client& client) {
     const Reply reply = co_await client.ask(server(), zookeeper::ping(id_), timeout_ / 3);
     if (!reply.yes()) co_return;
     valid_until_ = sent + timeout_;
+    last_heard_ = client.monotonic_now();
     holder_->leases_extended(valid_until_);
   }
 }

@@ -3,9 +3,10 @@
 //
 //   ping        a third of the timeout after the last one, and at least every 10 s. When another third has brought none
 //               either, the connection is given up
-//   reconnect   to the next server of the list, within a second; the session goes on there, if it still lives
-//   over        only a server can say so. Then there is a new session at once. Curator does not wait for that: for it a
-//               session is over when there was no connection for a whole timeout
+//   reconnect   to the next server of the list, within a second, and a second later after each pass through the list; the
+//               session goes on there, if it still lives
+//   over        when a server says so. Then there is a new session at once. The plain client (3.9.3) also expires it after
+//               4/3 of the timeout without a reply, and Curator (on the client of 3.8) after a whole timeout in SUSPENDED
 //
 // While there is no connection, a library says that locks are in doubt (SUSPENDED): leases_in_doubt.
 // Source: apache/zookeeper, ClientCnxn.java; apache/curator, ConnectionStateManager.java.
@@ -42,6 +43,7 @@ class ZooKeeperSession {
   Task<void> live(Client& client);
   Task<void> connect(Client& client);
   Duration left_since(MonotonicTime lost, Client& client) const;
+  bool is_silent_too_long(Client& client) const;
   Task<void> stay_connected(Client& client);
   Task<void> hear_of_the_end(Client& client);
   void end();
@@ -55,6 +57,7 @@ class ZooKeeperSession {
   OwnerToken id_{};  // none: no session
   Duration timeout_{0};  // as granted
   LocalTime valid_until_{};
+  MonotonicTime last_heard_{};
   bool lives_ = false, is_connected_ = false;
   Sleep* next_ping_ = nullptr;
   Sleep* waits_ = nullptr;  // for a connection

@@ -8,6 +8,7 @@
 #include <set>
 #include <tuple>
 
+#include "sim/check/lost_update.hpp"
 #include "sim/check/words.hpp"
 #include "sim/trace/store_operations.hpp"
 
@@ -16,9 +17,11 @@ namespace {
 
 using Counts = std::array<std::size_t, check_count>;
 
+/// Without the jobs that were skipped, which is what their lock is there for.
 Counts count(std::span<const Violation> violations) {
   Counts counts{};
-  for (const Violation& violation : violations) ++counts[static_cast<std::size_t>(violation.check)];
+  for (const Violation& violation : violations)
+    if (violation.which != ViolationCase::skipped) ++counts[static_cast<std::size_t>(violation.check)];
   return counts;
 }
 
@@ -48,7 +51,9 @@ std::string what_happened(const Trace& trace, std::span<const Violation> violati
     Check check;
     std::string_view once, often;
   };
-  if (const std::string jobs = what_became_of_jobs(counts); !jobs.empty()) return jobs;
+  const bool overlap_is_worst = counts[static_cast<std::size_t>(Check::mutual_exclusion)] > 0 &&
+                                counts[static_cast<std::size_t>(Check::ran_twice)] == 0;
+  if (const std::string jobs = what_became_of_jobs(counts); !jobs.empty() && !overlap_is_worst) return jobs;
   const bool too_many = has_permits(trace, violations);
   const Words words[] = {
       {Check::mutual_exclusion, too_many ? "Too many at once" : "Two at once",
@@ -66,6 +71,9 @@ std::string what_happened(const Trace& trace, std::span<const Violation> violati
     if (times == 1) return std::string(one.once);
     if (times > 1) return fmt::format(fmt::runtime(one.often), times);
   }
+  if (counts == Counts{})
+    return fmt::format("No jobs overlapped: {} skipped while an earlier job held the lock",
+                       violations.size() == 1 ? "1 was" : fmt::format("{} were", violations.size()));
   // A check without words of its own here is told by its title.
   const Check first = violations.front().check;
   const std::size_t times = counts[static_cast<std::size_t>(first)];
@@ -114,6 +122,16 @@ StoreUse store_use(const Trace& trace) {
   return use;
 }
 
+/// "alice abandoned its work"; empty when no holder did.
+std::string abandoned_work_in(const Trace& trace) {
+  std::set<ProcessId> clients;
+  for (const Fact& fact : trace.facts())
+    if (fact.kind == FactKind::lease_abandoned) clients.insert(fact.process);
+  if (clients.empty()) return "";
+  return fmt::format("{} abandoned {} work", names_of(trace, std::vector(clients.begin(), clients.end())),
+                     clients.size() == 1 ? "its" : "their");
+}
+
 /// "the store refused alice's late write"; empty when it refused nothing.
 std::string refusals_in(const Trace& trace, const StoreUse& use) {
   if (use.refused == 0) return "";
@@ -136,11 +154,15 @@ Harm harm_of(std::span<const Violation> violations) {
 }
 
 std::string conclusion_of(const Trace& trace, std::span<const Violation> violations) {
-  const Counts counts = count(violations);
+  Counts counts = count(violations);
+  if (std::size_t& lost = counts[static_cast<std::size_t>(Check::lost_update)]; lost > 0)
+    lost = static_cast<std::size_t>(std::max<std::int64_t>(count_lost_updates(trace), 1));
   const StoreUse use = store_use(trace);
   const std::string refused = refusals_in(trace, use);
   switch (harm_of(violations)) {
     case Harm::none:
+      if (const std::string abandoned = abandoned_work_in(trace); !abandoned.empty())
+        return fmt::format("Nothing was broken, but {}{}.", abandoned, refused.empty() ? "" : ", and " + refused);
       return refused.empty() ? "Nothing was broken." : fmt::format("Nothing was broken: {}.", refused);
     case Harm::data: {
       const std::string jobs = what_became_of_jobs(counts);
@@ -170,13 +192,13 @@ std::vector<Repeated> told_once(std::span<const Violation> violations) {
   for (const Violation& violation : violations)
     if (violation.check == Check::ran_twice || violation.check == Check::never_ran)
       locks_of_jobs.insert(violation.resource);
-  std::map<std::tuple<Check, Resource, std::vector<ProcessId>>, std::size_t> place_of;
+  std::map<std::tuple<Check, ViolationCase, Resource, std::vector<ProcessId>>, std::size_t> place_of;
   std::vector<Repeated> told;
   for (std::size_t i = 0; i < violations.size(); ++i) {
     const Violation& violation = violations[i];
     const bool is_of_jobs = locks_of_jobs.count(violation.resource) != 0;
     const auto [place, is_new] = place_of.try_emplace(
-        {violation.check, is_of_jobs ? Resource() : violation.resource,
+        {violation.check, violation.which, is_of_jobs ? Resource() : violation.resource,
          is_of_jobs ? std::vector<ProcessId>() : violation.clients},
         told.size());
     if (is_new) {

@@ -49,6 +49,7 @@ class WaitForGraph {
     Indices& holds = holds_[acquisition.client.value];
     if (acquisition.wait_ended.fact == lock_fact.fact) erase(waits, index);
     if (fact.kind == FactKind::acquire_started) {
+      if (acquisition.backs_off) return;
       waits.push_back(index);
     } else if (acquisition.granted.fact == lock_fact.fact) {
       holds.push_back(index);
@@ -203,6 +204,7 @@ void check_waits_for_itself(const Trace& trace, const History& history, std::vec
     const Acquisition* own = held;
     if (wait.granted) held = &wait;
     if (own == nullptr || own->belief_ended < wait.started || !history.lease_is_in_force(*own, wait.started.at)) continue;
+    if (wait.backs_off) continue;
     if (may_share(*own, wait) || (wait.granted && history.lease_is_in_force(*own, wait.granted.at))) continue;
     const Duration lasted = wait.wait_ended.at - wait.started.at;
     violations.push_back({.check = Check::deadlock,

@@ -4,7 +4,7 @@
 // that lock. The facts are replayed in order, and each deadlock is reported when it first forms. It stays the
 // same one for as long as the same clients hold the same acquisitions, so a client that is refused and asks
 // again does not make a new deadlock. A client that asks again for a lock that it has is a circle of one. Who waits for a
-// permit of a semaphore waits for nobody in particular, and has no edge.
+// permit of a semaphore waits for nobody in particular, and has no edge. Neither has a try that backs off.
 #pragma once
 
 #include "sim/check/history.hpp"

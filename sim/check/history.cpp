@@ -28,6 +28,7 @@ class History::Reader {
     for (Acquisition& acquisition : history_.acquisitions_) finish(acquisition);
     for (Holding& belief : history_.beliefs_) belief.end = of(belief).belief_ended.at;
     for (Holding& lease : history_.leases_) cut(lease);
+    if (!history_.critical_sections_.empty()) merge_critical_sections();
   }
 
  private:
@@ -43,6 +44,18 @@ class History::Reader {
       case FactKind::release_started:
       case FactKind::released:
         if (fact.acquisition) read_about_lock(fact, index);
+        break;
+      case FactKind::entered_without_lock:
+        history_.critical_sections_.push_back({.begin = fact.at,
+                                               .end = fact.at,
+                                               .client = fact.process,
+                                               .resource = fact.resource,
+                                               .acquisition = number_of(fact, {fact.at, index}),
+                                               .previous = no_index,
+                                               .fact = index});
+        break;
+      case FactKind::left_without_lock:
+        history_.acquisitions_[number_of(fact, {fact.at, index})].left_without_lock = {fact.at, index};
         break;
       case FactKind::extension_failed:
         if (fact.acquisition && fact.outcome == Outcome::no) read_about_lock(fact, index);
@@ -99,6 +112,7 @@ class History::Reader {
     switch (fact.kind) {
       case FactKind::acquire_started:
         acquisition.others_max = fact.value;
+        acquisition.backs_off = fact.outcome == Outcome::no;
         break;
       case FactKind::granted:
         if (!acquisition.granted) grant(acquisition, number, fact, now);
@@ -201,6 +215,15 @@ class History::Reader {
                                 .acquisition = number,
                                 .previous = previous,
                                 .fact = now.fact});
+  }
+
+  /// Ends those without a lock, and adds those with one.
+  void merge_critical_sections() {
+    std::vector<Holding>& all = history_.critical_sections_;
+    for (Holding& one : all)
+      one.end = std::min({of(one).left_without_lock, history_.crash_after(one.client, one.fact), history_.end()}).at;
+    const auto beliefs = all.insert(all.end(), history_.beliefs_.begin(), history_.beliefs_.end());
+    std::inplace_merge(all.begin(), beliefs, all.end(), [](const Holding& a, const Holding& b) { return a.fact < b.fact; });
   }
 
   void sort_crashes() {

@@ -78,6 +78,8 @@ struct Acquisition {
   Moment belief_ended;           ///< when granted: the end of its belief interval
   BeliefEnd why_ended = BeliefEnd::still_inside;
   std::uint32_t last_lease = 0;  ///< when granted: index of the last of its intervals in History::leases()
+  bool backs_off = false;        ///< a try, made while another lock is held, that does not wait
+  Moment left_without_lock;      ///< the end of a critical section that its client ran although it was refused
 
   /// After the fact with this index has happened.
   Phase phase_after(std::size_t fact) const;
@@ -126,6 +128,8 @@ class History {
   std::span<const Holding> beliefs() const { return beliefs_; }
   std::span<const Holding> leases() const { return leases_; }
 
+  /// The beliefs, and the critical sections of clients that were refused and continued; in order of `begin`.
+  std::span<const Holding> critical_sections() const { return critical_sections_.empty() ? beliefs_ : critical_sections_; }
   /// The stretches in which its client was inside although the lease was over by the client's own clock.
   std::vector<TimeSpan> lapses(const Acquisition& acquisition) const;
 
@@ -160,6 +164,7 @@ class History {
   FlatIndex<std::uint32_t> index_of_;
   std::vector<Holding> beliefs_;
   std::vector<Holding> leases_;
+  std::vector<Holding> critical_sections_;  // empty: the same as beliefs_
   std::vector<LockFact> lock_facts_;
   std::vector<std::size_t> store_facts_;
   std::vector<std::size_t> key_facts_;

@@ -28,14 +28,22 @@ Violation twice(const Trace& trace, const JobRecord& job, const JobRecord::Doubl
           .resource = job.lock,
           .text = fmt::format("{} did job {} again at {}, {}{}.", trace.name_of(second.worker), job.number, words_of(at),
                               meanwhile, more),
-          .fact = second.begun.fact};
+          .fact = second.begun.fact,
+          .which = at_once ? ViolationCase::usual : ViolationCase::sequential};
 }
 
-Violation never(const Trace& trace, const History& history, const JobRecord& job) {
+/// `running`: the run of an earlier job under the same lock that ended last; nullptr: there is none.
+Violation never(const Trace& trace, const History& history, const JobRecord& job, const JobRun* running) {
   const Duration waited = history.end().at - job.due.at;
   std::string why = "nobody had begun it";
   std::vector<ProcessId> clients;
+  ViolationCase which = ViolationCase::usual;
+  if (job.runs.empty() && running != nullptr && job.due < running->ended) {
+    which = ViolationCase::skipped;
+    why += fmt::format("; it was skipped while {} held the lock for an earlier job", trace.name_of(running->worker));
+  }
   if (!job.runs.empty()) {
+    which = ViolationCase::unfinished;
     const JobRun& last = job.runs.back();
     clients.push_back(last.worker);
     why = fmt::format("{} had left it unfinished at {}", trace.name_of(last.worker), words_of(last.ended.at));
@@ -47,7 +55,8 @@ Violation never(const Trace& trace, const History& history, const JobRecord& job
           .resource = job.lock,
           .text = fmt::format("Job {} was due at {} and never done: when the run ended {} later, {}.", job.number,
                               words_of(job.due.at), words_of(waited), why),
-          .fact = history.end().fact};
+          .fact = history.end().fact,
+          .which = which};
 }
 
 }  // namespace
@@ -100,10 +109,14 @@ std::vector<JobRecord> jobs_of(const Trace& trace, const History& history) {
 
 void check_jobs(const Trace& trace, const History& history, std::vector<Violation>& violations) {
   if (history.job_facts().empty()) return;
+  std::vector<const JobRun*> last_run(history.resource_count() + 1);  // by lock
   for (const JobRecord& job : jobs_of(trace, history)) {
+    const JobRun*& last = last_run[job.lock.value];
     if (const JobRecord::Double runs = job.done_twice(); runs.second != nullptr)
       violations.push_back(twice(trace, job, runs));
-    if (job.never_ran()) violations.push_back(never(trace, history, job));
+    if (job.never_ran()) violations.push_back(never(trace, history, job, last));
+    for (const JobRun& run : job.runs)
+      if (last == nullptr || last->ended < run.ended) last = &run;
   }
 }
 

@@ -19,6 +19,7 @@ struct LatestWrites {
   std::uint32_t number = 0;  ///< of the register, counted from 1: registers of several stores share their names
   Write latest;
   Write of_another;
+  std::int64_t surviving = 0;  ///< how many writes the present value is built on
 
   void add(const Write& write) {
     if (latest.client != write.client) of_another = latest;
@@ -31,6 +32,7 @@ struct Read {
   std::int64_t version = 0;
   TrueTime at;
   bool is_open = false;  ///< no write of this reader has come since
+  std::int64_t surviving = 0;  ///< of the value that was read
 };
 
 bool is_plain(Operation operation) {
@@ -42,7 +44,7 @@ class Registers {
   explicit Registers(const Trace& trace) : trace_(trace) {}
 
   void read(const Fact& fact) {
-    const Read read{.version = fact.extra, .at = fact.at, .is_open = true};
+    const Read read{.version = fact.extra, .at = fact.at, .is_open = true, .surviving = register_of(fact).surviving};
     const std::uint32_t number = register_of(fact).number;
     by_client_[{.first = number, .second = fact.peer.value}] = read;
     if (fact.acquisition) by_acquisition_[{.first = number, .second = fact.acquisition.value}] = read;
@@ -55,12 +57,18 @@ class Registers {
         fact.acquisition ? by_acquisition_.find({.first = writes.number, .second = fact.acquisition.value}) : nullptr;
     const Read* basis = of_acquisition ? of_acquisition : of_client;
     const Write& other = writes.by_other_than(fact.peer);
-    if (basis && basis->is_open && is_plain(fact.operation) && other.version > basis->version)
+    if (basis && basis->is_open && is_plain(fact.operation) && other.version > basis->version) {
       violations.push_back(lost(fact, index, *basis, other));
+      lost_updates_ += writes.surviving - basis->surviving;  // negative if it brings back what another write had dropped
+      writes.surviving = basis->surviving;
+    }
+    ++writes.surviving;
     if (of_client) of_client->is_open = false;
     if (of_acquisition) of_acquisition->is_open = false;
     writes.add({.version = fact.extra, .client = fact.peer, .at = fact.at});
   }
+
+  std::int64_t lost_updates() const { return lost_updates_; }
 
  private:
   LatestWrites& register_of(const Fact& fact) {
@@ -87,6 +95,7 @@ class Registers {
   FlatIndex<Read> by_client_;
   FlatIndex<Read> by_acquisition_;
   std::uint32_t count_ = 0;
+  std::int64_t lost_updates_ = 0;
 };
 
 }  // namespace
@@ -102,6 +111,16 @@ void check_lost_update(const Trace& trace, const History& history, std::vector<V
       registers.write(fact, index, violations);
     }
   }
+}
+
+std::int64_t count_lost_updates(const Trace& trace) {
+  Registers registers(trace);
+  std::vector<Violation> unused;
+  for (const Fact& fact : trace.facts()) {
+    if (fact.kind == FactKind::store_read) registers.read(fact);
+    if (fact.kind == FactKind::store_written && fact.operation != store::op::raise_fence) registers.write(fact, 0, unused);
+  }
+  return registers.lost_updates();
 }
 
 void check_oversold(const Trace& trace, const History& history, std::vector<Violation>& violations) {

@@ -20,6 +20,10 @@ namespace lockstep {
 /// Appends one violation per write that overwrote another client's update which its read had not seen.
 void check_lost_update(const Trace& trace, const History& history, std::vector<Violation>& violations);
 
+/// How many accepted writes are missing from the final values. One overwriting write may drop many updates, and many such
+/// writes may drop the same one.
+std::int64_t count_lost_updates(const Trace& trace);
+
 /// Appends one violation per addition or decrement that left a counter below zero.
 void check_oversold(const Trace& trace, const History& history, std::vector<Violation>& violations);
 

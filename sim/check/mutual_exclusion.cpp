@@ -12,6 +12,7 @@ namespace {
 
 std::string end_of_lease(const Trace& trace, const History& history, const Acquisition& acquisition, TrueTime at) {
   const std::string_view name = trace.name_of(acquisition.client);
+  if (!acquisition.granted) return fmt::format("{} had been refused the lock and continued without it", name);
   const TrueTime ended = history.lease_ended_before(acquisition, at);
   if (ended <= acquisition.granted.at) return fmt::format("{}'s lease was already over when it was granted", name);
   if (ended == acquisition.lost.at)
@@ -22,7 +23,7 @@ std::string end_of_lease(const Trace& trace, const History& history, const Acqui
 }  // namespace
 
 void check_mutual_exclusion(const Trace& trace, const History& history, std::vector<Violation>& violations) {
-  for_each_overlap(history, history.beliefs(), [&](const Holding& earlier, const Holding& later, TrueTime end) {
+  for_each_overlap(history, history.critical_sections(), [&](const Holding& earlier, const Holding& later, TrueTime end) {
     const Acquisition& first = history.acquisitions()[earlier.acquisition];
     const Acquisition& second = history.acquisitions()[later.acquisition];
     const TrueTime at = later.begin;
@@ -43,6 +44,8 @@ void check_mutual_exclusion(const Trace& trace, const History& history, std::vec
                         .clients = {earlier.client, later.client},
                         .resource = later.resource,
                         .fact = later.fact};
+    if (first_over || second_over)
+      violation.which = first.granted && second.granted ? ViolationCase::lease_expired : ViolationCase::without_lock;
     if (second_over && !first_over) std::swap(violation.clients[0], violation.clients[1]);
     violation.text = fmt::format("{} and {} were both inside the critical section of {}{} from {} for {}; {}.",
                                  trace.name_of(earlier.client), trace.name_of(later.client),

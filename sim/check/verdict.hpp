@@ -38,6 +38,16 @@ std::string_view title_of(Check check);
 /// One line that explains the check to a user.
 std::string_view explain(Check check);
 
+/// Which case of its check a violation is. Violations of different cases are never reported as one.
+enum class ViolationCase : std::uint8_t {
+  usual,
+  lease_expired,  ///< mutual_exclusion: one of the clients had outlasted its lease
+  without_lock,   ///< mutual_exclusion: one of them had been refused the lock
+  sequential,     ///< ran_twice: the second run began after the first had ended
+  unfinished,     ///< never_ran: a worker began it
+  skipped,        ///< never_ran: an earlier job was still running under the same lock
+};
+
 /// One offending interval or write; never one per event.
 struct Violation {
   Check check{};
@@ -47,6 +57,7 @@ struct Violation {
   Resource resource{};
   std::string text;      ///< one sentence with names, times and lengths
   std::size_t fact = 0;  ///< index of the fact in the trace that completes the violation
+  ViolationCase which = ViolationCase::usual;
 };
 
 /// How long is too long, for the checks that need to be told.

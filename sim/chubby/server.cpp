@@ -40,6 +40,7 @@ Reply ChubbyServer::execute(const Request& asked, ProcessId client, MessageId me
 /// from when it sent it: so its own end of the lease never comes after the master's.
 Reply ChubbyServer::prolong(Session& session, MonotonicTime arrived) {
   session.ends = server().monotonic_now() + lease_;
+  session.has_keep_alive = false;
   return {.outcome = Outcome::yes, .value = (session.ends - arrived).count(), .version = epoch()};
 }
 
@@ -50,6 +51,10 @@ std::optional<Reply> ChubbyServer::answer_as_leader(const Command& command) {
     if (session == sessions_.end()) return no;
     const MonotonicTime now = server().monotonic_now();
     if (request.argument != epoch()) return prolong(session->second, now);
+    if (std::exchange(session->second.has_keep_alive, true)) {  // the client gave up on that one: it is in jeopardy
+      std::erase_if(keep_alives_, [&request](const KeepAlive& one) { return one.command.request.token == request.token; });
+      return prolong(session->second, now);
+    }
     keep_alives_.push_back({command, now});
     return later;
   }

@@ -47,6 +47,7 @@ class ChubbyServer : public raft::ReplicatedService {
   struct Session {
     Duration lock_delay{0};
     MonotonicTime ends{};  // where it is the master
+    bool has_keep_alive = false;  // one is held back
   };
   struct Lock {
     std::uint64_t session = 0;    // that has it; 0: none

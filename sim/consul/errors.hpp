@@ -8,5 +8,6 @@
 namespace lockstep::consul::err {
 
 inline constexpr ReplyError invalid_session{176};  ///< the session that a key is wanted for does not exist any more
+inline constexpr ReplyError invalid_ttl{177};      ///< the TTL of a new session is out of range
 
 }  // namespace lockstep::consul::err

@@ -11,6 +11,9 @@
 
 namespace lockstep::consul {
 
+/// Consul rejects a session whose TTL is outside this range (session_ttl_min, SessionTTLMax).
+inline constexpr Duration session_ttl_min = 10s, session_ttl_max = 24h;
+
 /// yes: `token` is the session. Consul ends it when it has not been renewed for the TTL or longer: after twice the TTL.
 /// When it ends, nobody gets its locks for the lock-delay.
 constexpr Request create_session(Duration ttl, Duration lock_delay) {

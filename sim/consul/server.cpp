@@ -36,6 +36,9 @@ std::optional<Reply> ConsulServer::answer_as_leader(const Command& command) {
   const Request& request = command.request;
   const MonotonicTime now = server().monotonic_now();
   switch (request.operation) {
+    case op::create_session:
+      if (const Duration ttl(request.argument); ttl >= ttl_min && ttl <= session_ttl_max) return std::nullopt;
+      return Reply{.outcome = Outcome::no, .error = err::invalid_ttl};
     case op::renew_session: {
       const auto session = sessions_.find(request.token);
       if (session == sessions_.end()) return no;
@@ -94,7 +97,7 @@ Reply ConsulServer::perform(const Command& command) {
   const Request& request = command.request;
   switch (request.operation) {
     case op::create_session: {
-      const Duration ttl = std::max(Duration(request.argument), ttl_min);
+      const Duration ttl = Duration(request.argument);
       sessions_[request.token] = {.ttl = ttl,
                                   .lock_delay = std::min(Duration(request.version), lock_delay_max),
                                   .ends = server().monotonic_now() + ttl_multiplier * ttl};

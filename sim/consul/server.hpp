@@ -17,6 +17,7 @@
 #include <optional>
 #include <vector>
 
+#include "sim/consul/requests.hpp"
 #include "sim/kernel/task.hpp"
 #include "sim/raft/replicated_service.hpp"
 
@@ -26,7 +27,7 @@ class ConsulServer : public raft::ReplicatedService {
  public:
   using ReplicatedService::ReplicatedService;
 
-  static constexpr Duration ttl_min = 10s;
+  static constexpr Duration ttl_min = session_ttl_min;
   static constexpr std::int64_t ttl_multiplier = 2;
   static constexpr Duration lock_delay_max = 60s;
 

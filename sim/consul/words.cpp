@@ -23,7 +23,7 @@ constexpr OperationWords operations[] = {
     {op::release,         "KV release",      Use::request, "release {resource} from session {token}"},
 };
 
-constexpr ErrorWords errors[] = {{err::invalid_session, "invalid session"}};
+constexpr ErrorWords errors[] = {{err::invalid_session, "invalid session"}, {err::invalid_ttl, "invalid session TTL"}};
 // clang-format on
 
 constexpr FactWords facts[] = {

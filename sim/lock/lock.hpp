@@ -26,6 +26,7 @@ namespace lockstep {
 struct LockPlace {
   std::vector<NodeId> nodes;  ///< whom to ask: each node, or one place that stands for several servers of which any may answer
   std::vector<Resource> counters;  ///< by lock number: the key that counts its fencing tokens
+  bool has_failover = false;       ///< `nodes` are no fixed servers: the client finds the one that is in charge
 
   Resource counter_of(Resource lock) const { return counters.at(lock.value); }
 };
@@ -71,6 +72,12 @@ class LeaseHolder {
   virtual void leases_in_doubt() {}
   /// One lock could not be prolonged.
   virtual void lease_in_doubt(Resource /*lock*/) {}
+  /// One lock is lost, while others may still be held.
+  virtual void lease_lost(Resource /*lock*/) { leases_lost(); }
+  /// The loss signal of one lock fires because the library can no longer watch it. It may still be held.
+  virtual void lease_watch_failed(Resource lock) { lease_lost(lock); }
+  /// They are lost with their transaction, and the program's own call fails with that error.
+  virtual void leases_rolled_back() { leases_lost(); }
 
  protected:
   ~LeaseHolder() = default;

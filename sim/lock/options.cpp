@@ -68,6 +68,9 @@ constexpr Setting lock_rows[] = {
         .only_if<&ends>("has no effect with \"ttl\": \"forever\""),
     setting<&LockOptions::wait>("wait", "have replicas confirm every grant with WAIT, and give it back when too few do")
         .of(wait_settings).by_default("no").quiet(),
+    setting<&LockOptions::check_synced_replicas>(
+        "check_synced_replicas", "Redisson's checkLockSyncedSlaves: with Sentinel or Cluster, a grant that no connected "
+                                 "replica acknowledges within 1 s is undone and retried; \"wait\" replaces it"),
 };
 
 }  // namespace

@@ -61,6 +61,7 @@ struct LockOptions {
   std::optional<ExtensionOptions> extension;
   std::optional<WaitOptions> wait;           ///< have replicas confirm every grant
   Values own;                                ///< what only this lock can be told
+  bool check_synced_replicas = true;         ///< where the library does it: a grant needs one replica's acknowledgement
 
   friend bool operator==(const LockOptions&, const LockOptions&) = default;
 };

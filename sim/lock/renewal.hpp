@@ -9,6 +9,11 @@
 
 namespace lockstep {
 
+/// Of a renewal that did not succeed. An error, such as a closed connection, does not say that the lock is lost.
+inline Outcome failed_renewal(const Reply& reply) {
+  return reply.no() && reply.error == ReplyError::none ? Outcome::no : Outcome::unknown;
+}
+
 /// Told after every try how it ended, as Lock::extend gives it; says whether to go on.
 using RenewalReport = std::function<bool(const AcquireResult&)>;
 

@@ -8,7 +8,8 @@ namespace lockstep {
 enum class ServerDeath : std::uint8_t {
   unnoticed,  ///< the request is gone, and the client waits until its timeout
   fails,      ///< the server's system answers with a reset: the request fails at once
-  resends     ///< the request is kept until the client is connected again, and sent anew
+  resends,    ///< the request is kept until the client is connected again, and sent anew
+  by_lock     ///< in scenarios only: as the library of the client's lock does it
 };
 
 }  // namespace lockstep

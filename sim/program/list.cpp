@@ -9,6 +9,7 @@
 #include "sim/program/commands.hpp"
 #include "sim/program/scenario_files.hpp"
 #include "sim/report/table.hpp"
+#include "sim/story/format/client_defaults.hpp"
 #include "sim/story/format/json_text.hpp"
 #include "sim/story/format/lessons.hpp"
 #include "sim/story/format/suggestion.hpp"
@@ -30,6 +31,7 @@ struct Entry {
   std::string text;
   std::string topic;  ///< a heading for it and those that follow with the same; empty: none
   Json more = Json::object();
+  std::string detail;  ///< a second line
 };
 
 std::vector<Entry> list_algorithms(const CommandContext&) {
@@ -39,6 +41,13 @@ std::vector<Entry> list_algorithms(const CommandContext&) {
     entry.more["source"] = algorithm.source;
     entry.more["options"] = Json::array();
     for (const std::string_view option : algorithm.options) entry.more["options"].push_back(option);
+    constexpr const char* deaths[] = {"unnoticed", "fails", "resends"};
+    entry.more["version"] = algorithm.version.empty() ? Json() : Json(algorithm.version);
+    entry.more["loss_signal"] = name_of(algorithm.loss_signal);
+    entry.more["reentrant"] = algorithm.is_reentrant;
+    entry.more["if_server_dies"] = deaths[static_cast<std::size_t>(algorithm.if_server_dies)];
+    entry.detail = (algorithm.version.empty() ? "a recipe" : "models " + std::string(algorithm.version)) +
+                   "; loss signal: " + describe_loss_signal(algorithm);
     entries.push_back(std::move(entry));
   }
   return entries;
@@ -136,6 +145,10 @@ void print_text(const std::vector<Entry>& entries, const Console& console, std::
     std::string text = plain(entries[i].text);
     if (console.width && *console.width > taken + 10) text = shortened(text, *console.width - taken);
     console.out << std::string(margin, ' ') << joined({padded(plain(entries[i].name), width), text}) << "\n";
+    if (entries[i].detail.empty()) continue;
+    const bool is_narrow = console.width && *console.width > taken + 10;
+    console.out << std::string(taken, ' ')
+                << (is_narrow ? shortened(entries[i].detail, *console.width - taken) : entries[i].detail) << "\n";
   }
 }
 

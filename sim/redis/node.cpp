@@ -80,6 +80,8 @@ Reply RedisNode::execute_with_care(Request request, ProcessId client, MessageId 
   const Reply refusal = refusal_of(request, client, now);
   if (refusal.error != ReplyError::none) return refusal;
   if (request.operation == redis::op::wait && replication_) return replication_->wait(request, client, message, now);
+  if (request.operation == redis::op::count_replicas && replication_)
+    return {.outcome = Outcome::yes, .value = static_cast<std::int64_t>(replication_->replicas().size())};
   const Reply reply = perform(request, client, message, started);
   if (persistence_) persistence_->command_done();
   if (replication_) replication_->command_done(client);
@@ -89,7 +91,7 @@ Reply RedisNode::execute_with_care(Request request, ProcessId client, MessageId 
 /// In the order of processCommand.
 Reply RedisNode::refusal_of(const Request& request, ProcessId client, UnixMs now) {
   if (persistence_ && persistence_->loading()) return refused(redis::err::loading);
-  if (request.operation == redis::op::wait) return {};
+  if (request.operation == redis::op::wait || request.operation == redis::op::count_replicas) return {};
   if (cluster_) {
     const Reply refusal = cluster_->admits(request, now);
     if (refusal.error != ReplyError::none) return refusal;
@@ -179,6 +181,7 @@ Reply RedisNode::carry_out(const Request& request, Record& record, ProcessId cli
       data_.set(key, record, cause, value, record.deadline);
       return {.outcome = Outcome::yes, .value = static_cast<std::int64_t>(value)};
     }
+    case redis::op::count_replicas:
     case redis::op::wait:  // this node has no replica, and will not get one in time
       return {.outcome = request.token == 0 ? Outcome::yes : Outcome::no};
     default:  // a message between servers, which no client sends

@@ -25,8 +25,10 @@ inline constexpr Operation compare_and_prolong{45}; ///< redis-py's extend scrip
 inline constexpr Operation wait{18};        ///< WAIT replicas timeout: how many replicas have what this client wrote
 inline constexpr Operation get_master{19};  ///< SENTINEL GET-MASTER-ADDR-BY-NAME: which node a sentinel takes for the master
 
+inline constexpr Operation count_replicas{53};  ///< INFO replication, for its connected_slaves
+
 /// Those that change nothing.
-inline constexpr OperationSet reads = {get, pttl, wait, get_master};
+inline constexpr OperationSet reads = {get, pttl, wait, get_master, count_replicas};
 
 // Messages between servers, which no reply answers. Replication:
 inline constexpr Operation replicate{20};        ///< a piece of a master's replication stream
@@ -95,7 +97,7 @@ inline constexpr Operation redisson_await{50};
 inline constexpr Operation redisson_count_down{51};
 inline constexpr Operation redisson_latch_subscribe{52};
 
-constexpr bool is_sent_as_text(Operation operation) { return operation >= set_or_keep; }
+constexpr bool is_sent_as_text(Operation operation) { return operation >= set_or_keep && operation != count_replicas; }
 
 }  // namespace lockstep::redis::op
 // clang-format on

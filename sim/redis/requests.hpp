@@ -66,6 +66,8 @@ constexpr Request wait(std::int64_t replicas, Duration timeout, Resource key = {
           .argument = timeout / 1ms};
 }
 
+/// INFO replication. `value`: how many replicas are connected. `key`: as for wait().
+constexpr Request count_replicas(Resource key) { return {.operation = op::count_replicas, .resource = key}; }
 /// SENTINEL GET-MASTER-ADDR-BY-NAME. `value`: the node that this sentinel takes for the master of that group.
 /// `known`: answer when it is another than this one, as a subscription does.
 constexpr Request get_master(std::size_t group, NodeId known = {}) {

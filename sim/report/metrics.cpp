@@ -8,6 +8,7 @@
 #include <set>
 #include <utility>
 
+#include "sim/check/lost_update.hpp"
 #include "sim/check/overlap.hpp"
 #include "sim/check/progress.hpp"
 #include "sim/check/words.hpp"
@@ -24,7 +25,7 @@ bool starts_with(std::string_view text, std::string_view prefix) { return text.s
 std::int64_t holders_max(const History& history) {
   std::vector<std::vector<const Holding*>> open(history.resource_count() + 1);
   std::size_t most = 0;
-  for (const Holding& holding : history.beliefs()) {
+  for (const Holding& holding : history.critical_sections()) {
     if (holding.end <= holding.begin) continue;
     std::vector<const Holding*>& inside = open[holding.resource.value];
     inside.erase(std::remove_if(inside.begin(), inside.end(),
@@ -91,6 +92,9 @@ Metrics::Metrics(const Run& run, const Scenario& scenario, std::vector<std::stri
   measure_locks(run, scenario);
   measure_stores(run, scenario);
   measure_servers(run);
+  add("abandoned", count_of(FactKind::lease_abandoned));
+  add("entered_without_lock", count_of(FactKind::entered_without_lock));
+  if (wants("lost_updates")) add("lost_updates", found_by(Check::lost_update) == 0 ? 0 : count_lost_updates(run.trace));
 }
 
 /// How many facts of a service's own kinds its words count as this.
@@ -129,7 +133,7 @@ void Metrics::measure_overlaps(const History& history) {
   std::vector<bool> is_overlapped(history.acquisitions().size(), false);
   std::vector<TrueTime> counted_to(history.resource_count() + 1);  // by lock; a third one adds no time
   Duration overlapped{0};
-  for_each_overlap(history, history.beliefs(), [&](const Holding& earlier, const Holding& later, TrueTime until) {
+  for_each_overlap(history, history.critical_sections(), [&](const Holding& earlier, const Holding& later, TrueTime until) {
     is_overlapped[earlier.acquisition] = is_overlapped[later.acquisition] = true;
     TrueTime& counted = counted_to[later.resource.value];
     const TrueTime begin = std::max(later.begin, counted);
@@ -145,7 +149,7 @@ void Metrics::measure_overlaps(const History& history) {
   }
   const std::int64_t overlaps = std::count(is_overlapped.begin(), is_overlapped.end(), true);
   add("overlaps", overlaps);
-  add_share("share.overlaps", overlaps, static_cast<std::int64_t>(history.beliefs().size()));
+  add_share("share.overlaps", overlaps, static_cast<std::int64_t>(history.critical_sections().size()));
   add("time_overlapped", overlapped.count());
   add("late_releases", late);
   add_share("share.late_releases", late, releases);
@@ -207,7 +211,7 @@ void Metrics::measure_locks(const Run& run, const Scenario& scenario) {
   }
   if (wants("holders_max")) add("holders_max", holders_max(history));
   Duration inside{0};
-  for (const Holding& holding : history.beliefs()) inside += holding.end - holding.begin;
+  for (const Holding& holding : history.critical_sections()) inside += holding.end - holding.begin;
   add("time_inside", inside.count());
 
   for (std::uint32_t i = 1; i < first_grant.size(); ++i) {

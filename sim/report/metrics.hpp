@@ -28,6 +28,9 @@
 //   stuck_at_end.<lock>             how long the lock has been wanted and held by nobody when the run ends
 //
 //   commands.<server>, busy.<server>, waited.<server>
+//   abandoned                       critical sections that their holder left early
+//   entered_without_lock            critical sections run by a client that was refused
+//   lost_updates                    accepted writes that are missing from the final values
 //
 // Times are true times and lengths of true time, in nanoseconds. Shares are in billionths, and absent when there is nothing
 // to have a share of.

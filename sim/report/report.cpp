@@ -116,6 +116,11 @@ void write_counts(TextPage& page, const Summary& summary) {
     page.line(fmt::format("somebody else was inside during {} ({}), for {} in all",
                           counted(summary.number("overlaps"), "grant"), words_of_share(summary.number("share.overlaps")),
                           words_of(Duration(summary.number("time_overlapped")))));
+  if (const std::int64_t abandoned = summary.number("abandoned"); abandoned > 0)
+    page.hanging(counted(abandoned, "critical section") + " abandoned: ",
+                 (abandoned > 1 ? "first by " : "by ") + summary.first_abandoned);
+  if (const std::int64_t unlocked = summary.number("entered_without_lock"); unlocked > 0)
+    page.line(counted(unlocked, "critical section") + " ran without the lock, after a refusal");
   if (summary.number("late_releases") > 0)
     page.line(fmt::format("{} came after the lease had ended ({})", counted(summary.number("late_releases"), "release"),
                           words_of_share(summary.number("share.late_releases"))));
@@ -354,7 +359,8 @@ std::string json_line(const Summary& summary, const ReportOptions& options) {
                {"ok", summary.ok()},
                {"title", summary.title},
                {"servers", servers},
-               {"numbers", numbers}};
+               {"numbers", numbers},
+               {"lock_loss", summary.lock_loss}};
   if (options.timing) line["wall_s"] = summary.wall_s;
   // Names come from files; a byte that is no UTF-8 must not end the program.
   return compact_text(line);

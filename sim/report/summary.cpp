@@ -4,6 +4,7 @@
 #include <map>
 #include <utility>
 
+#include "sim/check/words.hpp"
 #include "sim/story/format/vocabulary.hpp"
 #include "sim/story/format/warnings.hpp"
 
@@ -21,6 +22,15 @@ ReportedViolation reported(const Trace& trace, const Violation& violation) {
 /// A worker that is refused a job's lock wants no more than that somebody does the job.
 bool is_worker(const Scenario& scenario, std::string_view client) {
   return scenario.jobs && client.substr(0, job_workers.size() + 1) == std::string(job_workers) + '-';
+}
+
+std::string first_abandoned(const Run& run) {
+  const std::span<const Acquisition> all = run.history.acquisitions();
+  const auto first = std::min_element(all.begin(), all.end(),
+                                      [](const Acquisition& a, const Acquisition& b) { return a.abandoned < b.abandoned; });
+  if (first == all.end() || !first->abandoned) return "";
+  return std::string(run.trace.name_of(first->client)) + " at " + words_of(first->abandoned.at) + ", " +
+         words_of(first->abandoned.at - first->granted.at) + " after acquiring " + quoted(run.trace, first->resource);
 }
 
 std::vector<UnmetWish> unmet_wishes(const Scenario& scenario, const Trace& trace, const History& history) {
@@ -89,6 +99,8 @@ Summary summarise(const Scenario& scenario, const Run& run) {
   as_run.seed = run.seed;
   summary.settings = settings_of(as_run);
   summary.warnings = warnings_of(scenario);
+  summary.lock_loss = describe_lock_loss(scenario);
+  summary.first_abandoned = first_abandoned(run);
   return summary;
 }
 

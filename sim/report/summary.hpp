@@ -53,6 +53,8 @@ struct Summary {
   std::vector<SettingLine> settings;
   std::vector<std::string> warnings;  ///< settings that cannot do what they seem to
   double wall_s = 0;  ///< how long it took in real time; never printed unless asked for
+  std::string lock_loss;        ///< what the clients do when they lose a lock
+  std::string first_abandoned;  ///< who abandoned its work first, and when; empty: nobody did
 
   bool ok() const;
   /// The number of that name, or zero when the run has none.

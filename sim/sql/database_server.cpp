@@ -266,7 +266,8 @@ void DatabaseServer::record_statement(Connection& connection) {
   } else if (operation == op::select_for_update) {
     if (!result.found.empty() && !connection.session->gone) record_lock(connection, Lasts::transaction);
   } else if (operation == op::advisory_lock) {
-    if (result.value == 1 && !connection.session->gone) record_lock(connection, Lasts::session);
+    const bool is_granted = result.error == Error::none && result.value == 1;
+    if (is_granted && !connection.session->gone) record_lock(connection, Lasts::session);
   } else if (operation == op::advisory_unlock) {
     Locked* own = result.value == 1 ? advisory_lock_of(connection) : nullptr;
     if (own != nullptr && --own->times == 0) record_end_of_locks(connection, Lasts::session, connection.request.resource);

@@ -8,6 +8,7 @@
 #include "algorithms/registry.hpp"
 #include "sim/kernel/assert.hpp"
 #include "sim/service/list/services.hpp"
+#include "sim/story/format/client_defaults.hpp"
 #include "sim/story/format/vocabulary.hpp"
 #include "sim/story/program.hpp"
 
@@ -216,6 +217,7 @@ void BuiltWorld::Parts::name_locks() {
   }
   for (Job& job : jobs) job.lock = resource(job_lock_name(*scenario.jobs, static_cast<std::uint64_t>(job.number)));
   place.nodes = installation->addresses();
+  place.has_failover = std::any_of(place.nodes.begin(), place.nodes.end(), is_place);
 }
 
 std::vector<BoundStep> BuiltWorld::Parts::bind(const std::vector<Step>& from) {
@@ -265,13 +267,13 @@ void BuiltWorld::Parts::add_clients() {
       clocks.wall_offset += ahead.duration(scenario.jobs->clocks_ahead);
     ClientProcess& client = world.add_client(spec.name, hosts.at(spec.name), clocks);
     processes[spec.name] = client.id();
-    if (spec.if_server_dies != ServerDeath::unnoticed)
-      world.network().tell_of_deaths(client.id(), spec.if_server_dies, spec.reconnect, spec.name);
     if (auto router = installation->router(spec.name)) client.set_router(std::move(router));
     steps.push_back(bind(spec.does));
     const LockOptions& lock = scenario.algorithm_of(spec);
     const Algorithm* algorithm = find_algorithm(lock.name);
     SIM_ASSERT(algorithm != nullptr, "a validated scenario names an algorithm that exists");
+    if (const ServerDeath death = server_death_of(scenario, spec, *algorithm); death != ServerDeath::unnoticed)
+      world.network().tell_of_deaths(client.id(), death, spec.reconnect, spec.name);
     programs.push_back(std::make_unique<ClientProgram>(world, *algorithm, lock, place_of(spec), spec, steps.back()));
     client.set_program([program = programs.back().get()](Client& view) { return program->run(view); });
     if (spec.on_shutdown == OnNews::act)

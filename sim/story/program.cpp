@@ -2,15 +2,21 @@
 
 #include <algorithm>
 
-#include "sim/lock/renewal.hpp"
 #include "sim/lock/retry.hpp"
 #include "sim/model/store_requests.hpp"
+#include "sim/story/format/client_defaults.hpp"
 
 namespace lockstep {
 namespace {
 
 /// How long a client waits for its store: the usual timeout of an HTTP client.
 constexpr Duration store_timeout = 30s;
+
+bool has_release(std::span<const BoundStep> steps, Resource lock) {
+  return std::any_of(steps.begin(), steps.end(), [lock](const BoundStep& bound) {
+    return bound.step->kind == StepKind::release && bound.resource == lock;
+  });
+}
 
 }  // namespace
 
@@ -24,7 +30,8 @@ ClientProgram::ClientProgram(World& world, const Algorithm& algorithm, const Loc
       steps_(&steps),
       starts_(world.choices().stream("client/" + spec.name + "/start")),
       works_(world.choices().stream("client/" + spec.name + "/work")),
-      sleeps_(world.choices().stream("client/" + spec.name + "/sleep")) {}
+      sleeps_(world.choices().stream("client/" + spec.name + "/sleep")),
+      watches_(watches_for_loss(spec, algorithm)) {}
 
 Task<void> ClientProgram::run(Client& client) {
   Memory memory(*this);  // lives in this frame, so a crash takes it along, with all that runs in the background
@@ -53,9 +60,10 @@ Task<void> ClientProgram::take_leave(Client& client) {
   if (memory_ == nullptr || memory_->lock == nullptr) co_return;  // it has done all it had to do, or not begun
   memory_->doing.reset();
   memory_->work = nullptr;
+  memory_->timer = MonotonicTime::max();
   for (; !memory_->held.empty(); memory_->held.pop_back()) {
     Held& last = *memory_->held.back();
-    if (last.granted && (!last.abandoned || last.may_be_ours)) co_await give_back(client, last);
+    if (last.granted && !last.has_expired) co_await give_back(client, last);
   }
   co_await memory_->lock->end(client);
 }
@@ -73,20 +81,13 @@ Task<ClientProgram::Flow> ClientProgram::run_steps(Client& client, const std::ve
     const Step& step = *bound.step;
     // A fault that a fact has just triggered takes effect here, before the client looks at any clock.
     co_await client.strand().checkpoint();
-    if (Held* lock = innermost(); lock != nullptr && lock->abandoned) {
-      // Outside again: what is left of the critical section is skipped, up to its release.
-      if (step.kind == StepKind::release && bound.resource == lock->lease.resource) {
-        if (lock->may_be_ours)
-          co_await release(client, bound);
-        else
-          memory_->drop(*lock);
-      }
-      if (step.kind != StepKind::acquire || held(bound.resource) != nullptr) continue;
-    }
+    const std::span<const BoundStep> rest = std::span(steps).subspan(i);
+    if (skips(rest)) continue;
     switch (step.kind) {
       case StepKind::acquire: {
         const Flow flow = co_await acquire(client, bound);
         if (flow != Flow::next) co_return flow;
+        if (Held& mine = *held(bound.resource); !mine.granted) mine.enters_unlocked = has_release(rest, bound.resource);
         break;
       }
       case StepKind::release:
@@ -97,12 +98,16 @@ Task<ClientProgram::Flow> ClientProgram::run_steps(Client& client, const std::ve
         break;
       case StepKind::work: {
         const Duration length = works_.duration(step.duration);
+        enter_unlocked(client);
         co_await work(client, length);
         break;
       }
       case StepKind::sleep: {
         const Duration length = sleeps_.duration(step.duration);
-        co_await client.sleep_for(length);
+        if (listens() && innermost() != nullptr)
+          co_await sleep_watching(client, length);
+        else
+          co_await client.sleep_for(length);
         break;
       }
       case StepKind::loop:
@@ -119,9 +124,10 @@ Task<ClientProgram::Flow> ClientProgram::run_steps(Client& client, const std::ve
       case StepKind::take: {
         const bool was_left = co_await ask_store(client, bound);
         if (was_left || step.if_refused == IfRefused::go_on) break;
-        for (Held* lock = innermost(); lock != nullptr; lock = innermost()) {
-          if (lock->granted) co_await give_back(client, *lock);
-          memory_->drop(*lock);
+        while (!memory_->held.empty()) {
+          Held& lock = *memory_->held.back();
+          if (lock.granted) co_await give_back(client, lock);
+          forget(client, lock);
         }
         co_return step.if_refused == IfRefused::stop ? Flow::stop : Flow::next_round;
       }
@@ -135,16 +141,39 @@ Task<ClientProgram::Flow> ClientProgram::run_steps(Client& client, const std::ve
   co_return Flow::next;
 }
 
+bool ClientProgram::skips(std::span<const BoundStep> rest) {
+  const Held* left = innermost();
+  if (left == nullptr || !left->abandoned) return false;
+  const StepKind kind = rest.front().step->kind;
+  if (kind != StepKind::acquire && kind != StepKind::release) return true;
+  Held* same = held(rest.front().resource);
+  // Without a release that ends the critical section, the acquire of another lock does.
+  if (same == nullptr) return kind == StepKind::release || has_release(rest, left->lease.resource);
+  if (kind == StepKind::release && same->skipped_acquires == 0) return false;
+  kind == StepKind::acquire ? ++same->skipped_acquires : --same->skipped_acquires;
+  return true;
+}
+
+void ClientProgram::enter_unlocked(Client& client) {
+  for (const auto& held : memory_->held)
+    if (held->enters_unlocked && !std::exchange(held->is_unlocked, true))
+      record(client, FactKind::entered_without_lock, *held);
+}
+
+bool ClientProgram::backs_off(const BoundStep& bound) {
+  const Held* outer = innermost();
+  if (outer == nullptr || outer->last_refused == bound.resource) return false;  // trying again and again is waiting
+  if (bound.step->within == Duration(0)) return true;
+  return options_->retry_count == 0 && (algorithm_->blocks == nullptr || !algorithm_->blocks(*options_));
+}
+
 Task<ClientProgram::Flow> ClientProgram::acquire(Client& client, const BoundStep& bound) {
-  // A second acquire without a release in between, or after one that was refused: the old one is forgotten, unless the lock
-  // counts how often it was taken.
-  if (const Held* left_over = held(bound.resource);
-      left_over != nullptr && !(left_over->granted && algorithm_->is_reentrant))
-    memory_->drop(*left_over);
+  if (const Held* refused = held(bound.resource); refused != nullptr && !refused->granted) forget(client, *refused);
+  const Held* outer = held(bound.resource);  // it stays held, whatever becomes of this acquire
   Held& mine = memory_->add(bound.resource);
   mine.acquisition = world_->next_acquisition();
   client.serve(mine.acquisition);
-  record(client, FactKind::acquire_started, mine);
+  record(client, FactKind::acquire_started, mine, backs_off(bound) ? Outcome::no : Outcome::none);
   AcquireResult result = Outcome::no;
   if (algorithm_->retries_itself)
     result = co_await memory_->lock->acquire(client, bound.resource);
@@ -152,12 +181,21 @@ Task<ClientProgram::Flow> ClientProgram::acquire(Client& client, const BoundStep
     result = co_await acquire_with_retries(client, *memory_->lock, bound.resource, *options_, bound.step->within);
   if (!result.granted()) {
     record(client, FactKind::refused, mine);
-    if (bound.step->if_refused == IfRefused::go_on) co_return Flow::next;
-    memory_->drop(mine);
+    if (Held* still_held = innermost()) {
+      still_held->last_refused = bound.resource;
+      client.serve(still_held->acquisition);
+    }
+    const bool goes_on = bound.step->if_refused == IfRefused::go_on;
+    if (!goes_on || outer != nullptr) memory_->drop(mine);
+    if (goes_on) co_return Flow::next;
     co_return bound.step->if_refused == IfRefused::stop ? Flow::stop : Flow::next_round;
   }
   mine.lease = result.lease;
   mine.granted = true;
+  if (outer != nullptr && algorithm_->is_reentrant && outer->lease.owner == mine.lease.owner) {  // one lease, held twice
+    mine.lost = outer->lost;
+    if (mine.lost || mine.lease.valid_until < outer->lease.valid_until) mine.lease.valid_until = outer->lease.valid_until;
+  }
   record(client, FactKind::granted, mine);
   if (options_->extension) start_renewing(client, bound.resource);
   co_return Flow::next;
@@ -167,7 +205,13 @@ Task<void> ClientProgram::release(Client& client, const BoundStep& bound) {
   Held* mine = held(bound.resource);
   // "finally": it releases what it never asked for
   if (mine == nullptr && bound.step->always) mine = &memory_->add(bound.resource);
-  if (mine == nullptr || (!mine->granted && !bound.step->always)) co_return;
+  if (mine == nullptr) co_return;
+  if ((!mine->granted || mine->has_expired) && !bound.step->always) {
+    forget(client, *mine);
+    if (const Held* outer = innermost()) client.serve(outer->acquisition);
+    co_return;
+  }
+  if (std::exchange(mine->is_unlocked, false)) record(client, FactKind::left_without_lock, *mine);
   co_await give_back(client, *mine);
   memory_->drop(*mine);
   const Held* outer = innermost();
@@ -176,6 +220,7 @@ Task<void> ClientProgram::release(Client& client, const BoundStep& bound) {
 
 Task<void> ClientProgram::give_back(Client& client, Held& mine) {
   mine.renewal.reset();
+  mine.signal.reset();
   mine.granted = false;
   record(client, FactKind::release_started, mine);
   const Outcome outcome = co_await memory_->lock->release(client, mine.lease);
@@ -189,71 +234,10 @@ Task<void> ClientProgram::extend(Client& client, Resource lock) {
   renewed(client, *mine, longer);
 }
 
-void ClientProgram::start_renewing(Client& client, Resource lock) {
-  Held& mine = *held(lock);
-  mine.renewal = keep_renewing(client, *memory_->lock, mine.lease, *options_,
-                               [this, &client, &mine](const AcquireResult& longer) { return renewed(client, mine, longer); });
-  mine.renewal.start();
-}
-
-bool ClientProgram::renewed(Client& client, Held& mine, const AcquireResult& result) {
-  if (result.granted()) {
-    mine.lease = result.lease;
-    record(client, FactKind::extended, mine);
-    return true;
-  }
-  const bool is_over = result.outcome == Outcome::no;
-  const bool leaves = (is_over ? spec_->on_refused_renewal : spec_->on_failed_renewal) == OnNews::act;
-  // A client that ignores it has not been told, as far as anybody can see.
-  record(client, FactKind::extension_failed, mine, is_over && leaves ? Outcome::no : Outcome::none);
-  if (!leaves || mine.abandoned) return !leaves;
-  mine.abandoned = true;  // its renewal ends by itself: this may be a call from there
-  mine.may_be_ours = !is_over;
-  record(client, FactKind::lease_abandoned, mine);
-  if (memory_->work != nullptr) memory_->work->end_now();
-  return false;
-}
-
-void ClientProgram::leases_extended(LocalTime valid_until) { lease_extended({}, valid_until); }
-
-/// Without a lock: all of them.
-void ClientProgram::lease_extended(Resource lock, LocalTime valid_until) {
-  for (const auto& held : memory_->held) {
-    if (!held->granted || held->abandoned || held->lost || (lock && held->lease.resource != lock)) continue;
-    held->lease.valid_until = valid_until;
-    record(*memory_->client, FactKind::extended, *held);
-  }
-}
-
-/// A client that does not leave on account of the news goes on as if the time had run out: "on_expiry" says what that means.
-void ClientProgram::leases_lost() {
-  Client& client = *memory_->client;
-  for (const auto& held : memory_->held) {
-    if (!held->granted || held->abandoned || std::exchange(held->lost, true)) continue;
-    LocalTime& valid_until = held->lease.valid_until;
-    if (const LocalTime now = client.now(valid_until.clock); now < valid_until) valid_until = now;
-    if (spec_->on_refused_renewal == OnNews::act)
-      renewed(client, *held, Outcome::no);
-    else
-      record(client, FactKind::extension_failed, *held, Outcome::no);
-  }
-  if (memory_->work != nullptr) memory_->work->end_now();
-}
-
-void ClientProgram::leases_in_doubt() { lease_in_doubt({}); }
-
-/// Without a lock: all of them.
-void ClientProgram::lease_in_doubt(Resource lock) {
-  for (const auto& held : memory_->held)
-    if (held->granted && !held->abandoned && !held->lost && (!lock || held->lease.resource == lock))
-      renewed(*memory_->client, *held, Outcome::unknown);
-}
-
 Task<void> ClientProgram::work(Client& client, Duration length) {
   const bool has_timer = spec_->on_expiry == OnExpiry::abort;
-  const bool listens = spec_->on_refused_renewal == OnNews::act || spec_->on_failed_renewal == OnNews::act;
   Held* lock = innermost();
-  if (lock == nullptr || !lock->granted || !(has_timer || listens)) {
+  if (lock == nullptr || !(has_timer || listens())) {
     co_await client.work_for(length);
     co_return;
   }
@@ -280,6 +264,7 @@ Task<void> ClientProgram::work(Client& client, Duration length) {
 }
 
 Task<bool> ClientProgram::ask_store(Client& client, const BoundStep& bound) {
+  enter_unlocked(client);
   const bool writes = bound.step->kind != StepKind::read;
   if (writes && spec_->on_expiry != OnExpiry::go_on && too_late(client)) co_return true;
   const std::optional<Request> request = store_request(bound);
@@ -349,20 +334,15 @@ ClientProgram::Held* ClientProgram::held(Resource lock) {
   return nullptr;
 }
 
-ClientProgram::Held* ClientProgram::innermost() { return memory_->held.empty() ? nullptr : memory_->held.back().get(); }
-
-bool ClientProgram::too_late(Client& client) {
-  Held* lock = innermost();
-  if (lock == nullptr || !lock->granted || lock->abandoned) return false;
-  if (client.now(lock->lease.valid_until.clock) < lock->lease.valid_until) return false;
-  abandon(client, *lock);
-  return true;
+ClientProgram::Held* ClientProgram::innermost() {
+  for (auto held = memory_->held.rbegin(); held != memory_->held.rend(); ++held)
+    if ((*held)->granted) return held->get();
+  return nullptr;
 }
 
-void ClientProgram::abandon(Client& client, Held& held) {
-  held.abandoned = true;
-  held.renewal.reset();
-  record(client, FactKind::lease_abandoned, held);
+void ClientProgram::forget(Client& client, const Held& held) {
+  if (held.is_unlocked) record(client, FactKind::left_without_lock, held);
+  memory_->drop(held);
 }
 
 ClientProgram::LastRead& ClientProgram::last_read(Resource name) {

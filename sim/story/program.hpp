@@ -8,6 +8,7 @@
 
 #include <memory>
 #include <optional>
+#include <span>
 #include <vector>
 
 #include "algorithms/registry.hpp"
@@ -64,9 +65,17 @@ class ClientProgram final : private LeaseHolder {
     bool granted = false;    ///< false: not yet, or refused and remembered for a release that comes "always", or
                              ///< being released
     bool abandoned = false;  ///< its validity ended, or we were told so, and we left
-    bool may_be_ours = false;  ///< we left while it may still last, so that it is to be released
+    bool has_expired = false;  ///< abandoned at its expiry, and the library keeps nothing that a release must end
     bool lost = false;         ///< with its session: a new one does not bring it back
+    bool enters_unlocked = false;  ///< refused, and the program runs the steps up to the release nevertheless
+    bool is_unlocked = false;      ///< it has begun to do so
+    std::uint32_t skipped_acquires = 0;  ///< nested ones since it was abandoned, whose releases are skipped too
+    Resource last_refused{};       ///< another lock that was tried while this one was held
     Task<void> renewal;
+    Task<void> signal;  ///< of its loss, on the way to the program
+
+    /// By news about `lock`, or about all locks if that is empty.
+    bool is_affected(Resource lock) const { return granted && !abandoned && !lost && (!lock || lease.resource == lock); }
   };
   struct LastRead {
     Resource name{};
@@ -89,6 +98,8 @@ class ClientProgram final : private LeaseHolder {
     std::vector<std::unique_ptr<Held>> free;  // for the next ones: who acquires again and again allocates nothing
     std::vector<LastRead> reads;
     Sleep* work = nullptr;  // under way, and given up when a lease is over
+    MonotonicTime timer = MonotonicTime::max();  // when the present sleep step is due
+    Duration paused_before_timer{0};             // how long the process had been paused when that step began
     bool was_turned_away = false;  // by the store, since the present job began
     Task<void> doing;       // all that it does; goes first, since it uses the rest
   };
@@ -98,6 +109,18 @@ class ClientProgram final : private LeaseHolder {
   void leases_lost() override;
   void leases_in_doubt() override;
   void lease_in_doubt(Resource lock) override;
+  void lease_lost(Resource lock) override;
+  void lease_watch_failed(Resource lock) override;
+  void leases_rolled_back() override;
+  void lose(Resource lock, bool leaves);
+  /// The program has been notified, and abandons its work: at once, or in a race with an overdue timer.
+  void signal_loss(Held& held);
+  Task<void> abandon_when_scheduled(Held& held);
+  /// A sleep step of a program that watches for the loss of its lock.
+  Task<void> sleep_watching(Client& client, Duration length);
+  bool is_timer_overdue() const;
+  Duration scheduling_delay();
+  bool listens() const { return watches_ || spec_->on_failed_renewal == OnNews::act; }
 
   Task<void> do_all(Client& client);
   Task<void> do_jobs(Client& client);
@@ -106,6 +129,12 @@ class ClientProgram final : private LeaseHolder {
   /// Until its wall clock shows that so much has passed since the run began.
   Task<void> wait_for_wall_clock(Client& client, Duration shown);
   Task<Flow> run_steps(Client& client, const std::vector<BoundStep>& steps);
+  /// Whether the first of these steps belongs to a critical section that was abandoned.
+  bool skips(std::span<const BoundStep> rest);
+  /// Before a step that the lock should protect.
+  void enter_unlocked(Client& client);
+  /// Whether this acquire, made while another lock is held, gives up instead of waiting.
+  bool backs_off(const BoundStep& bound);
   Task<Flow> acquire(Client& client, const BoundStep& bound);
   Task<void> release(Client& client, const BoundStep& bound);
   Task<void> give_back(Client& client, Held& mine);
@@ -117,9 +146,12 @@ class ClientProgram final : private LeaseHolder {
   std::optional<Request> store_request(const BoundStep& bound);
 
   Held* held(Resource lock);
+  /// The last one that was granted.
   Held* innermost();
+  void forget(Client& client, const Held& held);
   /// True when the client is inside and sees on its own clock that it should not be.
   bool too_late(Client& client);
+  /// With the locks that were acquired after it.
   void abandon(Client& client, Held& held);
   void start_renewing(Client& client, Resource lock);
   /// What became of a renewal, and what the client does about it. False when it has left on account of that.
@@ -135,6 +167,8 @@ class ClientProgram final : private LeaseHolder {
   const std::vector<BoundStep>* steps_;
   std::optional<Duration> begins_;
   Stream starts_, works_, sleeps_;
+  std::optional<Stream> scheduling_;  // few runs need it
+  bool watches_;
   const JobsSpec* jobs_ = nullptr;  // of a worker; others have steps
   JobQueue* queue_ = nullptr;
   std::unique_ptr<JobSteps> job_steps_;

@@ -116,6 +116,7 @@ std::vector<SettingLine> assumptions_of(const Scenario& scenario) {
                                     {"servers", words_of_servers(scenario)}};
   if (scenario.jobs) lines.push_back({"jobs", words_of_jobs(*scenario.jobs)});
   if (const std::string clients = words_of_clients(scenario); !clients.empty()) lines.push_back({"clients", clients});
+  lines.push_back({"on loss", describe_lock_loss(scenario)});
   for (const SettingLine& setting : settings_of(scenario))
     if (setting.name == "fault" || setting.name == "faults") lines.push_back({"fault", setting.text});
   return lines;

@@ -65,7 +65,8 @@
 //   elected              candidate  -          value: epoch, extra: votes
 //   -- locks, as their users see them --
 //   acquire_started      client     -          resource, acquisition, value: so many others may have the lock with it
-//                                              (0: it wants it for itself; INT64_MAX: any number)
+//                                              (0: it wants it for itself; INT64_MAX: any number); outcome: no it holds a
+//                                              lock, and gives up instead of waiting for this one
 //   granted              client     -          resource, acquisition, token: owner token, value: end of validity as a
 //                                              reading of `clock` in ns (INT64_MAX: never ends), extra: fencing token
 //   refused              client     -          resource, acquisition: gave up, or was told no
@@ -76,6 +77,8 @@
 //   release_started      client     -          resource, acquisition, token
 //   released             client     -          resource, acquisition; outcome: yes removed our record, no it was not
 //                                              there any more, unknown no (or not enough) replies
+//   entered_without_lock client     -          resource, acquisition: was refused, and runs the critical section anyway
+//   left_without_lock    client     -          resource, acquisition: the end of that critical section
 //   -- jobs, as their workers see them --
 //   job_due              -          -          resource: its lock, value: the job's number, counted from 1
 //   job_begun            worker     -          resource, acquisition, value: as above; it has the lock, and does the job
@@ -168,6 +171,8 @@ enum class FactKind : std::uint8_t {
   job_due = 66,
   job_begun,
   job_ended,
+  entered_without_lock,
+  left_without_lock,
 };
 /// Of all kinds, with those of services: for tables by kind.
 inline constexpr std::size_t fact_kinds_max = 256;

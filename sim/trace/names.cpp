@@ -36,6 +36,8 @@ std::string_view general_name_of(FactKind kind) {
     case FactKind::refused: return "refused";
     case FactKind::extended: return "extended";
     case FactKind::extension_failed: return "extension_failed";
+    case FactKind::entered_without_lock: return "entered_without_lock";
+    case FactKind::left_without_lock: return "left_without_lock";
     case FactKind::lease_abandoned: return "lease_abandoned";
     case FactKind::release_started: return "release_started";
     case FactKind::released: return "released";

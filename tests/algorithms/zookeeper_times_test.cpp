@@ -20,7 +20,8 @@ struct Deaf : LeaseHolder {
 struct Writer {
   Writer(Duration tick, Duration timeout, std::uint64_t seed)
       : zk(3, {.tick = tick}, seed), options{.ttl = timeout}, client(zk.client("writer")),
-        servers{zk.servers[0], zk.servers[1]}, session(options, servers, ZooKeeperSession::Library::plain) {
+        servers{zk.servers[0], zk.servers[1], zk.servers[0], zk.servers[1]},
+        session(options, servers, ZooKeeperSession::Library::plain) {
     session.begin(holder);
     client.strand().spawn(write());
   }
@@ -37,7 +38,8 @@ struct Writer {
   SmallEnsemble zk;
   LockOptions options;
   ClientProcess& client;
-  std::vector<NodeId> servers;  // the followers
+  // The followers, twice: the times were observed with kazoo, which lacks the Java client's sleep after each pass.
+  std::vector<NodeId> servers;
   Deaf holder;
   ZooKeeperSession session;
   Duration written{0};  // when a write was answered last

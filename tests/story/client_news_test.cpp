@@ -31,8 +31,10 @@ std::vector<Fact> facts_of(const Run& run, FactKind kind, std::string_view who) 
 
 }  // namespace
 
-TEST_CASE("a client whose renewal is refused leaves at once, unless it ignores that", "[run][renewal]") {
+TEST_CASE("a client whose renewal is refused continues, unless it watches for that", "[run][renewal]") {
   Scenario lost = story("told-that-it-is-lost");  // the node forgets the lock at 11 s; renewals come every 5 s
+  CHECK(longest_overlap(run(lost)) > 58s);
+  for (ClientSpec& client : lost.clients) client.on_refused_renewal = OnNews::act;
   CHECK(longest_overlap(run(lost)) > 3s);
   CHECK(longest_overlap(run(lost)) < 5s);
   for (ClientSpec& client : lost.clients) client.on_refused_renewal = OnNews::ignore;

@@ -24,13 +24,19 @@ TEST_CASE("a lock that is one node is deleted by whoever comes late, a place in 
 }
 
 TEST_CASE("who leaves when the lock is in doubt has left before another gets it", "[run][zookeeper]") {
-  for (const char* name : {"curator-suspended", "zookeeper-leader-pause"}) {
-    INFO(name);
-    Scenario doubt = catalogue_story(name);
-    CHECK(broke(run(doubt), Check::mutual_exclusion));
-    doubt.clients.front().on_failed_renewal = OnNews::act;
-    CHECK_FALSE(broke(run(doubt), Check::mutual_exclusion));
-  }
+  Scenario doubt = catalogue_story("curator-suspended");
+  CHECK(broke(run(doubt), Check::mutual_exclusion));
+  doubt.clients.front().on_failed_renewal = OnNews::act;
+  CHECK_FALSE(broke(run(doubt), Check::mutual_exclusion));
+}
+
+TEST_CASE("when the server expires a connected session, the Disconnected event is 100 ms too late", "[run][zookeeper]") {
+  Scenario doubt = catalogue_story("zookeeper-leader-pause");
+  doubt.clients.front().on_failed_renewal = OnNews::act;
+  const Run late = run(doubt);
+  REQUIRE(broke(late, Check::mutual_exclusion));
+  for (const Violation& violation : late.violations)
+    if (violation.check == Check::mutual_exclusion) CHECK((violation.lasted > 80ms && violation.lasted <= 100ms));
 }
 
 TEST_CASE("the late write is refused because the store looks at the czxid", "[run][zookeeper]") {

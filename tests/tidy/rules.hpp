@@ -66,7 +66,7 @@ inline const std::vector<Layer>& layers() {
        "what all locks share sees what a real process sees: the Client view and the vocabulary types"},
       {"algorithms/",
        {"algorithms/", "sim/lock/", "sim/model/client.hpp", "sim/model/lease.hpp", "sim/model/request.hpp",
-        "sim/redis/requests.hpp", "sim/redis/libraries/", "sim/etcd/requests.hpp", "sim/zookeeper/requests.hpp",
+        "sim/model/server_death.hpp", "sim/redis/requests.hpp", "sim/redis/libraries/", "sim/etcd/requests.hpp", "sim/zookeeper/requests.hpp",
         "sim/consul/requests.hpp", "sim/chubby/requests.hpp", "sim/wlock/requests.hpp", "sim/sql/requests.hpp",
         "sim/trace/ids.hpp", "sim/trace/fact.hpp", "sim/kernel/task.hpp", "sim/kernel/combinators.hpp",
         "sim/kernel/time.hpp", "sim/kernel/distribution.hpp", "sim/service/settings.hpp"},

@@ -18,6 +18,7 @@ redis::Made make_spring(const LockOptions& options, const LockPlace& place) {
   return redis::on_one_node(std::make_unique<SpringLock>(options, place), options, place);
 }
 
+/// As up to redis-py 5. From 6.0 on a failed command is retried, and from 8.0 on the socket times out after 5 s.
 const LockOptions& redis_py_defaults() {
   static const LockOptions options{.ttl = LockOptions::no_ttl,
                                    .node_timeout = Client::no_timeout,
@@ -55,7 +56,9 @@ std::vector<Algorithm> locks() {
      .defaults = redis_py_defaults(),
      .make = make_set_nx_px,
      .page = page_of_redis_py,
-     .may_last = true},
+     .may_last = true,
+     .version = "redis-py 5.2",
+     .if_server_dies = ServerDeath::fails},
     {.name = "spring-lock",
      .summary = "one value for all locks of a process; who of the process has it is kept in memory",
      .source = "Spring Integration, RedisLockRegistry",
@@ -64,16 +67,20 @@ std::vector<Algorithm> locks() {
      .defaults = spring_defaults(),
      .make = make_spring,
      .page = page_of_spring,
-     .is_reentrant = true},
+     .is_reentrant = true,
+     .version = "Spring Integration 7",
+     .loss_signal = LossSignal::never},
     {.name = "laravel-lock",
-     .summary = "Cache::lock: without seconds it never ends, and nothing extends it",
+     .summary = "Cache::lock: without seconds it never expires; refresh() renews it",
      .source = "Laravel, Illuminate/Cache/RedisLock",
      .service = "redis",
-     .options = redis::with_common({"ttl", "clock", "check_elapsed", "owner_token"}),
+     .options = redis::with_common({"ttl", "clock", "check_elapsed", "owner_token", "extension"}),
      .defaults = laravel_defaults(),
      .make = make_set_nx_px,
      .page = page_of_laravel,
-     .may_last = true},
+     .may_last = true,
+     .version = "Laravel 13.26",
+     .if_server_dies = ServerDeath::fails},
   };
 }
 

@@ -56,7 +56,7 @@ Page page_of_laravel() {
   return one_key("Cache::lock", "Laravel, Illuminate/Cache/RedisLock",
                  {"SET name owner NX EX seconds; SETNX if the seconds are 0, which is the default.",
                   "block(): refused; sleep 250 ms, and try again.",
-                  "There is nothing that extends it.",
+                  "refresh(): EXPIRE the key, if the owner is ours.",
                   "release(): delete the key, if the owner is ours."});
 }
 

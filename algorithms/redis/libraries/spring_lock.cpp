@@ -1,5 +1,6 @@
 #include "algorithms/redis/libraries/spring_lock.hpp"
 
+#include "sim/lock/renewal.hpp"
 #include "sim/redis/libraries/shared.hpp"
 #include "sim/redis/requests.hpp"
 
@@ -25,7 +26,7 @@ Task<AcquireResult> SpringLock::extend(Client& client, Lease lease) {
   const LocalTime sent = client.now(options_.clock);
   const Request renew = redis::compare_and_expire(lease.resource, registry_, options_.ttl);
   const Reply renewed = co_await client.ask(node_, renew, options_.node_timeout);
-  if (!renewed.yes()) co_return renewed.outcome;
+  if (!renewed.yes()) co_return failed_renewal(renewed);
   lease.valid_until = sent + options_.ttl;
   co_return lease;
 }

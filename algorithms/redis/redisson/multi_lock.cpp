@@ -45,17 +45,15 @@ Task<std::vector<NodeId>> RedissonMultiLock::take(Client& client, Resource resou
   const Duration share = needs_all_ ? wait_time : wait_time / static_cast<std::int64_t>(nodes_.size());
   const Duration lease = own_.gives_lease && waits ? 2 * wait_time : options_.ttl;
   const Request lock = scripts::about(op::redisson_lock, resource, owner_, lease);
-  const Request subscribe = scripts::about(op::redisson_subscribe, resource);
   const LocalTime began = client.now(options_.clock);
   Duration left = wait_time;
   std::vector<NodeId> acquired;
   std::size_t failures = 0;
   for (std::size_t i = 0; i < nodes_.size();) {                                                             // Step 1
-    const NodeId node = nodes_[i++];
-    const NotifiedWait::Taken taken =
-        co_await wait_.take(client, node, lock, subscribe, std::min(share, left));
-    if (taken.reply.unknown()) co_await unlock(client, resource, std::vector<NodeId>(1, node));
-    if (taken.reply.yes()) {
+    const NodeId node = nodes_[i];
+    const Outcome taken = co_await take_one(client, i++, lock, std::min(share, left));
+    if (taken == Outcome::unknown) co_await unlock(client, resource, std::vector<NodeId>(1, node));
+    if (taken == Outcome::yes) {
       acquired.push_back(node);
     } else if (acquired.size() == needed_) {
       break;
@@ -72,6 +70,18 @@ Task<std::vector<NodeId>> RedissonMultiLock::take(Client& client, Resource resou
     }
   }
   co_return acquired;
+}
+
+Task<Outcome> RedissonMultiLock::take_one(Client& client, std::size_t index, Request lock, Duration longest) {
+  if (!replica_checks_.empty()) {
+    const bool is_counted = co_await replica_checks_[index].count_replicas(client, lock.resource);
+    if (!is_counted) co_return Outcome::no;
+  }
+  const Request subscribe = scripts::about(op::redisson_subscribe, lock.resource);
+  const NotifiedWait::Taken taken = co_await wait_.take(client, nodes_[index], lock, subscribe, longest);
+  if (!taken.reply.yes() || replica_checks_.empty()) co_return taken.reply.outcome;
+  const Outcome synced = co_await replica_checks_[index].confirm(client, lock.resource);
+  co_return synced == Outcome::yes ? synced : Outcome::unknown;
 }
 
 Task<std::size_t> RedissonMultiLock::unlock(Client& client, Resource resource, std::vector<NodeId> locks) {

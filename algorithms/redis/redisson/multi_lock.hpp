@@ -22,6 +22,7 @@
 #include <vector>
 
 #include "algorithms/redis/redisson/notified_wait.hpp"
+#include "algorithms/redis/redisson/replica_check.hpp"
 #include "algorithms/redis/redisson/watchdog.hpp"
 #include "sim/service/settings.hpp"
 
@@ -45,7 +46,10 @@ class RedissonMultiLock : public Lock {
         needs_all_(needs == Needs::all),
         needed_(needs_all_ ? nodes_.size() : nodes_.size() / 2 + 1),
         wait_(options),
-        watchdog_(options) {}
+        watchdog_(options) {
+    if (checks_replicas(options, place))
+      for (const NodeId node : nodes_) replica_checks_.emplace_back(options, node);
+  }
 
   void begin(Client& client, LeaseHolder& holder) override;
   Task<AcquireResult> acquire(Client& client, Resource resource) override;
@@ -56,6 +60,8 @@ class RedissonMultiLock : public Lock {
   Duration wait_time(Client& client) const;
   /// Steps 1 and 2. Those that we have in the end; none: refused.
   Task<std::vector<NodeId>> take(Client& client, Resource resource, Duration wait_time);
+  /// The RLock of the server with this index. Deviation: a grant that no replica has is not retried on that server.
+  Task<Outcome> take_one(Client& client, std::size_t index, Request lock, Duration longest);
   /// All at once. How many had it.
   Task<std::size_t> unlock(Client& client, Resource resource, std::vector<NodeId> locks);
   /// One after the other. How many had it before the first that has not.
@@ -69,6 +75,7 @@ class RedissonMultiLock : public Lock {
   OwnerToken owner_;
   NotifiedWait wait_;
   RedissonWatchdog watchdog_;
+  std::vector<ReplicaCheck> replica_checks_;  // by server; empty: there is no check
   Task<void> forgetting_;  // nobody waits for that
 };
 

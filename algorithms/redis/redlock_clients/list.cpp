@@ -1,4 +1,4 @@
-// Redlock as its libraries ship it, each with its own constants. redsync, for Go, differs from what is published in them alone.
+// Redlock as its libraries ship it, each with its own constants.
 #include "algorithms/lists.hpp"
 #include "algorithms/redis/common.hpp"
 #include "algorithms/redis/redlock_clients/node_redlock.hpp"
@@ -26,13 +26,16 @@ const LockOptions& node_redlock_defaults() {
   return options;
 }
 
+/// Its limit of 5 % of the TTL is for acquiring only. Unlock and Extend have the read timeout of go-redis.
 const LockOptions& redsync_defaults() {
   static const LockOptions options{.ttl = 8s,
                                    .node_timeout = 400ms,
                                    .retry_count = 31,
                                    .retry_delay = Distribution::uniform(50ms, 250ms),
                                    .keeps_token = true,
-                                   .own = Values(redlock_settings, RedlockOptions{.drift_constant = 0ms})};
+                                   .own = Values(redlock_settings, RedlockOptions{.drift_constant = 0ms,
+                                                                                  .holder_timeout = 3s,
+                                                                                  .extends_expired = true})};
   return options;
 }
 
@@ -80,9 +83,11 @@ std::vector<Algorithm> locks() {
      .page = page_of_node_redlock,
      .majority = true,
      .retries_itself = true,
-     .drift_allowance = NodeRedlock::drift},
+     .drift_allowance = NodeRedlock::drift,
+     .version = "redlock 5.0.0-beta.2",
+     .if_server_dies = ServerDeath::resends},
     {.name = "redsync",
-     .summary = "Redlock for Go, as published",
+     .summary = "Redlock for Go: an acquire times out after 5 % of the TTL",
      .source = "go-redsync/redsync 4",
      .service = "redis",
      .options = redis::with_common({"ttl", "clock", "check_elapsed", "owner_token", "extension"}),
@@ -91,7 +96,9 @@ std::vector<Algorithm> locks() {
      .make = make_on_all<Redlock>,
      .page = page_of_redsync,
      .majority = true,
-     .drift_allowance = Redlock::drift_allowance},
+     .drift_allowance = Redlock::drift_allowance,
+     .version = "redsync 4.17, go-redis 9.7",
+     .if_server_dies = ServerDeath::fails},
     {.name = "redlock-rb",
      .summary = "Redlock for Ruby: one server after the other; a lock that is over is taken again when it is extended",
      .source = "the gem redlock",
@@ -101,7 +108,8 @@ std::vector<Algorithm> locks() {
      .make = make_on_all<RedlockRb>,
      .page = page_of_redlock_rb,
      .majority = true,
-     .drift_allowance = Redlock::drift_allowance},
+     .drift_allowance = Redlock::drift_allowance,
+     .version = "redlock-rb 2.0"},
     {.name = "redlock-py",
      .summary = "Redlock for Python: one server with an error, and the lock that it has got is forgotten",
      .source = "SPSCommerce/redlock-py",
@@ -112,7 +120,9 @@ std::vector<Algorithm> locks() {
      .page = page_of_redlock_py,
      .majority = true,
      .retries_itself = true,
-     .drift_allowance = Redlock::drift_allowance},
+     .drift_allowance = Redlock::drift_allowance,
+     .version = "redlock-py 1.0.8",
+     .if_server_dies = ServerDeath::fails},
     {.name = "redlock-net",
      .summary = "Redlock for .NET: a timer keeps it alive, and takes it again when it is gone",
      .source = "samcook/RedLock.net 2",
@@ -123,7 +133,9 @@ std::vector<Algorithm> locks() {
      .page = page_of_redlock_net,
      .majority = true,
      .stays_alive = true,
-     .drift_allowance = Redlock::drift_allowance},
+     .drift_allowance = Redlock::drift_allowance,
+     .version = "RedLock.net 2",
+     .loss_signal_name = "IsAcquired"},
   };
 }
 

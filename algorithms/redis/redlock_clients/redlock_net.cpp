@@ -24,7 +24,7 @@ Task<void> RedLockNet::keep_alive(Client& client, Lease lease) {
     if (longer.granted())
       holder_->lease_extended(lease.resource, longer.lease.valid_until);
     else
-      holder_->lease_in_doubt(lease.resource);  // IsAcquired = false
+      holder_->lease_watch_failed(lease.resource);  // IsAcquired = false
   }
 }
 

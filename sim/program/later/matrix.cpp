@@ -27,7 +27,7 @@ constexpr const char* matrix_examples =
 
 struct Options {
   std::vector<std::string> locks;
-  bool fenced = false, markdown = false;
+  bool fenced = false, markdown = false, watches = false;
   std::string show, save;
   std::size_t jobs = default_jobs();
 };
@@ -52,7 +52,7 @@ int show(const Options& options, const Console& console) {
   if (lock == nullptr || trouble == nullptr)
     return refuse(console, "matrix", fmt::format("--show: expected LOCK/FAULT, with one of the faults {}; found \"{}\"",
                                                  fmt::join(names, ", "), options.show));
-  std::optional<Scenario> story = matrix::story_of(*lock, trouble->trouble, options.fenced);
+  std::optional<Scenario> story = matrix::story_of(*lock, trouble->trouble, options.fenced, options.watches);
   if (!story) return refuse(console, "matrix", fmt::format("--show: {} has no other server that could take over", lock->name));
   if (!options.save.empty()) {
     if (const auto failed = write_file(options.save, file_text(to_json(*story)))) return refuse(console, "matrix", *failed);
@@ -80,7 +80,8 @@ int matrix_command(const Options& options, const CommandContext& context) {
   const auto cells = matrix::run_all(locks, {.fenced = options.fenced,
                                              .jobs = options.jobs,
                                              .progress = [&](std::size_t done, std::size_t total) { progress.show(done, total, ""); },
-                                             .is_interrupted = context.is_interrupted});
+                                             .is_interrupted = context.is_interrupted,
+                                             .watches = options.watches});
   progress.clear();
   if (!cells) {
     console.err << "interrupted\n";
@@ -97,7 +98,14 @@ int matrix_command(const Options& options, const CommandContext& context) {
                  "        (empty: a single server has no other one that could take over)\n"
                  "*       something breaks without any fault: see LOCK/calm\n\n";
   for (const matrix::TroubleWords& row : matrix::troubles()) console.out << fmt::format("{:<14} {}\n", row.name, row.text);
-  console.out << "\nThe run behind a cell: ./lockstep matrix --show " << cells->front().lock << "/holder-pause\n";
+  console.out << (options.watches
+                      ? "\nAssumed: the holder watches its lock's loss signal, if there is one, and abandons its work when\n"
+                        "it fires. That does not stop a write if the pause comes between the last check and the write.\n"
+                      : "\nAssumed: the holder does not watch for the loss of its lock, and continues, unless the library has\n"
+                        "an obligatory callback. --watch assumes that it does.\n")
+              << "Each cell is one run with the fault at one moment; another moment may be worse.\n";
+  console.out << "\nThe run behind a cell: ./lockstep matrix --show " << cells->front().lock << "/holder-pause"
+              << (options.fenced ? " --fenced" : "") << (options.watches ? " --watch" : "") << "\n";
   return as_expected;
 }
 
@@ -109,6 +117,7 @@ Action add_matrix(CLI::App& app, const CommandContext& context) {
   auto options = std::make_shared<Options>();
   command->add_option("LOCK", options->locks, "Only these locks")->type_name("");
   command->add_flag("--fenced", options->fenced, "With a store that refuses old fencing tokens, where the lock has some");
+  command->add_flag("--watch", options->watches, "The holder watches its lock's loss signal, and abandons its work");
   command->add_option("--show", options->show, "Tell the run behind a cell")->type_name("LOCK/FAULT");
   command->add_option("--save", options->save, "With --show: write its story there")->type_name("FILE.json");
   command->add_flag("--markdown", options->markdown, "The table alone, for docs/which-lock-breaks.md");

@@ -165,7 +165,11 @@ std::string Narrator::lock_phrase(const Fact& fact) const {
       if (fact.outcome == Outcome::no) return fmt::format("is told that its lease on {} is over", lock);
       return fmt::format("could not extend {}", lock);
     case FactKind::lease_abandoned:
-      return fmt::format("sees that its time is over and leaves {}", lock);
+      return fmt::format("abandons its work under {}", lock);
+    case FactKind::entered_without_lock:
+      return fmt::format("enters the critical section of {} without the lock", lock);
+    case FactKind::left_without_lock:
+      return fmt::format("leaves the critical section of {}", lock);
     case FactKind::release_started:
       return fmt::format("leaves and releases {}", lock);
     default:
@@ -337,6 +341,8 @@ std::string Narrator::phrase(std::size_t index) const {
     case FactKind::lease_abandoned:
     case FactKind::release_started:
     case FactKind::released:
+    case FactKind::entered_without_lock:
+    case FactKind::left_without_lock:
       return lock_phrase(fact);
     case FactKind::store_read:
     case FactKind::store_written:

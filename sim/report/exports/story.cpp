@@ -152,6 +152,8 @@ class Teller {
       case FactKind::lease_abandoned:
       case FactKind::release_started:
       case FactKind::released:
+      case FactKind::entered_without_lock:
+      case FactKind::left_without_lock:
       case FactKind::job_due:
       case FactKind::job_begun:
       case FactKind::job_ended:

@@ -221,7 +221,7 @@ void NarrationWriter::tell_end(const Hold& hold) {
   switch (hold.end) {
     case Hold::End::abandoned:
       add(hold.believed_until, hold.client, Tone::good,
-          fmt::format("{} sees that its time is over, and leaves {}.", who, lock),
+          fmt::format("{} can no longer rely on {}, and abandons its work.", who, lock),
           fact_of(hold.believed_until, hold.client, FactKind::lease_abandoned));
       break;
     case Hold::End::released: {

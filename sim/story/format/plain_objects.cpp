@@ -75,8 +75,9 @@ constexpr Word on_expiry[] = {
     {"abort", "a timer on its own clock makes it leave at that instant"}};
 
 constexpr Word on_refused_renewal[] = {
-    {"ignore", "nothing until its lease ends by its own clock, as with a library that only logs it"},
-    {"leave", "it leaves its critical section at once"}};
+    {"ignore", "it does not watch for the loss, and continues"},
+    {"leave", "it watches: when the signal arrives it abandons its work and releases the lock"},
+    {"default", "it continues, unless the library stops it: by Kubernetes' callback, or a rolled-back transaction's error"}};
 constexpr Word on_failed_renewal[] = {
     {"ignore", "nothing: the next renewal may succeed"},
     {"leave", "it leaves its critical section at once, and releases the lock"}};
@@ -91,7 +92,8 @@ constexpr Word starting_clocks[] = {
 constexpr Word deaths[] = {
     {"unnoticed", "the request is gone, and the client waits until its timeout"},
     {"fails", "the connection is closed or refused, and the request fails at once"},
-    {"resends", "the request is kept until the client is connected again, as libraries with an offline queue do"}};
+    {"resends", "the request is kept until the client is connected again, as libraries with an offline queue do"},
+    {"default", "as the lock's library does: see `lockstep list algorithms --json`"}};
 bool resends(const ClientSpec& client) { return client.if_server_dies == ServerDeath::resends; }
 
 constexpr Setting client_rows[] = {
@@ -100,8 +102,8 @@ constexpr Setting client_rows[] = {
     setting<&ClientSpec::on_expiry>("on_expiry", "what it does when its lease ends while it still works")
         .one_of(on_expiry),
     setting<&ClientSpec::on_refused_renewal>("on_refused_renewal",
-                                             "what it does when it hears that its lease is over: a renewal was refused, or "
-                                             "its session has ended")
+                                             "what it does when its lock's loss signal fires: a renewal was refused, or "
+                                             "its session has expired")
         .one_of(on_refused_renewal).quiet(),
     setting<&ClientSpec::on_failed_renewal>("on_failed_renewal", "what it does when a renewal gets no answer, or an error")
         .one_of(on_failed_renewal).quiet(),
@@ -175,7 +177,9 @@ constexpr Setting jobs_rows[] = {
 
 constexpr Setting bounds_rows[] = {
     setting<&Bounds::stuck_lock>("stuck_lock", "a lock that nobody holds and nobody gets for longer is stuck"),
-    setting<&Bounds::starvation>("starvation", "a client that waits longer while others are served starves"),
+    setting<&Bounds::starvation>("starvation", "a client that waits longer while others are served starves; \"forever\": "
+                                               "waiters are standbys, which is the default in a leader election")
+        .or_word("forever", Duration::max()),
 };
 
 }  // namespace

@@ -127,6 +127,8 @@ void read_common_algorithm(ObjectCursor& root, Reading& reading) {
 
 void read_algorithm(ObjectCursor& root, Reading& reading) {
   read_common_algorithm(root, reading);
+  if (const Algorithm* common = find_algorithm(reading.scenario.algorithm.name); common != nullptr && common->is_election)
+    reading.scenario.bounds.starvation = Duration::max();  // unless /bounds, which is read later, says otherwise
   for (const Reading::OwnAlgorithm& own : reading.own_algorithms) read_own_algorithm(own, reading);
 }
 

@@ -29,8 +29,11 @@ bool same_word(std::string_view a, std::string_view b) {
   return true;
 }
 
-std::optional<Operation> read_operation(const JsonCursor& at) {
+/// Of a name that several services have, the scenario's own service is meant.
+std::optional<Operation> read_operation(const JsonCursor& at, const Reading& reading) {
   if (at.is_text()) {
+    for (const OperationWords& own : service_of(reading.scenario).words->operations)
+      if (same_word(own.name, at.value().get_ref<const std::string&>())) return own.operation;
     for (const Operation operation : all_operations())
       if (same_word(name_of(operation), at.value().get_ref<const std::string&>())) return operation;
   }
@@ -89,7 +92,7 @@ TriggerSpec read_trigger(const JsonCursor& at, Reading& reading) {
     by_fact = false;
     trigger.fact = word.fact;
     if (word.names_operation) {
-      trigger.operation = read_operation(value).value_or(no_operation);
+      trigger.operation = read_operation(value, reading).value_or(no_operation);
       if (word.fact == FactKind::command_executed && is_client) {
         value.complain("never happens: " + quote(trigger.process) +
                        " is a client, and only nodes and stores execute commands");
@@ -108,9 +111,11 @@ TriggerSpec read_trigger(const JsonCursor& at, Reading& reading) {
     if (const auto fact = one_of(value, "a kind of fact", fact_names())) {
       for (const FactKind kind : all_fact_kinds())
         if (name_of(kind) == *fact) trigger.fact = kind;
+      for (const FactWords& own : service_of(reading.scenario).words->facts)
+        if (own.name == *fact) trigger.fact = own.kind;
     }
     if (const auto operation = object.take("operation"))
-      trigger.operation = read_operation(*operation).value_or(no_operation);
+      trigger.operation = read_operation(*operation, reading).value_or(no_operation);
   }
   if (!has_lock) {
     if (const auto peer = object.take("peer")) trigger.peer = resolve_one(*peer, Roles::any, reading).value_or("");

@@ -108,7 +108,8 @@ enum class OnExpiry : std::uint8_t {
 /// What a client does on bad news of the lease that it has, or when it is told to end.
 enum class OnNews : std::uint8_t {
   ignore,  ///< nothing
-  act      ///< it leaves its critical section; or releases, and ends
+  act,     ///< it leaves its critical section; or releases, and ends
+  by_lock  ///< on_refused_renewal only: it continues, unless the lock's library stops it (client_defaults.hpp)
 };
 
 /// Which clock says that it is time for a client to begin.
@@ -120,10 +121,10 @@ struct ClientSpec {
   Distribution starts;
   StartsBy starts_by = StartsBy::true_time;
   ClockSpec clock;
-  ServerDeath if_server_dies = ServerDeath::unnoticed;
+  ServerDeath if_server_dies = ServerDeath::by_lock;
   Distribution reconnect = Distribution::constant(100ms);
   OnExpiry on_expiry = OnExpiry::go_on;
-  OnNews on_refused_renewal = OnNews::act;    ///< the lease is over
+  OnNews on_refused_renewal = OnNews::by_lock;  ///< the lease is over
   OnNews on_failed_renewal = OnNews::ignore;  ///< no answer: it may be over soon
   OnNews on_shutdown = OnNews::act;
   std::vector<std::string> nodes;        ///< those of which its lock knows; none: all

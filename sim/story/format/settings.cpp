@@ -6,6 +6,7 @@
 
 #include "algorithms/registry.hpp"
 #include "sim/service/list/words.hpp"
+#include "sim/story/format/client_defaults.hpp"
 #include "sim/story/format/units.hpp"
 #include "sim/story/format/vocabulary.hpp"
 #include "sim/story/format/write.hpp"
@@ -195,6 +196,15 @@ std::string words_of(const Distribution& d) {
   return "";
 }
 
+std::string describe_lock_loss(const Scenario& scenario) {
+  const auto reaction = [&scenario](const ClientSpec& client) { return describe_loss_reaction(scenario, client); };
+  if (scenario.clients.empty()) return "no clients";
+  const std::string first = reaction(scenario.clients.front());
+  const bool all_alike = std::all_of(scenario.clients.begin(), scenario.clients.end(),
+                                     [&](const ClientSpec& client) { return reaction(client) == first; });
+  return all_alike ? "the holder " + first : grouped(scenario.clients, reaction);
+}
+
 std::vector<SettingLine> settings_of(const Scenario& scenario) {
   std::vector<SettingLine> settings;
   settings.push_back({"seed", fmt::format("{}", scenario.seed)});
@@ -223,6 +233,7 @@ std::vector<SettingLine> settings_of(const Scenario& scenario) {
   if (workers != scenario.clients.begin())
     settings.push_back({"clients", grouped(std::vector<ClientSpec>(scenario.clients.begin(), workers), client_settings)});
   if (scenario.jobs) settings.push_back({"jobs", told(jobs_settings, &*scenario.jobs)});
+  settings.push_back({"lock loss", describe_lock_loss(scenario)});
   if (scenario.faults.empty()) settings.push_back({"faults", "none"});
   for (const FaultSpec& fault : scenario.faults) settings.push_back({"fault", words_of(fault)});
   settings.push_back({"bounds", told(bounds_settings, &scenario.bounds)});

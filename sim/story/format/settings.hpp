@@ -17,6 +17,9 @@ struct SettingLine {
 
 std::vector<SettingLine> settings_of(const Scenario& scenario);
 
+/// What its clients do when they lose a lock. Every result is printed with this assumption.
+std::string describe_lock_loss(const Scenario& scenario);
+
 /// "10ms", "uniform 1ms to 4ms", "median 50ms, p99.9 5s".
 std::string words_of(const Distribution& distribution);
 

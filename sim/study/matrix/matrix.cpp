@@ -150,11 +150,13 @@ std::string_view word_of(Harm harm) {
   return words[static_cast<std::size_t>(harm)];
 }
 
-std::optional<Scenario> story_of(const Algorithm& lock, Trouble trouble, bool fenced) {
+std::optional<Scenario> story_of(const Algorithm& lock, Trouble trouble, bool fenced, bool watches) {
   const Servers wanted = lock.majority ? Servers::five : trouble == Trouble::failover ? Servers::replica : Servers::one;
   const Setup* setup = setup_for(lock, wanted);
   if (setup == nullptr || (trouble == Trouble::failover && lock.majority)) return std::nullopt;
   Json json = story_json(lock, *setup, fenced);
+  if (watches && lock.loss_signal != LossSignal::never)
+    for (Json& client : json["clients"]) client["on_refused_renewal"] = "leave";
   if (trouble == Trouble::client_clock) json["clients"]["other"]["wall_clock"] = {{"offset", "1h"}};
   Json granting;
   if (trouble == Trouble::pause_before)
@@ -172,8 +174,9 @@ std::optional<std::vector<Cell>> run_all(const std::vector<const Algorithm*>& lo
   const std::vector<Cell> tasks = cells;
   const BatchEnd end = run_batch<Harm>(
       cells.size(), options.jobs,
-      [tasks, fenced = options.fenced](std::size_t i) {
-        const std::optional<Scenario> story = story_of(*find_algorithm(tasks[i].lock), tasks[i].trouble, fenced);
+      [tasks, fenced = options.fenced, watches = options.watches](std::size_t i) {
+        const std::optional<Scenario> story =
+            story_of(*find_algorithm(tasks[i].lock), tasks[i].trouble, fenced, watches);
         return story ? harm_of(*story) : Harm::absent;
       },
       [&cells](std::size_t i, Harm&& harm) { cells[i].harm = harm; },

@@ -1,7 +1,7 @@
 // Every lock against every kind of fault: a small story for each pair, and what broke when it was run.
 //
 // The story is always the same: a worker has the lock for half a minute, reads, works, and writes. Two others want the lock
-// all the time. The fault strikes at the moment at which it does most harm; it lasts longer than any lease.
+// all the time. The fault strikes at one fixed moment; it lasts longer than any lease.
 #pragma once
 
 #include <cstdint>
@@ -55,14 +55,15 @@ struct Cell {
 };
 
 /// Nothing: the lock's service has no other servers that could take over. `fenced`: the store looks at fencing tokens, and
-/// the lock brings them, if it can.
-std::optional<Scenario> story_of(const Algorithm& lock, Trouble trouble, bool fenced);
+/// the lock brings them, if it can. `watches`: the programs watch the lock's loss signal, if it has one.
+std::optional<Scenario> story_of(const Algorithm& lock, Trouble trouble, bool fenced, bool watches = false);
 
 struct MatrixOptions {
   bool fenced = false;
   std::size_t jobs = 1;  ///< threads
   std::function<void(std::size_t done, std::size_t total)> progress = [](std::size_t, std::size_t) {};
   std::function<bool()> is_interrupted = [] { return false; };
+  bool watches = false;
 };
 
 /// A row of cells for each lock, in the order of troubles(). Nothing when it was interrupted.
