@@ -24,5 +24,8 @@ enum_with() {
   "$lockstep" schema | tr -d ' \n' | grep -o '"const":"setnx",[^]]*' | grep -o '"const":"[^"]*' | cut -d '"' -f 4 |
     covers algorithms.md 40
   "$lockstep" run overrun --json | sed 's/.*"violations":{//; s/}.*//' | keys | covers checks.md 13
+  "$lockstep" list algorithms --json | grep -o '"version":"[^"]*' | cut -d '"' -f 4 | sort -u | while IFS= read -r version; do
+    grep -qF "| $version |" "$source_folder/docs/algorithms.md" || echo "docs/algorithms.md does not mention $version"
+  done
 } >problems
 is_empty problems
