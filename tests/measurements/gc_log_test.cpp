@@ -51,6 +51,7 @@ TEST_CASE("the pause rate counts only the time that the log covers") {
 TEST_CASE("a collection inside a pause is not a second pause") {
   CHECK(values_in(
             "1.0: [GC (CMS Final Remark) [YG occupancy: 1 K (2 K)]1.0: [GC (CMS Final Remark) 2K->1K(3K), 0.1 secs]\n"
+            " eden space 8K [0x00f0, 0x00f8)\n"
             "1.1: [Rescan (parallel) , 0.2 secs] 1K(3K), 0.4 secs]\n2.0: [GC concurrent-mark-end, 9.0 secs]\n") ==
         Durations{400ms});
   CHECK(values_in("[1s] GC(1) Pause Young\n[1s] GC(2) Pause Full\n[2s] GC(2) Pause Full 2M->1M(3M) 900ms\n"

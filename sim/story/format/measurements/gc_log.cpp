@@ -130,6 +130,7 @@ class GcLogReader {
   void read_jdk8(std::string_view message) {
     if (message.starts_with("[Pause ") && message.ends_with(", start]")) return;
     for (std::size_t at = message.find_first_of("[]"); at != message.npos; at = message.find_first_of("[]", at + 1)) {
+      if (message.substr(at).starts_with("[0x")) continue;  // PrintHeapAtGC ends an address range with ")"
       // With CMSScavengeBeforeRemark, a remark contains one young collection.
       if (open_pause_ != 0 && message.substr(at).starts_with("[YG occupancy")) may_nest_ = true;
       if (begins_jdk8_pause(message.substr(at)) && !std::exchange(may_nest_, false)) {
