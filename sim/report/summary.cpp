@@ -7,6 +7,7 @@
 #include "sim/check/words.hpp"
 #include "sim/story/format/vocabulary.hpp"
 #include "sim/story/format/warnings.hpp"
+#include "sim/story/unused_choices.hpp"
 
 namespace lockstep {
 namespace {
@@ -101,6 +102,7 @@ Summary summarise(const Scenario& scenario, const Run& run) {
   summary.warnings = warnings_of(scenario);
   summary.lock_loss = describe_lock_loss(scenario);
   summary.first_abandoned = first_abandoned(run);
+  if (auto unused = unused_choices_warning(scenario, run)) summary.warnings.push_back(std::move(*unused));
   return summary;
 }
 

@@ -8,6 +8,7 @@
 #include <map>
 #include <system_error>
 
+#include "sim/story/format/choice_streams.hpp"
 #include "sim/story/format/json_cursor.hpp"
 #include "sim/story/format/limits.hpp"
 #include "sim/story/format/reader_parts.hpp"
@@ -63,7 +64,7 @@ void read_choices(ObjectCursor& root, Scenario& scenario) {
     if (!object) continue;
     Choice choice;
     if (const auto stream = object.take("stream")) {
-      choice.stream = stream->text("the name of a stream").value_or("");
+      choice.stream = canonical_stream(stream->text("the name of a stream").value_or(""), scenario);
     } else {
       object.missing("stream", "the name of a stream");
     }
@@ -151,6 +152,7 @@ ReadResult read_values(const Json& json, std::string file, std::string base_dire
     root.finish();
     check_rules(at, reading);
   }
+  for (std::string& warning : unknown_stream_warnings(scenario)) reading.notes.insert(std::move(warning));
   scenario.notes.sentences.assign(reading.notes.begin(), reading.notes.end());
   if (problems.empty()) return {std::move(scenario), {}};
   sort_problems(json, problems.kept());
