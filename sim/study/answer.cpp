@@ -107,7 +107,7 @@ std::string answer_at_one(const SweepReport& report) {
     text += fmt::format(" Two clients were inside at once in {}.",
                         two_at_once.runs == point.runs ? "all of them" : fmt::format("{}", two_at_once.runs));
   if (subject == static_cast<std::size_t>(Check::mutual_exclusion) && !report.points.front().scenario.stores.empty() &&
-      point.checks[data_check].runs == 0)
+      point.checks[data_check].runs == 0 && !report.unrecorded[data_check])
     text += " The data never suffered.";
   return text;
 }

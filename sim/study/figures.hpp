@@ -65,6 +65,10 @@ struct SweepReport {
   std::string version;
   /// Why it is not complete, as a sentence; empty: it is.
   std::string incomplete;
+  /// Of stored runs that this program cannot repeat: why not, in sentences; otherwise empty.
+  std::string provenance = {};
+  std::array<bool, hit_count> unrecorded = {};  ///< checks that the stored runs did not make; their zeros mean nothing
+  bool settings_are_known = true;               ///< whether the points' scenarios are those that were run
 
   /// Whether the check found anything at any point.
   bool seen(std::size_t check) const;

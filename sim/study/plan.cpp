@@ -188,7 +188,17 @@ std::string behaviour_key(const Json& scenario, const std::string& base_director
   return to_hex(hash);
 }
 
-SweepPoints points_of(const SweepPlan& plan) {
+std::string point_key(const SweepPlan& plan, const Json& scenario, const std::vector<NumberQuestion>& questions) {
+  std::string key = behaviour_key(scenario, plan.base_directory, true);
+  // Runs of which other numbers were kept are of no use.
+  for (const NumberQuestion& question : questions) key = to_hex(random::mix(random::hash(key) ^ random::hash(question.text)));
+  if (plan.until) key = to_hex(random::mix(random::hash(key) ^ static_cast<std::uint64_t>(plan.until->count())));
+  return key;
+}
+
+SweepPoints points_of(const SweepPlan& plan) { return points_of(plan, nullptr); }
+
+SweepPoints points_of(const SweepPlan& plan, void (*adapt)(Json& scenario)) {
   SweepPoints result;
   std::size_t count = 1;
   result.problems = overridden(plan);
@@ -222,7 +232,9 @@ SweepPoints points_of(const SweepPlan& plan) {
     }
     point.label = words_of_point(plan.vary, point.values);
     if (problems.empty()) {
-      ReadResult read = read_scenario_json(json, plan.file, plan.base_directory);
+      Json adapted;
+      if (adapt != nullptr) adapt(adapted = json);
+      ReadResult read = read_scenario_json(adapt != nullptr ? adapted : json, plan.file, plan.base_directory);
       if (read.scenario) {
         point.scenario = std::move(*read.scenario);
       } else {
@@ -245,12 +257,7 @@ SweepPoints points_of(const SweepPlan& plan) {
       }
     }
     for (NumberQuestion& question : questions_of(point.scenario)) point.questions.push_back(std::move(question));
-    point.key = behaviour_key(json, plan.base_directory, true);
-    // Runs of which other numbers were kept are of no use.
-    for (const NumberQuestion& question : point.questions)
-      point.key = to_hex(random::mix(random::hash(point.key) ^ random::hash(question.text)));
-    if (plan.until)
-      point.key = to_hex(random::mix(random::hash(point.key) ^ static_cast<std::uint64_t>(plan.until->count())));
+    point.key = point_key(plan, json, point.questions);
     if (wrong_points == 0) result.points.push_back(std::move(point));
   }
   if (wrong_points > problems_shown)

@@ -69,6 +69,11 @@ inline constexpr std::size_t points_max = 100'000;
 
 /// Makes and validates every point. Problems name the point: "point 3 of 12 (/algorithm/ttl=5): 1 problem ...".
 SweepPoints points_of(const SweepPlan& plan);
+/// The same, but `adapt` changes each point's scenario before it is read. The keys are those without the change.
+SweepPoints points_of(const SweepPlan& plan, void (*adapt)(Json& scenario));
+
+/// SweepPoint::key. Journals store it, so it must never change.
+std::string point_key(const SweepPlan& plan, const Json& scenario, const std::vector<NumberQuestion>& questions);
 
 /// What a scenario does, without what it says: titles, lessons, expectations and the seed do not count, but measured
 /// values in other files do.

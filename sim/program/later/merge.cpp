@@ -9,7 +9,7 @@
 #include "sim/program/output_file.hpp"
 #include "sim/story/format/problem.hpp"
 #include "sim/study/sweep/journal.hpp"
-#include "sim/study/sweep/program_version.hpp"
+#include "sim/study/sweep/stored_sweep.hpp"
 
 namespace lockstep {
 namespace {
@@ -61,6 +61,7 @@ int merge_command(const MergeOptions& options, const CommandContext& context) {
     if (*content.plan != *all->plan)
       return refuse(
           fmt::format("{} and {} are of sweeps with different options", quote(options.journals.front()), quote(path)));
+    if (all->batches.empty()) all->head = content.head;  // only batches show which checks an older version had
     for (auto& [key, batches] : content.batches) {
       std::vector<Batch>& mine = all->batches[key];
       mine.insert(mine.end(), batches.begin(), batches.end());
@@ -68,10 +69,11 @@ int merge_command(const MergeOptions& options, const CommandContext& context) {
   }
   const std::optional<SweepPlan> plan = plan_from(*all->plan);
   if (!plan) return refuse(quote(options.journals.front()) + " has a plan that this program cannot read");
-  if (all->head.version != program_version())
-    return refuse(
-        fmt::format("the journals were written by version {}, and this is {}", all->head.version, program_version()));
-  const SweepPoints made = points_of(*plan);
+  if (all->point_keys.empty() && !has_same_measurements(*all, *plan))
+    return refuse(fmt::format("this journal identifies its runs by the files of measurements that {} names, and one of "
+                              "them is missing or has changed. Restore it, and merge in the folder where the sweep ran",
+                              quote(plan->file)));
+  const StoredPoints made = stored_points(*all, *plan);
   for (const std::string& problem : made.problems) console.err << problem;
   if (!made.problems.empty()) return bad_input;
 
@@ -81,19 +83,15 @@ int merge_command(const MergeOptions& options, const CommandContext& context) {
     JournalWriter writer;
     std::optional<std::string> wrong = writer.open(options.into);
     if (!wrong) wrong = writer.write_head(all->head);
-    if (!wrong) wrong = writer.write_plan(*all->plan);
+    if (!wrong) wrong = writer.write_plan(*all->plan, all->point_keys);
     for (const auto& [key, batches] : all->batches)
       for (const Batch& batch : batches)
         if (!wrong) wrong = writer.write_batch(key, batch);
     if (wrong) return refuse(*wrong);
   }
 
-  std::vector<std::vector<Batch>> stored(made.points.size());
-  for (std::size_t i = 0; i < made.points.size(); ++i)
-    if (const auto found = all->batches.find(made.points[i].key); found != all->batches.end())
-      stored[i] = found->second;
-  const Schedule schedule(*plan, std::move(stored));
-  SweepReport report = report_of(*plan, made.points, schedule, LOCKSTEP_VERSION);
+  const Schedule schedule(*plan, stored_batches(*all, made.points));
+  SweepReport report = stored_report(*all, *plan, made, schedule);
   if (!schedule.is_complete()) {
     const std::string missing =
         fmt::format("{} of at most {} runs are there; {} of {} points are complete", schedule.runs_done(),

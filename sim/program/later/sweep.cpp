@@ -21,6 +21,7 @@
 #include "sim/study/ranks/ranks.hpp"
 #include "sim/study/sweep/journal.hpp"
 #include "sim/study/sweep/program_version.hpp"
+#include "sim/study/sweep/stored_sweep.hpp"
 #include "sim/study/sweep/table.hpp"
 
 namespace lockstep {
@@ -220,44 +221,62 @@ int sweep_command(const SweepOptions& options, const CommandContext& context) {
     return ranks->help(static_cast<std::size_t>(std::clamp<std::uint64_t>(asked.value_or(jobs), 1, 1024))) ? as_expected
                                                                                                            : bad_input;
   }
-  const std::optional<SweepRequest> request = read_request(options, context, jobs);
+  std::optional<SweepRequest> request = read_request(options, context, jobs);
   if (!request) return bad_input;
-  const SweepPlan& plan = request->plan;
+  SweepPlan& plan = request->plan;
+  JournalContent journal;
+  const auto read_stored = [&]() -> std::optional<std::string> {
+    ReadJournal read = read_journal(options.journal);
+    if (!read.content) return read.error;
+    journal = std::move(*read.content);
+    return std::nullopt;
+  };
+  if (!options.journal.empty()) {
+    if (const std::optional<std::string> wrong = read_stored()) return refuse(*wrong);
+    adopt_stored_scenario(journal, plan);
+  }
   const SweepPoints made = points_of(plan);
   for (const std::string& problem : made.problems)
     console.err << (problem.rfind("--", 0) == 0 ? "lockstep sweep: " : "") << problem;
   if (!made.problems.empty()) return bad_input;
   const std::vector<SweepPoint>& points = made.points;
 
+  // Another version's journal is only read. Our own is read again once it is locked.
+  const bool only_reports = is_of_another_version(journal);
   JournalWriter writer;
-  std::vector<std::vector<Batch>> stored(points.size());
-  JournalContent journal;
-  if (!options.journal.empty()) {
-    if (const std::optional<std::string> wrong = writer.open(options.journal)) return refuse(*wrong);
-    ReadJournal read = read_journal(options.journal);
-    if (!read.content) return refuse(read.error);
-    journal = std::move(*read.content);
-    const JournalHead head = head_of(plan, program_version());
-    if (journal.lines > 0) {
-      const std::string reasons = foreign_because(journal.head, head);
-      if (!reasons.empty())
-        return refuse(fmt::format("the journal {} is another sweep's: {}. Name another --journal, or remove it",
-                                  quote(options.journal), reasons));
-    }
-    for (std::size_t i = 0; i < points.size(); ++i)
-      if (const auto found = journal.batches.find(points[i].key); found != journal.batches.end())
-        stored[i] = found->second;
+  if (!options.journal.empty() && !only_reports) {
+    std::optional<std::string> wrong = writer.open(options.journal);
+    if (!wrong) wrong = read_stored();
+    if (wrong) return refuse(*wrong);
+  }
+  const auto refuse_journal = [&](const std::string& reason) {
+    return refuse(fmt::format("the journal {} {}. Name another --journal; `lockstep merge --partial` reports this one",
+                              quote(options.journal), reason));
+  };
+  if (journal.lines > 0) {
+    const JournalHead head = head_of(plan, only_reports ? journal.head.version : program_version());
+    if (const std::string reasons = foreign_because(journal.head, head); !reasons.empty())
+      return refuse_journal("is another sweep's: " + reasons);
   }
 
-  Schedule schedule(plan, std::move(stored), request->shard);
-  if (const std::string changed = changed_since(plan, points, schedule); !changed.empty())
+  const StoredPoints stored = only_reports ? stored_points(journal, plan) : StoredPoints{};
+  Schedule schedule(plan, stored_batches(journal, only_reports ? stored.points : points), request->shard);
+  if (only_reports) {
+    if (schedule.next(1) || journal.head.unrecorded[plan.hit] || !stored.settings_are_known)
+      return refuse_journal(fmt::format("lacks runs that this sweep needs, and runs of version {} cannot be added to "
+                                        "those of {}", quote(program_version()), quote(journal.head.version)));
+  } else if (const std::string changed = changed_since(plan, points, schedule); !changed.empty()) {
     return refuse("the journal " + quote(options.journal) + " is not used: " + changed);
+  }
   if (writer.is_open()) {
     if (!journal.note.empty()) console.err << "lockstep sweep: " << journal.note << "\n";
     std::optional<std::string> wrong = writer.cut_to(journal.sound_bytes);
     if (!wrong && journal.lines == 0) wrong = writer.write_head(head_of(plan, program_version()));
     const Json as_asked = json_of(plan);
-    if (!wrong && (!journal.plan || *journal.plan != as_asked)) wrong = writer.write_plan(as_asked);
+    std::vector<std::string> keys;
+    for (const SweepPoint& point : points) keys.push_back(point.key);
+    if (!wrong && (!journal.plan || *journal.plan != as_asked || journal.point_keys != keys))
+      wrong = writer.write_plan(as_asked, keys);
     if (wrong) return refuse(*wrong);
   }
 
@@ -300,7 +319,8 @@ int sweep_command(const SweepOptions& options, const CommandContext& context) {
     return was_interrupted && end.stopped ? interrupted : as_expected;
   }
 
-  SweepReport report = report_of(plan, points, schedule, LOCKSTEP_VERSION);
+  SweepReport report =
+      only_reports ? stored_report(journal, plan, stored, schedule) : report_of(plan, points, schedule, LOCKSTEP_VERSION);
   if (end.stopped)
     report.incomplete =
         fmt::format("Not complete: {} after {} of {} runs.", was_interrupted ? "interrupted" : "the budget was used up",

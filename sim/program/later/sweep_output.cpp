@@ -34,6 +34,7 @@ std::vector<RunPicture> pictures_of(const SweepReport& report) {
   constexpr std::size_t bytes_in_all = 4'000'000;
   constexpr std::size_t tries_max = 128;
   std::vector<RunPicture> pictures;
+  if (!report.provenance.empty()) return pictures;  // they would show other runs than those that were counted
   std::size_t bytes = 0, tries = 0;
   for (std::size_t i = 0; i < report.points.size(); ++i) {
     if (pictures.size() == pictures_max || bytes >= bytes_in_all || tries == tries_max) break;

@@ -61,6 +61,7 @@ std::string sweep_csv(const SweepReport& report) {
     back += fmt::format(",{},{},{}", csv_number(point.messages_per_acquisition), csv_number(point.in_vain),
                         csv_number(point.busiest));
     for (std::size_t check = 0; check < hit_count; ++check) {
+      if (report.unrecorded[check]) continue;
       const CheckFigures& figures = point.checks[check];
       text += front + fmt::format(",{},{},{},", hit_name(check), figures.runs, figures.violations) +
               csv_estimate(figures.per_run) +
@@ -90,6 +91,7 @@ std::string sweep_jsonl(const SweepReport& report) {
     for (std::size_t v = 0; v < at.values.size(); ++v) values[report.plan.vary[v].pointer] = at.values[v];
     Json checks = Json::object();
     for (std::size_t check = 0; check < hit_count; ++check) {
+      if (report.unrecorded[check]) continue;
       const CheckFigures& figures = point.checks[check];
       Json examples = Json::array();
       for (const std::uint64_t replication : figures.examples)
@@ -151,6 +153,7 @@ std::string sweep_jsonl(const SweepReport& report) {
     line["in_vain"] = json_number(point.in_vain);
     line["utilisation"] = servers;
     line["digest"] = to_hex(point.digest);
+    if (!report.provenance.empty()) line["provenance"] = report.provenance;
     text += compact_text(line) + "\n";
   }
   return text;

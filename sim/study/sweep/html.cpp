@@ -51,7 +51,7 @@ class SweepHtml {
     questions();
     const bool several = report_.points.size() > 1;
     html_ += html_assumptions(
-        assumptions_of(scenario),
+        report_.settings_are_known ? assumptions_of(scenario) : std::vector<SettingLine>(),
         fmt::format("{}{}{}. Intervals of {}, {}. Lockstep {}.", plan.rules.any() ? "at most " : "",
                     words_of_runs(plan.runs, length_of_run(scenario, plan.until)),
                     several ? " at each setting; the lines above are those of the first" : "", percent(plan.confidence),

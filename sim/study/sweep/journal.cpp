@@ -14,6 +14,7 @@
 #include "sim/kernel/random.hpp"
 #include "sim/story/format/reader.hpp"
 #include "sim/story/format/units.hpp"
+#include "sim/study/sweep/journal_upgrade.hpp"
 
 namespace lockstep {
 namespace {
@@ -58,7 +59,8 @@ bool is_begin_of_head(std::string_view line) {
 
 Json json_of(const JournalHead& head) {
   return {{"format", format_name},       {"version", head.version}, {"scenario", head.scenario},
-          {"behaviour", head.behaviour}, {"seed", head.seed},       {"until", head.until}};
+          {"behaviour", head.behaviour}, {"seed", head.seed},       {"until", head.until},
+          {"checks", stored_check_names(head.unrecorded)}};
 }
 
 std::optional<JournalHead> head_from(const Json& json) {
@@ -157,12 +159,14 @@ ReadJournal read_journal(const std::string& path) {
   const auto fail = [&path](std::size_t line, std::string_view what) {
     return ReadJournal{std::nullopt, fmt::format("{}, line {}: {}; the journal is not used", quote(path), line, what)};
   };
+  Json stored_head;
+  CheckNumbers check_numbers;
   std::size_t at = 0;
   while (at < text.size()) {
     const std::size_t end = text.find('\n', at);
     const bool is_last = end == std::string::npos || end + 1 == text.size();
     const std::string_view line = std::string_view(text).substr(at, end == std::string::npos ? end : end - at);
-    const std::optional<Json> entry = end == std::string::npos ? std::nullopt : entry_of(line);
+    std::optional<Json> entry = end == std::string::npos ? std::nullopt : entry_of(line);
     const std::size_t number = content.lines + 1;
     if (!entry) {
       // A first line that is not the beginning of a head is rather another kind of file than a torn journal.
@@ -178,9 +182,22 @@ ReadJournal read_journal(const std::string& path) {
       std::optional<JournalHead> read = head == entry->end() ? std::nullopt : head_from(*head);
       if (!read) return fail(number, "this is no journal of a sweep that this program can read");
       content.head = std::move(*read);
+      stored_head = *head;
     } else if (const auto plan = entry->find("plan"); plan != entry->end()) {
       content.plan = *plan;
+      content.point_keys.clear();
+      for (const Json& key : entry->value("points", Json::array()))
+        if (key.is_string()) content.point_keys.push_back(key.get<std::string>());
     } else if (const auto point = entry->find("point"); point != entry->end() && point->is_string()) {
+      if (const auto tally = entry->find("tally"); tally != entry->end()) {
+        if (content.batches.empty()) {
+          check_numbers = stored_check_numbers(stored_head, *tally);
+          content.head.unrecorded.fill(true);
+          for (const std::optional<std::size_t> check : check_numbers)
+            if (check) content.head.unrecorded[*check] = false;
+        }
+        upgrade_tally(*tally, check_numbers);
+      }
       std::optional<Batch> batch = batch_from(*entry);
       if (!batch) return fail(number, "this is no batch of runs");
       content.batches[point->get<std::string>()].push_back(std::move(*batch));
@@ -234,6 +251,9 @@ std::optional<std::string> JournalWriter::write_head(const JournalHead& head) {
   return append({{"journal", json_of(head)}});
 }
 std::optional<std::string> JournalWriter::write_plan(const Json& plan) { return append({{"plan", plan}}); }
+std::optional<std::string> JournalWriter::write_plan(const Json& plan, const std::vector<std::string>& point_keys) {
+  return append({{"plan", plan}, {"points", point_keys}});
+}
 std::optional<std::string> JournalWriter::write_batch(const std::string& point_key, const Batch& batch) {
   Json entry = {{"point", point_key}};
   entry.update(json_of(batch));

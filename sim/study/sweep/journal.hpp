@@ -3,14 +3,15 @@
 // One JSON object per line, each with a checksum of its bytes:
 //
 //   {"sum":"0123456789abcdef","entry":{"journal":{..}}}   the first line: which program, which scenario, which seed
-//   {"sum":"..","entry":{"plan":{..}}}                    what was asked for; the last one counts
+//   {"sum":"..","entry":{"plan":{..},"points":[KEY..]}}   what was asked for; the last one counts
 //   {"sum":"..","entry":{"point":KEY,"first":0,"count":250,"first_digest":"..","tally":{..}}}
 //
 // Lines are only ever appended, each by a single write. A program that is killed while it writes leaves a last line
 // without its end or with a wrong checksum: it is dropped, and said to be. Anything else that is wrong, a damaged line
-// in the middle, another scenario, another version, makes the journal unusable as a whole, with a sentence that says
+// in the middle, or another scenario, makes the journal unusable as a whole, with a sentence that says
 // why. A batch is kept under the key of its point, which depends on everything that its runs depend on, so that more
-// runs, other values of a parameter and other parameters find all that is there.
+// runs, other values of a parameter and other parameters find all that is there. A journal of another version is
+// reported but not continued (stored_sweep.hpp).
 #pragma once
 
 #include <cstdint>
@@ -31,6 +32,7 @@ struct JournalHead {
   std::string behaviour;  ///< the key of the scenario before anything varies, without its seed
   std::uint64_t seed = 0;
   std::string until;  ///< of --until; empty: none
+  std::array<bool, hit_count> unrecorded = {};  ///< checks that the version did not have
 };
 
 JournalHead head_of(const SweepPlan& plan, std::string version);
@@ -42,6 +44,7 @@ struct JournalContent {
   std::size_t lines = 0;
   std::uint64_t sound_bytes = 0;  ///< up to the end of the last whole line
   std::string note;               ///< about a torn last line that was dropped; empty: none
+  std::vector<std::string> point_keys;  ///< of the plan's points; empty in journals up to release 83a18df
 };
 
 struct ReadJournal {
@@ -71,6 +74,7 @@ class JournalWriter {
 
   std::optional<std::string> write_head(const JournalHead& head);
   std::optional<std::string> write_plan(const Json& plan);
+  std::optional<std::string> write_plan(const Json& plan, const std::vector<std::string>& point_keys);
   std::optional<std::string> write_batch(const std::string& point_key, const Batch& batch);
 
  private:

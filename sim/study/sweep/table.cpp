@@ -126,7 +126,7 @@ void write_questions(TextPage& page, const SweepReport& report) {
 void write_never_seen(TextPage& page, const SweepReport& report, const std::vector<std::size_t>& checks) {
   std::string never;
   for (std::size_t check = 0; check < check_count; ++check)
-    if (std::find(checks.begin(), checks.end(), check) == checks.end())
+    if (!report.unrecorded[check] && std::find(checks.begin(), checks.end(), check) == checks.end())
       never += (never.empty() ? "" : ", ") + hit_title(check);
   std::uint64_t fewest = UINT64_MAX;
   for (const PointFigures& point : report.figures) fewest = std::min(fewest, point.runs);
@@ -212,7 +212,7 @@ std::string sweep_page(const Console& console, const SweepReport& report) {
   }
   write_questions(page, report);
   write_work(page, report);
-  write_assumptions(page, report);
+  if (report.settings_are_known) write_assumptions(page, report);
   if (!checks.empty()) {
     const std::string examples = examples_of(report, checks.front());
     if (!examples.empty()) {

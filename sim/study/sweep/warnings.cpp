@@ -60,10 +60,11 @@ std::vector<std::string> warnings_about(const SweepReport& report) {
     if (!warning.empty() && std::find(warnings.begin(), warnings.end(), warning) == warnings.end())
       warnings.push_back(std::move(warning));
   };
+  add(report.provenance);
   constexpr std::size_t warnings_max = 4;
   for (const SweepPoint& point : report.points)
     for (std::string& warning : warnings_about(point.scenario))
-      if (warnings.size() < warnings_max) add(std::move(warning));
+      if (report.settings_are_known && warnings.size() < warnings_max) add(std::move(warning));
 
   std::size_t full = 0;
   std::string fullest;
