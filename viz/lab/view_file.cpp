@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/story/format/write.hpp"
+#include "viz/lab/view_upgrade.hpp"
 
 namespace lockstep::viz {
 namespace {
@@ -46,6 +47,7 @@ std::string text_of(const ViewFile& view) {
   if (!view.theme.empty()) json["theme"] = view.theme;
   if (view.own_time) json["own_time"] = true;
   if (view.shows_details) json["details"] = true;
+  if (view.hides_messages) json["hides_messages"] = true;
   if (view.shows_causes) json["shows_causes"] = true;
   if (view.hides_panels) json["hides_panels"] = true;
   if (view.scroll > 0) json["scroll"] = view.scroll;
@@ -79,6 +81,7 @@ ReadView read_view(std::string_view text) {
     get(json, "theme", view.theme);
     get(json, "own_time", view.own_time);
     get(json, "details", view.shows_details);
+    get(json, "hides_messages", view.hides_messages);
     get(json, "shows_causes", view.shows_causes);
     get(json, "hides_panels", view.hides_panels);
     get(json, "scroll", view.scroll);
@@ -105,7 +108,10 @@ std::optional<Json> apply_overrides(const Scenario& original, const Json& overri
 
 std::optional<Json> patched(const Json& original, const Json& overrides) {
   try {
-    return original.patch(overrides);
+    if (!overrides.is_array()) return std::nullopt;
+    Json result = original;
+    for (const Json& step : overrides) apply_stored_step(result, step);
+    return result;
   } catch (const Json::exception&) {
     return std::nullopt;
   }

@@ -36,6 +36,7 @@ struct ViewFile {
   float scroll = 0;                                            ///< of the lanes, in em
   std::optional<std::pair<std::int64_t, std::int64_t>> range;  ///< a stretch that is marked, ns of true time
   std::array<std::optional<Position>, 10> bookmarks;
+  bool hides_messages = false;
 
   friend bool operator==(const ViewFile&, const ViewFile&) = default;
 };

@@ -158,7 +158,8 @@ class ComparePanel final : public Panel {
                               .own_time = model.own_time,
                               .details = model.shows_details,
                               .overview = false,
-                              .cursor = model.cursor.at};
+                              .cursor = model.cursor.at,
+                              .messages = model.shows_messages};
     ImDrawList& list = *ImGui::GetWindowDrawList();
     list.PushClipRect(at, {at.x + wide, at.y + high}, false);
     draw_sheet(paint_timeline(input).sheet, list, {at.x, at.y}, ui.fonts);

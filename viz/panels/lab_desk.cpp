@@ -256,7 +256,7 @@ void LabDesk::open_view(Model& model, const std::string& text) {
   const std::optional<Json> edited = patched(branches_.root(), read.view->overrides);
   const std::optional<Json> before = patched(branches_.root(), read.view->before.value_or(Json::array()));
   if (!edited || !before) {
-    model.notice = "the changes of the view do not fit the scenario any more";
+    model.notice = "the changes of the view do not fit the scenario any more; see docs/upgrading.md";
     return;
   }
   if (!read.view->before && *edited == branches_.json() && !is_running()) return apply_view(model, *read.view);

@@ -56,6 +56,7 @@ void save_view(Model& model, const LabDesk& lab, const std::string& file) {
     view.event = static_cast<std::int64_t>(model.cursor.fact);
   if (model.lane) view.lane = model.trace().name_of(*model.lane);
   view.shows_details = model.shows_details;
+  view.hides_messages = !model.shows_messages;
   view.shows_causes = model.shows_causes;
   view.selected = model.selected ? static_cast<std::int64_t>(*model.selected) : -1;
   view.filter = model.filter;
@@ -97,6 +98,7 @@ void apply_view(Model& model, const ViewFile& view) {
     model.range = {TrueTime(Duration(view.range->first)), TrueTime(Duration(view.range->second))};
   if (!view.before) model.drop_ghost();
   model.shows_details = view.shows_details;
+  model.shows_messages = !view.hides_messages;
   model.shows_causes = view.shows_causes;
   model.lane.reset();
   for (const Lane& lane : model.recording->scene.lanes)

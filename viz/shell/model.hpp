@@ -67,6 +67,7 @@ struct Model {
   Theme theme = Theme::dark;
   bool own_time = false;
   bool shows_details = false;
+  bool shows_messages = true;
   bool shows_all_lanes = false;  ///< also those that are alike, and everybody in a crowd
   bool shows_causes = false;  ///< causal past and future of the selected fact
   bool shows_panels = true;

@@ -332,7 +332,16 @@ void add_looks(ActionList& list) {
             "Every message, command and time to live, or what matters",
             {"M"},
             "",
-            [](Model& m, const std::string&) { m.shows_details = !m.shows_details; },
+            [](Model& m, const std::string&) {
+              m.shows_details = !m.shows_details;
+              m.shows_messages = true;
+            },
+            ""});
+  list.add({"messages.toggle",
+            "Show or hide all messages",
+            {},
+            "",
+            [](Model& m, const std::string&) { m.shows_messages = !m.shows_messages; },
             ""});
   list.add({"lanes.toggle",
             "Every lane by itself, or those that are alike as one",

@@ -32,7 +32,8 @@ void TimelineView::draw(const Model& model, Ui& ui, const Area& area) {
                             .matches = model.matches.get(),
                             .ghost = model.ghost.get(),
                             .first_difference = model.first_difference,
-                            .folding = model.shown_folding()};
+                            .folding = model.shown_folding(),
+                            .messages = model.shows_messages};
   picture_ = paint_timeline(input);
   primitives_ = draw_sheet(picture_.sheet, *ImGui::GetWindowDrawList(), {area.left, area.top}, ui.fonts);
   ImGui::SetCursorScreenPos({area.left, area.top});

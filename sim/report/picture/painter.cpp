@@ -93,7 +93,7 @@ void Painter::paint() {
   sheet_.clip(layout_.lanes);
   if (in_.ghost != nullptr) paint_ghost();
   paint_lanes();
-  paint_messages();
+  if (in_.messages) paint_messages();
   paint_rounds();
   sheet_.unclip();
   sheet_.clip(across);

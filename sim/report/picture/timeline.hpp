@@ -48,6 +48,7 @@ struct TimelineInput {
   const Recording* ghost = nullptr;             ///< an earlier run, as dashed outlines
   std::optional<std::size_t> first_difference;  ///< the fact at which this run leaves the ghost's
   const Folding* folding = nullptr;
+  bool messages = true;  ///< false: no arrows at all
 
   /// So many of a lane's lines of bars are shown.
   std::size_t rows_of(const Lane& lane) const;
