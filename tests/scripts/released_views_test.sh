@@ -1,0 +1,24 @@
+# A released view file opens whole: saving it again gives the same file, apart from the digest of the run.
+. "$(dirname "$0")/released_support.sh"
+viewer=$(dirname "$lockstep")/lockstep-viz
+[ -x "$viewer" ] || exit 77
+
+content() { tr -d ' \n' <"$1" | sed 's/"digest":"[0-9a-f]*",//'; }
+
+for release in $releases; do
+  enter "$release"
+  printf 'wait\ndo view.save again.view.json\nwait\n' >again.script
+  # As docs/upgrading.md says for a catalogue scenario that has been revised since.
+  cp "$source_folder"/scenarios/*/gc-pause.json .
+  sed -i "s|gc-pause.json|$(echo scenarios/*/gc-pause.json)|" saved.view.json
+  status 0 "$viewer" --view saved.view.json --gui-script again.script
+  [ "$(content saved.view.json)" = "$(content again.view.json)" ] ||
+    fail "$release: $(diff saved.view.json again.view.json)"
+done
+says "$work/2f03d8b/again.view.json" '"hides_messages": true'
+
+# Edits of settings that 2f03d8b wrote out and later versions do not.
+enter 2f03d8b
+printf 'wait\ndo lab.save edited.json\nwait\n' >edited.script
+status 0 "$viewer" --view defaults.view.json --gui-script edited.script
+for edit in '"service_time": "77us"' '"changes": 77' '"exponential": "77s"'; do says edited.json "$edit"; done
