@@ -80,7 +80,7 @@ std::optional<Reply> Member::answer_as_leader(const Command& command) {
   const LeaseId lease = lease_of(command.request);
   const std::optional<std::int64_t> ttl = state_->leases().keep_alive(lease, clocks());
   if (!ttl) {
-    waiting_.push_back({.command = command});
+    late_keep_alives_.push_back({.command = command, .arrival = ++arrivals_});
     return later;
   }
   if (*ttl > 0) record_new_end(lease, cause_of(command));
@@ -90,35 +90,36 @@ std::optional<Reply> Member::answer_as_leader(const Command& command) {
 Reply Member::wait_for_deletion(const Command& command) {
   const std::string key = key_of(command.request);
   // A client that asks again has cancelled its first watch.
-  const auto is_cancelled = [&](const Waiting& one) {
-    if (one.command.client != command.client || one.key != key) return false;
-    state_->watches().remove(one.watch);
-    return true;
-  };
-  waiting_.erase(std::remove_if(waiting_.begin(), waiting_.end(), is_cancelled), waiting_.end());
+  if (const auto first = watch_of_.find({command.client, key}); first != watch_of_.end()) end_watch(first->second);
   const WatchId watch =
       state_->watches().add({.keys = {key}, .start_revision = command.request.argument, .no_put = true});
   if (state_->watches().take_events(watch).empty()) {
-    waiting_.push_back({.command = command, .watch = watch, .key = key});
+    watching_.emplace(watch, Waiting{.command = command, .arrival = ++arrivals_, .key = key});
+    watch_of_[{command.client, key}] = watch;
     return later;
   }
   state_->watches().remove(watch);
   return {.outcome = Outcome::yes};
 }
 
+Member::Waiting Member::end_watch(WatchId watch) {
+  Waiting ended = std::move(watching_.extract(watch).mapped());
+  watch_of_.erase({ended.command.client, ended.key});
+  state_->watches().remove(watch);
+  return ended;
+}
+
 /// To those whose lease is gone, or whose key has been deleted.
 void Member::answer_waiting() {
-  std::vector<std::pair<Command, Outcome>> ready;
-  const auto is_over = [&](const Waiting& one) {
-    const bool watches = !one.key.empty();
-    if (watches ? state_->watches().take_events(one.watch).empty() : state_->leases().has(lease_of(one.command.request)))
-      return false;
-    if (watches) state_->watches().remove(one.watch);
-    ready.emplace_back(one.command, watches ? Outcome::yes : Outcome::no);
+  std::vector<Waiting> ready;
+  while (!state_->watches().ready().empty()) ready.push_back(end_watch(*state_->watches().ready().begin()));
+  std::erase_if(late_keep_alives_, [&](const Waiting& one) {
+    if (state_->leases().has(lease_of(one.command.request))) return false;
+    ready.push_back(one);
     return true;
-  };
-  waiting_.erase(std::remove_if(waiting_.begin(), waiting_.end(), is_over), waiting_.end());
-  for (const auto& [command, outcome] : ready) answer(command, {.outcome = outcome});
+  });
+  std::sort(ready.begin(), ready.end(), [](const Waiting& a, const Waiting& b) { return a.arrival < b.arrival; });
+  for (const Waiting& one : ready) answer(one.command, {.outcome = one.key.empty() ? Outcome::no : Outcome::yes});
 }
 
 // --- from the log -------------------------------------------------------------------------------------------------
@@ -236,9 +237,8 @@ Task<void> Member::revoke_ended_leases() {
 }
 
 void Member::crashed(Ending how) {
-  for (const Waiting& one : waiting_)
-    if (!one.key.empty()) state_->watches().remove(one.watch);
-  waiting_.clear();
+  while (!watching_.empty()) end_watch(watching_.begin()->first);
+  late_keep_alives_.clear();
   ReplicatedService::crashed(how);
 }
 

@@ -49,8 +49,8 @@ class Member : public raft::ReplicatedService {
   };
   struct Waiting {
     Command command;
-    WatchId watch = 0;     // of a wait for the deletion of a key;
-    std::string key = {};  // none: a keep-alive that came too late waits for the end of its lease
+    std::uint64_t arrival = 0;  // answers go out in this order
+    std::string key = {};       // whose deletion it waits for; none: a late keep-alive waits for the end of its lease
   };
   /// What the trace knows as the record of a lock: the key that was created first.
   struct Record {
@@ -69,6 +69,7 @@ class Member : public raft::ReplicatedService {
   Reply create_key(const std::string& prefix, LeaseId lease);
   Reply wait_for_deletion(const Command& command);
   Task<void> revoke_ended_leases();
+  Waiting end_watch(WatchId watch);
   void answer_waiting();
 
   static Cause cause_of(const Command& command) { return {command.client, command.request.acquisition}; }
@@ -85,7 +86,10 @@ class Member : public raft::ReplicatedService {
   LeaseTimes times_;
   Stream phase_;
   std::optional<etcd::StateMachine> state_;
-  std::vector<Waiting> waiting_;
+  std::vector<Waiting> late_keep_alives_;
+  std::map<WatchId, Waiting> watching_;
+  std::map<std::pair<ProcessId, std::string>, WatchId> watch_of_;  // by client and key
+  std::uint64_t arrivals_ = 0;
   std::optional<WallTime> request_began_;  // the wall clock stands still while a client's request is executed
 
   // For the trace alone.

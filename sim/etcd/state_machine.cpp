@@ -82,8 +82,15 @@ Result<RangeReply> StateMachine::range(const Range& request) const {
 RangeReply StateMachine::execute(const Range& request) const {
   RangeReply reply{.revision = keys_.readable_revision()};
   const Revision at = request.revision > 0 ? request.revision : reply.revision;
-  std::vector<const KeyValue*> found = keys_.find(request.keys, at);
-  reply.count = static_cast<std::int64_t>(found.size());
+  std::vector<const KeyValue*> found;
+  if (const auto indexed = keys_.by_creation().answer(request)) {
+    if (indexed->key != nullptr) found.push_back(keys_.find(*indexed->key, at));
+    reply.count = indexed->count;
+    reply.more = indexed->more;
+  } else {
+    found = keys_.find(request.keys, at);
+    reply.count = static_cast<std::int64_t>(found.size());
+  }
   if (request.count_only) return reply;
 
   // Without an order etcd stops reading behind the limit, and sorts no more than it has read.

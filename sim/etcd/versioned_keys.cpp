@@ -31,6 +31,7 @@ std::vector<const KeyValue*> VersionedKeys::find(const KeyRange& keys, Revision 
 void VersionedKeys::put(const std::string& key, std::string value, LeaseId lease) {
   const KeyValue* before = find(key, readable_revision());
   const Revision revision = revision_ + 1;
+  if (before == nullptr) by_creation_.add(key, revision);
   append(keys_[key], {.key = key,
                       .value = std::move(value),
                       .create_revision = before ? before->create_revision : revision,
@@ -42,6 +43,7 @@ void VersionedKeys::put(const std::string& key, std::string value, LeaseId lease
 void VersionedKeys::remove(const std::string& key) {
   const auto entry = keys_.find(key);
   SIM_ASSERT(entry != keys_.end(), "only a key that exists can be deleted");
+  by_creation_.remove(key, entry->second.back().create_revision);
   append(entry->second, {.key = key, .mod_revision = revision_ + 1});
 }
 

@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "sim/etcd/api.hpp"
+#include "sim/etcd/creation_index.hpp"
 
 namespace lockstep::etcd {
 
@@ -36,6 +37,7 @@ class VersionedKeys {
 
   /// Every change that is not forgotten, in order: a key as a put left it, or a deleted one.
   const std::vector<KeyValue>& changes() const { return changes_; }
+  const CreationIndex& by_creation() const { return by_creation_; }
 
  private:
   bool uncommitted() const { return !changes_.empty() && changes_.back().mod_revision > revision_; }
@@ -45,6 +47,7 @@ class VersionedKeys {
   std::vector<KeyValue> changes_;
   Revision revision_ = 1;
   Revision compacted_ = -1;
+  CreationIndex by_creation_;
 };
 
 }  // namespace lockstep::etcd

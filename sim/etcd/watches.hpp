@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <set>
 #include <vector>
 
 #include "sim/etcd/versioned_keys.hpp"
@@ -16,9 +17,11 @@ class Watches {
 
   /// One that begins in the past has the events since then at once.
   WatchId add(Watch watch);
-  void remove(WatchId id) { watches_.erase(id); }
+  void remove(WatchId id);
   /// What has come since the last time.
   std::vector<Event> take_events(WatchId id);
+  /// The watches that have events to take.
+  const std::set<WatchId>& ready() const { return ready_; }
 
   /// Tells every watch of the changes from that one on (an index into VersionedKeys::changes).
   void tell(std::size_t first_change);
@@ -28,10 +31,12 @@ class Watches {
     Watch watch;
     std::vector<Event> events;
   };
-  void tell(Entry& entry, const KeyValue& change) const;
+  void tell(WatchId id, const KeyValue& change);
 
   const VersionedKeys* keys_;
   std::map<WatchId, Entry> watches_;
+  std::set<std::pair<std::string, WatchId>> of_one_key_;
+  std::set<WatchId> of_ranges_, ready_;
   WatchId last_ = 0;
 };
 

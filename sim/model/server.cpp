@@ -289,7 +289,9 @@ void Server::client_gone(ProcessId client, MessageId next, ConnectionEnd how) {
 }
 
 void Server::answer(MessageId request, const Reply& reply) {
-  for (auto waiting = deferred_.begin(); waiting != deferred_.end(); ++waiting) {
+  // From both ends in turn: services answer their waiters oldest first or newest first.
+  for (std::size_t i = 0; i < deferred_.size(); ++i) {
+    const auto waiting = deferred_.begin() + static_cast<std::ptrdiff_t>(i % 2 == 0 ? i / 2 : deferred_.size() - 1 - i / 2);
     const MessageHandle handle = *waiting;
     if (network_->at(handle).id != request) continue;
     deferred_.erase(waiting);

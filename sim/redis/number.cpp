@@ -89,6 +89,8 @@ bool parse_long_double(std::string_view text, LongDouble& value) {
 
 std::string double_text(double value) {
   if (std::isinf(value)) return value > 0 ? "inf" : "-inf";
+  if (value != 0 && std::fabs(value) < 1e15 && value == std::trunc(value))
+    return std::to_string(static_cast<std::int64_t>(value));  // the same digits, many times faster
   char text[64];
   const int length = std::snprintf(text, sizeof(text), "%.17g", value);
   return std::string(text, static_cast<std::size_t>(length));

@@ -28,6 +28,15 @@ std::optional<std::size_t> ZsetValue::rank(std::string_view member) const {
 
 void ZsetValue::set(std::string_view member, double score) {
   if (score == 0) score = 0;  // a small sorted set in Redis keeps whole numbers as such, and has no minus zero
+  // A member that keeps its rank stays in place: Redisson's fair lock shifts every waiter's score at each grant.
+  if (double* known = scores_.find(member)) {
+    const std::size_t at = place(*known, member);
+    const std::size_t to = (at == 0 || items_[at - 1].score < score) && score <= *known ? at : place(score, member);
+    if (to == at || to == at + 1) {
+      items_[at].score = *known = score;
+      return;
+    }
+  }
   std::string name(member);
   remove(name);
   items_.insert(items_.begin() + static_cast<std::ptrdiff_t>(place(score, name)), Item{score, name});

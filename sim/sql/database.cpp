@@ -314,7 +314,11 @@ void Database::grant(LockQueue& queue) {
     const Claim& claim = queue.claims[i];
     if (claim.held) continue;
     Session& session = *claim.session;
-    if (queue.blocker(session, claim.mode, claim.version, i) == nullptr)
+    // The usual case in a long queue: the first claim blocks it, and no deadlock passes through a session that runs.
+    const Claim& first = queue.claims.front();
+    if (first.session->waits_in == nullptr && first.version == claim.version && in_the_way(claim.mode, first.mode))
+      session.blocker = first.session;
+    else if (queue.blocker(session, claim.mode, claim.version, i) == nullptr)
       end_wait(session, Error::none);
     else
       still_waits(session);

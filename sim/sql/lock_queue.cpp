@@ -36,6 +36,7 @@ std::size_t LockQueue::first_waiting() const {
 }
 
 std::size_t LockQueue::place_of(const Session& session) const {
+  if (!claims.empty() && claims.back().session == &session && !claims.back().held) return claims.size() - 1;
   for (std::size_t i = 0; i < claims.size(); ++i)
     if (claims[i].session == &session && !claims[i].held) return i;
   SIM_ASSERT(false, "a session that waits has a place in the queue");

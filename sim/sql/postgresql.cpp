@@ -217,7 +217,7 @@ bool Postgresql::advisory_unlock(Session& session, const Statement& statement) {
 
 /// Who has a lock already passes those who wait for him.
 std::size_t Postgresql::place_for(const Session& session, LockQueue& queue) const {
-  return queue.held_by(session, {}) != nullptr ? queue.first_waiting() : queue.claims.size();
+  return !session.locked.empty() && queue.held_by(session, {}) != nullptr ? queue.first_waiting() : queue.claims.size();
 }
 
 Error Postgresql::waits(Session& session) {
@@ -232,8 +232,30 @@ void Postgresql::limit_reached(Session& session, Limit limit) {
     end_wait(session, Error::deadlock);
 }
 
+/// Whether a holder of this queue waits in it, directly or through other holders. A deadlock needs that, because a
+/// waiter leads only to earlier claims of its own queue. Unlike the full search, this skips the waiters.
+bool Postgresql::leads_back_to(const LockQueue& start) {
+  ++searches_;
+  to_visit_.clear();
+  const auto visit = [this](Session* holder) {
+    if (holder->waits_in != nullptr && std::exchange(holder->mark, searches_) != searches_) to_visit_.push_back(holder);
+  };
+  for (const LockQueue* queue = &start;; to_visit_.pop_back()) {
+    if (queue->owner != nullptr) {
+      visit(queue->owner);
+    } else {
+      for (const Claim& claim : queue->claims)
+        if (claim.held) visit(claim.session);
+    }
+    if (to_visit_.empty()) return false;
+    queue = to_visit_.back()->waits_in;
+    if (queue == &start) return true;
+  }
+}
+
 /// Whether those for whom it waits wait for it in the end.
 bool Postgresql::waits_for_itself(Session& start) {
+  if (start.waits_in == nullptr || !leads_back_to(*start.waits_in)) return false;
   ++searches_;
   bool found = false;
   const auto visit = [&](Session* session) {

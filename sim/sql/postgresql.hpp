@@ -44,6 +44,7 @@ class Postgresql : public Database {
   std::size_t place_for(const Session& session, LockQueue& queue) const override;
   Error waits(Session& session) override;
   void limit_reached(Session& session, Limit limit) override;
+  bool leads_back_to(const LockQueue& queue);
   bool waits_for_itself(Session& session);
   void failed(Session& session) override;
   void keep_savepoint(Session& session);

@@ -71,6 +71,11 @@ Stat DataTree::stat_of(const Node& node) const {
           .num_children = children};
 }
 
+std::vector<DataTree::Index>::const_iterator DataTree::place_of_number(const Node& parent, std::int64_t number) const {
+  return std::partition_point(parent.sequential.begin(), parent.sequential.end(),
+                              [&](Index child) { return nodes_[child].number < number; });
+}
+
 DataTree::Index DataTree::add(Index parent, std::string_view name) {
   if (free_.empty()) {
     free_.push_back(static_cast<Index>(nodes_.size()));
@@ -95,6 +100,8 @@ DataTree::Index DataTree::add(Index parent, std::string_view name) {
 void DataTree::remove(Index index, Zxid zxid) {
   Node& parent = nodes_[nodes_[index].parent];
   parent.children.erase(place_of(parent, nodes_[index].name));
+  if (const std::int32_t number = nodes_[index].number; number != no_number)
+    parent.sequential.erase(std::find(place_of_number(parent, number), parent.sequential.cend(), index));
   parent.pzxid = zxid;
   nodes_[index].lives = false;
   free_.push_back(index);
@@ -128,7 +135,9 @@ Written DataTree::execute(const Create& request, SessionId session, Zxid zxid, W
   if (parent->owner != no_session) return {Error::no_children_for_ephemerals};
 
   const auto above = static_cast<Index>(parent - nodes_.data());
-  Node& node = nodes_[add(above, name)];
+  const Index added = add(above, name);
+  if (request.sequential) nodes_[above].sequential.push_back(added);
+  Node& node = nodes_[added];
   node.data.assign(request.data);
   node.czxid = node.mzxid = node.pzxid = zxid;
   node.owner = request.ephemeral ? session : no_session;

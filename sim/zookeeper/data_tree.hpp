@@ -28,6 +28,7 @@ class DataTree {
     std::int32_t children_ever = 0;   ///< the number of the next sequential child
     std::int32_t number = no_number;  ///< of a sequential node
     bool lives = true;
+    std::vector<Index> sequential = {};  ///< the children that have a number, by number
   };
 
   /// Has what a new server has: the root, and ZooKeeper's own nodes.
@@ -36,6 +37,10 @@ class DataTree {
   /// nullptr: there is no such node. Valid until the next write.
   const Node* find(std::string_view path) const;
   const Node& at(Index index) const { return nodes_[index]; }
+  /// The first of `parent.children` whose name is not before this one.
+  std::vector<Index>::const_iterator place_of(const Node& parent, std::string_view name) const;
+  /// The first of `parent.sequential` whose number is not below this one.
+  std::vector<Index>::const_iterator place_of_number(const Node& parent, std::int64_t number) const;
   Stat stat_of(const Node& node) const;
 
   /// `watches` are told what has changed; nullptr: nobody is.
@@ -51,7 +56,6 @@ class DataTree {
   Written execute(const SetData& request, SessionId session, Zxid zxid, Watches* watches);
   Written execute(const Check& request, SessionId session, Zxid zxid, Watches* watches);
 
-  std::vector<Index>::const_iterator place_of(const Node& parent, std::string_view name) const;
   const Node* child(const Node& parent, std::string_view name) const;
   Index add(Index parent, std::string_view name);
   void remove(Index index, Zxid zxid);

@@ -43,18 +43,16 @@ void LockNodes::go_to_parent(Resource lock, Part part) {
 }
 
 const DataTree::Node* LockNodes::numbered(const DataTree::Node& parent, std::int64_t number) const {
-  for (const DataTree::Index child : parent.children)
-    if (tree_->at(child).number == number) return &tree_->at(child);
-  return nullptr;
+  const auto place = tree_->place_of_number(parent, number);
+  return place != parent.sequential.end() && tree_->at(*place).number == number ? &tree_->at(*place) : nullptr;
 }
 
 /// The node that its owner has given this random name.
 const DataTree::Node* LockNodes::named(const DataTree::Node& parent, std::uint64_t name) {
   protection_.clear();
   append_protection(protection_, name);
-  for (const DataTree::Index child : parent.children)
-    if (tree_->at(child).name.compare(0, protection_.size(), protection_) == 0) return &tree_->at(child);
-  return nullptr;
+  const auto place = tree_->place_of(parent, protection_);
+  return place != parent.children.end() && tree_->at(*place).name.starts_with(protection_) ? &tree_->at(*place) : nullptr;
 }
 
 // --- writes -------------------------------------------------------------------------------------------------------
@@ -140,14 +138,14 @@ Reply LockNodes::read(const Request& request, Watcher watcher) {
 Reply LockNodes::node_before(const DataTree::Node& parent, const Request& request) const {
   const bool reads = part_of(request) == Part::read;
   const DataTree::Node* before = nullptr;
-  bool is_there = false;
-  for (const DataTree::Index index : parent.children) {
-    const DataTree::Node& child = tree_->at(index);
-    if (child.number == request.argument) is_there = true;
-    if (child.number == no_number || child.number >= request.argument || (reads && !is_writer(child))) continue;
-    if (before == nullptr || (child.number < before->number) == reads) before = &child;
+  if (numbered(parent, request.argument) == nullptr) return no;
+  const auto own = tree_->place_of_number(parent, request.argument);
+  if (reads) {
+    for (auto at = parent.sequential.begin(); at != own && before == nullptr; ++at)
+      if (is_writer(tree_->at(*at))) before = &tree_->at(*at);
+  } else if (own != parent.sequential.begin()) {
+    before = &tree_->at(*std::prev(own));
   }
-  if (!is_there) return no;
   if (before == nullptr) return {.outcome = Outcome::yes, .value = no_number};
   const Part part = is_writer(*before) ? Part::write : part_of(request);
   return {.outcome = Outcome::yes, .value = before->number, .version = static_cast<std::int64_t>(part)};
@@ -179,14 +177,11 @@ Reply LockNodes::watch_count(const Request& request, Watcher watcher) {
 
 const DataTree::Node* LockNodes::first_of(std::string_view path) const {
   const DataTree::Node* parent = tree_->find(path);
-  const DataTree::Node* first = nullptr;
   if (parent == nullptr) return nullptr;
   if (parent->owner != no_session) return parent;
-  for (const DataTree::Index index : parent->children) {
-    const DataTree::Node& child = tree_->at(index);
-    if (child.owner != no_session && (first == nullptr || child.number < first->number)) first = &child;
-  }
-  return first;
+  for (const DataTree::Index index : parent->sequential)
+    if (tree_->at(index).owner != no_session) return &tree_->at(index);
+  return nullptr;
 }
 
 const DataTree::Node* LockNodes::holder(Resource lock) {

@@ -79,12 +79,13 @@ void Member::disconnect(ProcessId client) {
 void Member::happened(Watcher watcher, EventType, std::string_view) { events_.push_back(MessageId(watcher)); }
 
 void Member::tell_events() {
-  while (!events_.empty()) {
-    const MessageId request = events_.front();
-    events_.erase(events_.begin());
-    std::erase_if(waiting_, [request](const Waiting& one) { return one.request == request; });
-    server_->answer(request, yes);
-  }
+  if (events_.empty()) return;
+  for (const MessageId request : events_) server_->answer(request, yes);
+  std::sort(events_.begin(), events_.end());
+  std::erase_if(waiting_, [this](const Waiting& one) {
+    return one.request <= events_.back() && std::binary_search(events_.begin(), events_.end(), one.request);
+  });
+  events_.clear();
 }
 
 // --- writes -------------------------------------------------------------------------------------------------------

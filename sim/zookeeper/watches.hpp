@@ -10,6 +10,7 @@
 #include <vector>
 
 #include "sim/zookeeper/api.hpp"
+#include "sim/zookeeper/slot_index.hpp"
 
 namespace lockstep::zookeeper {
 
@@ -48,10 +49,15 @@ class Watches {
     Watcher watcher = 0;  // 0: free for the next one
   };
   static bool concerns(const Watch& watch, EventType type, std::string_view path);
+  void release(SlotIndex::Slot slot);
 
   EventReceiver* receiver_;
   std::vector<Watch> watches_;
-  std::vector<Watcher> told_;  // of the present change
+  std::vector<Watcher> told_;  // of the present change, sorted
+  SlotIndex by_path_, by_watcher_;  // the first by hash
+  std::vector<SlotIndex::Slot> free_;  // a heap: the highest slot is used first
+  std::vector<SlotIndex::Slot> found_;
+  bool has_had_recursive_ = false;
 };
 
 }  // namespace lockstep::zookeeper

@@ -12,6 +12,7 @@
 #include "tests/bench/scale.hpp"
 #include "tests/bench/services.hpp"
 #include "tests/bench/setup.hpp"
+#include "tests/bench/waiters.hpp"
 #include "tests/bench/workloads.hpp"
 
 namespace {
@@ -158,16 +159,17 @@ int main(int argc, char** argv) {
       "  lockstep-bench setup                       what a world costs before anything happens in it\n"
       "  lockstep-bench scale --clients 100000      time and memory from 100 clients to so many\n"
       "  lockstep-bench services                    every lock service: what its worlds cost, and how fast they run\n"
+      "  lockstep-bench waiters --lock etcd         cost per event with 300 and with 3000 clients that wait for one lock\n"
       "  lockstep-bench redis                       one server without a network: typed, argv and EVAL commands\n"
       "  lockstep-bench viz                         the viewer on a trace of a million facts");
-  std::string workload;
+  std::string workload, lock;
   double seconds = 0;
   std::uint64_t events = 0, seed = 1;
   std::size_t queue = 1024, clients = 100'000;
   bool json = false, trace = false;
-  app.add_option("workload", workload, "hold, setnx, redlock, redis, setup, services, scale or viz")
+  app.add_option("workload", workload, "hold, setnx, redlock, redis, setup, services, scale, waiters or viz")
       ->required()
-      ->check(CLI::IsMember({"hold", "setnx", "redlock", "redis", "setup", "services", "scale", "viz"}));
+      ->check(CLI::IsMember({"hold", "setnx", "redlock", "redis", "setup", "services", "scale", "waiters", "viz"}));
   auto* by_time = app.add_option("--seconds", seconds, "simulated seconds to run")->check(CLI::Range(0.001, 1e6));
   app.add_option("--events", events, "events (redis: commands, setup: worlds) to execute")
       ->excludes(by_time)
@@ -175,9 +177,10 @@ int main(int argc, char** argv) {
   app.add_option("--queue", queue, "hold: how many events are pending")
       ->check(CLI::Range(1, 10'000'000))
       ->capture_default_str();
-  app.add_option("--clients", clients, "scale: the largest number of clients")
+  app.add_option("--clients", clients, "scale, waiters (default 3000): the largest number of clients")
       ->check(CLI::Range(100, 1'000'000))
       ->capture_default_str();
+  app.add_option("--lock", lock, "waiters: only the locks with this in their name");
   app.add_option("--seed", seed, "seed of all random numbers")->capture_default_str();
   app.add_flag("--trace", trace, "record every fact (setnx and redlock)");
   app.add_flag("--json", json, "one JSON object instead of text");
@@ -201,6 +204,12 @@ int main(int argc, char** argv) {
   if (workload == "services") {
     print_services(bench::services(events > 0 ? events : 2'000'000, seed), json);
     return 0;
+  }
+  if (workload == "waiters") {
+    bench::WaitersOptions options{.lock = lock, .seed = seed, .json = json};
+    if (app.count("--clients") > 0) options.waiters = clients;
+    if (events > 0) options.events = events;
+    return bench::print_waiters(options) ? 0 : 2;
   }
   if (workload == "scale") {
     std::vector<std::uint64_t> sizes;

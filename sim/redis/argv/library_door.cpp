@@ -115,6 +115,8 @@ void CommandSender::unsubscribe(Client& client) {
 }
 
 void CommandSender::hand_over_messages() {
+  const std::int64_t delivered = node_->engine().pubsub().delivered();
+  if (std::exchange(handed_over_, delivered) == delivered) return;
   for (Client& client : clients_) {
     if (!client.waits || !client.subscriptions->next()) continue;
     const MessageId waiting = std::exchange(client.waits, {});

@@ -23,7 +23,10 @@ class CommandSender : public LibraryDoor {
   CommandSender(RedisNode& node, Server& server) : node_(&node), server_(&server) {}
 
   Reply execute(const Request& request, ProcessId client, MessageId message, WallTime started) override;
-  void forget() override { clients_.clear(); }
+  void forget() override {
+    clients_.clear();
+    handed_over_ = -1;
+  }
 
  private:
   struct Client {
@@ -41,6 +44,7 @@ class CommandSender : public LibraryDoor {
   std::vector<Client> clients_;  // by process
   std::vector<std::string> texts_;  // of the present command: their memory is used again
   std::vector<std::string_view> argv_;
+  std::int64_t handed_over_ = -1;  // PubSub::delivered() when the outboxes were last checked
 };
 
 }  // namespace lockstep::redis

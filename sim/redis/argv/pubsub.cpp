@@ -73,6 +73,7 @@ std::int64_t PubSub::publish(std::string_view channel, std::string_view message)
       ++receivers;
     }
   });
+  delivered_ += receivers;
   return receivers;
 }
 

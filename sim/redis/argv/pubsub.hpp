@@ -29,12 +29,15 @@ class PubSub {
   std::vector<std::string> channels(Target kind, std::string_view pattern) const;
   std::int64_t listeners(Target kind, std::string_view name) const;
   std::int64_t pattern_count() const { return static_cast<std::int64_t>(of(Target::pattern).size()); }
+  /// How many messages `publish` has put into outboxes so far.
+  std::int64_t delivered() const { return delivered_; }
 
  private:
   using Listeners = OrderedDict<std::vector<Connection*>>;
   Listeners& of(Target kind) { return listeners_[static_cast<std::size_t>(kind)]; }
   const Listeners& of(Target kind) const { return listeners_[static_cast<std::size_t>(kind)]; }
   Listeners listeners_[3];
+  std::int64_t delivered_ = 0;
 };
 
 }  // namespace lockstep::redis

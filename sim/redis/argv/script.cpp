@@ -12,6 +12,7 @@
 #include "sim/redis/argv/lua/state.hpp"
 #include "sim/redis/argv/sha1.hpp"
 #include "sim/redis/memory_limit.hpp"
+#include "sim/redis/number.hpp"
 
 namespace lockstep::redis {
 namespace {
@@ -385,9 +386,7 @@ int ScriptEngine::call_command(lua_State* lua, bool raise) {
   for (int i = 1; i <= arguments; ++i) {
     std::size_t length = 0;
     if (lua_type(lua, i) == LUA_TNUMBER) {
-      char digits[64];
-      std::snprintf(digits, sizeof(digits), "%.17g", lua_tonumber(lua, i));
-      lua_pushstring(lua, digits);
+      lua_pushstring(lua, double_text(lua_tonumber(lua, i)).c_str());
       lua_replace(lua, i);
     }
     if (lua_type(lua, i) != LUA_TSTRING) return problem("Lua redis lib command arguments must be strings or integers");
