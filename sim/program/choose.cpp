@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
+#include <filesystem>
 #include <map>
 #include <memory>
 #include <ostream>
@@ -12,21 +13,29 @@
 #include "sim/report/report.hpp"
 #include "sim/story/format/reader.hpp"
 #include "sim/story/format/settings.hpp"
+#include "sim/story/format/typed_values.hpp"
 #include "sim/story/format/units.hpp"
 #include "sim/story/format/vocabulary.hpp"
 #include "sim/story/format/write.hpp"
 #include "sim/study/batch.hpp"
 #include "sim/study/choose/advice_page.hpp"
+#include "sim/study/choose/search.hpp"
+#include "sim/study/variation.hpp"
 
 namespace lockstep {
 namespace {
 
 constexpr const char* choose_examples =
-    "A lock with a TTL of 30 s, jobs of 2 to 40 s, 20 a minute; processes that stop every ten seconds, usually for\n"
-    "50 ms, one time in a thousand for more than 5 s:\n"
-    "  lockstep choose --ttl 30s --takes 2s..40s --jobs 20/min --pauses 6/min --pause 'usually 50ms, 1 in 1000 over 5s'\n"
+    "A lock per job, a scheduled job, a leader election, and one hot key:\n"
+    "  lockstep choose --ttl 30s --takes 2-40s --jobs 20/min --recover-within 60s\n"
+    "  lockstep choose --lock shedlock --jobs nightly --takes 20m --ttl PT30M\n"
+    "  lockstep choose --lock kubernetes\n"
+    "  lockstep choose --shape hot-key --jobs 5000rps --takes 5-20ms --ttl 3s\n"
     "\n"
-    "The same from a file, and a page for whoever decides:\n"
+    "With your own measurements:\n"
+    "  lockstep choose --lock redisson --takes jobs.csv --pause gc.log\n"
+    "\n"
+    "From a file, with an HTML report:\n"
     "  lockstep choose system.json --out report.html\n"
     "  {\"ttl\": \"30s\", \"takes\": \"2s..40s\", \"jobs\": \"20/min\", \"servers\": \"replica\"}";
 
@@ -52,15 +61,61 @@ std::optional<Json> described(const ChooseOptions& options, const Console& conso
   if (values.is_object())
     for (const auto& [key, text] : options.settings)
       if (!text.empty()) values[key] = text;
+  // A path on the command line is relative to the working directory, not to the file.
+  for (const char* key : {"takes", "pause", "partition", "skew"}) {
+    const std::string& text = options.settings.at(key);
+    std::error_code error;
+    if (values.is_object() && !directory_of(options.file).empty() && std::filesystem::is_regular_file(text, error))
+      values[key] = std::filesystem::absolute(text, error).string();
+  }
   return values;
+}
+
+std::string flag_of(std::string key) {
+  std::replace(key.begin(), key.end(), '_', '-');
+  return "--" + key;
 }
 
 std::string command_for(const ChooseOptions& options) {
   std::string command = "./lockstep choose";
-  if (!options.file.empty()) command += " " + options.file;
+  if (!options.file.empty()) command += " " + shell_word(options.file);
   for (const auto& [key, text] : options.settings)
-    if (!text.empty()) command += fmt::format(" --{} {}", key, text.find_first_of(" {[") == std::string::npos ? text : "'" + text + "'");
-  return command;
+    if (!text.empty()) command += fmt::format(" {} {}", flag_of(key), shell_word(text));
+  return options.all ? command + " --all" : command;
+}
+
+/// A problem of a value that was not in the file names its option.
+std::vector<Problem> with_flags(std::vector<Problem> problems, const ChooseOptions& options) {
+  for (Problem& problem : problems) {
+    if (problem.pointer.empty()) continue;
+    const auto typed = options.settings.find(problem.pointer.substr(1, problem.pointer.find('/', 1) - 1));
+    if (typed != options.settings.end() && (options.file.empty() || !typed->second.empty())) problem.pointer = flag_of(typed->first);
+  }
+  return problems;
+}
+
+/// With a budget, the search is repeated with more effort until the time is up; the last complete one counts.
+choose::Tried search_within(const choose::JobSystem& system, const ChooseOptions& options, std::optional<Duration> budget,
+                            const CommandContext& context) {
+  Progress progress(context.console.err, context.console.err_is_terminal, 1, "configurations");
+  const Stopwatch stopwatch;
+  choose::TrialOptions trials{.jobs = options.jobs,
+                              .has_every_lock = options.all,
+                              .progress = [&](std::size_t done, std::size_t total) { progress.show(done, total, ""); },
+                              .is_interrupted = context.is_interrupted};
+  choose::Tried tried = choose::search(system, trials);
+  constexpr std::uint64_t effort_max = 4'000'000;
+  constexpr int growth = 3;
+  for (double began = 0; budget && !tried.is_interrupted && trials.effort < effort_max;) {
+    const double now = stopwatch.seconds();
+    if ((now + growth * (now - began)) * 1e9 > static_cast<double>(budget->count())) break;
+    began = now;
+    trials.effort *= growth;
+    choose::Tried finer = choose::search(system, trials);
+    if (finer.is_interrupted) break;
+    tried = std::move(finer);
+  }
+  return tried;
 }
 
 /// The page of a run in which the lock of that line let a job be run twice.
@@ -69,7 +124,7 @@ int show(const choose::JobSystem& system, const choose::Advice& advice, const Ch
     return refuse(console, "choose", fmt::format("--show: there are {} locks", advice.findings.size()));
   const choose::Findings& found = advice.findings[options.show - 1];
   if (!found.example) {
-    console.out << "Under " << found.option.name << " no job was run twice in any of the trials.\n";
+    console.out << "Under " << found.option.name << " no job ran twice in any of the trials.\n";
     return as_expected;
   }
   Scenario story = choose::story_of_job(system, found.option, *found.example, false);
@@ -78,9 +133,12 @@ int show(const choose::JobSystem& system, const choose::Advice& advice, const Ch
     story.file = options.save;
     story.name = stem_of(options.save);
   }
+  if (found.example->incident == choose::Incident::clock_skew || found.example->incident == choose::Incident::late_start)
+    console.out << "Duplicate run: a late host acquires the lock after the first has released it, and runs the same tick again.\n"
+                   "Mutual exclusion holds, so no check below reports it.\n\n";
   console.out << full_report(console, summarise(story, run(story)), {});
   if (options.save.empty())
-    console.out << "To change it, or to draw it: add --save story.json, then ./lockstep export story.json --out story.svg\n";
+    console.out << "To edit or draw it: add --save run.json, then ./lockstep export run.json --out run.svg\n";
   return as_expected;
 }
 
@@ -88,69 +146,92 @@ int choose_command(const ChooseOptions& options, const CommandContext& context) 
   const Console& console = context.console;
   const std::optional<Json> values = described(options, console);
   if (!values) return bad_input;
-  const choose::ReadSystem read = choose::read_system(*values);
+  const choose::ReadSystem read = choose::read_system_in(*values, directory_of(options.file));
   if (!read.problems.empty()) {
-    console.err << format_problems(options.file.empty() ? "lockstep choose" : options.file, read.problems);
+    console.err << format_problems(options.file.empty() ? "lockstep choose" : options.file, with_flags(read.problems, options));
     return bad_input;
   }
   std::optional<Duration> budget;
   if (!options.budget.empty()) {
-    budget = parse_duration(options.budget).value;
+    budget = parse_typed_duration(options.budget).value;
     if (!budget || *budget <= Duration(0)) return refuse(console, "choose", "--budget: expected " + std::string(a_duration));
   }
   if (!options.out.empty())
     if (const auto wrong = cannot_write(options.out)) return refuse(console, "choose", "--out: " + *wrong);
 
-  Progress progress(console.err, console.err_is_terminal, 1, "trials");
-  const Stopwatch stopwatch;
-  choose::TrialOptions trials{.jobs = options.jobs,
-                              .has_every_lock = options.all,
-                              .progress = [&](std::size_t done, std::size_t total) { progress.show(done, total, ""); },
-                              .is_interrupted = context.is_interrupted};
-  if (budget) {
-    trials.effort = UINT64_MAX / 4;
-    trials.has_time = [&] { return stopwatch.seconds() * 1e9 < static_cast<double>(budget->count()); };
+  choose::Tried tried;
+  try {
+    tried = search_within(read.system, options, budget, context);
+  } catch (const choose::UnsupportedOption& refused) {
+    return refuse(console, "choose", fmt::format("--lock {}: {}", read.system.lock, refused.what()));
+  } catch (const TooMuchWork&) {
+    return refuse(console, "choose", "one job of this system needs more than 5 million simulated events: shorten --takes or "
+                                     "--ttl, or make --renew, --polls or --pauses less frequent");
   }
-  std::optional<std::vector<choose::Findings>> findings = choose::try_all(read.system, trials);
-  progress.clear();
-  if (!findings) {
-    console.err << "interrupted\n";
+  const int status = tried.is_interrupted || context.is_interrupted() ? interrupted : as_expected;
+  if (tried.findings.empty()) {
+    console.err << "interrupted before the first estimate\n";
     return interrupted;
   }
-  const choose::Advice advice = choose::advise(read.system, std::move(*findings));
-  if (options.show > 0) return show(read.system, advice, options, console);
+  const choose::Advice advice = choose::advise_on(read.system, std::move(tried));
+  if (options.show > 0 && status == as_expected) return show(read.system, advice, options, console);
   const choose::AdvicePage page{read.system, advice, choose::assumptions_of(*values, read.system), command_for(options)};
   console.out << (options.json ? choose::advice_json(page) : choose::advice_text(console, page, options.all));
   console.out.flush();
-  if (options.out.empty()) return as_expected;
+  // A partial result does not replace an earlier report.
+  if (options.out.empty() || advice.is_partial) return status;
   if (const auto failed = write_file(options.out, choose::advice_html(page))) return refuse(console, "choose", *failed);
-  return as_expected;
+  return status;
+}
+
+void add_system_options(CLI::App& command, ChooseOptions& options) {
+  for (const Setting& row : choose::job_system_settings.rows) {
+    const std::string key(row.name);
+    std::string text(row.text);
+    if (!row.words.empty()) text += ": " + listed(names_of(row.words));
+    const std::string names = flag_of(key) + (key == "hosts" ? ",--clients,--workers" : "");
+    CLI::Option* option = command.add_option(names, options.settings[key], text)->type_name("")->group("The system");
+    if (row.type == ValueType::flag) option->expected(0, 1)->default_str("yes")->option_text("[yes|no]");
+  }
+  constexpr std::pair<const char*, const char*> details[] = {{"_column", "its column (header or number) or histogram"},
+                                                             {"_unit", "the unit of its numbers, such as ms"},
+                                                             {"_decimal", "its decimal mark: . or ,"}};
+  for (const std::string key : {"takes", "pause"})
+    for (const auto& [suffix, text] : details)
+      command.add_option(flag_of(key + suffix), options.settings[key + suffix], fmt::format("with --{} FILE: {}", key, text))
+          ->type_name("")
+          ->group("Files of measurements, where the file leaves it open");
+}
+
+/// `--watch system.json`: the optional yes or no of a switch has swallowed the file's name.
+void reclaim_file(ChooseOptions& options) {
+  for (const Setting& row : choose::job_system_settings.rows) {
+    std::string& text = options.settings[std::string(row.name)];
+    if (row.type == ValueType::flag && options.file.empty() && text.ends_with(".json")) options.file = std::exchange(text, "yes");
+  }
 }
 
 }  // namespace
 
 Action add_choose(CLI::App& app, const CommandContext& context) {
-  CLI::App* command = app.add_subcommand("choose", "Which lock for my system? Tries them all and says what a month would bring");
+  CLI::App* command = app.add_subcommand("choose", "Which lock and TTL for my system? Estimates duplicates and advises the cheapest fix");
   command->footer(choose_examples);
   auto options = std::make_shared<ChooseOptions>();
-  command->add_option("FILE", options->file, "A description of the system; options go before what it says")->type_name("");
-  for (const Setting& row : choose::job_system_settings.rows) {
-    std::string text(row.text);
-    if (!row.words.empty()) text += ": " + listed(names_of(row.words));
-    command->add_option("--" + std::string(row.name), options->settings[std::string(row.name)], text)
-        ->type_name("")
-        ->group("The system");
-  }
-  command->add_option("--out", options->out, "Also write a page for somebody who decides")->type_name("FILE.html");
-  command->add_option("--show", options->show, "Show a run in which the lock of line N lets a job be run twice")
+  command->add_option("FILE", options->file, "The system as JSON; options override it")->type_name("");
+  add_system_options(*command, *options);
+  command->add_option("--out", options->out, "Also write an HTML report, with duplicates plotted against recovery time")->type_name("FILE.html");
+  command->add_option("--show", options->show, "Show a run in which the lock of line N lets a job run twice")
       ->type_name("N")
       ->check(CLI::PositiveNumber);
-  command->add_option("--save", options->save, "With --show: write that run's story there")->type_name("FILE.json");
-  command->add_option("--budget", options->budget, "Go on for so long, where numbers are uncertain")->type_name("TIME");
+  command->add_option("--save", options->save, "With --show: save that run's scenario")->type_name("FILE.json");
+  command->add_option("--budget", options->budget, "Spend up to about this long on narrower intervals")->type_name("TIME");
   command->add_option("--threads", options->jobs, "How many trials at once (default: one per core)")->type_name("N");
-  command->add_flag("--all", options->all, "All locks of all services, not just the best");
+  command->add_flag("--all", options->all, "Compare every lock, not only the usual one of each service");
   command->add_flag("--json", options->json, "The same as JSON");
-  return [options, context] { return choose_command(*options, context); };
+  return [options, context] {
+    reclaim_file(*options);
+    return choose_command(*options, context);
+  };
 }
 
 }  // namespace lockstep

@@ -52,11 +52,11 @@ TEST_CASE("jobs that outlast the lock are run twice, and no others on a calm day
   system.pause = Distribution::constant(1ms);
   const std::vector<Findings> findings = tried(system);
   const double jobs = system.jobs_a_month();
-  // 12 of the 40 seconds between the shortest and the longest job lie beyond 30 s.
+  // 11.5 of the 40 seconds between the shortest and the longest job lie beyond the TTL and half a retry interval.
   const Findings& present = of(findings, "set-token");
   CHECK(present.option.is_present);
-  CHECK(present.doubled.low < 0.3 * jobs);
-  CHECK(present.doubled.high > 0.3 * jobs);
+  CHECK(present.doubled.low < 0.2875 * jobs);
+  CHECK(present.doubled.high > 0.2875 * jobs);
   CHECK(std::abs(present.doubled.value / jobs - 0.3) < 0.03);
   CHECK(of(findings, "set-token, renewed").doubled.value < 0.5);  // only a crash of the server, twice a year
   CHECK(present.blocked.value() > 29s);
@@ -74,7 +74,7 @@ TEST_CASE("what is rare is counted as rarely as it happens", "[choose]") {
   system.jobs = 300ms;
   system.pause = Distribution::exponential(2s);
   const double expected = system.jobs_a_month() * 0.01 * std::exp(-10.0) * 2 * (1 - std::exp(-0.5));
-  const Findings& found = of(tried(system, 500), "set-token");
+  const Findings found = of(tried(system, 500), "set-token");
   CHECK(std::abs(found.doubled.value / expected - 1) < 0.25);
   CHECK(found.doubled.low < expected);
   CHECK(found.doubled.high > expected);
@@ -83,13 +83,14 @@ TEST_CASE("what is rare is counted as rarely as it happens", "[choose]") {
 TEST_CASE("the answer says what was tried, and fencing only where it helps", "[choose]") {
   JobSystem system;
   const Advice advice = advise(system, tried(system));
-  CHECK_THAT(advice.answer, ContainsSubstring("sooner than a quarter of your jobs"));
-  CHECK_THAT(advice.answer, ContainsSubstring("Renewing it every 10 s makes that"));
+  CHECK_THAT(advice.answer, ContainsSubstring("26 % of jobs outlast the TTL of 30 s"));
+  CHECK_THAT(advice.answer, ContainsSubstring("Renew every 10 s: that leaves"));
   CHECK(advice.findings.size() == advice.reasons.size());
   CHECK(is_before(advice, "set-token, renewed", "set-token"));
 
-  system.writes = Writes::at_the_end;
-  CHECK(advise(system, tried(system)).answer.find("Fencing") == std::string::npos);
+  CHECK_THAT(advice.answer, ContainsSubstring("fence its writes"));
+  system.lock = "sql-row";  // has no token
+  CHECK(advise(system, tried(system)).answer.find("fence") == std::string::npos);
 }
 
 TEST_CASE("the answer knows what the lock in use does by itself", "[choose]") {
@@ -97,8 +98,8 @@ TEST_CASE("the answer knows what the lock in use does by itself", "[choose]") {
   SECTION("its client keeps it alive: no job is too long for it") {
     system.lock = "etcd-mutex";
     const Advice advice = advise(system, tried(system));
-    CHECK_THAT(advice.answer, !ContainsSubstring("sooner than"));
-    CHECK_THAT(advice.answer, ContainsSubstring("Redlock on five nodes changes nothing"));
+    CHECK_THAT(advice.answer, !ContainsSubstring("outlast"));
+    CHECK_THAT(advice.answer, ContainsSubstring("No other service does clearly better"));
     CHECK(is_before(advice, "etcd-mutex", "set-token, renewed"));
     CHECK(of(advice.findings, "etcd-mutex").option.is_present);
   }

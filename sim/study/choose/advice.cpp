@@ -4,235 +4,125 @@
 
 #include <algorithm>
 #include <cmath>
+#include <sstream>
+#include <tuple>
 
-#include "algorithms/registry.hpp"
-#include "sim/check/words.hpp"
-#include "sim/study/answer.hpp"
+#include "sim/study/choose/advice_words.hpp"
+#include "sim/study/choose/quantities.hpp"
 
 namespace lockstep::choose {
 namespace {
 
-/// With two digits that count, and a thin gap at the thousands.
-std::string rounded(double value) {
-  if (value <= 0) return "0";
-  const double unit = std::pow(10, std::max(0.0, std::floor(std::log10(value)) - 1));
-  std::string digits = fmt::format("{:.0f}", std::round(value / unit) * unit);
-  for (std::size_t at = digits.size(); at > 3;) digits.insert(at -= 3, " ");
-  return digits;
-}
-
-/// Seen at all, and not just possible.
-bool is_seen(const Monthly& monthly) { return monthly.value >= 0.5; }
-
-/// Whether the two are so far apart that it matters.
-bool is_less(const Monthly& a, const Monthly& b) { return a.high < b.low && a.value < 0.7 * b.value; }
-
-/// "a quarter", "one in 12", "nearly all".
-std::string share_words(double share) {
-  if (share > 0.95) return "nearly all";
-  if (share > 0.7) return "most";
-  if (share > 0.45) return "half";
-  if (share > 0.29) return "a third";
-  if (share > 0.22) return "a quarter";
-  return "one in " + rounded(1 / share);
-}
-
-/// The share of jobs that take longer.
-double share_over(const Distribution& takes, Duration length) {
-  double low = 0, high = 1;
-  for (int i = 0; i < 40; ++i) ((takes.quantile((low + high) / 2) <= length) ? low : high) = (low + high) / 2;
-  return 1 - high < 1e-9 ? 0 : 1 - high;
-}
-
-/// Whether the lock ends by itself only when its holder does not run.
-bool is_renewed(const Option& option) { return option.renew || find_algorithm(option.lock)->stays_alive; }
-
-/// Whether it lasts until somebody gives it back, or the connection ends.
-bool has_no_end(const Option& option) { return !find_algorithm(option.lock)->uses("ttl"); }
-
-/// The share of jobs that take longer than the lock lasts.
-double share_too_long(const JobSystem& system, const Option& option) {
-  return is_renewed(option) || has_no_end(option) ? 0 : share_over(system.takes, option.ttl);
-}
-
-/// With two digits.
-std::string about(Duration length) {
-  const double ns = static_cast<double>(length.count());
-  if (ns <= 0) return "0 s";
-  const double unit = std::pow(10, std::floor(std::log10(ns)) - 1);
-  return words_of(Duration(static_cast<std::int64_t>(std::round(ns / unit) * unit)));
-}
-
-/// Which of the three makes most of the doubled jobs.
-Incident main_cause(const Findings& found) {
-  const auto most = std::max_element(std::begin(found.by_incident), std::end(found.by_incident));
-  return static_cast<Incident>(most - std::begin(found.by_incident));
-}
+/// Smaller numbers of a month are only told apart from zero.
+constexpr double least_shown = 0.01;
 
 std::string reason_for(const JobSystem& system, const Findings& found) {
-  std::string reason;
-  if (!is_seen(found.doubled)) {
-    reason = "no job was run twice in any of the trials";
-  } else if (main_cause(found) == Incident::long_pause) {
-    reason = "a job is run twice when its worker stops for " + about(found.shortest_pause) + " or longer";
-  } else if (main_cause(found) == Incident::server_crash) {
-    reason = found.latest_crash < 1s ? "a server that crashes within " + about(found.latest_crash) + " of a grant takes the lock along"
-                                     : std::string("a server that crashes has forgotten the lock when it is back");
-  } else {
-    const double over = share_too_long(system, found.option);
-    reason = over > 0.0005 ? "the lock ends after " + words_of(found.option.ttl) + ", and " + share_words(over) +
-                                 " of the jobs take" + (over > 0.7 ? "" : "s") + " longer"
-                           : std::string("it lets two in without anything unusual");
-  }
-  if (!found.blocked)
-    reason += "; after a crash of its holder nobody ever gets it";
-  else if (*found.blocked >= 5min)
-    reason += "; but after a crash of its holder nobody gets it for " + about(*found.blocked);
-  else if (has_no_end(found.option))
-    reason += "; but while its holder is stopped nobody gets it";
-  return reason;
+  const std::string reason = cause_words(system, found);
+  if (!found.recovery) return reason + "; a crashed holder orphans the lock";
+  return has_ttl(found.option) ? reason : reason + "; a paused holder blocks all others";
 }
 
-/// Fewer harmed jobs first, then fewer doubled ones, then what runs on the servers in use, then what needs fewer,
-/// then what is free sooner. Numbers that are alike count as the same.
-bool is_better(const JobSystem& system, const Findings& a, const Findings& b) {
-  const auto step = [](const Monthly& monthly) {
-    return monthly.value < 0.5 ? 0 : 1 + static_cast<int>(std::lround(3 * std::log10(2 * monthly.value)));
+/// The options that a step names, and all other locks. The advised one comes first; then those that are no worse, by what they
+/// need; then the rest, by their duplicates.
+std::vector<Findings> ranked(const JobSystem& system, const std::vector<Findings>& findings, const Changes& changes) {
+  const std::array named = {changes.present, changes.setting, changes.renewal, changes.renewal_only, changes.watching, changes.baseline};
+  std::vector<const Findings*> rows;
+  for (const Findings& found : findings) {
+    const auto is_same_kind = [&](const Findings* row) { return row->option.name == found.option.name && row->option.setup == found.option.setup; };
+    if (std::find(named.begin(), named.end(), &found) != named.end() || std::none_of(rows.begin(), rows.end(), is_same_kind))
+      rows.push_back(&found);
+  }
+  const Duration limit = changes.advised->recovery ? equal_recovery(*changes.advised->recovery) : Duration::max();
+  const auto rank = [&](const Findings* row) {
+    const bool is_worse = row->doubled.value > system.target() && is_clearly_less(changes.advised->doubled, row->doubled);
+    return std::tuple(row != changes.advised, !row->recovery, is_worse ? row->doubled.value : 0, row->recovery > limit,
+                      row->option.lock != system.lock, row->option.is_elsewhere, row->doubled.value);
   };
-  const auto harm = [&](const Findings& found) { return step(system.fencing && found.fenced ? *found.fenced : found.harmed); };
-  const auto blocked = [](const Findings& found) { return found.blocked ? std::lround(std::log2(1 + 1e-9 * static_cast<double>(found.blocked->count()))) : 99; };
-  if (a.blocked.has_value() != b.blocked.has_value()) return a.blocked.has_value();
-  if (harm(a) != harm(b)) return harm(a) < harm(b);
-  if (step(a.doubled) != step(b.doubled)) return step(a.doubled) < step(b.doubled);
-  if (a.option.is_elsewhere != b.option.is_elsewhere) return b.option.is_elsewhere;
-  if (a.option.setup->servers != b.option.setup->servers) return a.option.setup->servers < b.option.setup->servers;
-  if (blocked(a) != blocked(b)) return blocked(a) < blocked(b);
-  return a.option.is_present && !b.option.is_present;
+  std::stable_sort(rows.begin(), rows.end(), [&](const Findings* a, const Findings* b) { return rank(a) < rank(b); });
+  std::vector<Findings> ordered;
+  for (const Findings* row : rows) ordered.push_back(*row);
+  return ordered;
 }
 
-const Findings* find(const std::vector<Findings>& findings, std::string_view lock, bool renewed) {
-  for (const Findings& found : findings)
-    if (found.option.lock == lock && found.option.renew.has_value() == renewed) return &found;
-  return nullptr;
+std::string sensitivity(const JobSystem& system, const Findings& advised) {
+  if (advised.doubled.value < least_shown) return "Clock steps, evictions and two kinds of fault in one job are not simulated.";
+  constexpr const char* events[] = {"overruns", "long pauses", "server crashes", "partitions", "large clock skews"};
+  const Cause cause = main_cause(advised);
+  const double most = system.shape == Workload::leader ? HUGE_VAL : system.jobs_a_month();
+  const double tenfold = std::min(most, advised.doubled.value + 9 * advised.caused_by(cause));
+  return fmt::format("If {} were ten times as frequent, line 1 would have up to {} a month instead of {}.",
+                     events[static_cast<std::size_t>(cause)], count_words(tenfold),
+                     count_words(advised.doubled.value));
 }
 
-std::string renewing(const Findings& found) { return "Renewing it every " + words_of(*found.option.renew); }
-
-std::string answer_for(const JobSystem& system, const std::vector<Findings>& findings) {
-  const Findings& present = findings.front();
-  const Algorithm& lock = *find_algorithm(system.lock);
-  const double over = share_too_long(system, present.option);
-  std::string answer;
-  if (over > 0.0005)
-    answer = fmt::format("Your lock ends after {}, sooner than {} of your jobs: {} jobs a month are run twice.",
-                         words_of(system.ttl), share_words(over), number_words(present.doubled));
+std::vector<std::string> alerts_for(const JobSystem& system, const Findings& found) {
+  const Option& option = found.option;
+  std::vector<std::string> alerts;
+  if (can_overrun(option))
+    alerts.push_back(fmt::format("Job duration: alert at {}, 80 % of the TTL.", about(scaled(option.ttl, 0.8))));
+  else if (system.shape != Workload::leader)
+    alerts.push_back("Hold time: alert when a lock is held for longer than any job takes. Its holder hangs.");
+  if (found.shortest_pause < Duration::max())
+    alerts.push_back(fmt::format("Pauses: alert well below {}, the shortest that caused a duplicate.", about(found.shortest_pause)));
+  if (system.shape == Workload::scheduled)
+    alerts.push_back("Completed runs per tick: alert on none and on two. A run that crashes is not retried.");
   else
-    answer = fmt::format("With your lock {} jobs a month are run twice.", number_words(present.doubled));
-  if (!present.blocked) answer += " But when its holder crashes, nobody ever gets it again.";
-
-  const Findings* best = &present;
-  const Findings* renewed = find(findings, system.lock, true);
-  if (renewed != nullptr && renewed != &present && is_less(renewed->doubled, present.doubled)) {
-    answer += fmt::format(" {} makes that {}.", renewing(*renewed), number_words(renewed->doubled));
-    best = renewed;
-  }
-  // A lock on other servers, in the same manner as the best one so far.
-  for (const Algorithm& other : algorithms()) {
-    if (!other.is_usual || other.name == lock.name || !is_seen(best->doubled)) continue;
-    if (!other.majority && other.service == lock.service) continue;
-    const Findings* found = find(findings, other.name, other.uses("extension") && is_renewed(best->option));
-    if (found == nullptr) continue;
-    const std::string where =
-        other.majority ? capitalised(std::string(other.name)) + " on five nodes" : "A lock on " + std::string(found->option.setup->text);
-    if (is_less(found->doubled, best->doubled))
-      answer += fmt::format(" {} would make it {}.", where, number_words(found->doubled));
-    else if (other.majority)
-      answer += fmt::format(" {} {}.", where, is_less(best->doubled, found->doubled) ? "is worse" : "changes nothing");
-  }
-  if (best->fenced && is_seen(best->harmed)) {
-    const std::string condition =
-        system.writes == Writes::at_the_end ? "" : ", if a job shows its token before it reads";
-    if (!is_seen(*best->fenced))
-      answer += " Fencing keeps the data right in the rest" + condition + ".";
-    else if (best->fenced->high < 0.3 * best->harmed.low)
-      answer += fmt::format(" With fencing the data suffers in {} of them{}.", number_words(*best->fenced), condition);
-  }
-  return answer;
+    alerts.push_back(fmt::format("{}: expect {} a month.", system.shape == Workload::leader ? "Split brain" : "Failed unlocks (the lock has another owner)",
+                                 number_words(found.doubled)));
+  return alerts;
 }
 
-/// The order if one of the rare things happened ten times as often, or a tenth.
-std::string sensitivity(const JobSystem& system, const std::vector<Findings>& ordered) {
-  struct Factor {
-    Incident incident;
-    double by;
-    std::string_view words;
+void add_settings(const Option& option, Advice& advice) {
+  const Algorithm& lock = algorithm_of(option);
+  const LibraryTerms& terms = terms_of(lock);
+  const Duration renew = renewal_period(option).value_or(0s);
+  const auto in = [](Duration length, Duration unit) { return fmt::format("{:.12g}", ratio(length / 1ms * 1ms, unit)); };
+  const auto iso = [&](Duration length) { return "PT" + (length % 1min == 0s ? in(length, 1min) + "M" : in(length, 1s) + "S"); };
+  const auto add = [&](std::string_view pattern) {
+    std::istringstream text(fmt::format(fmt::runtime(pattern), fmt::arg("ttl_ms", in(option.ttl, 1ms)), fmt::arg("ttl_s", in(option.ttl, 1s)),
+                                        fmt::arg("ttl_min", in(option.ttl, 1min)), fmt::arg("renew_ms", in(renew, 1ms)),
+                                        fmt::arg("renew_s", in(renew, 1s)), fmt::arg("deadline_ms", in(option.ttl * 2 / 3, 1ms)),
+                                        fmt::arg("ttl_iso", iso(option.ttl)), fmt::arg("hold_iso", iso(option.hold_at_least)),
+                                        fmt::arg("hold_s", in(option.hold_at_least, 1s))));
+    for (std::string line; std::getline(text, line);) advice.settings.push_back(line);
   };
-  const Factor factors[] = {{Incident::server_crash, 10, "if servers crashed ten times as often"},
-                            {Incident::long_pause, 10, "if long pauses were ten times as frequent"},
-                            {Incident::server_crash, 0.1, "if servers crashed a tenth as often"},
-                            {Incident::long_pause, 0.1, "if long pauses were a tenth as frequent"}};
-  for (const Factor& factor : factors) {
-    std::vector<Findings> changed = ordered;
-    for (Findings& found : changed) {
-      const double before = found.by_incident[static_cast<std::size_t>(factor.incident)];
-      if (found.doubled.value <= 0) continue;
-      const double scale = (found.doubled.value + before * (factor.by - 1)) / found.doubled.value;
-      for (Monthly* number : {&found.doubled, &found.harmed}) number->value *= scale;
-    }
-    std::stable_sort(changed.begin(), changed.end(),
-                     [&](const Findings& a, const Findings& b) { return is_better(system, a, b); });
-    if (changed.front().option.name != ordered.front().option.name)
-      return fmt::format("Another lock would come first ({}) {}.", changed.front().option.name, factor.words);
-  }
-  return "The first lock stays the first if servers crash, or processes stop for long, ten times as often or a tenth.";
-}
-
-std::vector<std::string> measurements(const JobSystem& system, const std::vector<Findings>& ordered) {
-  std::vector<std::string> watch;
-  const Findings* kept = &ordered.front();
-  for (const Findings& found : ordered)
-    if (found.option.lock == system.lock) {
-      kept = &found;
-      break;
-    }
-  const Duration ttl = kept->option.ttl;
-  if (has_no_end(kept->option))
-    watch.push_back("A lock that is held for longer than any job takes: its holder is stopped, or its machine is gone, and "
-                    "nobody else gets it.");
-  else
-    watch.push_back(fmt::format("Jobs that take longer than a third of the lock's {}: {} % today. {}", words_of(ttl),
-                                rounded(100 * share_over(system.takes, ttl / 3)),
-                                is_renewed(kept->option) ? "They are safe only as long as renewals get through."
-                                                         : "Worry about the first that takes longer than all of it."));
-  if (kept->shortest_pause < Duration::max())
-    watch.push_back(fmt::format("Pauses of a worker (garbage collection, a busy host): worry when one lasts {} or longer.",
-                                about(kept->shortest_pause)));
-  if (is_seen(kept->doubled))
-    watch.push_back(fmt::format("Releases that find the lock gone or another's: expect {} a month; worry at {}.",
-                                number_words(kept->doubled), rounded(std::ceil(2 * kept->doubled.high))));
-  return watch;
+  add(has_ttl(option) ? terms.set_ttl : "no TTL to set");
+  if (option.renew && !lock.stays_alive) add(terms.set_renewal);
+  if (option.hold_at_least > 0s) add(terms.set_hold);
+  if (option.durable) add(persistence_setting(lock.service));
+  if (!terms.note.empty()) advice.notes.emplace_back(terms.note);
+  if (option.renew && !terms.renewal_note.empty()) advice.notes.emplace_back(terms.renewal_note);
+  if (advice.atomic)
+    advice.notes.emplace_back("Without the lock: UPDATE stock SET n = n - 1 WHERE id = ? AND n > 0, and sell if a row changed. Or "
+                              "DECR, and sell if the reply is not negative. If you keep the lock:");
 }
 
 }  // namespace
 
 std::string number_words(const Monthly& monthly) {
-  if (!is_seen(monthly)) return "fewer than " + rounded(std::max(1.0, std::ceil(monthly.high)));
-  return "about " + rounded(monthly.value);
+  if (monthly.value < least_shown) return "fewer than " + count_words(std::max(least_shown, monthly.high));
+  return "about " + count_words(monthly.value);
 }
 
-std::string number_cell(const Monthly& monthly) { return is_seen(monthly) ? rounded(monthly.value) : "0"; }
+std::string number_cell(const Monthly& monthly) {
+  return monthly.value > 0 && monthly.value < least_shown ? "<" + count_words(least_shown) : count_words(monthly.value);
+}
 
 std::string blocked_words(const Findings& findings) { return findings.blocked ? about(*findings.blocked) : "for ever"; }
 
-Advice advise(const JobSystem& system, std::vector<Findings> findings) {
-  Advice advice;
-  advice.answer = answer_for(system, findings);
-  std::stable_sort(findings.begin(), findings.end(),
-                   [&](const Findings& a, const Findings& b) { return is_better(system, a, b); });
-  for (const Findings& found : findings) advice.reasons.push_back(reason_for(system, found));
-  advice.sensitive = sensitivity(system, findings);
-  advice.watch = measurements(system, findings);
-  advice.findings = std::move(findings);
+Advice advise(const JobSystem& system, std::vector<Findings> findings) { return advise_on(system, {std::move(findings)}); }
+
+Advice advise_on(const JobSystem& system, Tried tried) {
+  Advice advice{.searched = std::move(tried.findings), .left_out = std::move(tried.left_out), .is_partial = tried.is_interrupted};
+  if (system.shape == Workload::hot_key) advice.atomic = try_atomic_decrement(system);
+  const Changes changes = changes_among(system, advice.searched);
+  advice.answer = answer_for(system, changes, advice);
+  advice.steps = steps_for(system, changes, advice);
+  advice.findings = ranked(system, advice.searched, changes);
+  for (const Findings& found : advice.findings) advice.reasons.push_back(reason_for(system, found));
+  advice.sensitive = sensitivity(system, *changes.advised);
+  advice.watch = alerts_for(system, *changes.advised);
+  add_settings(changes.advised->option, advice);
   return advice;
 }
 

@@ -1,13 +1,21 @@
-// What the trials of `lockstep choose` mean, in words: the answer in one or two sentences, the locks in order, why each
+// What the trials of `lockstep choose` mean, in words: the answer, the changes by price, the locks in order, why each
 // stands where it does, and what to watch in production.
 #pragma once
 
 #include <string>
 #include <vector>
 
+#include "sim/study/choose/hot_key.hpp"
 #include "sim/study/choose/trials.hpp"
 
 namespace lockstep::choose {
+
+/// One kind of change, what it leaves of the duplicates, and its price.
+struct AdviceStep {
+  std::string kind;  ///< "keep", "setting", "renew", "watch", "fence", "other_lock" or "atomic"
+  std::string text;
+  bool is_advised = false;
+};
 
 struct Advice {
   std::string answer;              ///< the sentence to begin with
@@ -15,9 +23,18 @@ struct Advice {
   std::vector<std::string> reasons;  ///< one for each of them
   std::string sensitive;           ///< which assumption matters most
   std::vector<std::string> watch;  ///< measurements, each with the value at which to worry
+  std::vector<AdviceStep> steps;      ///< the cheapest first
+  std::vector<std::string> settings;  ///< of the first of `findings`, in its library's terms
+  std::vector<std::string> notes;     ///< pitfalls of these settings
+  std::vector<Findings> searched;     ///< all that was tried; `findings` leaves out the TTLs that lead nowhere
+  std::vector<std::string> left_out;  ///< see Tried
+  bool is_partial = false;            ///< the search was interrupted
+  std::optional<AtomicDecrement> atomic;
 };
 
 Advice advise(const JobSystem& system, std::vector<Findings> findings);
+/// Needs: at least one finding.
+Advice advise_on(const JobSystem& system, Tried tried);
 
 /// "about 220 000", "fewer than 4": two digits say enough.
 std::string number_words(const Monthly& monthly);

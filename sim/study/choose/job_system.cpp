@@ -5,38 +5,55 @@
 #include <algorithm>
 #include <cstdlib>
 
-#include "algorithms/registry.hpp"
-#include "sim/check/words.hpp"
-#include "sim/story/format/reader.hpp"
 #include "sim/story/format/settings.hpp"
-#include "sim/story/format/suggestion.hpp"
+#include "sim/study/choose/option.hpp"
+#include "sim/study/choose/quantities.hpp"
+#include "sim/study/choose/trial_scenario.hpp"
 
 namespace lockstep::choose {
 namespace {
 
-constexpr Word writes_words[] = {{"read_then_write", "it reads when it begins, and writes what follows from that at its end"},
-                                 {"at_the_end", "it only writes, at its end"},
-                                 {"throughout", "it reads and writes ten times on its way"}};
-constexpr Word servers_words[] = {{"one", "one"},
-                                  {"replica", "one, and others that take over when it is gone"},
-                                  {"five", "five that know nothing of each other"}};
+constexpr Word writes_words[] = {{"read_then_write", "a read at the start, and a write that depends on it at the end"},
+                                 {"at_the_end", "one blind write at the end"},
+                                 {"throughout", "ten read-modify-write cycles"}};
+constexpr Word servers_words[] = {{"one", "a single node"},
+                                  {"replica", "replicated, with automatic failover"},
+                                  {"five", "five independent nodes"}};
+constexpr Word shape_words[] = {
+    {"jobs", "a lock per job. Every job has a rival that wants to run it, and jobs never share a lock"},
+    {"scheduled", "every host fires the job on each tick, and skips it if the lock is held"},
+    {"leader", "one process leads all month, and standbys wait to take over"},
+    {"hot-key", "all jobs contend for one lock"}};
 
 constexpr Setting rows[] = {
-    setting<&JobSystem::jobs>("jobs", "how many there are, such as \"20/min\" or \"900000/month\"")
+    setting<&JobSystem::jobs>("jobs", "the job rate, such as 20/min, 10k/day or nightly")
         .as_rate(1us, "at most a million jobs per second"),
-    setting<&JobSystem::takes>("takes", "how long a job takes, such as \"2s..40s\""),
-    setting<&JobSystem::polls>("polls", "how often another worker tries to get the job's lock"),
-    setting<&JobSystem::writes>("writes", "when a job touches the data that the lock protects").one_of(writes_words),
-    setting<&JobSystem::pauses>("pauses", "how often a process stops (garbage collection, a busy host), such as \"6/min\"")
+    setting<&JobSystem::takes>("takes", "the job duration: 2-40s, 'p50 5ms, p99 50ms', or a file of measurements"),
+    setting<&JobSystem::polls>("polls", "the retry interval of a rival that waits for the lock"),
+    setting<&JobSystem::writes>("writes", "when a job accesses the protected data").one_of(writes_words),
+    setting<&JobSystem::pauses>("pauses", "how often a process pauses (garbage collection, a busy host): 6/min, never")
         .as_rate(1ms, "at most 1000/s"),
-    setting<&JobSystem::pause>("pause", "for how long it stops, such as \"usually 50ms, 1 in 1000 over 5s\""),
-    setting<&JobSystem::servers>("servers", "the servers that there are for locks").one_of(servers_words),
-    setting<&JobSystem::crashes>("crashes", "how often one of these servers crashes, such as \"2/year\"")
+    setting<&JobSystem::pause>("pause", "the pause duration: 'usually 50ms, 1 in 1000 over 5s', or a file such as a GC log"),
+    setting<&JobSystem::servers>("servers", "the lock servers: a product, a node count, or one of").one_of(servers_words),
+    setting<&JobSystem::crashes>("crashes", "how often a lock server crashes: 2/year, never").as_rate(1s, "at most 1/s"),
+    setting<&JobSystem::lock>("lock", "the lock in use: a library, or a name from `lockstep list algorithms`"),
+    setting<&JobSystem::ttl>("ttl", "its TTL, lease duration or session timeout"),
+    setting<&JobSystem::renew>("renew", "its renewal period").by_default("never"),
+    setting<&JobSystem::fencing>("fencing", "the store rejects stale fencing tokens"),
+    setting<&JobSystem::shape>("shape", "how the system uses the lock").one_of(shape_words),
+    setting<&JobSystem::hosts>("hosts", "how many processes compete for one lock").from(2, 1'000),
+    setting<&JobSystem::watch>("watch", "the holder stops when its library signals a lost lock"),
+    setting<&JobSystem::durable>("durable", "a lock server keeps its locks over a restart, where persistence is optional"),
+    setting<&JobSystem::downtime>("downtime", "how long a crashed lock server is down"),
+    setting<&JobSystem::partitions>("partitions", "how often a worker is cut off from the lock servers: 4/year, never")
         .as_rate(1s, "at most 1/s"),
-    setting<&JobSystem::lock>("lock", "the lock in use; `lockstep list algorithms` has their names"),
-    setting<&JobSystem::ttl>("ttl", "after how long the lock ends by itself"),
-    setting<&JobSystem::renew>("renew", "how often its holder renews it").by_default("never"),
-    setting<&JobSystem::fencing>("fencing", "does the store refuse writes with an old fencing token?"),
+    setting<&JobSystem::partition>("partition", "the partition duration"),
+    setting<&JobSystem::skew>("skew", "scheduled jobs: the clock skew between the first host and the last"),
+    setting<&JobSystem::hold_at_least>("hold_at_least", "scheduled jobs: the minimum hold time of the lock").or_zero(),
+    setting<&JobSystem::recover_within>("recover_within", "the longest that a crashed holder may block the lock")
+        .by_default("no limit"),
+    setting<&JobSystem::tolerate>("tolerate", "the rate of duplicates that needs no change, such as 1/year")
+        .as_rate(1us, "at most a million per second"),
 };
 
 /// "usually 50ms, 1 in 1000 over 5s": a median and a percentile.
@@ -53,22 +70,45 @@ std::optional<Json> usual_length(std::string_view text) {
   return Json{{"median", median}, {fmt::format("p{:.10g}", 100 - 100 / rare), length}};
 }
 
-/// "20 a minute": in the shortest unit of which there is at least one.
-std::string words_of_rate(Duration interval) {
-  constexpr std::pair<const char*, Duration> units[] = {{"second", 1s}, {"minute", 1min}, {"hour", 1h}, {"day", 24h},
-                                                        {"month", 720h}, {"year", 8760h}};
-  for (const auto& [name, length] : units)
-    if (interval <= length)
-      return fmt::format("{:.2g} a {}", static_cast<double>(length.count()) / static_cast<double>(interval.count()), name);
-  return "one every " + words_of(interval);
+std::string watch_words(const Option& option) {
+  if (algorithm_of(option).loss_signal == LossSignal::callback) return "yes: the library's callback stops a holder that loses the lock";
+  if (option.watch && can_watch(option)) return "yes: a holder stops when it learns that the lock is lost";
+  if (option.watch) return "yes where a lock signals its loss; the one in use does not, so its holder keeps working";
+  return "no: a holder that loses the lock keeps working";
 }
 
-std::string words_of_setting(const Setting& row, const JobSystem& system) {
+std::string shape_text(const JobSystem& system) {
+  const Word& word = shape_words[static_cast<std::size_t>(system.shape)];
+  std::string text = fmt::format("{}: {}", word.name, word.text);
+  const Duration mean = system.takes.expected();
+  if (system.shape == Workload::jobs && mean > system.jobs)
+    text += fmt::format(". One shared lock would pass at most {}: see --shape hot-key", rate_words(mean));
+  return text;
+}
+
+/// Empty: the setting has no effect on this system.
+std::string words_of_setting(const Setting& row, const JobSystem& system, const Option& option) {
+  const std::string_view key = row.name;
+  if ((key == "skew" || key == "hold_at_least") && system.shape != Workload::scheduled) return "";
+  if ((key == "jobs" && system.shape == Workload::leader) || (key == "durable" && option.setup->keeps_data)) return "";
+  if (key == "ttl" && !has_ttl(option)) return "";
+  if (key == "shape") return shape_text(system);
+  if (key == "watch") return watch_words(option);
+  if (key == "servers") return std::string(option.setup->text);
+  if (key == "durable" && !system.durable) return "no: a restarted server has lost its locks";
+  if (key == "tolerate") return count_words(system.target()) + " a month";
+  if (key == "hosts" && system.hosts > rivals_max + 1)
+    return fmt::format("{}; {} of them take part in each simulated fault", system.hosts, rivals_max + 1);
+  if (key == "renew" && algorithm_of(option).stays_alive) {
+    const std::optional<Duration> period = renewal_period(option);
+    return "by the library" + (period ? ", every " + about(*period) : "");
+  }
   const void* value = value_in(row, &system);
   if (value == nullptr) return std::string(row.fallback);
-  if (row.is_rate) return words_of_rate(*static_cast<const Duration*>(value));
+  if (row.is_rate) return rate_words(*static_cast<const Duration*>(value));
   std::string text = value_text(row, value);
   std::replace(text.begin(), text.end(), '_', ' ');
+  if (key == "takes" && system.shape == Workload::leader) text += ", for each of the leader's back-to-back updates";
   return text;
 }
 
@@ -82,6 +122,13 @@ double JobSystem::jobs_a_month() const {
   return 30.0 * 24 * 3600 * 1e9 / static_cast<double>(jobs.count());
 }
 
+bool JobSystem::is_given(std::string_view key) const { return std::find(given.begin(), given.end(), key) != given.end(); }
+
+double JobSystem::target() const {
+  if (tolerate) return ratio(a_month, *tolerate);
+  return shape == Workload::leader ? 1 : std::min(1.0, jobs_a_month() / 1'000);
+}
+
 Json value_of_text(std::string_view text) {
   if (!text.empty() && (text.front() == '{' || text.front() == '[' || text == "true" || text == "false")) {
     Json json = Json::parse(text, nullptr, false);
@@ -93,36 +140,18 @@ Json value_of_text(std::string_view text) {
   return usual_length(text).value_or(std::string(text));
 }
 
-ReadSystem read_system(const Json& json) {
-  Json values = json;
-  if (values.is_object())
-    for (auto& [key, value] : values.items())
-      if (value.is_string()) value = value_of_text(value.get<std::string>());
-  ReadSystem read;
-  read.problems = read_described(values, job_system_settings, &read.system);
-  const auto wrong = [&](const char* at, std::string sentence) {
-    read.problems.push_back({at, "", std::move(sentence), ""});
-  };
-  const Algorithm* lock = find_algorithm(read.system.lock);
-  if (lock == nullptr) {
-    std::vector<std::string> names;
-    for (const Algorithm& one : algorithms()) names.emplace_back(one.name);
-    read.problems.push_back({"/lock", "the name of a lock (" + listed(names) + ")", '"' + read.system.lock + '"',
-                             suggest(read.system.lock, names).value_or("")});
-  } else if (read.system.renew && *read.system.renew >= read.system.ttl) {
-    wrong("/renew", "comes too late: the lock ends by itself after " + words_of(read.system.ttl));
-  } else if (lock->others_max != nullptr) {
-    wrong("/lock", "lets several workers in at once, so that it keeps no job from being run twice");
-  } else if (lock->majority && read.system.servers != Servers::five) {
-    wrong("/lock", "needs more than one independent server: say servers=five");
-  }
-  return read;
-}
-
 std::vector<Assumption> assumptions_of(const Json& json, const JobSystem& system) {
+  const Option option = options_for(system, false).front();
+  const Algorithm& lock = algorithm_of(option);
   std::vector<Assumption> assumptions;
-  for (const Setting& row : rows)
-    assumptions.push_back({std::string(row.name), words_of_setting(row, system), json.contains(row.name)});
+  for (const Setting& row : rows) {
+    const bool is_given = json.contains(row.name) || system.is_given(row.name) || (row.name == "renew" && lock.stays_alive) ||
+                          (row.name == "watch" && lock.loss_signal == LossSignal::callback);
+    const auto remark = system.remarks.find(row.name);
+    const std::string text = remark != system.remarks.end() ? remark->second : words_of_setting(row, system, option);
+    if (is_given || !text.empty())
+      assumptions.push_back({std::string(row.name), text.empty() ? "has no effect on this system" : text, is_given});
+  }
   return assumptions;
 }
 

@@ -2,11 +2,13 @@
 // how long they take, how their processes pause, which servers there are, and which lock is in use.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "algorithms/library_terms.hpp"
 #include "sim/kernel/distribution.hpp"
 #include "sim/kernel/time.hpp"
 #include "sim/service/settings.hpp"
@@ -23,6 +25,10 @@ enum class Writes : std::uint8_t {
   throughout        ///< reads and writes ten times on its way
 };
 
+/// As the time between two faults: they do not happen.
+inline constexpr Duration never_happens = Duration::max();
+inline constexpr Duration a_month = 720h;
+
 struct JobSystem {
   Duration jobs = 3s;                                           ///< from one to the next
   Distribution takes = Distribution::uniform(2s, 40s);
@@ -36,6 +42,24 @@ struct JobSystem {
   Duration ttl = 30s;
   std::optional<Duration> renew;
   bool fencing = false;
+  Workload shape = Workload::jobs;
+  std::int64_t hosts = 2;                             ///< processes that compete for one lock, the holder included
+  bool watch = false;                                 ///< the holder stops when its library signals a lost lock
+  bool durable = false;                               ///< a server keeps its locks over a restart, where that is optional
+  Duration downtime = 30s;                            ///< of a crashed server
+  Duration partitions = std::chrono::hours(6 * 365);  ///< of one worker from the lock servers, from one to the next
+  Distribution partition = Distribution::percentiles({{50, 10s}, {99, 5min}});
+  Distribution skew = Distribution::percentiles({{50, 20ms}, {99, 500ms}});  ///< between the first host and the last
+  Duration hold_at_least{0};
+  std::optional<Duration> recover_within;
+  std::optional<Duration> tolerate;  ///< from one duplicate to the next
+
+  std::vector<std::string> given;                           ///< the keys that are no guesses
+  std::map<std::string, std::string, std::less<>> remarks;  ///< by key: how its value was understood
+
+  bool is_given(std::string_view key) const;
+  /// The number of duplicates a month that needs no change.
+  double target() const;
 
   /// In a month of 30 days.
   double jobs_a_month() const;
@@ -53,6 +77,8 @@ struct ReadSystem {
 };
 /// Reads the description; texts in it may be written as on the command line.
 ReadSystem read_system(const Json& json);
+/// The same; files of measurements are looked for in `directory` first.
+ReadSystem read_system_in(const Json& json, const std::string& directory);
 
 /// Every setting in words: "jobs: 20/min". The second says whether it was given or is our assumption.
 struct Assumption {

@@ -1,22 +1,18 @@
 #include "sim/study/choose/option.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
-#include <stdexcept>
 
 #include "algorithms/registry.hpp"
 #include "sim/kernel/assert.hpp"
 #include "sim/service/list/services.hpp"
-#include "sim/story/format/reader.hpp"
-#include "sim/story/format/units.hpp"
+#include "sim/study/choose/quantities.hpp"
 
 namespace lockstep::choose {
 namespace {
 
 std::string name_of(const Option& option) {
   std::string name = option.lock;
-  if (option.renew) name += ", renewed";
+  if (option.renew && !algorithm_of(option).stays_alive) name += ", renewed";
   return name;
 }
 
@@ -31,51 +27,62 @@ const Setup& setup_for(const Algorithm& lock, const JobSystem& system) {
   return found != setups.end() ? *found : setups.front();
 }
 
-/// As soon as the worker has the job.
-Json when_granted() { return {{"client", worker_name}, {"acquired", "job"}}; }
-
-Json crash_of(const Setup& setup) {
-  return {{"when", when_granted()}, {"after", "1s"}, {"crash", setup.first}, {"for", "30s"},
-          {"data", setup.keeps_data ? "kept" : "lost"}};
-}
-
-Json lock_of(const JobSystem& system, const Option& option, const Algorithm& lock, bool fenced) {
-  Json json = {{"name", option.lock}, {"retry_delay", format_duration(system.polls)}, {"retry_count", "forever"}};
-  if (lock.uses("ttl")) json["ttl"] = format_duration(option.ttl);
-  if (option.renew) json["extension"] = {{"every", format_duration(*option.renew)}};
-  if (fenced && lock.uses("fencing")) json["fencing"] = true;
-  return json;
-}
-
-/// What a worker does with the job. Lengths are filled in for each run.
-Json steps_of(const JobSystem& system, bool fenced) {
-  const Json work = {{"work", "1s"}}, read = {{"read", "data"}}, write = {{"write", "data"}};
-  Json steps = Json::array({{{"acquire", "job"}}});
-  if (fenced && system.writes != Writes::at_the_end) steps.push_back({{"raise_fence", "data"}});
-  if (system.writes == Writes::throughout) {
-    steps.push_back({{"loop", Json::array({read, work, write})}, {"times", 10}});
-  } else {
-    if (system.writes == Writes::read_then_write) steps.push_back(read);
-    steps.push_back(work);
-    steps.push_back(write);
-  }
-  steps.push_back({{"release", "job"}});
-  return steps;
-}
-
 }  // namespace
+
+const Algorithm& algorithm_of(const Option& option) { return *find_algorithm(option.lock); }
+bool has_ttl(const Option& option) { return algorithm_of(option).uses("ttl"); }
+bool is_renewed(const Option& option) { return option.renew || algorithm_of(option).stays_alive; }
+bool can_overrun(const Option& option) { return has_ttl(option) && !is_renewed(option); }
+
+bool can_watch(const Option& option) {
+  return algorithm_of(option).loss_signal == LossSignal::watchable && is_renewed(option);
+}
+
+std::optional<Duration> renewal_period(const Option& option) {
+  if (option.renew || !is_renewed(option)) return option.renew;
+  const LibraryTerms& terms = terms_of(algorithm_of(option));
+  if (!terms.renewal_key.empty()) return std::min(terms.renewal_default, option.ttl / 4);
+  if (terms.renewals_per_ttl > 0) return option.ttl / terms.renewals_per_ttl;
+  return std::nullopt;
+}
+
+Duration accepted_ttl(const Algorithm& lock, Duration ttl) {
+  const LibraryTerms& terms = terms_of(lock);
+  ttl = std::clamp(ttl / terms.ttl_unit * terms.ttl_unit, terms.ttl_unit, terms.ttl_max);
+  return std::clamp(ttl, lock.ttl_min, lock.ttl_max);
+}
+
+Option retuned(Option option, Duration ttl, int renewals) {
+  const Algorithm& lock = algorithm_of(option);
+  const LibraryTerms& terms = terms_of(lock);
+  const bool extends = lock.uses("extension") && (option.renew || renewals > 0);
+  option.ttl = accepted_ttl(lock, extends ? std::max(ttl, terms.renewed_ttl_min) : ttl);
+  if (extends && terms.renewals_per_ttl > 0) {
+    option.renew = option.ttl / terms.renewals_per_ttl;
+  } else if ((extends && renewals > 0) || (option.renew && *option.renew > option.ttl / 2)) {
+    option.renew = rounded_down(option.ttl / (renewals > 0 ? renewals : 3));
+  }
+  option.hold_at_least = std::min(option.hold_at_least, option.ttl);
+  option.is_present = false;
+  option.name = name_of(option);
+  return option;
+}
 
 std::vector<Option> options_for(const JobSystem& system, bool every) {
   const Algorithm& present = *find_algorithm(system.lock);
   std::vector<Option> options;
   const auto add = [&](const Algorithm& lock, std::optional<Duration> renew, bool is_present) {
     Option option{.lock = std::string(lock.name),
-                  .ttl = system.ttl,
+                  .ttl = is_present ? system.ttl : accepted_ttl(lock, system.ttl),
                   .renew = renew,
                   .setup = &setup_for(lock, system),
                   .is_present = is_present,
                   .is_elsewhere = &setup_for(lock, system) != &setup_for(present, system),
-                  .can_fence = lock.has_tokens || lock.uses("fencing")};
+                  .can_fence = lock.has_tokens || lock.uses("fencing"),
+                  .watch = system.watch,
+                  .durable = system.durable && !setup_for(lock, system).keeps_data,
+                  .hold_at_least = system.hold_at_least};
+    if (system.shape == Workload::leader && can_overrun(option) && !is_present) return;
     option.name = name_of(option);
     const auto is_same = [&](const Option& other) { return other.name == option.name; };
     if (std::none_of(options.begin(), options.end(), is_same)) options.push_back(std::move(option));
@@ -91,29 +98,6 @@ std::vector<Option> options_for(const JobSystem& system, bool every) {
     for (const Algorithm& lock : algorithms())
       if (lock.is_usual == is_usual && lock.others_max == nullptr && (is_usual || every)) add_both(lock);
   return options;
-}
-
-Scenario story_of(const JobSystem& system, const Option& option, Incident incident, bool fenced) {
-  const Algorithm& lock = *find_algorithm(option.lock);
-  Json json = {{"title", "A job under " + option.name},
-               {"question", "Does another worker run the same job?"},
-               {"seed", 1},
-               {"duration", "1h"},
-               {"network", {{"one_way_delay", {{"lognormal", {{"median", "300us"}, {"p99", "2ms"}}}}}}},
-               {"algorithm", lock_of(system, option, lock, fenced)},
-               {"storage", {{"name", "data"}, {"checks_fencing_token", fenced}}},
-               {"clients", {{worker_name, {{"does", steps_of(system, fenced)}}}, {other_name, {{"does", steps_of(system, fenced)}}}}},
-               {"faults", Json::array()}};
-  json.merge_patch(Json::parse(option.setup->scenario));
-  Json& faults = json["faults"];
-  for (const char* client : {worker_name, other_name})
-    faults.push_back({{"every", {{"exponential", format_duration(system.pauses)}}}, {"stop", client}, {"for", "1ms"}});
-  if (incident == Incident::long_pause) faults.push_back({{"when", when_granted()}, {"after", "1s"}, {"stop", worker_name}, {"for", "1s"}});
-  if (incident == Incident::server_crash) faults.push_back(crash_of(*option.setup));
-  if (incident == Incident::worker_crash) faults.push_back({{"when", when_granted()}, {"after", "1s"}, {"crash", worker_name}});
-  ReadResult read = read_scenario_json(json, "choose.json", "");
-  if (!read.scenario) throw std::logic_error(format_problems("a story of its own", read.problems));
-  return std::move(*read.scenario);
 }
 
 }  // namespace lockstep::choose

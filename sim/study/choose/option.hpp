@@ -4,6 +4,7 @@
 
 #include <cstdint>
 #include <optional>
+#include <stdexcept>
 #include <string>
 #include <vector>
 
@@ -21,7 +22,28 @@ struct Option {
   bool is_present = false;  ///< what the system has now
   bool is_elsewhere = false;  ///< it needs other servers than the lock in use
   bool can_fence = false;   ///< its grants can bring a fencing token
+  bool watch = false;       ///< the holder stops when its library signals a lost lock
+  bool durable = false;     ///< persistence is turned on, on servers that do not keep their data anyway
+  Duration hold_at_least{0};
+
+  friend bool operator==(const Option&, const Option&) = default;
 };
+
+const Algorithm& algorithm_of(const Option& option);
+bool has_ttl(const Option& option);
+/// By the program or by its library.
+bool is_renewed(const Option& option);
+/// Whether a healthy holder loses it by working for too long.
+bool can_overrun(const Option& option);
+/// Whether its holder has a loss signal that it is free to watch or to ignore.
+bool can_watch(const Option& option);
+/// Nothing: it is not renewed, or at no fixed period.
+std::optional<Duration> renewal_period(const Option& option);
+
+/// The longest TTL up to `ttl` that the lock accepts, or else its shortest.
+Duration accepted_ttl(const Algorithm& lock, Duration ttl);
+/// The same option with another TTL, renewed so many times per TTL if its library leaves the choice; 0: as before.
+Option retuned(Option option, Duration ttl, int renewals = 0);
 
 /// What is in use first, then what else could be had, with and without renewal: the usual locks of all services, or `every`
 /// one. Locks that let several workers in at once are no choice for a job.
@@ -30,10 +52,20 @@ std::vector<Option> options_for(const JobSystem& system, bool every);
 /// What befalls the job. A long pause and a crash of a server are rare: their stories are run for themselves, and count
 /// as seldom as they happen.
 enum class Incident : std::uint8_t {
-  none,          ///< the short pauses that happen all the time
+  none,          ///< nothing but its own duration
   long_pause,    ///< of the worker, at any time while it has the job
   server_crash,  ///< of one of the servers, while the worker has the job
-  worker_crash   ///< to see how long nobody can take the job over; never counted
+  worker_crash,  ///< to see how long nobody can take the job over; never counted
+  partition,     ///< of the worker from the lock servers; it still reaches the store
+  late_start,    ///< another host is paused when a scheduled job fires
+  clock_skew,    ///< another host's clock is behind when a scheduled job fires
+  host_failure   ///< like worker_crash, but no connection is closed
+};
+
+/// The lock does not accept the settings of an option.
+class UnsupportedOption : public std::invalid_argument {
+ public:
+  using std::invalid_argument::invalid_argument;
 };
 
 /// The names of what is in the story.
@@ -42,6 +74,7 @@ inline constexpr const char* other_name = "other";
 
 /// The story with everything but the lengths, which each run has its own of. `fenced`: the store refuses old tokens, and
 /// a job that reads first shows its token before it does.
+/// Errors: UnsupportedOption.
 Scenario story_of(const JobSystem& system, const Option& option, Incident incident, bool fenced);
 
 }  // namespace lockstep::choose

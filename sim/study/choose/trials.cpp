@@ -1,365 +1,239 @@
 #include "sim/study/choose/trials.hpp"
 
 #include <algorithm>
-#include <array>
 #include <cmath>
 #include <memory>
 
-#include "sim/check/conclusion.hpp"
-#include "sim/kernel/math.hpp"
 #include "sim/story/run.hpp"
 #include "sim/study/batch.hpp"
-#include "sim/study/interval.hpp"
-#include "sim/study/seeds.hpp"
+#include "sim/study/choose/hot_key.hpp"
+#include "sim/study/choose/quantities.hpp"
+#include "sim/study/choose/trial.hpp"
 
 namespace lockstep::choose {
 namespace {
 
-constexpr std::size_t incidents = 3;  // that count
-constexpr std::uint64_t first_round = 500, block = 125, crashed_workers = 24;
-constexpr double ln10 = 2.302585092994046;
-/// So many powers of ten lie between the most frequent of the rare pauses (or crashes) and the rarest that is tried.
-constexpr double decades = 6;
-/// So long after a crash the lock may still come free: some libraries look every ten minutes for locks of dead processes.
-constexpr Duration latest_release = 20min;
-/// A share of about that many jobs meets a long pause.
-constexpr double rare_share = 0.02;
+constexpr std::uint64_t first_round = 8, block = 16;
+constexpr std::size_t doubled = 0, harmed = 1, harmed_when_fenced = 2;
 
-/// The four numbers that make the i-th job, each from 0 to 1.
-struct Point {
-  double length, poll, moment, severity;
-};
-
-Point point(std::uint64_t i) {
-  constexpr double g = 1.1673039782614187;  // g^5 = g + 1
-  const auto part = [i](double step) {
-    const double x = 0.5 + static_cast<double>(i + 1) * step;
-    return x - std::floor(x);
-  };
-  return {part(1 / g), part(1 / (g * g)), part(1 / (g * g * g)), part(1 / (g * g * g * g))};
-}
-
-Duration times(Duration length, double factor) {
-  return Duration(static_cast<std::int64_t>(static_cast<double>(length.count()) * factor));
-}
-double ratio(Duration a, Duration b) { return static_cast<double>(a.count()) / static_cast<double>(b.count()); }
-
-void set_work(std::vector<Step>& steps, Duration length) {
-  for (Step& step : steps) {
-    if (step.kind == StepKind::work) step.duration = Distribution::constant(length);
-    set_work(step.body, length);
+Cause cause_of(Incident incident) {
+  switch (incident) {
+    case Incident::long_pause:
+    case Incident::late_start: return Cause::pause;
+    case Incident::server_crash: return Cause::failover;
+    case Incident::partition: return Cause::partition;
+    case Incident::clock_skew: return Cause::skew;
+    default: return Cause::overrun;
   }
 }
 
-/// What is the same for all jobs of a system.
-class Weather {
- public:
-  explicit Weather(const JobSystem& system)
-      : system_(system), rare_(std::min(0.01, rare_share * ratio(system.pauses, std::max<Duration>(system.takes.expected(), 1ms)))) {
-    constexpr int steps = 400;
-    std::vector<Duration> lengths;
-    for (int i = 0; i < steps; ++i) lengths.push_back(system.pause.quantile((1 - rare_) * (i + 0.5) / steps));
-    short_pause_ = Distribution::empirical(std::move(lengths));
+std::vector<Incident> incidents_of(const JobSystem& system, const Option& option) {
+  std::vector<Incident> incidents = {Incident::none};
+  if (system.pauses != never_happens) incidents.push_back(Incident::long_pause);
+  if (system.crashes != never_happens) incidents.push_back(Incident::server_crash);
+  if (system.partitions != never_happens) incidents.push_back(Incident::partition);
+  if (system.shape == Workload::scheduled && !terms_of(algorithm_of(option)).fires_once) {
+    incidents.push_back(Incident::clock_skew);
+    if (system.pauses != never_happens) incidents.push_back(Incident::late_start);
   }
-
-  /// Fills the numbers of the i-th job into a story. Returns how much the job counts.
-  double fill(Scenario& story, const Option& option, Incident incident, std::uint64_t i) const {
-    const Point at = point(i);
-    const Duration length = system_.takes.quantile(at.length), begin = option.setup->ready;
-    for (ClientSpec& client : story.clients) {
-      set_work(client.does, system_.writes == Writes::throughout ? length / 10 : length);
-      const bool is_worker = client.name == worker_name;
-      client.starts = Distribution::constant(is_worker ? begin : begin + 5ms + times(system_.polls, at.poll));
-    }
-    for (FaultSpec& fault : story.faults)
-      if (fault.every) fault.lasts = short_pause_;
-    story.duration = begin + 2 * length + 2 * option.ttl + 10 * system_.polls + 1min;
-    if (incident == Incident::none) return 1;
-
-    FaultSpec& fault = story.faults.back();
-    if (incident == Incident::worker_crash) {
-      fault.after = Distribution::constant(times(length, at.moment));
-      story.duration += latest_release;
-      return 0;
-    }
-    // From 10^-decades to 1, each power of ten alike; a tenth counts a tenth.
-    const double share = math::exp(-decades * ln10 * at.severity), counts = decades * ln10 * share;
-    if (incident == Incident::long_pause) {
-      const Duration pause = system_.pause.quantile(1 - rare_ * share);
-      fault.after = Distribution::constant(times(length, at.moment));
-      fault.lasts = Distribution::constant(pause);
-      story.duration += 2 * pause;
-      return ratio(length, system_.pauses) * rare_ * counts;
-    }
-    fault.after = Distribution::constant(times(length, share));
-    return (option.setup->servers == Servers::five ? 5 : 1) * ratio(length, system_.crashes) * counts;
-  }
-
- private:
-  JobSystem system_;
-  double rare_;  ///< the share of pauses that are long
-  Distribution short_pause_;
-};
-
-/// Ends a run as soon as it is clear whether the job is run twice.
-class JobObserver {
- public:
-  explicit JobObserver(Incident incident) : incident_(incident) {}
-
-  WatchWord operator()(const RunProgress& progress) {
-    if (progress.fact == nullptr) return WatchWord::go_on;
-    const Fact& fact = *progress.fact;
-    const bool begins = fact.kind == FactKind::granted;
-    if (!begins && fact.kind != FactKind::released && fact.kind != FactKind::ended) return WatchWord::go_on;
-    if (progress.trace.name_of(fact.process) == worker_name) {
-      is_worker_done_ = !begins;
-    } else {
-      is_other_inside_ = begins;
-      if (begins && incident_ == Incident::worker_crash) return WatchWord::stop_here;
-    }
-    return is_worker_done_ && !is_other_inside_ && incident_ != Incident::worker_crash ? WatchWord::stop_here
-                                                                                         : WatchWord::go_on;
-  }
-
- private:
-  Incident incident_;
-  bool is_worker_done_ = false, is_other_inside_ = false;
-};
-
-struct Outcome {
-  bool doubled = false, harmed = false;
-  Duration wait{-1};  ///< until the worker had the lock; negative: never
-  std::optional<Duration> blocked;
-};
-
-Outcome outcome_of(const Scenario& story, Incident incident, std::uint64_t i) {
-  const Run run = lockstep::run(story, {.seed = replication_seed(1, i), .observers = {JobObserver(incident)}});
-  Outcome outcome;
-  for (const Violation& violation : run.violations) {
-    outcome.doubled = outcome.doubled || violation.check == Check::mutual_exclusion;
-    outcome.harmed = outcome.harmed || is_about_data(violation.check);
-  }
-  TrueTime crashed{}, taken_over{};
-  for (const lockstep::Acquisition& acquisition : run.history.acquisitions()) {
-    const bool is_worker = run.trace.name_of(acquisition.client) == worker_name;
-    if (!acquisition.granted) continue;
-    if (is_worker) outcome.wait = acquisition.granted.at - acquisition.started.at;
-    if (is_worker && acquisition.crashed) crashed = acquisition.crashed.at;
-    if (!is_worker) taken_over = acquisition.granted.at;
-  }
-  if (taken_over > TrueTime()) outcome.blocked = std::max(Duration(0), taken_over - crashed);
-  return outcome;
+  return incidents;
 }
 
-/// What a number of jobs came to.
+/// The trials of one option and one kind of incident.
 struct Tally {
-  std::uint64_t runs = 0, hits = 0;
-  double weight = 0;
-  std::array<double, 3> sum{}, squares{};  // doubled, harmed, harmed in spite of fencing
-  std::vector<Duration> waits;
-  Duration shortest_pause = Duration::max(), latest_crash{0}, blocked{0};
-  bool is_blocked_for_ever = false;
-  std::optional<std::uint64_t> example;
-  double example_weight = 0;
+  Incident incident{};
+  std::vector<TrialResult> results;
+  std::uint64_t runs = 0, events = 0;
+  double exposure = 0;
 
-  void add(std::size_t what, double weight_of_one) {
-    sum[what] += weight_of_one;
-    squares[what] += weight_of_one * weight_of_one;
+  static double part(const TrialResult& result, std::size_t what) {
+    return what == doubled || (what == harmed ? result.is_harmed : result.is_harmed_when_fenced) ? result.duplicates : 0;
   }
-  void add(Tally&& other) {
-    runs += other.runs;
-    hits += other.hits;
-    weight += other.weight;
-    for (std::size_t i = 0; i < sum.size(); ++i) {
-      sum[i] += other.sum[i];
-      squares[i] += other.squares[i];
-    }
-    waits.insert(waits.end(), other.waits.begin(), other.waits.end());
-    shortest_pause = std::min(shortest_pause, other.shortest_pause);
-    latest_crash = std::max(latest_crash, other.latest_crash);
-    blocked = std::max(blocked, other.blocked);
-    is_blocked_for_ever = is_blocked_for_ever || other.is_blocked_for_ever;
-    if (other.example && other.example_weight > example_weight) {
-      example = other.example;
-      example_weight = other.example_weight;
-    }
+  double mean(std::size_t what) const {
+    double sum = 0;
+    for (const TrialResult& result : results) sum += part(result, what);
+    return sum / static_cast<double>(results.size());
   }
-
-  double mean(std::size_t what) const { return runs == 0 ? 0 : sum[what] / static_cast<double>(runs); }
-  /// Half of the interval in which the mean lies in 95 of 100 cases.
+  /// Half of the 95 % interval; without a hit, the rule of three.
   double error(std::size_t what) const {
-    if (runs == 0) return 0;
-    const double n = static_cast<double>(runs), average = mean(what);
-    // Without a hit: what 3.7 jobs of average weight would make.
-    if (sum[what] == 0) return 3.7 / n * (weight / n);
-    return 1.96 * std::sqrt(std::max(0.0, squares[what] / n - average * average) / n);
+    const double n = static_cast<double>(results.size()), average = mean(what);
+    if (what != doubled && repeats_a_tick(incident)) return 0;
+    if (average == 0) return std::min(1.0, 3 / n) * (mean(doubled) > 0 ? mean(doubled) : exposure);
+    if (n < 2) return average;
+    double squares = 0;
+    for (const TrialResult& result : results) squares += (part(result, what) - average) * (part(result, what) - average);
+    const double student = 1.96 + 3 / (n - 1);
+    return student * std::sqrt(squares / (n - 1) / n);
   }
 };
 
-/// The stories of one lock, by what befalls the job.
-struct Stories {
-  explicit Stories(const JobSystem& system, const Option& lock) : option(lock) {
-    for (std::size_t i = 0; i < plain.size(); ++i) {
-      plain[i] = story_of(system, option, static_cast<Incident>(i), false);
-      if (option.can_fence && i < incidents) fenced[i] = story_of(system, option, static_cast<Incident>(i), true);
-    }
+/// All that is known of one option.
+struct Record {
+  std::optional<Findings> timings;  ///< all but the duplicates
+  std::vector<Tally> tallies;
+  bool has_failed = false;
+
+  bool has_estimate() const {
+    return !has_failed && timings &&
+           std::none_of(tallies.begin(), tallies.end(), [](const Tally& tally) { return tally.results.empty(); });
   }
-  Option option;
-  std::array<Scenario, incidents + 1> plain;
-  std::array<Scenario, incidents> fenced;
+  /// A hot key serves no more jobs than its throughput.
+  double jobs(const JobSystem& system) const {
+    return std::min(trials_a_month(system), timings->load ? timings->load->throughput * ratio(a_month, 1s) : HUGE_VAL);
+  }
 };
 
-Tally run_jobs(const Stories& stories, const Weather& weather, Incident incident, std::uint64_t first,
-               std::uint64_t count) {
-  Tally tally;
-  const auto kind = static_cast<std::size_t>(incident);
-  Scenario story = stories.plain[kind];
-  for (std::uint64_t i = first; i < first + count; ++i) {
-    const double weight = weather.fill(story, stories.option, incident, i);
-    const Outcome outcome = outcome_of(story, incident, i);
-    ++tally.runs;
-    tally.weight += weight;
-    if (incident == Incident::none && outcome.wait >= Duration(0)) tally.waits.push_back(outcome.wait);
-    if (incident == Incident::worker_crash) {
-      if (outcome.blocked)
-        tally.blocked = std::max(tally.blocked, *outcome.blocked);
-      else if (outcome.wait >= Duration(0))
-        tally.is_blocked_for_ever = true;
-      continue;
-    }
-    if (outcome.doubled) {
-      ++tally.hits;
-      tally.add(0, weight);
-      const FaultSpec& fault = story.faults.back();
-      if (incident == Incident::long_pause) tally.shortest_pause = std::min(tally.shortest_pause, fault.lasts->base());
-      if (incident == Incident::server_crash) tally.latest_crash = std::max(tally.latest_crash, fault.after.base());
-      if (weight > tally.example_weight) {
-        tally.example = i;
-        tally.example_weight = weight;
-      }
-    }
-    if (!outcome.harmed) continue;
-    tally.add(1, weight);
-    if (!stories.option.can_fence) continue;
-    Scenario with_tokens = stories.fenced[kind];
-    weather.fill(with_tokens, stories.option, incident, i);
-    if (outcome_of(with_tokens, incident, i).harmed) tally.add(2, weight);
-  }
-  return tally;
-}
-
-using Tallies = std::array<Tally, incidents + 1>;
-
-/// All incidents together, for a month.
-Monthly monthly(const Tallies& tallies, std::size_t what, double jobs) {
-  double rare = 0, variance = 0, value = 0;
-  for (std::size_t i = 1; i < incidents; ++i) {
-    rare += tallies[i].runs == 0 ? 0 : tallies[i].weight / static_cast<double>(tallies[i].runs);
-    value += tallies[i].mean(what);
-    variance += tallies[i].error(what) * tallies[i].error(what);
-  }
-  const Tally& usual = tallies[0];
-  const auto hits = static_cast<std::uint64_t>(std::llround(usual.sum[what]));
-  Interval share = clopper_pearson(hits, usual.runs, 0.95);
-  // Thousands of jobs that cover all lengths evenly, and not one hit: beside hits of another kind that adds nothing.
-  if (hits == 0 && value > 0) share.high = 0;
-  const double weight = std::max(0.0, 1 - rare), often = weight * usual.mean(what);
-  value += often;
-  const double below = std::sqrt(variance + std::pow(often - weight * share.low, 2));
-  const double above = std::sqrt(variance + std::pow(weight * share.high - often, 2));
-  return {value * jobs, std::max(0.0, value - below) * jobs, (value + above) * jobs};
-}
-
-Findings findings_of(const Stories& stories, Tallies&& tallies, double jobs) {
-  Findings found{.option = stories.option};
-  found.doubled = monthly(tallies, 0, jobs);
-  found.harmed = monthly(tallies, 1, jobs);
-  if (stories.option.can_fence) found.fenced = monthly(tallies, 2, jobs);
-  double best = 0;
-  for (std::size_t i = 0; i < incidents; ++i) {
-    found.by_incident[i] = tallies[i].mean(0) * jobs;
-    found.runs += tallies[i].runs;
-    if (!tallies[i].example || found.by_incident[i] <= best) continue;
-    best = found.by_incident[i];
-    found.example = Example{static_cast<Incident>(i), *tallies[i].example};
-  }
-  found.shortest_pause = tallies[1].shortest_pause;
-  found.latest_crash = tallies[2].latest_crash;
-  std::vector<Duration>& waits = tallies[0].waits;
-  std::sort(waits.begin(), waits.end());
+Findings timings_of(const JobSystem& system, const Option& option, std::uint64_t effort) {
+  Findings found{.option = option};
+  const std::uint64_t crashes = std::min<std::uint64_t>(effort, 16);
+  found.blocked = found.recovery = Trial(system, option, Incident::worker_crash).recovery_time(crashes);
+  if (found.blocked && !has_ttl(option)) found.recovery = Trial(system, option, Incident::host_failure).recovery_time(crashes);
+  const std::vector<Duration> waits = Trial(system, option, Incident::none).latencies(std::min<std::uint64_t>(effort, 300));
   if (!waits.empty()) {
     found.wait_p50 = waits[waits.size() / 2];
     found.wait_p99 = waits[waits.size() * 99 / 100];
   }
-  if (!tallies[3].is_blocked_for_ever) found.blocked = tallies[3].blocked;
+  if (system.shape == Workload::hot_key) found.load = load_of(system, option, effort);
   return found;
+}
+
+/// All incidents together, for a month.
+Monthly monthly(const JobSystem& system, const Record& record, std::size_t what) {
+  double value = 0, below = 0, above = 0;
+  for (const Tally& tally : record.tallies) {
+    const double mean = tally.mean(what), error = tally.error(what);
+    value += mean;
+    below += std::min(mean, error) * std::min(mean, error);
+    above += error * error;
+  }
+  const double most = system.shape == Workload::leader ? HUGE_VAL : 1;
+  const auto in_a_month = [&](double share) { return std::clamp(share, 0.0, most) * record.jobs(system); };
+  return {in_a_month(value), in_a_month(value - std::sqrt(below)), in_a_month(value + std::sqrt(above))};
+}
+
+Findings findings_of(const JobSystem& system, const Record& record) {
+  Findings found = *record.timings;
+  found.doubled = monthly(system, record, doubled);
+  found.harmed = monthly(system, record, harmed);
+  if (found.option.can_fence) found.fenced = monthly(system, record, harmed_when_fenced);
+  double all = 0, most = 0;
+  for (const Tally& tally : record.tallies) all += tally.mean(doubled);
+  for (const Tally& tally : record.tallies) {
+    found.runs += tally.runs;
+    const double mean = tally.mean(doubled);
+    if (mean == 0) continue;
+    found.by_cause[static_cast<std::size_t>(cause_of(tally.incident))] += found.doubled.value * mean / all;
+    for (const TrialResult& result : tally.results) {
+      if (result.duplicates == 0) continue;
+      if (cause_of(tally.incident) == Cause::pause) found.shortest_pause = std::min(found.shortest_pause, result.threshold);
+      if (tally.incident == Incident::server_crash) found.latest_crash = std::max(found.latest_crash, result.threshold);
+      if (mean > most) found.example = result.example;
+      most = std::max(most, mean);
+    }
+  }
+  std::copy_n(found.by_cause.begin(), std::size(found.by_incident), found.by_incident);
+  return found;
+}
+
+/// How many trials the tally should have after the next round. Cost is counted in events, so every machine gives one answer.
+std::uint64_t trials_wanted(const JobSystem& system, const Record& record, const Tally& tally, std::uint64_t effort) {
+  const std::uint64_t have = tally.results.size(), most = std::max(std::min<std::uint64_t>(effort, 32), effort / 8);
+  if (have == 0) return std::min(first_round, most);
+  const double scale = static_cast<double>(effort) / static_cast<double>(TrialOptions().effort);
+  if (static_cast<double>(tally.events) > 600'000 * std::max(scale, 0.2)) return have;
+  const double matters = std::max(monthly(system, record, doubled).value, system.target() / 2) / record.jobs(system);
+  const bool is_uncertain = tally.error(doubled) > 0.07 * matters / std::sqrt(std::max(scale, 1.0));
+  return have < 32 || is_uncertain ? std::min(2 * have, most) : have;
 }
 
 struct Task {
   std::size_t option;
-  Incident incident;
-  std::uint64_t first, count;
+  std::optional<std::size_t> tally;  ///< nothing: the timings
+  Incident incident{};
+  std::uint64_t first = 0, count = 0;
 };
 
-/// What the threads read. They may outlive an interrupted command, so they own it together.
-struct Work {
-  Work(const JobSystem& system, bool has_every_lock) : weather(system) {
-    for (const Option& option : options_for(system, has_every_lock)) stories.emplace_back(system, option);
+/// Returns its part of the option's record.
+Record run_task(const JobSystem& system, const Option& option, const Task& task, std::uint64_t effort) {
+  try {
+    if (!task.tally) return {.timings = timings_of(system, option, effort)};
+    Trial trial(system, option, task.incident);
+    std::vector<TrialResult> results;
+    for (std::uint64_t i = task.first; i < task.first + task.count; ++i) results.push_back(trial.measure(i));
+    return {.tallies = {{task.incident, std::move(results), trial.runs(), trial.events(), trial.exposure()}}};
+  } catch (const TooMuchWork&) {
+    if (option.is_present) throw;
+  } catch (const UnsupportedOption&) {
+    if (option.is_present) throw;
   }
-  Weather weather;
-  std::vector<Stories> stories;
-};
+  return {.has_failed = true};
+}
+
+void add_part(Record& record, const Task& task, Record&& part) {
+  record.has_failed = record.has_failed || part.has_failed;
+  if (part.timings) record.timings = std::move(part.timings);
+  for (const Tally& more : part.tallies) {
+    Tally& tally = record.tallies[*task.tally];
+    tally.results.insert(tally.results.end(), more.results.begin(), more.results.end());
+    tally.runs += more.runs;
+    tally.events += more.events;
+    tally.exposure = more.exposure;
+  }
+}
+
+std::vector<Task> next_round(const JobSystem& system, const std::vector<Record>& records, std::uint64_t effort) {
+  std::vector<Task> tasks;
+  for (std::size_t o = 0; o < records.size(); ++o) {
+    const Record& record = records[o];
+    if (record.has_failed) continue;
+    if (!record.timings) tasks.push_back({o, std::nullopt});
+    for (std::size_t t = 0; t < record.tallies.size(); ++t) {
+      const Tally& tally = record.tallies[t];
+      const std::uint64_t until = trials_wanted(system, record, tally, effort);
+      for (std::uint64_t first = tally.results.size(); first < until; first += block)
+        tasks.push_back({o, t, tally.incident, first, std::min(block, until - first)});
+    }
+  }
+  return tasks;
+}
 
 }  // namespace
 
-std::optional<std::vector<Findings>> try_all(const JobSystem& system, const TrialOptions& options) {
-  const double jobs = system.jobs_a_month();
-  const auto work = std::make_shared<const Work>(system, options.has_every_lock);
-  const std::vector<Stories>& stories = work->stories;
-  std::vector<Tallies> tallies(stories.size());
+Tried try_options(const JobSystem& system, const std::vector<Option>& candidates, const TrialOptions& options) {
+  std::vector<Record> records(candidates.size());
+  for (std::size_t o = 0; o < candidates.size(); ++o)
+    for (const Incident incident : incidents_of(system, candidates[o])) records[o].tallies.push_back({incident});
 
-  // Where the first jobs leave a number uncertain, twice as many are run, and so on.
-  std::size_t done = 0, total = 0;
-  for (std::uint64_t reached = 0; reached < options.effort && (reached == 0 || options.has_time());) {
-    const std::uint64_t until = std::min(options.effort, reached == 0 ? first_round : 2 * reached);
-    std::vector<Task> tasks;
-    for (std::size_t o = 0; o < stories.size(); ++o) {
-      const Monthly all = monthly(tallies[o], 0, jobs);
-      for (std::size_t kind = 0; kind < incidents; ++kind) {
-        const double unsure = tallies[o][kind].error(0) * jobs;
-        if (reached > 0 && (unsure < 0.5 || unsure < 0.05 * all.value)) continue;
-        for (std::uint64_t first = reached; first < until; first += block)
-          tasks.push_back({o, static_cast<Incident>(kind), first, std::min(block, until - first)});
-      }
-      if (reached == 0) tasks.push_back({o, Incident::worker_crash, 0, crashed_workers});
-    }
+  Tried tried;
+  const std::uint64_t effort = std::max<std::uint64_t>(options.effort, 1);
+  for (std::size_t done = 0; !tried.is_interrupted && (done == 0 || options.has_time());) {
+    const std::vector<Task> tasks = next_round(system, records, effort);
     if (tasks.empty()) break;
-    total = done + tasks.size();
-    const BatchEnd end = run_batch<Tally>(
+    // The threads may outlive an interrupted command, so they get copies.
+    const BatchEnd end = run_batch<Record>(
         tasks.size(), options.jobs,
-        [work, tasks](std::size_t i) {
-          const Task& task = tasks[i];
-          return run_jobs(work->stories[task.option], work->weather, task.incident, task.first, task.count);
-        },
-        [&](std::size_t i, Tally&& tally) {
-          tallies[tasks[i].option][static_cast<std::size_t>(tasks[i].incident)].add(std::move(tally));
-        },
-        {.progress = [&](std::size_t now) { options.progress(done + now, total); }, .is_interrupted = options.is_interrupted});
-    if (end == BatchEnd::interrupted) return std::nullopt;
-    done = total;
-    reached = until;
+        [system, candidates, tasks, effort](std::size_t i) { return run_task(system, candidates[tasks[i].option], tasks[i], effort); },
+        [&](std::size_t i, Record&& part) { add_part(records[tasks[i].option], tasks[i], std::move(part)); },
+        {.progress = [&](std::size_t now) { options.progress(done + now, done + tasks.size()); },
+         .is_interrupted = options.is_interrupted});
+    tried.is_interrupted = end == BatchEnd::interrupted || options.is_interrupted();
+    done += tasks.size();
   }
+  for (std::size_t o = 0; o < records.size(); ++o) {
+    if (records[o].has_estimate()) tried.findings.push_back(findings_of(system, records[o]));
+    if (records[o].has_failed) tried.left_out.push_back(candidates[o].lock + " with a TTL of " + setting_words(candidates[o].ttl));
+  }
+  return tried;
+}
 
-  std::vector<Findings> found;
-  for (std::size_t o = 0; o < stories.size(); ++o) found.push_back(findings_of(stories[o], std::move(tallies[o]), jobs));
-  return found;
+std::optional<std::vector<Findings>> try_all(const JobSystem& system, const TrialOptions& options) {
+  Tried tried = try_options(system, options_for(system, options.has_every_lock), options);
+  if (tried.is_interrupted) return std::nullopt;
+  return std::move(tried.findings);
 }
 
 Scenario story_of_job(const JobSystem& system, const Option& option, Example example, bool fenced) {
-  Scenario story = story_of(system, option, example.incident, fenced);
-  Weather(system).fill(story, option, example.incident, example.number);
-  story.seed = replication_seed(1, example.number);
-  return story;
+  return Trial(system, option, example.incident).scenario_of(example, fenced);
 }
 
 }  // namespace lockstep::choose

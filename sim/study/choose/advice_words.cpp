@@ -1,0 +1,372 @@
+#include "sim/study/choose/advice_words.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+
+#include "sim/study/answer.hpp"
+#include "sim/study/choose/quantities.hpp"
+#include "sim/study/plain_numbers.hpp"
+
+namespace lockstep::choose {
+namespace {
+
+std::string sentences(std::vector<std::string> parts) {
+  std::erase(parts, "");
+  return fmt::format("{}", fmt::join(parts, " "));
+}
+
+std::string per_month(const Monthly& monthly) {
+  return monthly.value > 0 ? number_words(monthly) + " a month" : "none in any trial";
+}
+
+/// "raise the TTL to 75 s and renew every 25 s".
+std::string action_words(const Option& from, const Option& to) {
+  std::vector<std::string> parts;
+  if (to.lock == from.lock && to.is_elsewhere) parts.push_back(fmt::format("run the same lock on {}", to.setup->text));
+  if (to.lock != from.lock) {
+    parts.push_back(fmt::format("switch to {} on {}{}", to.lock, to.setup->text,
+                                has_ttl(to) ? " with a TTL of " + setting_words(to.ttl) : ""));
+  } else if (to.ttl != from.ttl) {
+    parts.push_back(fmt::format("{} the TTL to {}", to.ttl > from.ttl ? "raise" : "lower", setting_words(to.ttl)));
+  }
+  if (to.renew && (to.renew != from.renew || to.lock != from.lock))
+    parts.push_back("renew every " + setting_words(*to.renew));
+  if (to.hold_at_least != from.hold_at_least)
+    parts.push_back("hold the lock for at least " + setting_words(to.hold_at_least));
+  if (to.durable && !from.durable) parts.emplace_back("turn on persistence");
+  return fmt::format("{}", fmt::join(parts, " and "));
+}
+
+std::string blocking_words(const JobSystem& system, const Findings& found) {
+  const std::string length = found.recovery ? about(*found.recovery) : "ever";
+  if (found.blocked && found.recovery > 2 * *found.blocked + 1min) return "a failed host blocks the lock for " + length;
+  switch (system.shape) {
+    case Workload::leader:
+      return "a crash leaves no leader for " + length;
+    case Workload::hot_key:
+      return "a crashed holder blocks every job for " + length;
+    case Workload::scheduled:
+      return "a crash loses that run and blocks further runs for " + length;
+    default:
+      return "a crashed holder blocks its job for " + length;
+  }
+}
+
+std::string price_words(const JobSystem& system, const Findings& from, const Findings& to) {
+  std::vector<std::string> parts;
+  if (to.option.lock != from.option.lock || to.option.is_elsewhere)
+    parts.emplace_back(to.option.is_elsewhere ? "other servers to operate" : "another client library");
+  if (to.option.renew && !is_renewed(from.option))
+    parts.emplace_back("renewal code, and a hung job never frees its lock");
+  if (to.option.renew && from.option.renew > to.option.renew) parts.emplace_back("more renewal requests");
+  if (to.option.durable && !from.option.durable) parts.emplace_back("an fsync for every write");
+  if (to.option.hold_at_least > from.option.hold_at_least)
+    parts.push_back("no rerun within " + setting_words(to.option.hold_at_least));
+  const bool differs = from.recovery && recovery_words(from) != recovery_words(to);
+  parts.push_back(blocking_words(system, to) + (differs ? " instead of " + recovery_words(from) : ""));
+  return fmt::format("{}", fmt::join(parts, "; "));
+}
+
+std::string change_words(const JobSystem& system, const Findings& from, const Findings& to) {
+  return fmt::format("{}: that leaves {}. Price: {}.", capitalised(action_words(from.option, to.option)),
+                     per_month(to.doubled), price_words(system, from, to));
+}
+
+std::string diagnosis(const JobSystem& system, const Findings& present) {
+  const bool leads = system.shape == Workload::leader;
+  if (present.doubled.value <= 0) return leads ? "No trial had two leaders at once." : "No job ran twice in any trial.";
+  if (present.doubled.value < 0.01)
+    return fmt::format("{} less than once in eight years.",
+                       leads ? "Split brain (two leaders at once) occurs" : "A job runs twice");
+  const std::string count = count_words(present.doubled.value);
+  const std::string cause = cause_words(system, present);
+  if (leads)
+    return fmt::format("Split brain (two leaders at once) occurs about {} a month: {}.",
+                       count == "1" ? "once" : count + " times", cause);
+  return fmt::format("About {} {} twice: {}.", count, count == "1" ? "job a month runs" : "jobs a month run", cause);
+}
+
+/// Users of replicas expect failover to be the danger, so its share is stated even if it is small.
+std::string failover_words(const Findings& present) {
+  const Setup& setup = *present.option.setup;
+  if (setup.servers != Servers::replica || setup.keeps_data || present.doubled.value < 0.01 ||
+      main_cause(present) == Cause::failover)
+    return "";
+  const double count = present.caused_by(Cause::failover);
+  return count > 0 ? "Failover causes " + number_words({.value = count}) + " of them."
+                   : "Failover caused none in any trial.";
+}
+
+/// Of a schedule whose runs are longer than its period.
+std::string skipped_ticks(const JobSystem& system) {
+  const double share = system.shape == Workload::scheduled ? share_over(system.takes, system.jobs) : 0;
+  return share < 0.001
+             ? ""
+             : percent(share) + " of runs outlast the period: the next tick is skipped if the lock is still held.";
+}
+
+std::string objection(const JobSystem& system, const Findings& present) {
+  if (!present.recovery) return "But after its holder crashes, nobody ever gets it again: the lock is orphaned.";
+  if (!recovers_in_time(system, present))
+    return fmt::format("Recovery takes {}, above your limit of {}.", recovery_words(present),
+                       setting_words(system.recover_within.value_or(0s)));
+  if (lacks_headroom(system, present.option) && present.doubled.value <= system.target())
+    return "But the TTL is less than twice the longest job measured.";
+  return "";
+}
+
+std::string verdict_words(const JobSystem& system, const Changes& changes) {
+  const Findings& advised = *changes.advised;
+  if (!recovers_in_time(system, advised))
+    return "No lock that was tried recovers in time; a shorter retry interval (--polls) may help.";
+  const std::string missed = advised.doubled.value <= system.target()
+                                 ? ""
+                                 : fmt::format("No setting {} reaches the target of {} a month.",
+                                               system.recover_within ? "within your recovery limit" : "that was tried",
+                                               count_words(system.target()));
+  if (&advised == changes.present)
+    return sentences({"Keep the lock as it is; " + blocking_words(system, advised) + ".", missed,
+                      advised.recovery > 1h && !system.recover_within
+                          ? "If that is too long, ask again with --recover-within."
+                          : ""});
+  const bool is_untuned = changes.own == nullptr && !system.recover_within && !missed.empty();
+  return sentences({change_words(system, *changes.present, advised),
+                    is_untuned ? "To tune its TTL, ask again with --lock " + advised.option.lock + "." : missed});
+}
+
+std::string renewal_only_words(const Changes& changes) {
+  const Findings* found = changes.renewal_only;
+  if (found == nullptr || found == changes.advised || found->option.ttl >= changes.advised->option.ttl) return "";
+  return fmt::format("To keep today's recovery time, {} instead: {}.",
+                     action_words(changes.present->option, found->option), per_month(found->doubled));
+}
+
+std::string comparison_words(const JobSystem& system, const Changes& changes, const Advice& advice) {
+  if (advice.is_partial) return "The comparison with other services is incomplete.";
+  if (changes.own == nullptr || changes.other_lock == changes.advised) return "";
+  if (changes.other_lock != nullptr) return "You do not need another service.";
+  const Duration limit = comparison_limit(system, *changes.own);
+  const bool has_peer = std::any_of(advice.searched.begin(), advice.searched.end(), [&](const Findings& found) {
+    return found.option.lock != changes.own->option.lock && found.recovery && found.recovery <= limit;
+  });
+  return has_peer ? "No other service does clearly better at equal recovery time."
+                  : "No other service recovers as quickly.";
+}
+
+/// Nothing: a program cannot get a token from this lock.
+std::optional<Monthly> harm_when_fenced(const Findings& found) {
+  return terms_of(algorithm_of(found.option)).hides_token ? std::nullopt : found.fenced;
+}
+
+std::string safety_words(const JobSystem& system, const Findings& found) {
+  const std::optional<Monthly> fenced = harm_when_fenced(found);
+  if (system.fencing && fenced)
+    return fmt::format("Stale writes that pass your fencing: {}; other duplicates only repeat work.",
+                       per_month(*fenced));
+  if (found.doubled.value <= 0) return "";
+  const bool fencing_helps = fenced && fenced->value < 0.5 * found.harmed.value && system.shape != Workload::scheduled;
+  return fmt::format("If even one is too many, make the work idempotent{}.",
+                     fencing_helps ? " or fence its writes" : "");
+}
+
+std::string fence_step(const JobSystem& system, const Findings& found) {
+  std::string text =
+      "Make the work idempotent: an idempotency key under a unique constraint, committed with the result, makes any "
+      "duplicate "
+      "harmless (not simulated).";
+  const std::optional<Monthly> fenced = harm_when_fenced(found);
+  const std::string_view token = terms_of(algorithm_of(found.option)).token;
+  if (!fenced) {
+    text += " This lock offers no fencing token.";
+  } else if (fenced->value > 0.7 * found.harmed.value) {
+    text += fmt::format(" Fencing helps little here, because {}.",
+                        system.writes == Writes::at_the_end
+                            ? "the stale write arrives before the store has seen a newer token"
+                            : "a crash resets the token counter along with the lock");
+  } else if (found.harmed.value > 0) {
+    text += fmt::format(" {} stale writes from {} to {}, if the store checks the token{}.",
+                        system.fencing ? "Your fencing takes" : "Or fence: that takes", per_month(found.harmed),
+                        per_month(*fenced), system.writes == Writes::at_the_end ? "" : " on reads too");
+    if (!token.empty() && !system.fencing) text += fmt::format(" Token: {}.", token);
+  }
+  return text + " Price: changes to the job and its store.";
+}
+
+std::string watch_step(const Findings& own, const Findings& watching) {
+  const std::string_view signal = algorithm_of(own.option).loss_signal_name;
+  return fmt::format(
+      "Stop when the lock is lost (watch {}): stale writes go from {} to {} a month. The signal races with the write, "
+      "so "
+      "this is no guarantee. Price: the work must be cancellable.",
+      signal.empty() ? "for a refused renewal" : signal, number_words(own.harmed), number_words(watching.harmed));
+}
+
+bool is_overloaded(const Findings& found) { return found.load && !found.load->wait_p50; }
+
+std::string load_words(const JobSystem& system, const Findings& found) {
+  if (!found.load) return "";
+  const std::string limit = fmt::format("The throughput limit of this lock is about {}, and jobs arrive at {}",
+                                        rate_words(scaled(1s, 1 / found.load->throughput)), rate_words(system.jobs));
+  if (is_overloaded(found)) return limit + ": the queue grows without bound.";
+  return fmt::format("{}: they queue for {} (p50) and {} (p99).", limit, about(found.load->wait_p50.value_or(0s)),
+                     about(found.load->wait_p99.value_or(0s)));
+}
+
+std::string atomic_words(const JobSystem& system, const AtomicDecrement& atomic) {
+  return fmt::format(
+      "If the job only updates a counter, replace the lock with an atomic decrement: {} clients reach about {} a "
+      "second on "
+      "an in-memory store, with {} oversold.{}",
+      system.hosts, count_words(atomic.throughput),
+      atomic.sold > atomic.stock ? std::to_string(atomic.sold - atomic.stock) : "nothing",
+      atomic.throughput < ratio(1s, system.jobs) ? " That is still too few: add clients or shard the counter." : "");
+}
+
+std::string overload_answer(const JobSystem& system, const Changes& changes, const Advice& advice) {
+  const Duration mean = system.takes.expected();
+  std::string remedy = fmt::format("With a critical section of {} on average, no lock or TTL can exceed {}.",
+                                   about(mean), rate_words(mean));
+  if (mean < system.jobs) {
+    remedy = "The time goes into handing the lock over: try a shorter retry interval (--polls).";
+    const auto keeps_up = std::find_if(advice.searched.begin(), advice.searched.end(),
+                                       [](const Findings& found) { return !is_overloaded(found); });
+    if (keeps_up != advice.searched.end())
+      remedy += fmt::format(" One lock that keeps up is {}.", keeps_up->option.lock);
+  }
+  return sentences(
+      {load_words(system, *changes.present), remedy, advice.atomic ? atomic_words(system, *advice.atomic) : "",
+       "Otherwise shard the key or shorten the critical section.",
+       system.is_given("takes") && system.is_given("jobs") ? "" : "This rests on a guess: give --takes and --jobs."});
+}
+
+std::string sample_words(const JobSystem& system, const Findings& found) {
+  std::vector<std::string> longest;
+  if (system.takes.values() != nullptr && can_overrun(found.option))
+    longest.push_back("job longer than " + about(system.takes.values()->back()));
+  if (system.pause.values() != nullptr) longest.push_back("pause longer than " + about(system.pause.values()->back()));
+  if (longest.empty()) return "";
+  return fmt::format("This assumes no {}: a sample says nothing beyond its longest value.",
+                     fmt::join(longest, " and no "));
+}
+
+/// At a high rate the jobs may well be requests for one key, which has a very different answer.
+std::string shared_key_words(const JobSystem& system) {
+  const Duration mean = system.takes.expected();
+  if (system.shape != Workload::jobs || system.is_given("shape") || system.jobs > 10ms || mean <= system.jobs)
+    return "";
+  return fmt::format("Each job is assumed to have its own key; one shared key passes at most {} (--shape hot-key).",
+                     rate_words(mean));
+}
+
+std::string caveats(const JobSystem& system, const Changes& changes) {
+  const Findings& present = *changes.present;
+  const Findings& advised = *changes.advised;
+  const bool lacks_rate = system.shape != Workload::leader && !system.is_given("jobs");
+  const bool same_cause = main_cause(present) == main_cause(advised);
+  return sentences({guess_words(system, present, same_cause ? "This" : "Today's number"),
+                    same_cause ? "" : guess_words(system, advised, "What remains"),
+                    lacks_rate ? "The job rate (--jobs) is a guess." : "", sample_words(system, advised),
+                    shared_key_words(system)});
+}
+
+}  // namespace
+
+std::string recovery_words(const Findings& found) { return found.recovery ? about(*found.recovery) : "never"; }
+
+std::string cause_words(const JobSystem& system, const Findings& found) {
+  if (found.doubled.value <= 0) return "no duplicate in any trial";
+  const Option& option = found.option;
+  switch (main_cause(found)) {
+    case Cause::overrun:
+      if (!can_overrun(option)) return "renewals do not reach the server before the lock expires";
+      return fmt::format("{} of jobs outlast the TTL of {}", percent(share_over(system.takes, option.ttl)),
+                         setting_words(option.ttl));
+    case Cause::pause:
+      if (found.example && found.example->incident == Incident::late_start)
+        return "a host that is paused at the tick finds the lock released, and repeats the run";
+      return fmt::format("the lock expires when its holder pauses for {} or more", about(found.shortest_pause));
+    case Cause::failover:
+      if (option.setup->keeps_data || option.durable) return "the holder loses the lock while a lock server is down";
+      return "a lock server crashes, and the lock is gone after the restart or failover";
+    case Cause::partition:
+      return "a network partition keeps the holder from renewing, and the lock expires";
+    default:
+      return "with clock skew, a late host finds the lock released and repeats the run";
+  }
+}
+
+std::string guess_words(const JobSystem& system, const Findings& found, std::string_view subject) {
+  struct Guess {
+    Cause cause;
+    std::string_view key, what, measure;
+  };
+  constexpr auto guesses = std::to_array<Guess>({
+      {Cause::overrun, "takes", "guessed job durations", "measure them (--takes jobs.csv)"},
+      {Cause::pause, "pause", "guessed pauses", "measure them (--pause gc.log)"},
+      {Cause::pause, "pauses", "a guessed pause rate", "measure it (--pauses)"},
+      {Cause::failover, "crashes", "a guessed rate of server crashes", "count last year's (--crashes, --downtime)"},
+      {Cause::failover, "downtime", "a guessed server downtime", "time a restart (--downtime)"},
+      {Cause::partition, "partitions", "guessed network partitions", "count last year's (--partitions, --partition)"},
+      {Cause::partition, "partition", "a guessed partition duration", "look up past outages (--partition)"},
+      {Cause::skew, "skew", "guessed clock skew", "read the hosts' NTP offsets (--skew)"},
+  });
+  // Where no trial found a duplicate, longer jobs or pauses are the first that would.
+  Cause cause = can_overrun(found.option) && !system.is_given("takes") ? Cause::overrun : Cause::pause;
+  if (found.doubled.value > 0) cause = main_cause(found);
+  if (cause == Cause::pause && system.pauses == never_happens) return "";
+  for (const Guess& guess : guesses)
+    if (guess.cause == cause && !system.is_given(guess.key))
+      return fmt::format("{} rests mostly on {}: {}.", subject, guess.what, guess.measure);
+  return "";
+}
+
+std::string answer_for(const JobSystem& system, const Changes& changes, const Advice& advice) {
+  const Findings& present = *changes.present;
+  const std::string partial = advice.is_partial ? "Interrupted: this is what is known so far." : "";
+  if (is_overloaded(present)) return sentences({partial, overload_answer(system, changes, advice)});
+  std::string verdict = verdict_words(system, changes);
+  if (advice.is_partial && !meets_target(system, *changes.advised))
+    verdict = changes.advised == &present ? "" : change_words(system, present, *changes.advised);
+  const bool stays_leader = system.shape == Workload::leader && changes.watching != nullptr;
+  return sentences(
+      {partial, load_words(system, present), diagnosis(system, present), failover_words(present), skipped_ticks(system),
+       objection(system, present), verdict, renewal_only_words(changes),
+       stays_leader ? "Make the leader exit when it loses the lock (--watch), or the split brain never ends." : "",
+       comparison_words(system, changes, advice), safety_words(system, *changes.advised), caveats(system, changes)});
+}
+
+std::vector<AdviceStep> steps_for(const JobSystem& system, const Changes& changes, const Advice& advice) {
+  const Findings& present = *changes.present;
+  const Findings* advised =
+      is_overloaded(present) || !recovers_in_time(system, *changes.advised) ? nullptr : changes.advised;
+  if (advice.is_partial && !meets_target(system, *changes.advised)) advised = nullptr;
+  std::vector<AdviceStep> steps = {
+      {"keep", fmt::format("Keep it: {}; {}.", per_month(present.doubled), blocking_words(system, present)),
+       advised == &present}};
+  const auto add = [&](const char* kind, const Findings* found) {
+    if (found != nullptr) steps.push_back({kind, change_words(system, present, *found), found == advised});
+  };
+  add("setting", changes.setting);
+  if (changes.renewal == nullptr || changes.renewal->option.ttl != present.option.ttl)
+    add("renew", changes.renewal_only);
+  add("renew", changes.renewal);
+  const Findings& own = changes.own != nullptr ? *changes.own : *changes.advised;
+  if (changes.watching != nullptr && is_clearly_less(changes.watching->harmed, own.harmed))
+    steps.push_back({"watch", watch_step(own, *changes.watching)});
+  steps.push_back({"fence", fence_step(system, own)});
+  if (advice.atomic)
+    steps.push_back({"atomic",
+                     atomic_words(system, *advice.atomic) +
+                         " Price: the check and the update must fit into one operation. A "
+                         "database row is slower: each update waits for the previous commit.",
+                     is_overloaded(present)});
+  add("other_lock", changes.other_lock);
+  if (const std::string text = comparison_words(system, changes, advice);
+      changes.other_lock == nullptr && !text.empty())
+    steps.push_back({"other_lock", text});
+  return steps;
+}
+
+}  // namespace lockstep::choose

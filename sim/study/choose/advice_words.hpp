@@ -1,0 +1,20 @@
+// The sentences of the advice: the answer, and each kind of change with its price.
+#pragma once
+
+#include "sim/study/choose/advice.hpp"
+#include "sim/study/choose/changes.hpp"
+
+namespace lockstep::choose {
+
+/// Needs, as steps_for(): `searched`, `is_partial` and `atomic` of the advice.
+std::string answer_for(const JobSystem& system, const Changes& changes, const Advice& advice);
+std::vector<AdviceStep> steps_for(const JobSystem& system, const Changes& changes, const Advice& advice);
+
+/// The main cause of its duplicates, as a clause.
+std::string cause_words(const JobSystem& system, const Findings& found);
+/// Which guessed input its number mostly rests on, and what to measure; empty: none.
+std::string guess_words(const JobSystem& system, const Findings& found, std::string_view subject);
+/// "31 s", "never".
+std::string recovery_words(const Findings& found);
+
+}  // namespace lockstep::choose
