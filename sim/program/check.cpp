@@ -14,9 +14,8 @@ namespace {
 constexpr const char* check_examples =
     "Examples:\n"
     "  lockstep check my-scenario.json\n"
-    "  lockstep check scenarios/\n"
-    "\n"
-    "Exit status: 0 all are sound, 2 at least one is not.";
+    "  lockstep check scenarios/\n\n"
+    "Exit status: 0 all are valid, 2 at least one is not.";
 
 int check_command(const std::vector<std::string>& paths, const CommandContext& context) {
   const Console& console = context.console;

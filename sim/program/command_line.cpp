@@ -13,22 +13,21 @@ namespace lockstep {
 namespace {
 
 constexpr const char* about =
-    "Lockstep: a deterministic laboratory for distributed locks.\n"
-    "Runs lock stories against simulated servers, networks and clocks, and says what broke.";
+    "Lockstep: a deterministic simulator of distributed locks.\n"
+    "Runs scenarios against simulated servers, networks and clocks, and reports violations.";
 
 constexpr const char* program_examples =
     "Examples:\n"
     "  lockstep choose --ttl 30s --takes 2s..40s               which lock for jobs of 2 to 40 s?\n"
     "  lockstep run                                            the whole catalogue, as a table\n"
-    "  lockstep run redlock-pause-after-check                  one story, told in full\n"
-    "  lockstep export redlock-pause-after-check --out p.svg   the same as a picture\n"
-    "  lockstep sweep gc-pauses --vary /algorithm/ttl=5s,30s   how often it breaks, with intervals\n"
-    "  lockstep compare gc-pauses --with /algorithm/ttl=30s    what a change would change\n"
-    "  lockstep check my-scenario.json                         is this file sound?\n"
-    "  lockstep list algorithms                                which locks there are\n"
-    "\n"
+    "  lockstep run redlock-pause-after-check                  the full report of one scenario\n"
+    "  lockstep export redlock-pause-after-check --out p.svg   its timeline\n"
+    "  lockstep sweep gc-pauses --vary /algorithm/ttl=5s,30s   violation rates, with intervals\n"
+    "  lockstep compare gc-pauses --with /algorithm/ttl=30s    the effect of a change\n"
+    "  lockstep check my-scenario.json                         validate a file\n"
+    "  lockstep list algorithms                                the available locks\n\n"
     "Exit status: 0 all as expected, 1 an expectation failed, 2 bad input or usage,\n"
-    "3 a defect of the simulator, 130 interrupted.\n"
+    "3 internal error, 130 interrupted.\n"
     "`./lockstep test`, in the source folder, builds and runs the tests.";
 
 struct Commands {
@@ -104,7 +103,7 @@ int run_command_line(const std::vector<std::string>& arguments, const CommandCon
     if (const std::optional<std::string> meant = suggest(*word, commands.names())) {
       console.err << "; did you mean \"" << *meant << "\"?\n";
     } else {
-      console.err << "; there are: " << list_of(commands.names()) << "\n";
+      console.err << "; expected one of: " << list_of(commands.names()) << "\n";
     }
     return bad_input;
   }

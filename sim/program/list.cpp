@@ -21,8 +21,9 @@ namespace {
 constexpr const char* list_examples =
     "Examples:\n"
     "  lockstep list                     everything\n"
-    "  lockstep list algorithms          the locks, and which options each takes\n"
-    "  lockstep list scenarios           the stories by topic, in an order to learn by\n"
+    "  lockstep list algorithms          the locks, with versions and loss signals\n"
+    "  lockstep list algorithms --json   also the options of each lock\n"
+    "  lockstep list scenarios           the scenarios by topic, in learning order\n"
     "  lockstep list scenarios --json    the same for scripts";
 
 /// One thing there is. `more` are further fields for --json.
@@ -173,14 +174,14 @@ int list_command(const std::string& wanted, bool json, const CommandContext& con
   if (known) return as_expected;
   console.err << "lockstep list: " << quote(wanted) << " is not a list";
   const std::optional<std::string> meant = suggest(wanted, list_names());
-  console.err << (meant ? "; did you mean \"" + *meant + "\"?" : "; there are: " + list_of(list_names())) << "\n";
+  console.err << (meant ? "; did you mean \"" + *meant + "\"?" : "; expected one of: " + list_of(list_names())) << "\n";
   return bad_input;
 }
 
 }  // namespace
 
 Action add_list(CLI::App& app, const CommandContext& context) {
-  CLI::App* command = app.add_subcommand("list", "What there is: algorithms, faults, distributions, scenarios, checks");
+  CLI::App* command = app.add_subcommand("list", "List algorithms, faults, distributions, scenarios and checks");
   command->footer(list_examples);
   struct Options {
     std::string topic;

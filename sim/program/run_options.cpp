@@ -10,10 +10,10 @@ namespace lockstep {
 
 std::shared_ptr<RunOptionTexts> add_run_options(CLI::App& command) {
   auto texts = std::make_shared<RunOptionTexts>();
-  command.add_option("--seed", texts->seed, "Another seed than the scenario's own")->type_name("N");
+  command.add_option("--seed", texts->seed, "Random seed (default: the scenario's)")->type_name("N");
   command.add_option("--until", texts->until, "Stop after this much simulated time, such as 5s or 250ms")
       ->type_name("T");
-  command.add_option("--with", texts->with, "Change the scenario first, such as /algorithm/ttl=5s; may be repeated")
+  command.add_option("--with", texts->with, "Override a setting, such as /algorithm/ttl=5s; may be repeated")
       ->type_name("/POINTER=VALUE")
       ->allow_extra_args(false);
   return texts;

@@ -32,7 +32,7 @@ void listen_for_interrupts() {
 /// Wherever that happens, in a coroutine too, where an exception could go nowhere.
 [[noreturn]] void end_without_memory() {
   constexpr char sentence[] =
-      "lockstep: there is not enough memory for this: make the run shorter, or its clients fewer or slower\n";
+      "lockstep: not enough memory: shorten the run, or use fewer or slower clients\n";
   [[maybe_unused]] const auto written = write(STDERR_FILENO, sentence, sizeof sentence - 1);
   std::_Exit(lockstep::bad_input);
 }
@@ -61,7 +61,7 @@ int lockstep::run_program(int argc, char** argv, std::vector<AddCommand> command
                                                     .is_interrupted = [] { return interrupt_requested != 0; }});
   } catch (const std::exception& error) {
     std::cout.flush();
-    std::cerr << "lockstep: a defect of the simulator: " << error.what() << "\n";
+    std::cerr << "lockstep: internal error: " << error.what() << "\n";
   }
   std::cout.flush();
   if (status != lockstep::interrupted && !std::cout) {

@@ -48,11 +48,11 @@ std::string stories_with(const std::string& word, const std::string& program_fol
 
 std::string not_there(const std::string& path, const std::string& program_folder) {
   if (const std::string stories = stories_with(path, program_folder); !stories.empty())
-    return "which story about " + quote(path) + "?" + stories;
+    return "which scenario about " + quote(path) + "?" + stories;
   std::vector<std::string> names;
   for (const std::string& file : scenarios_below(catalogue_folder(program_folder)).files)
     names.push_back(stem_of(file));
-  std::string sentence = "there is no file, folder or catalogue story " + quote(path);
+  std::string sentence = "there is no file, folder or catalogue scenario " + quote(path);
   if (const std::optional<std::string> meant = suggest(stem_of(path), names))
     sentence += "; did you mean \"" + *meant + "\"?";
   return sentence;

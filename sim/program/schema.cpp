@@ -30,11 +30,10 @@ Action add_schema(CLI::App& app, const CommandContext& context) {
   command->footer(
       "Examples:\n"
       "  lockstep schema > scenarios/scenario.schema.json\n"
-      "  lockstep schema --reference docs/reference/scenario.md\n"
-      "\n"
-      "A scenario that names the file in \"$schema\" is completed and checked by most editors.");
+      "  lockstep schema --reference docs/reference/scenario.md\n\n"
+      "Most editors autocomplete and validate a scenario that names this file in \"$schema\".");
   auto page = std::make_shared<std::string>();
-  command->add_option("--reference", *page, "Write the tables of this page anew instead: docs/reference/scenario.md")
+  command->add_option("--reference", *page, "Instead, regenerate the tables in this page: docs/reference/scenario.md")
       ->type_name("FILE");
   return [context, page] {
     if (!page->empty()) return rewrite(*page, context);

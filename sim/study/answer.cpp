@@ -12,9 +12,9 @@ namespace lockstep {
 namespace {
 
 /// "anything broken" reads better in a sentence than the name of a row.
-std::string subject_words(std::size_t hit) { return hit == any_check ? "something broken" : hit_title(hit); }
+std::string subject_words(std::size_t hit) { return hit == any_check ? "violations" : hit_title(hit); }
 
-std::string certainty(const SweepPlan& plan) { return percent(plan.confidence) + " certainty"; }
+std::string certainty(const SweepPlan& plan) { return percent(plan.confidence) + " confidence"; }
 
 std::optional<Duration> common_length(const SweepReport& report) {
   const Duration first = length_of_run(report.points.front().scenario, report.plan.until);
@@ -53,9 +53,9 @@ std::string answer_to_claim(const SweepReport& report) {
                        count(Decision::yes), report.figures.size(), count(Decision::no), count(Decision::undecided));
   const PointFigures& point = report.figures.front();
   const std::string decided = point.decision == Decision::undecided ? "Undecided"
-                              : fmt::format("{}, with {} certainty", point.decision == Decision::yes ? "Yes" : "No",
+                              : fmt::format("{}, with {} confidence", point.decision == Decision::yes ? "Yes" : "No",
                                             percent(claim.confidence));
-  return fmt::format("{}? {}: it was so in {} of {} runs.", asked, decided, point.checks[plan.hit].runs, point.runs);
+  return fmt::format("{}? {}: observed in {} of {} runs.", asked, decided, point.checks[plan.hit].runs, point.runs);
 }
 
 /// "12 of 24 000 jobs were done twice, that is 1 in 2000 (1200 to 3900), or about 430 a month."
@@ -71,16 +71,16 @@ std::string answer_about_jobs(const SweepReport& report) {
   };
   std::string text;
   if (twice.violations == 0) {
-    text = fmt::format("None of {} jobs was done twice, so it happens to fewer than {} a month.", grouped(point.jobs),
+    text = fmt::format("None of {} jobs ran twice, which puts the rate below {} a month.", grouped(point.jobs),
                        monthly(twice.per_job->interval.high));
   } else {
-    text = fmt::format("{} of {} jobs were done twice: {}, or about {} a month ({} to {}).", grouped(twice.violations),
+    text = fmt::format("{} of {} jobs ran twice: {}, or about {} a month ({} to {}).", grouped(twice.violations),
                        grouped(point.jobs), odds(twice.per_job->value), monthly(twice.per_job->value),
                        monthly(twice.per_job->interval.low), monthly(twice.per_job->interval.high));
   }
-  if (never.violations > 0) text += fmt::format(" {} were not done.", grouped(never.violations));
+  if (never.violations > 0) text += fmt::format(" {} never ran.", grouped(never.violations));
   if (const CheckFigures& data = point.checks[data_check]; data.violations > 0)
-    text += fmt::format(" The data suffered in {} job{}.", grouped(data.violations), data.violations == 1 ? "" : "s");
+    text += fmt::format(" Data corrupted in {} job{}.", grouped(data.violations), data.violations == 1 ? "" : "s");
   return text;
 }
 
@@ -90,25 +90,25 @@ std::string answer_at_one(const SweepReport& report) {
   if (point.jobs > 0 && report.points.front().scenario.jobs && report.plan.hit == any_check) return answer_about_jobs(report);
   const CheckFigures& found = point.checks[subject];
   const std::optional<Duration> length = common_length(report);
-  if (point.runs == 0) return "There is no run yet.";
+  if (point.runs == 0) return "No run has finished yet.";
   if (found.runs == 0) {
     const std::string none = subject == any_check
-                                 ? fmt::format("Nothing broke in {}.", words_of_runs(point.runs, length))
+                                 ? fmt::format("No violation in {}.", words_of_runs(point.runs, length))
                                  : fmt::format("{} in none of {}.", capitalised(subject_words(subject)),
                                                words_of_runs(point.runs, length));
     if (point.all_alike) return none;
-    return fmt::format("{} With {}, it happens in fewer than {} such runs.", none, certainty(report.plan),
+    return fmt::format("{} With {}, the rate is below {} such runs.", none, certainty(report.plan),
                        odds(found.per_run->interval.high));
   }
   std::string text = fmt::format("{} in {}{}.", capitalised(subject_words(subject)),
                                  hits_among(found.runs, point.runs, length), how_often(report, found.per_run->value));
   const CheckFigures& two_at_once = point.checks[static_cast<std::size_t>(Check::mutual_exclusion)];
   if (subject == data_check && two_at_once.runs > 0)
-    text += fmt::format(" Two clients were inside at once in {}.",
+    text += fmt::format(" Mutual exclusion violated in {}.",
                         two_at_once.runs == point.runs ? "all of them" : fmt::format("{}", two_at_once.runs));
   if (subject == static_cast<std::size_t>(Check::mutual_exclusion) && !report.points.front().scenario.stores.empty() &&
       point.checks[data_check].runs == 0 && !report.unrecorded[data_check])
-    text += " The data never suffered.";
+    text += " The data stayed intact.";
   return text;
 }
 
@@ -123,12 +123,12 @@ std::string answer_about_jobs_over_points(const SweepReport& report) {
     if (twice(i).value > twice(most).value) most = i;
   }
   if (twice(most).value == 0)
-    return fmt::format("No job was done twice at any of {} settings.", report.figures.size());
+    return fmt::format("No job ran twice at any of {} settings.", report.figures.size());
   const std::string best = twice(least).value == 0 ? "none" : odds(twice(least).value);
   if (twice(least).interval.high >= twice(most).interval.low)
-    return fmt::format("Jobs are done twice about equally often at all settings: {} at most, {} at least. What differs may "
-                       "be chance.", odds(twice(most).value), best);
-  return fmt::format("Of the jobs, {} are done twice with {}, and {} with {}.", odds(twice(most).value),
+    return fmt::format("Jobs run twice about equally often at all settings: {} at most, {} at least. The difference "
+                       "may be chance.", odds(twice(most).value), best);
+  return fmt::format("Of the jobs, {} run twice with {}, and {} with {}.", odds(twice(most).value),
                      words_of_values(report.plan, report.points[most]), best,
                      words_of_values(report.plan, report.points[least]));
 }
@@ -151,12 +151,12 @@ std::string answer_over_points(const SweepReport& report) {
   const std::string words = capitalised(subject_words(subject));
   const std::string of_runs = length ? fmt::format("of the runs of {}", long_time(static_cast<double>(length->count())))
                                      : "of the runs";
-  if (fewest == 0) return "Some settings have no run yet.";
+  if (fewest == 0) return "Some settings have no finished run yet.";
   if (estimate(most).value == 0)
-    return fmt::format("{} at none of {} settings, in {} each.", subject == any_check ? "Something broke" : words,
+    return fmt::format("{} at none of {} settings, in {} each.", subject == any_check ? "Violations" : words,
                        report.figures.size(), words_of_runs(fewest, length));
   if (estimate(least).interval.high >= estimate(most).interval.low)
-    return fmt::format("{} about equally often at {} settings: in {} {}. What differs may be chance.", words,
+    return fmt::format("{} about equally often at {} settings: in {} {}. The difference may be chance.", words,
                        report.figures.size() == 2 ? "both" : fmt::format("all {}", report.figures.size()), percent(Interval{estimate(least).value, estimate(most).value}), of_runs);
   const auto at = [&](std::size_t i) { return words_of_values(report.plan, report.points[i]); };
   const std::string best = estimate(least).value == 0 ? fmt::format("in none of {}", report.figures[least].runs)
@@ -170,7 +170,7 @@ std::string found_at(const SweepReport& report, std::size_t question, std::size_
   const NumberQuestion& asked = report.points[point].questions[question];
   const NumberFigures& number = report.figures[point].numbers[question];
   if (number.share) return percent(number.share->value) + " of the runs";
-  if (!number.mean) return "no run at all";
+  if (!number.mean) return "no samples";
   const double mean = number.mean->value;
   return (asked.unit == MetricUnit::duration ? short_time(mean)
           : asked.unit == MetricUnit::share  ? percent(mean)
@@ -202,7 +202,7 @@ std::string answers_to_questions(const SweepReport& report) {
     };
     const bool is_clear = interval(least).high < interval(most).low;
     if (report.figures.size() > 1 && !is_clear)
-      text += fmt::format(" at most, and {}{} at least: what differs may be chance", asked.bound ? "in " : "",
+      text += fmt::format(" at most, and {}{} at least: the difference may be chance", asked.bound ? "in " : "",
                           found_at(report, i, least));
     if (report.figures.size() > 1 && is_clear)
       text += fmt::format(" with {}, and {}{} with {}", words_of_values(report.plan, report.points[most]),

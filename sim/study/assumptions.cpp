@@ -18,7 +18,7 @@ std::string words_of_lock(const Scenario& scenario) {
   const Algorithm* algorithm = find_algorithm(options.name);
   if (algorithm == nullptr) return options.name;
   std::string text = fmt::format("{} ({})", options.name, algorithm->summary);
-  if (algorithm->uses("ttl")) text += "; a lease of " + words_of(options.ttl);
+  if (algorithm->uses("ttl")) text += "; TTL " + words_of(options.ttl);
   if (options.extension) {
     text += ", renewed every " + words_of(options.extension->every);
   } else if (algorithm->uses("extension")) {
@@ -30,11 +30,11 @@ std::string words_of_lock(const Scenario& scenario) {
 
 std::string words_of_servers(const Scenario& scenario) {
   const Algorithm* algorithm = find_algorithm(scenario.algorithm.name);
-  std::string text = fmt::format("{}{} server{}; a message takes ", scenario.nodes.size(),
+  std::string text = fmt::format("{}{} server{}; one-way latency ", scenario.nodes.size(),
                                  algorithm == nullptr ? "" : " " + std::string(algorithm->service),
                                  scenario.nodes.size() == 1 ? "" : "s");
   text += usual_words(scenario.network.one_way_delay);
-  if (scenario.network.loss > 0) text += fmt::format(", {} are lost", percent(scenario.network.loss));
+  if (scenario.network.loss > 0) text += fmt::format(", packet loss {}", percent(scenario.network.loss));
   for (const StoreSpec& store : scenario.stores)
     text += scenario.is_node(store) ? "; the data is on " + store.name + " itself"
                                     : fmt::format("; the store {} {} fencing tokens", store.name,
@@ -50,7 +50,7 @@ std::string words_of_steps(const std::vector<Step>& steps) {
       if (word.kind == step.kind && kind.empty()) kind = word.name;
     if (!text.empty()) text += ", ";
     if (step.kind == StepKind::loop) {
-      text += (step.times ? fmt::format("{} times", *step.times) : "again and again") + " (" + words_of_steps(step.body) + ")";
+      text += (step.times ? fmt::format("loop x{}", *step.times) : "loop") + " (" + words_of_steps(step.body) + ")";
       continue;
     }
     text += kind;
@@ -88,11 +88,11 @@ std::string words_of_clients(const Scenario& scenario) {
 
 /// "20 a minute, on average; each takes 2 s to 40 s; a lock for each".
 std::string words_of_jobs(const JobsSpec& jobs) {
-  std::string text = fmt::format("one every {}{}, which takes {}; ", words_of(jobs.interval()),
+  std::string text = fmt::format("one every {}{}; duration {}; ", words_of(jobs.interval()),
                                  jobs.between ? " on average" : ", by each worker's own clock", usual_words(jobs.takes));
-  text += jobs.lock == JobLock::all ? "one lock for all" : "a lock for each";
-  text += jobs.if_refused == JobRefused::skip ? "; who is refused it leaves the job" : "; who is refused it waits";
-  if (jobs.polls) text += fmt::format("; another worker tries what is not done every {}", words_of(*jobs.polls));
+  text += jobs.lock == JobLock::all ? "one shared lock" : "one lock per job";
+  text += jobs.if_refused == JobRefused::skip ? "; a worker skips a locked job" : "; a worker waits for the lock";
+  if (jobs.polls) text += fmt::format("; another worker retries unfinished jobs every {}", words_of(*jobs.polls));
   return text;
 }
 
@@ -108,7 +108,7 @@ std::string usual_words(const Distribution& d) {
   if (d.kind() == Distribution::Family::uniform)
     return words_of(d.smallest()) + " to " + words_of(d.base() + Duration(static_cast<std::int64_t>(d.width()) - 1));
   if (d.kind() == Distribution::Family::exponential) return words_of(d.expected()) + " on average";
-  return fmt::format("usually {}, 1 in 100 over {}", words_of(d.quantile(0.5)), words_of(d.quantile(0.99)));
+  return fmt::format("p50 {} / p99 {}", words_of(d.quantile(0.5)), words_of(d.quantile(0.99)));
 }
 
 std::vector<SettingLine> assumptions_of(const Scenario& scenario) {

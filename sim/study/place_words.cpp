@@ -14,14 +14,14 @@ namespace {
 constexpr std::pair<std::string_view, std::string_view> known_places[] = {
     {"/algorithm", "lock"},
     {"/algorithm/name", "lock"},
-    {"/algorithm/ttl", "lease"},
-    {"/algorithm/extension/every", "renewed every"},
+    {"/algorithm/ttl", "TTL"},
+    {"/algorithm/extension/every", "renewal interval"},
     {"/algorithm/fencing", "fencing tokens"},
     {"/nodes/count", "servers"},
-    {"/duration", "length of a run"},
-    {"/network/loss", "messages lost"},
+    {"/duration", "run length"},
+    {"/network/loss", "packet loss"},
     {"/network/one_way_delay", "network delay"},
-    {"/storage/checks_fencing_token", "tokens checked by the store"},
+    {"/storage/checks_fencing_token", "fencing token check"},
 };
 
 std::vector<std::string> keys_in(const std::string& pointer) {
@@ -58,7 +58,7 @@ std::string words_of_fault(const Json& scenario, const std::string& number) {
   return "";
 }
 
-/// The last keys of a place: "how long, on average" for /for/exponential.
+/// The last keys of a place: "duration, mean" for /for/exponential.
 std::string words_of_keys(const std::vector<std::string>& steps, std::size_t first) {
   std::string text;
   for (std::size_t i = first; i < steps.size(); ++i) {
@@ -67,9 +67,9 @@ std::string words_of_keys(const std::vector<std::string>& steps, std::size_t fir
     if (is_family(word)) {
       // Which distribution it is says the scenario; its parameter says enough.
       if (!is_last || word != "exponential") continue;
-      word = "on average";
+      word = "mean";
     } else if (word == "for") {
-      word = "how long";
+      word = "duration";
     } else if (word == "rate" || word == "every") {
       word = "how often";
     }

@@ -69,7 +69,7 @@ std::vector<std::string> overridden(const SweepPlan& plan) {
         problems.push_back(fmt::format("--vary {} is given twice\n", later));
       } else if (covers(later, earlier)) {
         problems.push_back(
-            fmt::format("--vary {} replaces all of what --vary {} has set; give it first\n", later, earlier));
+            fmt::format("--vary {} overwrites what --vary {} sets; give it first\n", later, earlier));
       }
     }
     for (const Change& change : plan.changes)
@@ -102,8 +102,8 @@ std::string hit_name(std::size_t hit) {
 }
 
 std::string hit_title(std::size_t hit) {
-  if (hit == any_check) return "any of these";
-  return hit == data_check ? "the data suffered" : std::string(title_of(static_cast<Check>(hit)));
+  if (hit == any_check) return "any violation";
+  return hit == data_check ? "data corrupted" : std::string(title_of(static_cast<Check>(hit)));
 }
 
 std::optional<std::size_t> hit_named(std::string_view name) {

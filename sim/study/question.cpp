@@ -17,7 +17,7 @@ ParsedNumberQuestion parse_question(const std::string& text, const Scenario& sce
   const std::optional<MetricUnit> unit = known_metric(metric, scenario);
   if (!unit) {
     const std::optional<std::string> meant = suggest(metric, metric_names(scenario));
-    return {std::nullopt, fmt::format("expected a number of a run, found {}{}", quote(metric),
+    return {std::nullopt, fmt::format("expected a metric, found {}{}", quote(metric),
                                       meant ? "; did you mean \"" + *meant + "\"?" : "")};
   }
   NumberQuestion question{.text = metric, .metric = metric, .unit = *unit, .bound = {}};

@@ -141,7 +141,7 @@ std::string add_powers(std::string_view part, Quantity from, Quantity to, const 
   if (!align(from, to) || from.digits <= 0 || to.digits <= 0) return wrong(part, "a range above zero, for a factor");
   double times = static_cast<double>(factor.digits);
   for (int i = 0; i < factor.decimals; ++i) times /= 10;
-  if (!(times > 1) && !(times > 0 && times < 1)) return wrong(part, "a factor above zero that is not one");
+  if (!(times > 1) && !(times > 0 && times < 1)) return wrong(part, "a positive factor other than 1");
   if ((times > 1) != (to.digits >= from.digits))
     return wrong(part, "a factor that leads from the first value to the last");
   // More digits, so that 1..10*1.5 has more than one decimal to round to; a nanosecond is not divided.
@@ -163,7 +163,7 @@ std::string add_powers(std::string_view part, Quantity from, Quantity to, const 
     if (times > 1 ? rounded > limit : rounded < limit) break;
     Quantity value = from;
     value.digits = static_cast<std::int64_t>(rounded);
-    if (value.digits == last) return wrong(part, "a factor that makes a difference");
+    if (value.digits == last) return wrong(part, "a factor that changes the value");
     last = value.digits;
     if (values.size() == values_max) return wrong(part, fmt::format("at most {} values", values_max));
     values.push_back(json_of(value));
@@ -219,7 +219,7 @@ std::string label_of(const Json& value) {
 ValueList parse_values(std::string_view text) {
   ValueList list;
   const auto parts = split(text);
-  if (!parts) return {.values = {}, .error = wrong(text, "brackets and quotes that match")};
+  if (!parts) return {.values = {}, .error = wrong(text, "balanced brackets and quotes")};
   for (const std::string_view part : *parts) {
     if (part.empty()) return {.values = {}, .error = wrong(text, "values separated by commas")};
     const bool is_json = part.front() == '{' || part.front() == '[' || part.front() == '"';

@@ -88,7 +88,7 @@ std::optional<Problem> make_change(const Change& change, Json& json) {
       const auto index = index_of(step);
       if (!index || *index >= at->size())
         return Problem{change.pointer, fmt::format("{} to have an element {}", here, step),
-                       at->empty()       ? "none in it"
+                       at->empty()       ? "an empty array"
                        : at->size() == 1 ? "only element 0"
                                          : fmt::format("elements 0 to {}", at->size() - 1),
                        ""};

@@ -85,10 +85,10 @@ void failover(std::vector<Answer>& answers) {
     }
     const std::string cut = R"({"every":)" + exponential(up_for) + R"(,"for":)" + exponential(down_for) +
                             R"(,"partition":[["m"],["r"]],"one_way":true})";
-    add("cut off every 4 s on average for " + text(down_for) + " s, power fails after a mean of 1 s",
+    add("partitioned every 4 s on average for " + text(down_for) + " s, power fails after a mean of 1 s",
         {"/faults/1=" + cut}, p);
   }
-  add("a link that loses nothing, power fails at once", {"/faults/0/after=0s", "/faults/1/loss=0"}, 0);
+  add("no packet loss, power fails immediately", {"/faults/0/after=0s", "/faults/1/loss=0"}, 0);
   add("half of the segments lost, WAIT for the replica before the grant",
       {R"(/algorithm/wait={"replicas":1,"timeout":"1s"})", "/algorithm/node_timeout=2s"}, 0);
 }

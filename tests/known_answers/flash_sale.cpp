@@ -82,7 +82,7 @@ void constant_work(std::vector<Answer>& answers) {
         changes.emplace_back(change);
       answers.push_back({.section = "Flash sale",
                          .what = std::string(token ? "compare-and-delete" : "blind DEL") + ", work " +
-                                 text(work_time) + " s: time inside in 100 s (s)",
+                                 text(work_time) + " s: critical section time in 100 s (s)",
                          .file = "flash-sale",
                          .changes = changes,
                          .measure =
@@ -94,7 +94,7 @@ void constant_work(std::vector<Answer>& answers) {
       changes[2] = "/duration=" + ns(late);
       answers.push_back({.section = "Flash sale",
                          .what = std::string(token ? "compare-and-delete" : "blind DEL") + ", work " +
-                                 text(work_time) + " s: mean inside after 100 s",
+                                 text(work_time) + " s: mean holders after 100 s",
                          .file = "flash-sale",
                          .changes = changes,
                          .measure = concurrency,
@@ -102,7 +102,7 @@ void constant_work(std::vector<Answer>& answers) {
                          .within = token ? 1e-9 : overlap * half_tick / (late - length)});
       answers.push_back({.section = "Flash sale",
                          .what = std::string(token ? "compare-and-delete" : "blind DEL") + ", work " +
-                                 text(work_time) + " s: most inside at once",
+                                 text(work_time) + " s: maximum concurrent holders",
                          .file = "flash-sale",
                          .changes = changes,
                          .measure = number("holders_max"),
@@ -114,7 +114,7 @@ void constant_work(std::vector<Answer>& answers) {
 void random_work(std::vector<Answer>& answers) {
   const auto add = [&](const std::string& words, const std::string& distribution, double mean_inside, double share) {
     answers.push_back({.section = "Flash sale",
-                       .what = "compare-and-delete, " + words + ": mean inside",
+                       .what = "compare-and-delete, " + words + ": mean holders",
                        .file = "flash-sale",
                        .changes = work(distribution, "set-token"),
                        .measure = concurrency,
@@ -198,7 +198,7 @@ void growth(std::vector<Answer>& answers) {
     changes.push_back("/populations/buyer/count=" + std::to_string(line.crowd));
     changes.push_back(std::string("/duration=") + line.duration);
     answers.push_back({.section = "Flash sale",
-                       .what = std::string("blind DEL, work ") + line.words + " are inside (s)",
+                       .what = std::string("blind DEL, work ") + line.words + " hold the lock (s)",
                        .file = "flash-sale",
                        .changes = changes,
                        .measure = [many = line.many](const Run& run, const Scenario&) { return first_inside(many, run); },

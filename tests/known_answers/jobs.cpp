@@ -23,7 +23,7 @@ std::vector<Answer> jobs() {
   std::vector<Answer> answers;
   for (const Case& one : {Case{30, 1}, Case{30, 4}, Case{20, 1}}) {
     answers.push_back({.section = "Jobs longer than their lease",
-                       .what = "lease " + text(one.lease) + " s, another worker looks every " + text(one.polls) + " s",
+                       .what = "lease " + text(one.lease) + " s, another worker polls every " + text(one.polls) + " s",
                        .file = "jobs-and-lease",
                        .changes = {"/algorithm/ttl=" + ns(one.lease), "/jobs/polls=" + ns(one.polls)},
                        .measure = run_twice,

@@ -88,15 +88,15 @@ bool settle_document(const std::string& path, const std::vector<Table>& tables, 
     const std::size_t begin = document.find(mark), first = begin + mark.size();
     const std::size_t end = document.find("<!-- end -->", begin);
     if (begin == std::string::npos || end == std::string::npos) {
-      fmt::print(stderr, "{}: no place for the table of \"{}\"\n", path, table.name);
+      fmt::print(stderr, "{}: no marker for the table of \"{}\"\n", path, table.name);
       return false;
     }
     if (document.substr(first, end - first) == table.text) continue;
     same = false;
-    if (!write) fmt::print(stderr, "{}: the table of \"{}\" is out of step\n", path, table.name);
+    if (!write) fmt::print(stderr, "{}: the table of \"{}\" is out of date\n", path, table.name);
     document = document.substr(0, first) + table.text + document.substr(end);
   }
-  if (!write && !same) fmt::print(stderr, "known-answers --write makes the tables anew\n");
+  if (!write && !same) fmt::print(stderr, "known-answers --write regenerates the tables\n");
   if (write) std::ofstream(path, std::ios::binary) << document;
   return same || write;
 }

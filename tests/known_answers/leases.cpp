@@ -28,7 +28,7 @@ void watchdog_phase(std::vector<Answer>& answers) {
 void empty_restart(std::vector<Answer>& answers) {
   for (const double mean : {2.0, 6.0, 60.0}) {
     answers.push_back({.section = "Restart against TTL",
-                       .what = "node back without its memory after a mean of " + text(mean) + " s",
+                       .what = "node restarts empty after a mean of " + text(mean) + " s",
                        .file = "empty-restart",
                        .changes = {"/faults/1/for=" + exponential(mean)},
                        .measure = hit(Check::lease_overlap),

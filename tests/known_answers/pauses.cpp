@@ -26,7 +26,7 @@ void thresholds(std::vector<Answer>& answers) {
     }
   }
   answers.push_back({.section = "Threshold of a pause",
-                     .what = "the same, TTL 10 s, alice looks at her clock before she writes",
+                     .what = "the same, TTL 10 s, alice checks her clock before she writes",
                      .file = "paused-holder",
                      .changes = {"/clients/alice/on_expiry=check_before_write", "/faults/0/for=9.998001s"},
                      .measure = hit(Check::stale_write),
@@ -140,7 +140,7 @@ void first_write_race(std::vector<Answer>& answers) {
                        .runs = 30'000});
   }
   answers.push_back({.section = "Fencing's first-write race",
-                     .what = "nobody checks tokens",
+                     .what = "tokens not checked",
                      .file = "first-write-race",
                      .changes = {"/storage/checks_fencing_token=false"},
                      .measure = hit(Check::lost_update),

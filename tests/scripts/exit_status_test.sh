@@ -22,7 +22,7 @@ says out "calm.json: ok"
 says err "unsound.json: 1 problem"
 status 0 "$lockstep" check calm.json
 status 2 "$lockstep" run no-such-story.json
-says err "there is no file, folder or catalogue story"
+says err "there is no file, folder or catalogue scenario"
 mkdir -p empty
 status 2 "$lockstep" run empty
 says err "no scenario files"
@@ -67,7 +67,7 @@ if (ulimit -v 300000 && "$lockstep" run calm.json >out 2>&1); then
   # shellcheck disable=SC3045
   (ulimit -v 300000 && "$lockstep" run long.json >out 2>err) || found=$?
   [ "$found" -eq 2 ] || fail "expected exit status 2 without memory, found $found"
-  says err "there is not enough memory"
+  says err "lockstep: not enough memory"
 fi
 
 # A full disk is not a verdict.
@@ -79,8 +79,8 @@ fi
 
 # Who mends the lock of a story has done well, for people; to a machine its expectations count.
 status 0 "$lockstep" run overrun --with /algorithm/ttl=20s
-says out "You have mended it: nothing breaks any more."
+says out "You have fixed it: no violation remains."
 status 1 "$lockstep" run overrun --with /algorithm/ttl=20s --json
 status 2 "$lockstep" run redlock
-says err "which story about \"redlock\"?"
+says err "which scenario about \"redlock\"?"
 says err "redlock-calm"

@@ -29,7 +29,7 @@ if [ -x "$(dirname "$lockstep")/lockstep-viz" ]; then
     fail "slide.png is not 1920 by 1080"
 else
   status 2 "$lockstep" export calm.json --out slide.png
-  says err "--out picture.svg"
+  says err "--out timeline.svg"
 fi
 
 # An existing file is replaced, and what a link leads to rather than the link.

@@ -8,6 +8,6 @@ found=0
 timeout --foreground --preserve-status --signal=INT 1 "$lockstep" sweep calm.json --runs 100000000 --journal journal.jsonl >out 2>err || found=$?
 [ "$found" -eq 130 ] || fail "expected exit status 130, found $found"
 says out "Not complete: interrupted after"
-says out "How the lock worked"
+says out "Performance"
 says err "the same command goes on from there"
 [ "$(wc -l <journal.jsonl)" -ge 3 ] || fail "expected some batches in the journal"

@@ -31,15 +31,15 @@ sweep 500 --jobs 2 --out two.html --out two.csv --out two.jsonl >two.txt
 for kind in txt html csv jsonl; do
   cmp "one.$kind" "two.$kind" || fail "--jobs 2 differs from --jobs 1 in $kind"
 done
-says one.txt "two at once"
-says one.txt "Look at one of these runs"
+says one.txt "two holders"
+says one.txt "Replay a run with a violation"
 [ "$(wc -l <one.jsonl)" -eq 6 ] || fail "expected a line for each of the 6 points"
 [ $((($(wc -l <one.csv) - 1) % 6)) -eq 0 ] || fail "expected a title, and the same number of lines for each of the 6 points"
 says one.csv ",mutual_exclusion,"
 says one.csv ",data,"
 says one.html "<svg"
-says one.html "What was assumed"
-says one.html "How to repeat it"
+says one.html "Assumptions"
+says one.html "How to reproduce it"
 if grep -q 'src="http\|href="http\|<script' one.html; then fail "the report needs the network, or runs code"; fi
 
 # The command that the report gives shows such a run.
@@ -99,9 +99,9 @@ says err "line 2: damaged"
 
 # --- rules ---
 status 0 "$lockstep" sweep paused.json --decide "mutual_exclusion < 0.5 @ 99%"
-says out "Yes, with 99 % certainty"
+says out "Yes, with 99 % confidence"
 status 1 "$lockstep" sweep paused.json --decide "mutual_exclusion < 0.05 @ 99%"
-says out "No, with 99 % certainty"
+says out "No, with 99 % confidence"
 status 1 "$lockstep" sweep paused.json --decide "mutual_exclusion < 0.13" --runs 100
 says out "Undecided"
 status 0 "$lockstep" sweep paused.json --until-hits 10 --json
@@ -135,7 +135,7 @@ says err ".csv, .jsonl or .html"
 status 2 "$lockstep" sweep paused.json --decide "mutual_exclusio < 1%"
 says err 'did you mean "mutual_exclusion"?'
 status 2 "$lockstep" sweep paused.json --vary /algorithm/ttl=1s,2s --vary /algorithm=redlock,set-token
-says err "lockstep sweep: --vary /algorithm replaces all of what --vary /algorithm/ttl has set"
+says err "lockstep sweep: --vary /algorithm overwrites what --vary /algorithm/ttl sets"
 
 # What cannot be written is said before the work, and leaves nothing behind.
 status 2 "$lockstep" sweep paused.json --runs 1000000000 --out nowhere/report.html
@@ -157,7 +157,7 @@ cmp other.txt untouched.txt || fail "a file that is no journal was changed"
 
 # Nothing random.
 status 0 "$lockstep" sweep paused.json --with /faults/0/for=15s --runs 20
-says out "Nothing that matters is random here"
+says out "The outcome does not depend on the seed"
 
 # What cannot do what it seems to.
 status 0 "$lockstep" sweep paused.json --vary /bounds/starvation=50s,60s --runs 20
@@ -167,15 +167,15 @@ awk 'length > 80 && !/lockstep run/ { print; found = 1 } END { exit found }' one
 # --- compare ---
 status 0 "$lockstep" compare paused.json --with /algorithm/ttl=5s --runs 300 --jobs 1
 cp out compared.txt
-says out "more often with lease 5s"
+says out "more often with TTL 5s"
 says out "only B: ./lockstep run paused.json --with /algorithm/ttl=5s --seed"
 status 0 "$lockstep" compare paused.json --with /algorithm/ttl=5s --runs 300 --jobs 2
 cmp out compared.txt || fail "compare --jobs 2 differs from --jobs 1"
 status 0 "$lockstep" compare paused.json --with /bounds/starvation=50s --runs 64
-says out "Both sides did the same in every run"
-if grep -q "one run says it all" out; then fail "a share of the runs is never settled by one run"; fi
+says out "Both sides behaved identically in every run"
+if grep -q "one run is enough" out; then fail "a share of the runs is never settled by one run"; fi
 status 0 "$lockstep" compare paused.json --with /algorithm/ttl=5s --runs 64 --out compared.html
-says compared.html "<h1>The data suffered more often with lease 5s"
+says compared.html "<h1>Data corrupted more often with TTL 5s"
 if grep -q 'src="http\|href="http\|<script' compared.html; then fail "the page needs the network, or runs code"; fi
 status 2 "$lockstep" compare paused.json --with /algorithm/ttl=5s --out paused.json
 says err "a file that ends in .html"

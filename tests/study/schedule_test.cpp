@@ -149,7 +149,7 @@ TEST_CASE("a change that another one makes vain is refused", "[sweep][plan]") {
   };
   CHECK(problem({}, {"/algorithm/ttl=1s,2s", "/algorithm/ttl=3s"}) == "--vary /algorithm/ttl is given twice\n");
   CHECK_THAT(problem({}, {"/algorithm/ttl=1s,2s", "/algorithm=redlock,set-token"}),
-             ContainsSubstring("--vary /algorithm replaces all of what --vary /algorithm/ttl has set; give it first"));
+             ContainsSubstring("--vary /algorithm overwrites what --vary /algorithm/ttl sets; give it first"));
   CHECK(problem({}, {"/algorithm=redlock,set-token", "/algorithm/ttl=1s,2s"}).empty());
   CHECK_THAT(problem({"/algorithm/ttl=1s"}, {"/algorithm=redlock,set-token"}),
              ContainsSubstring("--with /algorithm/ttl has no effect, because --vary /algorithm sets all of it"));

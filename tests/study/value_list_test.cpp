@@ -43,10 +43,10 @@ TEST_CASE("what is wrong with a range is said", "[sweep][vary]") {
   CHECK_THAT(read("1s..3/1s"), ContainsSubstring("expected"));
   CHECK_THAT(read("3s..1s/1s"), ContainsSubstring("a step that leads from the first value to the last"));
   CHECK_THAT(read("1s..3s/0s"), ContainsSubstring("a step that leads"));
-  CHECK_THAT(read("1s..3s*1"), ContainsSubstring("a factor above zero that is not one"));
+  CHECK_THAT(read("1s..3s*1"), ContainsSubstring("a positive factor other than 1"));
   CHECK_THAT(read("0..3*2"), ContainsSubstring("a range above zero"));
   CHECK_THAT(read("1s..9h/1ns"), ContainsSubstring("at most 10000 values"));
-  CHECK_THAT(read("{\"a\":1"), ContainsSubstring("brackets and quotes that match"));
+  CHECK_THAT(read("{\"a\":1"), ContainsSubstring("balanced brackets and quotes"));
   CHECK_THAT(read("{a}"), ContainsSubstring("expected JSON"));
   CHECK_THAT(read("1s,,2s"), ContainsSubstring("values separated by commas"));
   CHECK_THAT(parse_variation("/a=1,2,1").error, ContainsSubstring("expected each value once, found \"1\" again"));

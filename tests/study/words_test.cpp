@@ -63,10 +63,10 @@ TEST_CASE("times are told in the unit in which one thinks", "[sweep][words]") {
 
 TEST_CASE("places of a file have names", "[sweep][words]") {
   const Json story = Json::parse(paused_client);
-  CHECK(words_of_place("/algorithm/ttl", story) == "lease");
-  CHECK(words_of_place("/faults/0/for/exponential", story) == "stop alice: how long, on average");
+  CHECK(words_of_place("/algorithm/ttl", story) == "TTL");
+  CHECK(words_of_place("/faults/0/for/exponential", story) == "stop alice: duration, mean");
   const Json named = Json::parse(R"({"faults": [{"rate": "1/min", "stop": "alice", "for": "1s"}]})");
-  CHECK(words_of_place("/faults/0/for/lognormal/median", named) == "stop alice: how long, median");
+  CHECK(words_of_place("/faults/0/for/lognormal/median", named) == "stop alice: duration, median");
   CHECK(words_of_place("/populations/worker/count", story) == "number of worker");
   CHECK(words_of_setting("/algorithm/fencing", true, story) == "with fencing tokens");
 }
@@ -74,14 +74,14 @@ TEST_CASE("places of a file have names", "[sweep][words]") {
 TEST_CASE("the answer is a sentence about what matters most", "[sweep][words]") {
   const Swept often(plan_with(50, {"/faults/0/for=15s"}));
   CHECK(answer_of(*often.report) ==
-        "The data suffered in all 50 runs of 1 minute. Two clients were inside at once in all of them.");
-  CHECK(has(warnings_about(*often.report), "Nothing that matters is random here"));
+        "Data corrupted in all 50 runs of 1 minute. Mutual exclusion violated in all of them.");
+  CHECK(has(warnings_about(*often.report), "The outcome does not depend on the seed"));
 
   const Swept never(plan_with(50, {"/faults/0/for/exponential=10ms"}));
-  CHECK(has(answer_of(*never.report), "Nothing broke in 50 runs of 1 minute."));
+  CHECK(has(answer_of(*never.report), "No violation in 50 runs of 1 minute."));
 
   const Swept varied(plan_with(50, {}, {"/faults/0/for=1s,15s"}));
-  CHECK(has(answer_of(*varied.report), "The data suffered in 100 % of the runs of 1 minute with"));
+  CHECK(has(answer_of(*varied.report), "Data corrupted in 100 % of the runs of 1 minute with"));
   CHECK(has(answer_of(*varied.report), "in none of 50 with"));
 }
 
@@ -95,14 +95,14 @@ TEST_CASE("how often in operation is said of a world that goes on, and not of a 
 TEST_CASE("settings that cannot do what they seem to are named", "[sweep][words]") {
   const Swept same(plan_with(20, {}, {"/bounds/starvation=50s,60s", "/algorithm/ttl=2s,10s"}));
   CHECK(has(warnings_about(*same.report), "\"bounds: starvation\" changes nothing"));
-  CHECK_FALSE(has(warnings_about(*same.report), "\"lease\" changes nothing"));
+  CHECK_FALSE(has(warnings_about(*same.report), "\"TTL\" changes nothing"));
 
   SweepPlan crowd = plan_with(1);
   crowd.scenario.erase("clients");
   crowd.scenario["populations"] = Json::parse(R"({"worker": {"count": 5, "lock": "file", "hold": "1s"}})");
   crowd.scenario["faults"] = Json::parse(R"([{"every": "10s", "stop": "worker", "for": "1ms"}])");
   const std::vector<std::string> warnings = warnings_about(*Swept(crowd).report);
-  CHECK(has(warnings, "The lock is full"));
+  CHECK(has(warnings, "The lock is saturated"));
   CHECK(has(warnings, "shared by 5 processes"));
 }
 

@@ -21,11 +21,10 @@ namespace {
 constexpr const char* compare_examples =
     "Examples:\n"
     "  lockstep compare with-lease.json with-fencing.json\n"
-    "  lockstep compare gc-pauses --with /algorithm/ttl=30s                            as it is, and changed\n"
+    "  lockstep compare gc-pauses --with /algorithm/ttl=30s                            before and after\n"
     "  lockstep compare gc-pauses --with /algorithm/ttl=5s --with /algorithm/ttl=30s   two changes\n"
     "  lockstep compare gc-pauses --with '/algorithm/fencing=true; /storage/checks_fencing_token=true'\n"
-    "                                                                                  several changes on one side\n"
-    "\n"
+    "                                                                                  several changes on one side\n\n"
     "Exit status: 0 done, whatever the difference, 2 bad input, 130 interrupted.";
 
 struct CompareOptions {
@@ -53,9 +52,9 @@ std::optional<CompareRequest> read_request(const CompareOptions& options, const 
   if (options.paths.size() > 2) return refuse("expected one or two scenarios, found more");
   if (options.paths.size() == 1 && options.with.empty())
     return refuse("with one scenario, say what to change: --with /algorithm/ttl=5s");
-  if (options.with.size() > 2) return refuse("--with is given once for each side; separate several changes by ';'");
+  if (options.with.size() > 2) return refuse("give --with at most once per side; separate several changes with ';'");
   if (options.paths.size() == 2 && options.with.size() == 1)
-    return refuse("with two scenarios, --with is given twice or not at all, once for each side");
+    return refuse("with two scenarios, give --with once per side or not at all");
   for (std::size_t i = 0; i < options.with.size(); ++i) {
     // A single change is that of the second side.
     ComparedSide& side = comparison.sides[options.with.size() == 1 ? 1 : i];
@@ -82,7 +81,7 @@ std::optional<CompareRequest> read_request(const CompareOptions& options, const 
   if (!options.confidence.empty()) {
     const std::optional<double> share = parse_share(options.confidence);
     if (!share || *share < 0.5 || *share >= 1)
-      return refuse("--confidence: expected a share from 50% to below 100%, found " + quote(options.confidence));
+      return refuse("--confidence: expected a level from 50% to below 100%, found " + quote(options.confidence));
     comparison.confidence = *share;
   }
 
@@ -165,7 +164,8 @@ int compare_command(const CompareOptions& options, const CommandContext& context
 }  // namespace
 
 Action add_compare(CLI::App& app, const CommandContext& context) {
-  CLI::App* command = app.add_subcommand("compare", "Two scenarios, or one and a change of it, with the same seeds");
+  CLI::App* command = app.add_subcommand("compare", "Compare two scenarios, or one before and after a change, on "
+                                                    "the same seeds");
   command->footer(compare_examples);
   auto options = std::make_shared<CompareOptions>();
   command->add_option("A B", options->paths, "One or two scenario files, or names from the catalogue")
@@ -173,16 +173,16 @@ Action add_compare(CLI::App& app, const CommandContext& context) {
       ->type_name("");
   command
       ->add_option("--with", options->with,
-                   "A side's changes, separated by ';'; given once it is B's, given twice A's and B's")
+                   "One side's changes, separated by ';'; given once, for B; given twice, for A and B")
       ->type_name("/POINTER=VALUE")
       ->allow_extra_args(false);
   command->add_option("--runs", options->runs, "Pairs of runs (default: 1000)")->type_name("N");
-  command->add_option("--seed", options->seed, "Another seed than that of A")->type_name("N");
+  command->add_option("--seed", options->seed, "Random seed (default: A's)")->type_name("N");
   command->add_option("--until", options->until, "Stop each run after this much simulated time")->type_name("T");
-  command->add_option("--jobs", options->jobs, "How many runs at once (default: one per core)")->type_name("N");
-  command->add_option("--confidence", options->confidence, "Of the intervals (default: 95%)")->type_name("C");
-  command->add_option("--out", options->out, "Also write a page for a browser there")->type_name("FILE.html");
-  command->add_flag("--json", options->json, "One JSON object instead of the page");
+  command->add_option("--jobs", options->jobs, "Number of parallel runs (default: one per core)")->type_name("N");
+  command->add_option("--confidence", options->confidence, "Confidence level of the intervals (default: 95%)")->type_name("C");
+  command->add_option("--out", options->out, "Also write an HTML report to this file")->type_name("FILE.html");
+  command->add_flag("--json", options->json, "Print one JSON object instead of the report");
   return [options, context] { return compare_command(*options, context); };
 }
 

@@ -18,21 +18,20 @@ namespace {
 
 constexpr const char* export_examples =
     "Formats:\n"
-    "  svg       a picture: who believed what, when; the same as png\n"
-    "  html      a page that needs nothing else: picture, story, verdicts\n"
+    "  svg       the timeline of the run; also available as png\n"
+    "  html      a self-contained page: timeline, narrative, verdicts\n"
     "  mermaid   a short sequence diagram that Markdown viewers draw (.mmd)\n"
-    "  text      a line per fact, to read\n"
-    "  jsonl     a JSON object per fact, with all its fields\n"
+    "  text      one readable line per event\n"
+    "  jsonl     one JSON object per event, with all its fields\n"
     "  csv       the same as a table\n"
     "  perfetto  Chrome trace JSON, for https://ui.perfetto.dev\n"
-    "  dot       the happens-before graph, for Graphviz\n"
-    "\n"
+    "  dot       the happens-before graph, for Graphviz\n\n"
     "Examples:\n"
-    "  lockstep export fencing                               a picture, fencing.svg\n"
-    "  lockstep export fencing --for slide --out slide.png   large letters, 16:9, what matters\n"
+    "  lockstep export fencing                               the timeline, fencing.svg\n"
+    "  lockstep export fencing --for slide --out slide.png   large type, 16:9, key events only\n"
     "  lockstep export fencing --for handout                 A4, black on white\n"
     "  lockstep export fencing --format text | less\n"
-    "  lockstep export story.json --format perfetto --out story.json.trace --until 5s";
+    "  lockstep export scenario.json --format perfetto --out scenario.json.trace --until 5s";
 
 struct ExportOptions {
   std::string path;
@@ -62,15 +61,15 @@ Wanted wanted_by(const ExportOptions& options) {
     if (!format) {
       const std::optional<std::string> meant = suggest(options.format, format_names());
       wanted.error = "--format: " + quote(options.format) + " is not a format" +
-                     (meant ? "; did you mean \"" + *meant + "\"?" : "; there are: " + list_of(format_names()));
+                     (meant ? "; did you mean \"" + *meant + "\"?" : "; expected one of: " + list_of(format_names()));
       return wanted;
     }
     wanted.format = *format;
   } else if (!options.out.empty()) {
     const std::optional<ExportFormat> format = format_for_file(options.out);
     if (!format) {
-      wanted.error = "--out: the ending of " + quote(options.out) +
-                     " names no format; --format takes one of: " + list_of(format_names());
+      wanted.error = "--out: the extension of " + quote(options.out) +
+                     " is not a known format; --format takes one of: " + list_of(format_names());
       return wanted;
     }
     wanted.format = *format;
@@ -83,7 +82,7 @@ Wanted wanted_by(const ExportOptions& options) {
   if (!occasion)
     wanted.error = "--for: expected one of " + list_of(occasions) + ", found " + quote(options.occasion);
   else if (!is_picture)
-    wanted.error = "--for is about pictures: svg, png and html; found the format " + std::string(name_of(wanted.format));
+    wanted.error = "--for applies only to svg, png and html; found the format " + std::string(name_of(wanted.format));
   else
     wanted.occasion = *occasion;
   return wanted;
@@ -116,7 +115,7 @@ int export_command(const ExportOptions& options, const CommandContext& context) 
   if (!options.out.empty() && is_same_file(options.out, scenario->file))
     return refuse(console, "export", "--out would overwrite the scenario " + quote(options.out));
   if (wanted.format == ExportFormat::png && !context.draw_png)
-    return become_viewer(context, "export", arguments_of(options), "--out picture.svg, the same picture");
+    return become_viewer(context, "export", arguments_of(options), "--out timeline.svg writes the same timeline as SVG");
 
   set_replay_hint(
       fmt::format("./lockstep run {} --seed {}", scenario->file, parsed.options.seed.value_or(scenario->seed)));
@@ -137,7 +136,7 @@ int export_command(const ExportOptions& options, const CommandContext& context) 
   // Who asks for nothing in particular gets a picture to look at.
   const std::string file = scenario->name + (options.occasion.empty() ? "" : "-" + options.occasion) + ".svg";
   if (const std::optional<std::string> failed = write_file(file, content)) return refuse(console, "export", *failed);
-  console.out << "The run as a picture: " << file << " (any browser shows it). Other formats: --out " << scenario->name
+  console.out << "Wrote the timeline to " << file << " (open it in a browser). Other formats: --out " << scenario->name
               << ".png, .html, .mmd, ...\n";
   return as_expected;
 }
@@ -145,16 +144,17 @@ int export_command(const ExportOptions& options, const CommandContext& context) 
 }  // namespace
 
 Action add_export(CLI::App& app, const CommandContext& context) {
-  CLI::App* command = app.add_subcommand("export", "Run one scenario and draw or write down what happened: a picture, a page, a diagram, the trace");
+  CLI::App* command = app.add_subcommand("export", "Run one scenario and export its timeline, HTML report, sequence diagram or trace");
   command->footer(export_examples);
   auto options = std::make_shared<ExportOptions>();
   command->add_option("FILE", options->path, "A scenario file, or a name from the catalogue")
       ->required()
       ->type_name("");
-  command->add_option("--format", options->format, "One of the formats below, to standard output without --out (default: by the ending of --out)")
+  command->add_option("--format", options->format, "One of the formats below; without --out it goes to standard "
+                                                   "output (default: from the extension of --out)")
       ->type_name("F");
-  command->add_option("--out", options->out, "Write there instead of standard output")->type_name("OUT");
-  command->add_option("--for", options->occasion, "What a picture is for: page, slide or handout")->type_name("WHAT");
+  command->add_option("--out", options->out, "Write to this file instead of standard output")->type_name("OUT");
+  command->add_option("--for", options->occasion, "Layout of the timeline: page, slide or handout")->type_name("WHAT");
   options->run = add_run_options(*command);
   return [options, context] { return export_command(*options, context); };
 }

@@ -21,9 +21,9 @@ namespace {
 constexpr const char* matrix_examples =
     "Examples:\n"
     "  lockstep matrix                                   every lock, every fault\n"
-    "  lockstep matrix set-token redlock --fenced        two of them, with a store that looks at fencing tokens\n"
-    "  lockstep matrix --show set-token/holder-pause     the run behind a cell, told in full\n"
-    "  lockstep matrix --show redlock/failover --save story.json";
+    "  lockstep matrix set-token redlock --fenced        two of them, with a store that checks fencing tokens\n"
+    "  lockstep matrix --show set-token/holder-pause     the full report of one cell\n"
+    "  lockstep matrix --show set-token/failover --save scenario.json";
 
 struct Options {
   std::vector<std::string> locks;
@@ -53,14 +53,14 @@ int show(const Options& options, const Console& console) {
     return refuse(console, "matrix", fmt::format("--show: expected LOCK/FAULT, with one of the faults {}; found \"{}\"",
                                                  fmt::join(names, ", "), options.show));
   std::optional<Scenario> story = matrix::story_of(*lock, trouble->trouble, options.fenced, options.watches);
-  if (!story) return refuse(console, "matrix", fmt::format("--show: {} has no other server that could take over", lock->name));
+  if (!story) return refuse(console, "matrix", fmt::format("--show: {} has no replica to fail over to", lock->name));
   if (!options.save.empty()) {
     if (const auto failed = write_file(options.save, file_text(to_json(*story)))) return refuse(console, "matrix", *failed);
     story->file = options.save;
   }
   console.out << full_report(console, summarise(*story, run(*story)), {});
   if (options.save.empty())
-    console.out << "To change it, or to draw it: add --save story.json, then ./lockstep export story.json --out story.svg\n";
+    console.out << "To edit or draw it: add --save scenario.json, then ./lockstep export scenario.json --out timeline.svg\n";
   return as_expected;
 }
 
@@ -89,14 +89,13 @@ int matrix_command(const Options& options, const CommandContext& context) {
   }
   console.out << matrix::table_text(*cells, options.markdown);
   if (options.markdown) return as_expected;
-  console.out << "\n"
-                 "-       nothing broke\n"
-                 "stuck   nobody gets the lock any more\n"
-                 "other   a client removed or prolonged another's lock\n"
-                 "two     two are inside who exclude each other\n"
-                 "DATA    and an update is lost, or a late one accepted\n"
-                 "        (empty: a single server has no other one that could take over)\n"
-                 "*       something breaks without any fault: see LOCK/calm\n\n";
+  console.out << "\n-       no violation\n"
+                 "stuck   no client can acquire the lock any more\n"
+                 "other   foreign release: a client deleted or renewed another's lock\n"
+                 "two     two holders: mutual exclusion violated\n"
+                 "DATA    data corrupted: a lost update or stale write\n"
+                 "        (empty: there is no replica to fail over to)\n"
+                 "*       a violation even without a fault: see LOCK/calm\n\n";
   for (const matrix::TroubleWords& row : matrix::troubles()) console.out << fmt::format("{:<14} {}\n", row.name, row.text);
   console.out << (options.watches
                       ? "\nAssumed: the holder watches its lock's loss signal, if there is one, and abandons its work when\n"
@@ -112,16 +111,16 @@ int matrix_command(const Options& options, const CommandContext& context) {
 }  // namespace
 
 Action add_matrix(CLI::App& app, const CommandContext& context) {
-  CLI::App* command = app.add_subcommand("matrix", "Which lock breaks under which fault? Runs every pair");
+  CLI::App* command = app.add_subcommand("matrix", "Run every lock against every fault, and tabulate the violations");
   command->footer(matrix_examples);
   auto options = std::make_shared<Options>();
   command->add_option("LOCK", options->locks, "Only these locks")->type_name("");
-  command->add_flag("--fenced", options->fenced, "With a store that refuses old fencing tokens, where the lock has some");
+  command->add_flag("--fenced", options->fenced, "The store checks fencing tokens, for locks that issue them");
   command->add_flag("--watch", options->watches, "The holder watches its lock's loss signal, and abandons its work");
-  command->add_option("--show", options->show, "Tell the run behind a cell")->type_name("LOCK/FAULT");
-  command->add_option("--save", options->save, "With --show: write its story there")->type_name("FILE.json");
-  command->add_flag("--markdown", options->markdown, "The table alone, for docs/which-lock-breaks.md");
-  command->add_option("--threads", options->jobs, "How many runs at once (default: one per core)")->type_name("N");
+  command->add_option("--show", options->show, "Print the full report of one cell")->type_name("LOCK/FAULT");
+  command->add_option("--save", options->save, "With --show: save the cell's scenario to this file")->type_name("FILE.json");
+  command->add_flag("--markdown", options->markdown, "Print only the table, as Markdown");
+  command->add_option("--threads", options->jobs, "Number of parallel runs (default: one per core)")->type_name("N");
   return [options, context] { return matrix_command(*options, context); };
 }
 

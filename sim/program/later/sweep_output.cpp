@@ -58,12 +58,12 @@ std::vector<RunPicture> pictures_of(const SweepReport& report) {
 
 std::shared_ptr<SweepOutput> add_sweep_output(CLI::App& command) {
   auto output = std::make_shared<SweepOutput>();
-  command.add_option("--out", output->files, "Also write the report there: .csv, .jsonl or .html; may be repeated")
+  command.add_option("--out", output->files, "Also write the report to this file: .csv, .jsonl or .html; may be repeated")
       ->type_name("FILE")
       ->allow_extra_args(false);
   CLI::Option* json =
-      command.add_flag("--json", output->json, "One JSON object per point and line instead of the page");
-  command.add_flag("--quiet", output->quiet, "Print nothing but what is wrong")->excludes(json);
+      command.add_flag("--json", output->json, "Print one JSON line per point instead of the report");
+  command.add_flag("--quiet", output->quiet, "Print only problems")->excludes(json);
   return output;
 }
 

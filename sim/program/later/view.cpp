@@ -42,7 +42,7 @@ int view_command(const std::string& path, const CommandContext& context) {
     if (!found.problems.empty()) return bad_input;
     arguments.push_back(found.files.front());
   }
-  return become_viewer(context, "view", std::move(arguments), "lockstep export FILE --out picture.svg");
+  return become_viewer(context, "view", std::move(arguments), "lockstep export FILE --out timeline.svg");
 }
 
 }  // namespace

@@ -19,15 +19,16 @@ namespace lockstep::matrix {
 namespace {
 
 constexpr TroubleWords rows[] = {
-    {Trouble::none, "calm", "", "nothing goes wrong"},
-    {Trouble::holder_crash, "holder-crash", "crash", "the holder crashes, and does not come back"},
-    {Trouble::holder_pause, "holder-pause", "pause", "the holder is stopped for ten minutes"},
-    {Trouble::pause_before, "pause-before", "late grant", "the holder is stopped while the answer is on its way that gives it the lock"},
+    {Trouble::none, "calm", "", "no fault"},
+    {Trouble::holder_crash, "holder-crash", "crash", "the holder crashes and does not restart"},
+    {Trouble::holder_pause, "holder-pause", "pause", "the holder pauses for ten minutes"},
+    {Trouble::pause_before, "pause-before", "late grant", "the client pauses while its grant is in flight"},
     {Trouble::server_clock, "server-clock", "server clock", "the wall clock of a server jumps forward by an hour"},
     {Trouble::client_clock, "client-clock", "client clock", "the wall clock of another client is an hour ahead"},
-    {Trouble::server_restart, "server-restart", "re- start", "a server restarts, with what it has on its disk"},
-    {Trouble::failover, "failover", "fail- over", "the server with the lock is cut off from the others, and then dies"},
-    {Trouble::late_release, "late-release", "late release", "what the holder sends to release the lock arrives ten minutes later"},
+    {Trouble::server_restart, "server-restart", "re- start", "a server restarts with only its persisted data"},
+    {Trouble::failover, "failover", "fail- over", "the server that has the lock is partitioned from the others, "
+                                                  "then crashes"},
+    {Trouble::late_release, "late-release", "late release", "the holder's release is delayed by ten minutes"},
 };
 
 const Setup* setup_for(const Algorithm& lock, Servers wanted) {
@@ -109,8 +110,8 @@ Json story_json(const Algorithm& lock, const Setup& setup, bool fenced) {
     if (!lock.excluded_by.empty()) client["algorithm"] = {{"name", lock.excluded_by}, {"ttl", "40s"}};
     return client;
   };
-  Json json = {{"title", fmt::format("{} in trouble", lock.name)},
-               {"question", "What breaks?"},
+  Json json = {{"title", fmt::format("Fault matrix: {}", lock.name)},
+               {"question", "Which checks are violated?"},
                {"seed", 1},
                {"duration", "30min"},
                {"network", {{"one_way_delay", "1ms"}}},
@@ -163,7 +164,7 @@ std::optional<Scenario> story_of(const Algorithm& lock, Trouble trouble, bool fe
     granting = granting_request(*read_scenario_json(json, "matrix.json", "").scenario, lock.majority);
   json["faults"] = faults_of(trouble, *setup, json, granting);
   ReadResult read = read_scenario_json(json, "matrix.json", "");
-  if (!read.scenario) throw std::logic_error(format_problems("a story of its own", read.problems));
+  if (!read.scenario) throw std::logic_error(format_problems("generated scenario", read.problems));
   return std::move(*read.scenario);
 }
 

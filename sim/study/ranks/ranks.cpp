@@ -100,7 +100,7 @@ class MpiRanks : public Ranks {
         deliver(task->second, std::move(*batch), message.value("seconds", 0.0));
         tasks_.erase(task);
       } else if (!message.is_object() || message.value("points", "") != hash_) {
-        return fmt::format("rank {} has other points: do all machines have the same files of measured values?", rank);
+        return fmt::format("rank {} has different points: do all machines have the same measurement files?", rank);
       }
       idle_.push_back(rank);
     }

@@ -12,6 +12,7 @@
 #include "sim/study/assumptions.hpp"
 #include "sim/study/chart_text.hpp"
 #include "sim/study/place_words.hpp"
+#include "sim/study/plain_numbers.hpp"
 #include "sim/study/seeds.hpp"
 #include "sim/study/sweep/warnings.hpp"
 
@@ -48,18 +49,21 @@ std::string words_of_jobs(const Comparison& comparison) {
   const auto share = [](double number, double all) { return number == 0 || all == 0 ? "none" : odds(number / all); };
   const std::string a = share(twice.sum_a, jobs.sum_a), b = share(twice.sum_b, jobs.sum_b);
   const std::string here = words_of(comparison, comparison.sides[1]);
-  if (twice.sum_a + twice.sum_b == 0) return "No job was done twice on either side.";
+  if (twice.sum_a + twice.sum_b == 0) return "No job ran twice on either side.";
   if (twice.count < 2 || !is_clear(paired_difference(twice, comparison.confidence)))
-    return fmt::format("No clear difference in how many jobs are done twice: {} {}, and {} {}.", b, here, a,
+    return fmt::format("No clear difference in how many jobs run twice: {} {}, and {} {}.", b, here, a,
                        words_of(comparison, comparison.sides[0]));
-  return fmt::format("{} jobs are done twice {}: {} instead of {}.", twice.sum_b < twice.sum_a ? "Fewer" : "More", here, b, a);
+  return fmt::format("{} jobs run twice {}: {} instead of {}.", twice.sum_b < twice.sum_a ? "Fewer" : "More", here, b, a);
 }
 
 /// The means of both sides, in a unit.
 ComparedRow row_of(std::string_view what, const PairedNumbers& all, const Comparison& comparison, double unit,
                    std::string_view unit_name) {
   const Interval difference = paired_difference(all, comparison.confidence);
-  const auto mean = [&](double sum) { return fmt::format("{:.3g}{}", sum / all.count / unit, unit_name); };
+  const auto mean = [&](double sum) {
+    const double value = sum / all.count / unit;
+    return value < 999 ? fmt::format("{:.3g}{}", value, unit_name) : fmt::format("{:.0f}{}", value, unit_name);
+  };
   return {.what = std::string(what),
           .a = mean(all.sum_a),
           .b = mean(all.sum_b),
@@ -102,14 +106,14 @@ std::string words_of(const Comparison& comparison, const ComparedSide& side) {
   for (const Change& change : side.changes)
     text += (text.empty() ? "" : " and ") + words_of_setting(change.pointer, change.value, side.json);
   if (comparison.sides[0].file != comparison.sides[1].file) text = "in " + side.scenario.name + (text.empty() ? "" : " " + text);
-  return text.empty() ? "as it is" : plain(text);
+  return text.empty() ? "at baseline" : plain(text);
 }
 
 std::string answer_of(const Comparison& comparison) {
   const std::vector<std::size_t> seen = seen_checks(comparison);
-  if (comparison.pairing.all_alike) return "Both sides did the same in every run: what differs between them has no effect here.";
+  if (comparison.pairing.all_alike) return "Both sides behaved identically in every run: the difference has no effect here.";
   if (seen.empty())
-    return fmt::format("Nothing broke on either side, in {} each.",
+    return fmt::format("No violation on either side, in {} each.",
                        words_of_runs(comparison.pairs, length_of_run(comparison.sides[0].scenario, comparison.until)));
   if (comparison.pairing.jobs.sum_a > 0 && comparison.pairing.jobs.sum_b > 0)
     return words_of_jobs(comparison) +
@@ -134,9 +138,9 @@ std::vector<ComparedRow> rows_of(const Comparison& comparison) {
   }
   const Pairing& pairing = comparison.pairing;
   if (pairing.jobs.sum_a > 0 && pairing.jobs.count >= 2)
-    rows.push_back(row_of("jobs done twice in a run", pairing.done_twice, comparison, 1, ""));
-  if (pairing.wait_ns.count >= 2) rows.push_back(row_of("mean wait", pairing.wait_ns, comparison, 1e6, " ms"));
-  if (pairing.acquisitions.count >= 2) rows.push_back(row_of("grants in a run", pairing.acquisitions, comparison, 1, ""));
+    rows.push_back(row_of("duplicate jobs per run", pairing.done_twice, comparison, 1, ""));
+  if (pairing.wait_ns.count >= 2) rows.push_back(row_of("mean acquire latency", pairing.wait_ns, comparison, 1e6, " ms"));
+  if (pairing.acquisitions.count >= 2) rows.push_back(row_of("grants per run", pairing.acquisitions, comparison, 1, ""));
   return rows;
 }
 
@@ -183,12 +187,14 @@ std::string words_of_pairing(const Comparison& comparison) {
   const std::optional<double> gain = seen.empty() ? gain_by_pairing(comparison.pairing.wait_ns)
                                                   : gain_by_pairing(comparison.pairing.hits[seen.front()]);
   if (!gain || std::isinf(*gain) || (*gain > 0.95 && *gain < 1.05))
-    return "Both sides had the same seeds, so they met the same weather.";
+    return "Both sides used the same seeds (common random numbers).";
   if (*gain > 1)
-    return fmt::format("Both sides had the same seeds, and this pairing helped: separate runs would have taken {} times "
-                       "as many to be as sure.", fmt::format("{:.2g}", *gain));
-  return fmt::format("Both sides had the same seeds, and this pairing HURT, since they go against each other: separate "
-                     "runs would have taken {} times as many to be as sure.", fmt::format("{:.2g}", *gain));
+    return fmt::format("Both sides used the same seeds, and this pairing helped: independent seeds would need {} "
+                       "times as many runs for the same precision.",
+                       *gain < 10 ? fmt::format("{:.2g}", *gain) : two_digits(*gain));
+  return fmt::format("Both sides used the same seeds, and this pairing HURT, since they are negatively correlated: "
+                     "independent seeds would need {} times as many runs for the same precision.",
+                     fmt::format("{:.2g}", *gain));
 }
 
 std::string command_of(const Comparison& comparison) {
@@ -210,7 +216,7 @@ std::string comparison_page(const Console& console, const Comparison& comparison
   TextPage page(console, page_width_of(console));
   page.heading(plain(comparison.sides[0].scenario.title));
   page.paragraph(answer_of(comparison));
-  for (const std::string& warning : warnings_about(comparison)) page.hanging("Beware: ", warning);
+  for (const std::string& warning : warnings_about(comparison)) page.hanging("Warning: ", warning);
 
   page.heading("Side by side");
   for (const ComparedSide& side : comparison.sides) page.hanging(side.name + "  ", words_of(comparison, side));
@@ -219,18 +225,18 @@ std::string comparison_page(const Console& console, const Comparison& comparison
   for (const ComparedRow& row : rows_of(comparison)) rows.push_back({row.what, row.a, row.b, row.difference, row.verdict()});
   page.table({"", "A", "B", "B - A", "chance?"}, rows, 1);
 
-  page.heading("What was simulated");
+  page.heading("Assumptions");
   std::size_t width_of_names = 0;
   const std::vector<SettingLine> lines = assumptions_of(comparison);
   for (const SettingLine& line : lines) width_of_names = std::max(width_of_names, line.name.size() + 2);
   for (const SettingLine& line : lines) page.hanging(padded(line.name, width_of_names), line.text);
   page.hanging(padded("runs", width_of_names),
-               fmt::format("{} on each side. {} In brackets stands what {} certainty leaves possible.",
+               fmt::format("{} on each side. {} Brackets show {} confidence intervals.",
                            words_of_runs(comparison.pairs, length_of_run(comparison.sides[0].scenario, comparison.until)),
                            words_of_pairing(comparison), percent(comparison.confidence)));
 
   const std::vector<std::string> examples = examples_of(comparison);
-  if (!examples.empty()) page.heading("Look at a run in which only one side was hit");
+  if (!examples.empty()) page.heading("Replay a run with a violation on one side only");
   for (const std::string& example : examples) page.line(plain(example));
   return page.take();
 }

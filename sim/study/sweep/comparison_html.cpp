@@ -21,7 +21,7 @@ std::string comparison_html(const Comparison& comparison) {
       bar.shares.push_back({static_cast<double>(count) / static_cast<double>(comparison.pairs),
                             clopper_pearson(count, comparison.pairs, comparison.confidence)});
   }
-  if (!bars.empty()) html += scrolling(share_bars("The share of the runs in which it happened: A above, B below", bars));
+  if (!bars.empty()) html += scrolling(share_bars("Share of runs with a violation: A above, B below", bars));
 
   html += "<dl>\n";
   for (const ComparedSide& side : comparison.sides)
@@ -29,7 +29,7 @@ std::string comparison_html(const Comparison& comparison) {
   html += "</dl>\n";
   std::vector<std::vector<std::string>> rows;
   for (const ComparedRow& row : rows_of(comparison)) rows.push_back({row.what, row.a, row.b, row.difference, row.verdict()});
-  html += html_table("In brackets: what the runs leave possible. Chance: may it explain the difference?",
+  html += html_table("Brackets show confidence intervals. Chance: could the difference be sampling noise?",
                      {"", "A", "B", "B - A", "chance?"}, rows, 1);
 
   html += html_assumptions(assumptions_of(comparison),
@@ -40,7 +40,7 @@ std::string comparison_html(const Comparison& comparison) {
   std::string examples;
   for (const std::string& example : examples_of(comparison)) examples += escaped(example) + "\n";
   if (!examples.empty())
-    html += fmt::format("<section>\n<h2>Runs in which only one side was hit</h2>\n<pre>{}</pre>\n</section>\n", examples);
+    html += fmt::format("<section>\n<h2>Runs with a violation on one side only</h2>\n<pre>{}</pre>\n</section>\n", examples);
   return html + html_closing();
 }
 

@@ -97,8 +97,8 @@ std::string probability_curve(const SweepReport& report, std::size_t check, cons
   for (std::size_t i = 0; i < estimates.size(); ++i)
     description += (i == 0 ? "" : "; ") + words_of_values(report.plan, report.points[i]) + ": " + percent(estimates[i]);
   std::string svg =
-      chart_opening(capitalised(hit_title(check)) + ": share of the runs", description, width, title_place(report) + 12);
-  svg += axes(report, xs, y, "share of the runs", [](double share) { return percent(share); });
+      chart_opening(capitalised(hit_title(check)) + ": share of runs", description, width, title_place(report) + 12);
+  svg += axes(report, xs, y, "share of runs", [](double share) { return percent(share); });
   std::string band;
   for (std::size_t i = 0; i < xs.size(); ++i)
     band += fmt::format("{}{},{}", i == 0 ? "M" : "L", coordinate(xs[i]), coordinate(y(estimates[i].interval.high)));
@@ -151,15 +151,15 @@ std::string wait_curve(const SweepReport& report) {
     times[1].push_back(static_cast<double>(*latency[2]));
     least = std::min(least, std::max(times[0].back(), 1.0));
     most = std::max(most, times[1].back());
-    description += fmt::format("{}{}: median {}, 99th percentile {}", description.empty() ? "" : "; ",
+    description += fmt::format("{}{}: p50 {}, p99 {}", description.empty() ? "" : "; ",
                                words_of_values(report.plan, report.points[i]), short_time(times[0].back()), short_time(times[1].back()));
   }
   if (xs.empty()) return {};
   const bool logarithmic = most / least >= 50;
   const ChartScale y(logarithmic ? std::pow(10.0, std::floor(std::log10(least))) : 0, most * 1.05, height - bottom, top,
                      logarithmic);
-  std::string svg = chart_opening("How long it takes to get the lock", description, width, title_place(report) + 12);
-  svg += axes(report, all, y, "from the wish to the grant", [](double ns) { return short_time(ns); });
+  std::string svg = chart_opening("Acquire latency", description, width, title_place(report) + 12);
+  svg += axes(report, all, y, "acquire latency", [](double ns) { return short_time(ns); });
   for (std::size_t q = 0; q < times.size(); ++q) {
     std::vector<double> ys;
     for (const double time : times[q]) ys.push_back(y(time));
@@ -168,7 +168,7 @@ std::string wait_curve(const SweepReport& report) {
       svg += fmt::format("<circle class=\"dot{}\" cx=\"{}\" cy=\"{}\" r=\"3\"/>", q == 0 ? "" : " second",
                          coordinate(xs[i]), coordinate(ys[i]));
     svg += fmt::format("<text class=\"name\" x=\"{}\" y=\"{}\" text-anchor=\"end\">{}</text>\n", coordinate(xs.back()),
-                       coordinate(ys.back() < top + 24 ? ys.back() + 20 : ys.back() - 10), q == 0 ? "median" : "99 in 100 within");
+                       coordinate(ys.back() < top + 24 ? ys.back() + 20 : ys.back() - 10), q == 0 ? "median" : "p99");
   }
   return svg + "</svg>\n";
 }

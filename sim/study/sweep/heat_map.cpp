@@ -59,7 +59,7 @@ std::string heat_map(const SweepReport& report, std::size_t check, const std::ve
     if (point.checks[check].per_run) most = std::max(most, point.checks[check].per_run->value);
 
   std::string svg = chart_opening(
-      capitalised(hit_title(check)) + ": share of the runs",
+      capitalised(hit_title(check)) + ": share of runs",
       fmt::format("A heat map of {} down and {} across; the table has its numbers.", names[0], names[1]), w,
       h);
   for (std::size_t row = 0; row < rows; ++row) {

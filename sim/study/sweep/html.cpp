@@ -52,10 +52,10 @@ class SweepHtml {
     const bool several = report_.points.size() > 1;
     html_ += html_assumptions(
         report_.settings_are_known ? assumptions_of(scenario) : std::vector<SettingLine>(),
-        fmt::format("{}{}{}. Intervals of {}, {}. Lockstep {}.", plan.rules.any() ? "at most " : "",
+        fmt::format("{}{}{}. {} confidence intervals, {}. Lockstep {}.", plan.rules.any() ? "at most " : "",
                     words_of_runs(plan.runs, length_of_run(scenario, plan.until)),
-                    several ? " at each setting; the lines above are those of the first" : "", percent(plan.confidence),
-                    plan.rules.any() ? "valid at any number of runs" : "after Clopper and Pearson", report_.version));
+                    several ? " at each setting; the lines above describe the first" : "", percent(plan.confidence),
+                    plan.rules.any() ? "valid at any number of runs" : "Clopper-Pearson", report_.version));
     html_ += html_command(command_of(plan));
     runs();
     if (several)
@@ -107,13 +107,13 @@ class SweepHtml {
             rate && check != any_check ? odds(*rate) : "-"};
   }
   Row figure_titles() const {
-    return {"in runs", "share of the runs", report_.figures.front().jobs > 0 ? "of the jobs" : "of the grants"};
+    return {"runs", "share of runs", report_.figures.front().jobs > 0 ? "per job" : "per grant"};
   }
 
   void checks_of_the_point() {
-    Row names = {"what broke"};
+    Row names = {"violation"};
     for (std::string& name : figure_titles()) names.push_back(std::move(name));
-    names.emplace_back("an example");
+    names.emplace_back("example");
     std::vector<Row> rows;
     std::vector<ShareBars> bars;
     for (const std::size_t check : checks_) {
@@ -124,8 +124,8 @@ class SweepHtml {
       bars.push_back({hit_title(check), {report_.figures.front().checks[check].per_run.value_or(Estimate{})}});
     }
     if (rows.empty()) return;
-    html_ += scrolling(share_bars("The share of the runs in which it happened", bars));
-    html_ += html_table("In brackets: what the runs leave possible", names, rows, 1);
+    html_ += scrolling(share_bars("Share of runs with a violation", bars));
+    html_ += html_table("Brackets show confidence intervals", names, rows, 1);
   }
 
   /// One check at all points.
@@ -140,7 +140,7 @@ class SweepHtml {
     for (std::string& name : figure_titles()) names.push_back(std::move(name));
     const bool decides = report_.plan.rules.claim && check == report_.plan.hit;
     if (decides) names.push_back(report_.plan.rules.claim->text);
-    names.emplace_back("an example");
+    names.emplace_back("example");
     std::vector<Row> rows;
     for (std::size_t i = 0; i < report_.points.size(); ++i) {
       Row row = values_of(i);
@@ -149,7 +149,7 @@ class SweepHtml {
       row.push_back(example(i, check));
       rows.push_back(std::move(row));
     }
-    html_ += folded(html_table("In brackets: what the runs leave possible", names, rows, words));
+    html_ += folded(html_table("Brackets show confidence intervals", names, rows, words));
     html_ += "</section>\n";
   }
 
@@ -159,7 +159,7 @@ class SweepHtml {
     Row names = titles_of(report_.plan);
     names.emplace_back("number");
     const std::size_t words = names.size();
-    names.emplace_back("holds in this share of the runs");
+    names.emplace_back("true in (share of runs)");
     names.emplace_back("mean");
     std::vector<Row> rows;
     for (std::size_t q = 0; q < questions.size(); ++q)
@@ -172,16 +172,16 @@ class SweepHtml {
         row.push_back(number.mean ? mean_words(*number.mean, questions[q].unit) : "-");
         rows.push_back(std::move(row));
       }
-    html_ += "<section>\n<h2>What was asked</h2>\n" + folded(html_table("", names, rows, words)) + "</section>\n";
+    html_ += "<section>\n<h2>Estimates</h2>\n" + folded(html_table("", names, rows, words)) + "</section>\n";
   }
 
   void work() {
-    html_ += "<section>\n<h2>How the lock worked</h2>\n";
+    html_ += "<section>\n<h2>Performance</h2>\n";
     if (report_.plan.vary.size() == 1 && report_.points.size() > 1) html_ += scrolling(wait_curve(report_));
     Row names = titles_of(report_.plan);
     const std::size_t words = names.size();
-    for (const char* name : {"grants", "a second", "median wait", "90 in 100 within", "99 in 100 within", "longest",
-                             "idle", "evenness", "messages for a grant", "in vain", "busiest server"})
+    for (const char* name : {"grants", "grants/s", "p50", "p90", "p99", "max",
+                             "idle", "fairness", "messages per grant", "wasted", "busiest server"})
       names.emplace_back(name);
     std::vector<Row> rows;
     for (std::size_t i = 0; i < report_.points.size(); ++i) {
@@ -197,9 +197,9 @@ class SweepHtml {
       row.push_back(share_or_dash(point.busiest));
       rows.push_back(std::move(row));
     }
-    html_ += folded(html_table("Waits are from the wish to the grant; idle: somebody wanted the lock and nobody had it; "
-                               "evenness: Jain's index, 100 % when all got it equally often; in vain: requests of attempts "
-                               "that came to nothing",
+    html_ += folded(html_table("Grants/s: throughput; p50 to max: acquire latency; idle: time with waiters but no "
+                               "holder; fairness: Jain's index, 100 % when all clients acquire equally often; wasted: "
+                               "requests of failed attempts",
                                names, rows, words));
     html_ += "</section>\n";
   }
@@ -213,7 +213,7 @@ class SweepHtml {
 
   void runs() {
     if (!report_.seen(any_check)) return;
-    html_ += "<section id=\"runs\">\n<h2>Runs to look at</h2>\n";
+    html_ += "<section id=\"runs\">\n<h2>Example runs</h2>\n";
     std::string list, drawn;
     for (std::size_t i = 0; i < pictures_.size(); ++i) {
       const RunPicture& picture = pictures_[i];
@@ -224,13 +224,14 @@ class SweepHtml {
                            escaped(capitalised(hit_title(picture.check))), escaped(label_of(point)), picture.replication,
                            escaped(replay_command(report_.plan, point, picture.replication)));
       drawn += fmt::format(
-          "<img alt=\"Who believed what, and when, in run {} of {}\" "
-          "src=\"data:image/svg+xml;base64,{}\">\n<p><a href=\"#runs\">Close</a></p>\n</div>\n",
+          "<img alt=\"Timeline of run {} of {}\" src=\"data:image/svg+xml;base64,{}\">\n"
+          "<p><a href=\"#runs\">Close</a></p>\n"
+          "</div>\n",
           picture.replication, escaped(label_of(point)), base64(picture.svg));
     }
     if (!list.empty())
       html_ +=
-          "<p class=\"quiet\">The first run of each setting in which something broke; a link draws it here.</p>\n"
+          "<p class=\"quiet\">The first run with a violation at each setting; follow a link to see its timeline.</p>\n"
           "<ul class=\"list\">\n" +
           list + "</ul>\n" + drawn;
     constexpr std::size_t commands_max = 12;

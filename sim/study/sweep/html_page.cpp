@@ -42,7 +42,7 @@ std::string html_opening(const std::string& title, const std::string& answer, co
   html += "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n";
   html += fmt::format("<title>{}</title>\n<style>{}</style></head>\n<body>\n<main>\n", escaped(title), page_style);
   html += fmt::format("<p class=\"quiet\">{}</p>\n<h1>{}</h1>\n", escaped(title), escaped(answer));
-  for (const std::string& warning : warnings) html += fmt::format("<p><b class=\"bad\">Beware:</b> {}</p>\n", escaped(warning));
+  for (const std::string& warning : warnings) html += fmt::format("<p><b class=\"bad\">Warning:</b> {}</p>\n", escaped(warning));
   return html;
 }
 
@@ -66,13 +66,13 @@ std::string html_table(std::string_view caption, const std::vector<std::string>&
 }
 
 std::string html_assumptions(const std::vector<SettingLine>& lines, const std::string& runs) {
-  std::string html = "<section>\n<h2>What was assumed</h2>\n<dl>\n";
+  std::string html = "<section>\n<h2>Assumptions</h2>\n<dl>\n";
   for (const SettingLine& line : lines) html += fmt::format("<dt>{}</dt><dd>{}</dd>\n", escaped(line.name), escaped(line.text));
   return html + fmt::format("<dt>runs</dt><dd>{}</dd>\n</dl>\n</section>\n", escaped(runs));
 }
 
 std::string html_command(const std::string& command) {
-  return fmt::format("<section>\n<h2>How to repeat it</h2>\n<pre>{}</pre>\n</section>\n", escaped(command));
+  return fmt::format("<section>\n<h2>How to reproduce it</h2>\n<pre>{}</pre>\n</section>\n", escaped(command));
 }
 
 std::string html_details(std::string_view summary, const std::string& content) {

@@ -32,7 +32,7 @@ Cells hit_cells(const PointFigures& point, std::size_t check) {
           rate && check != any_check ? odds(*rate) : "-"};
 }
 Cells hit_titles(const SweepReport& report) {
-  return {"runs", "share of the runs", report.figures.front().jobs > 0 ? "of the jobs" : "of the grants"};
+  return {"runs", "share of runs", report.figures.front().jobs > 0 ? "per job" : "per grant"};
 }
 
 /// The values of a point, and then what `add` says of it, a row for each point.
@@ -55,7 +55,7 @@ void point_table(TextPage& page, const SweepReport& report, const Cells& titles,
 
 /// All checks at the only point.
 void write_checks(TextPage& page, const SweepReport& report, const std::vector<std::size_t>& checks) {
-  page.heading("What broke");
+  page.heading("Violations");
   Cells titles = hit_titles(report);
   titles.insert(titles.begin(), "");
   std::vector<Cells> rows;
@@ -72,7 +72,7 @@ void write_checks_of_points(TextPage& page, const SweepReport& report, const std
   const std::size_t first = checks.front();
   page.heading(capitalised(hit_title(first)));
   Cells titles = hit_titles(report);
-  titles.front() = "in runs";
+  titles.front() = "runs";
   const bool decides = report.plan.rules.claim.has_value();
   if (decides) titles.push_back(report.plan.rules.claim->text);
   point_table(page, report, titles, [&](const PointFigures& point) {
@@ -82,7 +82,7 @@ void write_checks_of_points(TextPage& page, const SweepReport& report, const std
     return cells;
   });
   if (checks.size() == 1) return;
-  page.heading("What else broke, in which share of the runs");
+  page.heading("Other violations, as a share of runs");
   titles.clear();
   for (std::size_t i = 1; i < checks.size(); ++i) titles.push_back(hit_title(checks[i]));
   point_table(page, report, titles, [&](const PointFigures& point) {
@@ -99,14 +99,14 @@ void write_checks_of_points(TextPage& page, const SweepReport& report, const std
 void write_questions(TextPage& page, const SweepReport& report) {
   const std::vector<NumberQuestion>& questions = report.points.front().questions;
   if (questions.empty()) return;
-  page.heading("What was asked");
+  page.heading("Estimates");
   const auto cells = [&](const PointFigures& point, std::size_t i) -> Cells {
     if (i >= point.numbers.size()) return {"-", "-"};
     const NumberFigures& number = point.numbers[i];
     return {number.share ? percent(*number.share) : "",
             number.mean ? mean_words(*number.mean, questions[i].unit) : "-"};
   };
-  const Cells titles = {"holds in", "mean"};
+  const Cells titles = {"true in", "mean"};
   if (report.points.size() == 1) {
     std::vector<Cells> rows;
     for (std::size_t i = 0; i < questions.size(); ++i) {
@@ -131,46 +131,47 @@ void write_never_seen(TextPage& page, const SweepReport& report, const std::vect
   std::uint64_t fewest = UINT64_MAX;
   for (const PointFigures& point : report.figures) fewest = std::min(fewest, point.runs);
   if (never.empty() || fewest == 0) return;
-  page.paragraph(fmt::format("Never seen, so each in less than {} of the runs: {}.",
+  page.paragraph(fmt::format("Not observed (each below {} of runs): {}.",
                              percent(interval_of(report.plan, 0, fewest).high), never));
 }
 
 void write_work(TextPage& page, const SweepReport& report) {
-  page.heading("How the lock worked");
+  page.heading("Performance");
   if (report.points.size() > 1) {
-    point_table(page, report, {"grants a second", "median wait", "99 in 100", "idle", "in vain"},
+    point_table(page, report, {"grants/s", "p50", "p99", "idle", "wasted"},
                 [](const PointFigures& point) -> Cells {
                   return {point.throughput ? short_number(*point.throughput) : "-", time_or_dash(point.latency_ns[0]),
                           time_or_dash(point.latency_ns[2]),
                           point.obtainable ? percent(1 - *point.obtainable) : "-", percent_or_dash(point.in_vain)};
                 });
-    page.paragraph("Waits are from the wish to the grant. Idle: somebody wanted the lock and nobody had it. In vain: "
-                   "requests of attempts that failed.");
+    page.paragraph("Grants/s is throughput; p50 and p99 are acquire latency. Idle: time with waiters but no holder. "
+                   "Wasted: requests of failed attempts.");
     return;
   }
   const PointFigures& point = report.figures.front();
-  if (!point.latency_ns[0]) return page.line("Nobody ever got it.");
+  if (!point.latency_ns[0]) return page.line("No client acquired the lock.");
   const auto line = [&](std::string_view name, const std::string& text) { page.hanging(padded(name, 10), text); };
-  line("grants", fmt::format("{}, that is {} a second; shared out evenly to {}", grouped(point.acquisitions),
+  line("grants", fmt::format("{}; throughput {}/s; fairness {} (Jain's index)", grouped(point.acquisitions),
                              short_number(point.throughput.value_or(0)), percent_or_dash(point.fairness)));
-  line("wait", fmt::format("half of them within {}, 99 in 100 within {}, all within {}",
+  line("wait", fmt::format("acquire latency p50 {}, p99 {}, max {}",
                            time_or_dash(point.latency_ns[0]), time_or_dash(point.latency_ns[2]),
                            time_or_dash(point.latency_ns[3])));
-  line("idle", fmt::format("somebody wanted the lock and nobody had it for {} of the time",
+  line("idle", fmt::format("the lock had waiters but no holder {} of the time",
                            percent(1 - point.obtainable.value_or(1))));
-  line("messages", fmt::format("{} for each grant; {} of the requests were in vain; the busiest server worked {} of the time",
+  line("messages", fmt::format("{} per grant; {} of requests belonged to failed attempts; utilization of the "
+                               "busiest server {}",
                                short_number(point.messages_per_acquisition.value_or(0)), percent_or_dash(point.in_vain),
                                percent_or_dash(point.busiest)));
 }
 
 void write_assumptions(TextPage& page, const SweepReport& report) {
   const bool several = report.points.size() > 1;
-  page.heading(several ? "What was simulated, here at the first of the settings" : "What was simulated");
+  page.heading(several ? "Assumptions (at the first setting)" : "Assumptions");
   for (const SettingLine& line : assumptions_of(report.points.front().scenario))
     page.hanging(padded(line.name, 10), line.text);
   const SweepPlan& plan = report.plan;
   page.hanging(padded("runs", 10),
-               fmt::format("{}{}{}; in brackets stands what {} certainty leaves possible",
+               fmt::format("{}{}{}; brackets show {} confidence intervals",
                            plan.rules.any() ? "at most " : "",
                            words_of_runs(plan.runs, length_of_run(report.points.front().scenario, plan.until)),
                            several ? " at each setting" : "", percent(plan.confidence)));
@@ -198,7 +199,7 @@ std::string sweep_page(const Console& console, const SweepReport& report) {
   TextPage page(console, page_width_of(console));
   page.heading(plain(report.points.front().scenario.title));
   page.paragraph(answer_of(report));
-  for (const std::string& warning : warnings_about(report)) page.hanging("Beware: ", warning);
+  for (const std::string& warning : warnings_about(report)) page.hanging("Warning: ", warning);
   if (!report.incomplete.empty()) page.line(styled(console, Style::bad, report.incomplete));
 
   const std::vector<std::size_t> checks = checks_to_show(report);
@@ -216,7 +217,7 @@ std::string sweep_page(const Console& console, const SweepReport& report) {
   if (!checks.empty()) {
     const std::string examples = examples_of(report, checks.front());
     if (!examples.empty()) {
-      page.heading("Look at one of these runs");
+      page.heading("Replay a run with a violation");
       page.raw(examples.substr(0, examples.size() - 1));
     }
   }

@@ -39,7 +39,7 @@ std::vector<std::string> warnings_about(const Scenario& scenario) {
   for (const FaultSpec& fault : scenario.faults)
     if (fault.every && fault.processes.size() > 1)
       warnings.push_back(fmt::format(
-          "The fault \"{}\" is shared by {} processes and hits one of them at a time: each of them is hit {} times less often than it says.",
+          "The fault \"{}\" is shared by {} processes and affects one at a time, so each sees 1/{} of the stated frequency.",
           kind_of(fault), fault.processes.size(), fault.processes.size()));
   return warnings;
 }
@@ -49,8 +49,8 @@ std::string warning_about_full_lock(double wanted, double grants_per_run) {
   constexpr double always = 0.95, many = 10;
   if (wanted < always || grants_per_run < many) return "";
   return fmt::format(
-      "The lock is full: somebody waited for it {} of the time. More work is wanted than fits, so these numbers are those "
-      "of a queue that never empties, and not of a system with time to spare.",
+      "The lock is saturated: it had waiters {} of the time. Under this much contention, the numbers describe a queue "
+      "that never drains, not a system with spare capacity.",
       percent(wanted));
 }
 
@@ -77,17 +77,18 @@ std::vector<std::string> warnings_about(const SweepReport& report) {
     if (point.wanted > most) fullest = warning;
     most = std::max(most, point.wanted);
   }
-  if (full > 0 && full < report.figures.size()) fullest += fmt::format(" So it is at {} of {} settings.", full, report.figures.size());
+  if (full > 0 && full < report.figures.size()) fullest += fmt::format(" This applies at {} of {} settings.", full, report.figures.size());
   add(fullest);
 
   if (std::all_of(report.figures.begin(), report.figures.end(), [](const PointFigures& point) { return point.all_alike; }))
-    add(fmt::format("Nothing that matters is random here: {}, and one would have told as much.",
-                    report.figures.size() == 1 ? "all runs came out the same" : "at each setting all runs came out the same"));
+    add(fmt::format("The outcome does not depend on the seed: {}, so one run is enough.",
+                    report.figures.size() == 1 ? "all runs gave the same result" : "at each setting all runs gave "
+                                                                                "the same result"));
 
   const std::vector<std::string> titles = titles_of(report.plan);
   for (std::size_t i = 0; i < titles.size() && report.incomplete.empty(); ++i)
     if (changes_nothing(report, i))
-      add(fmt::format("\"{}\" changes nothing here: the runs come out the same at all its values.", titles[i]));
+      add(fmt::format("\"{}\" changes nothing here: all its values give the same results.", titles[i]));
   return warnings;
 }
 
