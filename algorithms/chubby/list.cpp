@@ -17,7 +17,7 @@ const LockOptions& chubby_defaults() {
 std::vector<Algorithm> locks() {
   return {
     {.name = "chubby-lock",
-     .summary = "a lock that belongs to a session, with a sequencer that tells its holders apart",
+     .summary = "a session-bound lock, with a sequencer as its fencing token",
      .source = "M. Burrows, The Chubby lock service (2006)",
      .service = "chubby",
      .options = {"node_timeout", "retry_count", "retry_delay", "lock_delay", "clock"},

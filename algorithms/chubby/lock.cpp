@@ -12,14 +12,14 @@ constexpr Duration longest_wait = 12s;  // then we ask again, in case that the s
 
 constexpr Setting chubby_rows[] = {
     setting<&ChubbyOptions::grace_period>(
-        "grace_period", "so long after the end of its lease a client still hopes that a new master knows its session")
+        "grace_period", "how long after its lease expires a client keeps trying to resume its session with a new master")
         .say("grace period {grace_period}"),
 };
 
 }  // namespace
 
 constexpr ObjectSettings chubby_settings =
-    describes<ChubbyOptions>("chubby_options", "What only the lock of Chubby can be told", chubby_rows);
+    describes<ChubbyOptions>("chubby_options", "Chubby lock options", chubby_rows);
 
 Task<AcquireResult> ChubbyLock::acquire(Client& client, Resource resource) {
   const Outcome opened = co_await session_.open(client);                                              // Step 1

@@ -20,7 +20,7 @@ const LockOptions& consul_defaults() {
 std::vector<Algorithm> locks() {
   return {
     {.name = "consul-lock",
-     .summary = "a key that belongs to a session; after a session's end nobody gets it for the lock-delay",
+     .summary = "a session-bound key; after the session expires, the lock is unavailable for the lock-delay",
      .source = "Consul, api/lock.go",
      .service = "consul",
      .options = {"node_timeout", "retry_count", "retry_delay", "ttl", "lock_delay", "clock", "validity_from"},

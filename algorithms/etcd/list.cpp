@@ -24,7 +24,7 @@ const LockOptions& etcd_defaults() {
 std::vector<Algorithm> locks() {
   return {
     {.name = "etcd-mutex",
-     .summary = "a key per client under the lock's prefix; the oldest one holds it",
+     .summary = "a key per client under the lock's prefix; the lowest create revision holds the lock",
      .source = "etcd, clientv3/concurrency, Mutex (3.5)",
      .service = "etcd",
      .options = {"node_timeout", "retry_count", "retry_delay", "ttl", "clock", "validity_from"},
@@ -38,7 +38,7 @@ std::vector<Algorithm> locks() {
      .loss_signal_name = "Session.Done()",
      .blocks = always_blocks},
     {.name = "etcd-mutex-3.4",
-     .summary = "the same, but who has waited does not look whether its own key is still there",
+     .summary = "like etcd-mutex, but a waiter does not check that its own key still exists",
      .source = "etcd, clientv3/concurrency, Mutex (3.4, issue 11456)",
      .service = "etcd",
      .options = {"node_timeout", "retry_count", "retry_delay", "ttl", "clock", "validity_from"},

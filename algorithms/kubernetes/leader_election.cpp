@@ -10,30 +10,31 @@ namespace lockstep {
 namespace {
 
 constexpr Word releases[] = {
-    {"no", "others wait for the lease duration"},
-    {"own_version", "an empty name is written over the version that the client knows (up to 1.33)"},
-    {"newest_version", "an empty name is written over whatever is there (since 1.34)"},
+    {"no", "no release: candidates wait for the lease to expire"},
+    {"own_version", "the holder is cleared if the record still has the version the client last saw (up to 1.33)"},
+    {"newest_version", "the holder is cleared in the latest version of the record (since 1.34)"},
 };
 
 constexpr Word leases_to_wait_for[] = {
-    {"lease_in_record", "that of the leader, as its record says (since 1.27)"},
-    {"own_lease", "their own one, whatever the record says (up to 1.26)"},
+    {"lease_in_record", "the leader's, as stored in the record (since 1.27)"},
+    {"own_lease", "their own, regardless of the record (up to 1.26)"},
 };
 
 constexpr Setting election_rows[] = {
-    setting<&ElectionOptions::renew_deadline>("renew_deadline", "so long a leader tries to renew before it stops leading")
+    setting<&ElectionOptions::renew_deadline>("renew_deadline", "how long a leader retries a renewal before "
+                                                                "it steps down")
         .say("renew deadline {renew_deadline}"),
-    setting<&ElectionOptions::retry_period>("retry_period", "from one try to the next").say("retry period {retry_period}"),
-    setting<&ElectionOptions::release_on_cancel>("release_on_cancel", "what a leader does to the record when it is done")
+    setting<&ElectionOptions::retry_period>("retry_period", "interval between attempts").say("retry period {retry_period}"),
+    setting<&ElectionOptions::release_on_cancel>("release_on_cancel", "how a leader releases the record when it is done")
         .one_of(releases),
-    setting<&ElectionOptions::others_wait_for>("others_wait_for", "whose lease duration counts for those who want to lead next")
+    setting<&ElectionOptions::others_wait_for>("others_wait_for", "which lease duration candidates wait for")
         .one_of(leases_to_wait_for),
 };
 
 }  // namespace
 
 constexpr ObjectSettings election_settings =
-    describes<ElectionOptions>("election_options", "What only Kubernetes leader election can be told", election_rows);
+    describes<ElectionOptions>("election_options", "Kubernetes leader election options", election_rows);
 
 void LeaderElection::begin(Client& client, LeaseHolder& holder) {
   holder_ = &holder;

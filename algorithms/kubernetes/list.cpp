@@ -19,7 +19,7 @@ const LockOptions& kubernetes_defaults() {
 std::vector<Algorithm> locks() {
   return {
     {.name = "kubernetes-election",
-     .summary = "a record names the leader, who writes it anew; others judge its age by their own clocks",
+     .summary = "the leader renews a lease record; candidates time its expiry on their own clocks",
      .source = "Kubernetes, client-go, tools/leaderelection",
      .service = "etcd",
      .options = {"node_timeout", "retry_count", "retry_delay", "ttl", "clock"},

@@ -109,39 +109,40 @@ void Redlock::Votes::count(std::span<const Reply> replies) {
 // What a scenario can say about it.
 namespace {
 
-constexpr Word ways_to_ask[] = {{"parallel", "all nodes at once"}, {"sequential", "one node after the other"}};
+constexpr Word ways_to_ask[] = {{"parallel", "all nodes in parallel"}, {"sequential", "one node at a time"}};
 constexpr Word replies_to_wait_for[] = {{"all", "every node's reply, or its timeout"},
-                                        {"majority", "the reply with which a majority has said yes"}};
+                                        {"majority", "only until a majority has granted the lock"}};
 
-constexpr Word whom_to_unlock[] = {{"all", "every node, as published: a lost answer may have been a yes"},
-                                   {"granted", "those that have said yes"}};
+constexpr Word whom_to_unlock[] = {{"all", "every node, as published: a lost reply may have been a grant"},
+                                   {"granted", "only the nodes that granted the lock"}};
 
 constexpr Word lost_keys[] = {{"left_out", "that node does not count, as published"},
-                              {"set_again", "the key is set anew, as some libraries do"}};
+                              {"set_again", "the key is set again, as some libraries do"}};
 
 constexpr Setting redlock_rows[] = {
-    setting<&RedlockOptions::sequential>("requests", "does a client ask all nodes at once or one after the other?")
+    setting<&RedlockOptions::sequential>("requests", "whether a client contacts the nodes in parallel or sequentially")
         .one_of(ways_to_ask),
     setting<&RedlockOptions::majority_is_enough>(
-        "wait_for", "does a client wait for every reply, or go on as soon as a majority has said yes?")
+        "wait_for", "whether a client waits for every reply or only for a majority of grants")
         .one_of(replies_to_wait_for),
     setting<&RedlockOptions::drift_factor>("drift_factor",
-                                           "the share of the TTL that is taken off the validity for clock drift")
-        .between(0, 1, "a share of the TTL from 0 to 1"),
-    setting<&RedlockOptions::drift_constant>("drift_constant", "what is taken off besides").or_zero(),
-    setting<&RedlockOptions::unlocks_granted>("unlocks", "after an attempt that failed, which nodes does a client unlock?")
+                                           "fraction of the TTL subtracted from the validity time to allow "
+                                           "for clock drift")
+        .between(0, 1, "a fraction of the TTL from 0 to 1"),
+    setting<&RedlockOptions::drift_constant>("drift_constant", "constant added to the clock drift allowance").or_zero(),
+    setting<&RedlockOptions::unlocks_granted>("unlocks", "which nodes a client unlocks after a failed attempt")
         .one_of(whom_to_unlock).quiet(),
-    setting<&RedlockOptions::sets_again>("lost_key", "extending a lease, what about a node that has lost the key?")
+    setting<&RedlockOptions::sets_again>("lost_key", "how a renewal treats a node that has lost the key")
         .one_of(lost_keys).quiet(),
     setting<&RedlockOptions::holder_timeout>("holder_timeout", "the timeout per node of a holder's release and renewal")
         .by_default("node_timeout").quiet(),
     setting<&RedlockOptions::extends_expired>(
-        "extends_expired", "is a renewal sent even when the lease has expired on the client's clock?").quiet(),
+        "extends_expired", "send a renewal even if the lease has expired on the client's clock").quiet(),
 };
 
 }  // namespace
 
 constexpr ObjectSettings redlock_settings =
-    describes<RedlockOptions>("redlock_options", "What only Redlock can be told", redlock_rows);
+    describes<RedlockOptions>("redlock_options", "Redlock options", redlock_rows);
 
 }  // namespace lockstep

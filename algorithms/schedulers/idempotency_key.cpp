@@ -7,12 +7,12 @@ namespace lockstep {
 namespace {
 
 constexpr Setting key_rows[] = {setting<&IdempotencyKeyOptions::kept>(
-    "kept", "so long a key is remembered after its request was carried out").or_zero()};
+    "kept", "how long a key is retained after its request has completed").or_zero()};
 
 }  // namespace
 
 constexpr ObjectSettings idempotency_key_settings =
-    describes<IdempotencyKeyOptions>("idempotency_key_options", "What only an idempotency key can be told", key_rows);
+    describes<IdempotencyKeyOptions>("idempotency_key_options", "Idempotency key options", key_rows);
 
 Task<AcquireResult> IdempotencyKey::acquire(Client& client, Resource key) {                                // Step 1
   const OwnerToken server = client.new_owner_token();

@@ -9,9 +9,10 @@ namespace {
 
 constexpr Setting laravel_rows[] = {
     setting<&LaravelOptions::without_overlapping>("without_overlapping",
-                                                  "withoutOverlapping: no run while the last one is still at it"),
+                                                  "withoutOverlapping: skip the task while its previous run "
+                                                  "is in progress"),
     setting<&LaravelOptions::on_one_server>("on_one_server",
-                                            "onOneServer: only the first server that comes in a minute runs the task"),
+                                            "onOneServer: only the first server to claim a given minute runs the task"),
 };
 
 /// 2130 for half past nine in the evening.
@@ -23,7 +24,7 @@ std::int64_t hours_and_minutes(WallTime now) {
 }  // namespace
 
 constexpr ObjectSettings laravel_settings =
-    describes<LaravelOptions>("laravel_options", "What only Laravel's scheduler can be told", laravel_rows);
+    describes<LaravelOptions>("laravel_options", "Laravel scheduler options", laravel_rows);
 
 Task<AcquireResult> LaravelScheduler::acquire(Client& client, Resource task) {
   const OwnerToken owner = client.new_owner_token();

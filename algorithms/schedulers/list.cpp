@@ -54,7 +54,7 @@ const LockOptions& idempotency_key_defaults() {
 std::vector<Algorithm> locks() {
   return {
     {.name = "laravel-scheduler",
-     .summary = "Laravel: a task's key for a day, taken twice, and another one for the first server to come",
+     .summary = "Laravel: a 24-hour withoutOverlapping key, acquired twice, and an onOneServer key",
      .source = "laravel/framework, Console/Scheduling",
      .service = "redis",
      .options = redis::with_common({"ttl", "clock"}),
@@ -63,7 +63,7 @@ std::vector<Algorithm> locks() {
      .page = page_of_laravel,
      .version = "Laravel 13.26"},
     {.name = "sidekiq-unique-jobs",
-     .summary = "a hash that no time ends, and a reaper that frees the locks of dead processes every ten minutes",
+     .summary = "a hash without a TTL; a reaper frees the locks of dead processes every ten minutes",
      .source = "mhenrixon/sidekiq-unique-jobs",
      .service = "redis",
      .options = redis::with_common({"clock"}),
@@ -82,7 +82,7 @@ std::vector<Algorithm> locks() {
      .stays_alive = true,
      .version = "Quartz 2"},
     {.name = "idempotency-key",
-     .summary = "no lock: a key per request, which is carried out by whoever inserts it, and remembered for a day",
+     .summary = "not a lock: whoever inserts a request's key executes the request; keys are retained for a day",
      .source = "brandur/rocket-rides-atomic",
      .service = "sql",
      .options = {"node_timeout", "retry_count", "retry_delay", "ttl", "clock"},

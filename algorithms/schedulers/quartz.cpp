@@ -10,15 +10,15 @@ namespace {
 
 constexpr OwnerToken name_of_all{1};  // nobody draws this one by chance
 
-constexpr Word instance_ids[] = {{"auto", "each node has one of its own"},
-                                 {"same", "all have the same one, as when a configuration is copied"}};
+constexpr Word instance_ids[] = {{"auto", "each node has a unique id"},
+                                 {"same", "all nodes share one id, as when a configuration is copied"}};
 constexpr Setting quartz_rows[] = {
-    setting<&QuartzOptions::instance_id>("instance_id", "the name of a node in its cluster").one_of(instance_ids)};
+    setting<&QuartzOptions::instance_id>("instance_id", "a node's id in the cluster").one_of(instance_ids)};
 
 }  // namespace
 
 constexpr ObjectSettings quartz_settings =
-    describes<QuartzOptions>("quartz_options", "What only Quartz can be told", quartz_rows);
+    describes<QuartzOptions>("quartz_options", "Quartz options", quartz_rows);
 
 Task<AcquireResult> QuartzCluster::acquire(Client& client, Resource firing) {
   const bool has_own_name = options_.own.as<QuartzOptions>().instance_id == InstanceId::automatic;

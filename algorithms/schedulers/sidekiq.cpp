@@ -13,12 +13,12 @@ namespace {
 constexpr Duration heartbeat_interval = 10s;
 
 constexpr Setting sidekiq_rows[] = {setting<&SidekiqOptions::reaper_interval>(
-    "reaper_interval", "so often somebody frees the locks of dead processes")};
+    "reaper_interval", "interval at which the reaper frees the locks of dead processes")};
 
 }  // namespace
 
 constexpr ObjectSettings sidekiq_settings =
-    describes<SidekiqOptions>("sidekiq_options", "What only sidekiq-unique-jobs can be told", sidekiq_rows);
+    describes<SidekiqOptions>("sidekiq_options", "Options of sidekiq-unique-jobs", sidekiq_rows);
 
 void SidekiqUniqueJobs::begin(Client& client, LeaseHolder&) {
   process_ = client.new_owner_token();

@@ -5,20 +5,20 @@
 namespace lockstep {
 namespace {
 
-constexpr Word if_locked_words[] = {{"wait", "the answer comes when it is free"},
-                                    {"nowait", "NOWAIT: an error"},
-                                    {"skip_locked", "SKIP LOCKED: as if the row were not there"}};
+constexpr Word if_locked_words[] = {{"wait", "it blocks until the row is unlocked"},
+                                    {"nowait", "NOWAIT: it returns an error"},
+                                    {"skip_locked", "SKIP LOCKED: it skips the row"}};
 
 constexpr Setting for_update_rows[] = {
-    setting<&ForUpdateOptions::if_locked>("if_locked", "what SELECT answers if another session has locked the row")
+    setting<&ForUpdateOptions::if_locked>("if_locked", "what SELECT does if another session has locked the row")
         .one_of(if_locked_words).quiet(),
     setting<&ForUpdateOptions::needs_row>(
-        "needs_row", "does it look whether the SELECT has found a row to lock? XXL-JOB does not").quiet()};
+        "needs_row", "check that the SELECT found a row to lock; XXL-JOB does not").quiet()};
 
 }  // namespace
 
 constexpr ObjectSettings for_update_settings =
-    describes<ForUpdateOptions>("for_update_options", "What only SELECT ... FOR UPDATE can be told", for_update_rows);
+    describes<ForUpdateOptions>("for_update_options", "SELECT ... FOR UPDATE options", for_update_rows);
 
 Task<AcquireResult> SqlForUpdate::acquire(Client& client, Resource resource) {
   const ForUpdateOptions& own = options_.own.as<ForUpdateOptions>();

@@ -10,7 +10,7 @@ namespace lockstep {
 namespace {
 
 constexpr Setting shedlock_rows[] = {setting<&ShedLockOptions::at_least>(
-    "at_least", "lockAtLeastFor: the row stays locked for so long, however short the job was").or_zero()};
+    "at_least", "lockAtLeastFor: minimum time that the row stays locked, however short the job").or_zero()};
 
 sql::Now now(const Client& client, ShedLockTime time) {
   return time == ShedLockTime::client ? sql::Now(client.wall_now()) : sql::Now();
@@ -24,7 +24,7 @@ LocalTime since(const Client& client, ShedLockTime time) {
 }  // namespace
 
 constexpr ObjectSettings shedlock_settings =
-    describes<ShedLockOptions>("shedlock_options", "What only ShedLock can be told", shedlock_rows);
+    describes<ShedLockOptions>("shedlock_options", "ShedLock options", shedlock_rows);
 
 Task<AcquireResult> ShedLock::acquire(Client& client, Resource resource) {
   if (!locked_by_) locked_by_ = client.new_owner_token();

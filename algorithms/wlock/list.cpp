@@ -25,7 +25,7 @@ const LockOptions& wlock_defaults() {
 std::vector<Algorithm> locks() {
   return {
     {.name = "wlock",
-     .summary = "a record with a version, which ends by the wall clock of whichever server is the master",
+     .summary = "a versioned record that expires by the current master's wall clock",
      .source = "wuba/WLock, WDistributedLock",
      .service = "wlock",
      .options = {"node_timeout", "retry_count", "retry_delay", "ttl", "clock", "validity_from", "extension"},

@@ -11,15 +11,15 @@ namespace {
 
 constexpr Setting queue_rows[] = {
     setting<&QueueOptions::finds_own_node>(
-        "finds_own_node", "the answer to its creation was lost: does a client look for its node before it creates another?")
+        "finds_own_node", "after a lost create reply, look for the client's znode before creating another")
         .quiet(),
     setting<&QueueOptions::looks_again>(
-        "looks_again", "the node before its own is gone: does a client look whether it is the first one now?").quiet()};
+        "looks_again", "when the preceding znode is deleted, check again that the client's znode is the lowest").quiet()};
 
 }  // namespace
 
 constexpr ObjectSettings queue_settings =
-    describes<QueueOptions>("queue_options", "What only the queue of numbered nodes can be told", queue_rows);
+    describes<QueueOptions>("queue_options", "Options of the sequential znode queue", queue_rows);
 
 Task<AcquireResult> ZooKeeperMutex::acquire(Client& client, Resource resource) {
   co_await session_->connected(client);

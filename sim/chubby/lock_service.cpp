@@ -13,12 +13,12 @@ struct ServerSettings {
 
 constexpr Setting server_rows[] = {
     setting<&ServerSettings::session_lease>(
-        "session_lease", "so long a session lasts after each answer to a KeepAlive; a busy master makes it up to 60 s")
+        "session_lease", "session lease granted with each KeepAlive reply; a busy master raises it to at most 60 s")
         .quiet()
         .say("sessions last {session_lease}"),
 };
 constexpr ObjectSettings server_settings =
-    describes<ServerSettings>("chubby_server", "What can be set on a server of Chubby", server_rows);
+    describes<ServerSettings>("chubby_server", "Chubby server settings", server_rows);
 
 /// Elections take 4 to 6 s as a rule (section 2.9). The master's lease is over before another one is elected.
 constexpr raft::Settings elections{.election_timeout = 4s, .heartbeat_interval = 500ms, .leader_timeout = 2s};
@@ -42,7 +42,7 @@ std::unique_ptr<Installation> install(const Deployment& deployment, World& world
 void check(Deployment& deployment, const Demands&, Complaints& complaints) {
   for (const NodeSpec& node : deployment.nodes) {
     if (node.own.as<ServerSettings>().session_lease > 2 * ChubbyServer::answers_before) continue;
-    complaints.expected("/nodes/session_lease", "more than 4s: KeepAlives are answered 2 s before a session ends");
+    complaints.expected("/nodes/session_lease", "more than 4s: KeepAlives are answered 2 s before a session expires");
     return;
   }
 }
@@ -52,12 +52,12 @@ double events_per_second(const Deployment& deployment) {
 }
 
 constexpr Setup setups[] = {{.servers = Servers::one,
-                             .text = "one server of Chubby",
+                             .text = "single-node Chubby",
                              .scenario = R"({"nodes": {"service": "chubby", "names": ["chubby"]}})",
                              .first = "chubby",
                              .keeps_data = true},
                             {.servers = Servers::replica,
-                             .text = "a Chubby cell of five",
+                             .text = "a 5-node Chubby cell",
                              .scenario = R"({"nodes": {"service": "chubby", "count": 5, "prefix": "chubby-"}})",
                              .first = "chubby-1",
                              .keeps_data = true}};
@@ -66,7 +66,7 @@ constexpr Setup setups[] = {{.servers = Servers::one,
 
 const LockService& lock_service() {
   static constexpr LockService service{.name = "chubby",
-                                       .text = "Chubby: a cell of servers, five as a rule, that agree on a master",
+                                       .text = "Chubby: a cell, usually of five servers, that elects a master",
                                        .words = &words,
                                        .node = &server_settings,
                                        .install = install,

@@ -13,14 +13,13 @@ struct ServerSettings {
 
 constexpr Setting server_rows[] = {
     setting<&ServerSettings::raft_multiplier>(
-        "raft_multiplier", "how many seconds servers wait for a leader until they elect another one, up to twice as long; "
-                           "1 is recommended for production")
+        "raft_multiplier", "election timeout in seconds, randomized up to twice that; 1 is recommended for production")
         .from(1, 10)
         .quiet()
-        .say("waits {raft_multiplier} s for a leader"),
+        .say("election timeout {raft_multiplier} s"),
 };
 constexpr ObjectSettings server_settings =
-    describes<ServerSettings>("consul_server", "What can be set on a server of Consul", server_rows);
+    describes<ServerSettings>("consul_server", "Consul server settings", server_rows);
 
 Duration base_of(const NodeSpec& server) { return server.own.as<ServerSettings>().raft_multiplier * 1s; }
 
@@ -48,12 +47,12 @@ double events_per_second(const Deployment& deployment) {
 }
 
 constexpr Setup setups[] = {{.servers = Servers::one,
-                             .text = "one Consul",
+                             .text = "single-node Consul",
                              .scenario = R"({"nodes": {"service": "consul", "names": ["consul"]}})",
                              .first = "consul",
                              .keeps_data = true},
                             {.servers = Servers::replica,
-                             .text = "three servers of Consul",
+                             .text = "a 3-node Consul cluster",
                              .scenario = R"({"nodes": {"service": "consul", "count": 3, "prefix": "consul-"}})",
                              .first = "consul-1",
                              .keeps_data = true}};
@@ -62,7 +61,7 @@ constexpr Setup setups[] = {{.servers = Servers::one,
 
 const LockService& lock_service() {
   static constexpr LockService service{.name = "consul",
-                                       .text = "Consul: one server, or several that agree through Raft",
+                                       .text = "Consul: a single server or a Raft cluster",
                                        .words = &words,
                                        .node = &server_settings,
                                        .install = install,

@@ -10,15 +10,15 @@ namespace {
 constexpr Setting member_rows[] = {
     setting<&MemberSettings::election_timeout>(
         "election_timeout",
-        "so long at least, and up to twice as long, members wait for a leader until they elect another one; the shortest "
-        "lease is one and a half of it; after an election or a restart all leases last so much longer")
+        "Raft election timeout, randomized up to twice this value; the minimum lease TTL is 1.5 times it, and an "
+        "election or restart adds it to all leases")
         .quiet(),
-    setting<&MemberSettings::heartbeat_interval>("heartbeat_interval", "from one message of the leader to the next").quiet(),
+    setting<&MemberSettings::heartbeat_interval>("heartbeat_interval", "interval between the leader's heartbeats").quiet(),
     setting<&MemberSettings::pre_vote>(
-        "pre_vote", "who wants to be elected first asks whether it would be, so that a member that was cut off does not "
-                    "unseat the leader when it is back (default since 3.5)")
+        "pre_vote", "Raft pre-vote: a candidate first checks that it could win, so that a member rejoining after a "
+                    "partition does not depose the leader (default since 3.5)")
         .quiet()
-        .say("asks before it calls an election"),
+        .say("pre-vote"),
 };
 
 class EtcdInstallation : public raft::RaftInstallation {
@@ -60,7 +60,7 @@ constexpr Setup setups[] = {{.servers = Servers::one,
                              .first = "etcd",
                              .keeps_data = true},
                             {.servers = Servers::replica,
-                             .text = "three members of etcd",
+                             .text = "a 3-node etcd cluster",
                              .scenario = R"({"nodes": {"service": "etcd", "count": 3, "prefix": "etcd-"}})",
                              .first = "etcd-1",
                              .keeps_data = true}};
@@ -68,11 +68,11 @@ constexpr Setup setups[] = {{.servers = Servers::one,
 }  // namespace
 
 constexpr ObjectSettings member_settings =
-    describes<MemberSettings>("etcd_member", "What can be set on a member of etcd", member_rows);
+    describes<MemberSettings>("etcd_member", "Settings of an etcd member", member_rows);
 
 const LockService& lock_service() {
   static constexpr LockService service{.name = "etcd",
-                                       .text = "etcd: one member, or several that agree through Raft",
+                                       .text = "etcd: a single member or a Raft cluster",
                                        .words = &words,
                                        .node = &member_settings,
                                        .install = install,

@@ -6,68 +6,70 @@
 namespace lockstep {
 namespace {
 
-constexpr Word clocks_to_measure_with[] = {{"monotonic", "never goes back, may run fast or slow"},
+constexpr Word clocks_to_measure_with[] = {{"monotonic", "never goes back, but may drift"},
                                            {"wall", "may also be stepped by an operator or by NTP"}};
 constexpr Word starts_of_validity[] = {
-    {"send", "before the request was sent: never longer than the node keeps the key"},
-    {"reply", "when the reply came: too long by up to the request's travel time"},
-    {"first_attempt", "before the first of all attempts was sent: what the refused ones took is missing"}};
+    {"send", "just before the request was sent: never longer than the node keeps the key"},
+    {"reply", "when the reply arrived: overestimates the validity time by up to a round trip"},
+    {"first_attempt", "just before the first attempt was sent: failed attempts use up validity time"}};
 constexpr Word renewals[] = {
-    {"set", "sets it to the TTL, if the record is ours"},
-    {"add", "adds the TTL to it, if the record is ours, as extend() of redis-py does"},
-    {"set_any", "sets it to the TTL, whoever's record it is, as a plain EXPIRE or SET XX does"}};
-constexpr Word owner_tokens[] = {{"per_attempt", "a new one for each attempt"},
-                                 {"per_acquire", "one for all attempts until the lock is granted, as most libraries have"}};
+    {"set", "resets it to the TTL, if the client owns the lock"},
+    {"add", "adds the TTL to it, if the client owns the lock, like redis-py's extend()"},
+    {"set_any", "resets it to the TTL without checking the owner, like a plain EXPIRE or SET XX"}};
+constexpr Word owner_tokens[] = {{"per_attempt", "a new token for each attempt"},
+                                 {"per_acquire", "one token for all attempts of an acquire, as in most libraries"}};
 
 bool ends(const LockOptions& lock) { return lock.ttl != LockOptions::no_ttl; }
 
 constexpr Setting extension_rows[] = {
-    setting<&ExtensionOptions::every>("every", "the time between two renewals, on the client's monotonic clock")
-        .required("the time between two renewals"),
-    setting<&ExtensionOptions::limit>("limit", "at most so many renewals").from(0, 1'000'000'000).by_default("no limit"),
+    setting<&ExtensionOptions::every>("every", "renewal interval, on the client's monotonic clock")
+        .required("the renewal interval"),
+    setting<&ExtensionOptions::limit>("limit", "maximum number of renewals").from(0, 1'000'000'000).by_default("no limit"),
 };
 constexpr ObjectSettings extension_settings =
-    describes<ExtensionOptions>("extension", "Renewal of a lease while the work goes on", extension_rows)
-        .expecting("an object such as {\"every\": \"3s\"}").say("every {every}[, at most {limit} times]");
+    describes<ExtensionOptions>("extension", "Background lease renewal (a watchdog)", extension_rows)
+        .expecting("an object such as {\"every\": \"3s\"}").say("every {every}[, limit {limit}]");
 
 constexpr Setting wait_rows[] = {
-    setting<&WaitOptions::replicas>("replicas", "how many replicas must have the grant").from(1, 1'000),
+    setting<&WaitOptions::replicas>("replicas", "number of replicas that must acknowledge the grant").from(1, 1'000),
     setting<&WaitOptions::timeout>("timeout", "how long the master waits for them, on its wall clock"),
 };
 constexpr ObjectSettings wait_settings =
-    describes<WaitOptions>("wait", "Replicas that confirm every grant", wait_rows)
+    describes<WaitOptions>("wait", "Replica acknowledgement of every grant (WAIT)", wait_rows)
         .expecting("an object such as {\"replicas\": 1, \"timeout\": \"100ms\"}")
-        .say("for {replicas} replicas, {timeout}");
+        .say("for {replicas} of the replicas, timeout {timeout}");
 
 constexpr Setting lock_rows[] = {
-    setting<&LockOptions::node_timeout>("node_timeout", "how long a client waits for one node, on its monotonic clock, or \"forever\"")
+    setting<&LockOptions::node_timeout>("node_timeout", "request timeout per node, on the client's monotonic clock, or \"forever\"")
         .or_word("forever", Client::no_timeout),
-    setting<&LockOptions::retry_count>("retry_count", "attempts after the first, or \"forever\"")
+    setting<&LockOptions::retry_count>("retry_count", "number of retries after the first attempt, or \"forever\"")
         .from(0, 1'000'000'000).or_word("forever", -1),
-    setting<&LockOptions::retry_delay>("retry_delay", "the wait between two attempts"),
-    setting<&LockOptions::fencing>("fencing", "fetch a fencing token with every grant?"),
+    setting<&LockOptions::retry_delay>("retry_delay", "delay between attempts"),
+    setting<&LockOptions::fencing>("fencing", "fetch a fencing token with every grant"),
     setting<&LockOptions::ttl>("ttl", "how long the service keeps the lock unless it is renewed, on its own clock, or "
                                       "\"forever\"")
         .or_word("forever", LockOptions::no_ttl),
     setting<&LockOptions::lock_delay>(
-        "lock_delay", "when a session ends while it has a lock, nobody gets that for so long; at most 60 s")
+        "lock_delay", "how long a lock stays unavailable after its holder's session expires; at most 60 s")
         .or_zero(),
-    setting<&LockOptions::clock>("clock", "which of its clocks a client measures the validity of its lease with")
+    setting<&LockOptions::clock>("clock", "the client clock that measures the lease's validity time")
         .one_of(clocks_to_measure_with),
-    setting<&LockOptions::validity_from>("validity_from", "from which instant a client counts the validity")
+    setting<&LockOptions::validity_from>("validity_from", "when the validity time starts")
         .one_of(starts_of_validity),
     setting<&LockOptions::check_elapsed>("check_elapsed",
-                                         "refuse a grant whose validity is used up when the replies are in?"),
-    setting<&LockOptions::keeps_token>("owner_token", "how often a client draws the random value by which it knows its lock")
+                                         "reject a grant whose validity time has elapsed by the time the replies arrive"),
+    setting<&LockOptions::keeps_token>("owner_token", "how often a client generates the random owner token that "
+                                                      "identifies its lock")
         .one_of(owner_tokens).quiet(),
     own_settings<&LockOptions::own>(),
-    setting<&LockOptions::extension>("extension", "renew the lease while the work goes on").of(extension_settings)
+    setting<&LockOptions::extension>("extension", "renew the lease in the background while the lock is held").of(extension_settings)
         .only_if<&ends>("has no effect with \"ttl\": \"forever\""),
-    setting<&LockOptions::renewal>("renewal", "what extending the lease does to the time that it has left")
+    setting<&LockOptions::renewal>("renewal", "what a renewal does to the remaining TTL")
         .one_of(renewals).quiet()
         .only_if<&ends>("has no effect with \"ttl\": \"forever\""),
-    setting<&LockOptions::wait>("wait", "have replicas confirm every grant with WAIT, and give it back when too few do")
-        .of(wait_settings).by_default("no").quiet(),
+    setting<&LockOptions::wait>("wait", "use WAIT to have replicas acknowledge every grant, and release the lock "
+                                        "if too few do")
+        .of(wait_settings).by_default("none").quiet(),
     setting<&LockOptions::check_synced_replicas>(
         "check_synced_replicas", "Redisson's checkLockSyncedSlaves: with Sentinel or Cluster, a grant that no connected "
                                  "replica acknowledges within 1 s is undone and retried; \"wait\" replaces it"),
@@ -76,6 +78,6 @@ constexpr Setting lock_rows[] = {
 }  // namespace
 
 constexpr ObjectSettings lock_settings =
-    describes<LockOptions>("lock_options", "What all locks share", lock_rows).by_default("the algorithm's");
+    describes<LockOptions>("lock_options", "Options common to all locks", lock_rows).by_default("the algorithm's");
 
 }  // namespace lockstep

@@ -46,15 +46,15 @@ void SlowScript::begin(Server& server, Duration lasts) const {
 namespace {
 
 constexpr Setting pressure_rows[] = {
-    setting<&Pressure::interval>("keys", "cache_fill: how many keys, such as \"1000/s\"")
+    setting<&Pressure::interval>("keys", "cache_fill: the rate of key writes, such as \"1000/s\"")
         .as_rate(1us, "at most a million keys per second")
-        .required("how many keys are written, such as \"1000/s\"")
+        .required("the rate of key writes, such as \"1000/s\"")
         .say("a key of {value_bytes} bytes every {keys}"),
     setting<&Pressure::value_bytes>("value_bytes", "cache_fill: the size of each value").from(1, 1 << 20).unsaid(),
-    setting<&Pressure::ttl>("ttl", "cache_fill: the time to live of each key").by_default("none").quiet(),
+    setting<&Pressure::ttl>("ttl", "cache_fill: the TTL of each key").by_default("none").quiet(),
 };
 constexpr ObjectSettings pressure_settings =
-    describes<Pressure>("cache_fill", "What other users write into a node", pressure_rows);
+    describes<Pressure>("cache_fill", "Cache traffic that fills a node's memory", pressure_rows);
 
 double writes_per_second(const Values& own) { 
   return 1e9 / static_cast<double>(std::max<Duration>(1ms, own.as<Pressure>().interval).count());
@@ -62,7 +62,7 @@ double writes_per_second(const Values& own) {
 
 constexpr OwnFault faults[] = {
     {.name = "cache_fill",
-     .text = "other users fill a node's memory, so that it evicts keys or refuses writes",
+     .text = "cache traffic fills a node's memory, so that it evicts keys or rejects writes",
      .kind = cache_fill,
      .settings = &pressure_settings,
      .make = [](const Values& own, Resource) -> std::shared_ptr<const ServiceFault> {
@@ -70,16 +70,15 @@ constexpr OwnFault faults[] = {
      },
      .events_per_second = writes_per_second},
     {.name = "move_slot",
-     .text = "the hash slot of a lock moves to another master of the cluster while clients go on (resharding); \"for\" is "
-             "how much longer than the transfer it takes",
+     .text = "online resharding: a lock's hash slot migrates to another master; \"for\" is added to the transfer time",
      .kind = move_slot,
      .to = "the master that gets the slot",
      .make = [](const Values&, Resource lock) -> std::shared_ptr<const ServiceFault> {
        return std::make_shared<MoveSlot>(lock);
      }},
     {.name = "slow_script",
-     .text = "a Lua script occupies the node \"for\" that long; others wait behind it, and from the fifth second on "
-             "(busy-reply-threshold) they are told BUSY instead",
+     .text = "a Lua script blocks the node \"for\" that long; other commands queue, and get BUSY after 5 s "
+             "(busy-reply-threshold)",
      .kind = slow_script,
      .lasts = "how long the script takes",
      .make = [](const Values&, Resource) -> std::shared_ptr<const ServiceFault> { return std::make_shared<SlowScript>(); }},

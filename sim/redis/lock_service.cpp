@@ -179,16 +179,16 @@ double events_per_second(const Deployment& deployment) {
 std::string_view original(const NodeSpec& node) { return settings_of(node).replica_of; }
 
 constexpr Setup setups[] = {
-    {.servers = Servers::one, .text = "one Redis", .scenario = R"({"nodes": {"names": ["redis"]}})", .first = "redis"},
+    {.servers = Servers::one, .text = "single-node Redis", .scenario = R"({"nodes": {"names": ["redis"]}})", .first = "redis"},
     {.servers = Servers::replica,
-     .text = "a Redis with a replica and three sentinels",
+     .text = "Redis with a replica and 3 sentinels",
      .scenario = R"({"nodes": {"names": ["master", "replica"], "replica_of": "master"}, "sentinels": {"quorum": 2},
                      "algorithm": {"place": "sentinels"}})",
      .first = "master",
      .ready = 3s,
      .quick_failover = R"({"sentinels": {"down_after": "1s"}})"},
     {.servers = Servers::five,
-     .text = "five independent Redis",
+     .text = "5 independent Redis nodes",
      .scenario = R"({"nodes": {"count": 5, "prefix": "redis-"}})",
      .first = "redis-1"}};
 

@@ -50,7 +50,7 @@ void check_sentinels(SentinelsSettings& sentinels, const std::vector<NodeSpec>& 
   if (sentinels.watch.empty()) {
     sentinels.watch = masters;
     if (masters.empty())
-      complaints.complain("/sentinels", "has nobody to watch: no node is a replica (\"replica_of\" in /nodes)");
+      complaints.complain("/sentinels", "has no master to monitor: no node is a replica (\"replica_of\" in /nodes)");
     return;
   }
   std::set<std::string> seen;
@@ -69,7 +69,7 @@ void check_place(const PlaceSettings& place, const GroupSettings& groups, Compla
   if (place.kind == PlaceKind::cluster && !groups.cluster)
     complaints.complain(pointer, "needs a cluster: describe it in /cluster");
   if (place.kind == PlaceKind::nodes && groups.cluster)
-    complaints.complain(pointer, "does not work with /cluster: its nodes answer only for their own slots", "cluster");
+    complaints.complain(pointer, "does not work with /cluster: its nodes serve only their own slots", "cluster");
 }
 
 /// Replicas that must confirm a grant (WAIT): more than a master has can never do it.
@@ -79,8 +79,8 @@ void check_confirmations(std::int64_t wanted, const std::vector<NodeSpec>& nodes
   if (wanted <= most) return;
   complaints.complain("/algorithm/wait",
                       most == 0 ? "would never grant the lock: no node is a replica (\"replica_of\" in /nodes)"
-                                : "would never grant the lock: it wants " + std::to_string(wanted) +
-                                      " replicas to confirm it, and no master has more than " + std::to_string(most));
+                                : "would never grant the lock: it needs " + std::to_string(wanted) +
+                                      " replicas to acknowledge it, and no master has more than " + std::to_string(most));
 }
 
 /// The master that has the lock's slot at the start.
@@ -97,7 +97,7 @@ std::string owner_of_slot(const std::string& lock, const std::vector<NodeSpec>& 
 void check_move(const Demands::FaultOnNodes& fault, const Demands& demands, const Deployment& deployment,
                 Complaints& complaints) {
   if (!deployment.whole.as<GroupSettings>().cluster)
-    complaints.complain(fault.pointer + "/move_slot", "needs a \"cluster\": only its nodes share slots");
+    complaints.complain(fault.pointer + "/move_slot", "needs a \"cluster\": only Redis Cluster has hash slots");
   if (fault.nodes.empty()) return;
   const std::string& to = fault.nodes.front();
   for (const NodeSpec& node : deployment.nodes)
@@ -131,7 +131,7 @@ void check(Deployment& deployment, const Demands& demands, Complaints& complaint
     auto& groups = *static_cast<GroupSettings*>(deployment.whole.edit());
     check_sentinels(*groups.sentinels, deployment.nodes, complaints);
     if (groups.cluster)
-      complaints.complain("/cluster", "contradicts \"sentinels\": a cluster replaces its masters itself");
+      complaints.complain("/cluster", "contradicts \"sentinels\": Redis Cluster has its own failover");
   }
   // A cluster's nodes answer only for their own slots, so clients have to know them, unless the file says otherwise.
   if (!demands.says_place && deployment.whole.as<GroupSettings>().cluster)

@@ -7,12 +7,12 @@ namespace {
 
 // --- the disk of a node ---
 
-constexpr Word persistence_modes[] = {{"none", "nothing: a node comes back empty"},
+constexpr Word persistence_modes[] = {{"none", "no persistence: the node restarts empty"},
                                       {"rdb", "snapshots, at save points"},
-                                      {"aof", "every write, before its reply (append only file)"}};
-constexpr Word fsync_modes[] = {{"always", "before the replies: the server waits for the disk"},
+                                      {"aof", "append-only file: every write is logged before its reply"}};
+constexpr Word fsync_modes[] = {{"always", "before each reply: the server waits for the disk"},
                                 {"everysec", "in the background, about once a second"},
-                                {"no", "when the kernel does it, after some 30 s"}};
+                                {"no", "left to the kernel, after about 30 s"}};
 
 bool writes_file(const PersistenceOptions& disk) { return disk.mode == PersistenceOptions::Mode::aof; }
 bool saves(const PersistenceOptions& disk) { return disk.mode == PersistenceOptions::Mode::rdb; }
@@ -20,9 +20,9 @@ bool has_disk(const PersistenceOptions& disk) { return disk.mode != PersistenceO
 constexpr std::string_view not_in_mode = "has no effect with \"mode\": \"{mode}\"";
 
 constexpr Setting save_point_rows[] = {
-    setting<&SavePoint::after>("after", "so long after the last snapshot, in whole seconds of the wall clock")
+    setting<&SavePoint::after>("after", "time since the last snapshot, in whole seconds on the wall clock")
         .or_zero().required("the time since the last snapshot"),
-    setting<&SavePoint::changes>("changes", "if there were so many changes")
+    setting<&SavePoint::changes>("changes", "minimum number of changes")
         .from(1, 1'000'000'000'000).required("the number of changes since the last snapshot"),
 };
 constexpr ObjectSettings save_point_settings =
@@ -30,46 +30,46 @@ constexpr ObjectSettings save_point_settings =
         .expecting("an object such as {\"after\": \"60s\", \"changes\": 100}");
 
 constexpr Setting persistence_rows[] = {
-    setting<&PersistenceOptions::mode>("mode", "what is written").one_of(persistence_modes).required(),
-    setting<&PersistenceOptions::fsync>("fsync", "aof: when what was written is flushed to the disk itself")
+    setting<&PersistenceOptions::mode>("mode", "the persistence mode").one_of(persistence_modes).required(),
+    setting<&PersistenceOptions::fsync>("fsync", "aof: the fsync policy (appendfsync)")
         .one_of(fsync_modes).only_if<&writes_file>(not_in_mode),
-    setting<&PersistenceOptions::fsync_time>("fsync_time", "aof: how long a flush takes")
+    setting<&PersistenceOptions::fsync_time>("fsync_time", "aof: duration of an fsync")
         .only_if<&writes_file>(not_in_mode),
     setting<&PersistenceOptions::save>("save", "rdb: when a snapshot is written; [] for never")
         .of(save_point_settings).from(0, 16).expecting("an array such as [{\"after\": \"60s\", \"changes\": 100}]")
         .by_default("3600 s and 1, 300 s and 100, 60 s and 10000").only_if<&saves>(not_in_mode),
-    setting<&PersistenceOptions::save_time>("save_time", "rdb: how long it takes until a snapshot is complete")
+    setting<&PersistenceOptions::save_time>("save_time", "rdb: time to write a snapshot")
         .only_if<&saves>(not_in_mode),
-    setting<&PersistenceOptions::load_time>("load_time", "how long reading it back takes after a restart; commands are "
-                                                         "refused meanwhile (LOADING)")
+    setting<&PersistenceOptions::load_time>("load_time", "time to load the data after a restart; meanwhile commands "
+                                                         "are rejected (LOADING)")
         .only_if<&has_disk>(not_in_mode),
 };
 constexpr ObjectSettings persistence_settings =
-    describes<PersistenceOptions>("persistence", "What a node writes to its disk", persistence_rows)
+    describes<PersistenceOptions>("persistence", "Persistence of a Redis node", persistence_rows)
         .expecting("an object such as {\"mode\": \"aof\", \"fsync\": \"everysec\"}")
         .say("{mode}[ fsync {fsync} ({fsync_time})]");
 
 // --- its memory ---
 
 constexpr Word memory_policies[] = {
-    {"noeviction", "nothing: commands that need memory are refused (OOM)"},
-    {"allkeys-lru", "the key that has not been used for longest"},
-    {"volatile-lru", "of those with a time to live, the one that has not been used for longest"},
-    {"allkeys-lfu", "the key that is used least often"},
-    {"volatile-lfu", "of those with a time to live, the one that is used least often"},
-    {"allkeys-random", "any key"},
-    {"volatile-random", "any key with a time to live"},
-    {"volatile-ttl", "the key that would run out first"}};
+    {"noeviction", "no eviction: commands that need memory are rejected (OOM)"},
+    {"allkeys-lru", "the least recently used key"},
+    {"volatile-lru", "the least recently used key with a TTL"},
+    {"allkeys-lfu", "the least frequently used key"},
+    {"volatile-lfu", "the least frequently used key with a TTL"},
+    {"allkeys-random", "a random key"},
+    {"volatile-random", "a random key with a TTL"},
+    {"volatile-ttl", "the key closest to expiry"}};
 constexpr std::int64_t largest_memory = std::int64_t{256} << 20;
 
 constexpr Setting memory_rows[] = {
     setting<&MemoryOptions::bytes>("bytes", "the limit; an empty server uses 914592 bytes")
         .from(1, largest_memory).required("the limit in bytes"),
-    setting<&MemoryOptions::policy>("policy", "what goes when it is reached").one_of(memory_policies),
-    setting<&MemoryOptions::samples>("samples", "how many keys are looked at to find one to throw out").from(1, 64),
+    setting<&MemoryOptions::policy>("policy", "the eviction policy").one_of(memory_policies),
+    setting<&MemoryOptions::samples>("samples", "number of keys sampled per eviction").from(1, 64),
 };
 constexpr ObjectSettings memory_settings =
-    describes<MemoryOptions>("memory", "How much a node may hold", memory_rows)
+    describes<MemoryOptions>("memory", "Memory limit and eviction of a Redis node", memory_rows)
         .expecting("an object such as {\"bytes\": 2000000, \"policy\": \"allkeys-lru\"}")
         .say("{bytes} bytes {policy}");
 
@@ -78,43 +78,47 @@ constexpr ObjectSettings memory_settings =
 constexpr std::int64_t most_nodes = 1'000;
 
 constexpr Setting node_rows[] = {
-    setting<&NodeSettings::persistence>("persistence", "what it writes to disk, and so what survives a crash")
+    setting<&NodeSettings::persistence>("persistence", "what it persists to disk, and so what survives a crash")
         .of(persistence_settings).by_default("none").quiet().say("{persistence}"),
-    setting<&NodeSettings::memory>("maxmemory", "how much it may hold, and which keys it throws out to stay below")
+    setting<&NodeSettings::memory>("maxmemory", "memory limit and eviction policy")
         .of(memory_settings).by_default("no limit").quiet(),
-    setting<&NodeSettings::replica_of>("replica_of", "the master that it replicates; said of all nodes: all the others do")
+    setting<&NodeSettings::replica_of>("replica_of", "the master that it replicates; set on /nodes, it applies to "
+                                                     "all other nodes")
         .naming(NameOf::node).quiet().say("replica of {replica_of}"),
-    setting<&NodeSettings::priority>("priority", "a replica with a smaller one is promoted first; with 0 never")
+    setting<&NodeSettings::priority>("priority", "replica priority: the lowest is promoted first; 0 is never promoted")
         .from(0, 1'000'000).quiet(),
     setting<&NodeSettings::min_replicas_to_write>(
-        "min_replicas_to_write", "a master with fewer replicas that are near enough refuses writes (NOREPLICAS)")
+        "min_replicas_to_write", "a master rejects writes (NOREPLICAS) if fewer replicas than this are within "
+                                 "the maximum lag")
         .from(0, most_nodes).quiet()
-        .say("writes with {min_replicas_to_write} replicas heard of within {min_replicas_max_lag}"),
+        .say("min_replicas_to_write {min_replicas_to_write}, min_replicas_max_lag {min_replicas_max_lag}"),
     setting<&NodeSettings::min_replicas_max_lag>("min_replicas_max_lag",
-                                                 "how long ago a replica may have been heard of, in whole seconds")
+                                                 "maximum time since a replica's last acknowledgement, in whole seconds")
         .in_whole_seconds().unsaid(),
 };
 
 // --- sentinels and clusters ---
 
 constexpr Setting sentinels_rows[] = {
-    Setting("count", ValueType::whole, "how many sentinels").from(1, 100).by_default("3"),
-    Setting("prefix", ValueType::text, "the sentinels' names are the prefix and a number: s1, s2, ...")
+    Setting("count", ValueType::whole, "number of sentinels").from(1, 100).by_default("3"),
+    Setting("prefix", ValueType::text, "prefix of the numbered sentinel names: s1, s2, ...")
         .by_default("\"s\""),
-    setting<&SentinelsSettings::names>("names", "the sentinels' names one by one, instead of a prefix")
+    setting<&SentinelsSettings::names>("names", "explicit sentinel names, instead of a prefix")
         .numbered("s", 3, 100, "sentinels").unsaid(),
-    setting<&SentinelsSettings::quorum>("quorum", "so many sentinels must find a master down before it is replaced")
+    setting<&SentinelsSettings::quorum>("quorum", "number of sentinels that must agree that a master is down (ODOWN) "
+                                                  "before a failover")
         .from(1, 100).by_default("a majority"),
-    setting<&SentinelsSettings::down_after>("down_after", "a node that has not answered for so long is down, on the "
-                                                          "sentinel's wall clock"),
-    setting<&SentinelsSettings::failover_timeout>("failover_timeout", "how long a failover may take; the next one is "
-                                                                      "tried after twice as long"),
-    setting<&SentinelsSettings::parallel_syncs>("parallel_syncs", "how many replicas are told about the new master at once")
+    setting<&SentinelsSettings::down_after>("down_after", "time without a reply, on the sentinel's wall clock, after "
+                                                          "which a node is considered down (SDOWN)"),
+    setting<&SentinelsSettings::failover_timeout>("failover_timeout", "time limit of a failover; it is retried after "
+                                                                      "twice this time"),
+    setting<&SentinelsSettings::parallel_syncs>("parallel_syncs", "number of replicas that are reconfigured for the "
+                                                                  "new master at once")
         .from(1, most_nodes),
-    setting<&SentinelsSettings::watch>("watch", "the masters of the groups that they watch")
+    setting<&SentinelsSettings::watch>("watch", "the masters that they monitor")
         .expecting("an array of masters").by_default("all that have replicas").unsaid(),
     included<&SentinelsSettings::clock>(clock_settings),
-    setting<&SentinelsSettings::site>("site", "the site of the network where they stand")
+    setting<&SentinelsSettings::site>("site", "the network site that hosts them")
         .naming(NameOf::site).quiet().say("in {site}"),
 };
 constexpr ObjectSettings sentinels_settings =
@@ -122,18 +126,18 @@ constexpr ObjectSettings sentinels_settings =
         .expecting("an object such as {\"count\": 3, \"quorum\": 2}").say("{names} watch {watch}: {...}");
 
 constexpr Setting cluster_rows[] = {
-    setting<&ClusterSettings::node_timeout>("node_timeout", "after so long without an answer a node is suspected, and a "
-                                                            "master without the others stops"),
+    setting<&ClusterSettings::node_timeout>("node_timeout", "time without a reply after which a node is suspected "
+                                                            "(PFAIL), and an isolated master stops serving"),
     setting<&ClusterSettings::require_full_coverage>("require_full_coverage",
-                                                     "do all nodes stop when a slot has no owner that works?")
+                                                     "all nodes stop serving when a slot has no working master")
         .say("requires full coverage", "does not require full coverage"),
 };
 constexpr ObjectSettings cluster_settings =
-    describes<ClusterSettings>("cluster", "The Redis Cluster that all nodes are", cluster_rows)
+    describes<ClusterSettings>("cluster", "A Redis Cluster of all nodes", cluster_rows)
         .expecting("an object such as {\"node_timeout\": \"15s\"}");
 
 constexpr Setting group_rows[] = {
-    setting<&GroupSettings::sentinels>("sentinels", "Redis Sentinels, which replace a master that is down by a replica")
+    setting<&GroupSettings::sentinels>("sentinels", "Redis Sentinels, which promote a replica when its master is down")
         .of(sentinels_settings),
     setting<&GroupSettings::cluster>("cluster", "makes all nodes one Redis Cluster; its masters share the slots")
         .of(cluster_settings),
@@ -143,36 +147,36 @@ constexpr Setting group_rows[] = {
 
 constexpr Word places[] = {
     {"nodes", "fixed nodes: the first one, or independent ones for Redlock"},
-    {"sentinels", "a master and its replicas, or several such groups; sentinels say who it is"},
-    {"cluster", "a Redis Cluster: the key's slot says which node"}};
+    {"sentinels", "one or more master-replica groups; clients discover the master through Sentinel"},
+    {"cluster", "Redis Cluster: the key's hash slot determines the node"}};
 
 bool on_nodes(const PlaceSettings& place) { return place.kind == PlaceKind::nodes; }
 bool on_sentinels(const PlaceSettings& place) { return place.kind == PlaceKind::sentinels; }
 bool on_cluster(const PlaceSettings& place) { return place.kind == PlaceKind::cluster; }
-constexpr std::string_view not_there = "has no effect when the keys live on \"{kind}\"";
+constexpr std::string_view not_there = "has no effect with \"kind\": \"{kind}\"";
 
 constexpr Setting place_rows[] = {
-    setting<&PlaceSettings::kind>("kind", "fixed nodes, groups that sentinels watch, or a cluster").one_of(places),
-    setting<&PlaceSettings::nodes>("nodes", "nodes: which of them; most locks use the first one alone, Redlock all")
-        .naming(NameOf::node).expecting("an array of nodes").by_default("all that are no replicas")
+    setting<&PlaceSettings::kind>("kind", "fixed nodes, Sentinel or Cluster").one_of(places),
+    setting<&PlaceSettings::nodes>("nodes", "nodes: the nodes to use; most locks use only the first, Redlock uses all")
+        .naming(NameOf::node).expecting("an array of nodes").by_default("all except replicas")
         .only_if<&on_nodes>(not_there),
     setting<&PlaceSettings::sentinel_timeout>("sentinel_timeout",
-                                              "sentinels: how long a client waits for the answer of one of them")
+                                              "sentinels: the client's request timeout per sentinel")
         .only_if<&on_sentinels>(not_there),
-    setting<&PlaceSettings::subscribe>("subscribe", "sentinels: do clients change over as soon as a sentinel has, or only "
-                                                    "after an error or a timeout?")
+    setting<&PlaceSettings::subscribe>("subscribe", "sentinels: clients switch master as soon as a sentinel announces "
+                                                    "it; otherwise only after an error or timeout")
         .only_if<&on_sentinels>(not_there),
     setting<&PlaceSettings::redirections>("redirections",
-                                          "cluster: how many MOVED and ASK a client follows for one request")
+                                          "cluster: maximum MOVED and ASK redirections per request")
         .from(0, 1'000).only_if<&on_cluster>(not_there),
 };
 
 }  // namespace
 
-constexpr ObjectSettings node_settings = describes<NodeSettings>("redis_node", "What can be set on a Redis node", node_rows);
+constexpr ObjectSettings node_settings = describes<NodeSettings>("redis_node", "Redis node settings", node_rows);
 constexpr ObjectSettings group_settings = describes<GroupSettings>("redis_groups", "Groups of Redis nodes", group_rows);
 constexpr ObjectSettings place_settings =
-    describes<PlaceSettings>("place", "Where the keys of the locks live", place_rows)
+    describes<PlaceSettings>("place", "The deployment: how a client finds the node that has a key", place_rows)
         .expecting("\"sentinels\", or an object such as {\"nodes\": [\"n1\"]}")
         .or_short_for(ObjectSettings::Short::first)
         .say("{kind}[ {nodes}][ with sentinel_timeout {sentinel_timeout}][ and subscriptions{?subscribe}]"

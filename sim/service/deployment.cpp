@@ -6,12 +6,12 @@ namespace lockstep {
 namespace {
 
 constexpr double ppm_min = -1'000'000, ppm_max = 900'000;  // ClockSegment's range
-constexpr std::string_view a_drift = "a rate error in ppm from -1000000 (stands still) to 900000";
+constexpr std::string_view a_drift = "a drift in ppm from -1000000 (frozen) to 900000";
 constexpr std::string_view drift_text =
-    "how much too fast it runs, in microseconds per second (negative: too slow)";
+    "drift in ppm, or microseconds per second (positive: fast, negative: slow)";
 
 constexpr Setting wall_clock_rows[] = {
-    setting<&ClockSpec::wall_offset>("offset", "how far it is ahead of the true time (negative: behind)")
+    setting<&ClockSpec::wall_offset>("offset", "offset from true time (positive: ahead, negative: behind)")
         .or_negative().quiet().say("wall clock off by {offset}"),
     setting<&ClockSpec::wall_drift_ppm>("drift_ppm", drift_text)
         .between(ppm_min, ppm_max, a_drift).quiet().say("wall clock drifts {drift_ppm} ppm"),
@@ -34,19 +34,19 @@ constexpr Setting clock_rows[] = {
 };
 
 constexpr Setting service_rows[] = {
-    setting<&ServiceSpec::read>("read", "requests that only read"),
-    setting<&ServiceSpec::write>("write", "requests that change something"),
+    setting<&ServiceSpec::read>("read", "service time of reads"),
+    setting<&ServiceSpec::write>("write", "service time of writes"),
 };
 
 constexpr Setting node_rows[] = {
     included<&NodeSpec::clock>(clock_settings),
-    setting<&NodeSpec::service>("service_time", "how long a request takes; a server executes one at a time")
+    setting<&NodeSpec::service>("service_time", "time to execute a request; a server executes one at a time")
         .of(service_settings).say("service time {service_time}"),
     own_settings<&NodeSpec::own>(),
     setting<&NodeSpec::delayed_restart>("delayed_restart",
-                                        "after a crash it stays away at least so long, however soon it could be back")
-        .or_zero().quiet().say("stays away for {delayed_restart} after a crash"),
-    setting<&NodeSpec::site>("site", "the site of the network where it stands")
+                                        "minimum downtime after a crash")
+        .or_zero().quiet().say("restart delayed by {delayed_restart}"),
+    setting<&NodeSpec::site>("site", "the network site that hosts it")
         .naming(NameOf::site).quiet().say("in {site}").unwritten(),
 };
 
@@ -55,7 +55,7 @@ constexpr Setting node_rows[] = {
 constexpr ObjectSettings clock_settings =
     describes<ClockSpec>("clocks", "The clocks of a process", clock_rows).say("", "exact clocks");
 constexpr ObjectSettings service_settings =
-    describes<ServiceSpec>("service_times", "Service times by what a request does to the data", service_rows)
+    describes<ServiceSpec>("service_times", "Service times of reads and writes", service_rows)
         .say("{read} to read, {write} to write").or_short_for(ObjectSettings::Short::all);
 constexpr ObjectSettings node_settings = describes<NodeSpec>("node", "One node of the lock service", node_rows);
 

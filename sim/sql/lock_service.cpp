@@ -7,35 +7,35 @@
 namespace lockstep::sql {
 namespace {
 
-constexpr Word products[] = {{"postgresql", "reads first, and then locks what it has found"},
+constexpr Word products[] = {{"postgresql", "PostgreSQL: reads first, then locks the rows it found"},
                              {"mariadb", "MariaDB with InnoDB: locks first, and then reads"}};
 constexpr Word isolations[] = {{"read_committed", "a statement sees what was committed when it began"},
-                               {"repeatable_read", "so does a whole transaction"}};
+                               {"repeatable_read", "a whole transaction reads from one snapshot"}};
 
 using Settings = DatabaseSettings;
 
 constexpr Setting rows[] = {
-    setting<&Settings::product>("product", "whose manners it has").one_of(products),
-    setting<&Settings::isolation>("isolation", "what a transaction sees of the others")
-        .one_of(isolations).by_default("the product's: read_committed; MariaDB repeatable_read").quiet(),
-    setting<&Settings::lock_timeout>("lock_timeout", "how long a statement waits for a row, or \"forever\"")
-        .or_word("forever", Settings::never).by_default("the product's: forever; MariaDB 50 s").quiet(),
-    setting<&Settings::idle_timeout>("idle_timeout", "a session that does nothing for so long is ended, or \"never\"")
-        .or_word("never", Settings::never).by_default("the product's: never; MariaDB 8 h").quiet(),
+    setting<&Settings::product>("product", "the database product to model").one_of(products),
+    setting<&Settings::isolation>("isolation", "transaction isolation level")
+        .one_of(isolations).by_default("PostgreSQL read_committed; MariaDB repeatable_read").quiet(),
+    setting<&Settings::lock_timeout>("lock_timeout", "how long a statement waits for a row lock, or \"forever\"")
+        .or_word("forever", Settings::never).by_default("PostgreSQL forever; MariaDB 50 s").quiet(),
+    setting<&Settings::idle_timeout>("idle_timeout", "idle time after which a session is terminated, or \"never\"")
+        .or_word("never", Settings::never).by_default("PostgreSQL never; MariaDB 8 h").quiet(),
     setting<&Settings::idle_in_transaction_timeout>(
-        "idle_in_transaction_timeout", "the same for one that does nothing in an open transaction")
+        "idle_in_transaction_timeout", "idle time in an open transaction after which a session is terminated")
         .or_word("never", Settings::never).quiet(),
     setting<&Settings::deadlock_timeout>(
-        "deadlock_timeout", "PostgreSQL looks for a deadlock when a statement has waited for so long")
+        "deadlock_timeout", "how long a statement waits before PostgreSQL checks for a deadlock")
         .quiet(),
     setting<&Settings::keep_alive>(
-        "keep_alive", "a client that is silent for so long, its system included, counts as gone")
+        "keep_alive", "TCP keepalive: time after which an unreachable client is considered dead")
         .quiet(),
     setting<&Settings::has_lock_rows>(
-        "lock_rows", "are the rows that SELECT ... FOR UPDATE locks there from the beginning?")
+        "lock_rows", "the rows that SELECT ... FOR UPDATE locks exist from the start")
         .quiet(),
     setting<&Settings::is_pooled>(
-        "pooled", "does a pool lend clients its connections for one transaction each, as PgBouncer's transaction mode does?")
+        "pooled", "connections are pooled per transaction, as in PgBouncer's transaction mode")
         .quiet(),
 };
 
@@ -66,14 +66,14 @@ void check(Deployment& deployment, const Demands&, Complaints& complaints) {
 }
 
 constexpr Setup setups[] = {{.servers = Servers::one,
-                             .text = "a PostgreSQL",
+                             .text = "single-node PostgreSQL",
                              .scenario = R"({"nodes": {"service": "sql", "names": ["postgresql"]}})",
                              .first = "postgresql",
                              .keeps_data = true}};
 
 }  // namespace
 
-constexpr ObjectSettings database_settings = describes<Settings>("database", "What can be set on a SQL database", rows);
+constexpr ObjectSettings database_settings = describes<Settings>("database", "SQL database settings", rows);
 
 const LockService& lock_service() {
   static constexpr LockService service{.name = "sql",

@@ -21,8 +21,8 @@ void check_size(World& world, const Scenario& scenario, std::uint64_t events_max
   const std::uint64_t events = world.simulator().executed(), facts = world.trace().facts().size();
   if (events <= events_max && facts <= limits::facts) return;
   throw TooMuchWork(fmt::format(
-      "{}: stopped at {} of {}, after {} events and {} facts, which is more than a run may have: shorten it, or slow down "
-      "its clients (is there a loop without a sleep?)",
+      "{}: stopped at {} of {}, after {} simulator events and {} trace events, which exceeds the limit of a run: "
+      "shorten it, or slow down its clients (is there a loop without a sleep?)",
       scenario.file, words_of(world.simulator().now()), format_duration(scenario.duration), events, facts));
 }
 

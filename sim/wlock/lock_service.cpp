@@ -27,12 +27,12 @@ double events_per_second(const Deployment& deployment) {
 }
 
 constexpr Setup setups[] = {{.servers = Servers::one,
-                             .text = "one server of WLock",
+                             .text = "single-node WLock",
                              .scenario = R"({"nodes": {"service": "wlock", "names": ["wlock"]}})",
                              .first = "wlock",
                              .keeps_data = true},
                             {.servers = Servers::replica,
-                             .text = "three servers of WLock",
+                             .text = "a 3-node WLock cluster",
                              .scenario = R"({"nodes": {"service": "wlock", "count": 3, "prefix": "wlock-"}})",
                              .first = "wlock-1",
                              .keeps_data = true}};
@@ -41,7 +41,7 @@ constexpr Setup setups[] = {{.servers = Servers::one,
 
 const LockService& lock_service() {
   static constexpr LockService service{.name = "wlock",
-                                       .text = "WLock: one server, or several that agree on a master",
+                                       .text = "WLock: a single server, or a cluster that elects a master",
                                        .words = &words,
                                        .install = install,
                                        .setups = setups,

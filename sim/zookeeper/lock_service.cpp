@@ -10,11 +10,14 @@ namespace {
 constexpr std::size_t servers_max = 5;
 
 constexpr Setting server_rows[] = {
-    setting<&ServerSettings::tick>("tick", "the unit of all times: sessions last from 2 to 20 ticks, and end with one").quiet(),
-    setting<&ServerSettings::sync_limit>("sync_limit", "so many ticks of silence end the bond between leader and follower")
+    setting<&ServerSettings::tick>("tick", "tickTime: session timeouts range from 2 to 20 ticks, and sessions "
+                                           "expire on a tick").quiet(),
+    setting<&ServerSettings::sync_limit>("sync_limit", "syncLimit: ticks without contact after which leader and "
+                                                       "follower disconnect")
         .from(1, 1000)
         .quiet(),
-    setting<&ServerSettings::init_limit>("init_limit", "so many ticks a new leader and its followers wait for each other")
+    setting<&ServerSettings::init_limit>("init_limit", "initLimit: ticks that a new leader and its followers wait "
+                                                       "for each other")
         .from(1, 1000)
         .quiet(),
 };
@@ -47,12 +50,12 @@ double events_per_second(const Deployment& deployment) {
 }
 
 constexpr Setup setups[] = {{.servers = Servers::one,
-                             .text = "one ZooKeeper server",
+                             .text = "single-node ZooKeeper",
                              .scenario = R"({"nodes": {"service": "zookeeper", "names": ["zookeeper"]}})",
                              .first = "zookeeper",
                              .keeps_data = true},
                             {.servers = Servers::replica,
-                             .text = "three ZooKeeper servers",
+                             .text = "a 3-node ZooKeeper ensemble",
                              .scenario = R"({"nodes": {"service": "zookeeper", "names": ["zookeeper-1", "zookeeper-2", "zookeeper-3"]}})",
                              .first = "zookeeper-3",
                              .keeps_data = true}};
@@ -60,7 +63,7 @@ constexpr Setup setups[] = {{.servers = Servers::one,
 }  // namespace
 
 constexpr ObjectSettings server_settings =
-    describes<ServerSettings>("zookeeper_server", "What can be set on a server of ZooKeeper", server_rows);
+    describes<ServerSettings>("zookeeper_server", "ZooKeeper server settings", server_rows);
 
 const LockService& lock_service() {
   static constexpr LockService service{.name = "zookeeper",

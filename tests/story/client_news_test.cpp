@@ -101,7 +101,7 @@ TEST_CASE("renewals that come after the end of the lease are warned of", "[warni
   Scenario late = story("every-longer-than-ttl");
   REQUIRE(warnings_of(late).size() == 1);
   CHECK(warnings_of(late).front() ==
-        "The lease lasts 10s and is renewed every 20s: each renewal comes too late.");
+        "The TTL is 10s and the renewal interval is 20s: the lease expires before it is renewed.");
   late.algorithm.ttl = 30s;
   CHECK(warnings_of(late).empty());
 }

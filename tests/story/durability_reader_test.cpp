@@ -74,7 +74,7 @@ TEST_CASE("disks and memory: messages", "[reader][messages][durability]") {
   check(R"({"faults": [{"at": "1s", "cache_fill": "n1", "keys": "500/s"}]})",
         "/faults/0/cache_fill: has no effect on \"n1\", which has no \"maxmemory\"");
   check(R"({"nodes": {"maxmemory": {"bytes": 2000000}}, "faults": [{"at": "1s", "cache_fill": "n1"}]})",
-        "/faults/0/keys: expected how many keys are written, such as \"1000/s\", found nothing");
+        "/faults/0/keys: expected the rate of key writes, such as \"1000/s\", found nothing");
   check(R"({"nodes": {"maxmemory": {"bytes": 2000000}}, "faults": [{"at": "1s", "cache_fill": "n1", "keys": "5/us"}]})",
         "/faults/0/keys: expected at most a million keys per second, found \"5/us\"");
   check(R"({"faults": [{"at": "1s", "power_loss": "n1", "for": "1s", "data": "kept"}]})",

@@ -39,7 +39,7 @@ TEST_CASE("a fault is called by its kind and target, and never by its place, tim
 
 TEST_CASE("two faults cannot have one name", "[faults]") {
   CHECK(said_of(R"({"faults": [{"at": "1s", "stop": "alice", "name": "x"}, {"at": "2s", "stop": "bob", "name": "x"}]})") ==
-        "/faults/1/name: expected a name that no other fault has, found \"x\" again");
+        "/faults/1/name: expected a unique fault name, found \"x\" again");
   CHECK(said_of(R"({"faults": [{"at": "1s", "stop": "alice", "name": 5}]})") ==
         "/faults/0/name: expected a name, such as \"long pauses\", found the number 5");
 }

@@ -75,10 +75,10 @@ TEST_CASE("every mistake about groups is reported", "[reader][groups][messages]"
         "/nodes/replica_of: expected the name of a node (m, r), found \"mm\"\n"
         "/nodes/min_replicas_max_lag: expected a whole number of seconds, found \"1500ms\"\n"
         "/sentinels/quorum: expected at most the number of sentinels (3), found the number 4\n"
-        "/sentinels/watch/0: expected the name of a master that has replicas, of which there is none, found \"r\"\n"
+        "/sentinels/watch/0: expected the name of a master that has replicas (there is none), found \"r\"\n"
         "/sentinels/down_afte: is not a known key; did you mean \"down_after\"?");
   CHECK(said_of(R"({"sentinels": {}})") ==
-        "/sentinels: has nobody to watch: no node is a replica (\"replica_of\" in /nodes)");
+        "/sentinels: has no master to monitor: no node is a replica (\"replica_of\" in /nodes)");
   CHECK(said_of(R"({"nodes": {"names": ["a", "b", "c"],
                     "override": {"b": {"replica_of": "a"}, "c": {"replica_of": "b"}}}})") ==
         "/nodes: makes \"c\" a replica of \"b\", which is a replica itself");
@@ -90,12 +90,13 @@ TEST_CASE("a place needs what it is made of", "[reader][groups][messages]") {
   CHECK(said_of(R"({"algorithm": {"name": "redlock", "place": "cluster"}})") ==
         "/algorithm/place: needs a cluster: describe it in /cluster");
   CHECK(said_of(R"({"algorithm": {"name": "redlock", "place": {"nodes": ["n1"], "subscribe": true}}})") ==
-        "/algorithm/place/subscribe: has no effect when the keys live on \"nodes\"");
+        "/algorithm/place/subscribe: has no effect with \"kind\": \"nodes\"");
   CHECK(said_of(R"({"nodes": {"count": 3}, "algorithm": {"name": "set-token", "wait": {"replicas": 1}}})") ==
         "/algorithm/wait: would never grant the lock: no node is a replica (\"replica_of\" in /nodes)");
   CHECK(said_of(R"({"nodes": {"count": 3, "replica_of": "n1"},
                     "algorithm": {"name": "set-token", "wait": {"replicas": 3}}})") ==
-        "/algorithm/wait: would never grant the lock: it wants 3 replicas to confirm it, and no master has more than 2");
+        "/algorithm/wait: would never grant the lock: it needs 3 replicas to acknowledge it, and no master "
+        "has more than 2");
 }
 
 TEST_CASE("a slot moves between masters of a cluster, and only if it is not there already",
@@ -105,7 +106,8 @@ TEST_CASE("a slot moves between masters of a cluster, and only if it is not ther
                    R"("faults": [{"at": "1s", "move_slot": "file")" + fault + "}]}");
   };
   CHECK(said_of_move(R"("cluster": {}, )", R"(, "to": "B", "for": "1s")") == "fine");
-  CHECK(said_of_move("", R"(, "to": "B")") == "/faults/0/move_slot: needs a \"cluster\": only its nodes share slots");
+  CHECK(said_of_move("", R"(, "to": "B")") == "/faults/0/move_slot: needs a \"cluster\": only Redis Cluster "
+                                              "has hash slots");
   CHECK(said_of_move(R"("cluster": {}, )", "") ==
         "/faults/0/to: expected the master that gets the slot, found nothing");
   CHECK(said_of_move(R"("cluster": {}, )", R"(, "to": "b")") ==

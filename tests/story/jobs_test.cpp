@@ -160,24 +160,24 @@ TEST_CASE("a share is compared with per cent or with a number", "[jobs]") {
 }
 
 TEST_CASE("jobs: messages", "[jobs][messages]") {
-  CHECK(said_of(R"({"jobs": {}})") == "/jobs/rate: expected how often a job arrives, such as \"20/min\", or \"every\" for planned ones, found nothing");
+  CHECK(said_of(R"({"jobs": {}})") == "/jobs/rate: expected the job arrival rate, such as \"20/min\", or \"every\" for scheduled jobs, found nothing");
   CHECK(said_of(R"({"jobs": {"rate": "20/min", "takes": "21s", "workers": 4}})") ==
-        "/jobs/workers: are too few: each does one job at a time, and 7 are under way on average; leave it out, and there "
-        "are enough");
+        "/jobs/workers: are too few: each runs one job at a time, and the mean number of running jobs is 7; omit the "
+        "key to get enough workers");
   CHECK(said_of(R"({"jobs": {"rate": "20/min", "lock": "all", "polls": "1s"}})") ==
-        "/jobs/lock: expected a lock for each job, or fewer and shorter ones, found one lock for jobs that take 10s on "
-        "average and come one every 3s");
+        "/jobs/lock: expected one lock per job, or fewer or shorter jobs, found one lock for jobs that take 10s on "
+        "average and arrive every 3s");
   CHECK(said_of(R"({"jobs": {"rate": "20/min", "wait_at_most": "3s"}})") ==
         "/jobs/wait_at_most: has no effect with \"if_refused\": \"skip\"");
   CHECK(said_of(R"({"storage": null, "clients": null, "jobs": {"rate": "20/min", "writes": "read_then_write"}})") ==
         "/jobs/writes: needs a store to write to: add /storage, such as {\"name\": \"db\"}");
   CHECK(said_of(R"({"jobs": {"rate": "20/min", "writes": "read_then_write", "shows_token": true}})") ==
-        "/jobs/shows_token: needs a fencing token: set /algorithm/fencing to true, with an algorithm that has it");
+        "/jobs/shows_token: needs a fencing token: set /algorithm/fencing to true, with an algorithm that supports it");
   CHECK(said_of(R"({"jobs": {"rate": "20/min", "every": "20s", "takes": "1s"}})") ==
-        "/jobs/every: contradicts \"rate\": jobs arrive at random, or they are planned");
+        "/jobs/every: contradicts \"rate\": jobs either arrive at random or are scheduled");
   CHECK(said_of(R"({"jobs": {"every": "1min"}})") ==
-        "/jobs/every: expected at most 40s, so that a job comes early enough to be done twice before the run ends, found "
-        "\"1min\"");
+        "/jobs/every: expected at most 40s, so that a job is due early enough to run twice before the run ends, "
+        "found \"1min\"");
   CHECK(said_of(R"({"jobs": {"every": "20s", "polls": "1s"}})") ==
         "/jobs/polls: has no effect with \"every\": each worker tries each job");
   CHECK(said_of(R"({"duration": "100h", "jobs": {"rate": "20/s", "takes": "1ms"}})") ==

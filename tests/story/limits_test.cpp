@@ -65,7 +65,7 @@ TEST_CASE("a text just within the limit is read, one byte more is not", "[limits
 }
 
 TEST_CASE("deep nesting is refused without descending", "[limits]") {
-  const std::string message = ": expected at most 64 arrays and objects inside each other, found more";
+  const std::string message = ": expected at most 64 levels of nesting, found more";
   TemporaryFile file("deep.json");
   file.write(repeated("[", 500'000));
   CHECK(said(read_scenario_file(file.path())) == message);
@@ -107,10 +107,10 @@ TEST_CASE("counts have limits", "[limits]") {
   CHECK(said_of(R"({"populations": {"p": {"count": 100001, "lock": "f"}}})") ==
         "/populations/p/count: expected a whole number from 1 to 100000, found the number 100001");
   CHECK(said_of(R"({"populations": {"p": {"count": 100000, "lock": "f"}}})") ==
-        "/populations/p: expected at most 100000 clients in all, found 100002");
+        "/populations/p: expected at most 100000 clients in total, found 100002");
   const std::string many_steps = R"({"populations": {"p": {"count": 50000, "does": [)" +
                                  repeated(R"({"work": "1s"},)", 20) + R"({"work": "1s"}]}}})";
-  CHECK(said_of(many_steps) == "/populations/p: expected at most 1000000 steps of all clients together, found 1050006");
+  CHECK(said_of(many_steps) == "/populations/p: expected at most 1000000 steps across all clients, found 1050006");
   const std::string many_faults =
       R"({"faults": [)" + repeated(R"({"at": "1s", "stop": "alice"},)", 1000) + R"({"at": "1s", "stop": "alice"}]})";
   CHECK(said_of(many_faults) == "/faults: expected at most 1000 faults, found an array of 1001");
@@ -123,7 +123,8 @@ TEST_CASE("a lock that asks all nodes can ask a limited number of them", "[limit
   const auto said_with = [](const std::string& nodes, const std::string& lock) {
     return said_of(R"({"nodes": {"count": )" + nodes + R"(}, "algorithm": ")" + lock + "\"}");
   };
-  CHECK(said_with("33", "redlock") == "/nodes: expected at most 32 nodes for redlock, which asks all of them, found 33");
+  CHECK(said_with("33", "redlock") == "/nodes: expected at most 32 nodes for redlock, which contacts all of "
+                                      "them, found 33");
   CHECK(said_with("32", "redlock") == "fine");
   CHECK(said_with("33", "set-token") == "fine");
 }
@@ -158,12 +159,12 @@ TEST_CASE("duration times rate has a limit", "[limits]") {
 TEST_CASE("what goes round without time passing is refused", "[limits]") {
   CHECK(said_of(R"({"network": {"one_way_delay": "0s"}, "nodes": {"service_time": "0s"},
                     "algorithm": {"name": "redlock", "retry_delay": "0s"}})") ==
-        "/duration: expected work of at most 50 million events, found something that goes round without time passing "
-        "(a retry, a loop or a fault)");
+        "/duration: expected work of at most 50 million events, found a retry, loop or fault that repeats without "
+        "time passing");
   CHECK(said_of(R"({"network": {"one_way_delay": "0s"}, "nodes": {"service_time": "0s"},
                     "clients": {"a": {"does": [{"loop": [{"acquire": "f"}, {"release": "f"}]}]}}})") ==
-        "/duration: expected work of at most 50 million events, found something that goes round without time passing "
-        "(a retry, a loop or a fault)");
+        "/duration: expected work of at most 50 million events, found a retry, loop or fault that repeats without "
+        "time passing");
 }
 
 TEST_CASE("a client that begins its next round when refused may do nothing else all day", "[limits]") {

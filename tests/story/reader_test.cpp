@@ -205,10 +205,10 @@ TEST_CASE("a client's own lock: messages", "[reader][messages]") {
   };
   const std::pair<const char*, const char*> cases[] = {
       {R"("algorithm": 5)",
-       "/clients/alice/algorithm: expected what differs from /algorithm, such as {\"ttl\": \"5s\"}, or the name of another "
+       "/clients/alice/algorithm: expected overrides of /algorithm, such as {\"ttl\": \"5s\"}, or the name of another "
        "algorithm, found the number 5"},
       {R"("algorithm": {"tll": "5s"})", "/clients/alice/algorithm/tll: is not a known key; did you mean \"ttl\"?"},
-      {R"("algorithm": "etcd-mutex")", "/clients/alice/algorithm: runs on etcd, and /nodes are redis"},
+      {R"("algorithm": "etcd-mutex")", "/clients/alice/algorithm: runs on etcd, but /nodes run redis"},
       {R"("algorithm": {"ttl": "10ms"})",
        "/clients/alice/algorithm/ttl: expected more than /algorithm/node_timeout (50ms by default), found 10ms"},
       {R"("nodes": ["n4"])", "/clients/alice/nodes/0: expected the name of a node (n1, n2, n3), found \"n4\""},
@@ -218,7 +218,7 @@ TEST_CASE("a client's own lock: messages", "[reader][messages]") {
     CHECK(said_of_alice(text) == message);
   }
   CHECK(said_of(R"({"algorithm": {"name": "redlock", "ttl": "forever"}})") ==
-        "/algorithm/ttl: must end: redlock knows no lock without a TTL");
+        "/algorithm/ttl: must be finite: redlock requires a TTL");
   CHECK(said_of(R"({"algorithm": {"name": "set-token", "ttl": "forever", "extension": {"every": "1s"}}})") ==
         "/algorithm/extension: has no effect with \"ttl\": \"forever\"");
   CHECK(said_of(R"({"algorithm": {"name": "redlock", "node_timeout": "forever"}})") == "fine");
@@ -281,9 +281,9 @@ struct Spoiled {
   std::string said;
 };
 
-/// "(72 in all)" becomes "(N in all)": with each lock service there are more facts, operations and algorithms.
+/// "(72 in total)" becomes "(N in total)": with each lock service there are more facts, operations and algorithms.
 std::string without_totals(std::string text) {
-  const std::string_view digits = "0123456789", rest = " in all)";
+  const std::string_view digits = "0123456789", rest = " in total)";
   for (std::size_t at = text.find(rest); at != std::string::npos; at = text.find(rest, at + rest.size())) {
     const std::size_t begin = text.find_last_not_of(digits, at - 1) + 1;
     text.replace(begin, at - begin, "N");
@@ -303,9 +303,9 @@ void check_all(const std::vector<Spoiled>& cases) {
 
 TEST_CASE("the head of a scenario: messages", "[reader][messages]") {
   check_all({
-      {R"({"title": 5})", "/title: expected a text, found the number 5"},
-      {R"({"lesson": ["good", 5]})", "/lesson/1: expected a text, found the number 5"},
-      {R"({"lesson": {}})", "/lesson: expected a text or an array of texts, found an empty object"},
+      {R"({"title": 5})", "/title: expected a string, found the number 5"},
+      {R"({"lesson": ["good", 5]})", "/lesson/1: expected a string, found the number 5"},
+      {R"({"lesson": {}})", "/lesson: expected a string or an array of strings, found an empty object"},
       {R"({"seed": -1})", "/seed: expected a whole number from 0 to 18446744073709551615, found the number -1"},
       {R"({"seed": 1.5})", "/seed: expected a whole number from 0 to 18446744073709551615, found the number 1.5"},
       {R"({"duration": 10000})",
@@ -317,10 +317,10 @@ TEST_CASE("the head of a scenario: messages", "[reader][messages]") {
       {R"({"clients": null})", "/clients: expected at least one client, here or in /populations, or workers in /jobs, found nothing"},
       {R"({"clients": {}})", "/clients: expected at least one client, here or in /populations, or workers in /jobs, found nothing"},
       {R"({"clients": []})",
-       "/clients: expected an object with a client by each name, found an empty array\n"
+       "/clients: expected an object of clients by name, found an empty array\n"
        "/clients: expected at least one client, here or in /populations, or workers in /jobs, found nothing"},
       {R"({"choices": [{"stream": "x", "ordinal": -1}]})",
-       "/choices/0/value: expected the answer, found nothing\n"
+       "/choices/0/value: expected the recorded value, found nothing\n"
        "/choices/0/ordinal: expected a whole number from 0 to 18446744073709551615, found the number -1"},
       {R"({"bounds": {"stuck_lock": "0s"}})", "/bounds/stuck_lock: expected a duration longer than zero, found \"0s\""},
   });
@@ -333,19 +333,19 @@ TEST_CASE("nodes and stores: messages", "[reader][messages]") {
       {R"({"nodes": {"count": 2, "names": ["a", "b", "c"]}})",
        "/nodes/names: expected 2 names, as \"count\" says, found an array of 3"},
       {R"({"nodes": {"names": ["a", "a"]}})",
-       "/nodes: expected a node of a name of its own, found \"a\", which is already a node"},
+       "/nodes: expected a node with a unique name, found \"a\", which is already a node"},
       {R"({"nodes": {"names": []}})", "/nodes/names: expected at least one name, found an empty array"},
       {R"({"nodes": {"names": ["a b"]}})",
        "/nodes/names/0: expected a name of letters, digits and - _ . : (at most 64 bytes), found \"a b\""},
       {R"({"nodes": {"names": ["a"], "prefix": "r"}})",
-       "/nodes/prefix: contradicts \"names\": one of them says it all"},
+       "/nodes/prefix: contradicts \"names\": use only one of them"},
       {R"({"nodes": {"override": {"n9": {}}}})", "/nodes/override/n9: expected the name of a node (n1), found \"n9\""},
       {R"({"nodes": {"wall_clock": {"drift_ppm": 1e9}}})",
-       "/nodes/wall_clock/drift_ppm: expected a rate error in ppm from -1000000 (stands still) to 900000, found the "
-       "number 1000000000.0"},
+       "/nodes/wall_clock/drift_ppm: expected a drift in ppm from -1000000 (frozen) to 900000, found the number "
+       "1000000000.0"},
       {R"({"nodes": {"monotonic_clock": {"offset": "1s"}}})", "/nodes/monotonic_clock/offset: is not a known key"},
       {R"({"nodes": {"site": "eu"}})",
-       "/nodes/site: expected the name of a site, of which there is none, found \"eu\""},
+       "/nodes/site: expected the name of a site (there is none), found \"eu\""},
       {R"({"nodes": {"service_time": {"read": "5us", "wirte": "1us"}}})",
        "/nodes/service_time/wirte: is not a known key; did you mean \"write\"?"},
       {R"({"storage": {"registers": {"x": 0}}})", "/storage/name: expected the store's name, found nothing"},
@@ -356,9 +356,9 @@ TEST_CASE("nodes and stores: messages", "[reader][messages]") {
        "\"disk/x\"?\n"
        "/clients/bob/does/1/write: expected the name of a register (disk/x), found \"disk\"; did you mean \"disk/x\"?"},
       {R"({"stores": [{"name": "tape"}]})",
-       "/stores: contradicts \"storage\": put all stores here, or the only one there"},
+       "/stores: contradicts \"storage\": use only one of them"},
       {R"({"storage": {"name": "alice"}})",
-       "/clients/alice: expected a client of a name of its own, found \"alice\", which is already a store\n"
+       "/clients/alice: expected a client with a unique name, found \"alice\", which is already a store\n"
        "/clients/alice/does/1/write: expected the name of a register (alice), found \"disk\"\n"
        "/clients/bob/does/1/write: expected the name of a register (alice), found \"disk\""},
   });
@@ -372,7 +372,7 @@ TEST_CASE("clients and their steps: messages", "[reader][messages]") {
       {R"({"clients": {"a/b": {"does": [{"acquire": "f"}]}}})",
        "/clients/a~1b: expected a name of letters, digits and - _ . : (at most 64 bytes) for a client, found \"a/b\""},
       {R"({"clients": {"n1": {"does": [{"acquire": "f"}]}}})",
-       "/clients/n1: expected a client of a name of its own, found \"n1\", which is already a node"},
+       "/clients/n1: expected a client with a unique name, found \"n1\", which is already a node"},
       {R"({"clients": {"a": {"on_expiry": "panic", "does": [{"acquire": "f"}]}}})",
        "/clients/a/on_expiry: expected \"continue\", \"check_before_write\" or \"abort\", found \"panic\""},
       {R"({"clients": {"a": {"starts": "2min", "does": [{"acquire": "f"}]}}})",
@@ -386,7 +386,7 @@ TEST_CASE("clients and their steps: messages", "[reader][messages]") {
        "/clients/a/does/0: expected a step (acquire, work, sleep, read, write, take, raise_fence, extend, release, "
        "loop), found one with \"aquire\"; did you mean \"acquire\"?"},
       {R"({"clients": {"a": {"does": [{"acquire": "f", "release": "f"}]}}})",
-       "/clients/a/does/0: expected one thing at a time, found \"acquire\" and \"release\" in one step"},
+       "/clients/a/does/0: expected one action per step, found \"acquire\" and \"release\" in one step"},
       {R"({"clients": {"a": {"does": [{"acquire": "f", "value": 5}]}}})",
        "/clients/a/does/0/value: is not a known key"},
       {R"({"clients": {"a": {"does": [{"acquire": "f", "if_refused": "next"}]}}})",
@@ -396,20 +396,20 @@ TEST_CASE("clients and their steps: messages", "[reader][messages]") {
       {R"({"clients": {"a": {"does": [{"acquire": "file"}, {"release": "fiel"}]}}})",
        "/clients/a/does/1/release: expected a lock that a acquires (file), found \"fiel\"; did you mean \"file\"?"},
       {R"({"clients": {"a": {"does": [{"work": "1s"}, {"release": "file"}]}}})",
-       "/clients/a/does/1/release: expected a lock that a acquires, of which there is none, found \"file\""},
+       "/clients/a/does/1/release: expected a lock that a acquires (it acquires none), found \"file\""},
       {R"({"clients": {"a": {"does": [{"work": "1s"}, {"release": "file", "always": true}]}}})", "fine"},
       {R"({"clients": {"a": {"does": [{"acquire": "file"}, {"write": "dsik"}]}}})",
        "/clients/a/does/1/write: expected the name of a register (disk), found \"dsik\"; did you mean \"disk\"?"},
       {R"({"storage": null, "clients": {"a": {"does": [{"acquire": "file"}, {"read": "disk"}]}}})",
-       "/clients/a/does/1/read: expected the name of a register, of which there is none, found \"disk\""},
+       "/clients/a/does/1/read: expected the name of a register (there is none), found \"disk\""},
       {R"({"clients": {"a": {"does": [{"acquire": "file"}, {"write": "disk", "if_version": true}]}}})",
        "/clients/a/does/1/if_version: needs a version to compare with, but a never reads \"disk\""},
       {R"({"clients": {"a": {"does": [{"acquire": "file"}, {"raise_fence": "disc"}]}}})",
        "/clients/a/does/1/raise_fence: expected the name of a store (disk), found \"disc\"; did you mean \"disk\"?\n"
-       "/clients/a/does/1/raise_fence: needs a fencing token: set /algorithm/fencing to true, with an algorithm that "
-       "has it"},
+       "/clients/a/does/1/raise_fence: needs a fencing token: set /algorithm/fencing to true, with an algorithm "
+       "that supports it"},
       {R"({"algorithm": "setnx", "clients": {"a": {"does": [{"acquire": "file"}, {"extend": "file"}]}}})",
-       "/clients/a/does/1/extend: is not possible: setnx cannot extend a lease"},
+       "/clients/a/does/1/extend: is not possible: setnx cannot renew a lease"},
       {R"({"clients": {"a": {"does": [{"loop": []}]}}})",
        "/clients/a/does/0/loop: expected at least one step, found an empty array"},
       {R"({"clients": {"a": {"does": [{"loop": [{"work": "0s"}]}]}}})",
@@ -423,25 +423,24 @@ TEST_CASE("clients and their steps: messages", "[reader][messages]") {
 TEST_CASE("populations: messages", "[reader][messages]") {
   check_all({
       {R"({"populations": 5})",
-       "/populations: expected an array of populations, or an object with a population by each name, found the number "
-       "5"},
+       "/populations: expected an array of populations, or an object of populations by name, found the number 5"},
       {R"({"populations": {"p": {"count": 2, "lock": "f", "starts": "1s", "interarrival": "1ms"}}})",
-       "/populations/p/interarrival: contradicts \"starts\": say one of the two"},
+       "/populations/p/interarrival: contradicts \"starts\": use only one of them"},
       {R"({"populations": [{"count": 2, "lock": "f"}]})",
-       "/populations/0/name: expected the name before the numbers, such as \"buyer\", found nothing"},
+       "/populations/0/name: expected the prefix of the clients' names, such as \"buyer\", found nothing"},
       {R"({"populations": {"p": {"name": "q", "count": 2, "lock": "f"}}})",
-       "/populations/p/name: contradicts the key: a population in an object has its name there"},
+       "/populations/p/name: contradicts the key, which already names the population"},
       {R"({"populations": {"p": {"lock": "f"}}})",
-       "/populations/p/count: expected how many clients there are, found nothing"},
+       "/populations/p/count: expected the number of clients, found nothing"},
       {R"({"populations": {"p": {"count": 2}}})", "/populations/p/does: expected \"does\" or \"lock\", found nothing"},
       {R"({"populations": {"p": {"count": 2, "think": "1s"}}})",
        "/populations/p/lock: expected the lock that they acquire, found nothing"},
       {R"({"populations": {"p": {"count": 2, "lock": "f", "does": [{"acquire": "f"}]}}})",
-       "/populations/p/lock: contradicts \"does\": the steps say it all"},
+       "/populations/p/lock: contradicts \"does\": use either steps or the short form"},
       {R"({"populations": {"alice": {"count": 2, "lock": "f"}}})",
-       "/populations/alice: expected a population of a name of its own, found \"alice\", which is taken"},
+       "/populations/alice: expected a unique population name, found \"alice\", which is taken"},
       {R"({"clients": {"p-2": {"does": [{"acquire": "f"}]}}, "populations": {"p": {"count": 2, "lock": "f"}}})",
-       "/populations/p: expected a client of a name of its own, found \"p-2\", which is already a client"},
+       "/populations/p: expected a client with a unique name, found \"p-2\", which is already a client"},
   });
 }
 
@@ -455,21 +454,20 @@ TEST_CASE("the network: messages", "[reader][messages]") {
       {R"({"network": {"duplication": 0.1}})",
        "/network/duplication: has no effect without \"datagrams\": true; a connection delivers once"},
       {R"({"network": {"datagrams": true, "retransmission_timeout": "1s"}})",
-       "/network/retransmission_timeout: has no effect with \"datagrams\": true; a lost one is gone"},
+       "/network/retransmission_timeout: has no effect with \"datagrams\": true; datagrams are not retransmitted"},
       {R"({"network": {"connection_timeout": "1s"}})",
        "/network/connection_timeout: has no effect without \"handshake\": true"},
       {R"({"network": {"switches": ["alice"]}})",
-       "/network/switches/0: expected a switch of a name of its own, found \"alice\", which is taken"},
+       "/network/switches/0: expected a unique switch name, found \"alice\", which is taken"},
       {R"({"network": {"sites": {"eu": {"hosts": ["carol"]}}}})",
        "/network/sites/eu/hosts/0: expected the name of a process (n1, n2, n3, disk, alice, bob), found \"carol\""},
       {R"({"network": {"sites": {"eu": {"hosts": ["bob"]}, "us": {"hosts": ["bob"]}}}})",
-       "/network/sites/us/hosts/0: expected a host that stands at one site, found \"bob\", which also stands at "
-       "\"eu\""},
+       "/network/sites/us/hosts/0: expected each host at one site only, found \"bob\", which is also at \"eu\""},
       {R"({"network": {"sites": {"eu": {}}, "between_sites": [{"between": ["eu", "us"], "one_way_delay": "1ms"}]}})",
        "/network/between_sites/0/between/1: expected the name of a site (eu), found \"us\""},
       {R"({"network": {"sites": {"eu": {}}, "between_sites": [{"between": ["eu", "eu"]}]}})",
-       "/network/between_sites/0/one_way_delay: expected how long a message travels, found nothing\n"
-       "/network/between_sites/0/between/1: expected another name than the first, found \"eu\""},
+       "/network/between_sites/0/one_way_delay: expected the one-way latency, found nothing\n"
+       "/network/between_sites/0/between/1: expected a name different from the first, found \"eu\""},
       {R"({"network": {"links": [{"between": ["alice"]}]}})",
        "/network/links/0/between: expected an array of two hosts, found an array of 1"},
       {R"({"network": {"links": [{"from": "alice"}]}})",
@@ -566,13 +564,13 @@ TEST_CASE("the algorithm: messages", "[reader][messages]") {
       {R"({"algorithm": {"name": "redlock", "retry_count": "always"}})",
        "/algorithm/retry_count: expected a whole number or \"forever\", found \"always\""},
       {R"({"algorithm": {"name": "redlock", "drift_factor": 2}})",
-       "/algorithm/drift_factor: expected a share of the TTL from 0 to 1, found the number 2"},
+       "/algorithm/drift_factor: expected a fraction of the TTL from 0 to 1, found the number 2"},
       {R"({"algorithm": {"name": "redlock", "requests": "serial"}})",
        "/algorithm/requests: expected \"parallel\" or \"sequential\", found \"serial\""},
       {R"({"algorithm": {"name": "redlock", "clock": "wal"}})",
        "/algorithm/clock: expected \"monotonic\" or \"wall\", found \"wal\"; did you mean \"wall\"?"},
       {R"({"algorithm": {"name": "redlock", "extension": {}}})",
-       "/algorithm/extension/every: expected the time between two renewals, found nothing"},
+       "/algorithm/extension/every: expected the renewal interval, found nothing"},
       {R"({"algorithm": {"name": "redlock", "ttl": "10s", "node_timeout": "12s"}})",
        "/algorithm/node_timeout: expected less than /algorithm/ttl (10s), found 12s"},
       {R"({"algorithm": {"name": "redlock", "ttl": "40ms"}})",
@@ -610,7 +608,7 @@ TEST_CASE("faults: messages", "[reader][messages]") {
        "/faults/0/slow_server: expected the name of a node or a store (n1, n2, n3, disk), found \"alice\", which is a "
        "client"},
       {R"({"faults": [{"at": "1s", "slow": "alice"}]})",
-       "/faults/0/times: expected how many times as long it takes, found nothing"},
+       "/faults/0/times: expected the slowdown factor, found nothing"},
       {R"({"faults": [{"at": "1s", "slow": "alice", "times": 0}]})",
        "/faults/0/times: expected a factor from 0.001 to 1000000, found the number 0"},
       {R"({"faults": [{"at": "1s", "stop": "alice", "times": 2}]})", "/faults/0/times: has no effect with \"stop\""},
@@ -619,7 +617,7 @@ TEST_CASE("faults: messages", "[reader][messages]") {
        "/faults/0/data: has no effect without \"for\": it never restarts"},
       {R"({"faults": [{"at": "1s", "step_clock": "n1"}]})",
        "/faults/0/by: expected how far the clock is moved, found nothing"},
-      {R"({"faults": [{"at": "1s", "drift": "n1"}]})", "/faults/0/ppm: expected the rate error in ppm, found nothing"},
+      {R"({"faults": [{"at": "1s", "drift": "n1"}]})", "/faults/0/ppm: expected the drift in ppm, found nothing"},
       {R"({"faults": [{"at": "1s", "drift": "n1", "ppm": 1, "clock": "true"}]})",
        "/faults/0/clock: expected \"wall\", \"monotonic\" or \"both\", found \"true\""},
       {R"({"faults": [{"at": "1s", "loss": 0.5}]})",
@@ -653,15 +651,13 @@ TEST_CASE("faults: messages", "[reader][messages]") {
       {R"({"faults": [{"when": {"acquired": "file", "peer": "n1"}, "stop": "alice"}]})",
        "/faults/0/when/peer: has no effect with \"acquired\""},
       {R"({"faults": [{"when": {"fact": "grantd"}, "stop": "alice"}]})",
-       "/faults/0/when/fact: expected a kind of fact (started, monotonic_clock_set, wall_clock_set, stopped, "
-       "suspended, resumed, "
-       "slowed, crashed, restarted, message_sent, message_delivered, message_lost, ... (N in all)), found \"grantd\"; "
-       "did you "
-       "mean \"granted\"?"},
+       "/faults/0/when/fact: expected an event kind (started, monotonic_clock_set, wall_clock_set, stopped, "
+       "suspended, resumed, slowed, crashed, restarted, message_sent, message_delivered, message_lost, ... (N in "
+       "total)), found \"grantd\"; did you mean \"granted\"?"},
       {R"({"faults": [{"when": {"sends": "SET NX"}, "stop": "alice"}]})",
        "/faults/0/when/sends: expected an operation (SET NX PX, SETNX, GET, DEL, PEXPIRE, PTTL, GETSET, INCR, "
-       "compare-and-delete, compare-and-expire, read, write, ... (N in all)), found \"SET NX\"; did you mean "
-       "\"SETNX\"?"},
+       "compare-and-delete, compare-and-expire, read, write, ... (N in total)), found \"SET NX\"; did you "
+       "mean \"SETNX\"?"},
       {R"({"faults": [{"when": {"acquired": "file", "nth": 0}, "stop": "alice"}]})",
        "/faults/0/when/nth: expected a whole number from 1 to 1000000000, found the number 0"},
   });
@@ -751,14 +747,14 @@ TEST_CASE("text that is not JSON is reported with line and column", "[reader][me
       {"{\"a\": 1 \"b\": 2}", "line 1, column 9: expected ',' or '}', found \"b\""},
       {"[1 2]", "line 1, column 4: expected ',' or ']', found \"2\""},
       {"{} x", "line 1, column 4: expected the end of the file, found \"x\""},
-      {"{ // why\n}", "line 1, column 3: expected a key in double quotes, found a comment, which JSON does not have"},
+      {"{ // why\n}", "line 1, column 3: expected a key in double quotes, found a comment, which JSON does not allow"},
       {"{\"\xC3\xBC\": \"a\nb\"}",
-       "line 1, column 9: expected a text on one line, control characters escaped as in \\n, found a bare control "
-       "character"},
+       "line 1, column 9: expected a string on one line, with control characters escaped as in \\n, "
+       "found an unescaped control character"},
       {"{\"a\": \"\\x\"}",
-       "line 1, column 9: expected an escape that JSON has (\\n \\t \\\" \\\\ \\/ \\b \\f \\r \\u0000), found another "
-       "one in a text"},
-      {"{\"a\": \"\xFF\"}", "line 1, column 8: expected text in UTF-8, found a byte that is not"},
+       "line 1, column 9: expected a JSON escape (\\n \\t \\\" \\\\ \\/ \\b \\f \\r \\u0000), "
+       "found an invalid escape in a string"},
+      {"{\"a\": \"\xFF\"}", "line 1, column 8: expected UTF-8 text, found an invalid byte"},
       {"{\"a\": {\"b\": [1",
        "line 1, column 15: expected ',' or ']', found the end of the file inside an array (/a/b): is it truncated?"},
       {"{\"a\": \"x",

@@ -49,7 +49,7 @@ const LockOptions& spring_defaults() {
 std::vector<Algorithm> locks() {
   return {
     {.name = "redis-py-lock",
-     .summary = "the lock of redis-py: without a timeout it never ends, and extending it adds time",
+     .summary = "redis-py's Lock: never expires without a timeout; extend() adds to the remaining TTL",
      .source = "redis-py, redis/lock.py",
      .service = "redis",
      .options = redis::with_common({"ttl", "clock", "check_elapsed", "owner_token", "extension", "renewal"}),
@@ -60,7 +60,7 @@ std::vector<Algorithm> locks() {
      .version = "redis-py 5.2",
      .if_server_dies = ServerDeath::fails},
     {.name = "spring-lock",
-     .summary = "one value for all locks of a process; who of the process has it is kept in memory",
+     .summary = "one owner token for all locks of a process; the owning thread is tracked in memory",
      .source = "Spring Integration, RedisLockRegistry",
      .service = "redis",
      .options = redis::with_common({"ttl", "clock", "extension"}),

@@ -27,12 +27,12 @@ Task<Outcome> RedissonCounter::release(Client& client, Lease lease) {
 namespace {
 
 constexpr Setting latch_rows[] = {
-    setting<&LatchOptions::count>("count", "so many have to count down before those who wait go on").from(1, 1'000'000),
+    setting<&LatchOptions::count>("count", "number of count-downs that release the waiters").from(1, 1'000'000),
 };
 
 }  // namespace
 
 constexpr ObjectSettings latch_settings =
-    describes<LatchOptions>("latch_options", "What only a latch can be told", latch_rows);
+    describes<LatchOptions>("latch_options", "Latch options", latch_rows);
 
 }  // namespace lockstep

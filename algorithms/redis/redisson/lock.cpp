@@ -78,12 +78,12 @@ Task<void> forget_unlock(Client& client, std::vector<NodeId> nodes, Request unlo
 namespace {
 
 constexpr Setting redisson_rows[] = {
-    setting<&RedissonOptions::watchdog>("watchdog", "does the library prolong its locks every third of the TTL?"),
+    setting<&RedissonOptions::watchdog>("watchdog", "the watchdog renews locks every third of the TTL"),
 };
 
 }  // namespace
 
 constexpr ObjectSettings redisson_settings =
-    describes<RedissonOptions>("redisson_options", "What only the locks of Redisson can be told", redisson_rows);
+    describes<RedissonOptions>("redisson_options", "Redisson lock options", redisson_rows);
 
 }  // namespace lockstep

@@ -128,16 +128,16 @@ namespace {
 
 constexpr Setting redisson_multi_rows[] = {
     setting<&RedissonMultiOptions::gives_lease>(
-        "gives_lease", "does the program say how long it wants the lock? Then the TTL is that, and no watchdog prolongs it"),
-    setting<&RedissonMultiOptions::wait_time>("wait_time", "so long it tries to get enough of them before it gives them back; "
-                                                           "0s: it asks each server once")
+        "gives_lease", "the caller passes the TTL as an explicit lease time, which disables the watchdog"),
+    setting<&RedissonMultiOptions::wait_time>("wait_time", "how long it tries to lock enough servers before it "
+                                                           "releases them; 0s: try each server once")
         .or_zero().by_default("as lock() does, 1.5s per server"),
 };
 
 }  // namespace
 
 constexpr ObjectSettings redisson_multi_settings =
-    describes<RedissonMultiOptions>("redisson_multi_options", "What only Redisson's locks on several servers can be told",
+    describes<RedissonMultiOptions>("redisson_multi_options", "Options of Redisson's multi-server locks",
                                     redisson_multi_rows);
 
 }  // namespace lockstep

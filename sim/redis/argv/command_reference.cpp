@@ -9,21 +9,14 @@ namespace lockstep::redis {
 namespace {
 
 constexpr const char* introduction =
-    "# The commands of a simulated Redis node\n"
-    "\n"
-    "Printed from the command table (`redis-conformance --commands > docs/reference/redis-commands.md`), and held to it by a "
-    "test. These are\n"
-    "the commands of the argv door; [redis.md](../model/redis.md) lists those that also have a typed request. Those that "
-    "are *not modelled*\n"
-    "are known with their arguments and flags, and answer with an error that says so.\n"
-    "\n"
-    "*Arguments* are counted without the command's own words. *Writes*: changes data. *Reads*: looks at data. *Needs "
-    "memory*:\n"
-    "refused with `OOM` when `maxmemory` is used up. *Blocks*: may wait for another client. *Not in scripts*, *not in "
-    "MULTI*:\n"
-    "refused there. *While busy*: answered even while a script keeps the server busy.\n"
-    "\n"
-    "| command | arguments | what it is |\n"
+    "# Commands of a simulated Redis node\n\n"
+    "Generated from the command table (`redis-conformance --commands > docs/reference/redis-commands.md`) and checked by a test.\n"
+    "These are the commands of the argv interface; [redis.md](../model/redis.md) lists those that also have a typed request.\n"
+    "Commands marked *not modelled* have their arity and flags, and return an error that says so.\n\n"
+    "*Arguments* excludes the command and subcommand names. *Writes*, *reads*: modifies or reads data. *Needs memory*:\n"
+    "rejected with `OOM` at `maxmemory`. *Blocks*: may wait for another client. *Not in scripts*, *not in MULTI*:\n"
+    "rejected there. *While busy*: allowed while a script blocks the server.\n\n"
+    "| command | arguments | flags |\n"
     "| --- | --- | --- |\n";
 
 std::string shown_name(std::string_view name) {

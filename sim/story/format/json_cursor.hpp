@@ -41,7 +41,7 @@ class JsonCursor {
   void complain(std::string sentence, std::string suggestion = "") const;
 
   // Typed values. Each gives nothing after it has recorded a problem.
-  std::optional<std::string> text(std::string_view what = "a text") const;
+  std::optional<std::string> text(std::string_view what = "a string") const;
   std::optional<bool> boolean() const;
   std::optional<std::int64_t> integer(std::int64_t min, std::int64_t max) const;
   std::optional<std::uint64_t> natural(std::uint64_t min, std::uint64_t max) const;

@@ -104,21 +104,21 @@ class Builder : public nlohmann::json_sax<Json> {
     std::size_t at = position > 0 ? position - 1 : 0;
     std::string expected = expected_at(message);
     if (contains(message, "must be escaped")) {
-      problems_.add({place_of(text_, at), "a text on one line, control characters escaped as in \\n",
-                     "a bare control character", ""});
+      problems_.add({place_of(text_, at), "a string on one line, with control characters escaped as in \\n",
+                     "an unescaped control character", ""});
       return false;
     }
     if (contains(message, "ill-formed UTF-8")) {
-      problems_.add({place_of(text_, at), "text in UTF-8", "a byte that is not", ""});
+      problems_.add({place_of(text_, at), "UTF-8 text", "an invalid byte", ""});
       return false;
     }
     if (contains(message, "invalid string")) {
-      problems_.add({place_of(text_, at), "an escape that JSON has (\\n \\t \\\" \\\\ \\/ \\b \\f \\r \\u0000)",
-                     "another one in a text", ""});
+      problems_.add({place_of(text_, at), "a JSON escape (\\n \\t \\\" \\\\ \\/ \\b \\f \\r \\u0000)",
+                     "an invalid escape in a string", ""});
       return false;
     }
     if (text_[at] == '/') {
-      problems_.add({place_of(text_, at), expected, "a comment, which JSON does not have", ""});
+      problems_.add({place_of(text_, at), expected, "a comment, which JSON does not allow", ""});
       return false;
     }
     std::string_view token;
@@ -200,7 +200,7 @@ class Builder : public nlohmann::json_sax<Json> {
   bool open(Json&& value) {
     if (open_.size() == limits::nesting) {
       problems_.add(
-          {"", "at most " + std::to_string(limits::nesting) + " arrays and objects inside each other", "more", ""});
+          {"", "at most " + std::to_string(limits::nesting) + " levels of nesting", "more", ""});
       return false;
     }
     Json* placed = place(std::move(value));

@@ -67,7 +67,7 @@ ParsedBound parse_bound(const std::string& metric, MetricUnit unit, std::string 
 
 std::string a_bound(MetricUnit unit) {
   return unit == MetricUnit::duration ? "a comparison with a duration, such as \"> 10s\""
-         : unit == MetricUnit::share  ? "a comparison with a share, such as \"< 5%\""
+         : unit == MetricUnit::share  ? "a comparison with a percentage, such as \"< 5%\""
                                       : "a comparison with a number, such as \">= 2\"";
 }
 

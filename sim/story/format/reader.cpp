@@ -21,7 +21,7 @@ using namespace reading;
 
 std::string read_lines(const JsonCursor& at) {
   if (at.is_text()) return at.value().get<std::string>();
-  const auto lines = at.elements("a text or an array of texts");
+  const auto lines = at.elements("a string or an array of strings");
   if (!lines) return "";
   std::string result;
   for (const JsonCursor& line : *lines) {
@@ -71,12 +71,12 @@ void read_choices(ObjectCursor& root, Scenario& scenario) {
     if (const auto ordinal = object.take("ordinal")) {
       choice.ordinal = ordinal->natural(0, UINT64_MAX).value_or(0);
     } else {
-      object.missing("ordinal", "which of the stream's decisions is meant");
+      object.missing("ordinal", "the index of the decision in its stream");
     }
     if (const auto value = object.take("value")) {
       choice.value = value->integer(INT64_MIN, INT64_MAX).value_or(0);
     } else {
-      object.missing("value", "the answer");
+      object.missing("value", "the recorded value");
     }
     scenario.choices.push_back(std::move(choice));
   }
@@ -130,7 +130,7 @@ ReadResult read_values(const Json& json, std::string file, std::string base_dire
 
   if (too_deep(json, limits::nesting)) {
     problems.add(
-        {"", "at most " + std::to_string(limits::nesting) + " arrays and objects inside each other", "more", ""});
+        {"", "at most " + std::to_string(limits::nesting) + " levels of nesting", "more", ""});
     return {std::nullopt, problems.take()};
   }
   const JsonCursor at(json, "", problems);

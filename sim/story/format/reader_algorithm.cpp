@@ -54,7 +54,7 @@ void read_own_algorithm(const Reading::OwnAlgorithm& own, Reading& reading) {
   Scenario& scenario = reading.scenario;
   const JsonCursor& at = own.at;
   if (!at.is_text() && !at.is_object())
-    return at.expected("what differs from /algorithm, such as {\"ttl\": \"5s\"}, or the name of another algorithm");
+    return at.expected("overrides of /algorithm, such as {\"ttl\": \"5s\"}, or the name of another algorithm");
   const Algorithm* algorithm = find_algorithm(scenario.algorithm.name);
   Json changes = at.is_object() ? at.value() : Json::object();
   if (at.is_text()) algorithm = read_name(at);
@@ -62,7 +62,7 @@ void read_own_algorithm(const Reading::OwnAlgorithm& own, Reading& reading) {
     algorithm = read_name(JsonCursor(changes["name"], pointer_to(at.pointer(), "name"), at.problems()));
   if (algorithm == nullptr) return;
   if (algorithm->service != scenario.service)
-    return at.complain("runs on " + std::string(algorithm->service) + ", and /nodes are " + scenario.service);
+    return at.complain("runs on " + std::string(algorithm->service) + ", but /nodes run " + scenario.service);
 
   LockOptions options = defaults_of(*algorithm);
   Json common = reading.common_algorithm;

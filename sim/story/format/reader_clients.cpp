@@ -61,7 +61,7 @@ std::optional<Step> read_step(const JsonCursor& at, Reading& reading, Script& sc
   for (const StepWord& candidate : step_words()) {
     if (!at.value().contains(candidate.name)) continue;
     if (word != nullptr) {
-      at.expected("one thing at a time",
+      at.expected("one action per step",
                   "\"" + std::string(word->name) + "\" and \"" + std::string(candidate.name) + "\" in one step");
       return std::nullopt;
     }
@@ -111,7 +111,7 @@ std::optional<Step> read_step(const JsonCursor& at, Reading& reading, Script& sc
       if (const auto atomic = object.take("atomic")) step.atomic = atomic->boolean().value_or(false);
       if (const auto overwrite = object.take("overwrite")) {
         step.overwrite = overwrite->boolean().value_or(false);
-        if (step.atomic && step.overwrite) overwrite->complain("contradicts \"atomic\": then the store subtracts");
+        if (step.atomic && step.overwrite) overwrite->complain("contradicts \"atomic\", where the store decrements");
       }
       step.if_refused = IfRefused::go_on;
       if (const auto refused = object.take("if_refused"))
@@ -173,7 +173,7 @@ void check_script(const Script& script, const std::string& who) {
   for (const Script::Use& use : script.locks_used) {
     if (script.acquired.find(use.name) != script.acquired.end()) continue;
     if (acquired.empty()) {
-      use.at.expected("a lock that " + who + " acquires, of which there is none");
+      use.at.expected("a lock that " + who + " acquires (it acquires none)");
     } else {
       use.at.expected("a lock that " + who + " acquires (" + list_of(acquired) + ")", quote(use.name),
                       suggest(use.name, acquired).value_or(""));
@@ -232,12 +232,12 @@ void note_own_algorithm(const std::optional<JsonCursor>& at, std::size_t first, 
 
 bool count_clients(std::uint64_t more, std::size_t steps_each, const JsonCursor& at, Reading& reading) {
   if (reading.scenario.clients.size() + more > limits::clients) {
-    at.expected("at most " + std::to_string(limits::clients) + " clients in all",
+    at.expected("at most " + std::to_string(limits::clients) + " clients in total",
                 std::to_string(reading.scenario.clients.size() + more));
     return false;
   }
   if (more * steps_each > limits::steps || reading.steps + more * steps_each > limits::steps) {
-    at.expected("at most " + std::to_string(limits::steps) + " steps of all clients together",
+    at.expected("at most " + std::to_string(limits::steps) + " steps across all clients",
                 std::to_string(reading.steps + more * steps_each));
     return false;
   }
@@ -251,7 +251,7 @@ void read_population(const JsonCursor& at, const std::optional<std::string>& key
   std::optional<std::string> name = key;
   const auto name_at = object.take("name");
   if (key) {
-    if (name_at) name_at->complain("contradicts the key: a population in an object has its name there");
+    if (name_at) name_at->complain("contradicts the key, which already names the population");
     if (!is_name(*key)) {
       at.expected(std::string(a_name) + " for a population", quote(*key));
       return;
@@ -259,13 +259,13 @@ void read_population(const JsonCursor& at, const std::optional<std::string>& key
   } else if (name_at) {
     name = name_at->new_name();
   } else {
-    object.missing("name", "the name before the numbers, such as \"buyer\"");
+    object.missing("name", "the prefix of the clients' names, such as \"buyer\"");
   }
   std::optional<std::uint64_t> count;
   if (const auto count_at = object.take("count")) {
     count = count_at->natural(1, limits::clients);
   } else {
-    object.missing("count", "how many clients there are");
+    object.missing("count", "the number of clients");
   }
   ClientSpec client;
   read_common(object, reading, client);
@@ -274,7 +274,7 @@ void read_population(const JsonCursor& at, const std::optional<std::string>& key
   if (const auto between = object.take("interarrival")) {
     interarrival = read_distribution(*between, reading);
     for (const char* other : {"starts", "starts_by"})
-      if (object.has(other)) between->complain("contradicts " + quote(other) + ": say one of the two");
+      if (object.has(other)) between->complain("contradicts " + quote(other) + ": use only one of them");
   }
   Script script;
   const auto does = object.take("does");
@@ -282,7 +282,7 @@ void read_population(const JsonCursor& at, const std::optional<std::string>& key
   const std::vector<std::string> present = object.present(short_keys);
   if (does && !present.empty()) {
     for (const std::string& short_key : present)
-      object.take(short_key)->complain("contradicts \"does\": the steps say it all");
+      object.take(short_key)->complain("contradicts \"does\": use either steps or the short form");
   }
   if (does) {
     client.does = read_steps(*does, reading, script);
@@ -299,7 +299,7 @@ void read_population(const JsonCursor& at, const std::optional<std::string>& key
   if (reading.processes.find(*name) != reading.processes.end() ||
       reading.populations.find(*name) != reading.populations.end() ||
       reading.sites.find(*name) != reading.sites.end()) {
-    at.expected("a population of a name of its own", quote(*name) + ", which is taken");
+    at.expected("a unique population name", quote(*name) + ", which is taken");
     return;
   }
   std::vector<std::string>& members = reading.populations[*name];
@@ -332,7 +332,7 @@ void check_times(ObjectCursor& object, const ClientSpec& client, const Reading& 
 void read_clients(ObjectCursor& root, Reading& reading) {
   const auto at = root.take("clients");
   if (!at) return;
-  const auto members = at->members("an object with a client by each name");
+  const auto members = at->members("an object of clients by name");
   if (!members) return;
   for (const JsonCursor::Member& member : *members) {
     ClientSpec client;
@@ -366,7 +366,7 @@ void read_populations(ObjectCursor& root, Reading& reading) {
       const auto elements = at->elements();
       for (const JsonCursor& element : *elements) read_population(element, std::nullopt, reading);
     } else if (const auto members =
-                   at->members("an array of populations, or an object with a population by each name")) {
+                   at->members("an array of populations, or an object of populations by name")) {
       for (const JsonCursor::Member& member : *members) read_population(member.value, member.key, reading);
     }
   }

@@ -77,7 +77,7 @@ void read_probabilities(ObjectCursor& object, Expectations& expect) {
   for (const JsonCursor::Member& member : *members) {
     const std::optional<Check> check = check_named(member.key);
     if (!check && member.key != "any") {
-      member.value.complain("is not a check, nor \"any\"", suggest(member.key, check_names()).value_or(""));
+      member.value.complain("is neither a check nor \"any\"", suggest(member.key, check_names()).value_or(""));
       continue;
     }
     const auto claim = parse_claim(member.value.is_text() ? member.value.value().get<std::string>() : std::string());

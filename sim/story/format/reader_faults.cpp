@@ -52,7 +52,7 @@ std::optional<std::string> resolve_one(const JsonCursor& at, Roles roles, const 
   const auto names = resolve(at, roles, false, reading);
   if (!names) return std::nullopt;
   if (names->size() == 1) return names->front();
-  at.expected("the name of one process", describe(at.value()) + ", which are several");
+  at.expected("the name of one process", describe(at.value()) + ", which names several");
   return std::nullopt;
 }
 
@@ -108,7 +108,7 @@ TriggerSpec read_trigger(const JsonCursor& at, Reading& reading) {
     }
   }
   if (by_fact) {
-    if (const auto fact = one_of(value, "a kind of fact", fact_names())) {
+    if (const auto fact = one_of(value, "an event kind", fact_names())) {
       for (const FactKind kind : all_fact_kinds())
         if (name_of(kind) == *fact) trigger.fact = kind;
       for (const FactWords& own : service_of(reading.scenario).words->facts)
@@ -215,7 +215,7 @@ std::vector<std::vector<std::string>> read_groups(const JsonCursor& at, const Re
     for (const std::string& process : reading.process_names) {
       if (seen.find(process) == seen.end()) others.push_back(process);
     }
-    if (others.empty()) at.expected("somebody outside the only group", "nobody");
+    if (others.empty()) at.expected("a process outside the only group", "none");
   }
   return groups;
 }
@@ -232,7 +232,7 @@ void read_lock_and_node(ObjectCursor& object, const OwnFault& own, FaultSpec& fa
 void read_own(ObjectCursor& object, const OwnFault& own, FaultSpec& fault, const JsonCursor& value, Reading& reading) {
   const LockService& service = service_of(reading.scenario);
   if (std::none_of(service.faults.begin(), service.faults.end(), [&](const OwnFault& one) { return &one == &own; }))
-    value.complain("does not happen to nodes of " + std::string(service.name));
+    value.complain("does not apply to nodes of " + std::string(service.name));
   if (own.to.empty())
     fault.processes = read_processes(value, Roles::nodes, reading);
   else
@@ -287,7 +287,7 @@ void read_what(ObjectCursor& object, const FaultWord& word, FaultSpec& fault, Re
       if (const auto times = object.take("times")) {
         fault.factor = times->number(0.001, 1e6, "a factor from 0.001 to 1000000").value_or(1);
       } else {
-        object.missing("times", "how many times as long it takes");
+        object.missing("times", "the slowdown factor");
       }
       break;
     case FaultKind::crash:
@@ -308,15 +308,15 @@ void read_what(ObjectCursor& object, const FaultWord& word, FaultSpec& fault, Re
       if (word.kind == FaultKind::slew_clock) {
         fault.ppm = 500;
         if (const auto ppm = object.take("ppm"))
-          fault.ppm = ppm->number(0.001, 900'000, "a bound on the rate in ppm from 0.001 to 900000").value_or(500);
+          fault.ppm = ppm->number(0.001, 900'000, "a maximum slew rate in ppm from 0.001 to 900000").value_or(500);
       }
       break;
     case FaultKind::drift:
       if (const auto ppm = object.take("ppm")) {
         fault.ppm =
-            ppm->number(-1'000'000, 900'000, "a rate error in ppm from -1000000 (stands still) to 900000").value_or(0);
+            ppm->number(-1'000'000, 900'000, "a drift in ppm from -1000000 (frozen) to 900000").value_or(0);
       } else {
-        object.missing("ppm", "the rate error in ppm");
+        object.missing("ppm", "the drift in ppm");
       }
       if (const auto clock = object.take("clock")) {
         const auto index = clock->word({"wall", "monotonic", "both"});
@@ -363,7 +363,7 @@ void read_faults(ObjectCursor& root, Reading& reading) {
     const bool is_alone = taken.insert(fault.name).second;
     if (const auto name = object.take("name")) {
       if (name->text("a name, such as \"long pauses\"") && !is_alone)
-        name->expected("a name that no other fault has", quote(fault.name) + " again");
+        name->expected("a unique fault name", quote(fault.name) + " again");
     }
     read_when(object, fault, reading);
     const std::vector<std::string> present = object.present(kinds);

@@ -28,14 +28,14 @@ void check_load(ObjectCursor& object, const JobsSpec& jobs) {
   const double at_once = jobs_at_once(jobs);
   if (jobs.workers != 0 && jobs.workers <= at_once && jobs.lock == JobLock::each) {
     object.take("workers")->complain(
-        "are too few: each does one job at a time, and " + std::to_string(std::lround(at_once)) +
-        " are under way on average; leave it out, and there are enough");
+        "are too few: each runs one job at a time, and the mean number of running jobs is " + std::to_string(std::lround(at_once)) +
+        "; omit the key to get enough workers");
   }
   const bool comes_back = jobs.polls || (jobs.if_refused == JobRefused::wait && !jobs.wait_at_most);
   if (jobs.lock == JobLock::all && comes_back && at_once >= 1) {
-    object.take("lock")->expected("a lock for each job, or fewer and shorter ones",
+    object.take("lock")->expected("one lock per job, or fewer or shorter jobs",
                                   "one lock for jobs that take " + format_duration(jobs.takes.expected()) +
-                                      " on average and come one every " + format_duration(*jobs.between));
+                                      " on average and arrive every " + format_duration(*jobs.between));
   }
 }
 
@@ -50,7 +50,7 @@ void check_jobs(ObjectCursor& object, const JobsSpec& jobs, const Reading& readi
   const Duration last = jobs.last_due(reading.scenario.duration);
   if (jobs.every && *jobs.every > last)
     object.take("every")->expected("at most " + format_duration(last) +
-                                   ", so that a job comes early enough to be done twice before the run ends");
+                                   ", so that a job is due early enough to run twice before the run ends");
   check_load(object, jobs);
   if (jobs.writes != JobWrites::never && reading.reads_stores && reading.scenario.stores.empty())
     object.take("writes")->complain("needs a store to write to: add /storage, such as {\"name\": \"db\"}");
@@ -68,9 +68,9 @@ void read_jobs(ObjectCursor& root, Reading& reading) {
   read_settings(object, jobs_settings, &jobs, reading);
   check_times(object, jobs.worker, reading);
   if (!object.has("rate") && !object.has("every"))
-    object.missing("rate", "how often a job arrives, such as \"20/min\", or \"every\" for planned ones");
+    object.missing("rate", "the job arrival rate, such as \"20/min\", or \"every\" for scheduled jobs");
   if (object.has("rate") && object.has("every"))
-    object.take("every")->complain("contradicts \"rate\": jobs arrive at random, or they are planned");
+    object.take("every")->complain("contradicts \"rate\": jobs either arrive at random or are scheduled");
   if (reading.problems.count() == problems) check_jobs(object, jobs, reading);
   object.finish();
   if (reading.problems.count() != problems) return;

@@ -36,7 +36,7 @@ std::string_view text_of(Roles roles) {
 }
 
 std::string with_candidates(std::string what, const std::vector<std::string>& candidates) {
-  return candidates.empty() ? what + ", of which there is none" : what + " (" + list_of(candidates) + ")";
+  return candidates.empty() ? what + " (there is none)" : what + " (" + list_of(candidates) + ")";
 }
 
 template <class Map>
@@ -79,7 +79,7 @@ std::optional<std::vector<std::string>> resolve(const JsonCursor& at, Roles role
       const auto site = reading.sites.find(name);
       if (site != reading.sites.end()) {
         if (site->second.empty()) {
-          at.expected("a site where somebody stands");
+          at.expected("a site with at least one host");
           return std::nullopt;
         }
         return site->second;
@@ -110,7 +110,7 @@ std::optional<std::vector<std::string>> resolve(const JsonCursor& at, Roles role
     } else if (reading.sites.find(name) != reading.sites.end()) {
       found += ", which is a site";
     } else if (reading.populations.find(name) != reading.populations.end()) {
-      found += ", which are clients";
+      found += ", which is a population";
     } else {
       suggestion = suggest(name, candidates).value_or("");
     }
@@ -122,7 +122,7 @@ std::optional<std::vector<std::string>> resolve(const JsonCursor& at, Roles role
 }
 
 std::optional<std::string> resolve_lock(const JsonCursor& at, const Reading& reading) {
-  return one_of(at, "the name of a lock that somebody acquires", {reading.locks.begin(), reading.locks.end()});
+  return one_of(at, "the name of a lock that a client acquires", {reading.locks.begin(), reading.locks.end()});
 }
 
 std::optional<std::string> resolve_register(const JsonCursor& at, const Reading& reading) {

@@ -18,7 +18,7 @@ std::optional<std::pair<std::string, std::string>> read_pair(const JsonCursor& a
   const std::optional<std::string> a = find((*elements)[0]), b = find((*elements)[1]);
   if (!a || !b) return std::nullopt;
   if (*a == *b) {
-    (*elements)[1].expected("another name than the first");
+    (*elements)[1].expected("a name different from the first");
     return std::nullopt;
   }
   return std::pair(*a, *b);
@@ -36,7 +36,7 @@ void read_switches(ObjectCursor& object, Reading& reading) {
                        reading.sites.find(*name) != reading.sites.end() ||
                        reading.populations.find(*name) != reading.populations.end();
     if (taken || !reading.switches.insert(*name).second) {
-      element.expected("a switch of a name of its own", quote(*name) + ", which is taken");
+      element.expected("a unique switch name", quote(*name) + ", which is taken");
       continue;
     }
     reading.scenario.network.switches.push_back(*name);
@@ -59,7 +59,7 @@ std::optional<std::string> resolve_host(const JsonCursor& at, const Reading& rea
 void read_sites(ObjectCursor& object, Reading& reading) {
   const auto at = object.take("sites");
   if (!at) return;
-  const auto members = at->members("an object with a site by each name");
+  const auto members = at->members("an object of sites by name");
   if (!members) return;
   for (const JsonCursor::Member& member : *members) {
     if (!is_name(member.key)) member.value.expected(std::string(a_name) + " for a site", quote(member.key));
@@ -86,8 +86,8 @@ void read_sites(ObjectCursor& object, Reading& reading) {
           if (is_new) {
             reading.sites[member.key].push_back(name);
           } else if (place->second != member.key) {
-            host.expected("a host that stands at one site",
-                          quote(name) + ", which also stands at " + quote(place->second));
+            host.expected("each host at one site only",
+                          quote(name) + ", which is also at " + quote(place->second));
             break;
           }
         }
@@ -119,7 +119,7 @@ void read_between_sites(ObjectCursor& object, Reading& reading) {
     const auto between = pair.take("between");
     if (!between) pair.missing("between", "two sites");
     const auto delay = pair.take("one_way_delay");
-    if (!delay) pair.missing("one_way_delay", std::string("how long a message travels"));
+    if (!delay) pair.missing("one_way_delay", std::string("the one-way latency"));
     const auto names = between ? read_pair(*between, "an array of two sites",
                                            [&](const JsonCursor& one) { return resolve_site(one, reading); })
                                : std::nullopt;
@@ -146,8 +146,8 @@ void read_links(ObjectCursor& object, Reading& reading) {
     const auto from = link.take("from"), to = link.take("to");
     const auto host = [&reading](const JsonCursor& one) { return resolve_host(one, reading); };
     if (between) {
-      if (from) from->complain("contradicts \"between\": one of them says it all");
-      if (to) to->complain("contradicts \"between\": one of them says it all");
+      if (from) from->complain("contradicts \"between\": use only one of them");
+      if (to) to->complain("contradicts \"between\": use only one of them");
       if (const auto names = read_pair(*between, "an array of two hosts", host)) {
         spec.a = names->first;
         spec.b = names->second;
@@ -156,7 +156,7 @@ void read_links(ObjectCursor& object, Reading& reading) {
       spec.one_way = true;
       spec.a = host(*from).value_or("");
       spec.b = host(*to).value_or("");
-      if (!spec.a.empty() && spec.a == spec.b) to->expected("another name than in \"from\"");
+      if (!spec.a.empty() && spec.a == spec.b) to->expected("a name different from \"from\"");
     } else {
       element.expected("\"between\", or \"from\" and \"to\"", from ? "\"from\" alone"
                                                               : to ? "\"to\" alone"

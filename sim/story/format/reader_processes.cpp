@@ -48,7 +48,7 @@ void leave_out_itself(NodeSpec& node) {
 }
 
 void read_overrides(const JsonCursor& at, const std::string& no_effect, Reading& reading) {
-  const auto members = at.members("an object by the names of nodes");
+  const auto members = at.members("an object of overrides by node name");
   if (!members) return;
   for (const JsonCursor::Member& member : *members) {
     NodeSpec* node = nullptr;
@@ -73,7 +73,7 @@ bool declare(const std::string& name, Role role, const std::string& site, const 
   const bool is_population = reading.populations.find(name) != reading.populations.end();
   const bool is_site = reading.sites.find(name) != reading.sites.end();
   if (process != reading.processes.end() || is_population || is_site) {
-    at.expected("a " + std::string(name_of(role)) + " of a name of its own",
+    at.expected("a " + std::string(name_of(role)) + " with a unique name",
                 quote(name) + ", which is already " +
                     (process != reading.processes.end() ? "a " + std::string(name_of(process->second))
                      : is_population                    ? "a population"
@@ -161,7 +161,7 @@ void read_service(ObjectCursor& root, Reading& reading) {
 void read_stores(ObjectCursor& root, Reading& reading) {
   const auto one = root.take("storage");
   const auto several = root.take("stores");
-  if (one && several) several->complain("contradicts \"storage\": put all stores here, or the only one there");
+  if (one && several) several->complain("contradicts \"storage\": use only one of them");
   if (one) read_store(*one, reading);
   if (several) {
     const auto elements = several->elements("an array of stores");

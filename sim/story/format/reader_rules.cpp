@@ -36,7 +36,7 @@ void check_timeout(const JsonCursor& root, const LockOptions& lock, const std::s
 }
 
 constexpr std::string_view needs_token =
-    "needs a fencing token: set /algorithm/fencing to true, with an algorithm that has it";
+    "needs a fencing token: set /algorithm/fencing to true, with an algorithm that supports it";
 
 /// What not every lock can do with values that others take.
 void check_lease(const JsonCursor& root, const LockOptions& lock, const std::string& pointer) {
@@ -47,7 +47,7 @@ void check_lease(const JsonCursor& root, const LockOptions& lock, const std::str
     if (const auto place = at ? at : find(root, pointer)) place->complain(sentence);
   };
   if (lock.ttl == LockOptions::no_ttl && !algorithm->may_last && algorithm->uses("ttl"))
-    complain("ttl", "must end: " + lock.name + " knows no lock without a TTL");
+    complain("ttl", "must be finite: " + lock.name + " requires a TTL");
   if (lock.validity_from == ValidityFrom::first_attempt && !algorithm->uses("owner_token") && !algorithm->retries_itself)
     complain("validity_from", "is not possible: the leases of " + lock.name + " begin before any attempt");
 }
@@ -62,12 +62,12 @@ void check_steps(const JsonCursor& steps, const Algorithm& algorithm, const Lock
       return JsonCursor(step.value().at(key), pointer_to(step.pointer(), key), step.problems());
     };
     if (step.value().contains("extend") && !algorithm.uses("extension")) {
-      member("extend").complain("is not possible: " + std::string(algorithm.name) + " cannot extend a lease");
+      member("extend").complain("is not possible: " + std::string(algorithm.name) + " cannot renew a lease");
     }
     if (step.value().contains("extend") && lock.ttl == LockOptions::no_ttl)
       member("extend").complain("has no effect with \"ttl\": \"forever\"");
     if (step.value().contains("within") && algorithm.retries_itself)
-      member("within").complain("has no effect: " + std::string(algorithm.name) + " ends after its \"retry_count\" alone");
+      member("within").complain("has no effect: " + std::string(algorithm.name) + " is limited only by its \"retry_count\"");
     if (step.value().contains("raise_fence") && !lock.fencing && !algorithm.has_tokens) {
       member("raise_fence")
           .complain(std::string(needs_token));
@@ -84,12 +84,13 @@ void check_client(const JsonCursor& client, const Scenario& scenario, const Lock
   };
   const bool has_place = !(scenario.access == Values());
   if (has_place && json.contains("nodes"))
-    member("nodes").complain("contradicts /algorithm/place: there a key finds its node itself");
+    member("nodes").complain("contradicts /algorithm/place, which determines the node for each key");
   if (json.contains("if_server_dies") && scenario.network.datagrams)
-    member("if_server_dies").complain("has no effect with \"datagrams\": true; only a connection tells of a death");
+    member("if_server_dies").complain("has no effect with \"datagrams\": true; only a connection reveals a crash");
   if (has_place && json.contains("if_server_dies") && json.at("if_server_dies") == "resends")
     member("if_server_dies")
-        .complain("is not possible with /algorithm/place: a client that looks for another node keeps nothing for this one");
+        .complain("is not possible with /algorithm/place: a client that fails over does not queue requests for "
+                  "the old node");
   const Algorithm* algorithm = find_algorithm(lock.name);
   if (algorithm != nullptr && json.contains("does")) check_steps(member("does"), *algorithm, lock);
 }
@@ -129,7 +130,7 @@ void check_nodes(const JsonCursor& root, const Scenario& scenario) {
     if (algorithm == nullptr || !algorithm->majority) continue;
     const std::string most = "at most " + std::to_string(PendingReplies::nodes_max);
     root.problems().add(
-        {"/nodes", most + " nodes for " + std::string(algorithm->name) + ", which asks all of them", std::to_string(asked), ""});
+        {"/nodes", most + " nodes for " + std::string(algorithm->name) + ", which contacts all of them", std::to_string(asked), ""});
     return;
   }
 }
@@ -149,7 +150,7 @@ void check_size(const JsonCursor& root, const Scenario& scenario) {
   const std::string limit =
       "work of at most " + std::to_string(static_cast<std::uint64_t>(limits::events / 1e6)) + " million events";
   const std::string found = std::isinf(events) || events > 1e18
-                                ? "something that goes round without time passing (a retry, a loop or a fault)"
+                                ? "a retry, loop or fault that repeats without time passing"
                                 : "about " + std::to_string(static_cast<std::uint64_t>(events / 1e6)) + " million in " +
                                       format_duration(scenario.duration) +
                                       ": shorten the run, or slow down its clients";
@@ -183,7 +184,7 @@ void check_service(const JsonCursor& root, Reading& reading) {
   const Algorithm* algorithm = find_algorithm(scenario.algorithm.name);
   if (algorithm != nullptr && algorithm->service != service.name)
     root.problems().add({"/algorithm", "",
-                         "runs on " + std::string(algorithm->service) + ", and /nodes are " + std::string(service.name) +
+                         "runs on " + std::string(algorithm->service) + ", but /nodes run " + std::string(service.name) +
                              ": they need \"service\": " + quote(algorithm->service),
                          ""});
   FileComplaints complaints(root);

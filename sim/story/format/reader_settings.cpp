@@ -168,7 +168,7 @@ std::vector<std::string> read_numbered_names(ObjectCursor& object, const std::st
   const auto prefix_at = object.take("prefix");
   std::vector<std::string> names;
   if (names_at) {
-    if (prefix_at) prefix_at->complain("contradicts \"names\": one of them says it all");
+    if (prefix_at) prefix_at->complain("contradicts \"names\": use only one of them");
     const auto elements = names_at->elements("an array of names");
     if (!elements) return {};
     for (const JsonCursor& element : *elements) {

@@ -43,13 +43,13 @@ void add_rows(const ObjectSettings& object, std::string& table) {
 }
 
 std::string table_of(const ObjectSettings& object) {
-  std::string table = "| key | what it means | default |\n| --- | --- | --- |\n";
+  std::string table = "| key | description | default |\n| --- | --- | --- |\n";
   add_rows(object, table);
   return table;
 }
 
 std::string table_of_algorithms() {
-  std::string table = "| algorithm | what it is | options |\n| --- | --- | --- |\n";
+  std::string table = "| algorithm | description | options |\n| --- | --- | --- |\n";
   for (const Algorithm& algorithm : algorithms()) {
     std::string options;
     for (const std::string_view option : algorithm.options)
@@ -68,7 +68,7 @@ std::string list_of_checks() {
 
 std::string table_of_metrics() {
   constexpr std::string_view units[] = {"number", "duration", "share"};
-  std::string table = "| metric | compared with a | what it is |\n| --- | --- | --- |\n";
+  std::string table = "| metric | type | description |\n| --- | --- | --- |\n";
   for (const MetricWord& metric : metric_words())
     table.append("| `").append(metric.pattern).append("` | ").append(units[static_cast<std::size_t>(metric.unit)]) +=
         " | " + std::string(metric.text) + " |\n";

@@ -158,7 +158,7 @@ Json schema_of(Shape shape) {
             {"description", text}, {"type", "string"}, {"pattern", "^ *[<>]=? *[0-9.eE+-]+ *%? *(@ *[0-9.]+ *%? *)?$"}};
       };
       for (const std::string& name : check_names()) properties[name] = bound(explain(*check_named(name)));
-      properties["any"] = bound("any of the checks finds something");
+      properties["any"] = bound("any check is violated");
       return {{"type", "object"}, {"additionalProperties", false}, {"properties", properties}};
     }
     case Shape::metric_bound:
@@ -346,15 +346,15 @@ Json scenario_schema() {
   definitions["name"]["maxLength"] = limits::name_bytes;
   definitions["duration"] = pattern("A duration with a unit: ns, us, ms, s, min or h", "^" + decimal + units_pattern);
   definitions["signed_duration"] =
-      pattern("A duration with a unit (ns, us, ms, s, min, h), perhaps negative", "^-?" + decimal + units_pattern);
-  definitions["rate"] = pattern("How often: \"0.2/s\", \"3/min\", \"1/h\"", "^" + decimal + "/" + units_pattern);
+      pattern("A duration with a unit (ns, us, ms, s, min, h), which may be negative", "^-?" + decimal + units_pattern);
+  definitions["rate"] = pattern("A rate: \"0.2/s\", \"3/min\", \"1/h\"", "^" + decimal + "/" + units_pattern);
   definitions["distribution"] = {
-      {"description", "How long a random thing takes: a duration for always, or a distribution"},
+      {"description", "A fixed duration, or a distribution of durations"},
       {"anyOf", {refer_to("duration"), refer_to("percentiles"), refer_to(ObjectKind::distribution)}}};
   definitions["percentiles"] = {
       {"description", "Two percentiles or more, such as {\"median\": \"50ms\", \"p99.9\": \"5s\"}"},
       {"type", "object"},
-      {"properties", {{"median", {{"description", "half of the values are below"}, {"$ref", "#/$defs/duration"}}}}},
+      {"properties", {{"median", {{"description", "the median (p50)"}, {"$ref", "#/$defs/duration"}}}}},
       {"patternProperties", {{"^(p[0-9]{1,2}(\\.[0-9]+)?|p100|max)$", refer_to("duration")}}},
       {"additionalProperties", false},
       {"minProperties", 2}};

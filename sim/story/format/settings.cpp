@@ -74,7 +74,7 @@ std::string words_of(const LinkSpec& link) {
 }
 
 std::string words_of(const TriggerSpec& trigger) {
-  std::string text = trigger.nth == 1 ? "when" : fmt::format("at number {}:", trigger.nth);
+  std::string text = trigger.nth == 1 ? "when" : fmt::format("on occurrence {}:", trigger.nth);
   if (!trigger.process.empty()) text.append(" ").append(trigger.process);
   text += " " + std::string(name_of(trigger.fact));
   if (trigger.operation != no_operation) text += " " + std::string(name_of(trigger.operation));
@@ -112,7 +112,7 @@ std::string words_of(const FaultSpec& fault) {
     case FaultKind::slow:
     case FaultKind::slow_link:
     case FaultKind::slow_server:
-      text += fmt::format(", {} times", fault.factor);
+      text += fmt::format(", factor {}", fault.factor);
       break;
     case FaultKind::loss:
       text += fmt::format(", probability {}", fault.loss);

@@ -32,7 +32,7 @@ std::string listed(const std::vector<std::string>& items, std::size_t shown = 12
 std::string told(const ObjectSettings& settings, const void* object);
 /// A pattern of a row of `settings`, with the values of `object`.
 std::string expanded(std::string_view pattern, const ObjectSettings& settings, const void* object);
-/// "10s", "yes", "none"; of nullptr "none".
+/// "10s", "true", "none"; of nullptr "none".
 std::string value_text(const Setting& row, const void* value);
 /// The same of one of the values by its key; empty when there is no such key.
 std::string value_text(const Values& values, std::string_view key);

@@ -121,7 +121,7 @@ std::string value_text(const Setting& row, const void* value) {
   if (value == nullptr) return "none";
   switch (row.type) {
     case ValueType::flag:
-      return as<bool>(value) ? "yes" : "no";
+      return as<bool>(value) ? "true" : "false";
     case ValueType::whole: {
       const std::int64_t number = whole_number(row, value);
       return !row.special_word.empty() && number == row.special ? std::string(row.special_word)

@@ -16,7 +16,7 @@ std::size_t edit_distance(std::string_view a, std::string_view b, std::size_t li
 /// Of equally near ones the first.
 std::optional<std::string> suggest(std::string_view word, const std::vector<std::string>& candidates);
 
-/// `alice, bob, carol`; a long list ends in `... (1000 in all)`.
+/// `alice, bob, carol`; a long list ends in `... (1000 in total)`.
 std::string list_of(const std::vector<std::string>& words);
 
 /// `"at", "when" or "every"`.

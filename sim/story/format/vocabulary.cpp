@@ -13,239 +13,245 @@ namespace lockstep {
 namespace {
 
 constexpr Setting scenario_keys[] = {
-    {"$schema", Shape::text, "", "the schema that an editor checks the file with, such as \"../scenario.schema.json\""},
-    {"title", Shape::text, "the file's name", "the story in a few words"},
-    {"question", Shape::text, "", "what the run is to answer"},
-    {"source", Shape::text, "", "where the story comes from"},
-    {"lesson", Shape::lines, "", "what one learns from it: a text, or an array of texts that are joined by blanks"},
-    {"exercise", Shape::lines, "", "what a reader should try next: which change would turn the outcome round?"},
-    {"answer", Shape::text, "", "a change that does it, as --with takes it: \"/algorithm/ttl=20s\"; a run names only its places"},
+    {"$schema", Shape::text, "", "the schema for validation in an editor, such as \"../scenario.schema.json\""},
+    {"title", Shape::text, "the file's name", "a short title"},
+    {"question", Shape::text, "", "the question that the run answers"},
+    {"source", Shape::text, "", "where the scenario comes from"},
+    {"lesson", Shape::lines, "", "what the scenario teaches: a string, or an array of strings that are "
+                                 "joined with spaces"},
+    {"exercise", Shape::lines, "", "what the reader should try next to reverse the outcome"},
+    {"answer", Shape::text, "", "the exercise's solution, in --with syntax: \"/algorithm/ttl=20s\"; a report shows "
+                                "only its JSON pointers"},
     {"seed", Shape::seed, "1",
-     "where all random draws begin; the same seed gives the same run, to the last nanosecond"},
-    {"duration", Shape::positive_duration, "60s", "how long the world is simulated, in its own true time"},
-    {"ties", Shape::ties, "\"fifo\"", "who goes first when two events fall on the same nanosecond"},
-    {"nodes", Shape::nodes, "one node, n1", "the servers that hold the locks"},
-    {"network", Shape::network, "500us each way", "delays, losses and sites"},
-    {"algorithm", Shape::algorithm, "", "which lock, and its parameters; required"},
+     "the random seed; the same seed reproduces the run exactly"},
+    {"duration", Shape::positive_duration, "60s", "length of the run, in simulated true time"},
+    {"ties", Shape::ties, "\"fifo\"", "the order of events that fall on the same nanosecond"},
+    {"nodes", Shape::nodes, "one node, n1", "the lock servers"},
+    {"network", Shape::network, "500us each way", "latency, packet loss and sites"},
+    {"algorithm", Shape::algorithm, "", "the lock algorithm and its options; required"},
     {"storage", Shape::store_object, "", "the store that the lock protects"},
     {"stores", Shape::stores, "", "several protected stores, instead of \"storage\""},
     {"", ValueType::own, ""},  // what only the lock service has
-    {"clients", Shape::clients, "", "the clients by name, and what each of them does"},
-    {"populations", Shape::populations, "", "many clients that do the same: buyers-1, buyers-2, ..."},
-    {"jobs", Shape::jobs, "", "jobs, and workers that do them: worker-1, worker-2, ..."},
-    {"faults", Shape::faults, "[]", "what goes wrong, and when"},
-    {"bounds", Shape::bounds, "", "how long is too long, for the checks that need to be told"},
-    {"expect", Shape::expect, "", "what a run must show for the scenario to be met; it makes a test of the scenario"},
+    {"clients", Shape::clients, "", "the clients by name, with their steps"},
+    {"populations", Shape::populations, "", "groups of identical clients: buyers-1, buyers-2, ..."},
+    {"jobs", Shape::jobs, "", "jobs and the workers that run them: worker-1, worker-2, ..."},
+    {"faults", Shape::faults, "[]", "the faults to inject, and when"},
+    {"bounds", Shape::bounds, "", "time limits of the liveness checks"},
+    {"expect", Shape::expect, "", "assertions about the run, which make the scenario a test"},
     {"choices", Shape::choices, "[]",
-     "recorded answers to single random decisions, as replays and shrunk runs save them"},
+     "recorded values of individual random decisions, as saved by replays and shrunk runs"},
 };
 
 constexpr Setting site_keys[] = {
     {"hosts", Shape::names, "[]",
-     "who stands there: processes, populations, switches; or give them a \"site\" themselves"},
-    {"one_way_delay", Shape::distribution, "as the network's", "inside the site"},
+     "the processes, populations and switches at this site; or set \"site\" on them"},
+    {"one_way_delay", Shape::distribution, "the network's", "one-way latency within the site"},
 };
 
 constexpr Setting between_sites_keys[] = {
     {"between", Shape::pair, "", "the two sites; required"},
-    {"one_way_delay", Shape::distribution, "", "from either to the other; required"},
+    {"one_way_delay", Shape::distribution, "", "one-way latency in either direction; required"},
 };
 
 constexpr Setting link_keys[] = {
     {"between", Shape::pair, "", "the two hosts, both ways; or \"from\" and \"to\""},
     {"from", Shape::text, "", "one way only: the host that sends"},
     {"to", Shape::text, "", "one way only: the host that receives"},
-    {"one_way_delay", Shape::distribution, "as the network's", "how long a message travels on it"},
-    {"loss", Shape::probability, "as the network's", "the share of transmissions that are lost on it"},
-    {"duplication", Shape::probability, "as the network's", "datagrams: the share that arrives twice"},
+    {"one_way_delay", Shape::distribution, "the network's", "one-way latency of the link"},
+    {"loss", Shape::probability, "the network's", "packet loss probability of the link"},
+    {"duplication", Shape::probability, "the network's", "datagrams: probability that a message is delivered twice"},
 };
 
 constexpr Setting algorithm_keys[] = {
-    {"name", Shape::algorithm_name, "", "which lock; required"},
+    {"name", Shape::algorithm_name, "", "the lock algorithm; required"},
     included(lock_settings),
-    {"place", Shape::place, "\"nodes\"", "where the keys live, apart from how they lock"},
+    {"place", Shape::place, "\"nodes\"", "the deployment: how a client finds the node that has a key"},
 };
 
 constexpr Setting own_algorithm_keys[] = {
-    {"name", Shape::algorithm_name, "as in /algorithm", "which lock"},
+    {"name", Shape::algorithm_name, "as in /algorithm", "the lock algorithm"},
     included(lock_settings),
 };
 
 constexpr std::string_view own_algorithm_text =
-    "what its lock does differently, such as another TTL; null takes an option away";
+    "overrides of /algorithm, such as a different TTL; null removes an option";
 
 constexpr Setting client_keys[] = {
-    {"does", Shape::steps, "", "its steps, one after the other; required"},
+    {"does", Shape::steps, "", "its steps, in order; required"},
     {"algorithm", Shape::own_algorithm, "as in /algorithm", own_algorithm_text},
     included(client_settings),
 };
 
 constexpr Setting population_keys[] = {
-    {"name", Shape::name, "", "in an array of populations: the name before the numbers; required there"},
-    {"count", Shape::natural, "", "how many clients; required"},
+    {"name", Shape::name, "", "in an array of populations: the prefix of the clients' names; required there"},
+    {"count", Shape::natural, "", "number of clients; required"},
     {"interarrival", Shape::distribution, "",
-     "instead of \"starts\": the time from one member's beginning to the next one's"},
+     "instead of \"starts\": the time between the starts of consecutive clients"},
     {"does", Shape::steps, "", "their steps; or the following short form"},
-    {"lock", Shape::lock_name, "", "short form: the lock that each of them acquires again and again"},
-    {"think", Shape::distribution, "\"0s\"", "short form: the time before each acquire"},
-    {"hold", Shape::distribution, "\"0s\"", "short form: the time inside"},
+    {"lock", Shape::lock_name, "", "short form: the lock that each client acquires in a loop"},
+    {"think", Shape::distribution, "\"0s\"", "short form: think time before each acquire"},
+    {"hold", Shape::distribution, "\"0s\"", "short form: time in the critical section"},
     {"read_modify_write", Shape::register_, "",
-     "short form: the register that is read before and written after the time inside"},
+     "short form: the register that is read at the start of the critical section and written at its end"},
     {"algorithm", Shape::own_algorithm, "as in /algorithm", own_algorithm_text},
     included(client_settings),
 };
 
 constexpr Setting step_acquire_keys[] = {
     {"acquire", Shape::lock_name, "", "the lock"},
-    {"if_refused", Shape::if_refused, "\"stop\"", "what the client does when it does not get the lock"},
+    {"if_refused", Shape::if_refused, "\"stop\"", "what the client does when the acquire fails"},
     {"within", Shape::duration, "no limit",
-     "stop trying after this long, on the client's monotonic clock; 0s: ask once, and do not wait"},
+     "acquire timeout, on the client's monotonic clock; 0s: try once without waiting"},
 };
 constexpr Setting step_work_keys[] = {
-    {"work", Shape::distribution, "", "how long; a stopped or slowed client takes longer"}};
-constexpr Setting step_sleep_keys[] = {{"sleep", Shape::distribution, "", "how long"}};
+    {"work", Shape::distribution, "", "duration; a paused or slowed client takes longer"}};
+constexpr Setting step_sleep_keys[] = {{"sleep", Shape::distribution, "", "duration"}};
 constexpr Setting step_read_keys[] = {{"read", Shape::register_, "", "the register"}};
 constexpr Setting step_write_keys[] = {
     {"write", Shape::register_, "", "the register"},
-    {"value", Shape::integer, "what was read, plus one", "what is written"},
-    {"if_version", Shape::flag, "false", "compare-and-set: only if nobody wrote since the client's last read"},
+    {"value", Shape::integer, "the value read, plus one", "the value to write"},
+    {"if_version", Shape::flag, "false", "compare-and-set: write only if the register has not been written since the "
+                                         "client's last read"},
 };
 constexpr Setting step_take_keys[] = {
     {"take", Shape::register_, "", "the counter"},
     {"atomic", Shape::flag, "false",
-     "does the store test and decrement at once, or does the client test what it read before?"},
+     "the store checks and decrements atomically; otherwise the client checks the value it last read"},
     {"overwrite", Shape::flag, "false",
-     "does the client write what it read, less one, instead of having the store subtract?"},
+     "the client writes the value it read minus one, instead of having the store decrement"},
     {"if_refused", Shape::if_refused, "\"continue\"",
-     "what the client does when nothing is left; it gives its locks back before it stops, or begins the next round"},
+     "what the client does when the counter is exhausted; it releases its locks before it stops or starts the "
+     "next iteration"},
 };
 constexpr Setting step_raise_fence_keys[] = {
-    {"raise_fence", Shape::store, "", "the store, which rejects older tokens from then on"}};
+    {"raise_fence", Shape::store, "", "the store, which rejects lower fencing tokens from then on"}};
 constexpr Setting step_extend_keys[] = {{"extend", Shape::lock, "", "a lock that the client has acquired"}};
 constexpr Setting step_release_keys[] = {
     {"release", Shape::lock, "", "a lock that the client has acquired"},
     {"always", Shape::flag, "false",
-     "send the release also when the lock was not granted, as a careless \"finally\" does"},
+     "send the release even if the lock was not granted, as a careless \"finally\" does"},
 };
 constexpr Setting step_loop_keys[] = {
     {"loop", Shape::steps, "", "the steps to repeat; something in them must take time"},
-    {"times", Shape::natural, "to the end of the run", "how often"},
+    {"times", Shape::natural, "until the run ends", "number of iterations"},
 };
 
 constexpr Setting fault_keys[] = {
     {"at", Shape::distribution, "", "when: once, at this true time"},
-    {"when", Shape::trigger, "", "when: as soon as something happens in the run"},
-    {"after", Shape::distribution, "\"0s\"", "with \"when\": this much later"},
+    {"when", Shape::trigger, "", "when: triggered by an event of the run"},
+    {"after", Shape::distribution, "\"0s\"", "with \"when\": delay after the trigger"},
     {"every", Shape::distribution, "",
-     "when: again and again, this long after the one before has ended; of several processes it befalls one at a time"},
+     "when: repeatedly, this long after the previous occurrence ends; with several processes, it affects one at a time"},
     {"rate", Shape::rate, "",
-     "when: again and again at random, so often on average on each process by itself; if it comes again while it lasts, it "
-     "ends with the last"},
-    {"probability", Shape::probability, "1", "does it happen at all?"},
+     "when: at random with this mean rate, independently for each process; overlapping occurrences last until the "
+     "last one ends"},
+    {"probability", Shape::probability, "1", "probability that the fault is injected"},
     {"stop", Shape::processes, "",
-     "what: no code of the process runs (garbage collection, SIGSTOP); its clocks do, its messages queue up"},
-    {"pause", Shape::processes, "", "another word for \"stop\""},
+     "what: the process pauses (stop-the-world GC, SIGSTOP); its clocks keep running and its messages queue up"},
+    {"pause", Shape::processes, "", "alias of \"stop\""},
     {"suspend", Shape::processes, "",
-     "what: as \"stop\", and its monotonic clock stands still too (a frozen virtual machine)"},
+     "what: like \"stop\", but the monotonic clock also halts (a suspended VM)"},
     {"slow", Shape::processes, "", "what: each local step of the process takes \"times\" as long"},
     {"crash", Shape::processes, "",
-     "what: the process loses what it held in memory; with \"for\" it restarts after that long"},
-    {"restart", Shape::processes, "", "what: the process crashes and is back at once"},
+     "what: the process crashes and loses its memory; with \"for\" it restarts after that long"},
+    {"restart", Shape::processes, "", "what: the process crashes and restarts immediately"},
     {"partition", Shape::groups, "",
-     "what: no messages between two groups; one group alone: between it and everybody else"},
+     "what: a network partition between two groups; a single group is isolated from all other processes"},
     {"slow_link", Shape::groups, "", "what: messages between two groups take \"times\" as long"},
     {"loss", Shape::probability, "", "what: messages between two groups are lost with this probability"},
-    {"stall", Shape::groups, "", "what: messages between two groups are held back, and delivered in order at the end"},
+    {"stall", Shape::groups, "", "what: messages between two groups are held, then delivered in order when "
+                                 "the stall ends"},
     {"step_clock", Shape::processes, "", "what: the wall clock of the process jumps \"by\" that much"},
     {"slew_clock", Shape::processes, "",
      "what: the wall clock of the process is corrected \"by\" that much, gradually"},
-    {"drift", Shape::processes, "", "what: the clocks of the process run at a new rate"},
+    {"drift", Shape::processes, "", "what: the clocks of the process drift at a new rate"},
     {"slow_server", Shape::processes, "", "what: each command on the node or store takes \"times\" as long"},
     {"power_loss", Shape::processes, "",
-     "what: as \"crash\", and the machine's page cache is gone too: what is not on the disk itself is lost"},
+     "what: like \"crash\", but the page cache is lost too, so only fsynced data survives"},
     {"shutdown", Shape::processes, "",
-     "what: the process is told to end (SIGTERM): a node saves first what it is configured to save, a client does what its "
-     "\"on_shutdown\" says"},
+     "what: graceful shutdown (SIGTERM): a node first persists its data as configured, a client follows its "
+     "\"on_shutdown\""},
     {"slow_command", Shape::processes, "",
-     "what: one command (KEYS *, a big DEL) occupies the server \"for\" that long; others wait behind it"},
+     "what: one command (KEYS *, a large DEL) blocks the server \"for\" that long; others queue behind it"},
     {"", ValueType::own, ""},  // what only one lock service knows
-    {"for", Shape::distribution, "to the end of the run", "how long it lasts"},
+    {"for", Shape::distribution, "until the run ends", "duration of the fault"},
     {"times", Shape::factor, "", "slow, slow_link, slow_server: the factor; required there"},
-    {"data", Shape::data, "\"persisted\"", "crash with \"for\", restart: what becomes of its memory"},
+    {"data", Shape::data, "\"persisted\"", "crash with \"for\", restart: what happens to the data"},
     {"between", Shape::groups, "", "loss: the two groups; required there"},
     {"one_way", Shape::flag, "false", "partition, slow_link, loss, stall: only from the first group to the second"},
-    {"by", Shape::signed_duration, "", "step_clock, slew_clock: how far (negative: back); required there"},
+    {"by", Shape::signed_duration, "", "step_clock, slew_clock: the adjustment (negative: backwards); required there"},
     {"ppm", Shape::ppm, "slew_clock: 500",
-     "drift: the new rate error, required there; slew_clock: the bound on the rate"},
+     "drift: the new drift, required there; slew_clock: the maximum slew rate"},
     {"clock", Shape::clock_or_both, "\"both\"", "drift: which clock"},
     {"name", Shape::text, "kind and target, such as \"stop alice\"",
-     "its random numbers belong to this name: a fault that keeps it keeps its luck"},
+     "names the fault's random streams: with the same name and seed, it draws the same values"},
 };
 
 constexpr Setting trigger_keys[] = {
-    {"process", Shape::process, "anybody", "who"},
-    {"client", Shape::process, "anybody", "who: a client"},
-    {"node", Shape::process, "anybody", "who: a node"},
+    {"process", Shape::process, "any", "who"},
+    {"client", Shape::process, "any", "who: a client"},
+    {"node", Shape::process, "any", "who: a node"},
     {"acquires", Shape::lock, "", "begins to acquire this lock"},
     {"acquired", Shape::lock, "", "was granted this lock"},
     {"refused", Shape::lock, "", "was refused this lock, or gave up"},
-    {"extended", Shape::lock, "", "has extended its lease of this lock"},
+    {"extended", Shape::lock, "", "has renewed its lease on this lock"},
     {"releases", Shape::lock, "", "begins to release this lock"},
     {"released", Shape::lock, "", "has released this lock"},
     {"sends", Shape::operation, "", "sends a message with this operation"},
     {"receives", Shape::operation, "", "receives a message with this operation"},
     {"executes", Shape::operation, "", "executes this operation"},
-    {"fact", Shape::fact, "", "any kind of fact that a trace can hold"},
-    {"peer", Shape::process, "anybody", "the other side of the message or command"},
+    {"fact", Shape::fact, "", "any event kind of the trace"},
+    {"peer", Shape::process, "any", "the other side of the message or command"},
     {"resource", Shape::text, "any", "the lock or register concerned"},
     {"operation", Shape::operation, "any", "with \"fact\": the operation concerned"},
-    {"nth", Shape::natural, "1", "the n-th time that this happens"},
+    {"nth", Shape::natural, "1", "trigger on the n-th occurrence"},
 };
 
 constexpr Setting expect_keys[] = {
-    {"never", Shape::checks, "[]", "checks that must find nothing"},
-    {"sometimes", Shape::checks, "[]", "checks that must find something"},
-    {"numbers", Shape::numbers, "{}", "metrics and what they must be, such as {\"acquisitions\": \">= 2\"}; "
-     "an array of comparisons must hold as a whole"},
+    {"never", Shape::checks, "[]", "checks that must not be violated"},
+    {"sometimes", Shape::checks, "[]", "checks that must be violated"},
+    {"numbers", Shape::numbers, "{}", "assertions on metrics, such as {\"acquisitions\": \">= 2\"}; in an array, "
+     "every comparison must hold"},
     {"probability", Shape::probabilities, "{}",
-     "how likely a run is to violate a check, whatever its seed, such as {\"stale_write\": \"< 1e-3 @ 95%\"}"},
-    {"runs", Shape::natural, "100000", "with \"probability\": at most so many runs, with seeds of their own, to decide each"},
+     "bounds on the probability, over seeds, that a run violates a check, such as {\"stale_write\": \"< 1e-3 @ 95%\"}"},
+    {"runs", Shape::natural, "100000", "with \"probability\": the maximum number of runs, each with its own seed, to "
+                                       "decide each bound"},
 };
 
 constexpr Setting choice_keys[] = {
-    {"stream", Shape::text, "", "whose decision; required"},
-    {"ordinal", Shape::natural, "", "which of its decisions, counted from 0; required"},
-    {"value", Shape::integer, "", "the answer; required"},
+    {"stream", Shape::text, "", "the random stream; required"},
+    {"ordinal", Shape::natural, "", "index of the decision in the stream, from 0; required"},
+    {"value", Shape::integer, "", "the recorded value; required"},
 };
 
 constexpr Setting distribution_keys[] = {
-    {"constant", Shape::duration, "", "always the same"},
-    {"uniform", Shape::two_durations, "", "[min, max], every nanosecond alike, both included"},
-    {"normal", Shape::normal, "", "the bell curve, cut off at both ends"},
-    {"lognormal", Shape::lognormal, "", "a typical value and a long tail, as network delays have"},
-    {"exponential", Shape::exponential, "", "the time until the next of many independent events"},
-    {"pareto", Shape::pareto, "", "a very long tail"},
-    {"empirical", Shape::empirical, "", "measured values, each as likely as the others, with straight lines between"},
+    {"constant", Shape::duration, "", "a fixed duration"},
+    {"uniform", Shape::two_durations, "", "uniform over [min, max], inclusive"},
+    {"normal", Shape::normal, "", "normal, truncated at both ends"},
+    {"lognormal", Shape::lognormal, "", "long-tailed, as is typical of network latency"},
+    {"exponential", Shape::exponential, "", "the time between independent random events"},
+    {"pareto", Shape::pareto, "", "heavy-tailed (power law)"},
+    {"empirical", Shape::empirical, "", "measured values, equally weighted, with linear interpolation"},
 };
 
 constexpr Setting normal_keys[] = {
-    {"mean", Shape::duration, "", "the middle; required"},
+    {"mean", Shape::duration, "", "the mean; required"},
     {"sd", Shape::duration, "", "the standard deviation; required"},
-    {"min", Shape::duration, "\"0s\"", "nothing below"},
-    {"max", Shape::duration, "mean + 8 sd", "nothing above"},
+    {"min", Shape::duration, "\"0s\"", "lower bound"},
+    {"max", Shape::duration, "mean + 8 sd", "upper bound"},
 };
 constexpr Setting lognormal_keys[] = {
-    {"median", Shape::positive_duration, "", "half of the values are below; required"},
-    {"p99", Shape::positive_duration, "", "99 % of the values are below; or \"sigma\""},
+    {"median", Shape::positive_duration, "", "the median (p50); required"},
+    {"p99", Shape::positive_duration, "", "the 99th percentile; or \"sigma\""},
     {"sigma", Shape::number, "", "the standard deviation of the logarithm; or \"p99\""},
 };
 constexpr Setting exponential_keys[] = {
-    {"mean", Shape::positive_duration, "", "the mean, the minimum included; required"},
-    {"min", Shape::duration, "\"0s\"", "nothing below"},
+    {"mean", Shape::positive_duration, "", "the mean, including the minimum; required"},
+    {"min", Shape::duration, "\"0s\"", "lower bound"},
 };
 constexpr Setting pareto_keys[] = {
-    {"min", Shape::positive_duration, "", "nothing below; required"},
-    {"alpha", Shape::number, "", "the share of values above x is (min/x)^alpha; required"},
+    {"min", Shape::positive_duration, "", "lower bound; required"},
+    {"alpha", Shape::number, "", "tail index: the fraction of values above x is (min/x)^alpha; required"},
 };
 constexpr Setting empirical_keys[] = {
     {"file", Shape::text, "", "a CSV or TSV file, JVM GC log or Prometheus histogram, relative to the scenario's folder; required"},
@@ -259,20 +265,20 @@ constexpr ObjectSettings documents(std::string_view name, std::string_view text,
 }
 
 constexpr ObjectSettings scenario_object = documents(
-    "scenario", "A story for the simulator: who does what, what goes wrong, and what is expected to be seen",
+    "scenario", "A scenario: the system, its clients, the faults to inject and the expected outcome",
     scenario_keys);
-constexpr ObjectSettings site_object = documents("site", "A place such as a data centre", site_keys);
+constexpr ObjectSettings site_object = documents("site", "A site such as a data centre", site_keys);
 constexpr ObjectSettings between_sites_object =
-    documents("between_sites", "The delay between two sites", between_sites_keys);
+    documents("between_sites", "The latency between two sites", between_sites_keys);
 constexpr ObjectSettings link_object =
     documents("link", "One link that differs from the rest of the network", link_keys);
 constexpr ObjectSettings algorithm_object = documents(
     "algorithm_options", "A lock algorithm and its parameters; each algorithm uses some of them",
     algorithm_keys);
 constexpr ObjectSettings own_algorithm_object =
-    documents("own_algorithm", "How the lock of some clients differs from that of the others", own_algorithm_keys);
+    documents("own_algorithm", "Per-client overrides of the lock algorithm", own_algorithm_keys);
 constexpr ObjectSettings client_object = documents("client", "One client and its steps", client_keys);
-constexpr ObjectSettings population_object = documents("population", "Many clients that do the same", population_keys);
+constexpr ObjectSettings population_object = documents("population", "A group of identical clients", population_keys);
 constexpr ObjectSettings step_acquire_object = documents("step_acquire", "Acquire a lock", step_acquire_keys);
 constexpr ObjectSettings step_work_object = documents("step_work", "Work", step_work_keys);
 constexpr ObjectSettings step_sleep_object = documents("step_sleep", "Sleep", step_sleep_keys);
@@ -281,23 +287,23 @@ constexpr ObjectSettings step_read_object =
 constexpr ObjectSettings step_write_object =
     documents("step_write", "Write a register of the protected store", step_write_keys);
 constexpr ObjectSettings step_take_object =
-    documents("step_take", "Take one from a counter of the protected store", step_take_keys);
+    documents("step_take", "Decrement a counter of the protected store", step_take_keys);
 constexpr ObjectSettings step_raise_fence_object = documents(
-    "step_raise_fence", "Show the store the own fencing token, so that it rejects older ones from then on",
+    "step_raise_fence", "Send the client's fencing token to the store, which rejects lower tokens from then on",
     step_raise_fence_keys);
-constexpr ObjectSettings step_extend_object = documents("step_extend", "Extend the lease of a lock", step_extend_keys);
+constexpr ObjectSettings step_extend_object = documents("step_extend", "Renew the lease of a lock", step_extend_keys);
 constexpr ObjectSettings step_release_object = documents("step_release", "Release a lock", step_release_keys);
 constexpr ObjectSettings step_loop_object = documents("step_loop", "Repeat steps", step_loop_keys);
 constexpr ObjectSettings fault_object = documents(
-    "fault", "Something that goes wrong: exactly one key that says when, exactly one that says what",
+    "fault", "A fault: exactly one \"when\" key and one \"what\" key",
     fault_keys);
-constexpr ObjectSettings trigger_object = documents("trigger", "A fact of the run that sets off a fault", trigger_keys);
-constexpr ObjectSettings expect_object = documents("expect", "What a run must show", expect_keys);
-constexpr ObjectSettings choice_object = documents("choice", "A recorded answer to one random decision", choice_keys);
+constexpr ObjectSettings trigger_object = documents("trigger", "An event that triggers a fault", trigger_keys);
+constexpr ObjectSettings expect_object = documents("expect", "Assertions about a run", expect_keys);
+constexpr ObjectSettings choice_object = documents("choice", "The recorded value of one random decision", choice_keys);
 constexpr ObjectSettings distribution_object =
-    documents("distribution_object", "How long a random thing takes: exactly one of these keys", distribution_keys);
+    documents("distribution_object", "A distribution of durations: exactly one of these keys", distribution_keys);
 constexpr ObjectSettings normal_object =
-    documents("normal", "A normal distribution, cut off at both ends", normal_keys);
+    documents("normal", "A normal distribution, truncated at both ends", normal_keys);
 constexpr ObjectSettings lognormal_object = documents("lognormal", "A lognormal distribution", lognormal_keys);
 constexpr ObjectSettings exponential_object = documents("exponential", "An exponential distribution", exponential_keys);
 constexpr ObjectSettings pareto_object = documents("pareto", "A Pareto distribution", pareto_keys);
@@ -314,50 +320,53 @@ constexpr std::array<const ObjectSettings*, static_cast<std::size_t>(ObjectKind:
 };
 
 constexpr StepWord steps[] = {
-    {"acquire", StepKind::acquire, ObjectKind::step_acquire, "get a lock, as the algorithm does it"},
-    {"work", StepKind::work, ObjectKind::step_work, "spend time, inside the critical section or not"},
+    {"acquire", StepKind::acquire, ObjectKind::step_acquire, "acquire a lock"},
+    {"work", StepKind::work, ObjectKind::step_work, "spend time, in or outside the critical section"},
     {"sleep", StepKind::sleep, ObjectKind::step_sleep, "wait"},
     {"read", StepKind::read, ObjectKind::step_read, "read a register of the protected store"},
-    {"write", StepKind::write, ObjectKind::step_write, "write a register: by default what was read, plus one"},
-    {"take", StepKind::take, ObjectKind::step_take, "take one from a counter, as a shop sells an item"},
+    {"write", StepKind::write, ObjectKind::step_write, "write a register: by default the value read, plus one"},
+    {"take", StepKind::take, ObjectKind::step_take, "decrement a counter, as when a shop sells an item"},
     {"raise_fence", StepKind::raise_fence, ObjectKind::step_raise_fence,
-     "show the store the own fencing token, so that it rejects older ones from then on"},
-    {"extend", StepKind::extend, ObjectKind::step_extend, "extend the lease"},
-    {"release", StepKind::release, ObjectKind::step_release, "give the lock back"},
+     "send the client's fencing token to the store, which rejects lower tokens from then on"},
+    {"extend", StepKind::extend, ObjectKind::step_extend, "renew the lease"},
+    {"release", StepKind::release, ObjectKind::step_release, "release the lock"},
     {"loop", StepKind::loop, ObjectKind::step_loop, "repeat steps"},
 };
 
 constexpr FaultWord faults[] = {
-    {"stop", FaultKind::stop, FaultTarget::process, "no code runs (GC, SIGSTOP); clocks run, messages queue up"},
-    {"pause", FaultKind::stop, FaultTarget::process, "another word for stop"},
+    {"stop", FaultKind::stop, FaultTarget::process, "a process pauses (stop-the-world GC, SIGSTOP); clocks run, "
+                                                    "messages queue up"},
+    {"pause", FaultKind::stop, FaultTarget::process, "alias of stop"},
     {"suspend", FaultKind::suspend, FaultTarget::process,
-     "a frozen virtual machine: the monotonic clock stands still too"},
+     "a suspended VM: a pause in which the monotonic clock also halts"},
     {"slow", FaultKind::slow, FaultTarget::process, "every local step takes several times as long"},
     {"crash", FaultKind::crash, FaultTarget::process, "memory is lost; may restart later, with or without its data"},
-    {"restart", FaultKind::restart, FaultTarget::process, "a crash that is over at once, with or without its data"},
-    {"partition", FaultKind::partition, FaultTarget::link, "no messages between two groups, both ways or one way"},
+    {"restart", FaultKind::restart, FaultTarget::process, "a crash with an immediate restart, with or without its data"},
+    {"partition", FaultKind::partition, FaultTarget::link, "messages between two groups are dropped, in one or "
+                                                           "both directions"},
     {"slow_link", FaultKind::slow_link, FaultTarget::link, "messages between two groups take several times as long"},
-    {"loss", FaultKind::loss, FaultTarget::link, "messages between two groups are lost with a probability"},
+    {"loss", FaultKind::loss, FaultTarget::link, "packet loss between two groups, with a given probability"},
     {"stall", FaultKind::stall, FaultTarget::link,
      "messages between two groups are held back and delivered later, in order"},
     {"step_clock", FaultKind::step_clock, FaultTarget::process, "a wall clock jumps"},
     {"slew_clock", FaultKind::slew_clock, FaultTarget::process,
      "a wall clock is corrected gradually, at a bounded rate"},
-    {"drift", FaultKind::drift, FaultTarget::process, "clocks run at a new rate"},
+    {"drift", FaultKind::drift, FaultTarget::process, "clocks drift at a new rate"},
     {"slow_server", FaultKind::slow_server, FaultTarget::server,
      "every command on a node or store takes several times as long"},
     {"power_loss", FaultKind::power_loss, FaultTarget::process,
-     "a crash of the whole machine: what is not on the disk itself is lost"},
-    {"shutdown", FaultKind::shutdown, FaultTarget::process, "an orderly end (SIGTERM): a node saves first"},
+     "the whole machine crashes: only fsynced data survives"},
+    {"shutdown", FaultKind::shutdown, FaultTarget::process, "graceful shutdown (SIGTERM): a node persists "
+                                                            "its data first"},
     {"slow_command", FaultKind::slow_command, FaultTarget::server,
-     "one command occupies a node or store, and the others wait behind it"},
+     "one command blocks a node or store, and the others queue behind it"},
 };
 
 constexpr TriggerWord triggers[] = {
     {"acquires", FactKind::acquire_started, false, "begins to acquire a lock"},
     {"acquired", FactKind::granted, false, "was granted a lock"},
     {"refused", FactKind::refused, false, "was refused a lock, or gave up"},
-    {"extended", FactKind::extended, false, "has extended its lease"},
+    {"extended", FactKind::extended, false, "has renewed its lease"},
     {"releases", FactKind::release_started, false, "begins to release a lock"},
     {"released", FactKind::released, false, "has released a lock"},
     {"sends", FactKind::message_sent, true, "sends a message with an operation"},
@@ -365,86 +374,86 @@ constexpr TriggerWord triggers[] = {
     {"executes", FactKind::command_executed, true, "executes an operation"},
 };
 
-constexpr Word ties[] = {{"fifo", "the one that was scheduled first"},
-                         {"shuffle", "the seed decides, to look for hidden assumptions"}};
-constexpr Word if_refused[] = {{"stop", "nothing more: its steps end here"},
-                               {"continue", "go on with the next step, without the lock"},
-                               {"next_round", "leave out the rest of the loop's body, its sleeps too, and begin the next round at once: "
-                                              "put a sleep before the acquire, or it asks a thousand times a second"}};
-constexpr Word data[] = {{"lost", "gone: a server comes back empty"},
-                         {"kept", "still there, as if read back from disk"},
-                         {"persisted", "what the node's \"persistence\" has kept; without one it is gone"}};
+constexpr Word ties[] = {{"fifo", "in the order they were scheduled"},
+                         {"shuffle", "in a random order set by the seed, to expose race conditions"}};
+constexpr Word if_refused[] = {{"stop", "skip all remaining steps"},
+                               {"continue", "continue with the next step, without the lock"},
+                               {"next_round", "skip the rest of the loop body, including its sleeps, and start the "
+                                              "next iteration; put a sleep before the acquire to avoid a busy loop"}};
+constexpr Word data[] = {{"lost", "lost: the server restarts empty"},
+                         {"kept", "intact, as if reloaded from disk"},
+                         {"persisted", "whatever the node's \"persistence\" saved; without it, nothing"}};
 
 constexpr Word percentiles = {
     "median, p99.9, ...",
     "{\"median\": \"50ms\", \"p99.9\": \"5s\"}: usually 50 ms, 1 in 1000 over 5 s; any two percentiles or more"};
 constexpr Word distributions[] = {
-    {"constant", "\"5ms\" or {\"constant\": \"5ms\"}: always the same"},
-    {"uniform", "{\"uniform\": [\"1ms\", \"4ms\"]}: every nanosecond alike, both ends included"},
+    {"constant", "\"5ms\" or {\"constant\": \"5ms\"}: a fixed duration"},
+    {"uniform", "{\"uniform\": [\"1ms\", \"4ms\"]}: equally likely from min to max, inclusive"},
     {"normal",
-     "{\"normal\": {\"mean\": \"5ms\", \"sd\": \"1ms\"}}: the bell curve, cut off at min (0s) and max (mean + 8 sd)"},
-    {"lognormal", "{\"lognormal\": {\"median\": \"1ms\", \"p99\": \"20ms\"}}: a typical value and a long tail"},
+     "{\"normal\": {\"mean\": \"5ms\", \"sd\": \"1ms\"}}: truncated at min (0s) and max (mean + 8 sd)"},
+    {"lognormal", "{\"lognormal\": {\"median\": \"1ms\", \"p99\": \"20ms\"}}: long-tailed"},
     {"exponential",
-     "{\"exponential\": \"5ms\"} or {\"exponential\": {\"mean\": \"5ms\", \"min\": \"1ms\"}}: until the next of many "
-     "events"},
-    {"pareto", "{\"pareto\": {\"min\": \"1ms\", \"alpha\": 1.5}}: a very long tail"},
+     "{\"exponential\": \"5ms\"} or {\"exponential\": {\"mean\": \"5ms\", \"min\": \"1ms\"}}: time between "
+     "random events"},
+    {"pareto", "{\"pareto\": {\"min\": \"1ms\", \"alpha\": 1.5}}: heavy-tailed"},
     {"empirical",
      "{\"empirical\": [\"1ms\", \"2ms\", \"9ms\"]} or {\"empirical\": {\"file\": \"delays.csv\", \"unit\": \"ms\"}}: "
      "measured values"},
 };
 
 constexpr MetricWord metrics[] = {
-    {"simulated", MetricUnit::duration, "how far the run went, in true time"},
+    {"simulated", MetricUnit::duration, "simulated length of the run, in true time"},
     {"events", MetricUnit::number, "events that the simulator executed"},
-    {"messages", MetricUnit::number, "messages that arrived somewhere"},
+    {"messages", MetricUnit::number, "messages delivered"},
     {"requests", MetricUnit::number, "requests that clients sent"},
-    {"timeouts", MetricUnit::number, "requests whose client gave up waiting"},
+    {"timeouts", MetricUnit::number, "requests that timed out"},
     {"jobs", MetricUnit::number, "jobs that were due"},
-    {"share.ran_twice", MetricUnit::share, "of the jobs: those that ran twice"},
-    {"share.never_ran", MetricUnit::share, "of the jobs: those that never ran"},
+    {"share.ran_twice", MetricUnit::share, "fraction of jobs that ran twice"},
+    {"share.never_ran", MetricUnit::share, "fraction of jobs that never ran"},
     {"acquisitions", MetricUnit::number, "locks granted"},
-    {"refusals", MetricUnit::number, "locks refused, or given up"},
-    {"releases", MetricUnit::number, "releases begun"},
-    {"extensions", MetricUnit::number, "leases extended"},
-    {"failovers", MetricUnit::number, "replicas that sentinels have made masters"},
-    {"elections", MetricUnit::number, "terms of Raft in which a server asked for votes, whether one was elected or not"},
+    {"refusals", MetricUnit::number, "acquires that were refused or timed out"},
+    {"releases", MetricUnit::number, "releases started"},
+    {"extensions", MetricUnit::number, "lease renewals"},
+    {"failovers", MetricUnit::number, "replicas promoted to master by Sentinel"},
+    {"elections", MetricUnit::number, "Raft terms in which a server requested votes, whether or not a "
+                                      "leader was elected"},
     {"dropped_values", MetricUnit::number,
-     "values of keys that nodes threw away when they synchronized with another master"},
-    {"evicted_keys", MetricUnit::number, "lock keys that nodes removed to make room"},
-    {"violations", MetricUnit::number, "violations of all checks together"},
+     "values that nodes discarded when they resynchronized with a new master"},
+    {"evicted_keys", MetricUnit::number, "lock keys evicted under memory pressure"},
+    {"violations", MetricUnit::number, "total violations of all checks"},
     {"violations.<check>", MetricUnit::number, "violations of one check"},
     {"first_violation.at", MetricUnit::duration, "true time of the first violation"},
     {"first_violation.<check>.at", MetricUnit::duration, "true time of the first violation of one check"},
-    {"last_violation.at", MetricUnit::duration, "true time at which the last violation to end was over"},
-    {"last_violation.<check>.at", MetricUnit::duration, "the same of one check"},
+    {"last_violation.at", MetricUnit::duration, "true time by which all violations had ended"},
+    {"last_violation.<check>.at", MetricUnit::duration, "true time by which all violations of one check had ended"},
     {"longest.<check>", MetricUnit::duration, "length of the longest violation of one check"},
-    {"acquire_latency.p50", MetricUnit::duration, "half of the granted locks were granted within"},
-    {"acquire_latency.p90", MetricUnit::duration, "90 % of them"},
-    {"acquire_latency.p99", MetricUnit::duration, "99 % of them"},
-    {"acquire_latency.max", MetricUnit::duration, "all of them"},
-    {"acquire_latency.count", MetricUnit::number, "how many there were"},
-    {"holders_max", MetricUnit::number, "most clients inside the critical section of one lock at once"},
+    {"acquire_latency.p50", MetricUnit::duration, "median acquire latency, from the acquire call to the grant"},
+    {"acquire_latency.p90", MetricUnit::duration, "90th percentile of acquire latency"},
+    {"acquire_latency.p99", MetricUnit::duration, "99th percentile of acquire latency"},
+    {"acquire_latency.max", MetricUnit::duration, "maximum acquire latency"},
+    {"acquire_latency.count", MetricUnit::number, "number of acquire latency samples"},
+    {"holders_max", MetricUnit::number, "maximum number of concurrent holders of one lock"},
     {"time_inside", MetricUnit::duration,
-     "time that clients spent inside critical sections, added up; shared by the length of the run it is how many were "
-     "inside"},
-    {"overlaps", MetricUnit::number, "grants during which somebody else was inside the same lock too"},
-    {"share.overlaps", MetricUnit::share, "of the grants: these"},
-    {"time_overlapped", MetricUnit::duration, "how long two or more were inside one lock"},
+     "total time in critical sections; divided by the length of the run, it is the mean number of holders"},
+    {"overlaps", MetricUnit::number, "grants whose critical section overlapped another of the same lock"},
+    {"share.overlaps", MetricUnit::share, "fraction of grants that overlapped"},
+    {"time_overlapped", MetricUnit::duration, "time during which a lock had two or more holders"},
     {"abandoned", MetricUnit::number, "critical sections that their holder left early, on a loss signal or at expiry"},
     {"entered_without_lock", MetricUnit::number, "critical sections run by a client that was refused the lock"},
     {"lost_updates", MetricUnit::number, "accepted writes that are missing from the final values"},
-    {"late_releases", MetricUnit::number, "releases that began after the lease had ended"},
-    {"share.late_releases", MetricUnit::share, "of the releases: these"},
-    {"rejected_writes", MetricUnit::number, "writes that a store refused"},
+    {"late_releases", MetricUnit::number, "releases that started after the lease had expired"},
+    {"share.late_releases", MetricUnit::share, "fraction of releases that started after expiry"},
+    {"rejected_writes", MetricUnit::number, "writes that a store rejected"},
     {"accepted_writes", MetricUnit::number, "writes that a store accepted"},
     {"final.<register>", MetricUnit::number, "a register's value at the end"},
-    {"taken.<register>", MetricUnit::number, "how many were taken from a counter"},
-    {"oversold.<register>", MetricUnit::number, "how many were taken from a counter beyond what there was"},
+    {"taken.<register>", MetricUnit::number, "units taken from a counter"},
+    {"oversold.<register>", MetricUnit::number, "units taken from a counter in excess of its stock"},
     {"first_grant.<client>", MetricUnit::duration, "true time at which a client was first granted a lock"},
-    {"stuck_at_end.<lock>", MetricUnit::duration, "how long a lock had been stuck when the run ended"},
+    {"stuck_at_end.<lock>", MetricUnit::duration, "how long a lock had been orphaned when the run ended"},
     {"commands.<server>", MetricUnit::number, "commands that a node or store executed"},
-    {"busy.<server>", MetricUnit::duration, "time that it spent executing them"},
-    {"waited.<server>", MetricUnit::duration, "time that requests waited in its queue, added up"},
+    {"busy.<server>", MetricUnit::duration, "time that a node or store spent executing commands"},
+    {"waited.<server>", MetricUnit::duration, "total time that requests waited in the queue of a node or store"},
 };
 
 bool starts_with(std::string_view text, std::string_view start) { return text.substr(0, start.size()) == start; }
@@ -505,7 +514,7 @@ std::vector<const ObjectSettings*> own_fault_settings() {
       }
     return keys;
   }();
-  static const ObjectSettings object = documents("own_faults", "Faults that only one lock service knows", names);
+  static const ObjectSettings object = documents("own_faults", "Service-specific faults", names);
   std::vector<const ObjectSettings*> all = {&object};
   for (const LockService* service : lock_services())
     for (const OwnFault& own : service->faults)

@@ -13,7 +13,8 @@ std::vector<std::string> warnings_of(const Scenario& scenario) {
   std::vector<std::string> warnings = scenario.notes.sentences;
   const LockOptions& lock = scenario.algorithm;
   if (lock.extension && lock.extension->every >= lock.ttl)
-    warnings.push_back(fmt::format("The lease lasts {} and is renewed every {}: each renewal comes too late.",
+    warnings.push_back(fmt::format("The TTL is {} and the renewal interval is {}: the lease expires before "
+                                   "it is renewed.",
                                    format_duration(lock.ttl), format_duration(lock.extension->every)));
   for (const ClientSpec& client : scenario.clients) {
     const LockOptions& own = scenario.algorithm_of(client);
