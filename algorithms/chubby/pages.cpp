@@ -11,13 +11,14 @@ Page page_of_lock() {
           "M. Burrows, The Chubby lock service (2006)",
           {{"1", "Open a session, which is kept alive in the background.", {{asking, op::create_session, true}}},
            {"2",
-            "Ask the master for the lock. It answers when we have it.",
+            "Request the lock from the master. The call blocks until it is granted.",
             {{asking, op::acquire, true}, {asking, op::keep_alive, true}}},
            {"3",
             "Get the sequencer: the lock's name and its generation number, which grows with each new holder.",
             {{inside, op::acquire, false, true}}},
            critical_section(),
-           {"", "Release: the lock is free at once.", {{releasing, op::release, true}, {releasing, no_operation, false}}}}};
+           {"", "Release: the lock is free immediately, with no lock-delay.",
+            {{releasing, op::release, true}, {releasing, no_operation, false}}}}};
 }
 
 }  // namespace lockstep::chubby

@@ -20,12 +20,12 @@ Page page(std::string_view source, PageStep last) {
             {{asking, op::create_key, true}}},
            {"2", "The oldest key is ours: we hold the lock.", {{inside, op::create_key, false, true}}},
            {"3",
-            "If not, find the youngest key that is older than ours, and wait until it is deleted; again until there is none.",
+            "Otherwise watch the key just before ours until it is deleted. Repeat until no older key is left.",
             {{asking, op::get_key_before, true}, {asking, op::watch_deletion, true}, {asking, op::keep_alive, true}}},
            last,
            critical_section(),
            {"",
-            "Release, or give up waiting: delete our key, which wakes up the next one.",
+            "Release or cancel: delete our key, which wakes the next waiter.",
             {{releasing, op::delete_key, true}, {releasing, no_operation, false}, {asking, op::delete_key, true}}}}};
 }
 
@@ -34,14 +34,14 @@ Page page(std::string_view source, PageStep last) {
 Page page_of_mutex() {
   return page("etcd, clientv3/concurrency, Mutex (3.5)",
               {"4",
-               "Look at our own key again: if it is gone, our session ended while we waited.",
+               "Recheck our own key: if it is gone, our session expired while we waited.",
                {{asking, op::get_key, true}}});
 }
 
 Page page_of_mutex_3_4() {
   return page("etcd, clientv3/concurrency, Mutex (3.4)",
               {"4",
-               "No older key is left: trust that the lock is ours. If our session ended while we waited, it is not.",
+               "No older key is left: assume we hold the lock. That is wrong if our session expired while we waited.",
                {{asking, op::get_key_before, false}}});
 }
 

@@ -10,14 +10,14 @@ constexpr Phase asking = Phase::asking, inside = Phase::inside, releasing = Phas
 
 PageStep fetch_token() {
   return {"",
-          "With fencing: INCR the counter of fencing tokens; the number goes with every write.",
+          "With fencing: INCR a counter to get the fencing token, and send it with every write.",
           {{asking, op::incr, true}},
           StepPart::fencing};
 }
 
 PageStep ask_sentinel() {
   return {"",
-          "With sentinels: ask one of them which node is the master.",
+          "With Sentinel: ask a sentinel for the current master.",
           {{asking, op::get_master, true}, {inside, op::get_master, true}, {releasing, op::get_master, true}},
           StepPart::place,
           "sentinels"};
@@ -25,8 +25,8 @@ PageStep ask_sentinel() {
 
 PageStep wait_for_replicas() {
   return {"",
-          "With WAIT: have replicas confirm that they have the key. Too few of them, or too late: delete it again, and "
-          "the lock is not held.",
+          "With WAIT: wait for replicas to acknowledge the key. If too few do so in time, delete it: "
+          "the acquire has failed.",
           {{asking, op::wait, true}, {asking, op::wait, false}, {asking, op::del, true}},
           StepPart::wait};
 }
@@ -47,12 +47,12 @@ Page page_of_setnx() {
   return {"SETNX without expiry",
           "redis.io, commands/setnx",
           {ask_sentinel(),
-           {"1", "SETNX lock value: sets the key if nobody has it.", {{asking, op::set_nx, true}}},
-           {"2", "The answer is 1: the lock is ours. It is 0: try again later.", {{asking, op::set_nx, false}}},
+           {"1", "SETNX lock value: sets the key if it does not exist.", {{asking, op::set_nx, true}}},
+           {"2", "Reply 1: we hold the lock. Reply 0: retry later.", {{asking, op::set_nx, false}}},
            wait_for_replicas(),
            fetch_token(),
            critical_section(),
-           {"3", "DEL lock, whoever set it.", {{releasing, op::del, true}, {releasing, no_operation, false}}}}};
+           {"3", "DEL lock, without checking the owner.", {{releasing, op::del, true}, {releasing, no_operation, false}}}}};
 }
 
 Page page_of_setnx_expire() {
@@ -61,46 +61,46 @@ Page page_of_setnx_expire() {
           {ask_sentinel(),
            {"1", "SETNX lock value.", {{asking, op::set_nx, true}}},
            {"2",
-            "EXPIRE lock ttl, in a second command: a crash in between leaves the key for ever.",
+            "EXPIRE lock ttl, in a second command: a crash in between orphans the lock.",
             {{asking, op::expire, true}}},
-           {"", "Refused: wait, and try again.", {{asking, op::set_nx, false}}},
+           {"", "Refused: wait and retry.", {{asking, op::set_nx, false}}},
            wait_for_replicas(),
            fetch_token(),
            critical_section(),
-           {"3", "DEL lock, whoever set it.", {{releasing, op::del, true}, {releasing, no_operation, false}}}}};
+           {"3", "DEL lock, without checking the owner.", {{releasing, op::del, true}, {releasing, no_operation, false}}}}};
 }
 
 Page page_of_setnx_expire_always() {
-  return {"SETNX, then EXPIRE, also by losers",
-          "a common slip",
+  return {"SETNX, then unconditional EXPIRE",
+          "a common mistake",
           {ask_sentinel(),
            {"1", "SETNX lock value.", {{asking, op::set_nx, true}}},
            {"2",
-            "EXPIRE lock ttl, without a look at the answer: losers prolong the holder's key.",
+            "EXPIRE lock ttl, ignoring SETNX's reply: failed attempts reset the holder's TTL.",
             {{asking, op::expire, true}}},
-           {"", "Refused: wait, and try again.", {{asking, op::expire, false}}},
+           {"", "Refused: wait and retry.", {{asking, op::expire, false}}},
            wait_for_replicas(),
            fetch_token(),
            critical_section(),
-           {"3", "DEL lock, whoever set it.", {{releasing, op::del, true}, {releasing, no_operation, false}}}}};
+           {"3", "DEL lock, without checking the owner.", {{releasing, op::del, true}, {releasing, no_operation, false}}}}};
 }
 
 Page page_of_setnx_getset() {
   return {"SETNX with a timestamp, GETSET to take over",
           "redis.io, commands/setnx, \"Handling deadlocks\"",
           {ask_sentinel(),
-           {"1", "SETNX lock (now + ttl + 1). 1: the lock is ours.", {{asking, op::set_nx, true}}},
-           {"2", "GET lock: is the time in it over? If not, wait and try again.", {{asking, op::get, true}}},
+           {"1", "SETNX lock (now + ttl + 1). Reply 1: we hold the lock.", {{asking, op::set_nx, true}}},
+           {"2", "GET lock: has its timestamp expired? If not, wait and retry.", {{asking, op::get, true}}},
            {"3", "GETSET lock (now + ttl + 1).", {{asking, op::get_set, true}}},
            {"4",
-            "The old time in the answer is over: the lock is ours. If not, another was faster.",
+            "If the returned timestamp has expired, we hold the lock. Otherwise we lost the race.",
             {{asking, op::get_set, false}}},
-           {"", "Wait, and try again.", {{asking, op::get, false}, {asking, op::set_nx, false}}},
+           {"", "Wait and retry.", {{asking, op::get, false}, {asking, op::set_nx, false}}},
            wait_for_replicas(),
            fetch_token(),
            critical_section(),
            {"5",
-            "DEL lock, if our own time is not over yet.",
+            "DEL lock, unless our own timestamp has expired.",
             {{releasing, op::del, true}, {releasing, no_operation, false}}}}};
 }
 
@@ -109,15 +109,15 @@ Page page_of_set_blind_del() {
           "redis.io, commands/set",
           {ask_sentinel(),
            {"1",
-            "SET lock token NX PX ttl: sets the key if nobody has it; it ends by itself.",
+            "SET lock token NX PX ttl: sets the key if it does not exist; it expires after the TTL.",
             {{asking, op::set_nx_px, true}}},
-           {"", "Refused: wait, and try again.", {{asking, op::set_nx_px, false}}},
+           {"", "Refused: wait and retry.", {{asking, op::set_nx_px, false}}},
            wait_for_replicas(),
            fetch_token(),
            critical_section(),
-           extension("Extend: re-time the key if the token is still ours."),
+           extension("Renew: reset the TTL if the token is still ours."),
            {"2",
-            "DEL lock, whoever set it: after the TTL that may be somebody else's.",
+            "DEL lock, without checking the owner: after the TTL another client may hold it.",
             {{releasing, op::del, true}, {releasing, no_operation, false}}}}};
 }
 
@@ -126,16 +126,16 @@ Page page_of_set_get_del() {
           "redis.io, commands/set",
           {ask_sentinel(),
            {"1", "SET lock token NX PX ttl.", {{asking, op::set_nx_px, true}}},
-           {"", "Refused: wait, and try again.", {{asking, op::set_nx_px, false}}},
+           {"", "Refused: wait and retry.", {{asking, op::set_nx_px, false}}},
            {"",
-            "No answer in time, or too late: the key may be set, so it is released.",
+            "No reply in time: the key may have been set, so release it.",
             {{asking, op::get, true}, {asking, op::del, true}}},
            wait_for_replicas(),
            fetch_token(),
            critical_section(),
-           extension("Extend: re-time the key if the token is still ours."),
+           extension("Renew: reset the TTL if the token is still ours."),
            {"2", "GET lock: is it still our token?", {{releasing, op::get, true}, {releasing, no_operation, false}}},
-           {"3", "DEL lock, in a second command: it may have changed hands in between.", {{releasing, op::del, true}}}}};
+           {"3", "DEL lock, in a second command: another client may have acquired it in between.", {{releasing, op::del, true}}}}};
 }
 
 Page page_of_set_token() {
@@ -143,18 +143,18 @@ Page page_of_set_token() {
           "redis.io, \"Distributed Locks with Redis\" (Correct Implementation with a Single Instance)",
           {ask_sentinel(),
            {"1",
-            "SET lock token NX PX ttl: sets the key if nobody has it; it ends by itself.",
+            "SET lock token NX PX ttl: sets the key if it does not exist; it expires after the TTL.",
             {{asking, op::set_nx_px, true}}},
-           {"", "Refused: wait, and try again.", {{asking, op::set_nx_px, false}}},
+           {"", "Refused: wait and retry.", {{asking, op::set_nx_px, false}}},
            {"",
-            "No answer in time, or too late: the key may be set, so it is released.",
+            "No reply in time: the key may have been set, so release it.",
             {{asking, op::compare_and_delete, true}}},
            wait_for_replicas(),
            fetch_token(),
            critical_section(),
-           extension("Extend: re-time the key if the token is still ours."),
+           extension("Renew: reset the TTL if the token is still ours."),
            {"2",
-            "Delete the key by script, if the token in it is ours.",
+            "Delete the key atomically with a script, if it holds our token.",
             {{releasing, op::compare_and_delete, true}, {releasing, no_operation, false}}}}};
 }
 
@@ -164,7 +164,7 @@ Page page_of_redlock() {
           {ask_sentinel(),
            {"1", "Get the current time.", {{asking, no_operation, false}}},
            {"2",
-            "Try to acquire the lock in all the N instances (one after the other, or all at once), with the same key name "
+            "Try to acquire the lock in all the N instances (sequentially or in parallel), with the same key name "
             "and random value, and with a timeout that is small compared to the TTL.",
             {{asking, op::set_nx_px, true}}},
            {"3",
@@ -177,7 +177,7 @@ Page page_of_redlock() {
            wait_for_replicas(),
            fetch_token(),
            critical_section(),
-           extension("Extend: re-time the key on all instances; it counts with a majority, in time."),
+           extension("Renew: reset the TTL on all instances; a majority must confirm within the validity time."),
            {"5",
             "If it was not acquired (no majority, or no time left), unlock all the instances, even those that are "
             "not believed to have granted it. Then wait a random time and try again.",

@@ -14,28 +14,29 @@ Page page_of_laravel() {
   return {"Laravel's scheduler",
           "laravel/framework, Console/Scheduling/Event.php",
           {{"1",
-            "Is the task running? Take its lock for a moment, and give it back. If it is not to be had, leave the task out.",
+            "Check whether the task is running: acquire its lock and release it. If it is held, skip the task.",
             {{asking, redis::op::set_nx_px, true}, {asking, redis::op::compare_and_delete, true}}},
            {"2",
-            "onOneServer: are we the first server in this minute? If not, leave the task out.",
+            "onOneServer: are we the first server in this minute? If not, skip the task.",
             {{asking, redis::op::laravel_first_server, true}}},
            {"3",
-            "Take the task's lock to keep it. If it is not to be had now, leave the task out.",
+            "Acquire the task's lock for the run. If that fails, skip the task.",
             {{inside, redis::op::set_nx_px, false, true}, {asking, no_operation, false}}},
            critical_section(),
-           {"4", "DEL the task's lock, whoever has it.", {{releasing, redis::op::del, true}, {releasing, no_operation, false}}}}};
+           {"4", "DEL the task's lock, without checking the owner.",
+            {{releasing, redis::op::del, true}, {releasing, no_operation, false}}}}};
 }
 
 Page page_of_sidekiq() {
   return {"sidekiq-unique-jobs",
           "mhenrixon/sidekiq-unique-jobs, locksmith.rb",
           {{"",
-            "Run the lock script: if nobody has the lock, it is ours, and no time ends it. If somebody has it, leave the job "
-            "out.",
+            "Run the lock script: if the lock is free, acquire it with no TTL. If it is held, skip the "
+            "job.",
             {{asking, redis::op::sidekiq_lock, true}, {asking, no_operation, false}}},
            critical_section(),
            {"",
-            "Every 10 s: say what we are at. Every 10 min: free the locks of jobs that no process has been at for 60 s.",
+            "Every 10 s, a heartbeat lists our jobs. Every 10 min, the reaper unlocks jobs with no heartbeat for 60 s.",
             {{asking, redis::op::sidekiq_heartbeat, true}, {asking, redis::op::sidekiq_reap, true},
              {inside, redis::op::sidekiq_heartbeat, true}, {inside, redis::op::sidekiq_reap, true},
              {releasing, redis::op::sidekiq_heartbeat, true}, {releasing, redis::op::sidekiq_reap, true}}},
@@ -46,15 +47,15 @@ Page page_of_quartz() {
   return {"Quartz, clustered",
           "quartz-scheduler/quartz, JobStoreSupport.java",
           {{"1",
-            "Write down that we run this firing. (A node that starts first recovers what is there under its own name.)",
+            "Record that we run this firing. (On startup, a node first recovers the firings under its own name.)",
             {{asking, sql::op::delete_row, true}, {asking, sql::op::insert_row, true}}},
            {"2",
-            "Another node does. If it has not checked in for 15 s, it is dead, and we run the firing again; if it has, leave it "
-            "alone.",
+            "Another node has it. If that node has not checked in for 15 s, presume it dead and rerun the firing; "
+            "otherwise skip it.",
             {{asking, sql::op::take_row, true}, {asking, no_operation, false}}},
            critical_section(),
            {"",
-            "Check in every 7.5 s: write down the time by our clock. Nothing happens to the job if that fails.",
+            "Check in every 7.5 s with our own clock's time. A failed check-in does not stop the job.",
             {{inside, sql::op::end_row, true}}},
            {"", "Done: delete the row.", {{releasing, sql::op::delete_row, true}, {releasing, no_operation, false}}}}};
 }
@@ -64,12 +65,12 @@ Page page_of_idempotency_key() {
           "brandur/rocket-rides-atomic, api.rb",
           {{"1", "Insert the key.", {{asking, sql::op::insert_row, true}}},
            {"2",
-            "There is one. Was the request carried out? Then send the stored answer. Is somebody at it? Then come back later, or "
-            "take it over, if that is 90 s ago.",
+            "The key exists. If its request has finished, return the stored response. If it is in progress, retry later, or "
+            "take it over after 90 s.",
             {{asking, sql::op::take_row, true}, {asking, no_operation, false}}},
            critical_section(),
            {"3",
-            "Store the answer with the key, which is kept for a day.",
+            "Store the response with the key, which is kept for a day.",
             {{releasing, sql::op::end_row, true}, {releasing, no_operation, false}}}}};
 }
 

@@ -21,26 +21,26 @@ Page page_of_row() {
   return {"A unique row with an expiry",
           "PostgreSQL manual, INSERT ... ON CONFLICT",
           {{"",
-            "Insert the lock's row with our random value, or take it over if its time is over.",
+            "Insert the lock's row with our random value, or take it over if it has expired.",
             {{asking, op::insert_or_take_row, true}}},
            {"", "One row was affected: we hold the lock.", {{inside, op::insert_or_take_row, false, true}}},
-           {"", "None: it is somebody else's. Try again later.", {{asking, op::insert_or_take_row, false}}},
+           {"", "No row affected: another client holds the lock. Retry later.", {{asking, op::insert_or_take_row, false}}},
            critical_section(),
-           extension("Extend: move lock_until, if the row is ours and its time not over.", op::prolong_row),
+           extension("Renew: advance lock_until, if the row is ours and has not expired.", op::prolong_row),
            release("Release: delete the row if it is ours.", op::delete_row)}};
 }
 
 Page page_of_shedlock() {
   return {"ShedLock",
           "lukas-krecan/ShedLock, StorageBasedLockProvider",
-          {{"1", "Insert the lock's row, unless we know that it is there.", {{asking, op::insert_row, true}}},
+          {{"1", "Insert the lock's row, unless we know that it exists.", {{asking, op::insert_row, true}}},
            {"2", "Otherwise update it where lock_until <= now.", {{asking, op::take_row, true}}},
            {"3",
-            "One row was affected: we have the lock.",
+            "One row was affected: we hold the lock.",
             {{inside, op::take_row, false, true}, {inside, op::insert_row, false, true}}},
-           {"", "None: somebody else has it, and the job is skipped.", {{asking, op::take_row, false}}},
+           {"", "No row affected: another client holds the lock, so skip the job.", {{asking, op::take_row, false}}},
            critical_section(),
-           extension("Extend: move lock_until, if the row is ours and its time not over.", op::prolong_row),
+           extension("Renew: advance lock_until, if the row is ours and has not expired.", op::prolong_row),
            release("Unlock: set lock_until to now, or to the end of lockAtLeastFor.", op::end_row)}};
 }
 
@@ -48,13 +48,13 @@ Page page_of_for_update() {
   return {"SELECT ... FOR UPDATE",
           "PostgreSQL manual, Explicit Locking",
           {{"",
-            "Begin a transaction, unless one is open, and lock the row. The answer comes when it is free.",
+            "Begin a transaction, unless one is open, and lock the row. The call blocks until it is free.",
             {{asking, op::select_for_update, true}}},
            {"",
-            "We have it: the lock lasts as long as the transaction.",
+            "Acquired: the lock lasts as long as the transaction.",
             {{inside, op::select_for_update, false, true}}},
            {"",
-            "An error, such as a deadlock: roll back, and with it all that was locked before.",
+            "On an error such as a deadlock, roll back, which releases all of the transaction's locks.",
             {{asking, op::rollback, true}}},
            critical_section(),
            release("Release: commit.", op::commit)}};
@@ -63,23 +63,23 @@ Page page_of_for_update() {
 Page page_of_advisory() {
   return {"An advisory lock",
           "PostgreSQL manual, Advisory Locks; MariaDB manual, GET_LOCK",
-          {{"", "Lock the number. The answer comes when it is free.", {{asking, op::advisory_lock, true}}},
-           {"", "We have it: the lock lasts as long as the session.", {{inside, op::advisory_lock, false, true}}},
+          {{"", "Lock the key. The call blocks until it is free.", {{asking, op::advisory_lock, true}}},
+           {"", "Acquired: the lock lasts as long as the session.", {{inside, op::advisory_lock, false, true}}},
            critical_section(),
-           release("Release: unlock the number.", op::advisory_unlock)}};
+           release("Release: unlock the key.", op::advisory_unlock)}};
 }
 
 Page page_of_version() {
-  return {"An optimistic version",
+  return {"Optimistic locking with a version",
           "awslabs/amazon-dynamodb-lock-client, AmazonDynamoDBLockClient",
           {{"1", "Read the row's owner and version.", {{asking, op::read_row, true}}},
            {"2", "Take the row, if it still has this version.", {{asking, op::take_version, true}}},
            {"", "One row was affected: we hold the lock.", {{inside, op::take_version, false, true}}},
            {"3",
-            "Taken: look again until it is free, or until its version has not changed for a whole lease.",
+            "Held: poll until it is free, or until its version has been unchanged for a whole lease.",
             {{asking, op::read_row, false}}},
            critical_section(),
-           extension("Extend: write the next version, if the row still has ours.", op::take_version),
+           extension("Renew: write the next version, if the row still has ours.", op::take_version),
            release("Release: write the next version without an owner, if the row still has ours.", op::take_version)}};
 }
 

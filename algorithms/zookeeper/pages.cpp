@@ -27,39 +27,39 @@ Page queue(std::string_view title, std::string_view source, std::string_view fir
           source,
           {session(),
            {"1",
-            "Create a node of our own under the lock's, sequential and ephemeral.",
+            "Create an ephemeral sequential znode under the lock's path.",
             {{asking, op::create_numbered, true}, {asking, op::find_numbered, true}}},
-           {"2", "Read the names of all nodes there.", {{asking, op::node_before, true}}},
+           {"2", "List the children of that path.", {{asking, op::node_before, true}}},
            {"3", first, {{inside, op::node_before, false, true}, {inside, op::watch_node, false, true}}},
            {"4", wait, {{asking, op::watch_node, true}, {asking, op::await_end, true}, {asking, op::ping, true}}},
            {"5", "When it is deleted, go to step 2.", {{asking, op::watch_node, false}}},
            critical_section(),
-           unlock("Unlock, or give up waiting: delete our node, which wakes up the next one.")}};
+           unlock("Unlock or cancel: delete our znode, which wakes the next waiter.")}};
 }
 
 }  // namespace
 
 Page page_of_node() {
-  return {"One ephemeral node",
-          "ZooKeeper Recipes and Solutions, which warns of the herd",
+  return {"One ephemeral znode",
+          "ZooKeeper Recipes and Solutions, which warns of the herd effect",
           {session(),
            {"1",
-            "Create the lock's node, ephemeral. If that works, we hold the lock.",
+            "Create the lock as an ephemeral znode. On success, we hold the lock.",
             {{asking, op::create_node, true}, {asking, op::owner_of_node, true}, {inside, op::create_node, false, true}}},
            {"2",
-            "If it exists, wait until it is deleted, and go to step 1: as all others who wait.",
+            "If it exists, watch it and go to step 1 when it is deleted. So does every waiter: a thundering herd.",
             {{asking, op::watch_node, true}, {asking, op::await_end, true}, {asking, op::ping, true}}},
            critical_section(),
-           unlock("Unlock: delete the node, whoever has created it.")}};
+           unlock("Unlock: delete the znode, without checking the owner.")}};
 }
 
 Page page_of_queue() {
-  return queue("A queue of numbered nodes", "ZooKeeper Recipes and Solutions, Locks",
-               "Our number is the lowest: we hold the lock.", "If not, watch the node with the next lower number.");
+  return queue("A queue of sequential znodes", "ZooKeeper Recipes and Solutions, Locks",
+               "Our number is the lowest: we hold the lock.", "If not, watch the znode with the next lower number.");
 }
 Page page_of_curator_mutex() {
-  return queue("InterProcessMutex", "Apache Curator, LockInternals", "Our node is the first: we hold the lock.",
-               "If not, watch the node before ours.");
+  return queue("InterProcessMutex", "Apache Curator, LockInternals", "Our znode is the first: we hold the lock.",
+               "If not, watch the znode before ours.");
 }
 Page page_of_curator_read_lock() {
   return queue("InterProcessReadWriteLock, reader", "Apache Curator, InterProcessReadWriteLock",
@@ -67,7 +67,7 @@ Page page_of_curator_read_lock() {
 }
 Page page_of_curator_write_lock() {
   return queue("InterProcessReadWriteLock, writer", "Apache Curator, InterProcessReadWriteLock",
-               "Our node is the first, before readers and writers: we may write.", "If not, watch the node before ours.");
+               "Our znode is the first, before readers and writers: we may write.", "If not, watch the znode before ours.");
 }
 
 Page page_of_curator_semaphore() {
@@ -75,16 +75,16 @@ Page page_of_curator_semaphore() {
           "Apache Curator, InterProcessSemaphoreV2",
           {session(),
            {"1",
-            "Get the semaphore's mutex: one at a time looks for a free lease.",
+            "Acquire the semaphore's mutex, so that one client at a time looks for a free lease.",
             {{asking, op::node_before, true}, {asking, op::watch_node, true}}},
-           {"2", "Create a node of our own among the leases.",
+           {"2", "Create our lease znode.",
             {{asking, op::create_numbered, true}, {asking, op::find_numbered, true}}},
            {"3", "Read the leases, and watch them.", {{asking, op::watch_count, true}}},
-           {"4", "There are no more than permits: one is ours. If not, wait until the list changes.",
+           {"4", "If the leases do not outnumber the permits, we hold one. Otherwise wait until the list changes.",
             {{asking, op::await_end, true}, {asking, op::ping, true}}},
-           {"5", "Give the mutex back.", {{asking, op::delete_node, true}}},
+           {"5", "Release the mutex.", {{asking, op::delete_node, true}}},
            critical_section(),
-           unlock("Return: delete our lease.")}};
+           unlock("Release: delete our lease.")}};
 }
 
 }  // namespace lockstep::zookeeper

@@ -46,7 +46,7 @@ struct Page {
 inline PageStep critical_section() {
   constexpr Phase inside = Phase::inside;
   return {"",
-          "Critical section: work on the protected resource while the lease is valid.",
+          "Critical section: work on the protected resource while the lock is valid.",
           {{inside, no_operation, false},
            {inside, store::op::write, true},
            {inside, store::op::read, true},

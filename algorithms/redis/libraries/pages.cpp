@@ -40,22 +40,22 @@ Page one_key(std::string_view title, std::string_view source, const Texts& texts
 
 Page page_of_redis_py() {
   return one_key("redis-py, Lock", "redis/redis-py, redis/lock.py",
-                 {"SET name token NX; with PX only if the lock was made with a timeout, and by default it has none.",
-                  "Refused: sleep 0.1 s, and try again with the same token.",
-                  "extend(): add the time to what is left, if the token is ours.",
+                 {"SET name token NX, with PX only if the lock has a timeout (none by default).",
+                  "Refused: sleep 0.1 s and retry with the same token.",
+                  "extend(): add to the remaining TTL, if the token is ours.",
                   "release(): delete the key, if the token is ours."});
 }
 Page page_of_spring() {
   return one_key("RedisLockRegistry", "Spring Integration, RedisLockRegistry",
-                 {"Run the lock script: a key that is free, or that has our registry's value, is ours.",
-                  "Refused: sleep 100 ms, and try again.",
-                  "With a renewalTaskScheduler: set the time anew, if the value is our registry's.",
-                  "unlock(): the last one of the process deletes the key, if the value is our registry's."});
+                 {"Run the lock script: it succeeds if the key is absent or has our registry's value.",
+                  "Refused: sleep 100 ms and retry.",
+                  "With a renewalTaskScheduler: reset the TTL, if the value is our registry's.",
+                  "unlock(): the process's last unlock deletes the key, if the value is our registry's."});
 }
 Page page_of_laravel() {
   return one_key("Cache::lock", "Laravel, Illuminate/Cache/RedisLock",
                  {"SET name owner NX EX seconds; SETNX if the seconds are 0, which is the default.",
-                  "block(): refused; sleep 250 ms, and try again.",
+                  "block(): if refused, sleep 250 ms and retry.",
                   "refresh(): EXPIRE the key, if the owner is ours.",
                   "release(): delete the key, if the owner is ours."});
 }

@@ -15,9 +15,9 @@ Page notified(std::string_view title, std::string_view source, const scripts::Co
   return {title,
           source,
           {{"1", taken, {{asking, asks.take, true}, {inside, asks.take, false, true}}},
-           {"2", "If not, subscribe to the channel.", {{asking, asks.subscribe, true}, {asking, asks.subscribe, false}}},
+           {"2", "On failure, subscribe to the channel.", {{asking, asks.subscribe, true}, {asking, asks.subscribe, false}}},
            {"3",
-            "Try again; then wait for a message, or until the time is over that the script has said, and go to 3.",
+            "Retry. On failure, wait for a message or for the TTL that the script returned, and repeat.",
             {{asking, redis::op::next_message, true}, {asking, asks.take, false}, {asking, no_operation, false}}},
            critical_section(),
            {"", given, {{releasing, asks.give, true}, {releasing, no_operation, false}}}}};
@@ -25,7 +25,7 @@ Page notified(std::string_view title, std::string_view source, const scripts::Co
 
 PageStep renewal(Operation renew) {
   return {"",
-          "The watchdog prolongs all locks of the process every third of the lease.",
+          "The watchdog renews all of the process's locks every third of the lease.",
           {{inside, renew, true}, {asking, renew, true}, {releasing, renew, true}}};
 }
 
@@ -38,26 +38,26 @@ Page notified(std::string_view title, std::string_view source, const scripts::Lo
   return page;
 }
 
-constexpr std::string_view unlock = "Unlock: one hold less; with the last one the lock is deleted, and that is published.";
+constexpr std::string_view unlock = "Unlock: decrement the hold count. At zero, delete the lock and notify waiters.";
 
 }  // namespace
 
 Page page_of_lock() {
   return notified("RLock", "Redisson, RedissonLock",
                   scripts::reentrant_lock,
-                  "Run the lock script: if the lock is free, or ours already, it is ours (once more).", unlock);
+                  "Run the lock script: it succeeds if the lock is free or already ours (reentrant).", unlock);
 }
 Page page_of_fair_lock() {
   return notified("RFairLock", "Redisson, RedissonFairLock",
                   scripts::fair_lock,
-                  "Run the lock script: those whose time is over leave the queue; if the lock is free and we are the first, it "
-                  "is ours; if not, we have a place in the queue.",
-                  "Unlock: the lock is deleted, and the first of the queue is told.");
+                  "Run the lock script: drop timed-out waiters, then acquire if the lock is free and we are first in the "
+                  "queue. Otherwise join the queue.",
+                  "Unlock: delete the lock and notify the first waiter.");
 }
 Page page_of_fenced_lock() {
   return notified("RFencedLock", "Redisson, RedissonFencedLock",
                   scripts::fenced_lock,
-                  "Run the lock script: if the lock is free, or ours already, it is ours, and its counter goes up: that is the "
+                  "Run the lock script: if the lock is free or already ours, acquire it and increment its counter, the "
                   "fencing token.",
                   unlock);
 }
@@ -65,10 +65,10 @@ Page page_of_spin_lock() {
   return {"RSpinLock",
           "Redisson, RedissonSpinLock",
           {{"1",
-            "Run the lock script: if the lock is free, or ours already, it is ours (once more).",
+            "Run the lock script: it succeeds if the lock is free or already ours (reentrant).",
             {{asking, redis::op::redisson_lock, true}, {inside, redis::op::redisson_lock, false, true}}},
            {"2",
-            "If not, wait 1 ms, then about twice as long each time, but never more than 128 ms; go to 1.",
+            "On failure, back off exponentially from 1 ms to at most 128 ms, and go to 1.",
             {{asking, redis::op::redisson_lock, false}, {asking, no_operation, false}}},
            critical_section(),
            renewal(redis::op::redisson_renew),
@@ -77,32 +77,32 @@ Page page_of_spin_lock() {
 Page page_of_read_lock() {
   return notified("RReadWriteLock, reader", "Redisson, RedissonReadLock",
                   scripts::read_lock,
-                  "Run the lock script: if no writer has the lock, we may read, also when a writer waits.",
-                  "Unlock: when the last reader has left, the lock is deleted, and that is published.");
+                  "Run the lock script: it succeeds if no writer holds the lock, even if one is waiting.",
+                  "Unlock: the last reader deletes the lock and notifies waiters.");
 }
 Page page_of_write_lock() {
   return notified("RReadWriteLock, writer", "Redisson, RedissonWriteLock",
                   scripts::write_lock,
-                  "Run the lock script: if neither readers nor writers have the lock, it is ours.",
-                  "Unlock: the lock is deleted, and that is published.");
+                  "Run the lock script: it succeeds if no reader or writer holds the lock.",
+                  "Unlock: delete the lock and notify waiters.");
 }
 Page page_of_semaphore() {
   return notified("RSemaphore", "Redisson, RedissonSemaphore",
                   scripts::semaphore,
-                  "Run the script: if the counter of permits is above zero, one less, and we have it.",
-                  "Release: one more, and that is published.");
+                  "Run the script: if the permit counter is positive, decrement it to acquire a permit.",
+                  "Release: increment the counter and notify waiters.");
 }
 Page page_of_permit_semaphore() {
   return notified("RPermitExpirableSemaphore", "Redisson, RedissonPermitExpirableSemaphore",
                   scripts::permit_semaphore,
-                  "Run the script: permits whose time is over, by our clock, are free again; if one is free, it is ours, until "
+                  "Run the script: reclaim permits that have expired by our clock. If one is free, acquire it until "
                   "its deadline.",
-                  "Release: the permit is free, and that is published.");
+                  "Release: free the permit and notify waiters.");
 }
 Page page_of_count_down_latch() {
   return notified("RCountDownLatch", "Redisson, RedissonCountDownLatch", scripts::count_down_latch,
-                  "await: set the count, if nobody has; if it is not there any more, all have counted down, and we go on.",
-                  "countDown: one less; the last one deletes the count, and that is published.");
+                  "await: set the count if nobody has. Proceed once its key is gone, which means that it reached zero.",
+                  "countDown: decrement the count. At zero, delete it and notify waiters.");
 }
 
 namespace {
@@ -111,7 +111,7 @@ Page on_several(std::string_view title, std::string_view source, std::string_vie
   return {title,
           source,
           {{"1",
-            "On one server after the other: take the RLock there, or wait for it for a while.",
+            "Acquire the RLock on each server in turn, with a bounded wait.",
             {{asking, no_operation, false},
              {asking, redis::op::redisson_lock, true},
              {asking, redis::op::redisson_lock, false},
@@ -123,8 +123,8 @@ Page on_several(std::string_view title, std::string_view source, std::string_vie
              {asking, redis::op::unsubscribe, false}}},
            {"2", enough, {{asking, redis::op::redisson_unlock, true}, {asking, redis::op::redisson_unlock, false}}},
            {"3",
-            "With a lease: set the time of each lock to it, whoever's it is. Without: the watchdog prolongs them every third "
-            "of the time.",
+            "With a lease time: set each lock's TTL, without checking the owner. Otherwise the watchdog renews them every "
+            "third of the lease.",
             {{asking, redis::op::expire, true},
              {asking, redis::op::expire, false},
              {inside, redis::op::redisson_renew, true},
@@ -138,13 +138,13 @@ Page on_several(std::string_view title, std::string_view source, std::string_vie
 
 Page page_of_redlock() {
   return on_several("RedissonRedLock", "Redisson, RedissonRedLock",
-                    "A majority is enough. Too many have refused: unlock those that we have, and go to 1 at once, until the "
-                    "waiting time is over.");
+                    "A majority is enough. If too many refuse, unlock those acquired and go straight to 1, until the "
+                    "wait time runs out.");
 }
 Page page_of_multi_lock() {
   return on_several("RedissonMultiLock", "Redisson, RedissonMultiLock",
-                    "All of them are needed. One has refused: unlock those that we have, and go to 1 at once, until the "
-                    "waiting time is over.");
+                    "All are required. If one refuses, unlock those acquired and go straight to 1, until the "
+                    "wait time runs out.");
 }
 
 }  // namespace lockstep::redisson

@@ -35,45 +35,45 @@ Page redlock(std::string_view title, std::string_view source, const Texts& texts
 
 Page page_of_node_redlock() {
   return redlock("node-redlock 5", "mike-marcacci/node-redlock, src/index.ts",
-                 {"Draw a value, and read Date.now(). Set the key on all servers at once, where it is free.",
-                  "A majority for it: the lock is ours until start + duration - drift. A majority against it: wait 200 ms, "
-                  "+- 100 ms, and go to 1 with the same value; what we have got is not given back.",
+                 {"Generate a random value and read Date.now(). Set the key on all servers in parallel, where it is free.",
+                  "If a majority accepts, we hold the lock until start + duration - drift. If a majority refuses, wait 200 ms "
+                  "+- 100 ms and go to 1 with the same value, without releasing the keys already set.",
                   "After the last attempt: delete the key on all servers, where the value is ours.",
-                  "extend(): if the lock is not over, set the time anew where the value is ours."});
+                  "extend(): if the lock has not expired, reset the TTL where the value is ours."});
 }
 
 Page page_of_redsync() {
   return redlock("redsync 4", "go-redsync/redsync, mutex.go",
-                 {"Draw a value, and read the time. SET NX PX on all servers at once, within 5 % of the expiry.",
-                  "A majority, and until = now + expiry - elapsed - 1 % is still to come: the lock is ours until then.",
-                  "If not: delete the key on all servers, where the value is ours; wait 50 to 250 ms, and go to 1; 32 times.",
-                  "Extend(): PEXPIRE where the value is ours; it counts with a majority, in time."});
+                 {"Generate a random value and read the time. SET NX PX on all servers in parallel, within 5 % of the expiry.",
+                  "With a majority, we hold the lock until now + expiry - elapsed - 1 %, if that is in the future.",
+                  "If not: delete the key on all servers, where the value is ours; wait 50 to 250 ms, and go to 1 (32 attempts).",
+                  "Extend(): PEXPIRE where the value is ours; a majority must confirm in time."});
 }
 
 Page page_of_redlock_rb() {
   return redlock("redlock-rb", "leandromoreira/redlock-rb, lib/redlock/client.rb",
-                 {"Draw a value, and read the time. Run the lock script on one server after the other, 100 ms for each.",
-                  "A majority, and validity = ttl - elapsed - drift is not negative: the lock is ours.",
-                  "If not: unlock all servers; wait 200 to 250 ms, and go to 1; 4 times.",
-                  "Extend: the lock script again, which also sets a key that is gone. If that fails: unlock all servers."});
+                 {"Generate a random value and read the time. Run the lock script on each server in turn, 100 ms for each.",
+                  "With a majority, we hold the lock unless validity = ttl - elapsed - drift is negative.",
+                  "If not: unlock all servers; wait 200 to 250 ms, and go to 1 (4 attempts).",
+                  "Renew: rerun the lock script, which also recreates a missing key. On failure, unlock all servers."});
 }
 
 Page page_of_redlock_py() {
   return redlock("redlock-py", "SPSCommerce/redlock-py, redlock/__init__.py",
-                 {"Draw a value, and read time.time(). SET NX PX on one server after the other, without a time limit.",
-                  "A majority, and time left: the lock is ours. But if any server had an error: raise an exception, and leave "
-                  "the keys where they are.",
-                  "If not: unlock all servers; wait 200 ms, and go to 1 with the same value; 3 times.",
+                 {"Generate a random value and read time.time(). SET NX PX on each server in turn, with no timeout.",
+                  "With a majority and validity left, we hold the lock. If any server had an error, raise and leave "
+                  "the keys in place.",
+                  "If not: unlock all servers; wait 200 ms, and go to 1 with the same value (3 attempts).",
                   "There is no extend()."});
 }
 
 Page page_of_redlock_net() {
   return redlock("RedLock.net", "samcook/RedLock.net, RedLock.cs",
-                 {"Start a stopwatch. SET NX PX on all servers at once.",
-                  "A majority, and time left: the lock is ours, and a timer begins.",
-                  "If not: unlock all servers; wait up to 400 ms, and go to 1; 3 times. Then wait for the retry time.",
-                  "The timer, every half of the expiry until the lock is disposed: set the time anew where the value is ours, "
-                  "and set the key where it is gone."});
+                 {"Start a stopwatch. SET NX PX on all servers in parallel.",
+                  "With a majority and validity left, we hold the lock, and a renewal timer starts.",
+                  "If not: unlock all servers; wait up to 400 ms, and go to 1 (3 attempts). Then wait for the retry time.",
+                  "Every half expiry, until the lock is disposed: reset the TTL where the value is ours, "
+                  "and recreate the key where it is missing."});
 }
 
 }  // namespace lockstep::redlock_clients
