@@ -63,7 +63,7 @@ int run(Options& options, const char* called_as) {
     return refuse("--scale: expected a number from 0.5 to 4");
   const double scale = options.scale != 0 ? static_cast<double>(options.scale) : 1;
   if (shot.width * scale * shot.height * scale > pixels_max)
-    return refuse("--size and --scale: a picture of more than 16384x16384 pixels");
+    return refuse("--size and --scale: the image would exceed 16384x16384 pixels");
   std::error_code error;
   if (!shot.font.empty() && !std::filesystem::is_regular_file(shot.font, error))
     return refuse("--font: there is no file " + shot.font);
@@ -99,7 +99,7 @@ int run(Options& options, const char* called_as) {
   if (options.scale != 0) window.scale = options.scale;
   return run_window(window);
 #else
-  return refuse("built without a window; it needs libglfw3-dev and libgl-dev. A picture: --screenshot OUT.png");
+  return refuse("built without window support, which needs libglfw3-dev and libgl-dev; use --screenshot OUT.png");
 #endif
 }
 
@@ -117,26 +117,26 @@ int run_export(int argc, char** argv) {
 
 int main(int argc, char** argv) {
   if (argc > 1 && std::string(argv[1]) == "export") return run_export(argc, argv);
-  CLI::App app{"See a lock story: who held the lock, who believed so, and why"};
+  CLI::App app{"View a scenario's run as an interactive timeline"};
   app.footer(
       "Examples:\n  lockstep-viz redlock-pause-after-check\n"
       "  lockstep-viz --screenshot pause.png --theme light --scale 2 redlock-pause-after-check");
   Options options;
   app.add_option("SCENARIO", options.shot.scenario, "A scenario file, or a name from the catalogue")->type_name("");
-  app.add_option("--screenshot", options.shot.out, "Write a picture there and end; needs no display")
+  app.add_option("--screenshot", options.shot.out, "Save a screenshot and exit; needs no display")
       ->type_name("OUT.png");
-  app.add_option("--size", options.size, "Size of the picture in pixels at scale 1 (default 1600x1000)")
+  app.add_option("--size", options.size, "Image size in pixels at scale 1 (default 1600x1000)")
       ->type_name("WxH");
   app.add_option("--scale", options.scale,
-                 "2: twice as many pixels for everything (default: what the screen says, or 1)")
+                 "Display scale, such as 2 for HiDPI (default: the screen's, or 1)")
       ->type_name("S");
-  app.add_option("--at", options.at, "Where the cursor stands")->type_name("TIME");
-  app.add_option("--view,--open", options.shot.view, "A view file, as the viewer saves it")->type_name("FILE");
+  app.add_option("--at", options.at, "Initial cursor time")->type_name("TIME");
+  app.add_option("--view,--open", options.shot.view, "Open a saved view file")->type_name("FILE");
   app.add_option("--theme", options.theme, "dark or light")->type_name("NAME");
-  app.add_option("--font", options.shot.font, "A font file for words, instead of Inter")->type_name("FILE");
+  app.add_option("--font", options.shot.font, "A font file to use instead of Inter")->type_name("FILE");
   app.add_option("--gui-script", options.shot.script, "Play named actions and gestures from a file, without a window")
       ->type_name("FILE");
-  app.add_flag("--key-table", options.key_table, "Print all keys and gestures as a Markdown table, and end");
+  app.add_flag("--key-table", options.key_table, "Print all keys and gestures as a Markdown table and exit");
   try {
     app.parse(argc, argv);
   } catch (const CLI::ParseError& error) {
@@ -145,7 +145,7 @@ int main(int argc, char** argv) {
   try {
     return run(options, argv[0]);
   } catch (const std::exception& error) {
-    std::cerr << "lockstep-viz: a defect of the viewer: " << error.what() << "\n";
+    std::cerr << "lockstep-viz: internal error: " << error.what() << "\n";
     return 3;
   }
 }

@@ -10,7 +10,7 @@ namespace lockstep::consul {
 namespace {
 
 std::string_view read(const Fact& fact) {
-  return fact.value == 0 ? "read {resource}" : "read {resource} as soon as it changes";
+  return fact.value == 0 ? "read {resource}" : "read {resource}, blocking until it changes";
 }
 
 // clang-format off
@@ -29,12 +29,12 @@ constexpr ErrorWords errors[] = {{err::invalid_session, "invalid session"}, {err
 constexpr FactWords facts[] = {
     {.kind = fact::lock_delayed,
      .name = "lock_delayed",
-     .phrase = "refuses {resource}, which is free, for another {value:ms}: lock-delay",
-     .sentence = "{process} keeps {resource} from everybody for another {value:ms}: its last holder may still be at work "
+     .phrase = "withholds the free lock {resource} for another {value:ms} (lock-delay)",
+     .sentence = "{process} withholds \"{resource}\" for another {value:ms}, in case its last holder is still working "
                  "(lock-delay).",
      .is_turn = true,
      .hinders = Hindrance::requests,
-     .hindrance = "{process} keeps it from everybody for the lock-delay"},
+     .hindrance = "{process} refused every acquire during the lock-delay"},
 };
 
 }  // namespace

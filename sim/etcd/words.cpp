@@ -12,13 +12,13 @@ constexpr OperationWords operations[] = {
     {op::grant_lease,    "LeaseGrant",     Use::request, "LeaseGrant {value:s}"},
     {op::keep_alive,     "LeaseKeepAlive", Use::request, "LeaseKeepAlive {token}"},
     {op::revoke_lease,   "LeaseRevoke",    Use::request, "LeaseRevoke {token}"},
-    {op::create_key,     "Txn",            Use::locking, "create {resource}/{token} unless it is there, and read the oldest key of {resource}"},
+    {op::create_key,     "Txn",            Use::locking, "create {resource}/{token} if absent, and read the oldest key of {resource}"},
     {op::get_key,        "Range",          Use::request, "read {resource}/{token}"},
     {op::get_key_before, "Range last",     Use::request, "read the last key of {resource} before revision {value}"},
     {op::watch_deletion, "Watch",          Use::request, "watch {resource}/{token} until it is deleted"},
     {op::delete_key,     "DeleteRange",    Use::request, "delete {resource}/{token}"},
-    {op::get_record,     "Get Lease",      Use::request, "read the record of {resource}"},
-    {op::update_record,  "Update Lease",   Use::locking, "write {token} into the record of {resource}, unless it has changed"},
+    {op::get_record,     "Get Lease",      Use::request, "read the Lease {resource}"},
+    {op::update_record,  "Update Lease",   Use::locking, "write {token} to the Lease {resource} if unchanged"},
 };
 // clang-format on
 

@@ -12,7 +12,7 @@ namespace {
 // clang-format off
 
 std::string_view change_of_a_master(const Fact& sent) {
-  if (sent.resource) return "its change of {resource} (offset {value})";
+  if (sent.resource) return "a write to {resource} (offset {value})";
   return sent.value != 0 ? "{operation} {value}" : "{operation}";
 }
 
@@ -27,45 +27,45 @@ constexpr OperationWords operations[] = {
     {op::incr,               "INCR"},
     {op::compare_and_delete, "compare-and-delete", Use::request, "delete {resource} if it is {token}", "EVAL"},
     {op::compare_and_expire, "compare-and-expire", Use::request, "PEXPIRE {resource} {value:ms} if it is {token}", "EVAL"},
-    {op::compare_and_prolong, "compare-and-prolong", Use::request, "prolong {resource} by {value:ms} if it is {token}", "EVAL"},
+    {op::compare_and_prolong, "compare-and-prolong", Use::request, "extend {resource} by {value:ms} if it is {token}", "EVAL"},
     {op::wait,               "WAIT",               Use::request, "WAIT for {token:number} replicas, {value:ms}"},
     {op::count_replicas,     "INFO replication",   Use::request, "INFO replication"},
     {op::get_master,         "get master",         Use::request, "which node is the master"},
 
-    {op::next_message,       "next message",       Use::request, "what is published next"},
+    {op::next_message,       "next message",       Use::request, "wait for a pub/sub message"},
     {op::unsubscribe,        "UNSUBSCRIBE",        Use::request, "UNSUBSCRIBE"},
     {op::set_or_keep,        "set or keep",        Use::locking, "SET {resource} {token} PX {value:ms}, if it is free or has that value", "EVAL"},
     {op::redisson_lock, "Redisson lock", Use::locking, "lock {resource} for {value:ms}"},
     {op::redisson_unlock, "Redisson unlock", Use::request, "unlock {resource}"},
     {op::redisson_forget_unlock, "Redisson forget unlock", Use::request, "DEL the latch of an unlock of {resource}"},
-    {op::redisson_renew, "Redisson renew", Use::request, "prolong {resource} to {value:ms}"},
+    {op::redisson_renew, "Redisson renew", Use::request, "renew {resource} for {value:ms}"},
     {op::redisson_subscribe, "Redisson subscribe", Use::request, "SUBSCRIBE to the channel of {resource}"},
-    {op::redisson_fair_lock, "Redisson fair lock", Use::locking, "lock {resource} in turn, for {value:ms}"},
+    {op::redisson_fair_lock, "Redisson fair lock", Use::locking, "lock {resource} in FIFO order, for {value:ms}"},
     {op::redisson_fair_unlock, "Redisson fair unlock", Use::request, "unlock {resource}"},
     {op::redisson_fair_leave, "Redisson fair leave", Use::request, "leave the queue of {resource}"},
     {op::redisson_fair_subscribe, "Redisson fair subscribe", Use::request, "SUBSCRIBE to its own channel of {resource}"},
     {op::redisson_fenced_lock, "Redisson fenced lock", Use::locking, "lock {resource} for {value:ms}, with a token"},
     {op::redisson_read_lock, "Redisson read lock", Use::locking, "lock {resource} to read, for {value:ms}"},
     {op::redisson_read_unlock, "Redisson read unlock", Use::request, "unlock {resource} after reading"},
-    {op::redisson_read_renew, "Redisson read renew", Use::request, "prolong {resource} to {value:ms}"},
+    {op::redisson_read_renew, "Redisson read renew", Use::request, "renew {resource} for {value:ms}"},
     {op::redisson_write_lock, "Redisson write lock", Use::locking, "lock {resource} to write, for {value:ms}"},
     {op::redisson_write_unlock, "Redisson write unlock", Use::request, "unlock {resource} after writing"},
-    {op::redisson_write_renew, "Redisson write renew", Use::request, "prolong {resource} to {value:ms}"},
+    {op::redisson_write_renew, "Redisson write renew", Use::request, "renew {resource} for {value:ms}"},
     {op::redisson_read_write_subscribe, "Redisson read-write subscribe", Use::request, "SUBSCRIBE to the channel of {resource}"},
     {op::redisson_set_permits, "Redisson set permits", Use::request, "SETNX {resource} {value}"},
-    {op::redisson_take, "Redisson take", Use::locking, "take one of {resource}"},
-    {op::redisson_give, "Redisson give", Use::request, "give one of {resource} back"},
-    {op::redisson_take_permit, "Redisson take permit", Use::locking, "take one of {resource} for {value:ms}"},
-    {op::redisson_give_permit, "Redisson give permit", Use::request, "give one of {resource} back"},
+    {op::redisson_take, "Redisson take", Use::locking, "acquire a permit of {resource}"},
+    {op::redisson_give, "Redisson give", Use::request, "release a permit of {resource}"},
+    {op::redisson_take_permit, "Redisson take permit", Use::locking, "acquire a permit of {resource} for {value:ms}"},
+    {op::redisson_give_permit, "Redisson give permit", Use::request, "release a permit of {resource}"},
     {op::redisson_semaphore_subscribe, "Redisson semaphore subscribe", Use::request, "SUBSCRIBE to the channel of {resource}"},
-    {op::redisson_set_count, "Redisson set count", Use::request, "set {resource} to {value}, if it is not there"},
+    {op::redisson_set_count, "Redisson set count", Use::request, "set {resource} to {value} if absent"},
     {op::redisson_await, "Redisson await", Use::locking, "GET {resource}"},
     {op::redisson_count_down, "Redisson count down", Use::request, "count {resource} down"},
     {op::redisson_latch_subscribe, "Redisson latch subscribe", Use::request, "SUBSCRIBE to the channel of {resource}"},
-    {op::laravel_first_server, "Laravel onOneServer", Use::request, "SET {resource}:{value} NX: are we the first server"},
+    {op::laravel_first_server, "Laravel onOneServer", Use::request, "SET {resource}:{value} NX (onOneServer)"},
     {op::sidekiq_lock, "Sidekiq lock", Use::locking, "lock {resource}"},
     {op::sidekiq_unlock, "Sidekiq unlock", Use::request, "unlock {resource}"},
-    {op::sidekiq_heartbeat, "Sidekiq heartbeat", Use::request, "I am at {resource}"},
+    {op::sidekiq_heartbeat, "Sidekiq heartbeat", Use::request, "heartbeat: working on {resource}"},
     {op::sidekiq_reap, "Sidekiq reaper", Use::request, "free {resource} if its process is dead"},
 
     {op::replicate,          "stream",             Use::message, change_of_a_master},
@@ -109,59 +109,59 @@ constexpr ErrorWords errors[] = {
 // --- facts whose words depend on how it went ---
 
 std::string_view synchronized(const Fact& fact) {
-  if (fact.outcome == Outcome::yes) return "goes on with {peer}'s stream at offset {value}";
-  return "throws its data away for {peer}'s, which stands at offset {value}";
+  if (fact.outcome == Outcome::yes) return "resumes replication from {peer} at offset {value} (partial resync)";
+  return "replaces its data with {peer}'s at offset {value} (full resync)";
 }
 
 std::string_view aborted(const Fact& fact) {
-  if (fact.value == 1) return "gives up replacing {peer}: not elected";
-  if (fact.value == 2) return "gives up replacing {peer}: no good replica";
-  return "gives up replacing {peer}: the replica did not do it in time";
+  if (fact.value == 1) return "aborts the failover of {peer}: not elected";
+  if (fact.value == 2) return "aborts the failover of {peer}: no eligible replica";
+  return "aborts the failover of {peer}: the promotion timed out";
 }
 std::string_view aborted_sentence(const Fact& fact) {
-  if (fact.value == 1) return "{process} gives up replacing {peer}: it was not elected.";
-  if (fact.value == 2) return "{process} gives up replacing {peer}: there is no good replica.";
-  return "{process} gives up replacing {peer}: the replica did not become a master in time.";
+  if (fact.value == 1) return "{process} aborts the failover of {peer}: it was not elected.";
+  if (fact.value == 2) return "{process} aborts the failover of {peer}: there is no eligible replica.";
+  return "{process} aborts the failover of {peer}: the promotion timed out.";
 }
 
 std::string_view reconfigured(const Fact& fact) {
-  return fact.value == 0 ? "tells {peer} to be a master" : "tells {peer} to follow {value:process}";
+  return fact.value == 0 ? "promotes {peer} to master" : "tells {peer} to replicate {value:process}";
 }
 
 std::string_view tilt(const Fact& fact) {
-  if (fact.outcome == Outcome::yes) return "finds {value} ms between two ticks and does not act (TILT)";
-  return "acts again (end of TILT)";
+  if (fact.outcome == Outcome::yes) return "enters TILT mode: {value} ms between two timer ticks";
+  return "leaves TILT mode";
 }
 std::string_view tilt_sentence(const Fact& fact) {
-  if (fact.outcome == Outcome::yes) return "{process} does not trust its clock, and does nothing for a while.";
-  return "{process} acts again.";
+  if (fact.outcome == Outcome::yes) return "{process} enters TILT mode: it distrusts its clock and stops acting.";
+  return "{process} leaves TILT mode.";
 }
 std::string_view tilt_label(const Fact& fact) {
-  return fact.outcome == Outcome::yes ? "distrusts its clock" : "acts again";
+  return fact.outcome == Outcome::yes ? "enters TILT" : "leaves TILT";
 }
 
 std::string_view cluster_state(const Fact& fact) {
-  return fact.outcome == Outcome::yes ? "serves its part of the cluster" : "stops serving: CLUSTERDOWN";
+  return fact.outcome == Outcome::yes ? "serves its slots" : "stops serving: CLUSTERDOWN";
 }
 std::string_view cluster_state_sentence(const Fact& fact) {
-  if (fact.outcome == Outcome::yes) return "{process} takes the cluster for well again, and serves requests.";
-  return "{process} takes the whole cluster for down, and refuses requests.";
+  if (fact.outcome == Outcome::yes) return "{process} considers the cluster healthy again and serves requests.";
+  return "{process} considers the cluster down and rejects requests (CLUSTERDOWN).";
 }
 
 std::string_view migrated(const Fact& fact) {
   const bool refused = fact.outcome == Outcome::no;
-  if (fact.extra == 0 && refused) return "gives up moving slot {value} to {peer}: it cannot go there now";
-  if (fact.extra == 0) return "gives up moving slot {value} to {peer}: no answer";
-  if (refused) return "keeps the keys of slot {value}: {peer} refuses them";
-  if (fact.outcome == Outcome::yes) return "has handed {extra:key} of slot {value} over to {peer}";
+  if (fact.extra == 0 && refused) return "aborts the migration of slot {value} to {peer}: it is not possible now";
+  if (fact.extra == 0) return "aborts the migration of slot {value} to {peer}: no reply";
+  if (refused) return "keeps the keys of slot {value}: {peer} rejects them";
+  if (fact.outcome == Outcome::yes) return "has migrated {extra:key} of slot {value} to {peer}";
   return "keeps the keys of slot {value}, and does not know whether {peer} has them too";
 }
 std::string_view migrated_sentence(const Fact& fact) {
   const bool refused = fact.outcome == Outcome::no;
-  if (fact.extra == 0 && refused) return "{process} gives up moving slot {value} to {peer}: it cannot go there now.";
-  if (fact.extra == 0) return "{process} gives up moving slot {value} to {peer}: no answer.";
-  if (refused) return "{process} keeps the keys of slot {value}: {peer} refuses them.";
-  if (fact.outcome == Outcome::yes) return "{process} has handed the keys of slot {value} over to {peer}.";
+  if (fact.extra == 0 && refused) return "{process} aborts the migration of slot {value} to {peer}: it is not possible now.";
+  if (fact.extra == 0) return "{process} aborts the migration of slot {value} to {peer}: no reply.";
+  if (refused) return "{process} keeps the keys of slot {value}: {peer} rejects them.";
+  if (fact.outcome == Outcome::yes) return "{process} has migrated the keys of slot {value} to {peer}.";
   return "{process} keeps the keys of slot {value}, and does not know whether {peer} has them too.";
 }
 
@@ -172,39 +172,39 @@ constexpr FactWords facts[] = {
      .mark = FactMark::synchronized},
     {.kind = fact::replica_link_lost,
      .name = "replica_link_lost",
-     .phrase = "has lost its link to {peer}; it has the stream up to {value}",
+     .phrase = "loses its replication link to {peer} at offset {value}",
      .mark = FactMark::cut_off},
     {.kind = fact::write_dropped,
      .name = "write_dropped",
      .phrase = "loses {resource} = {token}, which its master does not have",
-     .sentence = "{process} throws away {key}: its master {peer} does not have it.",
+     .sentence = "{process} discards {key}: its master {peer} does not have it.",
      .is_turn = true,
      .mark = FactMark::lost,
      .label = "drops {resource}",
      .metric = "dropped_values"},
     {.kind = fact::memory_full,
      .name = "memory_full",
-     .phrase = "refuses {operation} {resource}: memory is full ({value} of {extra} bytes)",
-     .sentence = "{process} refuses {peer}'s {operation}: its memory is full.",
+     .phrase = "rejects {operation} {resource}: out of memory ({value} of {extra} bytes)",
+     .sentence = "{process} rejects {peer}'s {operation}: out of memory.",
      .is_turn = true,
      .is_once = true,
      .hinders = Hindrance::requests,
-     .hindrance = "{process} is full and refuses every write"},
+     .hindrance = "{process} was out of memory and rejected writes"},
     {.kind = fact::failover_started,
      .name = "failover_started",
-     .phrase = "asks for votes to replace {peer} in epoch {value}",
-     .sentence = "{process} wants to replace {peer}, and asks the other sentinels for their votes."},
+     .phrase = "requests votes to fail over {peer} in epoch {value}",
+     .sentence = "{process} starts a failover of {peer} and requests votes from the other sentinels."},
     {.kind = fact::failover_aborted,
      .name = "failover_aborted",
      .phrase = aborted,
      .sentence = aborted_sentence},
     {.kind = fact::replica_chosen,
      .name = "replica_chosen",
-     .phrase = "chooses {peer}, which stands at offset {value}",
+     .phrase = "selects replica {peer}, at offset {value}",
      .sentence = "{process} chooses {peer} as the new master."},
     {.kind = fact::replica_promoted,
      .name = "replica_promoted",
-     .phrase = "hears from {peer} that it is a master",
+     .phrase = "sees that {peer} has been promoted",
      .metric = "failovers"},
     {.kind = fact::reconfigured,
      .name = "reconfigured",
@@ -212,7 +212,7 @@ constexpr FactWords facts[] = {
      .mark = FactMark::switched},
     {.kind = fact::master_switched,
      .name = "master_switched",
-     .phrase = "takes {peer} for the master from here on",
+     .phrase = "switches to the new master {peer}",
      .mark = FactMark::switched,
      .label = "{peer} is master"},
     {.kind = fact::tilt,
@@ -222,20 +222,20 @@ constexpr FactWords facts[] = {
      .mark = FactMark::distrustful,
      .label = tilt_label,
      .hinders = Hindrance::replacement,
-     .hindrance = "did not replace it, for distrust of the clock"},
+     .hindrance = "started no failover while in TILT mode"},
     {.kind = fact::cluster_state,
      .name = "cluster_state",
      .phrase = cluster_state,
      .sentence = cluster_state_sentence},
     {.kind = fact::slot_opened,
      .name = "slot_opened",
-     .phrase = "begins to hand slot {value} over to {peer}; for keys that it does not have, clients have to ask there",
-     .sentence = "{process} begins to hand slot {value} over to {peer}: what is not with it any more has to be asked "
-                 "for there.",
+     .phrase = "starts migrating slot {value} to {peer}; requests for missing keys get an ASK redirect",
+     .sentence = "{process} starts migrating slot {value} to {peer}, and redirects requests for missing keys "
+                 "there (ASK).",
      .mark = FactMark::switched,
      .hinders = Hindrance::redirection,
-     .hindrance = "its slot is still on its way from {process} to {peer}, which is down; {process} sends everybody "
-                  "there"},
+     .hindrance = "the lock's slot was still migrating from {process} to {peer}, which was down; {process} redirected "
+                  "every client there"},
     {.kind = fact::keys_migrated,
      .name = "keys_migrated",
      .phrase = migrated,
@@ -243,8 +243,8 @@ constexpr FactWords facts[] = {
      .is_turn = true},
     {.kind = fact::slot_taken,
      .name = "slot_taken",
-     .phrase = "owns slot {value} from here on, which was {peer}'s",
-     .sentence = "{process} owns slot {value} from here on.",
+     .phrase = "takes over slot {value} from {peer}",
+     .sentence = "{process} now owns slot {value}.",
      .mark = FactMark::switched},
 };
 

@@ -24,13 +24,13 @@ std::string_view for_update(const Fact& fact) {
 // clang-format off
 constexpr OperationWords operations[] = {
     {op::insert_row,         "INSERT",            Use::locking, "INSERT row {resource} for {token}, {value:ms}"},
-    {op::insert_or_take_row, "INSERT or UPDATE",  Use::locking, "INSERT row {resource} for {token}, {value:ms}, or take it if its time is over"},
-    {op::take_row,           "UPDATE",            Use::locking, "UPDATE row {resource} for {token}, {value:ms}, if its time is over"},
-    {op::prolong_row,        "UPDATE lock_until", Use::request, "UPDATE row {resource} to {value:ms} from now, if it is {token}'s and its time not over"},
+    {op::insert_or_take_row, "INSERT or UPDATE",  Use::locking, "INSERT row {resource} for {token}, {value:ms}, or take it over if expired"},
+    {op::take_row,           "UPDATE",            Use::locking, "UPDATE row {resource} for {token}, {value:ms}, if expired"},
+    {op::prolong_row,        "UPDATE lock_until", Use::request, "UPDATE row {resource} to {value:ms} from now, if it is {token}'s and not expired"},
     {op::end_row,            "UPDATE lock_until", Use::request, "UPDATE row {resource} to {value:ms} from now, if it is {token}'s"},
     {op::delete_row,         "DELETE",            Use::request, "DELETE row {resource} if it is {token}'s"},
     {op::read_row,           "SELECT",            Use::request, "SELECT row {resource}"},
-    {op::take_version,       "UPDATE if version", Use::locking, "UPDATE row {resource} if nobody has since"},
+    {op::take_version,       "UPDATE if version", Use::locking, "UPDATE row {resource} if the version is unchanged"},
     {op::select_for_update,  "SELECT FOR UPDATE", Use::locking, for_update},
     {op::commit,             "COMMIT"},
     {op::rollback,           "ROLLBACK"},
@@ -49,13 +49,13 @@ constexpr ErrorWords errors[] = {
 
 std::string_view session_end(const Fact& fact) {
   if (fact.value == 0) return "ends {peer}'s session: its connection was closed";
-  if (fact.value == 1) return "ends {peer}'s session: nothing answers there";
-  return "ends {peer}'s session: it has done nothing for too long";
+  if (fact.value == 1) return "ends {peer}'s session: the client is unreachable";
+  return "ends {peer}'s session: idle timeout";
 }
 std::string_view session_end_sentence(const Fact& fact) {
-  if (fact.value == 0) return "{process} ends {peer}'s session: its connection was closed. What it had locked is free.";
-  if (fact.value == 1) return "{process} ends {peer}'s session: nothing answers there. What it had locked is free.";
-  return "{process} ends {peer}'s session, which has done nothing for too long. What it had locked is free.";
+  if (fact.value == 0) return "{process} ends {peer}'s session: its connection was closed. Its locks are released.";
+  if (fact.value == 1) return "{process} ends {peer}'s session: the client is unreachable. Its locks are released.";
+  return "{process} ends {peer}'s session: idle timeout. Its locks are released.";
 }
 
 constexpr FactWords facts[] = {
@@ -68,11 +68,11 @@ constexpr FactWords facts[] = {
      .label = "ends {peer}'s session"},
     {.kind = fact::deadlock_found,
      .name = "deadlock_found",
-     .phrase = "finds a deadlock, and gives up {peer}'s transaction",
-     .sentence = "{process} finds that its clients wait for each other, and gives up {peer}'s transaction.",
+     .phrase = "detects a deadlock and aborts {peer}'s transaction",
+     .sentence = "{process} detects a deadlock and aborts {peer}'s transaction.",
      .is_turn = true,
      .mark = FactMark::lost,
-     .label = "deadlock: gives up {peer}"},
+     .label = "deadlock: aborts {peer}"},
 };
 
 }  // namespace

@@ -10,7 +10,7 @@ namespace {
 
 /// A write on its way through the ensemble; those that open and end sessions are about no lock.
 std::string_view of_a_write(const Fact& sent) {
-  return sent.resource ? "{operation}: a change of {resource}" : "{operation}: a change of the sessions";
+  return sent.resource ? "{operation}: a write to {resource}" : "{operation}: a session change";
 }
 
 // clang-format off
@@ -20,13 +20,13 @@ constexpr OperationWords operations[] = {
     {op::ping,            "ping",               Use::request, "ping"},
     {op::close_session,   "closeSession",       Use::request, "close the session"},
     {op::create_node,     "create",             Use::locking, "create {resource}, ephemeral"},
-    {op::create_numbered, "create sequential",  Use::locking, "create a numbered, ephemeral node under {resource}"},
-    {op::find_numbered,   "getChildren",        Use::request, "look for its own node under {resource}"},
-    {op::node_before,     "getChildren before", Use::request, "read the nodes of {resource}: which one is before its own?"},
-    {op::owner_of_node,   "exists",             Use::request, "read who has {resource}"},
-    {op::watch_node,      "exists, watch",      Use::request, "watch the node of {resource} that is in its way"},
-    {op::watch_count,     "getChildren, watch", Use::request, "watch how many leases of {resource} there are"},
-    {op::delete_node,     "delete",             Use::request, "delete the node of {resource}"},
+    {op::create_numbered, "create sequential",  Use::locking, "create an ephemeral sequential znode under {resource}"},
+    {op::find_numbered,   "getChildren",        Use::request, "find its own znode under {resource}"},
+    {op::node_before,     "getChildren before", Use::request, "list the children of {resource} to find its predecessor"},
+    {op::owner_of_node,   "exists",             Use::request, "read the owner of {resource}"},
+    {op::watch_node,      "exists, watch",      Use::request, "watch the blocking znode of {resource}"},
+    {op::watch_count,     "getChildren, watch", Use::request, "watch the leases of {resource}"},
+    {op::delete_node,     "delete",             Use::request, "delete the znode of {resource}"},
 
     {op::vote,            "vote",               Use::message},
     {op::follow,          "FOLLOWERINFO",       Use::message},
@@ -45,25 +45,25 @@ constexpr OperationWords operations[] = {
 constexpr FactWords facts[] = {
     {.kind = fact::session_ended,
      .name = "session_ended",
-     .phrase = "ends {peer}'s session {token}: nothing has been heard of it for its whole timeout",
-     .sentence = "{process} ends {peer}'s session: it has heard nothing of it for the whole timeout.",
+     .phrase = "expires {peer}'s session {token}: no heartbeat within the session timeout",
+     .sentence = "{process} expires {peer}'s session: no heartbeat within the session timeout.",
      .is_turn = true,
      .mark = FactMark::lost,
-     .label = "ends {peer}'s session"},
+     .label = "expires {peer}'s session"},
     {.kind = fact::leader_lost,
      .name = "leader_lost",
-     .phrase = "has lost its leader {peer}, and serves nobody until there is one",
-     .sentence = "{process} has lost its leader {peer}, and closes its clients' connections.",
+     .phrase = "loses its leader {peer} and stops serving clients",
+     .sentence = "{process} loses its leader {peer} and closes its client connections.",
      .mark = FactMark::cut_off},
     {.kind = fact::majority_lost,
      .name = "majority_lost",
-     .phrase = "has lost the majority of the servers, and does not lead any more",
-     .sentence = "{process} has lost the majority of the servers, and does not lead any more.",
+     .phrase = "loses its quorum and steps down",
+     .sentence = "{process} loses its quorum and steps down.",
      .mark = FactMark::cut_off},
     {.kind = fact::leader_found,
      .name = "leader_found",
-     .phrase = "follows {peer} from here on",
-     .sentence = "{process} follows {peer} from here on.",
+     .phrase = "now follows {peer}",
+     .sentence = "{process} now follows {peer}.",
      .mark = FactMark::synchronized},
 };
 

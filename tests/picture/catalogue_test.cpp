@@ -166,9 +166,9 @@ TEST_CASE("many overlaps that share their pixels are counted", "[picture][catalo
 
 TEST_CASE("readers who share a lock are no danger, and their keys in no doubt", "[picture][catalogue]") {
   CHECK(told("redisson-dead-reader", "up to 3 share it") == 1);
-  CHECK(told("redisson-dead-reader", "inside at once") == 0);
-  CHECK(told("curator-readers", "no server could tell") == 0);
-  CHECK(told("redisson-late-reader", "alice and bob both inside") == 1);
+  CHECK(told("redisson-dead-reader", " holders,") == 0);
+  CHECK(told("curator-readers", "key unavailable") == 0);
+  CHECK(told("redisson-late-reader", "alice and bob both hold it") == 1);
 }
 
 TEST_CASE("a replica that follows its master's deletion is no danger, one that takes the key from a holder is",
@@ -180,8 +180,8 @@ TEST_CASE("a replica that follows its master's deletion is no danger, one that t
 }
 
 TEST_CASE("what the servers forgot for a while is told apart from what they lost", "[picture][catalogue]") {
-  CHECK(told("failover-keeps-the-lock", "no server could tell") == 1);
-  CHECK(told("failover-loses-the-lock", "its key is gone from the servers, still inside for 10 s") == 1);
+  CHECK(told("failover-keeps-the-lock", "key unavailable") == 1);
+  CHECK(told("failover-loses-the-lock", "key lost, stale holder for 10 s") == 1);
 }
 
 TEST_CASE("no picture of any story needs more than five thousand primitives", "[picture][catalogue]") {
@@ -203,11 +203,11 @@ TEST_CASE("a story in which two are inside tells how that came about", "[picture
 }
 
 TEST_CASE("the reason is what the story is about", "[picture][catalogue][reason]") {
-  CHECK(reason_of_story("redlock-pause-after-check").find("alice was stopped from") == 0);
+  CHECK(reason_of_story("redlock-pause-after-check").find("alice was paused from") == 0);
   CHECK(reason_of_story("redlock-clock-jump").find("C's clock jumped 10 s ahead") != std::string::npos);
   CHECK(reason_of_story("failover-loses-the-lock").find("r1 became master at") != std::string::npos);
-  CHECK(reason_of_story("reshard-source-fails-over").find("alice's key had moved to B at") == 0);
-  CHECK(reason_of_story("reshard-target-fails-over").find("its slot is still on its way from A to B, which is down") ==
+  CHECK(reason_of_story("reshard-source-fails-over").find("alice's key had migrated to B at") == 0);
+  CHECK(reason_of_story("reshard-target-fails-over").find("the lock's slot was still migrating from A to B, which was down") ==
         0);
   CHECK(reason_of_story("evicted-lock").find("evicted alice's key") != std::string::npos);
   CHECK(reason_of_story("setnx-crashed-holder").find("alice crashed at") == 0);
@@ -217,35 +217,35 @@ TEST_CASE("the reason is what the story is about", "[picture][catalogue][reason]
   };
   tells("redlock-clock-jump", "alice was left with 2 of 5 nodes");
   CHECK(reason_of_story("restart-before-detection").find(" of 3 nodes") == std::string::npos);
-  tells("getset-clock-skew", "bob, whose clock is 12 s ahead, wrote its own value over alice's key");
-  tells("getset-late-del", "alice, which had been stopped for 2.01 s, deleted bob's key");
-  tells("get-then-del", "alice, whose own lease was over, deleted bob's key");
-  tells("flash-sale-blind-del", "shop-7-2, which had not got the lock, deleted shop-3-18's key");
-  tells("losers-prolong-the-lock", "each of bob's tries gives its key new time to live");
-  tells("getset-late-loser", "stays on redis until carol writes its own over it at 19.1");
-  tells("overrun", "longer than its lease of 10 s and does not look at its clock");
-  tells("redisson-cut-off", "it was cut off from 11.000 s to 51.000 s; its lease ended at 40.0");
-  tells("redisson-fair-clock", "bob and carol did not ask again until 30.00");
-  tells("redisson-latch", "what loader-1 wrote last stays on redis to the end");
-  tells("setnx-crashed-holder", "its key, which has no time to live, stays on redis to the end");
+  tells("getset-clock-skew", "bob, whose clock was 12 s ahead, overwrote alice's key");
+  tells("getset-late-del", "alice, after a pause of 2.01 s, deleted bob's key");
+  tells("get-then-del", "alice, whose own lease had expired, deleted bob's key");
+  tells("flash-sale-blind-del", "shop-7-2, which had not acquired the lock, deleted shop-3-18's key");
+  tells("losers-prolong-the-lock", "every attempt by bob reset the key's TTL");
+  tells("getset-late-loser", "remained on redis until carol overwrote it at 19.1");
+  tells("overrun", "past its 10 s lease without checking for expiry");
+  tells("redisson-cut-off", "it was partitioned from 11.000 s to 51.000 s; it expired at 40.0");
+  tells("redisson-fair-clock", "bob and carol did not retry until 30.00");
+  tells("redisson-latch", "the value that loader-1 last wrote remained on redis until the end of the run");
+  tells("setnx-crashed-holder", "its key, which had no TTL, remained on redis until the end of the run");
   tells("promoted-replica-clock-behind",
-        "its key stays on r1, whose clock is 20 s behind, until it expires at 30.001 s");
-  tells("redlock-orphan-votes-block", "its key stays on C, D and E until it expires");
+        "its key remained on r1, whose clock was 20 s behind, until it expired at 30.001 s");
+  tells("redlock-orphan-votes-block", "its key remained on C, D and E until it expired");
   tells("redlock-orphan-vote",
-        "C and D were down, and alice's request reached E only at 0.510005 s, after alice had left");
-  tells("redlock-partition-while-held", "its release did not get through; its key stays on A, C, D and 2 others");
+        "C and D were down, and alice's request did not reach E until 0.510005 s, after alice had finished");
+  tells("redlock-partition-while-held", "its release failed; its key remained on A, C, D and 2 others");
   tells("snapshot-brings-back-a-released-lock",
-        "redis came back at 4.000 s with alice's key, which alice had released");
-  tells("sentinels-in-tilt", "s1 and s2 did not replace it, for distrust of the clock");
+        "redis restarted at 4.000 s and restored alice's key, which alice had released");
+  tells("sentinels-in-tilt", "s1 and s2 started no failover while in TILT mode");
   tells("redlock-majority-crash", "C, D and E were down until 11.000 s");
-  tells("etcd-late-unlock", "alice had given the lock back at 1.012010 s, and n2 deleted its key only at 11.903 s");
-  tells("node-redlock-expired-grant", "the lease of bob was over by the time that it got it");
-  tells("node-redlock-tie", "alice and bob did not ask again after 0.00");
-  tells("redlock-py-frozen-server", "B did not answer, and worker-");
-  tells("spring-late-unlock", "alice had given the lock back at 1.0");
-  tells("redisson-redlock-late-expire", "alice prolonged bob's at 7.0");
-  tells("redlock-net-taken-again", "alice was stopped from 4.900 s to 12.900 s; its lease ended meanwhile, at 9.898 s");
-  CHECK(reason_of_story("packet-delay").find("under way for 90 s") != std::string::npos);
+  tells("etcd-late-unlock", "alice sent a release at 1.012010 s, but n2 did not delete its key until 11.903 s");
+  tells("node-redlock-expired-grant", "bob's lease had already expired when its acquire returned");
+  tells("node-redlock-tie", "alice and bob did not retry after 0.00");
+  tells("redlock-py-frozen-server", "B did not reply, and worker-");
+  tells("spring-late-unlock", "alice sent a release at 1.0");
+  tells("redisson-redlock-late-expire", "alice renewed bob's keys at 7.0");
+  tells("redlock-net-taken-again", "alice was paused from 4.900 s to 12.900 s; its lease expired at 9.898 s");
+  CHECK(reason_of_story("packet-delay").find("in flight for 90 s") != std::string::npos);
 }
 
 TEST_CASE("a node's lane knows what the node takes itself for", "[picture][catalogue]") {

@@ -105,7 +105,7 @@ TEST_CASE("every story is a well-formed picture of a moderate size, whose words 
     CHECK(imbalance(svg) == "");
     CHECK(svg.find("nan") == std::string::npos);
     CHECK(svg.size() < 300'000);
-    CHECK(says(still, recording->headline ? "something broke" : "Nothing was broken"));
+    CHECK(says(still, recording->headline ? "violation begins" : "No violation"));
 
     const Still slide = draw_still(*recording, {.occasion = Occasion::slide});
     check_words(slide);
@@ -136,25 +136,25 @@ TEST_CASE("the words of every sample have room, and its processes have lanes", "
 
 TEST_CASE("the picture tells who was inside together, for how long, and why that could be", "[picture][still]") {
   const Still still = draw_still(recording_of(samples::kleppmann_pause()));
-  CHECK(says(still, "alice and bob both inside, 5.25 s"));
-  CHECK(says(still, "stopped for 15 s"));
-  CHECK(says(still, "lease over"));
+  CHECK(says(still, "alice and bob both hold it, 5.25 s"));
+  CHECK(says(still, "paused for 15 s"));
+  CHECK(says(still, "lease expired"));
   CHECK(says(still, "alice and bob were both inside file for 5.3 s"));
-  CHECK_FALSE(says(draw_still(recording_of(samples::redlock_round())), "both inside"));
+  CHECK_FALSE(says(draw_still(recording_of(samples::redlock_round())), "both hold it"));
 }
 
 TEST_CASE("the legend lists what is on the picture and nothing else", "[picture][still]") {
   const Still pause = draw_still(recording_of(samples::kleppmann_pause())),
               fenced = draw_still(recording_of(samples::kleppmann_pause(true)));
-  CHECK(says(pause, "stopped: none of its code runs"));
-  CHECK_FALSE(says(pause, "write refused"));
-  CHECK(says(fenced, "write refused"));
-  CHECK(says(draw_still(recording_of(samples::clock_step())), "clock set"));
+  CHECK(says(pause, "paused: no code runs"));
+  CHECK_FALSE(says(pause, "write rejected"));
+  CHECK(says(fenced, "write rejected"));
+  CHECK(says(draw_still(recording_of(samples::clock_step())), "clock step"));
 }
 
 TEST_CASE("a long and crowded run is cut to a stretch and its main actors, and says so", "[picture][still]") {
   const Still still = draw_still(recording_of(samples::crowd()));
-  CHECK(says(still, "around what broke"));
+  CHECK(says(still, "around the violation"));
   CHECK(says(still, " clients"));
   CHECK(says(still, "buyer-11"));
   CHECK(still.height < 1000);
@@ -192,7 +192,7 @@ TEST_CASE("the middle of a long series of tries is not drawn, and counted", "[pi
                    .token = 5,
                    .outcome = Outcome::no});
   const Recording recording = recording_of(r.finish(100s));
-  CHECK(says(draw_still(recording), "95 requests in between are not drawn"));
+  CHECK(says(draw_still(recording), "95 repeated requests omitted"));
   std::size_t requests = 0;
   for (const std::uint32_t arrow : recording.scene.notable)
     requests += recording.story.trips[recording.scene.arrows[arrow].trip].is_reply ? 0u : 1u;
@@ -225,8 +225,8 @@ TEST_CASE("a stall is called so, and partitions that last equally long are all n
   cut(0s, 5s, bob, n2, 0);
   cut(6s, 11s, alice, n2, 1);
   const Still still = draw_still(recording_of(r.finish(12s)));
-  CHECK(says(still, "cut off for 5 s: alice from n1; bob from n2"));
-  CHECK(says(still, "messages held back for 5 s: alice and n2"));
+  CHECK(says(still, "partitioned for 5 s: alice from n1; bob from n2"));
+  CHECK(says(still, "link stalled for 5 s: alice and n2"));
 }
 
 TEST_CASE("clocks that are off say so on their lane", "[picture][still]") {
@@ -266,7 +266,7 @@ TEST_CASE("a raised fence and an extension have signs of their own", "[picture][
   r.lock(6s, FactKind::extension_failed, alice, file, mine);
   r.lock(7s, FactKind::release_started, alice, file, mine, 5);
   const Still still = draw_still(recording_of(r.finish(8s)));
-  for (const char* words : {"fence 2", "fence raised", "lease is extended", "could not extend its lease"})
+  for (const char* words : {"fence 2", "fence raised", "lease renewed", "renewal failed"})
     CHECK(says(still, words));
   CHECK_FALSE(says(still, "write accepted"));
 }
@@ -274,7 +274,7 @@ TEST_CASE("a raised fence and an extension have signs of their own", "[picture][
 TEST_CASE("a run of nothing is a picture too", "[picture][still]") {
   Trace idle;
   idle.declare_process("alice", Role::client);
-  for (const Trace& trace : {Trace(), idle}) CHECK(says(draw_still(recording_of(trace)), "Nothing was broken."));
+  for (const Trace& trace : {Trace(), idle}) CHECK(says(draw_still(recording_of(trace)), "No violation."));
 }
 
 }  // namespace lockstep::picture

@@ -59,13 +59,13 @@ std::size_t count(const Sheet& sheet, Primitive::Shape kind) {
 TEST_CASE("two holders at once are hatched and counted", "[picture][timeline]") {
   const Painted painted;
   const TimelinePicture picture = painted.paint();
-  CHECK(says(picture.sheet, "alice and bob both inside, 2 s"));
+  CHECK(says(picture.sheet, "alice and bob both hold it, 2 s"));
   CHECK(count(picture.sheet, Primitive::Shape::hatch) >= 2);
 }
 
 TEST_CASE("what a client believes after its lease has ended is told in its lane", "[picture][timeline]") {
   const Painted painted;
-  CHECK(says(painted.paint().sheet, "lease over, still inside for 5 s"));
+  CHECK(says(painted.paint().sheet, "lease expired, overrun by 5 s"));
 }
 
 TEST_CASE("labels do not lie on each other", "[picture][timeline]") {
@@ -144,7 +144,7 @@ TEST_CASE("the SVG holds the same words as text", "[picture][timeline]") {
   const Painted painted;
   const TimelinePicture picture = painted.paint();
   const std::string svg = svg_of(picture.sheet, painted.input.width, painted.input.height, painted.metrics);
-  CHECK(svg.find(">alice and bob both inside, 2 s</text>") != std::string::npos);
+  CHECK(svg.find(">alice and bob both hold it, 2 s</text>") != std::string::npos);
   CHECK(svg.find("nan") == std::string::npos);
   // No words are wider than the picture took them to be.
   std::size_t texts = 0, limited = 0;

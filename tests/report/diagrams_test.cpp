@@ -20,7 +20,7 @@ TEST_CASE("mermaid tells a question to several servers in one line, with its vot
   const samples::Sample sample = samples::redlock_round();
   const std::string diagram = export_mermaid({sample.trace, History(sample.trace), sample.violations, "t", "q", "s"});
   INFO(diagram);
-  CHECK(occurrences(diagram, " of 5 say yes") >= 1);
+  CHECK(occurrences(diagram, " of 5 succeeded") >= 1);
   CHECK(occurrences(diagram, "5 servers: ") == 1);
   CHECK(diagram.find("rect ") == std::string::npos);
 }
@@ -31,7 +31,7 @@ TEST_CASE("mermaid puts the overlap into a coloured stretch that is closed again
   INFO(diagram);
   CHECK(occurrences(diagram, "\n  rect rgb(") == 1);
   CHECK(occurrences(diagram, "\n  end\n") == 1);
-  CHECK(diagram.find("Note over p1: 1.5 s: stopped for 15 s") != std::string::npos);
+  CHECK(diagram.find("Note over p1: 1.5 s: paused for 15 s") != std::string::npos);
   CHECK(diagram.find("were both inside") != std::string::npos);
 }
 
@@ -64,14 +64,14 @@ TEST_CASE("dot has a cluster per process and marks the past of the violation", "
   CHECK(occurrences(graph, "fillcolor=\"#FDE2D3\"") > 10);
   CHECK(occurrences(graph, "{") == occurrences(graph, "}"));
   CHECK(occurrences(graph, "penwidth=1.3") == 18);  // one edge per message
-  CHECK(graph.find("left out") == std::string::npos);
+  CHECK(graph.find("omitted") == std::string::npos);
 }
 
 TEST_CASE("dot keeps to its limit and says so", "[exports][dot]") {
   const samples::Sample sample = samples::crowd();
   const std::string graph = export_dot({sample.trace, History(sample.trace), sample.violations, "t", "q", "s"}, {.facts = 50});
   CHECK(occurrences(graph, " s\\n") == 50);
-  CHECK(graph.find("facts are left out") != std::string::npos);
+  CHECK(graph.find("events omitted") != std::string::npos);
 }
 
 TEST_CASE("dot escapes quotes and backslashes", "[exports][dot]") {
@@ -94,6 +94,6 @@ TEST_CASE("mermaid tells stalls and clocks that are off", "[exports][mermaid]") 
   const Trace trace = r.finish(9s);
   const std::string diagram = export_mermaid({trace, History(trace), {}, "t", "", ""});
   CHECK(diagram.find("Note over p1: 0.0 s: wall clock +5 #37;") != std::string::npos);
-  CHECK(diagram.find("1.0 s: messages held back: alice -#gt; n1") != std::string::npos);
-  CHECK(diagram.find("2.0 s: messages go on: alice -#gt; n1") != std::string::npos);
+  CHECK(diagram.find("1.0 s: link stalled: alice -#gt; n1") != std::string::npos);
+  CHECK(diagram.find("2.0 s: stall ends: alice -#gt; n1") != std::string::npos);
 }

@@ -51,21 +51,21 @@ TEST_CASE("a transcript tells every fact in a line", "[exports][text]") {
       "0.000000 s  n1     starts\n"
       "0.000000 s  n1     has a monotonic clock that starts at 0 s\n"
       "0.000000 s  n1     has a wall clock that starts at 1700000000 s\n"
-      "0.005000 s  alice  wants file\n"
+      "0.005000 s  alice  tries to acquire file\n"
       "0.005000 s  alice  asks n1: SET file #a3f9 NX PX 10 s\n"
       "0.006000 s  n1     receives alice's SET NX PX\n"
       "0.006020 s  n1     executes alice's SET NX PX file: yes\n"
-      "0.006020 s  n1     answers alice's SET NX PX: yes\n"
-      "0.006020 s  n1     keeps file = #a3f9 for alice until start+10.00602 s on its wall clock\n"
-      "0.007020 s  alice  hears from n1, SET NX PX: yes\n"
-      "0.007020 s  alice  is granted file until 9.9 s on its monotonic clock, as #a3f9, fencing token 33\n"
+      "0.006020 s  n1     replies to alice's SET NX PX: yes\n"
+      "0.006020 s  n1     sets file = #a3f9 for alice until start+10.00602 s on its wall clock\n"
+      "0.007020 s  alice  receives a reply from n1, SET NX PX: yes\n"
+      "0.007020 s  alice  acquires file until 9.9 s on its monotonic clock, as #a3f9, fencing token 33\n"
       "0.008000 s  n1     has its wall clock stepped by +2 s to start+2.008 s; it runs at the true rate\n"
       "0.009000 s  alice  asks n1: SET file #a3f9 NX PX 10 s\n"
       "0.009000 s  alice  loses its request to n1 (SET NX PX) in the network\n"
-      "0.059000 s  alice  gives up waiting for n1\n"
+      "0.059000 s  alice  times out waiting for n1\n"
       "0.060000 s         the run ends\n"
       "\n"
-      "Two leases at once.\n"
+      "Lease overlap.\n"
       "lease_overlap: alice was not alone.\n"
       "digest " +
       to_hex(trace.digest()) + "\n";
@@ -157,14 +157,14 @@ TEST_CASE("messages to a stopped process wait, and it finds them when it runs ag
   CHECK(said_of(trace, "alice") ==
         "asks n1: SET file #a3f9 NX PX 10 s\n"
         "asks n1: SET file #a3f9 NX PX 10 s\n"
-        "stops (no code runs, its clocks do)\n"
-        "has a message waiting from n1, SET NX PX: yes\n"
-        "has a message waiting from n1, SET NX PX: yes\n"
-        "runs again and finds 2 messages\n"
+        "pauses (its clocks keep running)\n"
+        "queues a reply from n1, SET NX PX: yes\n"
+        "queues a reply from n1, SET NX PX: yes\n"
+        "resumes with 2 messages queued\n"
         "asks n1: SET file #a3f9 NX PX 10 s\n");
   const std::string of_n1 = said_of(trace, "n1");
-  CHECK(of_n1.find("runs again\n") != std::string::npos);
-  CHECK(of_n1.find("has alice's SET NX PX waiting\nruns again and finds a message\n") != std::string::npos);
+  CHECK(of_n1.find("resumes\n") != std::string::npos);
+  CHECK(of_n1.find("queues alice's SET NX PX\nresumes with a message queued\n") != std::string::npos);
 }
 
 TEST_CASE("a stall holds messages back, a cut does not let them go", "[exports][text]") {
@@ -179,8 +179,8 @@ TEST_CASE("a stall holds messages back, a cut does not let them go", "[exports][
     r.add(fact);
   }
   CHECK(said_of(r.finish(5s), "alice") ==
-        "is cut off from sending to n1\n"
+        "can no longer send to n1 (partition)\n"
         "can send to n1 again\n"
-        "has its messages to n1 held back\n"
-        "has its messages to n1 go on\n");
+        "has its link to n1 stalled\n"
+        "has its stalled link to n1 restored\n");
 }

@@ -70,7 +70,7 @@ TEST_CASE("the view is saved as an SVG with its words", "[viz]") {
   viewer.perform("export.svg", path);
   std::ifstream in(path);
   const std::string text(std::istreambuf_iterator<char>(in), {});
-  CHECK(text.find("both inside") != std::string::npos);
+  CHECK(text.find("both hold it") != std::string::npos);
 }
 
 TEST_CASE("a picture in small windows and with odd sizes does not break", "[viz]") {

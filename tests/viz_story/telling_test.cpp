@@ -28,12 +28,12 @@ TEST_CASE("the pause story is told with its numbers, in order, and each sentence
   const Narration narration = narrate(run.told());
   const std::string text = all_text(narration);
   INFO(text);
-  CHECK(contains(text, " asks for "));
-  CHECK(contains(text, "is granted"));
-  CHECK(contains(text, "stops for "));
-  CHECK(contains(text, "The validity of "));
+  CHECK(contains(text, " tries to acquire "));
+  CHECK(contains(text, "acquires \""));
+  CHECK(contains(text, "pauses for "));
+  CHECK(contains(text, "'s lease expires on its own clock "));
   CHECK(contains(text, "Mutual exclusion: "));
-  CHECK(contains(text, "To "));
+  CHECK(contains(text, "resumes, unaware of the pause. "));
   REQUIRE(narration.sentences.size() > 5);
   for (std::size_t i = 1; i < narration.sentences.size(); ++i) {
     CHECK(narration.sentences[i - 1].at <= narration.sentences[i].at);
@@ -46,25 +46,25 @@ TEST_CASE("a fence that saves the day, a clock that jumps and a crash are told")
   CHECK(contains(all_text(narrate(ToldRun("gc-pause-fenced").told())), "rejects "));
   CHECK(contains(all_text(narrate(ToldRun("redlock-clock-jump").told())), " jumps forward by "));
   const std::string restart = all_text(narrate(ToldRun("redlock-restart-without-persistence").told()));
-  CHECK(contains(restart, "has forgotten everything"));
+  CHECK(contains(restart, "restarts with all its state lost"));
   CHECK(contains(restart, " of 5 nodes"));
   CHECK(contains(restart, " crashes"));
 }
 
 TEST_CASE("a program that is ended in order does not crash") {
   const std::string text = all_text(narrate(ToldRun("zookeeper-middle-leaves").told()));
-  CHECK(contains(text, "bob is shut down in order, and does not come back."));
+  CHECK(contains(text, "bob shuts down gracefully and does not restart."));
   CHECK(!contains(text, "crashes"));
 }
 
 TEST_CASE("a key that no client deleted is gone with its session") {
   CHECK(contains(all_text(narrate(ToldRun("for-update-restart").told())),
-                 "db has no key file of alice any more, and alice is still inside."));
+                 "db drops alice's key \"file\" while alice is still in the critical section."));
 }
 
 TEST_CASE("a release by who never got the lock is told, and whether it did anything") {
   CHECK(contains(all_text(narrate(ToldRun("redisson-other-thread").told())),
-                 "other-thread releases file without having got it, in vain."));
+                 "other-thread releases \"file\" without holding it, to no effect."));
 }
 
 TEST_CASE("every story of the catalogue can be told") {
@@ -76,7 +76,7 @@ TEST_CASE("every story of the catalogue can be told") {
 
 TEST_CASE("readers share a lock, and nobody wonders at it") {
   const std::string readers = all_text(narrate(ToldRun("redisson-dead-reader").told()));
-  CHECK(contains(readers, "; it shares prices with reader-1."));
+  CHECK(contains(readers, "; it shares \"prices\" with reader-1."));
   CHECK_FALSE(contains(readers, "still believe"));
 }
 
@@ -217,7 +217,7 @@ TEST_CASE("two runs of one story are the same; with another TTL the turn is name
   CHECK(*difference.fact <= *difference.turn_after);
   INFO(difference.first << '\n' << difference.turn);
   CHECK(contains(difference.first, "first differ at"));
-  CHECK(contains(difference.turn, "where before"));
+  CHECK(contains(difference.turn, "whereas before"));
 }
 
 }  // namespace

@@ -56,7 +56,7 @@ class Player {
       return all;
     };
     const auto control = [&](bool is_done) {
-      return is_done ? std::string() : fmt::format("there is no control \"{}\" to use now", text(1));
+      return is_done ? std::string() : fmt::format("no control \"{}\" is available", text(1));
     };
     if (what == "do") return robot_.perform(text(1), rest(2)) ? "" : fmt::format("there is no action \"{}\"", text(1));
     if (what == "click") return control(robot_.click(text(1), number(2, 0.5F), number(3, 0.5F)));
@@ -73,7 +73,7 @@ class Player {
     if (what == "where") return where(text(1));
     if (what == "theme") return theme(text(1));
     if (what == "expect") return expect(words);
-    return fmt::format("\"{}\" is not a command of scripts", what);
+    return fmt::format("unknown script command \"{}\"", what);
   }
 
  private:
@@ -94,9 +94,9 @@ class Player {
   }
 
   std::string expect(const std::vector<std::string>& words) {
-    if (words.size() < 3) return "expect wants a probe and a value";
+    if (words.size() < 3) return "expect needs a probe and a value";
     const std::optional<std::string> found = probe(robot_, words[1]);
-    if (!found) return fmt::format("nothing is called \"{}\"", words[1]);
+    if (!found) return fmt::format("unknown probe \"{}\"", words[1]);
     const bool compares =
         words[2] == "<" || words[2] == "<=" || words[2] == ">" || words[2] == ">=" || words[2] == "!=";
     if (!compares) {
@@ -104,7 +104,7 @@ class Player {
       for (std::size_t i = 3; i < words.size(); ++i) value += " " + words[i];
       return *found == value ? "" : fmt::format("expected {} {}, found {}", words[1], value, *found);
     }
-    if (words.size() < 4) return "expect wants a value after the comparison";
+    if (words.size() < 4) return "expect needs a value after the comparison";
     const double a = std::strtod(found->c_str(), nullptr), b = std::strtod(words[3].c_str(), nullptr);
     const bool holds = words[2] == "<"    ? a < b
                        : words[2] == "<=" ? a <= b

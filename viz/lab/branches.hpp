@@ -22,7 +22,7 @@ struct Branch {
 class Branches {
  public:
   Branches() = default;
-  explicit Branches(Json root) { nodes_.push_back({0, "as in the file", std::move(root), 0, 0, "", 0}); }
+  explicit Branches(Json root) { nodes_.push_back({0, "original", std::move(root), 0, 0, "", 0}); }
 
   bool is_empty() const { return nodes_.empty(); }
   const std::vector<Branch>& nodes() const { return nodes_; }

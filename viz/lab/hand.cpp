@@ -97,7 +97,7 @@ std::string describe_fault(const Json& fault) {
     }
     text += condition;
   }
-  if (fault.contains("every") || fault.contains("rate")) text += " again and again";
+  if (fault.contains("every") || fault.contains("rate")) text += " repeatedly";
   if (fault.contains("for"))
     text += " for " + (fault["for"].is_string() ? plain_words(fault["for"]) : std::string("a random time"));
   return text;

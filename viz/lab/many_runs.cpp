@@ -25,7 +25,7 @@ std::string Odds::words(std::size_t check) const {
 std::string Odds::in_short() const {
   if (!problem.empty() || runs == 0) return "";
   const Interval& any = interval[check_count];
-  return fmt::format("of other seeds, {} % to {} % break something", short_number(std::max(any.low, 0.0) * 100),
+  return fmt::format("{} % to {} % of seeds have a violation", short_number(std::max(any.low, 0.0) * 100),
                      short_number(std::min(any.high, 1.0) * 100));
 }
 

@@ -18,7 +18,7 @@ class BranchesPanel final : public Panel {
 
   void draw(const Model&, Ui& ui) override {
     const Branches& branches = lab_->branches();
-    ui.quiet("Every version stays. Ctrl+Z goes one up.");
+    ui.quiet("Every version is kept. Ctrl+Z goes to the parent.");
     // Depth first, children in the order in which they were made.
     std::vector<std::size_t> todo = {0};
     while (!todo.empty()) {

@@ -28,7 +28,7 @@ class ComparePanel final : public Panel {
 
   void add_actions(ActionList& list) override {
     list.add({"compare.before",
-              "Compare with the run before",
+              "Compare with the previous run",
               {"Shift+C"},
               "",
               [this](Model& model, const std::string&) {
@@ -37,14 +37,14 @@ class ComparePanel final : public Panel {
                   return;
                 }
                 if (!model.ghost) {
-                  model.notice = "there is no run before this one: change a number first";
+                  model.notice = "no previous run: change a setting first";
                   return;
                 }
-                open("before", model.ghost, "the run before");
+                open("before", model.ghost, "previous run");
               },
               ""});
     list.add({"compare.algorithm",
-              "Compare with another algorithm under the same weather",
+              "Compare with another algorithm, with the same seed and faults",
               {},
               "",
               [this](Model& model, const std::string& argument) { with_algorithm(model, argument); },
@@ -89,7 +89,7 @@ class ComparePanel final : public Panel {
     draw_choice(model, ui);
     if (other_ == nullptr) return;
     const std::string& sentence = difference_.turn.empty() ? difference_.first : difference_.turn;
-    ui.words(sentence.empty() ? std::string("Both runs are the same.") : sentence, Face::small, ui.look.ink);
+    ui.words(sentence.empty() ? std::string("The runs are identical.") : sentence, Face::small, ui.look.ink);
     ui.mark("compare/difference");
     draw_picture(model, ui);
   }
@@ -120,10 +120,10 @@ class ComparePanel final : public Panel {
   }
 
   void draw_choice(const Model& model, Ui& ui) {
-    ui.words(fmt::format("Below: {} ({} violations); above: {}", label_, other_ ? other_->run.violations.size() : 0,
+    ui.words(fmt::format("Violations below ({}): {}; above: {}", label_, other_ ? other_->run.violations.size() : 0,
                          model.recording->run.violations.size()),
              Face::strong, ui.look.ink);
-    if (chip(ui, "compare/before", "the run before", kind_ == "before")) ui.ask("compare.before");
+    if (chip(ui, "compare/before", "previous run", kind_ == "before")) ui.ask("compare.before");
     beside(ui, "another seed");
     if (chip(ui, "compare/seed", "another seed", kind_ == "seed")) ui.ask("compare.seed");
     for (const std::string& algorithm : choices(model.recording->scenario.algorithm.name)) {
@@ -171,7 +171,7 @@ class ComparePanel final : public Panel {
 
   void with_algorithm(Model& model, const std::string& algorithm) {
     if (!lab_->has_scenario() || algorithm.empty()) {
-      model.notice = "which algorithm? compare.algorithm wants its name, such as redlock";
+      model.notice = "compare.algorithm needs an algorithm name, such as redlock";
       return;
     }
     Json json = lab_->branches().json();

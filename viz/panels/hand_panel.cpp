@@ -15,17 +15,17 @@ class HandPanel final : public Panel {
  public:
   explicit HandPanel(LabDeskPtr lab) : lab_(std::move(lab)) {}
   std::string_view name() const override { return "hand"; }
-  std::string_view title() const override { return "Hand"; }
+  std::string_view title() const override { return "Fault menu"; }
   Dock dock() const override { return Dock::over; }
   bool is_visible(const Model& model) const override { return is_open_ && model.has_run(); }
 
   void add_actions(ActionList& list) override {
     list.add({"hand.open",
-              "What could go wrong here",
+              "Inject a fault here",
               {"Shift+M"},
               "right click on the timeline",
               [this](Model& model, const std::string& argument) { open(model, argument); },
-              "[TIME WHO [FACT]]"});
+              "[TIME WHO [EVENT]]"});
     list.add({"hand.close", "Close the menu", {}, "", [this](Model&, const std::string&) { is_open_ = false; }, ""});
   }
 
@@ -125,12 +125,12 @@ class HandPanel final : public Panel {
       item(ui, "pause-ttl", fmt::format("Pause for {} (1.5 x TTL)", words_of(ttl + ttl / 2)), "fault.pause",
            place + ' ' + longer);
       item(ui, "crash", "Crash", "fault.crash", place);
-      item(ui, "crash-restart", "Crash, back after 1 s without memory", "fault.crash", place + " 1s");
+      item(ui, "crash-restart", "Crash, restart empty after 1 s", "fault.crash", place + " 1s");
       item(ui, "step-forward", fmt::format("Wall clock jumps forward by {}", words_of(ttl)), "fault.step-clock",
            place + ' ' + fmt::format("{}ns", ttl.count()));
       item(ui, "step-back", fmt::format("Wall clock jumps back by {}", words_of(ttl)), "fault.step-clock",
            place + ' ' + fmt::format("-{}ns", ttl.count()));
-      item(ui, "cut", fmt::format("Cut off from all others for {}", words_of(ttl)), "fault.cut",
+      item(ui, "cut", fmt::format("Partition from all others for {}", words_of(ttl)), "fault.cut",
            place + ' ' + fmt::format("{}ns", ttl.count()));
     }
     if (message_ != SIZE_MAX) {
@@ -138,11 +138,11 @@ class HandPanel final : public Panel {
       ui.words(fmt::format("Message {} \u2192 {}, {}", model.trace().name_of(sent.process),
                            model.trace().name_of(sent.peer), name_of(sent.operation)),
                Face::strong, ui.look.ink);
-      item(ui, "drop", "Lose it", "fault.drop", std::to_string(message_));
-      item(ui, "later-10", "Deliver it 10 times as late", "fault.later", fmt::format("{} 10", message_));
-      item(ui, "later-1000", "Deliver it 1000 times as late", "fault.later", fmt::format("{} 1000", message_));
+      item(ui, "drop", "Drop it", "fault.drop", std::to_string(message_));
+      item(ui, "later-10", "Delay it 10x", "fault.later", fmt::format("{} 10", message_));
+      item(ui, "later-1000", "Delay it 1000x", "fault.later", fmt::format("{} 1000", message_));
     }
-    ui.quiet("The run is repeated from the same seed; Ctrl+Z undoes it.");
+    ui.quiet("Reruns with the same seed; Ctrl+Z undoes it.");
   }
 
   LabDeskPtr lab_;

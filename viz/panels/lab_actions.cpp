@@ -63,17 +63,17 @@ void at_place(Model& model, const LabDeskPtr& lab, const std::string& argument, 
   std::optional<Duration> length;
   if (words.size() > 2) length = parse_duration(words[2]).value;
   if (more > 0 && !length) {
-    model.notice = fmt::format("\"{}\" is no length of time", words[2]);
+    model.notice = fmt::format("\"{}\" is not a duration", words[2]);
     return;
   }
   add_fault(model, lab, make(*who, *at, length));
 }
 
 const Fact* sending(Model& model, const std::string& argument) {
-  const auto index = number_in(model, argument, "the number of the event at which a message is sent");
+  const auto index = number_in(model, argument, "the number of a message_sent event");
   if (!index || !model.has_run()) return nullptr;
   if (*index >= model.recording->fact_count() || model.recording->fact(*index).kind != FactKind::message_sent) {
-    model.notice = fmt::format("event {} is not the sending of a message", *index);
+    model.notice = fmt::format("event {} is not a message_sent event", *index);
     return nullptr;
   }
   return &model.recording->fact(*index);
@@ -85,15 +85,15 @@ void add_editing(ActionList& list, const LabDeskPtr& lab) {
       lab->set(argument, gesture.empty() ? "" : argument.substr(0, argument.find('=')), model.notice);
     };
   };
-  list.add({"lab.set", "Change a number of the scenario", {}, "", set(""), "POINTER=VALUE"});
-  list.add({"lab.drag", "Change a number while dragging", {}, "drag a slider", set("drag"), "POINTER=VALUE"});
+  list.add({"lab.set", "Change a setting", {}, "", set(""), "POINTER=VALUE"});
+  list.add({"lab.drag", "Change a setting by dragging", {}, "drag a slider", set("drag"), "POINTER=VALUE"});
   list.add(
-      {"lab.end-drag", "Let go of a slider", {}, "", [lab](Model&, const std::string&) { lab->end_gesture(); }, ""});
+      {"lab.end-drag", "Release a slider", {}, "", [lab](Model&, const std::string&) { lab->end_gesture(); }, ""});
   list.add({"lab.undo", "Undo", {"Ctrl+Z"}, "", [lab](Model&, const std::string&) { lab->undo(); }, ""});
   list.add(
       {"lab.redo", "Redo", {"Ctrl+Shift+Z", "Ctrl+Y"}, "", [lab](Model&, const std::string&) { lab->redo(); }, ""});
   list.add({"lab.reset",
-            "Back to the scenario as in the file",
+            "Reset to the original scenario",
             {},
             "",
             [lab](Model&, const std::string&) { lab->go_to(0); },
@@ -112,11 +112,11 @@ void add_editing(ActionList& list, const LabDeskPtr& lab) {
             },
             "NUMBER"});
   list.add({"lab.seed",
-            "Run with a certain seed",
+            "Run with a given seed",
             {},
             "",
             [lab](Model& model, const std::string& argument) {
-              if (const auto seed = number_in(model, argument, "a seed: a whole number from 0 on"))
+              if (const auto seed = number_in(model, argument, "a seed (a non-negative integer)"))
                 lab->set_seed(*seed);
             },
             "SEED"});
@@ -135,13 +135,13 @@ void add_editing(ActionList& list, const LabDeskPtr& lab) {
             },
             ""});
   list.add({"lab.seed-violating",
-            "Next seed that violates something",
+            "Next seed with a violation",
             {"Shift+]"},
             "",
             [lab](Model&, const std::string&) { lab->search_violation(); },
             ""});
   list.add({"lab.odds",
-            "Estimate the odds over many runs",
+            "Estimate the violation probability",
             {},
             "",
             [lab](Model& model, const std::string& argument) {
@@ -152,13 +152,13 @@ void add_editing(ActionList& list, const LabDeskPtr& lab) {
             },
             "[on|off]"});
   list.add({"lab.shrink",
-            "Look for the smallest story that still breaks",
+            "Shrink to a minimal failing scenario",
             {},
             "",
             [lab](Model& model, const std::string&) { lab->shrink_story(model); },
             ""});
   list.add({"lab.take-shrunk",
-            "Go to the smallest story",
+            "Show the shrunk scenario",
             {},
             "",
             [lab](Model&, const std::string&) { lab->take_shrunk(); },
@@ -170,7 +170,7 @@ void add_editing(ActionList& list, const LabDeskPtr& lab) {
             [lab](Model& model, const std::string& argument) { save_scenario(model, *lab, argument); },
             "[FILE]"});
   list.add({"view.save",
-            "Save what is being looked at",
+            "Save the view",
             {"Ctrl+Shift+S"},
             "",
             [lab](Model& model, const std::string& argument) { save_view(model, *lab, argument); },
@@ -184,13 +184,13 @@ void add_editing(ActionList& list, const LabDeskPtr& lab) {
             },
             "FILE"});
   list.add({"view.apply",
-            "Stand where a view file says",
+            "Apply a view given as JSON",
             {},
             "",
             [lab](Model& model, const std::string& argument) { lab->open_view(model, argument); },
             "JSON"});
   list.add({"page.save",
-            "Save the story as a web page",
+            "Save the run as a web page",
             {},
             "",
             [](Model& model, const std::string& argument) { save_page(model, argument); },
@@ -206,7 +206,7 @@ void add_faults(ActionList& list, const LabDeskPtr& lab) {
               at_place(model, lab, argument, 1,
                        [](const auto& who, TrueTime at, auto length) { return pause_here(who, at, *length); });
             },
-            "WHO TIME LENGTH"});
+            "WHO TIME DURATION"});
   list.add({"fault.crash",
             "Crash a process here",
             {},
@@ -216,7 +216,7 @@ void add_faults(ActionList& list, const LabDeskPtr& lab) {
                 return length ? crash_here(who, at, *length, false) : crash_here(who, at);
               });
             },
-            "WHO TIME [LENGTH]"});
+            "WHO TIME [DURATION]"});
   list.add({"fault.step-clock",
             "Step a process's wall clock here",
             {},
@@ -227,25 +227,25 @@ void add_faults(ActionList& list, const LabDeskPtr& lab) {
             },
             "WHO TIME BY"});
   list.add({"fault.cut",
-            "Cut a process off from all others here",
+            "Partition a process from all others here",
             {},
             "right click",
             [lab](Model& model, const std::string& argument) {
               at_place(model, lab, argument, 1,
                        [](const auto& who, TrueTime at, auto length) { return cut_here({who}, {}, at, *length); });
             },
-            "WHO TIME LENGTH"});
+            "WHO TIME DURATION"});
   list.add({"fault.drop",
-            "Lose a message",
+            "Drop a message",
             {},
             "right click",
             [lab](Model& model, const std::string& argument) {
               if (const Fact* sent = sending(model, argument))
                 add_fault(model, lab, drop_message(model.trace(), *sent));
             },
-            "FACT"});
+            "EVENT"});
   list.add({"fault.later",
-            "Deliver a message later",
+            "Delay a message",
             {},
             "right click",
             [lab](Model& model, const std::string& argument) {
@@ -254,11 +254,11 @@ void add_faults(ActionList& list, const LabDeskPtr& lab) {
               const Fact* sent = sending(model, words.empty() ? "" : words[0]);
               if (sent == nullptr) return;
               if (!(factor > 0 && factor <= 1e6))
-                model.notice = "expected how many times as late: more than 0, at most 1000000";
+                model.notice = "expected a delay factor above 0 and at most 1000000";
               else
                 add_fault(model, lab, deliver_later(model.trace(), *sent, factor));
             },
-            "FACT [TIMES]"});
+            "EVENT [FACTOR]"});
   list.add({"fault.add",
             "Add a fault, written as in a scenario file",
             {},
@@ -276,7 +276,7 @@ void add_faults(ActionList& list, const LabDeskPtr& lab) {
             {},
             "",
             [lab](Model& model, const std::string& argument) {
-              const auto index = number_in(model, argument, "the number of a fault, from 0 on");
+              const auto index = number_in(model, argument, "a fault index, starting at 0");
               if (!index || !lab->has_scenario()) return;
               const Json& json = lab->branches().json();
               if (!json.contains("faults") || *index >= json["faults"].size())

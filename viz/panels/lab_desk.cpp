@@ -44,7 +44,7 @@ void LabDesk::stop(Model& model) {
     branches_.go_to(shown_branch_);
     problems_.clear();
     if (model.has_run()) refresh(model);
-    model.notice = "stopped; back to the version whose run is shown";
+    model.notice = "stopped; reverted to the version shown";
   }
   if (seeds_.is_busy()) {
     seeds_.cancel();
@@ -68,7 +68,7 @@ void LabDesk::pump(Model& model) {
   if (stop_requests_seen_ != model.stop_requests) stop(model);
   model.rerunning = runner_.is_busy() && meter_ ? meter_->words() : "";
   if (model.rerunning.empty() && search_ && !search_->is_finished)
-    model.rerunning = fmt::format("{} seeds tried", search_->tried);
+    model.rerunning = fmt::format("seeds tried: {}", search_->tried);
   if (auto ran = runner_.take()) {
     if (ran->recording) {
       problems_.clear();
@@ -120,17 +120,17 @@ bool LabDesk::is_edited(const Parameter& parameter) const {
 
 std::string LabDesk::task(const Model& model) const {
   const Recording& run = *model.whole_run();
-  if (!run.scenario.exercise.empty()) return "To try: " + run.scenario.exercise;
-  if (baseline_.empty()) return "This story holds. Change a number so that it breaks.";
-  return run.conclusion + " Change a number so that it holds.";
+  if (!run.scenario.exercise.empty()) return "Exercise: " + run.scenario.exercise;
+  if (baseline_.empty()) return "No violation. Change a setting to cause one.";
+  return run.conclusion + " Change a setting to fix it.";
 }
 
 std::optional<Judgement> LabDesk::judgement(const Model& model) const {
   if (changes_ == 0) return std::nullopt;
   Judgement judgement = judgement_of(baseline_, model.whole_run()->scenario, model.whole_run()->run);
   if (judgement.result == Judgement::Result::mended)
-    judgement.sentence += changes_ == 1 ? " That is so for this seed: \"Many runs\" says how often."
-                                      : fmt::format(" {} values were changed: which of them did it?", changes_);
+    judgement.sentence += changes_ == 1 ? " This is one seed: \"Many runs\" estimates the probability."
+                                      : fmt::format(" You changed {} settings: which one mattered?", changes_);
   return judgement;
 }
 
@@ -230,7 +230,7 @@ void LabDesk::show_odds(bool on) {
 void LabDesk::shrink_story(const Model& model) {
   if (!model.has_run() || branches_.is_empty()) return;
   if (model.recording->run.violations.empty()) {
-    notice_ = "there is no violation to keep";
+    notice_ = "nothing to shrink: this run has no violation";
     return;
   }
   shrunk_ = Shrunk{};
@@ -243,7 +243,7 @@ void LabDesk::shrink_story(const Model& model) {
 void LabDesk::take_shrunk() {
   if (!shrunk_ || shrunk_->json.is_null()) return;
   Json json = shrunk_->json;
-  edit(std::move(json), fmt::format("shrunk: {} left out", shrunk_->removed.size()));
+  edit(std::move(json), fmt::format("shrunk: {} removed", shrunk_->removed.size()));
 }
 
 void LabDesk::open_view(Model& model, const std::string& text) {
@@ -256,7 +256,7 @@ void LabDesk::open_view(Model& model, const std::string& text) {
   const std::optional<Json> edited = patched(branches_.root(), read.view->overrides);
   const std::optional<Json> before = patched(branches_.root(), read.view->before.value_or(Json::array()));
   if (!edited || !before) {
-    model.notice = "the changes of the view do not fit the scenario any more; see docs/upgrading.md";
+    model.notice = "the view's edits no longer apply to the scenario; see docs/upgrading.md";
     return;
   }
   if (!read.view->before && *edited == branches_.json() && !is_running()) return apply_view(model, *read.view);

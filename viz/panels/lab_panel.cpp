@@ -37,7 +37,7 @@ class LabPanel final : public Panel {
   void add_actions(ActionList& list) override { add_lab_actions(list, lab_); }
 
   void draw(const Model& model, Ui& ui) override {
-    if (!model.has_run() || !lab_->has_scenario()) return ui.quiet("Open a scenario to change its numbers.");
+    if (!model.has_run() || !lab_->has_scenario()) return ui.quiet("Open a scenario to change its settings.");
     draw_verdict(model, ui);
     draw_odds(ui);
     draw_buttons(ui);
@@ -66,7 +66,7 @@ class LabPanel final : public Panel {
       if (!difference.turn.empty())
         ui.words(difference.turn, Face::small, ui.look.quiet);
       else if (!difference.first.empty())
-        ui.words(difference.first + " What happens is the same.", Face::small, ui.look.quiet);
+        ui.words(difference.first + " The outcome is the same.", Face::small, ui.look.quiet);
       ui.mark("lab/difference");
     }
     // The words change with every run; what stands below stays, so that a slider does not slip from the hand.
@@ -81,7 +81,7 @@ class LabPanel final : public Panel {
     ImGui::SameLine();
     if (button(ui, "lab/redo", "Redo", branches.can_redo(), "Ctrl+Y")) ui.ask("lab.redo");
     beside(ui, "Reset");
-    if (button(ui, "lab/reset", "Reset", branches.current() != 0, "The scenario as it is in the file"))
+    if (button(ui, "lab/reset", "Reset", branches.current() != 0, "Restore the original scenario"))
       ui.ask("lab.reset");
     beside(ui, "Save scenario");
     if (button(ui, "lab/save", "Save scenario", true, "A scenario file that lockstep run accepts (Ctrl+S)"))
@@ -90,7 +90,7 @@ class LabPanel final : public Panel {
     if (button(ui, "lab/save-view", "Save view", true, "A small file that opens exactly what you see (Ctrl+Shift+S)"))
       ui.ask("view.save");
     beside(ui, "Page");
-    if (button(ui, "lab/save-page", "Page", true, "A web page of this story: picture, narration, verdicts"))
+    if (button(ui, "lab/save-page", "Page", true, "Save as a web page: timeline, narration and verdicts"))
       ui.ask("page.save");
   }
 
@@ -103,12 +103,12 @@ class LabPanel final : public Panel {
     ui.mark("lab/seed");
     ImGui::SameLine();
     if (button(ui, "lab/seed-next", "\u2192", true, "The next seed (Ctrl+])")) ui.ask("lab.seed-next");
-    beside(ui, "Next that breaks");
-    if (button(ui, "lab/seed-violating", "Next that breaks", true,
-               "Looks for the next seed whose run violates something"))
+    beside(ui, "Next failing");
+    if (button(ui, "lab/seed-violating", "Next failing", true,
+               "Find the next seed with a violation"))
       ui.ask("lab.seed-violating");
     if (const auto& search = lab_->seed_search(); search && (!search->is_finished || !search->found))
-      ui.quiet(search->is_finished ? fmt::format("None of the next {} seeds breaks anything.", search->tried)
+      ui.quiet(search->is_finished ? fmt::format("No violation in the next {} seeds.", search->tried)
                                    : fmt::format("{} seeds tried\u2026", search->tried));
   }
 
@@ -123,7 +123,7 @@ class LabPanel final : public Panel {
 
   void draw_many_runs(Ui& ui) {
     if (chip(ui, "lab/odds", "Many runs", lab_->wants_odds(),
-             "Runs the same story with many seeds, and says how often it breaks"))
+             "Run many seeds to estimate the violation probability"))
       ui.ask("lab.odds");
     if (!lab_->wants_odds()) return;
     const auto& odds = lab_->odds();
@@ -144,8 +144,8 @@ class LabPanel final : public Panel {
                        packed(ui.look.danger));
     ImGui::InvisibleButton("bar", {wide, high + ui.em(0.2F)});
     ui.mark("lab/odds-bar");
-    explain_item(ui, "The share of runs that break anything, with the interval that holds it in 95 of 100 cases.");
-    ui.words("breaks in " + odds->words(check_count), Face::small, ui.look.ink);
+    explain_item(ui, "The share of runs with a violation, and its 95 % confidence interval.");
+    ui.words("fails in " + odds->words(check_count), Face::small, ui.look.ink);
     ui.mark("lab/odds-words");
     for (std::size_t check = 0; check < check_count; ++check) {
       if (odds->hits[check] == 0) continue;
@@ -154,7 +154,7 @@ class LabPanel final : public Panel {
       ui.quiet(fmt::format("{}: {} %", name, short_number(odds->share(check) * 100)));
     }
     for (std::size_t i = 0; i < odds->examples.size() && i < 3; ++i) {
-      if (i == 0) ui.quiet("Runs that break:");
+      if (i == 0) ui.quiet("Failing runs:");
       ImGui::SameLine();
       const std::string label = fmt::format("{}", i + 1);
       if (button(ui, fmt::format("lab/example/{}", i), label, true, fmt::format("seed {}", odds->examples[i])))
@@ -217,12 +217,12 @@ class LabPanel final : public Panel {
     const Json& json = lab_->branches().json();
     ui.heading("Faults");
     if (!json.contains("faults") || json["faults"].empty()) {
-      ui.quiet("None. A right click on the timeline makes one.");
+      ui.quiet("None. Right-click the timeline to inject one.");
       return;
     }
     for (std::size_t i = 0; i < json["faults"].size(); ++i) {
       ImGui::PushID(static_cast<int>(i));
-      if (button(ui, fmt::format("lab/remove-fault/{}", i), "\u00D7", true, "Leave this fault out"))
+      if (button(ui, fmt::format("lab/remove-fault/{}", i), "\u00D7", true, "Remove this fault"))
         ui.ask("fault.remove", std::to_string(i));
       ImGui::SameLine();
       ui.words(fmt::format("{}. {}", i + 1, describe_fault(json["faults"][i])), Face::small, ui.look.fault);
@@ -232,16 +232,16 @@ class LabPanel final : public Panel {
 
   void draw_shrink(const Model& model, Ui& ui) {
     if (model.recording->run.violations.empty() && !lab_->shrunk()) return;
-    ui.heading("Smallest story");
+    ui.heading("Minimal scenario");
     const auto& shrunk = lab_->shrunk();
     if (!shrunk) {
-      if (button(ui, "lab/shrink", "Shrink", true, "Leaves out what is not needed for the violation"))
+      if (button(ui, "lab/shrink", "Shrink", true, "Remove everything that the violation does not need"))
         ui.ask("lab.shrink");
       return;
     }
-    if (!shrunk->is_finished) ui.quiet(fmt::format("{} tries\u2026", shrunk->tried));
+    if (!shrunk->is_finished) ui.quiet(fmt::format("attempt {}\u2026", shrunk->tried));
     for (const std::string& what : shrunk->removed) ui.words("\u2212 " + what, Face::small, ui.look.quiet);
-    if (shrunk->is_finished && shrunk->removed.empty()) ui.quiet("Nothing can be left out.");
+    if (shrunk->is_finished && shrunk->removed.empty()) ui.quiet("Nothing can be removed.");
     if (shrunk->is_finished && !shrunk->removed.empty() && button(ui, "lab/take-shrunk", "Show it"))
       ui.ask("lab.take-shrunk");
   }

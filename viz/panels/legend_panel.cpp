@@ -8,7 +8,7 @@ namespace {
 class LegendPanel final : public Panel {
  public:
   std::string_view name() const override { return "signs"; }
-  std::string_view title() const override { return "Signs"; }
+  std::string_view title() const override { return "Legend"; }
   Dock dock() const override { return Dock::lower_right; }
 
   void draw(const Model& model, Ui& ui) override {

@@ -36,7 +36,7 @@ class LessonsPanel final : public Panel {
 
   void draw(const Model& model, Ui& ui) override {
     wants_ = true;
-    if (model.lessons.empty()) return ui.quiet("No catalogue of stories was found.");
+    if (model.lessons.empty()) return ui.quiet("The scenario catalogue was not found.");
     if (model.has_run()) draw_current(model, ui);
     std::string chapter;
     for (const Lesson& lesson : model.lessons) {
@@ -70,7 +70,7 @@ class LessonsPanel final : public Panel {
     }
     // The moral is given away only on demand.
     if (!scenario.lesson.empty()) {
-      if (chip(ui, "lessons/moral", "What one learns", told_ == scenario.name))
+      if (chip(ui, "lessons/moral", "Show the lesson", told_ == scenario.name))
         told_ = told_ == scenario.name ? "" : scenario.name;
       if (told_ == scenario.name) ui.words(scenario.lesson, Face::text, ui.look.quiet);
     }

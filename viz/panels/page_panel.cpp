@@ -19,7 +19,7 @@ class PagePanel final : public Panel {
     if (!model.has_run()) return ui.quiet("Nothing has been run yet.");
     const Scenario& scenario = model.recording->scenario;
     const Page page = page_for(scenario);
-    if (page.steps.empty()) return ui.quiet(fmt::format("There is no page for {} yet.", scenario.algorithm.name));
+    if (page.steps.empty()) return ui.quiet(fmt::format("No steps are documented for {}.", scenario.algorithm.name));
     ui.words(page.title, Face::strong, ui.look.ink);
     ui.quiet(fmt::format("Source: {}", page.reference));
     const WorldState* state = desk_->state(model);
@@ -49,7 +49,7 @@ class PagePanel final : public Panel {
       row(ui, fmt::format("steps/{}{}", i, is_current ? "/current" : ""), text, look);
     }
     if (chosen)
-      ui.quiet(fmt::format("Marked for {}; click on a lane's name to follow another client.",
+      ui.quiet(fmt::format("Following {}; click a lane's name to follow another client.",
                            model.trace().name_of(chosen)));
   }
 

@@ -11,7 +11,7 @@ namespace {
 class RangePanel final : public Panel {
  public:
   std::string_view name() const override { return "range"; }
-  std::string_view title() const override { return "Stretch"; }
+  std::string_view title() const override { return "Range"; }
   Dock dock() const override { return Dock::lower_right; }
   bool is_visible(const Model& model) const override { return model.has_run() && model.range.has_value(); }
 
@@ -25,7 +25,7 @@ class RangePanel final : public Panel {
   }
 
   void draw(const Model& model, Ui& ui) override {
-    if (!model.has_run() || !model.range) return ui.quiet("Shift and drag over the lanes marks a stretch.");
+    if (!model.has_run() || !model.range) return ui.quiet("Shift-drag over the lanes to select a time range.");
     const Duration length = end_ - begin_;
     ui.words(fmt::format("{} from {} s to {} s", exports::short_length(length), exports::seconds(begin_.ns(), 6),
                          exports::seconds(end_.ns(), 6)),
@@ -39,23 +39,23 @@ class RangePanel final : public Panel {
                                                     static_cast<double>(length.count()))
                                   : std::string("0");
     };
-    row(ui, "somebody inside", part(stats_.somebody_inside));
-    row(ui, "too many inside at once", part(stats_.too_many_inside), stats_.too_many_inside > Duration(0));
+    row(ui, "lock held", part(stats_.somebody_inside));
+    row(ui, "too many holders", part(stats_.too_many_inside), stats_.too_many_inside > Duration(0));
     row(ui, "violations that begin here", std::to_string(stats_.violations), stats_.violations > 0);
-    row(ui, "writes accepted, refused", fmt::format("{}, {}", stats_.accepted, stats_.refused));
+    row(ui, "writes accepted, rejected", fmt::format("{}, {}", stats_.accepted, stats_.refused));
     row(ui, "messages sent, lost, unread", fmt::format("{}, {}, {}", stats_.sent, stats_.lost, stats_.unread));
-    row(ui, "under way: half less than, longest",
+    row(ui, "message delay p50, max",
         fmt::format("{}, {}", exports::short_length(stats_.flight_median), exports::short_length(stats_.flight_longest)));
     row(ui, "events", std::to_string(stats_.facts));
     ui.heading("Clients");
     for (std::size_t i = 0; i < std::min<std::size_t>(stats_.clients.size(), shown_max); ++i) {
       const RangeStats::Client& client = stats_.clients[i];
-      ui.words(fmt::format("{}: inside {}, waiting {}", model.trace().name_of(client.client), part(client.inside),
+      ui.words(fmt::format("{}: holding {}, waiting {}", model.trace().name_of(client.client), part(client.inside),
                            exports::short_length(client.waiting)),
                Face::small, ui.look.ink);
-      ui.quiet(fmt::format("  asked {}, granted {}, refused {}{}", client.asked, client.granted, client.refused,
+      ui.quiet(fmt::format("  acquires {}, granted {}, refused {}{}", client.asked, client.granted, client.refused,
                            client.lapsed > Duration(0)
-                               ? fmt::format("; past the end of its lease {}", exports::short_length(client.lapsed))
+                               ? fmt::format("; held after expiry {}", exports::short_length(client.lapsed))
                                : ""));
     }
     if (stats_.clients.size() > shown_max) ui.quiet(fmt::format("and {} more", stats_.clients.size() - shown_max));

@@ -30,7 +30,7 @@ void save_scenario(Model& model, const LabDesk& lab, const std::string& file) {
     return;
   }
   if (!lab.problems().empty()) {
-    model.notice = "not saved: this version cannot be run; undo it, or mend what the lab complains about";
+    model.notice = "not saved: this version is invalid; undo it, or fix the errors shown in the Lab";
     return;
   }
   model.wishes.push_back({Wish::Action::save_text, file.empty() ? model.recording->scenario.name + "-edited.json" : file,
@@ -119,7 +119,7 @@ void apply_view(Model& model, const ViewFile& view) {
     model.bookmarks[i] = Bookmark{TrueTime(Duration(place.cursor)), shown, scale_named(place.scale)};
   }
   if (!view.digest.empty() && to_hex(model.trace().digest()) != view.digest)
-    model.notice = "the run is not the one that was saved: the scenario or the program has changed";
+    model.notice = "this run differs from the saved one: the scenario or Lockstep has changed";
 }
 
 }  // namespace lockstep::viz

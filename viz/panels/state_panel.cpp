@@ -11,8 +11,8 @@ namespace {
 using exports::short_length;
 
 constexpr std::string_view clock_hint =
-    "How long the key has still to live: by true time in this run, by the node's own wall clock, and what its owner "
-    "believes on its own clock. Where they differ, somebody is wrong.";
+    "The key's remaining TTL in true time, on the node's wall clock, and on its owner's clock. "
+    "It is unsafe for the owner's to be the longest.";
 
 class StatePanel final : public Panel {
  public:
@@ -37,14 +37,14 @@ class StatePanel final : public Panel {
     draw_flights(trace, *seen, ui);
     for (const std::string& down : seen->servers_down) ui.words("\u2717 " + down, Face::small, ui.look.fault);
     if (!seen->cuts.empty()) {
-      ui.heading("Cut");
+      ui.heading("Partitions");
       for (const std::string& cut : seen->cuts) ui.words(cut, Face::small, ui.look.fault);
     }
   }
 
  private:
   static void draw_clients(const Model& model, const Inspection& seen, Ui& ui) {
-    ui.heading(seen.inside.size() > 1 ? fmt::format("Clients: {} are inside", seen.inside.size()) : "Clients");
+    ui.heading(seen.inside.size() > 1 ? fmt::format("Clients: {} holding a lock", seen.inside.size()) : "Clients");
     for (const ClientRow& client : seen.clients) {
       const Lane* lane = model.recording->scene.lane(client.client);
       const Colour own = lane != nullptr ? ui.look.client(lane->number) : ui.look.quiet;
@@ -64,7 +64,7 @@ class StatePanel final : public Panel {
 
   static std::string left(const std::optional<Duration>& length, bool is_known) {
     if (!length) return is_known ? "\u221E" : "\u2013";
-    return *length <= Duration(0) ? "over" : short_length(*length);
+    return *length <= Duration(0) ? "expired" : short_length(*length);
   }
 
   static void cell(Ui& ui, const std::string& text, Colour colour, bool is_right = false) {
@@ -82,7 +82,7 @@ class StatePanel final : public Panel {
 
   static void draw_keys(const Trace& trace, const Inspection& seen, Ui& ui) {
     ui.heading("Keys");
-    if (seen.keys.empty()) return ui.quiet("No node keeps any key.");
+    if (seen.keys.empty()) return ui.quiet("No node has any keys.");
     if (!ImGui::BeginTable("keys", 6, ImGuiTableFlags_SizingStretchSame)) return;
     // Parts of the panel's width, not of what the cells hold: that changes with every event.
     for (const float part : {0.8F, 0.9F, 1.7F, 0.9F, 0.9F, 0.9F})
@@ -113,14 +113,14 @@ class StatePanel final : public Panel {
     for (const RegisterRow& one : seen.registers) {
       std::string text = fmt::format("{} = {}", trace.name_of(one.name), one.state.value);
       if (one.state.writer) text += fmt::format(", written by {}", trace.name_of(one.state.writer));
-      if (one.state.token != 0) text += fmt::format(", largest token {}", one.state.token);
+      if (one.state.token != 0) text += fmt::format(", highest token {}", one.state.token);
       ui.words(text, Face::small, one.changed ? ui.look.accent : ui.look.ink);
     }
   }
 
   static void draw_flights(const Trace& trace, const Inspection& seen, Ui& ui) {
     if (seen.flights.empty()) return;
-    ui.heading("Under way");
+    ui.heading("In flight");
     for (std::size_t i = 0; i < seen.flights.size(); ++i) {
       const FlightRow& flight = seen.flights[i];
       std::string text =

@@ -17,25 +17,25 @@ class StoryPanel final : public Panel {
  public:
   explicit StoryPanel(StoryDeskPtr desk) : desk_(std::move(desk)) {}
   std::string_view name() const override { return "story"; }
-  std::string_view title() const override { return "Story"; }
+  std::string_view title() const override { return "Narration"; }
   Dock dock() const override { return Dock::upper_right; }
   bool is_busy() const override { return desk_->is_busy(); }
 
   void add_actions(ActionList& list) override {
     list.add({"story.next",
-              "Next sentence of the story",
+              "Next sentence of the narration",
               {"J"},
               "click on a sentence",
               [this](Model& model, const std::string&) { step(model, 1); },
               ""});
     list.add({"story.previous",
-              "Previous sentence of the story",
+              "Previous sentence of the narration",
               {"K"},
               "",
               [this](Model& model, const std::string&) { step(model, -1); },
               ""});
     list.add({"story.predict",
-              "Predict first: hide what comes next, and be asked for it",
+              "Predict first: hide the outcome and answer questions about it",
               {"Q"},
               "",
               [this](Model& model, const std::string&) { start_asking(model); },
@@ -47,7 +47,7 @@ class StoryPanel final : public Panel {
               [this](Model& model, const std::string& argument) { answer(model, argument); },
               "NUMBER"});
     list.add({"story.go-on",
-              "Go on after an answer",
+              "Continue after an answer",
               {"Enter"},
               "",
               [this](Model& model, const std::string&) { go_on(model); },
@@ -65,13 +65,13 @@ class StoryPanel final : public Panel {
   void draw(const Model& model, Ui& ui) override {
     const Narration* narration = desk_->narration();
     if (!model.has_run()) return ui.quiet("Nothing has been run yet.");
-    if (narration == nullptr) return ui.quiet("The story is being written\u2026");
-    if (button(ui, "story/previous", "\u2190", true, "The sentence before (K)")) ui.ask("story.previous");
+    if (narration == nullptr) return ui.quiet("Preparing the narration\u2026");
+    if (button(ui, "story/previous", "\u2190", true, "Previous sentence (K)")) ui.ask("story.previous");
     ImGui::SameLine();
-    if (button(ui, "story/next", "Next \u2192", true, "The next sentence (J)")) ui.ask("story.next");
+    if (button(ui, "story/next", "Next \u2192", true, "Next sentence (J)")) ui.ask("story.next");
     beside(ui, "\u2713 Predict first");
     if (chip(ui, "story/predict", "Predict first", quiz_.has_value(),
-             "Hides what comes next, and asks you for it (Q)"))
+             "Hide the outcome and predict it (Q)"))
       ui.ask("story.predict");
     ImGui::Dummy({1, ui.em(0.3F)});
     if (quiz_) draw_quiz(ui);
@@ -130,7 +130,7 @@ class StoryPanel final : public Panel {
       }
     }
     if (model.hides_end()) ui.quiet("What comes next is hidden.");
-    if (narration.left_out > 0) ui.quiet(fmt::format("{} more events are not told.", narration.left_out));
+    if (narration.left_out > 0) ui.quiet(fmt::format("Events omitted: {}.", narration.left_out));
   }
 
   bool is_over() const { return question_ == quiz_->questions().size(); }
@@ -167,7 +167,7 @@ class StoryPanel final : public Panel {
     if (given != Quiz::unanswered) {
       ui.words(question.explanation);
       ui.quiet(quiz_->score());
-      if (button(ui, "story/go-on", "Go on")) ui.ask("story.go-on");
+      if (button(ui, "story/go-on", "Continue")) ui.ask("story.go-on");
     }
     ImGui::Dummy({1, ui.em(0.4F)});
   }
@@ -175,7 +175,7 @@ class StoryPanel final : public Panel {
   /// All answers once more, each leading to its moment.
   void draw_score(Ui& ui) {
     const Quiz& quiz = *quiz_;
-    ui.words(fmt::format("All questions are answered: {}.", quiz.score()), Face::strong, ui.look.accent);
+    ui.words(fmt::format("Your score: {}.", quiz.score()), Face::strong, ui.look.accent);
     ui.mark("story/score");
     for (std::size_t i = 0; i < quiz.questions().size(); ++i) {
       const Question& question = quiz.questions()[i];
@@ -219,12 +219,12 @@ class StoryPanel final : public Panel {
     if (!model.has_run()) return;
     constexpr std::size_t facts_max = 100'000;  // parts of a longer run take too long to make
     if (model.recording->fact_count() > facts_max) {
-      model.notice = "this run is too long to hide parts of it; a shorter one asks questions";
+      model.notice = "this run is too long for prediction; try a shorter one";
       return;
     }
     Quiz quiz(questions_of(told(*model.recording)));
     if (quiz.questions().empty()) {
-      model.notice = "this run has no moment to ask about";
+      model.notice = "this run has nothing to predict";
       return;
     }
     quiz_ = std::move(quiz);

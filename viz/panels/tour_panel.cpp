@@ -18,22 +18,22 @@ struct Stop {
 
 constexpr std::array<Stop, 6> stops = {{
     {"timeline/strips", "Was it safe?",
-     "This strip shows who is really inside the lock. Two at once are hatched and counted: that must never be."},
-    {"timeline/plot", "What each one believes",
-     "Every client has a bar for as long as it believes to have the lock, and a line for what it does. Servers show each "
+     "This strip shows who holds the lock. Hatching marks too many holders: a violation of mutual exclusion."},
+    {"timeline/plot", "Clients and servers",
+     "A client's bar shows when it believes it holds the lock, and its line shows what it does. Servers show each "
      "client's key. Slanted lines are messages."},
     {"timeline/ruler", "Move in time",
-     "Drag here to move the cursor; everything follows it. The wheel zooms, dragging pans, space plays, and N leads to "
+     "Drag here to move the cursor; the panels follow. The wheel zooms, dragging pans, Space plays, and N jumps to "
      "the next violation."},
-    {"tab/story", "Read it as a story",
-     "This very run in sentences with its own numbers. A click on one leads to its place. \"Predict first\" hides what "
-     "comes next and asks you for it."},
-    {"tab/lab", "Change a number",
-     "In the lab every number of the scenario is a slider. The run is repeated at once from the same seed, and the lab "
-     "says what came of it."},
-    {"timeline/plot", "Break something yourself",
-     "A right click on a lane or a message makes a pause, a crash, a jump of a clock or a lost message. Ctrl+P finds "
-     "every action, F1 explains the keys."},
+    {"tab/story", "Read what happened",
+     "The narration describes this run step by step. Click a sentence to jump there. \"Predict first\" hides what "
+     "comes next and quizzes you."},
+    {"tab/lab", "Change a setting",
+     "The Lab has a slider for every number in the scenario. Each change reruns the same seed and "
+     "shows the new verdict."},
+    {"timeline/plot", "Inject a fault",
+     "Right-click a lane or a message to inject a pause, a crash, a clock step or message loss. Ctrl+P searches "
+     "all actions, and F1 lists the keys."},
 }};
 
 /// Where a card of this size covers nothing of `area`, or as little as can be; inside of the window.
@@ -67,7 +67,7 @@ class TourPanel final : public Panel {
 
   void add_actions(ActionList& list) override {
     list.add(
-        {"tour.start", "One minute around the window", {}, "", [this](Model&, const std::string&) { at_ = 0; }, ""});
+        {"tour.start", "Start the one-minute tour", {}, "", [this](Model&, const std::string&) { at_ = 0; }, ""});
     list.add({"tour.next", "Next stop of the tour", {}, "", [this](Model&, const std::string&) { ++at_; }, ""});
     list.add({"tour.skip", "End the tour", {}, "", [this](Model&, const std::string&) { at_ = stops.size(); }, ""});
   }

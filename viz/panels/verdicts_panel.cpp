@@ -20,14 +20,14 @@ class VerdictsPanel final : public Panel {
     if (!model.has_run()) return ui.quiet("Nothing has been run yet.");
     const Run& run = model.recording->run;
     if (run.violations.empty()) {
-      ui.words("Nothing was broken.", Face::strong, ui.look.good);
-      ui.quiet(fmt::format("All checks held for the {} facts of this run.", run.trace.facts().size()));
+      ui.words("No violation.", Face::strong, ui.look.good);
+      ui.quiet(fmt::format("All checks passed on this run's {} events.", run.trace.facts().size()));
     }
     for (std::size_t i = 0; i < std::min(run.violations.size(), shown_max); ++i) draw_one(model, i, ui);
     if (run.violations.size() > shown_max) ui.quiet(fmt::format("and {} more", run.violations.size() - shown_max));
     ui.heading("This run");
     ui.quiet(fmt::format("seed {}, digest {}", run.seed, to_hex(run.trace.digest())));
-    ui.quiet(fmt::format("{} facts, {} messages, {} s", run.trace.facts().size(), run.counters.messages,
+    ui.quiet(fmt::format("{} events, {} messages, {} s", run.trace.facts().size(), run.counters.messages,
                          exports::seconds(run.trace.end().ns(), 3)));
   }
 

@@ -71,7 +71,7 @@ class WhyPanel final : public Panel {
               look))
         ui.ask("select.fact", std::to_string(reason.fact));
     }
-    ui.quiet("Blue: the violation follows from it. Otherwise it made room for it, without a message.");
+    ui.quiet("Blue events happen-before the violation. The others contributed, but no message links them to it.");
   }
 
  private:

@@ -84,7 +84,7 @@ std::optional<Duration> parse_time(const std::string& text) {
 }
 
 std::string key_table(const ActionList& list) {
-  std::string out = "| what | key | pointer | name in scripts |\n| --- | --- | --- | --- |\n";
+  std::string out = "| action | key | mouse | name in scripts |\n| --- | --- | --- | --- |\n";
   for (const Action& action : list.all()) {
     std::string keys;
     for (const std::string& key : action.keys) keys += fmt::format("{}`{}`", keys.empty() ? "" : ", ", key);

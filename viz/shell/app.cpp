@@ -69,7 +69,7 @@ bool App::perform(const std::string& action, const std::string& argument) {
 
 void App::do_intents() {
   for (const Intent& intent : outbox_.take())
-    if (!perform(intent.action, intent.argument)) model.notice = fmt::format("no action is called {}", intent.action);
+    if (!perform(intent.action, intent.argument)) model.notice = fmt::format("unknown action {}", intent.action);
 }
 
 void App::take_keys() {

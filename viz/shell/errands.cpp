@@ -39,7 +39,7 @@ Errands::Opened Errands::read_and_run(const std::string& path, const std::string
     if (!std::filesystem::exists(scenario))
       scenario = story_named(stem_of(scenario), catalogue).value_or(scenario);
     if (!std::filesystem::exists(scenario))
-      return {path, nullptr, fmt::format("{}: its scenario {} is not here\n", path, view.view->scenario), ""};
+      return {path, nullptr, fmt::format("{}: its scenario {} was not found\n", path, view.view->scenario), ""};
     if (!view_text(scenario).empty()) return {path, nullptr, path + ": names another view file\n", ""};
     Opened opened = read_and_run(scenario, catalogue, meter);
     opened.view = text;

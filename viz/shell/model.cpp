@@ -188,8 +188,8 @@ void Model::find_occurrences() {
     for (const std::size_t fact : occurrence) (*found)[fact] = 1;
   match_count = occurrences.size();
   matches = std::move(found);
-  notice = occurrences.empty() ? "that never happens in this run"
-                               : fmt::format("that happens {} time{} here: . and , step through its events",
+  notice = occurrences.empty() ? "no match in this run"
+                               : fmt::format("found {} time{}: . and , step through the events",
                                              occurrences.size(), occurrences.size() == 1 ? "" : "s");
 }
 

@@ -44,15 +44,15 @@ void draw_top_bar(const Model& model, Ui& ui, const Area& area) {
   button(ui, "\u25C0\u25C0##v", "previous-violation", "cursor.previous-violation", "Previous violation (P)");
   button(ui, "\u25C0##e", "previous", "cursor.previous", "Previous event (,)");
   button(ui, model.is_playing ? "Pause##play" : "Play##play", "play", "play.toggle",
-         "Play or stop (Space); [ and ] change the speed", model.is_playing);
+         "Play or pause (Space); [ and ] change the speed", model.is_playing);
   button(ui, "\u25B6##e", "next", "cursor.next", "Next event (.)");
   button(ui, "\u25B6\u25B6##v", "next-violation", "cursor.next-violation", "Next violation (N)");
   ImGui::SameLine(0, ui.em(1.0F));
   const std::string scale = fmt::format("{}##scale", name_of(model.scale));
   button(ui, scale.c_str(), "scale", "scale.next", "Time scale: linear, equal steps, gaps squeezed (T)");
   button(ui, model.own_time ? "own clocks##own" : "true time##own", "own-time", "time.toggle",
-         "True time, or every lane by its own clock (O)", model.own_time);
-  button(ui, "details", "details", "details.toggle", "Every message, command and time to live, or what matters (M)",
+         "True time, or each lane's own clock (O)", model.own_time);
+  button(ui, "details", "details", "details.toggle", "Show or hide every message, command and TTL (M)",
          model.shows_details);
   button(ui, "causes", "causes", "causes.toggle", "Causes and consequences of the selected event (C)",
          model.shows_causes);
@@ -65,7 +65,7 @@ void draw_top_bar(const Model& model, Ui& ui, const Area& area) {
     const std::string lanes = model.shows_all_lanes ? "all lanes" : fmt::format("{} of {} lanes", all - hidden, all);
     if (hidden > 0)
       button(ui, (lanes + "##lanes").c_str(), "lanes", "lanes.toggle",
-             "Lanes that are alike are shown as one, and of a crowd only those who matter; or each by itself (V)",
+             "Show all lanes, or merge similar ones and hide minor clients (V)",
              model.shows_all_lanes);
   }
   ImGui::EndDisabled();
@@ -76,11 +76,12 @@ void draw_top_bar(const Model& model, Ui& ui, const Area& area) {
   if (ImGui::InputTextWithHint("##filter", "filter: alice granted", text, sizeof text)) ui.ask("filter.set", text);
   ui.mark("filter");
   if (ImGui::IsItemHovered() && !ImGui::IsItemActive())
-    ImGui::SetTooltip("Words and fields:  alice lost  client:bob  at:>9.5s\nOr events in their order:  grant, then pause > TTL, then write");
+    ImGui::SetTooltip("Words and fields:  alice lost  client:bob  at:>9.5s\nOr a sequence of events:  grant, then pause > TTL, then write");
   if (model.matches) {
     ImGui::SameLine(0, ui.em(0.5F));
     const bool is_pattern = model.filter.find(',') != std::string::npos || model.filter.find(" then ") != std::string::npos;
-    ui.quiet(fmt::format("{} {}", model.match_count, is_pattern ? "times" : "events"));
+    ui.quiet(fmt::format("{} {}{}", model.match_count, is_pattern ? "time" : "event",
+                         model.match_count == 1 ? "" : "s"));
   }
 
   // At the right: what concerns the window.
@@ -90,9 +91,9 @@ void draw_top_bar(const Model& model, Ui& ui, const Area& area) {
   const float wide = ui.metrics.width(Face::text, theme) + ui.metrics.width(Face::text, "actions") +
                      ui.metrics.width(Face::text, "?") + 6 * style.FramePadding.x + ui.em(0.7F);
   ImGui::SetCursorScreenPos({right - wide, area.top + ui.em(0.35F)});
-  button(ui, "actions", "palette", "palette.toggle", "Everything that can be done (Ctrl+P)");
-  button(ui, theme, "theme", "theme.toggle", "Dark or light (L)");
-  button(ui, "?", "help", "help.toggle", "Keys, gestures and signs (?)", model.help_is_open);
+  button(ui, "actions", "palette", "palette.toggle", "Search all actions (Ctrl+P)");
+  button(ui, theme, "theme", "theme.toggle", "Dark or light theme (L)");
+  button(ui, "?", "help", "help.toggle", "Keys and gestures (?)", model.help_is_open);
   ImGui::NewLine();
 }
 
@@ -109,7 +110,7 @@ void draw_headline(const Model& model, Ui& ui, const Area& area) {
   const std::string side =
       model.hides_end() ? fmt::format("{}, seed {}", scenario.algorithm.name, run.seed)
       : is_cut_short(*model.recording)
-          ? fmt::format("shown up to {} s of {} s: the run does too much for one picture",
+          ? fmt::format("truncated at {} s of {} s: too many events",
                         exports::seconds(model.trace().end().ns(), 3), exports::seconds(scenario.duration.count(), 1))
           : fmt::format("{}, {}, seed {}{}", scenario.name, scenario.algorithm.name, run.seed,
                         model.odds.empty() ? "" : "; " + model.odds);
@@ -124,7 +125,7 @@ void draw_headline(const Model& model, Ui& ui, const Area& area) {
 
   if (model.hides_end()) {
     text(Face::text, left, area.top + ui.em(2.05F),
-         fmt::format("What happens after {} is hidden: the story asks you for it.", time_words(model, model.trace().end())),
+         fmt::format("Events after {} are hidden: predict them in the Narration tab.", time_words(model, model.trace().end())),
          ui.look.accent);
     return;
   }
@@ -190,7 +191,7 @@ void draw_bottom_line(const Model& model, Ui& ui, const Area& area) {
            : model.hides_end() ? "what comes next is hidden"
                                 : "the run ends here";
   }
-  if (left.empty()) left = "Ctrl+P: everything that can be done";
+  if (left.empty()) left = "Ctrl+P: search all actions";
   text(area.left + ui.em(0.7F), cut(ui.metrics, Face::small, left, area.width() - right_wide - ui.em(3)),
        model.notice.empty() && running.empty() ? ui.look.quiet : ui.look.ink);
 }
@@ -207,7 +208,7 @@ void draw_palette(Model& model, Ui& ui, const ActionList& actions, const Area& w
   model.palette_text.copy(text, sizeof text - 1);
   ImGui::SetNextItemWidth(-1);
   if (ImGui::IsWindowAppearing()) ImGui::SetKeyboardFocusHere();
-  const bool is_entered = ImGui::InputTextWithHint("##text", "what do you want to do?", text, sizeof text,
+  const bool is_entered = ImGui::InputTextWithHint("##text", "search actions", text, sizeof text,
                                                    ImGuiInputTextFlags_EnterReturnsTrue);
   model.palette_text = text;
   ui.mark("palette/text");
@@ -243,7 +244,7 @@ void draw_palette(Model& model, Ui& ui, const ActionList& actions, const Area& w
     }
     is_first = false;
   }
-  if (is_first) ui.quiet("No action of that name.");
+  if (is_first) ui.quiet("No matching action.");
   ImGui::EndChild();
   ImGui::End();
 }
@@ -290,7 +291,7 @@ void draw_no_run(const Model& model, Ui& ui, const Area& area) {
   switch (model.status) {
     case Status::failed:
       ui.words("This scenario cannot be run yet", Face::title, ui.look.danger_text);
-      ui.quiet("Mend the file, then F5 reads it again. What was shown before is not lost: Esc goes back to it.");
+      ui.quiet("Fix the file and press F5 to reload it. Esc returns to the previous run.");
       ImGui::Dummy({1, ui.em(0.5F)});
       ui.words(model.problems, Face::mono, ui.look.ink);
       break;

@@ -96,7 +96,7 @@ void add_moving(ActionList& list) {
             },
             "[LINES]"});
   list.add({"view.range",
-            "Show from one time to another",
+            "Zoom to a time range",
             {},
             "",
             [](Model& m, const std::string& a) {
@@ -104,7 +104,7 @@ void add_moving(ActionList& list) {
               const auto from = parse_time(a.substr(0, space));
               const auto to = space == std::string::npos ? std::nullopt : parse_time(a.substr(space + 1));
               if (!from || !to || *to <= *from) {
-                m.notice = "view.range wants two times, such as 1s 2.5s";
+                m.notice = "view.range needs two times, such as 1s 2.5s";
                 return;
               }
               m.view.begin = m.axis.position(static_cast<double>(from->count()));
@@ -113,7 +113,7 @@ void add_moving(ActionList& list) {
             },
             "FROM TO"});
   list.add({"view.positions",
-            "Show a stretch of the axis",
+            "Zoom to a range of axis positions",
             {},
             "drag in the overview, or its edges",
             [](Model& m, const std::string& a) {
@@ -125,7 +125,7 @@ void add_moving(ActionList& list) {
             },
             "FROM TO"});
   list.add({"range.set",
-            "Mark a stretch and count what happens in it",
+            "Select a time range and show its statistics",
             {},
             "Shift and drag",
             [](Model& m, const std::string& a) {
@@ -134,7 +134,7 @@ void add_moving(ActionList& list) {
               const auto to = space == std::string::npos ? std::nullopt : parse_time(a.substr(space + 1));
               if (!m.has_run()) return;
               if (!from || !to || *to <= *from) {
-                m.notice = "range.set wants two times, such as 1s 2.5s";
+                m.notice = "range.set needs two times, such as 1s 2.5s";
                 return;
               }
               m.range = TimelineInput::Range{TrueTime(std::max(*from, Duration(0))),
@@ -143,7 +143,7 @@ void add_moving(ActionList& list) {
             },
             "FROM TO"});
   list.add({"range.screen",
-            "Mark what is on the screen",
+            "Select the visible range",
             {"R"},
             "",
             [](Model& m, const std::string&) {
@@ -157,7 +157,7 @@ void add_moving(ActionList& list) {
             },
             ""});
   list.add({"range.clear",
-            "Unmark the stretch",
+            "Clear the selected range",
             {"Shift+R"},
             "",
             [](Model& m, const std::string&) { m.range.reset(); },
@@ -174,18 +174,18 @@ void add_cursor(ActionList& list) {
                 m.set_cursor(TrueTime(*time));
                 m.view.reveal(m.axis, m.axis.position(static_cast<double>(m.cursor.at.ns())));
               } else {
-                m.notice = "cursor.set wants a time, such as 4.2s";
+                m.notice = "cursor.set needs a time, such as 4.2s";
               }
             },
             "TIME"});
   list.add({"cursor.next",
-            "Next event (of the chosen lane)",
+            "Next event (of the selected lane)",
             {"."},
             "",
             [](Model& m, const std::string&) { go_to_fact(m, next_event(m), "no later event"); },
             ""});
   list.add({"cursor.previous",
-            "Previous event (of the chosen lane)",
+            "Previous event (of the selected lane)",
             {","},
             "",
             [](Model& m, const std::string&) { go_to_fact(m, previous_event(m), "no earlier event"); },
@@ -194,13 +194,13 @@ void add_cursor(ActionList& list) {
             "Go to the cause",
             {"Shift+,"},
             "",
-            [](Model& m, const std::string&) { go_to_fact(m, cause(m), "nothing caused it"); },
+            [](Model& m, const std::string&) { go_to_fact(m, cause(m), "this event has no cause"); },
             ""});
   list.add({"cursor.consequence",
             "Go to the consequence",
             {"Shift+."},
             "",
-            [](Model& m, const std::string&) { go_to_fact(m, consequence(m), "nothing follows from it"); },
+            [](Model& m, const std::string&) { go_to_fact(m, consequence(m), "this event has no consequence"); },
             ""});
   list.add({"cursor.next-violation",
             "Next violation",
@@ -241,7 +241,7 @@ void add_cursor(ActionList& list) {
             },
             "NUMBER"});
   list.add({"select.none",
-            "Stop what is running; close what is open; select nothing",
+            "Cancel, close or deselect",
             {"Esc"},
             "click beside the lanes",
             [](Model& m, const std::string&) {
@@ -283,7 +283,7 @@ void add_cursor(ActionList& list) {
             },
             ""});
   list.add({"play.toggle",
-            "Play, or stop",
+            "Play or pause",
             {"Space"},
             "",
             [](Model& m, const std::string&) {
@@ -319,17 +319,17 @@ void add_looks(ActionList& list) {
             [](Model& m, const std::string& a) {
               for (const Scale scale : {Scale::linear, Scale::steps, Scale::compressed})
                 if (name_of(scale) == a) return m.set_scale(scale);
-              m.notice = "scale.set wants: linear, equal steps, gaps squeezed";
+              m.notice = "scale.set needs one of: linear, equal steps, gaps squeezed";
             },
             "NAME"});
   list.add({"time.toggle",
-            "True time, or every lane by its own clock",
+            "True time, or each lane's own clock",
             {"O"},
             "",
             [](Model& m, const std::string&) { m.own_time = !m.own_time; },
             ""});
   list.add({"details.toggle",
-            "Every message, command and time to live, or what matters",
+            "Show or hide every message, command and TTL",
             {"M"},
             "",
             [](Model& m, const std::string&) {
@@ -344,13 +344,13 @@ void add_looks(ActionList& list) {
             [](Model& m, const std::string&) { m.shows_messages = !m.shows_messages; },
             ""});
   list.add({"lanes.toggle",
-            "Every lane by itself, or those that are alike as one",
+            "Expand or merge similar lanes",
             {"V"},
-            "click on the name of several",
+            "click on a merged lane's name",
             [](Model& m, const std::string&) { m.shows_all_lanes = !m.shows_all_lanes; },
             ""});
   list.add({"ghost.drop",
-            "Forget the earlier run behind this one",
+            "Remove the ghost of the previous run",
             {"G"},
             "",
             [](Model& m, const std::string&) { m.drop_ghost(); },
@@ -362,13 +362,13 @@ void add_looks(ActionList& list) {
             [](Model& m, const std::string&) { m.shows_panels = !m.shows_panels; },
             ""});
   list.add({"theme.toggle",
-            "Dark or light",
+            "Dark or light theme",
             {"L"},
             "",
             [](Model& m, const std::string&) { m.theme = m.theme == Theme::dark ? Theme::light : Theme::dark; },
             ""});
   list.add({"filter.set",
-            "Show only events with these words",
+            "Filter events",
             {},
             "",
             [](Model& m, const std::string& a) { m.set_filter(a); },
@@ -389,7 +389,7 @@ void add_looks(ActionList& list) {
             },
             ""});
   list.add({"help.toggle",
-            "Keys, gestures and signs",
+            "Keys and gestures",
             {"?", "F1"},
             "",
             [](Model& m, const std::string&) { m.help_is_open = !m.help_is_open; },
@@ -433,7 +433,7 @@ void add_files(ActionList& list) {
   };
   list.add({"file.open", "Open a scenario", {}, "drop a file on the window", wish(Wish::Action::open), "FILE"});
   list.add({"file.reload",
-            "Read the file again and run it",
+            "Reload the file and rerun",
             {"F5"},
             "",
             [](Model& m, const std::string&) {

@@ -195,18 +195,18 @@ void TimelineView::explain(const Model& model, Ui& ui, const Hit& hit) const {
       const Lane& lane = recording.scene.lanes[hit.index];
       const Folding* folding = model.shown_folding();
       if (folding != nullptr && folding->stands_for[hit.index] > 1) {
-        ui.words("The same happens to all of them.");
-        ui.quiet("a click shows each");
+        ui.words("These servers behave alike.");
+        ui.quiet("click to expand");
         break;
       }
       ui.words(fmt::format("{}, a {}", model.trace().name_of(lane.process), lockstep::name_of(lane.role)));
-      ui.quiet("a click makes . and , stay on it");
+      ui.quiet("click to step through this lane with . and ,");
       break;
     }
     case Hit::Target::strip:
-      ui.words(fmt::format("Who is inside \"{}\", whatever anybody believes",
+      ui.words(fmt::format("The holders of \"{}\"",
                            model.trace().name_of(recording.scene.strips[hit.index].lock)));
-      ui.quiet("more than one at once are hatched");
+      ui.quiet("hatched: too many holders");
       break;
     case Hit::Target::fault:
       ui.words(recording.scene.fault_words[hit.index]);

@@ -10,7 +10,7 @@ namespace lockstep::viz {
 namespace {
 
 std::string sentence(const Told& told, std::size_t fact) {
-  if (fact >= told.facts().size()) return "the run is over";
+  if (fact >= told.facts().size()) return "the run ends";
   const ProcessId who = told.facts()[fact].process;
   return who ? fmt::format("{} {}", told.name(who), told.narrator.phrase(fact)) : told.narrator.phrase(fact);
 }
@@ -67,7 +67,7 @@ Difference compare(const Told& before, const Told& after, std::string_view other
   difference.at = i < b.size() ? b[i].at : after.trace.end();
   const std::string was = sentence(before, i), is = sentence(after, i);
   difference.first =
-      was == is ? fmt::format("The runs first differ at {}: {}, at another time ({} {}).", words_of(difference.at), is,
+      was == is ? fmt::format("The runs first differ at {}: {}, at a different time ({} {}).", words_of(difference.at), is,
                               words_of(i < a.size() ? a[i].at : before.trace.end()), other)
                 : fmt::format("The runs first differ at {}: {}; {}: {}.", words_of(difference.at), is, other, was);
 
@@ -81,7 +81,7 @@ Difference compare(const Told& before, const Told& after, std::string_view other
   difference.turn_before = std::min(x, a.empty() ? 0 : a.size() - 1);
   difference.turn_after = std::min(y, b.empty() ? 0 : b.size() - 1);
   difference.at = y < b.size() ? b[y].at : a[x].at;
-  difference.turn = fmt::format("From {} on another thing happens: {}, where {} {}.", words_of(difference.at),
+  difference.turn = fmt::format("The runs diverge at {}: {}, whereas {} {}.", words_of(difference.at),
                                 sentence(after, y), other, sentence(before, x));
   return difference;
 }

@@ -157,14 +157,14 @@ Filter Filter::parse(std::string_view text) {
       if (std::find(fields.begin(), fields.end(), term.field) == fields.end()) {
         if (filter.complaint_.empty())
           filter.complaint_ =
-              "\"" + term.field + "\" is no field; try client:, node:, key:, op:, fact:, outcome: or at:";
+              "\"" + term.field + "\" is not a field; try client:, node:, key:, op:, fact:, outcome: or at:";
         continue;
       }
       if (term.value.empty()) continue;  // still being typed
       if (term.field == "at") {
         const std::size_t skip = term.value[0] == '<' || term.value[0] == '>' ? 1 : 0;
         if (!parse_duration(term.value.substr(skip)).value) {
-          filter.complaint_ = "at: wants a time such as at:>9.5s";
+          filter.complaint_ = "at: needs a time such as at:>9.5s";
           continue;
         }
       }

@@ -97,20 +97,20 @@ class Inspector {
     std::string text;
     switch (row.phase) {
       case Phase::outside:
-        text = "outside";
+        text = "holds no lock";
         break;
       case Phase::asking:
-        text = fmt::format("asks for {}", told_.name(row.lock));
+        text = fmt::format("acquiring {}", told_.name(row.lock));
         if (row.attempts > 1) text += fmt::format(", {} attempt", exports::ordinal(row.attempts));
         if (row.pending > 0)
-          text += fmt::format(", {} {} open", row.pending, row.pending == 1 ? "request" : "requests");
+          text += fmt::format(", {} {} pending", row.pending, row.pending == 1 ? "request" : "requests");
         break;
       case Phase::inside:
-        text = fmt::format("inside {}", told_.name(row.lock));
+        text = fmt::format("holds {}", told_.name(row.lock));
         if (!row.validity_left) {
-          text += ", believes for ever";
+          text += ", no expiry";
         } else if (row.is_overdue) {
-          text += fmt::format(", its validity ended {} ago on its {} clock", short_length(-*row.validity_left),
+          text += fmt::format(", lease expired {} ago on its {} clock", short_length(-*row.validity_left),
                               exports::name_of(row.clock));
         } else {
           text +=
@@ -119,7 +119,7 @@ class Inspector {
         if (row.fencing != 0) text += fmt::format(", fencing token {}", row.fencing);
         break;
       case Phase::releasing:
-        text = fmt::format("releases {}", told_.name(row.lock));
+        text = fmt::format("releasing {}", told_.name(row.lock));
         break;
     }
     if (row.condition == Health::stopped || row.condition == Health::suspended || row.condition == Health::crashed)
@@ -165,8 +165,8 @@ class Inspector {
       row.words = is_message(flight.operation) ? std::string(name_of(flight.operation))
                   : flight.outcome == Outcome::none
                       ? told_.narrator.request(sent)
-                      : fmt::format("answer to {}: {}", name_of(flight.operation), name_of(flight.outcome));
-      if (flight.lost > 0) row.words += fmt::format(" (lost {} times, sent again)", flight.lost);
+                      : fmt::format("reply to {}: {}", name_of(flight.operation), name_of(flight.outcome));
+      if (flight.lost > 0) row.words += fmt::format(" (retransmission {})", flight.lost);
       row.under_way = at_ - sent.at;
       row.changed = flight.fact + 1 == state_.applied;
       out.flights.push_back(std::move(row));
@@ -207,9 +207,9 @@ class Inspector {
   static std::string_view name_of(Health condition) {
     switch (condition) {
       case Health::stopped:
-        return "stopped";
+        return "paused";
       case Health::suspended:
-        return "frozen";
+        return "suspended";
       case Health::crashed:
         return "down";
       case Health::absent:

@@ -96,8 +96,8 @@ PatternStep parse_step(std::string_view text, Duration ttl, std::string& complai
   const EventWord* event = i < words.size() ? event_named(lower(words[i])) : nullptr;
   if (event == nullptr) {
     complaint = "\"" + (i < words.size() ? words[i] : words.back()) +
-                "\" is no event; known are want, grant, refuse, extend, leave, release, pause, crash, restart, write, "
-                "accept, reject, read, expire, lost, timeout, clock and cut";
+                "\" is not an event; use want, grant, refuse, extend, leave, release, pause, crash, restart, write, "
+                "accept, reject, read, expire, lost, timeout, clock or cut";
     return step;
   }
   step.event = std::string(event->word);
@@ -105,7 +105,7 @@ PatternStep parse_step(std::string_view text, Duration ttl, std::string& complai
   if (i == words.size()) return step;
   if ((words[i] != "<" && words[i] != ">") || i + 1 >= words.size()) {
     complaint =
-        "after \"" + step.event + "\" a length such as \"> 5s\" or \"> TTL\" is expected, found \"" + words[i] + "\"";
+        "after \"" + step.event + "\" a duration such as \"> 5s\" or \"> TTL\" is expected, found \"" + words[i] + "\"";
     return step;
   }
   step.bound = words[i] == ">" ? PatternStep::Bound::longer : PatternStep::Bound::shorter;
@@ -116,7 +116,7 @@ PatternStep parse_step(std::string_view text, Duration ttl, std::string& complai
   } else if (const auto parsed = parse_duration(length).value) {
     step.length = *parsed;
   } else {
-    complaint = "\"" + length + "\" is no length; write 5s, 200ms or TTL";
+    complaint = "\"" + length + "\" is not a duration; write 5s, 200ms or TTL";
   }
   return step;
 }
@@ -239,7 +239,7 @@ Pattern Pattern::parse(std::string_view text, Duration ttl) {
     if (pattern.steps.size() > steps_max) pattern.complaint = "at most 8 steps";
   }
   if (pattern.steps.empty() && pattern.complaint.empty())
-    pattern.complaint = "write events in their order, such as \"grant, then pause > TTL, then write\"";
+    pattern.complaint = "write a sequence of events, such as \"grant, then pause > TTL, then write\"";
   return pattern;
 }
 

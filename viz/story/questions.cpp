@@ -80,22 +80,23 @@ class Asker {
     if (question.fact == SIZE_MAX || question.reveal == SIZE_MAX) return;
     const std::string_view who = told_.name(hold.client), holder = told_.name(other->client);
     question.text =
-        fmt::format("{} asks for {} while {} is inside. What comes of it?", who, told_.name(hold.resource), holder);
-    question.options = {fmt::format("{} gets it while {} is still inside", who, holder),
-                        fmt::format("{} gets it, but only once {} is not inside any more", who, holder),
-                        fmt::format("{} does not get it", who)};
+        fmt::format("{} tries to acquire \"{}\" while {} holds it. What happens?", who, told_.name(hold.resource), holder);
+    question.options = {fmt::format("{} acquires it while {} is still in the critical section", who, holder),
+                        fmt::format("{} acquires it after {} has left the critical section", who, holder),
+                        fmt::format("{} fails to acquire it", who)};
     const bool still = hold.granted && other->believed_until > *hold.granted;
     question.answer = !hold.granted ? 2 : still ? 0 : 1;
     if (still) {
-      question.explanation = fmt::format("{} is granted the lock at {}, and {} still believes to have it.", who,
+      question.explanation = fmt::format("{} acquires the lock at {}, while {} still believes it holds it.", who,
                                          words_of(*hold.granted), holder);
       if (other->valid_until < *hold.granted)
-        question.explanation += fmt::format(" The lease of {} had ended {} earlier by its own clock.", holder,
+        question.explanation += fmt::format(" {}'s lease had expired {} earlier on its own clock.", holder,
                                             short_length(*hold.granted - other->valid_until));
     } else if (hold.granted) {
       question.explanation =
-          fmt::format("{} {} at {}; {} is granted the lock {} later.", holder,
-                      other->end == Hold::End::crashed ? "crashes" : "leaves", words_of(other->believed_until), who,
+          fmt::format("{} {} at {}; {} acquires the lock {} later.", holder,
+                      other->end == Hold::End::crashed ? "crashes" : "leaves the critical section",
+                      words_of(other->believed_until), who,
                       short_length(*hold.granted - other->believed_until));
     } else {
       question.explanation = fmt::format("{} is refused at {}.", who, words_of(end));
@@ -118,18 +119,18 @@ class Asker {
       question.reveal = fact_of(condition.span.end, hold.client, FactKind::resumed);
       if (question.fact == SIZE_MAX || question.reveal == SIZE_MAX) return;
       const std::string_view who = told_.name(hold.client);
-      question.text = fmt::format("{} is {} for {} while it is inside {}. Is its lease still valid when it runs again?",
-                                  who, condition.kind == Condition::Trouble::stopped ? "stopped" : "frozen",
+      question.text = fmt::format("{} is {} for {} while holding \"{}\". Is its lease still valid when it resumes?",
+                                  who, condition.kind == Condition::Trouble::stopped ? "paused" : "suspended",
                                   short_length(condition.span.length()), told_.name(hold.resource));
-      question.options = {"yes, by its own clock", "no, it is over by its own clock"};
+      question.options = {"yes, by its own clock", "no, it has expired by its own clock"};
       const bool over = hold.valid_until <= condition.span.end;
       question.answer = over ? 1 : 0;
       question.explanation =
-          over ? fmt::format("It ended at {}, {} before {} runs again; {} has to look at its clock to know.",
+          over ? fmt::format("It expired at {}, {} before {} resumes; {} must check its clock to find out.",
                              words_of(hold.valid_until), short_length(condition.span.end - hold.valid_until), who, who)
           : hold.valid_until == TrueTime::max()
-              ? "Nothing ends this lease but a release."
-              : "It has not ended yet.";
+              ? "This lock has no expiry."
+              : "It has not expired yet.";
       questions_.push_back(std::move(question));
       return;
     }
@@ -166,7 +167,7 @@ class Asker {
     const std::string_view who = told_.name(access.client), store = told_.name(access.store);
     question.text = fmt::format("{} writes to {}{}{}. What does {} do?", who, store,
                                 access.fencing_token != 0 ? fmt::format(" with token {}", access.fencing_token) : "",
-                                late ? ", although its lease is over" : "", store);
+                                late ? ", although its lease has expired" : "", store);
     question.options = {"accepts the write", "rejects the write"};
     question.answer = access.accepted ? 0 : 1;
     question.explanation = why(access);
@@ -177,17 +178,17 @@ class Asker {
   static std::string why(const exports::StoreAccess& access) {
     switch (access.operation) {
       case store::op::write_fenced:
-        return access.accepted ? fmt::format("It has not seen a larger token than {}.", access.fencing_token)
-                               : fmt::format("It has already seen a larger token than {}: this writer is late.",
+        return access.accepted ? fmt::format("It has not seen a token higher than {}.", access.fencing_token)
+                               : fmt::format("It has already seen a token higher than {}: the write is stale.",
                                              access.fencing_token);
       case store::op::write_if:
-        return access.accepted ? "Nobody has written since this client read: the version is still the same."
-                               : "Somebody has written since this client read: the version is another one.";
+        return access.accepted ? "Nobody has written since this client read: the version is unchanged."
+                               : "Somebody has written since this client read: the version has changed.";
       case store::op::decrement:
-        return access.accepted ? "There is something left to take, and it checks nothing else."
-                               : "There is nothing left to take.";
+        return access.accepted ? "The counter is positive, and the store checks nothing else."
+                               : "The counter is exhausted.";
       default:
-        return "It checks nothing: it cannot know that the lock has changed hands.";
+        return "Without fencing, the store cannot know who holds the lock.";
     }
   }
 
@@ -223,6 +224,6 @@ std::size_t Quiz::right() const {
   return count;
 }
 
-std::string Quiz::score() const { return fmt::format("{} of {} right", right(), answered()); }
+std::string Quiz::score() const { return fmt::format("{} of {} correct", right(), answered()); }
 
 }  // namespace lockstep::viz

@@ -162,7 +162,7 @@ class Window {
   }
 
   static int no_window() {
-    std::cerr << "lockstep-viz: no window can be opened here. A picture without one: lockstep-viz --screenshot OUT.png "
+    std::cerr << "lockstep-viz: cannot open a window. Without a display, use: lockstep-viz --screenshot OUT.png "
                  "SCENARIO\n";
     return 2;
   }

@@ -80,7 +80,7 @@ std::string export_dot(const ExportInput& input, const DotLimits& limits) {
   out += fmt::format("  labelloc=t; fontname=\"Inter, DejaVu Sans\"; label=\"{}{}\";\n", dot_text(input.title),
                      input.subtitle.empty() ? "" : "\\n" + dot_text(input.subtitle));
   if (shown.size() < all)
-    out += fmt::format("  left_out [shape=plaintext, style=\"\", label=\"{} of {} facts are left out\"];\n",
+    out += fmt::format("  left_out [shape=plaintext, style=\"\", label=\"{} of {} events omitted\"];\n",
                        all - shown.size(), all);
 
   for (std::uint32_t id = 1; id <= trace.processes().size(); ++id) {

@@ -220,10 +220,10 @@ class Diagram {
       Line line = line_of(request, "->>", is_at_store ? Need::deed : Need::message);
       if (request.arrivals.empty()) {
         line.arrow = "-x";
-        line.text += request.lost ? " (lost)" : " (still under way)";
+        line.text += request.lost ? " (lost)" : " (still in flight)";
         line.need = Need::turn;
       } else if (is_late(request)) {
-        line.text += fmt::format(" (under way for {})", short_length(request.arrivals.front() - request.sent));
+        line.text += fmt::format(" (in flight for {})", short_length(request.arrivals.front() - request.sent));
         line.need = Need::turn;
       }
       if (reply != nullptr) {
@@ -242,7 +242,7 @@ class Diagram {
     }
     votes.resize(lines_.size());
     for (const auto& [round, at] : rounds)
-      lines_[at].text += fmt::format(": {} of {} say yes", votes[at].second, votes[at].first);
+      lines_[at].text += fmt::format(": {} of {} succeeded", votes[at].second, votes[at].first);
   }
 
   Line line_of(const Trip& trip, const char* arrow, Need need) const {
@@ -294,13 +294,13 @@ class Diagram {
           note(fact.at, i, fact.process, narrator_.phrase(i), Need::deed);
           break;
         case FactKind::granted:
-          note(fact.at, i, fact.process, fmt::format("now holds {}", trace_.name_of(fact.resource)), Need::grant);
+          note(fact.at, i, fact.process, fmt::format("acquires {}", trace_.name_of(fact.resource)), Need::grant);
           break;
         case FactKind::key_expired:
           expired[{fact.resource, fact.token}].push_back(i);
           break;
         case FactKind::release_started:
-          note(fact.at, i, fact.process, fmt::format("leaves {}", trace_.name_of(fact.resource)), Need::grant);
+          note(fact.at, i, fact.process, fmt::format("releases {}", trace_.name_of(fact.resource)), Need::grant);
           break;
         case FactKind::refused:
         case FactKind::request_timed_out:
@@ -341,21 +341,21 @@ class Diagram {
       note(rate.at, 0, rate.process, fmt::format("{} clock {}", name_of(rate.clock), rate_words(rate.ppb)), Need::turn);
     for (const Cut& cut : story_.cuts) {
       const std::string links = spoken(describe_links(trace_, cut.links), cut.is_held ? " and " : " from ");
-      note(cut.span.begin, 0, {}, fmt::format("{}: {}", cut.is_held ? "messages held back" : "cut off", links),
+      note(cut.span.begin, 0, {}, fmt::format("{}: {}", cut.is_held ? "link stalled" : "partitioned", links),
            Need::turn);
       if (!cut.lasts)
-        note(cut.span.end, 0, {}, fmt::format("{}: {}", cut.is_held ? "messages go on" : "no longer cut off", links),
+        note(cut.span.end, 0, {}, fmt::format("{}: {}", cut.is_held ? "stall ends" : "partition heals", links),
              Need::turn);
     }
     for (const LinkChange& change : story_.link_changes) {
       const std::string links = spoken(describe_links(trace_, change.links), " and ");
       note(change.span.begin, 0, {}, fmt::format("{}: {}", describe_change(change), links), Need::turn);
-      if (!change.lasts) note(change.span.end, 0, {}, fmt::format("as before: {}", links), Need::detail);
+      if (!change.lasts) note(change.span.end, 0, {}, fmt::format("back to normal: {}", links), Need::detail);
     }
   }
 
   std::string pause_note(const Fact& fact) const {
-    const std::string what = fact.kind == FactKind::stopped ? "stopped" : "frozen";
+    const std::string what = fact.kind == FactKind::stopped ? "paused" : "suspended";
     for (const Condition& condition : story_.conditions)
       if (condition.process == fact.process && condition.span.begin == fact.at && !condition.lasts &&
           condition.kind != Condition::Trouble::crashed)

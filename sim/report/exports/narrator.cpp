@@ -131,12 +131,12 @@ std::string Narrator::key_phrase(const Fact& fact) const {
   const std::string until = fact.value == no_deadline ? std::string("without expiry")
                                                       : fmt::format("until {} on its wall clock", wall_(fact.value));
   if (fact.kind == FactKind::key_set)
-    return fmt::format("keeps {} = {} for {} {}{}", key, token, trace_.name_of(fact.peer), until,
+    return fmt::format("sets {} = {} for {} {}{}", key, token, trace_.name_of(fact.peer), until,
                        fact.extra != 0
-                           ? fmt::format(", in place of {}", tokens_(static_cast<std::uint64_t>(fact.extra)))
+                           ? fmt::format(", replacing {}", tokens_(static_cast<std::uint64_t>(fact.extra)))
                            : std::string());
   if (fact.kind == FactKind::key_retimed)
-    return fmt::format("re-times {} = {}{}, {}", key, token,
+    return fmt::format("resets the TTL of {} = {}{}, {}", key, token,
                        fact.peer ? fmt::format(" for {}", trace_.name_of(fact.peer)) : std::string(), until);
   if (fact.kind == FactKind::key_deleted)
     return fmt::format("deletes {} = {}", key, token) + (fact.peer ? fmt::format(" for {}", trace_.name_of(fact.peer)) : "");
@@ -146,38 +146,38 @@ std::string Narrator::key_phrase(const Fact& fact) const {
 std::string Narrator::lock_phrase(const Fact& fact) const {
   const std::string_view lock = trace_.name_of(fact.resource);
   const auto validity = [&]() -> std::string {
-    if (fact.value == never_ends) return "for ever";
+    if (fact.value == never_ends) return "with no expiry";
     return fmt::format("until {} on its {} clock", reading(fact.clock, fact.value), name_of(fact.clock));
   };
   switch (fact.kind) {
     case FactKind::acquire_started:
-      return fmt::format("wants {}", lock);
+      return fmt::format("tries to acquire {}", lock);
     case FactKind::granted: {
-      std::string text = fmt::format("is granted {} {}, as {}", lock, validity(), tokens_(fact.token));
+      std::string text = fmt::format("acquires {} {}, as {}", lock, validity(), tokens_(fact.token));
       if (fact.extra != 0) text += fmt::format(", fencing token {}", fact.extra);
       return text;
     }
     case FactKind::refused:
-      return fmt::format("is refused {}", lock);
+      return fmt::format("fails to acquire {}", lock);
     case FactKind::extended:
-      return fmt::format("extended {} {}", lock, validity());
+      return fmt::format("renews {} {}", lock, validity());
     case FactKind::extension_failed:
-      if (fact.outcome == Outcome::no) return fmt::format("is told that its lease on {} is over", lock);
-      return fmt::format("could not extend {}", lock);
+      if (fact.outcome == Outcome::no) return fmt::format("learns that it has lost its lease on {}", lock);
+      return fmt::format("fails to renew {}", lock);
     case FactKind::lease_abandoned:
-      return fmt::format("abandons its work under {}", lock);
+      return fmt::format("abandons the critical section of {}", lock);
     case FactKind::entered_without_lock:
       return fmt::format("enters the critical section of {} without the lock", lock);
     case FactKind::left_without_lock:
       return fmt::format("leaves the critical section of {}", lock);
     case FactKind::release_started:
-      return fmt::format("leaves and releases {}", lock);
+      return fmt::format("starts to release {}", lock);
     default:
       break;
   }
   if (fact.outcome == Outcome::yes) return fmt::format("has released {}", lock);
-  if (fact.outcome == Outcome::no) return fmt::format("learns that {} was no longer its own", lock);
-  return fmt::format("does not know whether {} is released", lock);
+  if (fact.outcome == Outcome::no) return fmt::format("learns that it no longer owned {}", lock);
+  return fmt::format("does not know whether {} was released", lock);
 }
 
 std::string Narrator::store_phrase(const Fact& fact) const {
@@ -186,7 +186,7 @@ std::string Narrator::store_phrase(const Fact& fact) const {
     return fmt::format("tells {} that {} = {}, version {}", who, what, fact.value, fact.extra);
   const std::string with = fact.token != 0 ? fmt::format(" with token {}", fact.token) : std::string();
   if (fact.operation == store::op::raise_fence)
-    return fmt::format("{} a raised fence of {}{}", fact.kind == FactKind::store_written ? "accepts" : "rejects", what,
+    return fmt::format("{} raising the fence of {}{}", fact.kind == FactKind::store_written ? "accepts" : "rejects", what,
                        with);
   if (fact.kind == FactKind::store_written)
     return fmt::format("accepts {}'s {} = {}{}, version {}", who, what, fact.value, with, fact.extra);
@@ -200,12 +200,11 @@ std::string Narrator::delivery_phrase(std::size_t index) const {
   const Operation operation = sent == sent_.end() ? no_operation : trace_.facts()[sent->second].operation;
   const bool is_reply = sent != sent_.end() && trace_.facts()[sent->second].outcome != Outcome::none;
   if (is_message(operation))
-    return fmt::format("{} {}'s {}", waits ? "has waiting" : "gets", trace_.name_of(fact.peer), name_of(operation));
+    return fmt::format("{} {}'s {}", waits ? "queues" : "receives", trace_.name_of(fact.peer), name_of(operation));
   if (is_reply)
-    return fmt::format("{} {}, {}: {}", waits ? "has a message waiting from" : "hears from", trace_.name_of(fact.peer),
+    return fmt::format("{} {}, {}: {}", waits ? "queues a reply from" : "receives a reply from", trace_.name_of(fact.peer),
                        name_of(operation), name_of(trace_.facts()[sent->second].outcome));
-  return fmt::format("{} {}'s {}{}", waits ? "has" : "receives", trace_.name_of(fact.peer), name_of(operation),
-                     waits ? " waiting" : "");
+  return fmt::format("{} {}'s {}", waits ? "queues" : "receives", trace_.name_of(fact.peer), name_of(operation));
 }
 
 // What a node does besides executing commands.
@@ -214,23 +213,23 @@ std::string Narrator::node_phrase(const Fact& fact) const {
   switch (fact.kind) {
     case FactKind::slow_command_began:
       if (fact.peer)
-        return fmt::format("does nothing else until {} has answered, or for {} s", trace_.name_of(fact.peer),
+        return fmt::format("blocks until {} replies, for at most {} s", trace_.name_of(fact.peer),
                            seconds(fact.value, 6));
-      return fmt::format("is occupied by one command for {} s", seconds(fact.value, 6));
+      return fmt::format("is blocked by a slow command for {} s", seconds(fact.value, 6));
     case FactKind::slow_command_ended:
-      return "can turn to other commands again";
+      return "is no longer blocked";
     case FactKind::key_evicted:
-      return fmt::format("evicts {} to make room ({} of {} bytes)", resource(), fact.value, fact.extra);
+      return fmt::format("evicts {} to free memory ({} of {} bytes)", resource(), fact.value, fact.extra);
     case FactKind::fsynced:
       return fmt::format("has flushed {} to disk", counted(fact.value, "write"));
     case FactKind::snapshot_saved:
-      return fmt::format("has saved a snapshot of {} s with {}", seconds(fact.extra, 6),
+      return fmt::format("has saved a snapshot taken at {} s with {}", seconds(fact.extra, 6),
                          counted(fact.value, "key"));
     case FactKind::key_lost:
-      return fmt::format("comes back without {}: it was not on disk", resource());
+      return fmt::format("restarts without {}, which was not persisted", resource());
     default: {
       const std::string lost = fact.extra == 0 ? "nothing" : counted(fact.extra, "write");
-      return fmt::format("has read {} back from disk; {} {} lost", counted(fact.value, "key"), lost,
+      return fmt::format("has loaded {} from disk; {} {} lost", counted(fact.value, "key"), lost,
                          fact.extra > 1 ? "are" : "is");
     }
   }
@@ -246,32 +245,32 @@ std::string Narrator::phrase(std::size_t index) const {
     case FactKind::wall_clock_set:
       return clock_phrase(index);
     case FactKind::stopped:
-      return "stops (no code runs, its clocks do)";
+      return "pauses (its clocks keep running)";
     case FactKind::suspended:
-      return "is frozen, and its monotonic clock with it";
+      return "is suspended (its monotonic clock stops too)";
     case FactKind::resumed:
       if (const auto waited = waiting_.find(index); waited != waiting_.end())
-        return fmt::format("runs again and finds {}",
+        return fmt::format("resumes with {} queued",
                            waited->second == 1 ? "a message" : fmt::format("{} messages", waited->second));
-      return "runs again";
+      return "resumes";
     case FactKind::slowed:
       if (fact.value == 1000) return "runs at its normal speed again";
-      return fmt::format("takes {} times as long for every step", times_words(fact.value));
+      return fmt::format("slows down by a factor of {}", times_words(fact.value));
     case FactKind::crashed:
-      return fact.value == 1 ? "loses power" : fact.value == 2 ? "is shut down in order" : "crashes";
+      return fact.value == 1 ? "loses power" : fact.value == 2 ? "shuts down gracefully" : "crashes";
     case FactKind::restarted:
-      if (fact.value == 1) return "restarts and reads its disk";
+      if (fact.value == 1) return "restarts and loads its data from disk";
       return fact.outcome == Outcome::yes ? "restarts with its data" : "restarts empty";
     case FactKind::message_sent: {
       if (is_message(fact.operation)) return fmt::format("sends {} {}", peer, message(fact));
       // Of a request, `extra` is the number of its round.
       if (fact.outcome != Outcome::none && fact.extra == static_cast<std::int64_t>(ReplyError::closed))
-        return fmt::format("closes {}'s connection, its {} unanswered", peer, name_of(fact.operation));
+        return fmt::format("closes {}'s connection without replying to its {}", peer, name_of(fact.operation));
       if (fact.outcome != Outcome::none && fact.extra != 0)
-        return fmt::format("answers {}'s {}: {}", peer, name_of(fact.operation),
+        return fmt::format("replies to {}'s {}: {}", peer, name_of(fact.operation),
                            name_of(static_cast<ReplyError>(fact.extra)));
       if (fact.outcome != Outcome::none)
-        return fmt::format("answers {}'s {}: {}", peer, name_of(fact.operation), name_of(fact.outcome));
+        return fmt::format("replies to {}'s {}: {}", peer, name_of(fact.operation), name_of(fact.outcome));
       const std::string round = fact.extra != 0 ? fmt::format(" (round {})", fact.extra) : std::string();
       return fmt::format("asks {}: {}{}", peer, request(fact), round);
     }
@@ -283,27 +282,27 @@ std::string Narrator::phrase(std::size_t index) const {
       const Operation operation = sent == sent_.end() ? no_operation : trace_.facts()[sent->second].operation;
       if (is_message(operation))
         return fact.value == 0 ? fmt::format("loses its {} to {} in the network", name_of(operation), peer)
-                               : fmt::format("loses its {} to {} for the {} time; sent again at {} s",
+                               : fmt::format("loses its {} to {} for the {} time; retransmitted at {} s",
                                              name_of(operation), peer, ordinal(fact.value), seconds(fact.extra, 6));
-      const std::string what = fmt::format("its {} {} {}", is_reply ? "answer to" : "request to", peer,
+      const std::string what = fmt::format("its {} {} {}", is_reply ? "reply to" : "request to", peer,
                                            fmt::format("({})", name_of(operation)));
       if (fact.value == 0) return fmt::format("loses {} in the network", what);
-      return fmt::format("loses {} for the {} time; sent again at {} s", what, ordinal(fact.value),
+      return fmt::format("loses {} for the {} time; retransmitted at {} s", what, ordinal(fact.value),
                          seconds(fact.extra, 6));
     }
     case FactKind::message_duplicated:
-      return fmt::format("has a message to {} doubled by the network", peer);
+      return fmt::format("has a message to {} duplicated by the network", peer);
     case FactKind::message_ignored:
       return fmt::format("ignores a late message from {}", peer);
     case FactKind::request_timed_out:
-      return fmt::format("gives up waiting for {}", peer);
+      return fmt::format("times out waiting for {}", peer);
     case FactKind::connection_failed:
-      return fmt::format("gets no connection to {}", peer);
+      return fmt::format("cannot connect to {}", peer);
     case FactKind::link_cut:
-      if (fact.value == 1) return fmt::format("has its messages to {} held back", peer);
-      return fmt::format("is cut off from sending to {}", peer);
+      if (fact.value == 1) return fmt::format("has its link to {} stalled", peer);
+      return fmt::format("can no longer send to {} (partition)", peer);
     case FactKind::link_healed:
-      if (fact.value == 1) return fmt::format("has its messages to {} go on", peer);
+      if (fact.value == 1) return fmt::format("has its stalled link to {} restored", peer);
       return fmt::format("can send to {} again", peer);
     case FactKind::link_changed:
       if (fact.value == 1000 && fact.extra == 0) return fmt::format("has a normal link to {} again", peer);
@@ -312,7 +311,7 @@ std::string Narrator::phrase(std::size_t index) const {
     case FactKind::command_executed: {
       const std::string of = fact.resource ? fmt::format(" {}", trace_.name_of(fact.resource)) : std::string();
       if (fact.extra != 0)
-        return fmt::format("{} {}'s {}{}", fact.outcome == Outcome::none ? "keeps for later" : "refuses", peer,
+        return fmt::format("{} {}'s {}{}", fact.outcome == Outcome::none ? "defers" : "rejects", peer,
                            name_of(fact.operation), of);
       const std::string result = fact.value != 0 ? fmt::format(" ({})", fact.value) : std::string();
       return fmt::format("executes {}'s {}{}: {}{}", peer, name_of(fact.operation), of, name_of(fact.outcome),
@@ -351,23 +350,23 @@ std::string Narrator::phrase(std::size_t index) const {
     case FactKind::job_due:
       return fmt::format("job {} is due", fact.value);
     case FactKind::job_begun:
-      return fmt::format("begins job {}", fact.value);
+      return fmt::format("starts job {}", fact.value);
     case FactKind::job_ended:
-      return fmt::format("{} job {}", fact.outcome == Outcome::yes ? "has done" : "leaves", fact.value);
+      return fmt::format("{} job {}", fact.outcome == Outcome::yes ? "finishes" : "abandons", fact.value);
     case FactKind::ended:
       return "the run ends";
     case FactKind::role_changed:
-      return fact.value == 1 ? std::string("is a master from here on") : fmt::format("becomes a replica of {}", peer);
+      return fact.value == 1 ? std::string("becomes master") : fmt::format("becomes a replica of {}", peer);
     case FactKind::suspected:
       return fmt::format("suspects that {} is down", peer);
     case FactKind::declared_down:
-      return fmt::format("knows from enough others that {} is down", peer);
+      return fmt::format("declares {} down: a quorum agrees", peer);
     case FactKind::found_well:
       return fmt::format("finds {} up again", peer);
     case FactKind::vote_granted:
       return fmt::format("votes for {} in epoch {}", peer, fact.value);
     case FactKind::elected:
-      return fmt::format("is elected in epoch {} with {} votes", fact.value, fact.extra);
+      return fmt::format("is elected in epoch {} with {} vote{}", fact.value, fact.extra, fact.extra == 1 ? "" : "s");
     case FactKind::clients_closed:
       return "closes its clients' connections";
   }

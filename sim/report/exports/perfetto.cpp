@@ -245,8 +245,8 @@ class Writer {
       if (hold.valid_until != TrueTime::max())
         args += "," + arg("valid until (true time)", seconds(hold.valid_until.ns(), 9) + " s");
       const Spot where = place(hold.client.value, Row::believes, hold.belief());
-      slice(where, hold.belief(), fmt::format("inside {}", lock), "belief", args);
-      for (const TimeSpan& lapse : hold.lapses) slice(where, lapse, "validity over", "overrun", "");
+      slice(where, hold.belief(), fmt::format("holds {}", lock), "belief", args);
+      for (const TimeSpan& lapse : hold.lapses) slice(where, lapse, "lease expired", "overrun", "");
     }
   }
 

@@ -336,12 +336,12 @@ Excerpt::Excerpt(const Recording& recording, Occasion occasion) {
   const bool is_part = (stretch.end - stretch.begin) < scene.end / 10 * 8;
   if ((scene.beats.size() > beats_max || short_one) && is_part)
     left_out.push_back(fmt::format("{} of {}, {}", length(stretch.end - stretch.begin), length(scene.end),
-                                   recording.headline                ? "around what broke"
+                                   recording.headline                ? "around the violation"
                                    : first_fault(recording.story) ? "around the first fault"
-                                                                  : "from the beginning"));
+                                                                  : "from the start"));
   else if (scene.folded > 0 && !is_slide)
-    left_out.push_back(scene.folded == 1 ? std::string("one request in between is not drawn")
-                                         : fmt::format("{} requests in between are not drawn", scene.folded));
+    left_out.push_back(scene.folded == 1 ? std::string("1 repeated request omitted")
+                                         : fmt::format("{} repeated requests omitted", scene.folded));
   std::size_t clients = 0, hidden = 0;
   for (std::size_t i = 0; i < scene.lanes.size(); ++i) {
     if (scene.lanes[i].role != Role::client) continue;

@@ -7,119 +7,119 @@ namespace lockstep::picture {
 std::string_view explain(Sign sign) {
   switch (sign) {
     case Sign::holder:
-      return "inside the lock";
+      return "lock holder";
     case Sign::overlap:
-      return "more than one inside";
+      return "too many holders";
     case Sign::violation:
-      return "something broke";
+      return "violation begins";
     case Sign::write:
       return "write accepted";
     case Sign::refused_write:
-      return "write refused";
+      return "write rejected";
     case Sign::late_write:
-      return "accepted write that did harm";
+      return "write that corrupted data";
     case Sign::fence_raised:
-      return "fence raised: from here on older tokens are refused";
+      return "fence raised: lower tokens are rejected";
     case Sign::wants:
-      return "wants the lock";
+      return "acquiring";
     case Sign::believes:
       return "believes it holds the lock";
     case Sign::valid_until:
-      return "its lease ends, by its own clock";
+      return "lease expiry, on its own clock";
     case Sign::drift_allowance:
-      return "time kept back in case clocks run unevenly";
+      return "clock drift allowance";
     case Sign::wrong:
-      return "still inside, though the lock is not its own any more";
+      return "stale holder: has lost the lock";
     case Sign::waits_for_answer:
-      return "waits for an answer";
+      return "awaiting a reply";
     case Sign::stopped:
-      return "stopped: none of its code runs";
+      return "paused: no code runs";
     case Sign::slowed:
-      return "runs slowly";
+      return "slowed down";
     case Sign::crashed:
       return "down";
     case Sign::granted:
-      return "is granted the lock";
+      return "lock acquired";
     case Sign::refused:
-      return "does not get it";
+      return "acquire failed";
     case Sign::extended:
-      return "extends its lease";
+      return "renews its lease";
     case Sign::longer:
-      return "its lease is extended here";
+      return "lease renewed";
     case Sign::not_extended:
-      return "could not extend its lease";
+      return "renewal failed";
     case Sign::abandoned:
-      return "sees that its lease is over, and leaves";
+      return "abandons the critical section";
     case Sign::released:
-      return "has released the lock";
+      return "lock released";
     case Sign::timed_out:
-      return "gets no answer in time";
+      return "request timed out";
     case Sign::key:
-      return "key: a server's record of who has the lock";
+      return "key: the server's record of the lock";
     case Sign::time_to_live:
-      return "time that the key has left";
+      return "remaining TTL";
     case Sign::key_deleted:
       return "key deleted by a client";
     case Sign::key_expired:
-      return "key gone: its time was up";
+      return "key expired";
     case Sign::key_lost:
       return "key lost by its server";
     case Sign::occupied:
-      return "busy with one long command";
+      return "blocked by a slow command";
     case Sign::master:
-      return "master: answers the clients";
+      return "master: serves clients";
     case Sign::replica:
       return "replica: copies a master";
     case Sign::promoted:
-      return "becomes master, or is elected";
+      return "promoted or elected";
     case Sign::demoted:
-      return "copies another server from here on";
+      return "follows another server";
     case Sign::synchronized:
-      return "has all that its master has";
+      return "in sync with its master";
     case Sign::cut_off:
-      return "does not reach its master";
+      return "connection or quorum lost";
     case Sign::suspected:
-      return "thinks that another one is down";
+      return "suspects a node is down";
     case Sign::found_dead:
-      return "enough of them think so: it counts as down";
+      return "a quorum declares it down";
     case Sign::switched:
-      return "tells who is master now";
+      return "announces the new master";
     case Sign::distrustful:
-      return "does not trust its clock";
+      return "distrusts its clock (TILT)";
     case Sign::candidate:
-      return "wants to be elected";
+      return "starts an election";
     case Sign::flushed:
-      return "saved on disk";
+      return "fsync";
     case Sign::snapshot:
-      return "everything saved on disk";
+      return "snapshot saved";
     case Sign::restarted:
-      return "is back";
+      return "back up";
     case Sign::memory_lost:
-      return "has lost data";
+      return "data or session lost";
     case Sign::clock_set:
-      return "clock set to another time";
+      return "clock step";
     case Sign::own_clock:
-      return "what its own clock shows";
+      return "local clock reading";
     case Sign::message:
       return "message";
     case Sign::refusal:
-      return "answer: no";
+      return "negative reply";
     case Sign::lost_message:
       return "lost message";
     case Sign::resent_message:
-      return "lost, and sent again";
+      return "retransmitted";
     case Sign::doubled_message:
-      return "arrives twice";
+      return "duplicated";
     case Sign::round:
-      return "asks several servers at once";
+      return "request to several servers";
     case Sign::majority:
-      return "with this answer more than half said yes";
+      return "reply that completes the majority";
     case Sign::crowd:
-      return "several things close together";
+      return "several events close together";
     case Sign::squeezed:
-      return "nothing happens here: drawn shorter";
+      return "idle time, compressed";
     case Sign::ghost:
-      return "the run before";
+      return "previous run";
     case Sign::count:
       break;
   }

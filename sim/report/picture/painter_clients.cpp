@@ -80,7 +80,7 @@ void Painter::paint_hold(const Item& item, float x0, float x1, const Area& row) 
     sheet_.dashed({x0, middle}, {granted, middle}, colour, em(0.1F));
     sheet_.line({x0, middle - em(0.3F)}, {x0, middle + em(0.3F)}, colour, em(0.1F));
     const Area wait{x0, row.top, granted, middle - em(0.1F)};
-    if (row.height() > em(1.7F)) label_bar(wait, {"wants " + lock}, Face::small, look_.quiet, look_.ground.faded(0.85));
+    if (row.height() > em(1.7F)) label_bar(wait, {"awaits " + lock}, Face::small, look_.quiet, look_.ground.faded(0.85));
     hit({x0, row.top, granted, row.bottom}, Hit::Target::fact, item.fact);
   }
   if (!hold.granted) {
@@ -110,7 +110,7 @@ void Painter::paint_hold(const Item& item, float x0, float x1, const Area& row) 
   };
   for (const TimeSpan& lapse : hold.lapses)
     doubt(lapse.begin.ns(), lapse.end.ns(),
-          {fmt::format("lease over, still inside for {}", exports::short_length(lapse.length())), "lease over"});
+          {fmt::format("lease expired, overrun by {}", exports::short_length(lapse.length())), "lease expired"});
   const Track& doubts = scene_.lane(hold.client)->doubts;
   for (std::size_t d = doubts.first_after(hold.granted->ns());
        d < doubts.items().size() && doubts.items()[d].begin < hold.believed_until.ns() && hold.lapses.empty(); ++d) {
@@ -118,10 +118,10 @@ void Painter::paint_hold(const Item& item, float x0, float x1, const Area& row) 
     if (part.ref != item.ref) continue;
     const std::string length = exports::short_length(Duration(part.end - part.begin));
     if (part.end < hold.believed_until.ns())
-      doubt(part.begin, part.end, {fmt::format("for {} no server could tell", length)});
+      doubt(part.begin, part.end, {fmt::format("key unavailable for {}", length)});
     else
       doubt(part.begin, part.end,
-            {fmt::format("its key is gone from the servers, still inside for {}", length), "its key is gone"});
+            {fmt::format("key lost, stale holder for {}", length), "key lost"});
   }
   const bool is_chosen = is_selected(item.fact) || is_selected(hold.grant_fact);
   sheet_.frame(bar, is_chosen ? look_.accent : colour, is_chosen ? em(0.14F) : em(0.1F), em(0.15F));
@@ -171,12 +171,12 @@ void Painter::paint_conditions(const Lane& lane, const LaneBox& box, float top, 
           case exports::Condition::Trouble::stopped:
             use(Sign::stopped);
             sheet_.hatch(bar, colour.faded(0.7), em(0.45F));
-            words = "stopped for " + lasting;
+            words = "paused for " + lasting;
             break;
           case exports::Condition::Trouble::suspended:
             use(Sign::stopped);
             sheet_.hatch(bar, colour.faded(0.7), em(0.3F));
-            words = "frozen for " + lasting + ", its clock too";
+            words = "suspended for " + lasting + ", clock too";
             break;
           case exports::Condition::Trouble::slowed:
             use(Sign::slowed);
@@ -185,7 +185,7 @@ void Painter::paint_conditions(const Lane& lane, const LaneBox& box, float top, 
           case exports::Condition::Trouble::occupied:
             use(Sign::occupied);
             sheet_.hatch(bar, colour.faded(0.5), em(0.6F));
-            words = "busy with one command; all others wait";
+            words = "slow command; all others wait";
             break;
           case exports::Condition::Trouble::crashed: {
             use(Sign::crashed);
@@ -194,7 +194,7 @@ void Painter::paint_conditions(const Lane& lane, const LaneBox& box, float top, 
             sheet_.line({bar.left, middle}, {bar.right, middle}, look_.danger.faded(seen), em(0.12F));
             sheet_.line({bar.left - em(0.3F), top}, {bar.left + em(0.3F), bottom}, look_.danger.faded(seen), em(0.14F));
             sheet_.line({bar.left - em(0.3F), bottom}, {bar.left + em(0.3F), top}, look_.danger.faded(seen), em(0.14F));
-            words = condition.lost_memory ? "down; comes back empty" : "down";
+            words = condition.lost_memory ? "down; restarts empty" : "down";
             break;
           }
         }

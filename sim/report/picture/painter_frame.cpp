@@ -210,10 +210,10 @@ void Painter::paint_names() {
     const float y = area.top + em(0.5F);
     const std::string_view lock = name(scene_.strips[layout_.strips_shown[i]].lock);
     float left = pad;
-    if (pad + width(Face::small, "inside ") + width(Face::strong, lock) < layout_.names.right) {
+    if (pad + width(Face::small, "lock ") + width(Face::strong, lock) < layout_.names.right) {
       const float lower = (in_.metrics.height(Face::strong) - in_.metrics.height(Face::small)) * 0.64F;
-      sheet_.text({pad, y + lower}, "inside", Face::small, look_.quiet);
-      left += width(Face::small, "inside ");
+      sheet_.text({pad, y + lower}, "lock", Face::small, look_.quiet);
+      left += width(Face::small, "lock ");
     }
     sheet_.text({left, y}, lock, Face::strong, look_.ink);
     hit({0, area.top, layout_.names.right, area.bottom}, Hit::Target::strip, 0,

@@ -84,13 +84,13 @@ std::string Painter::mark_words(const Lane& lane, const Item& item) const {
       return fmt::format("{} is down", peer);
     case MarkLook::memory_lost:
       if (fact.kind == FactKind::key_evicted) return fmt::format("evicts {}", name(fact.resource));
-      return lane.role == Role::node ? "came back empty" : "";
+      return lane.role == Role::node ? "restarted empty" : "";
     case MarkLook::written:
       return fmt::format("{} writes {}{}", peer, fact.value, item.weight == Weight::danger ? harm_words(item.fact) : "");
     case MarkLook::fence_raised:
       return fmt::format("fence {}", fact.token);
     case MarkLook::rejected:
-      return fmt::format("{} refused", peer);
+      return fmt::format("{} rejected", peer);
     case MarkLook::read:
       return fmt::format("{} reads {}", peer, fact.value);
     default:

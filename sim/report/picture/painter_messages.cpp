@@ -120,7 +120,7 @@ std::string Painter::arrow_words(const Arrow& arrow) const {
   } else if (arrow.is_lost || arrow.is_in_vain) {
     return "";  // the cross tells it
   } else if (flight > slow_flights * scene_.typical_flight) {
-    words = "under way for " + exports::short_length(Duration(flight));
+    words = "in flight for " + exports::short_length(Duration(flight));
   }
   if (arrow.is_lost) words += words.empty() ? "lost" : " lost";
   if (trip.ignored) words += words.empty() ? "too late" : " (too late)";
@@ -210,7 +210,7 @@ void Painter::paint_messages() {
                 look_.quiet.faded(0.12 + 0.6 * part));
   }
   label_free({layout_.plot.left + em(0.5F), top - em(0.95F)},
-             fmt::format("{} messages on the screen: zoom in to see each", last - first), Face::small, look_.quiet);
+             fmt::format("{} messages in view: zoom in to see them", last - first), Face::small, look_.quiet);
   const auto lost_first = std::lower_bound(scene_.lost.begin(), scene_.lost.end(), static_cast<std::uint32_t>(first));
   std::size_t drawn = 0;
   for (auto lost = lost_first; lost != scene_.lost.end() && *lost < last && drawn < standouts_max; ++lost) {
@@ -271,11 +271,11 @@ void Painter::paint_rounds() {
     const std::string_view what = lockstep::name_of(at->operation);
     const Point where = in_.details ? Point{std::max(x0, layout_.plot.left) + em(0.2F), y + em(0.3F)}
                                     : Point{x1 + em(0.35F), y - em(0.2F)};
-    std::vector<std::string> wordings = {fmt::format("{} say yes", many), many};
+    std::vector<std::string> wordings = {fmt::format("{} OK", many), many};
     if (in_.details)
-      wordings = {is_majority ? fmt::format("{}: {} yes, majority after {}", what, many, after)
-                              : fmt::format("{}: {} yes, no majority", what, many),
-                  is_majority ? many + " in " + after : many + " yes", many};
+      wordings = {is_majority ? fmt::format("{}: {} OK, majority after {}", what, many, after)
+                              : fmt::format("{}: {} OK, no majority", what, many),
+                  is_majority ? many + " in " + after : many + " OK", many};
     for (const std::string& words : wordings)
       if (width(Face::small, words) < x1 - x0 + em(7) && label_free(where, words, Face::small, look_.ink)) break;
     hit({x0, y - em(0.2F), x1, y + em(0.3F)}, Hit::Target::fact, at->fact);

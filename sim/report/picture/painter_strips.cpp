@@ -106,9 +106,9 @@ void Painter::paint_overlaps(const Strip& strip, float top, float bottom) {
         std::vector<std::string> wordings;
         if (overlap.clients.size() == 2)
           wordings.push_back(
-              fmt::format("{} and {} both inside, {}", name(overlap.clients[0]), name(overlap.clients[1]), length));
-        wordings.push_back(fmt::format("{} inside at once, {}", overlap.most, length));
-        wordings.push_back(fmt::format("{} inside", overlap.most));
+              fmt::format("{} and {} both hold it, {}", name(overlap.clients[0]), name(overlap.clients[1]), length));
+        wordings.push_back(fmt::format("{} holders, {}", overlap.most, length));
+        wordings.push_back(fmt::format("{} holders", overlap.most));
         tell(x0, wordings);
         hit({x0, top, std::max(x1, x0 + em(0.2F)), bottom + em(1)}, Hit::Target::fact, item.fact);
       },
@@ -125,7 +125,7 @@ void Painter::paint_overlaps(const Strip& strip, float top, float bottom) {
           share(x0, x1, {fmt::format("up to {} share it", most)});
         } else {
           mark(x0, x1);
-          tell(x0, {fmt::format("{} inside at once, {} times", too_many, times), fmt::format("{} inside", too_many)});
+          tell(x0, {fmt::format("{} holders, {} times", too_many, times), fmt::format("{} holders", too_many)});
         }
         hit({x0, top, x1, bottom + em(1)}, Hit::Target::fact, strip.overlaps.items()[group.item].fact);
       });

@@ -36,7 +36,7 @@ class Reason : ReasonWords {
     for (const exports::Trip& trip : story_.trips)
       if (trip.message == written.message && trip.from == written.peer && !trip.is_reply && !trip.arrivals.empty() &&
           trip.arrivals.front() - trip.sent > 1s)
-        return fmt::format("{} sent that write at {}, and it was under way for {}", name(trip.from),
+        return fmt::format("{} sent that write at {}, and it was in flight for {}", name(trip.from),
                            words_of(trip.sent), exports::short_length(trip.arrivals.front() - trip.sent));
     return "";
   }
@@ -65,37 +65,37 @@ class Reason : ReasonWords {
       if (condition.process == first.client && condition.kind != Condition::Trouble::crashed &&
           *first.granted >= first.valid_until && condition.span.begin < *first.granted &&
           condition.span.end > first.asked)
-        return fmt::format("{} was stopped from {} to {}, before it read the answers; the lease was over when it did",
+        return fmt::format("{} was paused from {} to {}, and its lease expired before it read the replies",
                            who, words_of(condition.span.begin), words_of(condition.span.end));
     if (*first.granted >= first.valid_until)
-      return fmt::format("the lease of {} was over by the time that it got it", who);
+      return fmt::format("{}'s lease had already expired when its acquire returned", who);
     for (const Condition& condition : story_.conditions) {
       if (!covers(condition.span, ended)) continue;
       const std::string span =
           fmt::format("from {} to {}", words_of(condition.span.begin), words_of(std::min(condition.span.end, story_.end)));
       if (condition.process == first.client &&
           (condition.kind == Condition::Trouble::stopped || condition.kind == Condition::Trouble::suspended))
-        return fmt::format("{} was stopped {}; its lease ended meanwhile, at {}, and {} did not look again", who, span,
+        return fmt::format("{} was paused {}; its lease expired at {}, and {} did not recheck it", who, span,
                            words_of(ended), who);
       if (condition.kind == Condition::Trouble::occupied)
-        return fmt::format("{} was busy with one command {}, so {} could not extend its lease", name(condition.process),
+        return fmt::format("{} was blocked by a slow command {}, so {} could not renew its lease", name(condition.process),
                            span, who);
     }
     const std::string longer = exports::short_length(std::min(first.believed_until, story_.end) - ended);
     if (first.extended.empty())
-      return fmt::format("{} stays inside {} longer than its lease of {} and does not look at its clock", who, longer,
+      return fmt::format("{} kept working {} past its {} lease without checking for expiry", who, longer,
                          exports::short_length(ended - *first.granted));
     const std::string late =
-        fmt::format("its lease ended at {}, and {} stays inside for another {}", words_of(ended), who, longer);
+        fmt::format("it expired at {}, and {} kept working for another {}", words_of(ended), who, longer);
     for (const exports::Cut& cut : story_.cuts)
       if (covers(cut.span, ended) &&
           std::any_of(cut.links.begin(), cut.links.end(), [&](const exports::Cut::Link& link) {
             return link.from == first.client || link.to == first.client;
           }))
-        return fmt::format("{} could not extend its lease, for {} from {} to {}; {}", who,
-                           cut.is_held ? "its messages were held back" : "it was cut off", words_of(cut.span.begin),
+        return fmt::format("{} could not renew its lease because {} from {} to {}; {}", who,
+                           cut.is_held ? "its messages were stalled" : "it was partitioned", words_of(cut.span.begin),
                            words_of(std::min(cut.span.end, story_.end)), late);
-    return fmt::format("{} did not extend its lease again; {}", who, late);
+    return fmt::format("{} did not renew its lease in time; {}", who, late);
   }
 
   /// What became of the keys of one whose lease is good.
@@ -123,7 +123,7 @@ class Reason : ReasonWords {
                                       words_of(expired_at));
       for (const exports::ClockStep& step : story_.clock_steps)
         if (step.process == first.client && step.at <= violation_.at && step.by < Duration(0))
-          words = fmt::format("{}'s clock was set back by {}, so its lease seemed longer; {}", who,
+          words = fmt::format("{}'s clock jumped back by {}, so it overestimated its lease; {}", who,
                               exports::short_length(-step.by), words);
       said.push_back(std::move(words));
     }
@@ -135,7 +135,7 @@ class Reason : ReasonWords {
       std::string words = prolonged_by(second, first);
       if (words.empty()) words = other_nodes(first, second);
       if (words.empty() && is_alive)
-        words = fmt::format("{}'s key was still there, and {} went in all the same", who, name(second.client));
+        words = fmt::format("{}'s key still existed, but {} entered the critical section anyway", who, name(second.client));
       return words;
     }
     std::string words = said.front();
@@ -152,7 +152,7 @@ class Reason : ReasonWords {
       if (fact.kind != FactKind::key_retimed || fact.peer != one.client || fact.resource != one.resource) continue;
       for (const KeyLease& key : story_.keys)
         if (key.node == fact.process && key.token == other.token && covers(key.life, fact.at) && fact.at <= violation_.at)
-          return fmt::format("{}'s keys had ended; {} prolonged {}'s at {}, and took them for its own", name(one.client),
+          return fmt::format("{}'s keys were gone; {} renewed {}'s keys at {}, mistaking them for its own", name(one.client),
                              name(one.client), name(other.client), words_of(fact.at));
     }
     return "";
@@ -172,7 +172,7 @@ class Reason : ReasonWords {
   std::string other_nodes(const Hold& first, const Hold& second) const {
     const std::size_t one = asked_for(first), other = asked_for(second);
     if (one == other || one < 2 || other < 2) return "";
-    return fmt::format("{} asked {} nodes and {} asked {}, so their majorities need not share one", name(first.client), one,
+    return fmt::format("{} used {} nodes and {} used {}, so their majorities need not intersect", name(first.client), one,
                        name(second.client), other);
   }
 
@@ -183,21 +183,21 @@ class Reason : ReasonWords {
         return fmt::format("jumped {} ahead", exports::short_length(step.by));
     for (const exports::ClockRate& rate : story_.clock_rates)
       if (rate.process == key.node && rate.clock == ClockKind::wall && rate.ppb > 0 && rate.at <= key.life.end)
-        return fmt::format("runs {} fast", exports::rate_words(rate.ppb).substr(1));
+        return fmt::format("ran {} fast", exports::rate_words(rate.ppb).substr(1));
     for (const exports::ClockOffset& offset : story_.clock_offsets)
       if (offset.process == key.node && offset.by > Duration(0))
-        return fmt::format("is {} ahead", exports::short_length(offset.by));
+        return fmt::format("was {} ahead", exports::short_length(offset.by));
     return "";
   }
 
   /// "bob, whose clock is 12 s ahead,": what made a client take another one's key.
   std::string with_excuse(ProcessId client, TrueTime at) const {
     if (const std::string clock = offset_words(client, at); !clock.empty())
-      return fmt::format("{}, whose clock is {},", name(client), clock);
+      return fmt::format("{}, whose clock was {},", name(client), clock);
     for (const Condition& condition : story_.conditions)
       if (condition.process == client && condition.kind == Condition::Trouble::stopped && condition.span.end <= at &&
           condition.span.end + 1s > at && condition.span.length() > 100ms)
-        return fmt::format("{}, which had been stopped for {},", name(client),
+        return fmt::format("{}, after a pause of {},", name(client),
                            exports::short_length(condition.span.length()));
     const Hold* own = nullptr;
     for (const Hold& hold : story_.holds) {
@@ -205,8 +205,8 @@ class Reason : ReasonWords {
       if (*hold.granted <= at) own = &hold;
       else if (hold.asked <= at) return name(client);  // this is how it got the lock
     }
-    if (own == nullptr) return name(client) + ", which had not got the lock,";
-    return own->valid_until <= at ? name(client) + ", whose own lease was over," : name(client);
+    if (own == nullptr) return name(client) + ", which had not acquired the lock,";
+    return own->valid_until <= at ? name(client) + ", whose own lease had expired," : name(client);
   }
 
   /// "alice was left with 2 of 5 nodes"; empty where there is no counting of votes.
@@ -229,7 +229,7 @@ class Reason : ReasonWords {
       if (condition.process == key.node && condition.kind == Condition::Trouble::crashed &&
           condition.span.begin <= std::min(violation_.at, key.life.end) && condition.span.end >= key.life.end)
         return fmt::format("{} crashed at {} {} {}'s key", name(key.node), words_of(condition.span.begin),
-                           condition.span.end <= violation_.at ? "and came back without" : "with", who);
+                           condition.span.end <= violation_.at ? "and restarted without" : "and lost", who);
     return "";
   }
 
@@ -239,21 +239,21 @@ class Reason : ReasonWords {
       case KeyLease::End::deleted:
         if (!key.ended_by) {
           const std::string crash = crash_with(key, who);
-          return crash.empty() ? fmt::format("{} took {}'s lock away at {}", node, who, at) : crash;
+          return crash.empty() ? fmt::format("{} revoked {}'s lock at {}", node, who, at) : crash;
         }
         if (trace_.role_of(key.ended_by) != Role::client) return "";
         if (key.ended_by == owner_of(key)) return late_release(key, who);
         return fmt::format("{} deleted {}'s key on {} at {}", with_excuse(key.ended_by, key.life.end), who, node, at);
       case KeyLease::End::overwritten:
         if (!key.ended_by || trace_.role_of(key.ended_by) != Role::client) return "";
-        return fmt::format("{} wrote its own value over {}'s key on {} at {}", with_excuse(key.ended_by, key.life.end),
+        return fmt::format("{} overwrote {}'s key on {} at {}", with_excuse(key.ended_by, key.life.end),
                            who, node, at);
       case KeyLease::End::expired:
         return fmt::format("{}'s clock {}, so {}'s key expired there at {}", node, clock_of(key), who, at);
       case KeyLease::End::lost: {
         for (const Fact& fact : trace_.facts())
           if (fact.kind == FactKind::key_evicted && fact.process == key.node && fact.token == key.token)
-            return fmt::format("{} was full and evicted {}'s key at {}", node, who, at);
+            return fmt::format("{} reached its memory limit and evicted {}'s key at {}", node, who, at);
         const std::string crash = crash_with(key, who);
         return crash.empty() ? fmt::format("{} lost {}'s key at {}", node, who, at) : crash;
       }
@@ -272,7 +272,7 @@ class Reason : ReasonWords {
           fact.at <= key.life.end)
         release = &fact;
     if (release == nullptr || key.life.end - release->at <= 1s) return "";
-    return fmt::format("{} had given the lock back at {}, and {} deleted its key only at {}", who, words_of(release->at),
+    return fmt::format("{} sent a release at {}, but {} did not delete its key until {}", who, words_of(release->at),
                        name(key.node), words_of(key.life.end));
   }
 
@@ -293,7 +293,7 @@ class Reason : ReasonWords {
       if (const Fact* promotion = promotion_of(key.node, key.life.begin)) {
         for (const KeyLease& copy : story_.keys)
           if (copy.resource == first.resource && copy.token == first.token && copy.end == KeyLease::End::moved)
-            return fmt::format("{}'s key had moved to {} at {}; {}, master since {}, did not know that", who,
+            return fmt::format("{}'s key had migrated to {} at {}; {}, master since {}, missed the migration", who,
                                name(copy.ended_by), words_of(copy.life.end), name(key.node), words_of(promotion->at));
         std::string words =
             fmt::format("{} became master at {} without {}'s key", name(key.node), words_of(promotion->at), who);
@@ -304,18 +304,18 @@ class Reason : ReasonWords {
                                 words_of(promotion->at), who, words_of(copy.life.end));
         for (const ProcessId node : had) {
           if (node == key.node || promotion_of(node, violation_.at) != nullptr) continue;
-          std::string state = "which still takes itself for the master";
+          std::string state = "which still acted as master (split brain)";
           for (const Condition& condition : story_.conditions)
             if (condition.process == node && covers(condition.span, promotion->at))
-              state = fmt::format("{} since {}", condition.kind == Condition::Trouble::crashed ? "down" : "stopped",
+              state = fmt::format("{} since {}", condition.kind == Condition::Trouble::crashed ? "down" : "paused",
                                   words_of(condition.span.begin));
-          return words + fmt::format("; {} relies on {}, {}", who, name(node), state);
+          return words + fmt::format("; {}'s lock was on {}, {}", who, name(node), state);
         }
         return words;
       }
       for (const ProcessId node : had)
         if (const Fact* promotion = promotion_of(node, violation_.at); promotion != nullptr && node != key.node)
-          return fmt::format("{}, which granted {}, did not know that {} had become master at {}", name(key.node),
+          return fmt::format("split brain: {} granted the lock to {}, unaware that {} had become master at {}", name(key.node),
                              name(second.client), name(node), words_of(promotion->at));
     }
     return "";

@@ -81,9 +81,9 @@ class Stuck : ReasonWords {
     if (who.empty()) return "";
     const bool never = next == TrueTime::max();
     if (stopped.empty())
-      return fmt::format("{} did not ask again {} {}", names_of(trace_, who), never ? "after" : "until",
+      return fmt::format("{} did not retry {} {}", names_of(trace_, who), never ? "after" : "until",
                          words_of(never ? last : next));
-    return fmt::format("{} did not answer, and {} waited for that", names_of(trace_, stopped), names_of(trace_, who));
+    return fmt::format("{} did not reply, and {} kept waiting", names_of(trace_, stopped), names_of(trace_, who));
   }
 
   /// It was there from the beginning, or nearly, and nobody was inside by it.
@@ -134,11 +134,11 @@ class Stuck : ReasonWords {
         nodes.push_back(copy.node);
     std::string words = "on " + names_of(trace_, nodes);
     if (const std::string clock = offset_words(key.node, key.life.end); nodes.size() == 1 && !clock.empty())
-      words += ", whose clock is " + clock + ",";
-    if (key.end == KeyLease::End::alive || key.life.end >= story_.end) return words + " to the end";
+      words += ", whose clock was " + clock + ",";
+    if (key.end == KeyLease::End::alive || key.life.end >= story_.end) return words + " until the end of the run";
     if (key.end == KeyLease::End::overwritten && key.ended_by)
-      return fmt::format("{} until {} writes its own over it at {}", words, name(key.ended_by), words_of(key.life.end));
-    return words + (key.end == KeyLease::End::expired ? " until it expires at " : " until ") + words_of(key.life.end);
+      return fmt::format("{} until {} overwrote it at {}", words, name(key.ended_by), words_of(key.life.end));
+    return words + (key.end == KeyLease::End::expired ? " until it expired at " : " until ") + words_of(key.life.end);
   }
 
   /// The last of those that gave the key new time to live without being its owner, and were not its owner's master.
@@ -162,13 +162,13 @@ class Stuck : ReasonWords {
   /// A record whose owner is not inside.
   std::string forgotten(const KeyLease& key) const {
     const ProcessId owner = owner_of(key);
-    if (!owner) return "a forgotten key stays " + place_of(key);
+    if (!owner) return "an orphaned key remained " + place_of(key);
     const std::string who = name(owner);
-    std::string stays = "its key stays " + place_of(key);
+    std::string stays = "its key remained " + place_of(key);
     if (const ProcessId other = prolonged_by(key, owner))
-      stays = fmt::format("each of {}'s tries gives its key new time to live", name(other));
+      stays = fmt::format("every attempt by {} reset the key's TTL", name(other));
     else if (!has_deadline(key))
-      stays = "its key, which has no time to live, stays " + place_of(key);
+      stays = "its key, which had no TTL, remained " + place_of(key);
     for (const Condition& condition : story_.conditions)
       if (condition.process == owner && condition.kind == Condition::Trouble::crashed &&
           covers(condition.span, violation_.at))
@@ -179,21 +179,21 @@ class Stuck : ReasonWords {
     const auto hold = std::find_if(story_.holds.begin(), story_.holds.end(), is_its);
     const auto wants = [&](const Hold& one) { return one.client == owner && one.resource == key.resource; };
     if (std::none_of(story_.holds.begin(), story_.holds.end(), wants))
-      return fmt::format("what {} wrote last stays {}", who, place_of(key));
-    if (hold == story_.holds.end()) return fmt::format("{} has never heard that it got the lock, and {}", who, stays);
-    if (hold->believed_until > violation_.at) return fmt::format("{}'s key stays {}", who, place_of(key));
+      return fmt::format("the value that {} last wrote remained {}", who, place_of(key));
+    if (hold == story_.holds.end()) return fmt::format("{} never learned that it had acquired the lock, and {}", who, stays);
+    if (hold->believed_until > violation_.at) return fmt::format("{}'s key remained {}", who, place_of(key));
     const std::string left = words_of(hold->believed_until);
     for (const Fact& fact : trace_.facts())
       if (fact.kind == FactKind::data_loaded && fact.process == key.node && fact.at >= hold->believed_until &&
           fact.at <= key.life.begin)
-        return fmt::format("{} came back at {} with {}'s key, which {} had released at {}; it stays {}", name(key.node),
+        return fmt::format("{} restarted at {} and restored {}'s key, which {} had released at {}; it remained {}", name(key.node),
                            words_of(fact.at), who, who, left, place_of(key));
     if (key.life.begin > hold->believed_until)
-      return fmt::format("{}'s request reached {} only at {}, after {} had left; {}", who, name(key.node),
+      return fmt::format("{}'s request did not reach {} until {}, after {} had finished; {}", who, name(key.node),
                          words_of(key.life.begin), who, stays);
     if (hold->release != Outcome::yes)
-      return fmt::format("{} left at {}, but its release did not get through; {}", who, left, stays);
-    return fmt::format("{}'s key stays {}", who, place_of(key));
+      return fmt::format("{} finished at {}, but its release failed; {}", who, left, stays);
+    return fmt::format("{}'s key remained {}", who, place_of(key));
   }
 
   TrueTime until_ = violation_.at + violation_.lasted;

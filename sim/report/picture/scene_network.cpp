@@ -34,8 +34,8 @@ void SceneBuilder::add_faults() {
   };
   for (const exports::Cut& cut : story_.cuts)
     add(cut.span.begin.ns(), cut.lasts ? scene_.end : cut.span.end.ns(),
-        cut.is_held ? fmt::format("messages held back for {}: {}", lasting(cut.span, cut.lasts), links_of(cut.links, " and "))
-                    : fmt::format("cut off for {}: {}", lasting(cut.span, cut.lasts), links_of(cut.links, " from ")));
+        cut.is_held ? fmt::format("link stalled for {}: {}", lasting(cut.span, cut.lasts), links_of(cut.links, " and "))
+                    : fmt::format("partitioned for {}: {}", lasting(cut.span, cut.lasts), links_of(cut.links, " from ")));
   for (const exports::LinkChange& change : story_.link_changes)
     add(change.span.begin.ns(), change.lasts ? scene_.end : change.span.end.ns(),
         fmt::format("{} for {}: {}", exports::describe_change(change), lasting(change.span, change.lasts),

@@ -158,7 +158,7 @@ class StillPainter {
   void paint_notes() {
     const Scenario& scenario = recording_.scenario;
     if (options_.occasion == Occasion::handout && !scenario.exercise.empty()) {
-      write("To try: " + scenario.exercise, Face::text, look_.ink, margin());
+      write("Exercise: " + scenario.exercise, Face::text, look_.ink, margin());
       y_ += em(0.4F);
     }
     std::string words = options_.has_heading && !is_slide()

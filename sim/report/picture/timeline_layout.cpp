@@ -47,7 +47,7 @@ Layout lay_out(const TimelineInput& input) {
       names = std::max(names, metrics.width(Face::strong, recording.trace().name_of(scene.lanes[i].process)));
   for (const Strip& strip : scene.strips)
     names = std::max(names, metrics.width(Face::strong, recording.trace().name_of(strip.lock)) +
-                                metrics.width(Face::small, "inside "));
+                                metrics.width(Face::small, "lock "));
   names = std::min(names + 1.6F * em, std::max(width * 0.25F, 4 * em));
 
   float y = 0;

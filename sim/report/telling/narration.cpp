@@ -15,9 +15,9 @@ namespace {
 
 std::string speed_words(std::int64_t ppb) {
   const std::string rate = exports::rate_words(ppb);
-  if (ppb == 0) return "runs as it should";
-  if (rate.front() == '+') return fmt::format("runs {} too fast", rate.substr(1));
-  if (rate.front() == '-') return fmt::format("runs {} too slow", rate.substr(1));
+  if (ppb == 0) return "runs at the true rate";
+  if (rate.front() == '+') return fmt::format("runs {} fast", rate.substr(1));
+  if (rate.front() == '-') return fmt::format("runs {} slow", rate.substr(1));
   return rate;
 }
 
@@ -43,7 +43,7 @@ Narration NarrationWriter::tell(const NarrationLimits& limits) {
                     short_length(step.by < Duration(0) ? -step.by : step.by)));
   for (const exports::ClockRate& rate : told_.story.clock_rates)
     add(rate.at, rate.process, Tone::world,
-        fmt::format("The {} clock of {} {} from here on.", exports::name_of(rate.clock), told_.name(rate.process),
+        fmt::format("The {} clock of {} {} from now on.", exports::name_of(rate.clock), told_.name(rate.process),
                     speed_words(rate.ppb)));
   for (const exports::ClockOffset& offset : told_.story.clock_offsets)
     add(offset.at, offset.process, Tone::world,
@@ -130,13 +130,14 @@ std::vector<ProcessId> NarrationWriter::others_inside(const Hold& hold, TrueTime
 }
 
 void NarrationWriter::tell_hold(const Hold& hold) {
-  const std::string_view who = told_.name(hold.client), lock = told_.name(hold.resource);
+  const std::string_view who = told_.name(hold.client);
+  const std::string lock = quoted(told_.trace, hold.resource);
   const std::size_t asked = fact_of(hold.asked, hold.client, FactKind::acquire_started);
-  add(hold.asked, hold.client, Tone::plain, fmt::format("{} asks for {}.", who, lock), asked);
+  add(hold.asked, hold.client, Tone::plain, fmt::format("{} tries to acquire {}.", who, lock), asked);
   if (hold.refused) {
     const std::size_t fact = fact_of(*hold.refused, hold.client, FactKind::refused);
     add(*hold.refused, hold.client, Tone::plain,
-        fmt::format("{} does not get {}, and gives up after {}.", who, lock, short_length(*hold.refused - hold.asked)),
+        fmt::format("{} fails to acquire {} and gives up after {}.", who, lock, short_length(*hold.refused - hold.asked)),
         fact);
   }
   if (!hold.granted) return;
@@ -146,16 +147,16 @@ void NarrationWriter::tell_hold(const Hold& hold) {
     if (lapse.is_empty() || lapse.begin <= *hold.granted) continue;  // over from the beginning: the grant says so
     const bool notices = hold.end == Hold::End::abandoned && lapse.end == hold.believed_until;
     add(lapse.begin, hold.client, Tone::turn,
-        fmt::format("The validity of {}'s lease is over by its own clock, and {} is still inside{}.", who, who,
-                    is_still(hold.client, lapse.begin) ? ", unable to look at it"
+        fmt::format("{}'s lease expires on its own clock while {} is still in the critical section{}.", who, who,
+                    is_still(hold.client, lapse.begin) ? ", unable to run"
                     : notices                          ? ""
-                                                       : ", without looking"));
+                                                       : ", unaware"));
   }
   for (const TrueTime at : hold.extended)
-    add(at, hold.client, Tone::plain, fmt::format("{} has extended its lease of {}.", who, lock),
+    add(at, hold.client, Tone::plain, fmt::format("{} renews its lease on {}.", who, lock),
         fact_of(at, hold.client, FactKind::extended));
   for (const TrueTime at : hold.not_extended)
-    add(at, hold.client, Tone::turn, fmt::format("{} tries to extend its lease of {} in vain.", who, lock),
+    add(at, hold.client, Tone::turn, fmt::format("{} fails to renew its lease on {}.", who, lock),
         fact_of(at, hold.client, FactKind::extension_failed));
   tell_end(hold);
 }
@@ -169,27 +170,29 @@ void NarrationWriter::tell_strange_releases() {
   for (const std::size_t i : found) {
     const Fact& fact = told_.facts()[i];
     add(fact.at, fact.process, Tone::plain,
-        fmt::format("{} releases {} without having got it{}.", told_.name(fact.process), told_.name(fact.resource),
-                    fact.outcome == Outcome::no ? ", in vain" : ""),
+        fmt::format("{} releases {} without holding it{}.", told_.name(fact.process),
+                    quoted(told_.trace, fact.resource),
+                    fact.outcome == Outcome::no ? ", to no effect" : ""),
         i);
   }
 }
 
 void NarrationWriter::tell_grant(const Hold& hold) {
-  const std::string_view who = told_.name(hold.client), lock = told_.name(hold.resource);
+  const std::string_view who = told_.name(hold.client);
+  const std::string lock = quoted(told_.trace, hold.resource);
   const Fact& fact = told_.facts()[hold.grant_fact];
-  std::string text = fmt::format("{} is granted {}", who, lock);
+  std::string text = fmt::format("{} acquires {}", who, lock);
   if (const auto votes = votes_.find(hold.acquisition);
       votes != votes_.end() && votes->second.asked.size() > 1 && votes->second.records > 1)
-    text += fmt::format(" with {} of {} nodes", votes->second.yes, votes->second.asked.size());
+    text += fmt::format(" on {} of {} nodes", votes->second.yes, votes->second.asked.size());
   if (*hold.granted - hold.asked >= 1ms) text += fmt::format(" after {}", short_length(*hold.granted - hold.asked));
   if (fact.value == never_ends) {
-    text += ", for ever: nothing ends it but a release";
+    text += ", with no expiry";
   } else {
     const Duration left = Duration(fact.value) - told_.story.clocks.read(hold.client, fact.clock, fact.at);
-    text += left > Duration(0) ? fmt::format(", and may rely on it for {} on its {} clock", short_length(left),
+    text += left > Duration(0) ? fmt::format(", valid for {} on its {} clock", short_length(left),
                                              exports::name_of(fact.clock))
-                               : fmt::format(", although its time was over {} ago on its {} clock", short_length(-left),
+                               : fmt::format(", although the lease expired {} ago on its {} clock", short_length(-left),
                                              exports::name_of(fact.clock));
   }
   if (fact.extra != 0) text += fmt::format(", with fencing token {}", fact.extra);
@@ -203,8 +206,8 @@ void NarrationWriter::tell_grant(const Hold& hold) {
   if (may_share)
     text += fmt::format("; it shares {} with {}", lock, names_of(told_.trace, others));
   else if (!others.empty())
-    text += fmt::format("; {} still {} inside", names_of(told_.trace, others),
-                        others.size() == 1 ? "believes it is" : "believe they are");
+    text += fmt::format("; {} still {} the lock", names_of(told_.trace, others),
+                        others.size() == 1 ? "believes it holds" : "believe they hold");
   add(*hold.granted, hold.client, others.empty() || may_share ? Tone::plain : Tone::turn, text + '.', hold.grant_fact);
 }
 
@@ -217,11 +220,12 @@ bool NarrationWriter::is_still(ProcessId process, TrueTime at) const {
 }
 
 void NarrationWriter::tell_end(const Hold& hold) {
-  const std::string_view who = told_.name(hold.client), lock = told_.name(hold.resource);
+  const std::string_view who = told_.name(hold.client);
+  const std::string lock = quoted(told_.trace, hold.resource);
   switch (hold.end) {
     case Hold::End::abandoned:
       add(hold.believed_until, hold.client, Tone::good,
-          fmt::format("{} can no longer rely on {}, and abandons its work.", who, lock),
+          fmt::format("{} can no longer rely on {} and abandons its work.", who, lock),
           fact_of(hold.believed_until, hold.client, FactKind::lease_abandoned));
       break;
     case Hold::End::released: {
@@ -230,15 +234,15 @@ void NarrationWriter::tell_end(const Hold& hold) {
         const Duration stay = hold.belief().length();
         add(hold.believed_until, hold.client, Tone::plain,
             stay == Duration(0)
-                ? fmt::format("{} releases {} at once.", who, lock)
-                : fmt::format("{} leaves {} after {} inside, and releases it.", who, lock, short_length(stay)),
+                ? fmt::format("{} releases {} immediately.", who, lock)
+                : fmt::format("{} releases {} after holding it for {}.", who, lock, short_length(stay)),
             fact);
       } else {
         add(hold.believed_until, hold.client, Tone::turn,
-            fmt::format("{} leaves {} after {} inside; its release {}.", who, lock,
+            fmt::format("{} tries to release {} after {}, but {}.", who, lock,
                         short_length(hold.belief().length()),
-                        *hold.release == Outcome::no ? "finds that the lock was no longer its own"
-                                                     : "gets no answer, so it cannot know whether the lock is free"),
+                        *hold.release == Outcome::no ? "no longer owns the lock"
+                                                     : "gets no reply, so the outcome is unknown"),
             fact);
       }
       break;

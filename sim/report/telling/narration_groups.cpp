@@ -28,7 +28,7 @@ void NarrationWriter::tell_groups() {
     switch (fact.kind) {
       case FactKind::declared_down:
         if (down.insert(fact.peer).second)
-          say(Tone::world, fmt::format("{} takes {} for down: enough others say so too.", who(), peer()));
+          say(Tone::world, fmt::format("{} declares {} down: a quorum agrees.", who(), peer()));
         break;
       case FactKind::found_well:
         if (down.erase(fact.peer) > 0) say(Tone::world, fmt::format("{} hears from {} again.", who(), peer()));
@@ -39,20 +39,20 @@ void NarrationWriter::tell_groups() {
         break;
       case FactKind::role_changed:
         if (fact.at == TrueTime()) break;  // that is how it was set up
-        say(Tone::turn, fact.value == 1 ? fmt::format("{} is a master from here on.", who())
+        say(Tone::turn, fact.value == 1 ? fmt::format("{} becomes master.", who())
                                         : fmt::format("{} becomes a replica of {}.", who(), peer()));
         break;
       case FactKind::key_evicted:
         if (is_lock(fact.resource) && ++evictions <= 20)
-          say(Tone::turn, fmt::format("{} throws out {} to make room.", who(), key()));
+          say(Tone::turn, fmt::format("{} evicts {} to free memory.", who(), key()));
         break;
       case FactKind::key_set:
         if (!fact.peer && is_lock(fact.resource))
-          say(Tone::turn, fmt::format("{} is on the disk that {} comes back with.", key(), who()));
+          say(Tone::turn, fmt::format("{} is restored from disk when {} restarts.", key(), who()));
         break;
       case FactKind::key_lost:
         if (is_lock(fact.resource))
-          say(Tone::turn, fmt::format("{} is not on the disk that {} comes back with.", key(), who()));
+          say(Tone::turn, fmt::format("{} was not persisted, and is lost when {} restarts.", key(), who()));
         break;
       default: {
         const FactWords& words = words_of(fact.kind);

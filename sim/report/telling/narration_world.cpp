@@ -22,44 +22,44 @@ void NarrationWriter::tell_condition(const Condition& condition) {
   const std::string_view who = told_.name(condition.process);
   const std::string length = !condition.lasts ? " for " + short_length(condition.span.length())
                              : told_.goes_on  ? ""
-                                              : " to the end of the run";
+                                              : " until the end of the run";
   const Hold* inside = nullptr;
   for (const Hold& hold : holds_)
     if (hold.client == condition.process && hold.granted && *hold.granted <= condition.span.begin &&
         hold.believed_until >= condition.span.begin)
       inside = &hold;
   const std::string where =
-      inside != nullptr ? fmt::format(" while it is inside {}", told_.name(inside->resource)) : "";
+      inside != nullptr ? fmt::format(" while holding \"{}\"", told_.name(inside->resource)) : "";
   switch (condition.kind) {
     case Condition::Trouble::stopped:
       add(condition.span.begin, condition.process, Tone::world,
-          fmt::format("{} stops{}{}: no code runs, but its clocks do.", who, length, where),
+          fmt::format("{} pauses{}{}; its clocks keep running.", who, length, where),
           fact_of(condition.span.begin, condition.process, FactKind::stopped));
       break;
     case Condition::Trouble::suspended:
       add(condition.span.begin, condition.process, Tone::world,
-          fmt::format("{} is frozen{}{}, and its monotonic clock with it.", who, length, where),
+          fmt::format("{} is suspended{}{}; its monotonic clock stops too.", who, length, where),
           fact_of(condition.span.begin, condition.process, FactKind::suspended));
       break;
     case Condition::Trouble::slowed:
       add(condition.span.begin, condition.process, Tone::world,
-          fmt::format("{} becomes {} times as slow{}.", who, exports::times_words(condition.factor), length));
+          fmt::format("{} slows down by a factor of {}{}.", who, exports::times_words(condition.factor), length));
       return;
     case Condition::Trouble::occupied:
       add(condition.span.begin, condition.process, Tone::world,
-          fmt::format("One command occupies {}{}; all others wait.", who, length));
+          fmt::format("A slow command blocks {}{}.", who, length));
       return;
     case Condition::Trouble::crashed: {
       const std::size_t end = fact_of(condition.span.begin, condition.process, FactKind::crashed);
       const bool is_in_order = static_cast<Ending>(told_.facts()[end].value) == Ending::shutdown;
       add(condition.span.begin, condition.process, Tone::world,
-          fmt::format("{} {}{}{}.", who, is_in_order ? "is shut down in order" : "crashes", where,
-                      condition.lasts && !told_.goes_on ? ", and does not come back" : ""),
+          fmt::format("{} {}{}{}.", who, is_in_order ? "shuts down gracefully" : "crashes", where,
+                      condition.lasts && !told_.goes_on ? " and does not restart" : ""),
           end);
       if (!condition.lasts)
         add(condition.span.end, condition.process, condition.lost_memory ? Tone::turn : Tone::world,
-            condition.lost_memory ? fmt::format("{} is back, and has forgotten everything it kept.", who)
-                                  : fmt::format("{} is back, with its data.", who),
+            condition.lost_memory ? fmt::format("{} restarts with all its state lost.", who)
+                                  : fmt::format("{} restarts with its data.", who),
             fact_of(condition.span.end, condition.process, FactKind::restarted));
       return;
     }
@@ -68,9 +68,9 @@ void NarrationWriter::tell_condition(const Condition& condition) {
   const bool late = inside != nullptr && inside->believed_until >= condition.span.end &&
                     inside->valid_until != TrueTime::max() && inside->valid_until < condition.span.end;
   add(condition.span.end, condition.process, late ? Tone::turn : Tone::world,
-      late ? fmt::format("{} runs again. To {} no time has passed, but its lease ended {} ago.", who, who,
+      late ? fmt::format("{} resumes, unaware of the pause. Its lease expired {} ago.", who,
                          short_length(condition.span.end - inside->valid_until))
-           : fmt::format("{} runs again.", who),
+           : fmt::format("{} resumes.", who),
       fact_of(condition.span.end, condition.process, FactKind::resumed));
 }
 
@@ -109,7 +109,7 @@ struct Way {
     // The smaller side is the one that is cut off.
     const bool swaps = parts_of(right, ", ").size() < parts_of(left, ", ").size();
     const std::string& few = swaps ? right : left;
-    return fmt::format("{} {} cut off from {}", listed(few), few.find(", ") == std::string::npos ? "is" : "are",
+    return fmt::format("{} {} partitioned from {}", listed(few), few.find(", ") == std::string::npos ? "is" : "are",
                        listed(swaps ? left : right));
   }
 };
@@ -145,10 +145,10 @@ void NarrationWriter::tell_cut(const exports::Cut& cut) {
   const auto between = [](const Way& way) { return way.words(); };
   const std::string length = cut.lasts ? "" : " for " + short_length(cut.span.length());
   add(cut.span.begin, {}, Tone::world,
-      cut.is_held ? fmt::format("Messages {} are held back{}.", joined(ways, between), length)
+      cut.is_held ? fmt::format("Messages {} are stalled{}.", joined(ways, between), length)
                   : capital(joined(ways, [](const Way& way) { return way.is_cut(); })) + length + '.');
   if (!cut.lasts && cut.span.length() > 1us)
-    add(cut.span.end, {}, Tone::world, fmt::format("Messages pass again {}.", joined(ways, between)));
+    add(cut.span.end, {}, Tone::world, fmt::format("Messages flow again {}.", joined(ways, between)));
 }
 
 void NarrationWriter::tell_link_change(const exports::LinkChange& change) {
@@ -159,12 +159,12 @@ void NarrationWriter::tell_link_change(const exports::LinkChange& change) {
     what = fmt::format("take {} times as long", exports::times_words(change.delay_factor));
   if (change.loss_ppb != 0) {
     const double percent = static_cast<double>(change.loss_ppb) / 1e7;
-    what += fmt::format("{}are lost in {:.3g} % of all cases", what.empty() ? "" : ", and ", percent);
+    what += fmt::format("{}suffer {:.3g} % loss", what.empty() ? "" : ", and ", percent);
   }
   add(change.span.begin, {}, Tone::world,
       fmt::format("Messages {} {}{}.", where, what, change.lasts ? "" : " for " + short_length(change.span.length())));
   if (!change.lasts && change.span.length() > 1us)
-    add(change.span.end, {}, Tone::world, fmt::format("Messages {} travel as before.", where));
+    add(change.span.end, {}, Tone::world, fmt::format("Traffic {} is back to normal.", where));
 }
 
 void NarrationWriter::tell_keys() {
@@ -209,18 +209,18 @@ void NarrationWriter::tell_key_end(const std::vector<const KeyLease*>& keys) {
   const bool inside = is_inside(first.owner, first.resource, first.life.end);
   std::string text;
   if (first.end == KeyLease::End::expired) {
-    text = fmt::format("{} {} that {}'s key {} has expired{}", names_of(told_.trace, nodes),
+    text = fmt::format("{} {} that {}'s key \"{}\" has expired{}", names_of(told_.trace, nodes),
                        nodes.size() == 1 ? "finds" : "find", owner, lock,
-                       inside ? fmt::format("; {} is still inside", owner) : "");
+                       inside ? fmt::format("; {} is still in the critical section", owner) : "");
   } else {
     if (first.ended_by == first.owner) return;  // its own release is told already
-    const std::string still = inside ? fmt::format(", and {} is still inside", owner) : "";
+    const std::string still = inside ? fmt::format(" while {} is still in the critical section", owner) : "";
     if (!first.ended_by) {  // a session that ended, or a server that forgot it
-      text = fmt::format("{} {} no key {} of {} any more{}", names_of(told_.trace, nodes),
-                         nodes.size() == 1 ? "has" : "have", lock, owner, still);
+      text = fmt::format("{} {} {}'s key \"{}\"{}", names_of(told_.trace, nodes),
+                         nodes.size() == 1 ? "drops" : "drop", owner, lock, still);
     } else if (told_.trace.role_of(first.ended_by) == Role::client) {
-      text = fmt::format("{} {} the key {} of {} on {}{}", told_.name(first.ended_by),
-                         first.end == KeyLease::End::deleted ? "deletes" : "overwrites", lock, owner,
+      text = fmt::format("{} {} {}'s key \"{}\" on {}{}", told_.name(first.ended_by),
+                         first.end == KeyLease::End::deleted ? "deletes" : "overwrites", owner, lock,
                          names_of(told_.trace, nodes), still);
     } else {
       return;  // a replica follows its master
@@ -238,9 +238,9 @@ void NarrationWriter::tell_accesses() {
     const std::string token = access.fencing_token != 0 ? fmt::format(" with token {}", access.fencing_token) : "";
     if (access.operation == store::op::raise_fence) {
       add(access.at, access.store, access.accepted ? Tone::plain : Tone::good,
-          access.accepted ? fmt::format("{} shows its token {}: {} rejects smaller ones from here on.", who,
+          access.accepted ? fmt::format("{} presents fencing token {}: {} now rejects lower tokens.", who,
                                         access.fencing_token, told_.name(access.store))
-                          : fmt::format("{} rejects {}'s token {}: it has seen a larger one.", told_.name(access.store),
+                          : fmt::format("{} rejects {}'s token {}: it has seen a higher one.", told_.name(access.store),
                                         who, access.fencing_token),
           fact);
     } else if (access.accepted) {
@@ -249,7 +249,7 @@ void NarrationWriter::tell_accesses() {
           fact);
     } else {
       add(access.at, access.store, Tone::good,
-          fmt::format("{} rejects {}'s write of {}{}.", told_.name(access.store), who, what, token), fact);
+          fmt::format("{} rejects {}'s write to \"{}\"{}.", told_.name(access.store), who, what, token), fact);
     }
   }
 }
@@ -267,7 +267,7 @@ void NarrationWriter::tell_losses() {
     if (++told > 40) return;
     const exports::Trip& trip = *row.first;
     std::string text = fmt::format("{}'s {} to {} ({}) is lost", told_.name(trip.from),
-                                   trip.is_reply ? "answer" : "request", told_.name(trip.to), name_of(trip.operation));
+                                   trip.is_reply ? "reply" : "request", told_.name(trip.to), name_of(trip.operation));
     if (row.more == 1) text += fmt::format(", and so is another one {} later", short_length(row.last - *trip.lost));
     if (row.more > 1)
       text += fmt::format(", and so are {} more in the next {}", row.more, short_length(row.last - *trip.lost));

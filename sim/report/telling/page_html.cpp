@@ -77,7 +77,7 @@ std::string page_html(const Recording& recording, Occasion occasion) {
   if (!recording.reason.empty()) out += fmt::format("<p class=\"how\">How: {}.</p>\n", xml_text(recording.reason));
 
   out += "<h2>Verdicts</h2>\n";
-  if (story.violations.empty()) out += "<p class=\"verdict\">\u2713 Nothing was broken: all checks held.</p>\n";
+  if (story.violations.empty()) out += "<p class=\"verdict\">\u2713 No violation: all checks passed.</p>\n";
   constexpr std::size_t verdicts_max = 50;
   for (std::size_t i = 0; i < story.violations.size() && i < verdicts_max; ++i) {
     std::string check(name_of(story.violations[i].check));
@@ -95,11 +95,11 @@ std::string page_html(const Recording& recording, Occasion occasion) {
                        words_of(sentence.at), sign_of(sentence.tone), xml_text(sentence.text));
   out += "</ol>\n";
   if (narration.left_out > 0)
-    out += fmt::format("<p class=\"source\">{} more events are not told.</p>\n", narration.left_out);
+    out += fmt::format("<p class=\"source\">Events omitted: {}.</p>\n", narration.left_out);
 
-  if (!scenario.lesson.empty()) out += fmt::format("<h2>What one learns</h2>\n<p>{}</p>\n", xml_text(scenario.lesson));
-  if (!scenario.exercise.empty()) out += fmt::format("<h2>To try</h2>\n<p>{}</p>\n", xml_text(scenario.exercise));
-  if (!scenario.source.empty()) out += fmt::format("<p class=\"source\">After: {}</p>\n", xml_text(scenario.source));
+  if (!scenario.lesson.empty()) out += fmt::format("<h2>Lesson</h2>\n<p>{}</p>\n", xml_text(scenario.lesson));
+  if (!scenario.exercise.empty()) out += fmt::format("<h2>Exercise</h2>\n<p>{}</p>\n", xml_text(scenario.exercise));
+  if (!scenario.source.empty()) out += fmt::format("<p class=\"source\">Source: {}</p>\n", xml_text(scenario.source));
   out += "<details><summary>Settings of this run</summary>\n<table>\n";
   for (const SettingLine& setting : settings_of(scenario))
     out += fmt::format("<tr><td>{}</td><td>{}</td></tr>\n", xml_text(setting.name), xml_text(setting.text));

@@ -16,9 +16,9 @@ constexpr OperationWords store_operations[] = {
     {store::op::read,         "read",             Use::request, "read {resource}"},
     {store::op::write,        "write",            Use::request, "write {resource} = {value}"},
     {store::op::write_fenced, "fenced write",     Use::request, "write {resource} = {value} with token {token:number}"},
-    {store::op::write_if,     "write if version", Use::request, "write {resource} = {value} if nobody did since"},
+    {store::op::write_if,     "write if version", Use::request, "write {resource} = {value} if the version is unchanged"},
     {store::op::add,          "add",              Use::request, "add {value} to {resource}"},
-    {store::op::decrement,    "decrement",        Use::request, "take one of {resource} if there is one"},
+    {store::op::decrement,    "decrement",        Use::request, "decrement {resource} if positive"},
     {store::op::raise_fence,  "raise fence",      Use::request, "raise the fence of {resource} to {token:number}"},
 };
 // clang-format on
