@@ -4,6 +4,7 @@
 #include "told_run.hpp"
 #include "viz/story/difference.hpp"
 #include "viz/story/filter.hpp"
+#include "sim/report/picture/reason.hpp"
 #include "sim/report/telling/narration.hpp"
 #include "viz/story/pattern.hpp"
 #include "viz/story/questions.hpp"
@@ -65,6 +66,21 @@ TEST_CASE("a key that no client deleted is gone with its session") {
 TEST_CASE("a release by who never got the lock is told, and whether it did anything") {
   CHECK(contains(all_text(narrate(ToldRun("redisson-other-thread").told())),
                  "other-thread releases \"file\" without holding it, to no effect."));
+}
+
+TEST_CASE("a client that ignores a failed acquire is the cause, whether it enters first or second") {
+  const ReadResult read = read_scenario_text(R"({"algorithm": "redis-py-lock", "clients": {
+    "a": {"does": [{"acquire": "job"}, {"work": "4s"}, {"release": "job"}]},
+    "b": {"starts": "1s",
+          "does": [{"acquire": "job", "within": "2s", "if_refused": "continue"}, {"work": "5s"}, {"release": "job"}]},
+    "c": {"starts": "5s", "does": [{"acquire": "job"}, {"work": "1s"}, {"release": "job"}]}}})",
+                                             "unlocked.json", "");
+  REQUIRE(read.scenario);
+  const ToldRun run(*read.scenario);
+  REQUIRE(run.one.violations.size() == 2);
+  for (const Violation& violation : run.one.violations)
+    CHECK(contains(picture::reason_of(run.one.trace, run.story, violation), "b failed to acquire \"job\" at "));
+  CHECK(contains(all_text(narrate(run.told())), "b enters the critical section without holding \"job\"."));
 }
 
 TEST_CASE("every story of the catalogue can be told") {

@@ -193,6 +193,7 @@ class Explainer {
         case FactKind::resumed:
         case FactKind::crashed:
         case FactKind::lease_abandoned:
+        case FactKind::entered_without_lock:
         case FactKind::granted:
           if (of_client) reasons_.emplace(i, false);
           break;

@@ -285,6 +285,7 @@ class Diagram {
         case FactKind::key_evicted:
         case FactKind::key_lost:
         case FactKind::lease_abandoned:
+        case FactKind::entered_without_lock:
         case FactKind::extension_failed:
         case FactKind::store_rejected:
           note(fact.at, i, fact.process, narrator_.phrase(i), Need::turn);

@@ -272,6 +272,7 @@ class Writer {
         case FactKind::extended:
         case FactKind::extension_failed:
         case FactKind::lease_abandoned:
+        case FactKind::entered_without_lock:
         case FactKind::released:
         case FactKind::restarted:
         case FactKind::memory_lost:

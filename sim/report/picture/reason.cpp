@@ -31,6 +31,20 @@ class Reason : ReasonWords {
     return has_lapsed(*first) ? lapsed(*first) : lost(*first, *second);
   }
 
+  std::string without_lock() const {
+    // The violation's event is the later entry. If that is a grant, the other client is the one without the lock.
+    const Fact& entry = trace_.facts()[violation_.fact];
+    const bool entered_last = entry.kind == FactKind::entered_without_lock;
+    const Hold* failed = nullptr;
+    for (const Hold& hold : story_.holds)
+      if (hold.resource == violation_.resource && hold.refused && *hold.refused <= violation_.at &&
+          is_involved(hold.client) && (hold.client == entry.process) == entered_last)
+        failed = &hold;
+    if (failed == nullptr) return "";
+    return fmt::format("{} failed to acquire {} at {} and entered the critical section anyway", name(failed->client),
+                       quoted(trace_, failed->resource), words_of(*failed->refused));
+  }
+
   std::string late_write() const {
     const Fact& written = trace_.facts()[violation_.fact];
     for (const exports::Trip& trip : story_.trips)
@@ -336,7 +350,7 @@ std::string reason_of(const Trace& trace, const exports::Story& story, const Vio
   switch (violation.check) {
     case Check::lease_overlap:
     case Check::mutual_exclusion:
-      return reason.two_inside();
+      return violation.which == ViolationCase::without_lock ? reason.without_lock() : reason.two_inside();
     case Check::stuck_lock:
       return reason_of_stuck(trace, story, violation);
     case Check::stale_write:

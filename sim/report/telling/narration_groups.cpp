@@ -26,6 +26,9 @@ void NarrationWriter::tell_groups() {
     const auto peer = [&] { return told_.name(fact.peer); };
     const auto key = [&] { return told_.narrator.key(fact.resource, fact.token); };
     switch (fact.kind) {
+      case FactKind::entered_without_lock:
+        say(Tone::turn, told_.narrator.fill("{process} enters the critical section without holding \"{resource}\".", fact));
+        break;
       case FactKind::declared_down:
         if (down.insert(fact.peer).second)
           say(Tone::world, fmt::format("{} declares {} down: a quorum agrees.", who(), peer()));
