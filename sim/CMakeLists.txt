@@ -11,7 +11,7 @@ endif()
 
 # What a newcomer asks first: run, choose, check, list.
 lockstep_library(commands OPTIMISE -Og FOLDERS report study study/choose PARTS program
-                 LINKS lockstep::story $<BUILD_INTERFACE:CLI11::CLI11>)
+                 LINKS lockstep::story lockstep::exports $<BUILD_INTERFACE:CLI11::CLI11>)
 # Where the catalogue is: in the source tree that was built, or, once installed, beside the program.
 file(RELATIVE_PATH installed_catalogue "/${CMAKE_INSTALL_BINDIR}" "/${CMAKE_INSTALL_DATADIR}/lockstep/scenarios")
 target_compile_definitions(lockstep_commands
@@ -49,6 +49,12 @@ lockstep_library(exports OPTIMISE -Og PARTS report/exports LINKS lockstep::servi
 # The viewer walks this graph, of up to millions of facts, at a click.
 set_source_files_properties(report/exports/causality.cpp PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O2>)
 lockstep_library(picture OPTIMISE -O2 FOLDERS report/picture report/telling LINKS lockstep::story lockstep::exports)
+# `run` prints the cause of a violation too, and needs no picture for that.
+file(GLOB reasons ${CMAKE_CURRENT_SOURCE_DIR}/report/picture/reason*.cpp)
+get_target_property(picture_sources lockstep_picture SOURCES)
+list(REMOVE_ITEM picture_sources ${reasons})
+set_target_properties(lockstep_picture PROPERTIES SOURCES "${picture_sources}")
+target_sources(lockstep_exports PRIVATE ${reasons})
 if(LOCKSTEP_SANITIZE)
   target_compile_options(lockstep_picture PRIVATE -O1)  # also in an unoptimised build: the tests paint thousands of frames
   set_target_properties(lockstep_picture PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)

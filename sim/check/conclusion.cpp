@@ -25,13 +25,13 @@ Counts count(std::span<const Violation> violations) {
   return counts;
 }
 
-/// "12 jobs ran too often and 1 never ran"; empty when each ran once.
+/// "12 jobs ran more than once and 1 never ran"; empty when each ran once.
 std::string what_became_of_jobs(const Counts& counts) {
   const std::size_t again = counts[static_cast<std::size_t>(Check::ran_twice)];
   const std::size_t never = counts[static_cast<std::size_t>(Check::never_ran)];
-  const auto jobs = [](std::size_t count) { return count == 1 ? std::string("A job") : fmt::format("{} jobs", count); };
+  const auto jobs = [](std::size_t count) { return count == 1 ? std::string("1 job") : fmt::format("{} jobs", count); };
   if (again == 0) return never == 0 ? "" : jobs(never) + " never ran";
-  return jobs(again) + " ran too often" + (never == 0 ? "" : fmt::format(" and {} never ran", never));
+  return jobs(again) + " ran more than once" + (never == 0 ? "" : fmt::format(" and {} never ran", never));
 }
 
 /// Whether the lock that had too many inside is a semaphore: all who asked for it might have shared it.
@@ -44,52 +44,72 @@ bool has_permits(const Trace& trace, std::span<const Violation> violations) {
          });
 }
 
-/// What broke first in a reader's mind, as the beginning of a sentence.
-std::string what_happened(const Trace& trace, std::span<const Violation> violations) {
-  const Counts counts = count(violations);
-  struct Words {
-    Check check;
-    std::string_view once, often;
-  };
-  const bool overlap_is_worst = counts[static_cast<std::size_t>(Check::mutual_exclusion)] > 0 &&
-                                counts[static_cast<std::size_t>(Check::ran_twice)] == 0;
-  if (const std::string jobs = what_became_of_jobs(counts); !jobs.empty() && !overlap_is_worst) return jobs;
-  const bool too_many = has_permits(trace, violations);
-  const Words words[] = {
-      {Check::mutual_exclusion, too_many ? "Too many at once" : "Two at once",
-       too_many ? "Too many at once, {} times" : "Two at once, {} times"},
-      {Check::lease_overlap, "Two leases at once", "Two leases at once, {} times"},
-      {Check::stuck_lock, "Nobody got the lock although nobody had it", "{} times nobody got a lock that nobody had"},
-      {Check::deadlock, "Clients waited for what only they could give back",
-       "{} times clients waited for what only they could give back"},
-      {Check::starvation, "Somebody waited too long", "{} waits were too long"},
-      {Check::foreign_release, "Somebody touched another one's lock", "{} times somebody touched another one's lock"},
-      {Check::token_order, "A fencing token went back", "{} fencing tokens went back"},
-  };
-  for (const Words& one : words) {
-    const std::size_t times = counts[static_cast<std::size_t>(one.check)];
-    if (times == 1) return std::string(one.once);
-    if (times > 1) return fmt::format(fmt::runtime(one.often), times);
+/// The worst finding: its standard term, and what that means in this run.
+struct Headline {
+  std::string term, detail;
+};
+
+std::string detail_of(const Trace& trace, const Violation& violation, bool has_permits) {
+  if (violation.clients.empty()) return "";
+  const std::string_view first = trace.name_of(violation.clients.front()), last = trace.name_of(violation.clients.back());
+  const std::string all = names_of(trace, violation.clients);
+  switch (violation.check) {
+    case Check::mutual_exclusion:
+      return has_permits ? "more holders than permits" : all + " were in the critical section at once";
+    case Check::lease_overlap:
+      return all + " held valid leases at once";
+    case Check::stuck_lock:
+      return fmt::format("{} had no holder and could not be acquired for {}", quoted(trace, violation.resource),
+                         words_of(violation.lasted));
+    case Check::deadlock:
+      if (violation.clients.size() == 1) return fmt::format("{} waits for a lock that it holds itself", first);
+      if (violation.clients.size() > 2) return all + " wait for each other's locks";
+      return fmt::format("{0} waits for {1}'s lock, and {1} for {0}'s", first, last);
+    case Check::starvation:
+      return fmt::format("{} waited {} for {}", first, words_of(violation.lasted), quoted(trace, violation.resource));
+    case Check::foreign_release:
+      return fmt::format("{} released or renewed {}'s lock", first, last);
+    case Check::token_order:
+      return fmt::format("{}'s fencing token was not larger than an earlier one", first);
+    default:
+      return "";
   }
-  if (counts == Counts{})
-    return fmt::format("No jobs overlapped: {} skipped while an earlier job held the lock",
-                       violations.size() == 1 ? "1 was" : fmt::format("{} were", violations.size()));
-  // A check without words of its own here is told by its title.
-  const Check first = violations.front().check;
-  const std::size_t times = counts[static_cast<std::size_t>(first)];
-  return fmt::format("Something broke ({}{})", title_of(first), times == 1 ? "" : fmt::format(", {} times", times));
 }
 
-/// "an update was lost and a late write was accepted".
+Headline what_happened(const Trace& trace, std::span<const Violation> violations) {
+  const Counts counts = count(violations);
+  const auto times_of = [&counts](Check check) { return counts[static_cast<std::size_t>(check)]; };
+  if (counts == Counts{})
+    return {"No jobs overlapped", fmt::format("{} {} skipped while an earlier job held the lock", violations.size(),
+                                              violations.size() == 1 ? "was" : "were")};
+  const bool overlap_is_worst = times_of(Check::mutual_exclusion) > 0 && times_of(Check::ran_twice) == 0;
+  if (const std::string jobs = what_became_of_jobs(counts); !jobs.empty() && !overlap_is_worst) return {jobs, ""};
+
+  Check worst = violations.front().check;
+  for (const Check worse : {Check::token_order, Check::foreign_release, Check::starvation, Check::deadlock,
+                            Check::stuck_lock, Check::lease_overlap, Check::mutual_exclusion})
+    if (times_of(worse) > 0) worst = worse;
+  const Violation& first =
+      *std::find_if(violations.begin(), violations.end(), [worst](const Violation& one) { return one.check == worst; });
+  const bool too_many = has_permits(trace, violations);
+  Headline headline{std::string(title_of(worst)), detail_of(trace, first, too_many)};
+  if (worst == Check::mutual_exclusion) headline.term = too_many ? "Semaphore limit exceeded" : "Mutual exclusion violated";
+  if (headline.term[0] >= 'a') headline.term[0] = static_cast<char>(headline.term[0] - 'a' + 'A');
+  if (times_of(worst) == 1) return headline;
+  headline.term += fmt::format(" ({} times)", times_of(worst));
+  if (!headline.detail.empty() && !too_many) headline.detail.insert(0, "first, ");
+  return headline;
+}
+
+/// "1 lost update and 2 stale writes".
 std::string what_was_lost(const Counts& counts) {
   struct Words {
     Check check;
     std::string_view once, often;
   };
-  constexpr Words words[] = {{Check::lost_update, "an update was lost", "{} updates were lost"},
-                             {Check::stale_write, "a late write was accepted", "{} late writes were accepted"},
-                             {Check::oversold, "more was taken than there was",
-                              "more was taken than there was, {} times"}};
+  constexpr Words words[] = {{Check::lost_update, "1 lost update", "{} lost updates"},
+                             {Check::stale_write, "1 stale write", "{} stale writes"},
+                             {Check::oversold, "a counter was oversold", "a counter was oversold {} times"}};
   std::vector<std::string> said;
   for (const Words& one : words) {
     const std::size_t times = counts[static_cast<std::size_t>(one.check)];
@@ -132,12 +152,12 @@ std::string abandoned_work_in(const Trace& trace) {
                      clients.size() == 1 ? "its" : "their");
 }
 
-/// "the store refused alice's late write"; empty when it refused nothing.
+/// "the store rejected alice's stale write"; empty when it refused nothing.
 std::string refusals_in(const Trace& trace, const StoreUse& use) {
   if (use.refused == 0) return "";
-  const std::string_view what = use.writes ? "late write" : "old token";
-  if (use.refused == 1) return fmt::format("the store refused {}'s {}", trace.name_of(use.whose.front()), what);
-  return fmt::format("the store refused {} {}s of {}", use.refused, what, names_of(trace, use.whose));
+  const std::string_view what = use.writes ? "stale write" : "stale fencing token";
+  if (use.refused == 1) return fmt::format("the store rejected {}'s {}", trace.name_of(use.whose.front()), what);
+  return fmt::format("the store rejected {} {}s from {}", use.refused, what, names_of(trace, use.whose));
 }
 
 }  // namespace
@@ -162,26 +182,27 @@ std::string conclusion_of(const Trace& trace, std::span<const Violation> violati
   switch (harm_of(violations)) {
     case Harm::none:
       if (const std::string abandoned = abandoned_work_in(trace); !abandoned.empty())
-        return fmt::format("Nothing was broken, but {}{}.", abandoned, refused.empty() ? "" : ", and " + refused);
-      return refused.empty() ? "Nothing was broken." : fmt::format("Nothing was broken: {}.", refused);
+        return fmt::format("No violation, but {}{}.", abandoned, refused.empty() ? "" : ", and " + refused);
+      return refused.empty() ? "No violation." : fmt::format("No violation: {}.", refused);
     case Harm::data: {
       const std::string jobs = what_became_of_jobs(counts);
-      return fmt::format("{} data suffered: {}.", jobs.empty() ? "The" : jobs + ", and the", what_was_lost(counts));
+      return fmt::format("{}Data corrupted: {}.", jobs.empty() ? "" : jobs + ". ", what_was_lost(counts));
     }
     case Harm::blemish:
       break;
   }
-  if (!refused.empty()) return fmt::format("{}, and nothing was lost: {}.", what_happened(trace, violations), refused);
-  return what_happened(trace, violations) + (use.any ? ", and nothing was lost." : ".");
+  const auto [term, detail] = what_happened(trace, violations);
+  if (!refused.empty()) return fmt::format("{}, but the data is intact: {}.", term, refused);
+  return term + (detail.empty() ? "" : ": " + detail) + (use.any ? ". The data is intact." : ".");
 }
 
 std::string_view harm_done_at(std::size_t fact, std::span<const Violation> violations) {
   std::string_view words;
   for (const Violation& violation : violations) {
     if (violation.fact != fact) continue;
-    if (violation.check == Check::stale_write) return "too late";
-    if (violation.check == Check::lost_update) words = "an update lost";
-    if (violation.check == Check::oversold) words = "below zero";
+    if (violation.check == Check::stale_write) return "stale write";
+    if (violation.check == Check::lost_update) words = "lost update";
+    if (violation.check == Check::oversold) words = "oversold";
   }
   return words;
 }

@@ -22,11 +22,11 @@ enum class Harm : std::uint8_t {
 bool is_about_data(Check check);
 Harm harm_of(std::span<const Violation> violations);
 
-/// One sentence: "Two at once, and nothing was lost: the store refused alice's late write."
+/// One sentence: "Mutual exclusion violated, but the data is intact: the store rejected alice's stale write."
 std::string conclusion_of(const Trace& trace, std::span<const Violation> violations);
 
-/// What an accepted write did, when a check objects to the fact in which it happened: "too late", "an update lost",
-/// "below zero". Empty when none does.
+/// What an accepted write did, when a check objects to the fact in which it happened: "stale write", "lost update",
+/// "oversold". Empty when none does.
 std::string_view harm_done_at(std::size_t fact, std::span<const Violation> violations);
 
 /// Violations that differ in nothing but their times, or the job that they befell.

@@ -212,7 +212,7 @@ void check_waits_for_itself(const Trace& trace, const History& history, std::vec
                           .lasted = lasted,
                           .clients = {wait.client},
                           .resource = wait.resource,
-                          .text = fmt::format("From {} for {} {} waits for itself: it asks for {}, which it has had "
+                          .text = fmt::format("From {} for {} {} waits for itself: it tries to acquire {}, which it has held "
                                               "since {}.",
                                               words_of(wait.started.at), words_of(lasted), trace.name_of(wait.client),
                                               quoted(trace, wait.resource), words_of(own->granted.at)),

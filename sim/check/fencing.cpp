@@ -76,14 +76,14 @@ class StaleWrites {
     if (newer == nullptr || newer->counts_from <= own.counts_from || may_share(own, *newer)) return;
     const std::string_view name = trace_.name_of(own.client);
     const std::string own_part =
-        is_released ? fmt::format("{} had given it back at {}", name, words_of(own.release_started.at))
-                    : fmt::format("{}'s own grant was of {}", name, words_of(own.granted.at));
+        is_released ? fmt::format("{} had released it at {}", name, words_of(own.release_started.at))
+                    : fmt::format("{} had acquired it at {}", name, words_of(own.granted.at));
     violations_.push_back(
         {.check = Check::stale_write,
          .at = write.at,
          .clients = {own.client, newer->client},
          .resource = own.resource,
-         .text = fmt::format("The store accepted {}'s write of {} at {}, {} after {} had been granted {}; {}.", name,
+         .text = fmt::format("The store accepted {}'s write of {} at {}, {} after {} had acquired {}; {}.", name,
                              quoted(trace_, write.resource), words_of(write.at),
                              words_of(write.at - newer->granted.at), trace_.name_of(newer->client),
                              quoted(trace_, own.resource), own_part),
@@ -124,8 +124,8 @@ void check_token_order(const Trace& trace, const History& history, std::vector<V
          .clients = {acquisition.client, before->client},
          .resource = acquisition.resource,
          .text =
-             fmt::format("{} was granted {} with fencing token {} at {}, which is not larger than token {} that {} had "
-                         "been given at {}.",
+             fmt::format("{} acquired {} with fencing token {} at {}, which is not larger than token {} that {} had "
+                         "received at {}.",
                          trace.name_of(acquisition.client), quoted(trace, acquisition.resource),
                          acquisition.fencing.value, words_of(acquisition.granted.at), before->fencing.value,
                          trace.name_of(before->client), words_of(before->granted.at)),

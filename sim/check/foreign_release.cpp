@@ -61,8 +61,8 @@ class Records {
             .at = fact.at,
             .clients = {fact.peer, record.creator},
             .resource = fact.resource,
-            .text = fmt::format("{} {} the record of {} on {} at {}, which {} had created at {}.",
-                                trace_.name_of(fact.peer), fact.kind == FactKind::key_deleted ? "deleted" : "re-timed",
+            .text = fmt::format("{} {} the lock record of {} on {} at {}, which {} had created at {}.",
+                                trace_.name_of(fact.peer), fact.kind == FactKind::key_deleted ? "deleted" : "renewed",
                                 quoted(trace_, fact.resource), trace_.name_of(fact.process), words_of(fact.at),
                                 trace_.name_of(record.creator), words_of(record.created)),
             .fact = index};

@@ -18,15 +18,15 @@ Violation twice(const Trace& trace, const JobRecord& job, const JobRecord::Doubl
   const bool at_once = second.begun < first.ended;
   const Duration together = at_once ? std::min(first.ended.at, second.ended.at) - at : Duration(0);
   const std::string meanwhile =
-      at_once ? fmt::format("while {} was still at it: both for {}", first_name, words_of(together))
-              : fmt::format("{} after {} had done it", words_of(at - first.ended.at), first_name);
-  const std::string more = job.runs.size() > 2 ? fmt::format("; it was begun {} times in all", job.runs.size()) : "";
+      at_once ? fmt::format("while {} was still running it; they overlapped for {}", first_name, words_of(together))
+              : fmt::format("{} after {} had finished it", words_of(at - first.ended.at), first_name);
+  const std::string more = job.runs.size() > 2 ? fmt::format("; it was started {} times in all", job.runs.size()) : "";
   return {.check = Check::ran_twice,
           .at = at,
           .lasted = together,
           .clients = {first.worker, second.worker},
           .resource = job.lock,
-          .text = fmt::format("{} did job {} again at {}, {}{}.", trace.name_of(second.worker), job.number, words_of(at),
+          .text = fmt::format("{} ran job {} again at {}, {}{}.", trace.name_of(second.worker), job.number, words_of(at),
                               meanwhile, more),
           .fact = second.begun.fact,
           .which = at_once ? ViolationCase::usual : ViolationCase::sequential};
@@ -35,7 +35,7 @@ Violation twice(const Trace& trace, const JobRecord& job, const JobRecord::Doubl
 /// `running`: the run of an earlier job under the same lock that ended last; nullptr: there is none.
 Violation never(const Trace& trace, const History& history, const JobRecord& job, const JobRun* running) {
   const Duration waited = history.end().at - job.due.at;
-  std::string why = "nobody had begun it";
+  std::string why = "no worker had started it";
   std::vector<ProcessId> clients;
   ViolationCase which = ViolationCase::usual;
   if (job.runs.empty() && running != nullptr && job.due < running->ended) {
@@ -53,7 +53,7 @@ Violation never(const Trace& trace, const History& history, const JobRecord& job
           .lasted = waited,
           .clients = std::move(clients),
           .resource = job.lock,
-          .text = fmt::format("Job {} was due at {} and never done: when the run ended {} later, {}.", job.number,
+          .text = fmt::format("Job {} was due at {} and never completed: when the run ended {} later, {}.", job.number,
                               words_of(job.due.at), words_of(waited), why),
           .fact = history.end().fact,
           .which = which};

@@ -19,7 +19,7 @@ void check_lease_overlap(const Trace& trace, const History& history, std::vector
          .clients = {earlier.client, later.client},
          .resource = later.resource,
          .text =
-             fmt::format("{} and {} both had a lease on {}{} that was valid on the owner's own clock, from {} for {}.",
+             fmt::format("{} and {} both held a lease on {}{} that was valid on the owner's own clock, from {} for {}.",
                          trace.name_of(earlier.client), trace.name_of(later.client), quoted(trace, later.resource),
                          words_of_permits(history.acquisitions()[earlier.acquisition],
                                           history.acquisitions()[later.acquisition]),

@@ -83,8 +83,8 @@ class Registers {
             .clients = {fact.peer, other.client},
             .resource = fact.resource,
             .text = fmt::format(
-                "At {} {} wrote {} from what it had read at {} (version {}), and so overwrote {}'s update "
-                "of {} (version {}) unseen.",
+                "At {} {} wrote {} based on its read at {} (version {}), overwriting {}'s update "
+                "at {} (version {}).",
                 words_of(fact.at), trace_.name_of(fact.peer), quoted(trace_, fact.resource), words_of(basis.at),
                 basis.version, trace_.name_of(other.client), words_of(other.at), other.version),
             .fact = index};
@@ -132,7 +132,7 @@ void check_oversold(const Trace& trace, const History& history, std::vector<Viol
                           .at = fact.at,
                           .clients = {fact.peer},
                           .resource = fact.resource,
-                          .text = fmt::format("{} took {} to {} at {}, below zero.", trace.name_of(fact.peer),
+                          .text = fmt::format("{} decremented {} to {} at {}, below zero.", trace.name_of(fact.peer),
                                               quoted(trace, fact.resource), fact.value, words_of(fact.at)),
                           .fact = index});
   }

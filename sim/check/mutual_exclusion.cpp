@@ -14,10 +14,10 @@ std::string end_of_lease(const Trace& trace, const History& history, const Acqui
   const std::string_view name = trace.name_of(acquisition.client);
   if (!acquisition.granted) return fmt::format("{} had been refused the lock and continued without it", name);
   const TrueTime ended = history.lease_ended_before(acquisition, at);
-  if (ended <= acquisition.granted.at) return fmt::format("{}'s lease was already over when it was granted", name);
+  if (ended <= acquisition.granted.at) return fmt::format("{}'s lease had already expired when it was granted", name);
   if (ended == acquisition.lost.at)
-    return fmt::format("{} had been told at {} that its lease was over", name, words_of(ended));
-  return fmt::format("{}'s lease had ended at {} on its own clock", name, words_of(ended));
+    return fmt::format("{}'s library had learned at {} that the lock was lost", name, words_of(ended));
+  return fmt::format("{}'s lease had expired at {} on its own clock", name, words_of(ended));
 }
 
 }  // namespace
@@ -31,7 +31,7 @@ void check_mutual_exclusion(const Trace& trace, const History& history, std::vec
     const bool first_over = !history.lease_is_in_force(first, at);
     const bool second_over = !history.lease_is_in_force(second, at);
 
-    std::string why = "neither lease had ended on its owner's clock";
+    std::string why = "neither lease had expired on its owner's clock";
     if (first_over && second_over) {
       why = end_of_lease(trace, history, first, at) + ", and " + end_of_lease(trace, history, second, at);
     } else if (first_over || second_over) {
@@ -47,7 +47,7 @@ void check_mutual_exclusion(const Trace& trace, const History& history, std::vec
     if (first_over || second_over)
       violation.which = first.granted && second.granted ? ViolationCase::lease_expired : ViolationCase::without_lock;
     if (second_over && !first_over) std::swap(violation.clients[0], violation.clients[1]);
-    violation.text = fmt::format("{} and {} were both inside the critical section of {}{} from {} for {}; {}.",
+    violation.text = fmt::format("{} and {} were both in the critical section of {}{} from {} for {}; {}.",
                                  trace.name_of(earlier.client), trace.name_of(later.client),
                                  quoted(trace, later.resource), words_of_permits(first, second), words_of(at),
                                  words_of(lasted), why);

@@ -88,7 +88,7 @@ void check_stuck_lock(const Trace& trace, const History& history, Duration bound
   if (history.end().at - TrueTime() <= bound) return;
   for (StuckLock& stuck : stuck_locks(history, bound)) {
     const Duration lasted = stuck.end - stuck.begin;
-    std::string text = fmt::format("Nobody held {} and nobody got it from {} for {}, although {} wanted it{}.",
+    std::string text = fmt::format("{} had no holder from {} for {}, although {} tried to acquire it{}.",
                                    quoted(trace, stuck.lock), words_of(stuck.begin), words_of(lasted),
                                    names_of(trace, stuck.clients),
                                    stuck.end == trace.end() ? "; then the run ended" : "");
@@ -146,7 +146,7 @@ void check_starvation(const Trace& trace, const History& history, Duration bound
     const std::string_view name = trace.name_of(theirs.client);
     std::string meanwhile;
     if (other == end) {
-      meanwhile = fmt::format("{} had it, since {}", name, words_of(theirs.begin));
+      meanwhile = fmt::format("{} held it, since {}", name, words_of(theirs.begin));
     } else {
       const std::string others = served == 1 ? std::string() : fmt::format("others {} times, first to ", served);
       meanwhile = fmt::format("it went to {}{} at {}", others, name, words_of(theirs.begin));

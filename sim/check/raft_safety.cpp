@@ -104,7 +104,7 @@ class RaftSafety {
                            .second = static_cast<std::uint64_t>(fact.extra)}];
     if (known.server && known.entry != entry)
       broken("log matching", fact, known.server,
-             fmt::format("has another entry {} of term {} than {}, or another one before it", fact.value, fact.extra,
+             fmt::format("differs in entry {} of term {} from {}, or in an earlier entry", fact.value, fact.extra,
                          trace_.name_of(known.server)));
     if (!known.server) known = {entry, fact.process};
   }
@@ -117,7 +117,7 @@ class RaftSafety {
         committed_by_.push_back(fact.process);
       } else if (!has(log, log.committed)) {
         broken("state machine safety", fact, committed_by_[log.committed],
-               fmt::format("executes another entry {} than {} did", log.committed + 1,
+               fmt::format("applies a different entry {} than {} did", log.committed + 1,
                            trace_.name_of(committed_by_[log.committed])));
       }
     }
@@ -135,7 +135,7 @@ class RaftSafety {
     violations_.push_back({.check = Check::raft_safety,
                            .at = fact.at,
                            .clients = std::move(servers),
-                           .text = fmt::format("Against {}: at {} {} {}.", property, words_of(fact.at),
+                           .text = fmt::format("Violation of {}: at {} {} {}.", property, words_of(fact.at),
                                                trace_.name_of(fact.process), how),
                            .fact = fact_});
   }

@@ -33,7 +33,7 @@ enum class Check : std::uint8_t {
 inline constexpr std::size_t check_count = static_cast<std::size_t>(Check::count);
 
 std::string_view name_of(Check check);
-/// A few plain words for tables and sentences: "two at once", "an update lost". At most 24 letters.
+/// A few plain words for tables and sentences: "two holders", "lost update". At most 24 letters.
 std::string_view title_of(Check check);
 /// One line that explains the check to a user.
 std::string_view explain(Check check);

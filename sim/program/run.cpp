@@ -1,10 +1,12 @@
 // `lockstep run`: scenarios in, verdicts out.
+#include "sim/story/format/lessons.hpp"
 #include "sim/story/run.hpp"
 
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
 #include <filesystem>
+#include <map>
 #include <ostream>
 
 #include "sim/program/annotations.hpp"
@@ -25,12 +27,12 @@ namespace {
 
 constexpr const char* run_examples =
     "Examples:\n"
-    "  lockstep run                                  the whole catalogue, a row per story\n"
-    "  lockstep run my-story.json                    one story in full: settings, violations, lesson\n"
-    "  lockstep run my-stories/ --json               a JSON object per scenario and line\n"
-    "  lockstep run story.json --seed 42 --until 5s  other weather, and only its first five seconds\n"
-    "  lockstep run story.json --trace story.jsonl   every fact of the run, for other tools\n"
-    "  lockstep run --junit out.xml                  the expectations as test cases, for a CI server\n"
+    "  lockstep run                                 the whole catalogue, by topic\n"
+    "  lockstep run mine.json                       one report: verdict, cause, numbers, settings\n"
+    "  lockstep run my-scenarios/ --json            one JSON object per scenario and line\n"
+    "  lockstep run mine.json --seed 42 --until 5s  another seed, and only the first five seconds\n"
+    "  lockstep run mine.json --trace mine.jsonl    every event of the run, for other tools\n"
+    "  lockstep run --junit out.xml                 the expectations as test cases, for CI\n"
     "\n"
     "Exit status: 0 all as expected, 1 an expectation failed, 2 bad input.";
 
@@ -59,12 +61,13 @@ struct Work {
   ExportRun export_run = nullptr;  ///< if there is a format
   std::size_t jobs_each = 1;  ///< threads for the many runs that a "probability" takes
   std::function<bool()> is_interrupted;
+  bool finds_cause = false;
 
   FinishedRun operator()(std::size_t i) const {
     const Scenario& scenario = scenarios[i];
     const Stopwatch stopwatch;
     const Run run = lockstep::run(scenario, options);
-    FinishedRun finished{.summary = summarise(scenario, run)};
+    FinishedRun finished{.summary = finds_cause ? summarise_with_cause(scenario, run) : summarise(scenario, run)};
     if (format) finished.exported = export_run(scenario, run, *format, picture::Occasion::page);
     for (JudgedExpectation& judged : judge_probabilities(scenario, options, jobs_each, is_interrupted))
       finished.summary.expectations.push_back(std::move(judged));
@@ -82,9 +85,9 @@ class Hint {
     interest_ = interest;
     file_ = summary.file;
   }
-  std::string page() const { return fmt::format("Look closer: ./lockstep run {}\n", file_); }
+  std::string page() const { return fmt::format("Full report: ./lockstep run {}\n", file_); }
   std::string picture(const std::string& changes) const {
-    return fmt::format("A picture:   ./lockstep export {}{}\n", file_, changes);
+    return fmt::format("Timeline:    ./lockstep export {}{}\n", file_, changes);
   }
 
  private:
@@ -175,7 +178,15 @@ int run_command(const RunCommandOptions& options, const CommandContext& context)
     jobs = static_cast<std::size_t>(*number);
   }
 
-  const FoundFiles found = find_scenarios(options.paths, context.program_folder);
+  FoundFiles found = find_scenarios(options.paths, context.program_folder);
+  std::map<std::size_t, std::string> topics;  // by their first rows
+  if (options.paths.empty() && !options.json && !options.quiet) {
+    found.files.clear();
+    for (const Topic& topic : topics_of(catalogue_folder(context.program_folder))) {
+      topics[found.files.size()] = topic.title;
+      found.files.insert(found.files.end(), topic.files.begin(), topic.files.end());
+    }
+  }
   for (const std::string& problem : found.problems) console.err << "lockstep run: " << problem << "\n";
   std::optional<std::vector<Scenario>> scenarios = read_scenarios(found.files, console, parsed.changes);
   if (!scenarios || !found.problems.empty()) return bad_input;
@@ -214,6 +225,7 @@ int run_command(const RunCommandOptions& options, const CommandContext& context)
   const bool full_page = options.paths.size() == 1 && scenarios->size() == 1 &&
                          !std::filesystem::is_directory(options.paths.front(), error);
 
+  work->finds_cause = full_page && !options.json && !options.quiet;
   Printer printer(options, console, *scenarios, full_page, parsed.options.changes);
   work->scenarios = std::move(*scenarios);
   const std::size_t count = work->scenarios.size();
@@ -222,8 +234,10 @@ int run_command(const RunCommandOptions& options, const CommandContext& context)
   std::string exported;
   const BatchEnd end = run_batch<FinishedRun>(
       count, jobs, [work](std::size_t i) { return (*work)(i); },
-      [&](std::size_t, FinishedRun&& finished) {
+      [&](std::size_t i, FinishedRun&& finished) {
         progress.clear();
+        if (const auto topic = topics.find(i); topic != topics.end())
+          console.out << "\n" << styled(console, Style::strong, plain(topic->second)) << "\n";
         printer.print(finished.summary);
         exported = std::move(finished.exported);
       },
@@ -250,7 +264,7 @@ int run_command(const RunCommandOptions& options, const CommandContext& context)
 
 Action add_run(CLI::App& app, const CommandContext& context) {
   CLI::App* command =
-      app.add_subcommand("run", "Run scenarios and say what broke; without a file, the whole catalogue");
+      app.add_subcommand("run", "Run scenarios and report violations; without a file, the whole catalogue");
   command->footer(run_examples);
   auto options = std::make_shared<RunCommandOptions>();
   command->add_option("FILE|DIR", options->paths, "Scenario files, folders of them, or names from the catalogue")
@@ -264,12 +278,12 @@ Action add_run(CLI::App& app, const CommandContext& context) {
   command->add_option("--junit", options->junit, "Also write the expectations as test cases there, in JUnit's XML")
       ->type_name("OUT.xml");
   CLI::Option* annotations =
-      command->add_option("--annotations", options->annotations, "Say what failed as \"github\" wants to read it")
+      command->add_option("--annotations", options->annotations, "Print failures as GitHub Actions annotations")
           ->type_name("github");
   CLI::Option* json =
       command->add_flag("--json", options->json, "One JSON object per scenario and line")->excludes(annotations);
-  command->add_flag("--quiet", options->quiet, "Only what did not go as expected")->excludes(json);
-  command->add_flag("--timing", options->timing, "Also say how long it took in real time");
+  command->add_flag("--quiet", options->quiet, "Print only failed expectations")->excludes(json);
+  command->add_flag("--timing", options->timing, "Also print the elapsed real time");
   return [options, context] { return run_command(*options, context); };
 }
 

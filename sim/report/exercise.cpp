@@ -61,14 +61,14 @@ Judgement judgement_of(std::span<const Check> expected, const Scenario& scenario
   if (before == Harm::none) return {Result::holds, "It still holds. " + conclusion};
   if (now == before) {
     const bool is_other = std::none_of(expected.begin(), expected.end(), happened);
-    return {Result::same, (is_other ? "It breaks in another way now. " : "It still breaks. ") + conclusion};
+    return {Result::same, (is_other ? "It now fails in another way. " : "It still fails. ") + conclusion};
   }
   const bool is_whole = run.trace.end().since_zero() >= scenario.duration;
-  if (!is_whole) return {Result::same, "Nothing has broken by then, but the story goes on."};
+  if (!is_whole) return {Result::same, "No violation so far, but the run was cut short."};
   if (const std::string lock = never_granted(run); !lock.empty())
-    return {Result::same, "Nothing breaks, but only because nobody gets the lock \"" + lock + "\"."};
-  if (now == Harm::blemish) return {Result::mended, "You have mended what counts: the data is safe. " + conclusion};
-  return {Result::mended, "You have mended it: nothing breaks any more."};
+    return {Result::same, "No violation, but only because no client acquires the lock \"" + lock + "\"."};
+  if (now == Harm::blemish) return {Result::mended, "You have fixed the data corruption. " + conclusion};
+  return {Result::mended, "You have fixed it: no violation remains."};
 }
 
 }  // namespace lockstep

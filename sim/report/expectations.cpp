@@ -31,7 +31,7 @@ std::string what_happened(const Run& run, const Metrics& metrics, Check check) {
 
 JudgedExpectation judge_number(const Scenario& scenario, const NumberExpectation& expectation, const Metrics& metrics) {
   const std::optional<std::int64_t> found = metrics.value(expectation.metric);
-  if (!found) return {.text = expectation.text, .held = false, .found = "this run has no such number"};
+  if (!found) return {.text = expectation.text, .held = false, .found = "this run has no such metric"};
   return {.text = expectation.text,
           .held = holds(expectation, static_cast<double>(*found)),
           .found = "found " + words_of_metric(scenario, expectation.metric, *found)};

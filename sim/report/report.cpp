@@ -34,7 +34,7 @@ std::string took(const Summary& summary) { return fmt::format("{:.3f} s", summar
 struct VerdictColumns {
   std::size_t name = 0, title = 0;  ///< their widths; no title: 0
 };
-constexpr std::size_t status_width = 6, grants_width = 6, first_width = 9, took_width = 9, broke_width = 23, gap_width = 2;
+constexpr std::size_t status_width = 6, grants_width = 6, first_width = 9, took_width = 9, broke_width = 24, gap_width = 2;
 
 VerdictColumns verdict_columns(const Console& console, const std::vector<VerdictTable::Entry>& entries, bool timing) {
   VerdictColumns columns{.name = columns_of("scenario")};
@@ -56,18 +56,24 @@ Table verdict_table(const VerdictColumns& widths, bool timing) {
     columns.push_back({.heading = "title", .width = widths.title});
     columns.push_back({.heading = "grants", .width = grants_width, .align = Align::right});
   }
-  columns.push_back({.heading = "broken at", .width = first_width, .align = Align::right});
+  columns.push_back({.heading = "first at", .width = first_width, .align = Align::right});
   if (timing) columns.push_back({.heading = "took", .width = took_width, .align = Align::right});
-  columns.push_back({.heading = "what broke"});
+  columns.push_back({.heading = "violation"});
   return Table(std::move(columns));
 }
 
-void write_settings(TextPage& page, const Summary& summary) {
-  page.heading("Settings");
+void write_lines(TextPage& page, std::string_view heading, const std::vector<SettingLine>& lines) {
+  page.heading(heading);
   std::size_t width = 0;
-  for (const SettingLine& setting : summary.settings) width = std::max(width, setting.name.size());
-  page.hanging(padded("file", width + 2), summary.file);
-  for (const SettingLine& setting : summary.settings) page.hanging(padded(setting.name, width + 2), setting.text);
+  for (const SettingLine& line : lines) width = std::max(width, columns_of(plain(line.name)));
+  for (const SettingLine& line : lines) page.hanging(padded(plain(line.name), width + 2), line.text);
+}
+
+void write_settings(TextPage& page, const Summary& summary) {
+  std::vector<SettingLine> lines = {{"file", summary.file}};
+  for (const SettingLine& setting : summary.settings)
+    if (setting.text != summary.lock_loss) lines.push_back(setting);  // that stands with the verdict
+  write_lines(page, "Settings", lines);
 }
 
 /// "bob for 12 s, carol for 3 s and 7 others"; empty when there is none.
@@ -88,20 +94,20 @@ bool has_written(const Summary& summary) {
   return summary.number("accepted_writes") + summary.number("rejected_writes") > 0;
 }
 
-/// "184 jobs: 49 ran too often (26.6 %), 3 never ran (1.63 %)"
+/// "184 jobs: 49 ran more than once (26.6 %), 3 never ran (1.63 %)"
 std::string words_of_jobs(const Summary& summary) {
   std::string text;
-  for (const auto& [check, words] : {std::pair(Check::ran_twice, "ran too often"), {Check::never_ran, "never ran"}}) {
+  for (const auto& [check, words] : {std::pair(Check::ran_twice, "ran more than once"), {Check::never_ran, "never ran"}}) {
     const std::int64_t count = summary.violation_counts[static_cast<std::size_t>(check)];
     if (count == 0) continue;
     text += fmt::format("{}{} {} ({})", text.empty() ? ": " : ", ", count, words,
                         words_of_share(summary.number("share." + std::string(name_of(check)))));
   }
-  return counted(summary.number("jobs"), "job") + (text.empty() ? ", none of them twice or never" : text);
+  return counted(summary.number("jobs"), "job") + (text.empty() ? ", none duplicated or missed" : text);
 }
 
 void write_counts(TextPage& page, const Summary& summary) {
-  page.heading("What happened");
+  page.heading("Numbers");
   const RunCounters& counters = summary.counters;
   page.hanging(fmt::format("simulated {}: ", words_of(summary.simulated)),
                counted(counters.events, "event") + ", " + counted(counters.messages, "message") + ", " +
@@ -110,11 +116,11 @@ void write_counts(TextPage& page, const Summary& summary) {
     page.line(fmt::format("(stopped before the scenario's {})", words_of(summary.duration)));
   page.line(counted(summary.number("acquisitions"), "acquisition") + ", " +
             counted(summary.number("refusals"), "refusal") + ", " + counted(summary.number("releases"), "release") +
-            ", " + counted(summary.number("extensions"), "extension"));
+            ", " + counted(summary.number("extensions"), "renewal"));
   if (summary.number("jobs") > 0) page.line(words_of_jobs(summary));
   if (summary.number("overlaps") > 0)
-    page.line(fmt::format("somebody else was inside during {} ({}), for {} in all",
-                          counted(summary.number("overlaps"), "grant"), words_of_share(summary.number("share.overlaps")),
+    page.line(fmt::format("{} overlapped ({}), for {} in all",
+                          counted(summary.number("overlaps"), "critical section"), words_of_share(summary.number("share.overlaps")),
                           words_of(Duration(summary.number("time_overlapped")))));
   if (const std::int64_t abandoned = summary.number("abandoned"); abandoned > 0)
     page.hanging(counted(abandoned, "critical section") + " abandoned: ",
@@ -122,65 +128,44 @@ void write_counts(TextPage& page, const Summary& summary) {
   if (const std::int64_t unlocked = summary.number("entered_without_lock"); unlocked > 0)
     page.line(counted(unlocked, "critical section") + " ran without the lock, after a refusal");
   if (summary.number("late_releases") > 0)
-    page.line(fmt::format("{} came after the lease had ended ({})", counted(summary.number("late_releases"), "release"),
+    page.line(fmt::format("{} came after the lease had expired ({})", counted(summary.number("late_releases"), "release"),
                           words_of_share(summary.number("share.late_releases"))));
   if (summary.number("acquire_latency.count") > 0)
-    page.hanging("from the wish to the grant: ",
-                 fmt::format("median {}, p90 {}, p99 {}, longest {}",
+    page.hanging("acquire latency: ",
+                 fmt::format("p50 {}, p90 {}, p99 {}, max {}",
                              words_of(Duration(summary.number("acquire_latency.p50"))),
                              words_of(Duration(summary.number("acquire_latency.p90"))),
                              words_of(Duration(summary.number("acquire_latency.p99"))),
                              words_of(Duration(summary.number("acquire_latency.max")))));
   for (const bool waiting : {true, false})
     if (const std::string names = unmet_of(summary, waiting); !names.empty())
-      page.hanging(waiting ? "still waiting at the end: " : "refused in the end: ", names);
+      page.hanging(waiting ? "still waiting at the end: " : "gave up: ", names);
   if (summary.number("dropped_values") > 0)
-    page.line("the servers lost " + counted(summary.number("dropped_values"), "value") +
-              " when they followed another master");
+    page.line("the servers discarded " + counted(summary.number("dropped_values"), "value") +
+              " when they resynchronized with a new master");
   if (has_written(summary))
     page.line("the store accepted " + counted(summary.number("accepted_writes"), "write") +
               fmt::format(" and rejected {}", summary.number("rejected_writes")));
 }
 
-/// The three verdicts that arguments about locks mix up, and the rest.
-void write_verdicts(TextPage& page, const Console& console, const Summary& summary) {
-  struct Group {
-    std::string_view name;
-    std::string_view meaning;  ///< of "kept"; empty: the group is shown only when it is broken
-    std::vector<Check> checks;
-  };
-  std::vector<Group> groups = {
-      {"jobs", "each was done once", {Check::ran_twice, Check::never_ran}},
-      {"promise", summary.has_shared_locks ? "no lease overlaps one that it excludes" : "leases do not overlap", {Check::lease_overlap}},
-      {"belief", summary.has_shared_locks ? "no more inside than may be together" : "one client inside at a time", {Check::mutual_exclusion}},
-      {"effect", "the store saw nothing wrong", {Check::stale_write, Check::lost_update, Check::oversold}},
-      {"order", "records and tokens are sound", {Check::foreign_release, Check::token_order}},
-      {"progress",
-       summary.unmet.empty() ? "who wants the lock gets it" : "nobody waited too long, though not everybody got the lock",
-       {Check::stuck_lock, Check::starvation, Check::deadlock}},
-      {"servers", "", {Check::raft_safety}}};
-  Group other{"other", "", {}};
-  for (std::size_t i = 0; i < check_count; ++i) other.checks.push_back(static_cast<Check>(i));
-  for (const Group& group : groups)
-    for (const Check check : group.checks) std::erase(other.checks, check);
-  groups.push_back(other);
+void write_verdict(TextPage& page, const Summary& summary) {
   page.heading("Verdict");
   page.paragraph(summary.conclusion);
-  for (const std::string& warning : summary.warnings) page.paragraph(warning);
-  for (const Group& group : groups) {
-    if (group.name == "jobs" && summary.number("jobs") == 0) continue;
-    std::string broken;
-    for (const Check check : group.checks) {
-      const std::int64_t count = summary.violation_counts[static_cast<std::size_t>(check)];
-      if (count > 0) broken += fmt::format("{}{} {}", broken.empty() ? "" : ", ", name_of(check), count);
-    }
-    if (broken.empty() && group.meaning.empty()) continue;
-    const std::string word = padded(broken.empty() ? "kept" : "broken", 8);
-    page.line(padded(group.name, 10) + styled(console, broken.empty() ? Style::good : Style::bad, word) +
-              (broken.empty() ? std::string(group.meaning) : broken));
-  }
+  for (const std::string& warning : summary.warnings) page.hanging("Warning: ", warning);
+  std::vector<std::string_view> passed;
+  for (const Check check : summary.passed)
+    passed.push_back(check == Check::mutual_exclusion && summary.has_shared_locks ? "too many holders" : title_of(check));
+  if (!passed.empty()) page.hanging("Not observed: ", fmt::format("{}.", fmt::join(passed, ", ")));
+  if (summary.number("acquisitions") > 0) page.hanging("On lock loss: ", summary.lock_loss + ".");
+}
+
+void write_cause(TextPage& page, const Summary& summary) {
   if (summary.violations.empty()) return;
-  page.raw("");
+  page.heading(summary.cause.empty() ? "Violations" : "Cause");
+  if (!summary.cause.empty()) {
+    page.paragraph(summary.cause + ".");
+    page.raw("");
+  }
   for (const ReportedViolation& violation : summary.violations)
     page.hanging(
         padded(seconds_of(violation.at), 11, Align::right) + "  " + padded(std::string(name_of(violation.check)), 18),
@@ -193,9 +178,9 @@ void write_verdicts(TextPage& page, const Console& console, const Summary& summa
 
 void write_expectations(TextPage& page, const Console& console, const Summary& summary, bool is_changed) {
   if (summary.expectations.empty()) return;
-  page.heading(is_changed ? "Next to the story as it is written" : "Expected");
+  page.heading(is_changed ? "Expectations of the unchanged scenario" : "Expectations");
   for (const JudgedExpectation& expectation : summary.expectations) {
-    const std::string_view missed = is_changed ? "not now" : "NOT HELD";
+    const std::string_view missed = is_changed ? "changed" : "NOT HELD";
     const std::string word = padded(std::string(expectation.held ? "held" : missed), 10);
     // A sentence for what went wrong; what went as expected is already among the violations above.
     const bool is_number = expectation.found.rfind("found ", 0) == 0;
@@ -212,13 +197,13 @@ void write_expectations(TextPage& page, const Console& console, const Summary& s
 }  // namespace
 
 std::string what_broke(const Summary& summary) {
-  if (summary.harm == Harm::data) return "the data suffered";
+  if (summary.harm == Harm::data) return "data corrupted";
   const auto count = [&](Check check) { return summary.violation_counts[static_cast<std::size_t>(check)]; };
   if (count(Check::mutual_exclusion) > 0)
-    return std::string(title_of(Check::mutual_exclusion)) + (has_written(summary) ? ", data safe" : "");
+    return std::string(title_of(Check::mutual_exclusion)) + (has_written(summary) ? ", data intact" : "");
   for (std::size_t i = 0; i < check_count; ++i)
     if (count(static_cast<Check>(i)) > 0) return std::string(title_of(static_cast<Check>(i)));
-  return "nothing";
+  return "none";
 }
 
 std::vector<std::string> failures_of(const Summary& summary) {
@@ -259,18 +244,22 @@ std::string closing_line(std::size_t total, std::size_t as_expected) {
 
 std::string full_report(const Console& console, const Summary& summary, const ReportOptions& options) {
   TextPage page(console, page_width_of(console));
-  page.heading(plain(summary.title.empty() ? summary.name : summary.title));
-  if (!summary.question.empty()) page.paragraph(summary.question);
-  if (!summary.source.empty()) page.hanging("Source: ", summary.source);
-  write_settings(page, summary);
+  write_verdict(page, summary);
+  write_cause(page, summary);
+  write_lines(page, "Clients", summary.programs);
   write_counts(page, summary);
   if (options.timing) page.line("took " + took(summary) + " of real time");
-  write_verdicts(page, console, summary);
+  write_settings(page, summary);
   write_expectations(page, console, summary, options.is_changed);
-  if (!summary.lesson.empty() && !options.is_changed) {
-    page.heading("Lesson");
+  const bool has_lesson = !summary.lesson.empty() && !options.is_changed;
+  page.heading(has_lesson ? "Lesson" : "Scenario");
+  page.paragraph(summary.title.empty() ? summary.name : summary.title);
+  if (!summary.question.empty()) page.paragraph(summary.question);
+  if (has_lesson) {
+    page.raw("");
     page.paragraph(summary.lesson);
   }
+  if (!summary.source.empty()) page.hanging("Source: ", summary.source);
   if (!summary.exercise.empty() && !options.is_changed) {
     page.heading("Exercise");
     page.paragraph(summary.exercise);
@@ -286,7 +275,7 @@ std::string full_report(const Console& console, const Summary& summary, const Re
     page.raw(fmt::format("ok: the scenario expects nothing. Digest {}.", to_hex(summary.digest)));
   } else {
     page.raw(styled(console, summary.ok() ? Style::good : Style::bad, summary.ok() ? "ok" : "FAILED") +
-             fmt::format(": {} of {} expectations held. Digest {}.", held, summary.expectations.size(),
+             fmt::format(": {} of {} held. Digest {}.", held, counted(summary.expectations.size(), "expectation"),
                          to_hex(summary.digest)));
   }
   return page.take();

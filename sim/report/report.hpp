@@ -18,7 +18,7 @@ struct ReportOptions {
   bool is_changed = false;  ///< the story was run with changes: it need not do what it expects of itself
 };
 
-/// What broke, the worst of it in a few words: "the data suffered", "two at once, data safe", "nothing".
+/// What broke, the worst of it in a few words: "data corrupted", "two holders, data intact", "none".
 std::string what_broke(const Summary& summary);
 
 /// One sentence per expectation that did not hold:

@@ -5,6 +5,9 @@
 #include <utility>
 
 #include "sim/check/words.hpp"
+#include "sim/report/applicable_checks.hpp"
+#include "sim/report/picture/reason.hpp"
+#include "sim/report/programs.hpp"
 #include "sim/story/format/vocabulary.hpp"
 #include "sim/story/format/warnings.hpp"
 #include "sim/story/unused_choices.hpp"
@@ -103,6 +106,17 @@ Summary summarise(const Scenario& scenario, const Run& run) {
   summary.lock_loss = describe_lock_loss(scenario);
   summary.first_abandoned = first_abandoned(run);
   if (auto unused = unused_choices_warning(scenario, run)) summary.warnings.push_back(std::move(*unused));
+  summary.programs = programs_of(scenario);
+  for (std::size_t i = 0; i < check_count; ++i)
+    if (summary.violation_counts[i] == 0 && is_applicable(static_cast<Check>(i), scenario))
+      summary.passed.push_back(static_cast<Check>(i));
+  return summary;
+}
+
+Summary summarise_with_cause(const Scenario& scenario, const Run& run) {
+  Summary summary = summarise(scenario, run);
+  if (const std::optional<std::size_t> worst = picture::headline_of(run.violations))
+    summary.cause = picture::reason_of(run.trace, exports::Story(run.trace, run.history), run.violations[*worst]);
   return summary;
 }
 

@@ -55,6 +55,9 @@ struct Summary {
   double wall_s = 0;  ///< how long it took in real time; never printed unless asked for
   std::string lock_loss;        ///< what the clients do when they lose a lock
   std::string first_abandoned;  ///< who abandoned its work first, and when; empty: nobody did
+  std::vector<SettingLine> programs;
+  std::vector<Check> passed;  ///< the checks that apply to the scenario and found nothing
+  std::string cause;          ///< of the worst violation; only summarise_with_cause looks for it
 
   bool ok() const;
   /// The number of that name, or zero when the run has none.
@@ -65,5 +68,7 @@ struct Summary {
 inline constexpr std::size_t violations_kept = 10;
 
 Summary summarise(const Scenario& scenario, const Run& run);
+/// For the page about one run. Finding the cause takes about as long as the run.
+Summary summarise_with_cause(const Scenario& scenario, const Run& run);
 
 }  // namespace lockstep

@@ -35,7 +35,7 @@ TEST_CASE("a write accepted after a later holder was granted is stale", "[check]
   CHECK(violations[0].fact == write);
   CHECK(violations[0].text ==
         "The store accepted alice's write of \"page\" at 15.000 s, 4 s after bob had been granted \"file\"; "
-        "alice's own grant was of 0.000 s.");
+        "alice had acquired it at 0.000 s.");
 }
 
 TEST_CASE("a write after the release counts under the lock that protects the register", "[check][stale_write]") {

@@ -28,7 +28,7 @@ TEST_CASE("deleting another's record is a foreign release", "[check][foreign_rel
   CHECK(violations[0].clients == std::vector{story.bob, story.alice});
   CHECK(violations[0].fact == story.last_fact());
   CHECK(violations[0].text ==
-        "bob deleted the record of \"file\" on n1 at 5.000 s, which alice had created at 1.000 s.");
+        "bob deleted the lock record of \"file\" on n1 at 5.000 s, which alice had created at 1.000 s.");
 }
 
 TEST_CASE("so is re-timing it, each time", "[check][foreign_release]") {
@@ -38,7 +38,7 @@ TEST_CASE("so is re-timing it, each time", "[check][foreign_release]") {
   const auto violations = story.violations(Check::foreign_release);
   REQUIRE(violations.size() == 2);
   CHECK(violations[0].text ==
-        "bob re-timed the record of \"file\" on n1 at 5.000 s, which alice had created at 1.000 s.");
+        "bob renewed the lock record of \"file\" on n1 at 5.000 s, which alice had created at 1.000 s.");
 }
 
 TEST_CASE("the creator may re-time and delete its own record", "[check][foreign_release]") {

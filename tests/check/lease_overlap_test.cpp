@@ -34,7 +34,7 @@ TEST_CASE("two valid leases at once are a broken promise", "[check][lease_overla
   CHECK(violations[0].resource == story.file);
   CHECK(violations[0].fact == 3);
   CHECK(violations[0].text ==
-        "alice and bob both had a lease on \"file\" that was valid on the owner's own clock, from 4.000 s for 6 s.");
+        "alice and bob both held a lease on \"file\" that was valid on the owner's own clock, from 4.000 s for 6 s.");
 }
 
 TEST_CASE("a lease may begin at the very instant at which another ends", "[check][lease_overlap]") {

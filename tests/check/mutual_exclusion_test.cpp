@@ -35,8 +35,8 @@ TEST_CASE("an overrun lets two clients in, and the sentence says whose lease had
   CHECK(violations[0].clients == std::vector{story.alice, story.bob});
   CHECK(violations[0].fact == 3);
   CHECK(violations[0].text ==
-        "alice and bob were both inside the critical section of \"file\" from 10.100 s for 4.9 s; "
-        "alice's lease had ended at 9.900 s on its own clock.");
+        "alice and bob were both in the critical section of \"file\" from 10.100 s for 4.9 s; "
+        "alice's lease had expired at 9.900 s on its own clock.");
 }
 
 TEST_CASE("a client that was told of its lease's end has overrun it from then on", "[check][mutual_exclusion]") {
@@ -46,7 +46,7 @@ TEST_CASE("a client that was told of its lease's end has overrun it from then on
   story.granted(story.bob, 5s, 15s);
   story.at(6s).release(a);
   CHECK(story.verdict().at(0).text ==
-        "alice and bob were both inside the critical section of \"file\" from 5.000 s for 1 s; "
+        "alice and bob were both in the critical section of \"file\" from 5.000 s for 1 s; "
         "alice had been told at 4.000 s that its lease was over.");
   CHECK(story.violations(Check::lease_overlap).empty());
 }
@@ -60,8 +60,8 @@ TEST_CASE("the one whose lease had ended is named as the cause, even when it cam
   REQUIRE(violations.size() == 1);
   CHECK(violations[0].clients == std::vector{story.bob, story.alice});
   CHECK(violations[0].text ==
-        "alice and bob were both inside the critical section of \"file\" from 5.000 s for 55 s; "
-        "bob's lease was already over when it was granted.");
+        "alice and bob were both in the critical section of \"file\" from 5.000 s for 55 s; "
+        "bob's lease had already expired when it was granted.");
 }
 
 TEST_CASE("the sentence also knows both leases valid, and both ended", "[check][mutual_exclusion]") {
@@ -69,20 +69,20 @@ TEST_CASE("the sentence also knows both leases valid, and both ended", "[check][
   SECTION("both valid") {
     story.granted(story.alice, 0s, 10s);
     story.granted(story.bob, 5s, 15s);
-    CHECK(story.verdict().at(0).text.ends_with("; neither lease had ended on its owner's clock."));
+    CHECK(story.verdict().at(0).text.ends_with("; neither lease had expired on its owner's clock."));
   }
   SECTION("both ended") {
     story.granted(story.alice, 0s, 3s);
     story.granted(story.bob, 5s, 4s);
     CHECK(
-        story.verdict().at(0).text.ends_with("; alice's lease had ended at 3.000 s on its own clock, and bob's lease "
-                                             "was already over when it was granted."));
+        story.verdict().at(0).text.ends_with("; alice's lease had expired at 3.000 s on its own clock, and bob's lease "
+                                             "had already expired when it was granted."));
   }
   SECTION("ended, and extended too late") {
     const AcquisitionId a = story.granted(story.alice, 0s, 3s);
     story.granted(story.bob, 5s, 15s);
     story.at(7s).extend(a, 17s);
-    CHECK(story.verdict().at(0).text.ends_with("; alice's lease had ended at 3.000 s on its own clock."));
+    CHECK(story.verdict().at(0).text.ends_with("; alice's lease had expired at 3.000 s on its own clock."));
   }
 }
 

@@ -256,7 +256,7 @@ TEST_CASE("a client starves beside one who keeps the lock", "[check][starvation]
   REQUIRE(violations.size() == 1);
   CHECK(violations[0].clients == std::vector{story.bob, story.alice});
   CHECK(violations[0].text ==
-        "bob waited 58 s for \"file\", from 2.000 s until the run ended; meanwhile alice had it, since 1.000 s.");
+        "bob waited 58 s for \"file\", from 2.000 s until the run ended; meanwhile alice held it, since 1.000 s.");
 }
 
 TEST_CASE("a wait may end in a refusal, a crash or the end of the run", "[check][starvation]") {

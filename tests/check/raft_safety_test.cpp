@@ -54,7 +54,7 @@ TEST_CASE("servers that agree break nothing", "[check][raft]") {
 TEST_CASE("a term with two leaders is against election safety", "[check][raft]") {
   Servers story;
   story.elect(3, 1);
-  CHECK(story.verdict() == "Against election safety: at 4.000 s n3 was elected in term 1, which n1 led.\n");
+  CHECK(story.verdict() == "Violation of election safety: at 4.000 s n3 was elected in term 1, which n1 led.\n");
 }
 
 TEST_CASE("a leader that removes its own entries is not append-only", "[check][raft]") {
@@ -62,7 +62,7 @@ TEST_CASE("a leader that removes its own entries is not append-only", "[check][r
   story.append(1, 1, 1, 7);
   story.tell(raft::fact::entries_removed, 1, 1, 1);
   CHECK(story.verdict() ==
-        "Against leader append-only: at 5.000 s n1 removed entries from its own log while it led.\n");
+        "Violation of leader append-only: at 5.000 s n1 removed entries from its own log while it led.\n");
   story.begin(1, 2);
   story.append(1, 1, 2, 8);
   story.tell(raft::fact::entries_removed, 1, 1, 1);  // as a follower it may
@@ -75,13 +75,13 @@ TEST_CASE("two entries of one index and term must be the same, and stand behind 
   SECTION("another command") {
     story.append(2, 1, 1, 8);
     CHECK(story.verdict() ==
-          "Against log matching: at 5.000 s n2 has another entry 1 of term 1 than n1, or another one before it.\n");
+          "Violation of log matching: at 5.000 s n2 has another entry 1 of term 1 than n1, or another one before it.\n");
   }
   SECTION("another one before it") {
     story.append(1, 2, 3, 9);
     story.append(2, 1, 2, 8);
     story.append(2, 2, 3, 9);
-    CHECK(story.verdict().find("Against log matching: at 7.000 s n2") == 0);
+    CHECK(story.verdict().find("Violation of log matching: at 7.000 s n2") == 0);
   }
 }
 
@@ -92,7 +92,7 @@ TEST_CASE("a leader needs all that was committed before its term", "[check][raft
   story.begin(3, 2);
   story.elect(3, 2);
   CHECK(story.verdict() ==
-        "Against leader completeness: at 8.000 s n3 leads term 2 without entry 1, which was committed.\n");
+        "Violation of leader completeness: at 8.000 s n3 leads term 2 without entry 1, which was committed.\n");
 }
 
 TEST_CASE("two servers may not execute different commands at one index", "[check][raft]") {
@@ -101,7 +101,7 @@ TEST_CASE("two servers may not execute different commands at one index", "[check
   story.commit(1, 1);
   story.append(2, 1, 2, 8);
   story.commit(2, 1);
-  CHECK(story.verdict() == "Against state machine safety: at 7.000 s n2 executes another entry 1 than n1 did.\n");
+  CHECK(story.verdict() == "Violation of state machine safety: at 7.000 s n2 executes another entry 1 than n1 did.\n");
 }
 
 TEST_CASE("elections of others, such as sentinels, are not judged", "[check][raft]") {

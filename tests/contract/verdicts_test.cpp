@@ -17,7 +17,7 @@ TEST_CASE("the number of lost updates is that of the increments missing from the
     const Summary summary = summary_of(json);
     const std::int64_t missing = summary.number("accepted_writes") - summary.number("final.data");
     CHECK(summary.number("lost_updates") == missing);
-    CHECK_THAT(summary.conclusion, ContainsSubstring(" " + std::to_string(missing) + " updates were lost"));
+    CHECK_THAT(summary.conclusion, ContainsSubstring(" " + std::to_string(missing) + " lost updates"));
   }
 }
 
@@ -84,7 +84,7 @@ TEST_CASE("jobs that were unfinished, never begun or skipped are told apart", "[
   CHECK_THAT(summary_of(slow).conclusion, ContainsSubstring("No jobs overlapped"));
   const Summary overrun = summary_of(patched(slow, R"({"algorithm": {"ttl": "25min"}})"));
   CHECK(overrun.number("violations.mutual_exclusion") > 0);
-  CHECK_THAT(overrun.conclusion, ContainsSubstring("Two at once"));
+  CHECK_THAT(overrun.conclusion, ContainsSubstring("Mutual exclusion violated"));
 }
 
 TEST_CASE("a trigger whose name several services share means that of the scenario's service", "[verdicts]") {

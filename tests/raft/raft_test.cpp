@@ -259,7 +259,7 @@ TEST_CASE("a server that votes twice gives a term two leaders, and the check say
   cluster.run_until(2s);
   const std::vector<std::string> breaches = cluster.breaches();
   REQUIRE_FALSE(breaches.empty());
-  CHECK(breaches.front().find("Against election safety: ") == 0);
+  CHECK(breaches.front().find("Violation of election safety: ") == 0);
 }
 
 TEST_CASE("servers that lose their disks forget what was committed, and the check says so", "[raft]") {
@@ -278,9 +278,9 @@ TEST_CASE("servers that lose their disks forget what was committed, and the chec
   REQUIRE(cluster.leader() != 0);
   const std::vector<std::string> breaches = cluster.breaches();
   REQUIRE(breaches.size() == 3);
-  CHECK(breaches[0].find("Against leader completeness: ") == 0);
-  CHECK(breaches[1].find("Against state machine safety: ") == 0);
-  CHECK(breaches[2].find("Against state machine safety: ") == 0);
+  CHECK(breaches[0].find("Violation of leader completeness: ") == 0);
+  CHECK(breaches[1].find("Violation of state machine safety: ") == 0);
+  CHECK(breaches[2].find("Violation of state machine safety: ") == 0);
 }
 
 }  // namespace lockstep

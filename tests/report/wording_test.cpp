@@ -77,8 +77,8 @@ TEST_CASE("rates of clocks", "[exports][wording]") {
 }
 
 TEST_CASE("a sentence has its times in the precision that matters", "[exports][wording]") {
-  CHECK(with_short_times("from 10.124060 s for 2.004 s; its lease had ended at 10.000 s on its own clock.") ==
-        "from 10.1 s for 2 s; its lease had ended at 10 s on its own clock.");
+  CHECK(with_short_times("from 10.124060 s for 2.004 s; its lease had expired at 10.000 s on its own clock.") ==
+        "from 10.1 s for 2 s; its lease had expired at 10 s on its own clock.");
   // What differs stays different.
   CHECK(with_short_times("asked at 12.126 s, answered at 12.128 s") == "asked at 12.126 s, answered at 12.128 s");
   CHECK(with_short_times("late by 0.257 s") == "late by 0.26 s");

@@ -39,7 +39,7 @@ TEST_CASE("a client hears that its session is over before its own clock says so,
   REQUIRE(broke(overrun, Check::mutual_exclusion));
   const auto both = std::find_if(overrun.violations.begin(), overrun.violations.end(),
                                  [](const Violation& one) { return one.check == Check::mutual_exclusion; });
-  CHECK(both->text.find("alice had been told at 3.50") != std::string::npos);
+  CHECK(both->text.find("alice's library had learned at 3.50") != std::string::npos);
 
   forgetful.clients.front().on_expiry = OnExpiry::abort;
   CHECK_FALSE(broke(run(forgetful), Check::mutual_exclusion));

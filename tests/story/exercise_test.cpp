@@ -39,15 +39,15 @@ TEST_CASE("every story has an exercise, whose answer turns it round", "[exercise
 }
 
 TEST_CASE("what came of a change is said in words", "[exercise]") {
-  CHECK(judgement_at("overrun", "/algorithm/ttl=20s").sentence == "You have mended it: nothing breaks any more.");
-  CHECK(judgement_at("overrun", "/algorithm/ttl=9s").sentence.find("It still breaks. The data suffered") == 0);
+  CHECK(judgement_at("overrun", "/algorithm/ttl=20s").sentence == "You have fixed it: no violation remains.");
+  CHECK(judgement_at("overrun", "/algorithm/ttl=9s").sentence.find("It still fails. Data corrupted") == 0);
   CHECK(judgement_at("gc-pause", "/algorithm/fencing=true; /storage/checks_fencing_token=true").sentence.find(
-            "You have mended what counts: the data is safe. Two at once") == 0);
+            "You have fixed the data corruption. Mutual exclusion violated") == 0);
   CHECK(judgement_at("fencing", "/storage/checks_fencing_token=false").sentence.find("You have broken it. ") == 0);
   CHECK(judgement_at("redlock-calm", "/seed=5").sentence.find("It still holds.") == 0);
   // A lock that nobody gets is not mended.
   const Judgement unused = judgement_at("overrun", "/network/loss=1");
-  CHECK(unused.sentence == "Nothing breaks, but only because nobody gets the lock \"file\".");
+  CHECK(unused.sentence == "No violation, but only because no client acquires the lock \"file\".");
   CHECK_FALSE(unused.is_good());
 }
 

@@ -54,7 +54,7 @@ TEST_CASE("never holds while the check finds nothing", "[expectations]") {
 
 TEST_CASE("never names the first violation, and how many there were", "[expectations]") {
   const std::string sentence =
-      "alice and bob were both inside the critical section of \"file\" from 2.000 s for 1 s; neither lease had ended "
+      "alice and bob were both in the critical section of \"file\" from 2.000 s for 1 s; neither lease had expired "
       "on its owner's clock.";
   const JudgedExpectation once = judged(overlapping(1), {.never = {Check::mutual_exclusion}}).at(0);
   CHECK_FALSE(once.held);
@@ -102,7 +102,7 @@ TEST_CASE("a number that the run does not have fulfils no bound", "[expectations
   for (const Comparison comparison : {Comparison::less, Comparison::greater, Comparison::not_equal}) {
     const JudgedExpectation result = judged_number(overlapping(0), "first_violation.at", comparison, 1e9);
     CHECK_FALSE(result.held);
-    CHECK(result.found == "this run has no such number");
+    CHECK(result.found == "this run has no such metric");
   }
 }
 

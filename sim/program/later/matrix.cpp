@@ -58,7 +58,7 @@ int show(const Options& options, const Console& console) {
     if (const auto failed = write_file(options.save, file_text(to_json(*story)))) return refuse(console, "matrix", *failed);
     story->file = options.save;
   }
-  console.out << full_report(console, summarise(*story, run(*story)), {});
+  console.out << full_report(console, summarise_with_cause(*story, run(*story)), {});
   if (options.save.empty())
     console.out << "To edit or draw it: add --save scenario.json, then ./lockstep export scenario.json --out timeline.svg\n";
   return as_expected;

@@ -499,7 +499,7 @@ class Teller {
       std::int64_t others_max;
     };
     std::vector<std::vector<Edge>> edges(trace_.resource_count() + 1);  // by lock
-    for (const Holding& belief : history_.beliefs()) {
+    for (const Holding& belief : history_.critical_sections()) {
       if (belief.end <= belief.begin) continue;
       const std::int64_t others_max = history_.acquisitions()[belief.acquisition].others_max;
       edges[belief.resource.value].push_back({belief.begin, +1, belief.client, others_max});

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "sim/report/applicable_checks.hpp"
 #include "sim/report/table.hpp"
 #include "sim/report/text_page.hpp"
 #include "sim/study/answer.hpp"
@@ -126,7 +127,11 @@ void write_questions(TextPage& page, const SweepReport& report) {
 void write_never_seen(TextPage& page, const SweepReport& report, const std::vector<std::size_t>& checks) {
   std::string never;
   for (std::size_t check = 0; check < check_count; ++check)
-    if (!report.unrecorded[check] && std::find(checks.begin(), checks.end(), check) == checks.end())
+    if (!report.unrecorded[check] && std::find(checks.begin(), checks.end(), check) == checks.end() &&
+        std::any_of(report.points.begin(), report.points.end(),
+                    [&](const SweepPoint& point) {
+                      return !report.settings_are_known || is_applicable(static_cast<Check>(check), point.scenario);
+                    }))
       never += (never.empty() ? "" : ", ") + hit_title(check);
   std::uint64_t fewest = UINT64_MAX;
   for (const PointFigures& point : report.figures) fewest = std::min(fewest, point.runs);
