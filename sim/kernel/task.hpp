@@ -35,7 +35,7 @@ class TaskPromiseBase {
     void await_resume() noexcept {}
   };
   HandBack final_suspend() noexcept { return {}; }
-  void unhandled_exception() noexcept { assertion_failed(__FILE__, __LINE__, "an exception left a coroutine"); }
+  void unhandled_exception() { assertion_failed(__FILE__, __LINE__, "an exception left a coroutine"); }
 
   std::coroutine_handle<> continuation = std::noop_coroutine();
 };

@@ -68,7 +68,8 @@ constexpr OwnFault faults[] = {
      .make = [](const Values& own, Resource) -> std::shared_ptr<const ServiceFault> {
        return std::make_shared<CacheFill>(own.as<Pressure>());
      },
-     .events_per_second = writes_per_second},
+     .events_per_second = writes_per_second,
+     .searched = R"({"keys": "500/s", "value_bytes": 1000})"},
     {.name = "move_slot",
      .text = "online resharding: a lock's hash slot migrates to another master; \"for\" is added to the transfer time",
      .kind = move_slot,

@@ -24,6 +24,7 @@ struct OwnFault {
   /// `lock`: see `to`.
   std::shared_ptr<const ServiceFault> (*make)(const Values& own, Resource lock) = nullptr;
   double (*events_per_second)(const Values& own) = nullptr;  ///< roughly, that it causes on each node; nullptr: hardly any
+  std::string_view searched = "{}";  ///< its further keys as a search sets them, in JSON
 };
 
 }  // namespace lockstep
