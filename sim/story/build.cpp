@@ -371,6 +371,9 @@ void BuiltWorld::Parts::add_faults() {
       one.name += "/" + spec.processes[i];
     }
   }
+  if (std::any_of(faults.begin(), faults.end(),
+                  [](const Fault& fault) { return fault.when && fault.when->fact == FactKind::write_started; }))
+    for (const auto& program : programs) program->record_write_starts();
   world.add_faults(std::move(faults));
 }
 

@@ -269,6 +269,12 @@ Task<bool> ClientProgram::ask_store(Client& client, const BoundStep& bound) {
   if (writes && spec_->on_expiry != OnExpiry::go_on && too_late(client)) co_return true;
   const std::optional<Request> request = store_request(bound);
   if (!request) co_return false;
+  if (writes && records_write_starts_)
+    world_->recorder().record({.kind = FactKind::write_started,
+                               .process = client.process().id(),
+                               .peer = process_of(bound.store),
+                               .resource = bound.resource,
+                               .acquisition = client.serving()});
   const Reply reply = co_await client.ask(bound.store, *request, store_timeout);
   if (writes && reply.outcome == Outcome::no) memory_->was_turned_away = true;
   if (request->operation == store::op::read && reply.yes()) {

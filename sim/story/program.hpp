@@ -48,6 +48,8 @@ class ClientProgram final : private LeaseHolder {
 
   /// Its first step comes so long after the start of the run, whatever "starts" says.
   void begin_after(Duration begins) { begins_ = begins; }
+  /// So that a fault can strike between its last check and a write.
+  void record_write_starts() { records_write_starts_ = true; }
   /// Instead of steps it does jobs, one after the other. `store` is asked if they write.
   void does_jobs(JobQueue& queue, const JobsSpec& jobs, NodeId store);
   /// The whole program; started again from here after a crash and restart.
@@ -169,6 +171,7 @@ class ClientProgram final : private LeaseHolder {
   Stream starts_, works_, sleeps_;
   std::optional<Stream> scheduling_;  // few runs need it
   bool watches_;
+  bool records_write_starts_ = false;
   const JobsSpec* jobs_ = nullptr;  // of a worker; others have steps
   JobQueue* queue_ = nullptr;
   std::unique_ptr<JobSteps> job_steps_;

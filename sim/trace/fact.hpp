@@ -84,6 +84,8 @@
 //   job_begun            worker     -          resource, acquisition, value: as above; it has the lock, and does the job
 //   job_ended            worker     -          as job_begun; outcome: yes the job is done, no it was left unfinished
 //   -- the protected store --
+//   write_started        client     store      resource, acquisition: it has passed its last check and is about to send a
+//                                              write. Recorded only if a fault of the scenario waits for it
 //   store_read           store      client     message, resource: register, value, extra: version read, acquisition
 //   store_written        store      client     message, resource, operation, token: fencing token, value: new value,
 //                                              extra: new version, acquisition
@@ -173,6 +175,7 @@ enum class FactKind : std::uint8_t {
   job_ended,
   entered_without_lock,
   left_without_lock,
+  write_started,
 };
 /// Of all kinds, with those of services: for tables by kind.
 inline constexpr std::size_t fact_kinds_max = 256;

@@ -166,6 +166,8 @@ std::string Narrator::lock_phrase(const Fact& fact) const {
       return fmt::format("fails to renew {}", lock);
     case FactKind::lease_abandoned:
       return fmt::format("abandons the critical section of {}", lock);
+    case FactKind::write_started:
+      return fmt::format("is about to write {}", lock);
     case FactKind::entered_without_lock:
       return fmt::format("enters the critical section of {} without the lock", lock);
     case FactKind::left_without_lock:
@@ -342,6 +344,7 @@ std::string Narrator::phrase(std::size_t index) const {
     case FactKind::released:
     case FactKind::entered_without_lock:
     case FactKind::left_without_lock:
+    case FactKind::write_started:
       return lock_phrase(fact);
     case FactKind::store_read:
     case FactKind::store_written:

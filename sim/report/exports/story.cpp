@@ -154,6 +154,7 @@ class Teller {
       case FactKind::released:
       case FactKind::entered_without_lock:
       case FactKind::left_without_lock:
+      case FactKind::write_started:
       case FactKind::job_due:
       case FactKind::job_begun:
       case FactKind::job_ended:
