@@ -32,25 +32,26 @@ TEST_CASE("two at once are a blemish when the store turns the late one away", "[
   story.at(3s).write(story.disk, story.bob, story.data, 1, story.b, store::op::write_fenced);
   story.at(4s);
   story.rejected(story.alice, story.a);
-  CHECK(story.conclusion() == "Two at once, and nothing was lost: the store refused alice's late write.");
+  CHECK(story.conclusion() == "Mutual exclusion violated, but the data is intact: the store rejected alice's stale "
+                              "write.");
 }
 
 TEST_CASE("data that suffered come before everything else", "[check][conclusion]") {
   Inside story;
   story.at(3s).write(story.disk, story.bob, story.data, 1, story.b);
   story.at(4s).write(story.disk, story.alice, story.data, 2, story.a);
-  CHECK(story.conclusion() == "The data suffered: a late write was accepted.");
+  CHECK(story.conclusion() == "Data corrupted: 1 stale write.");
 }
 
 TEST_CASE("a story without a store says nothing of data", "[check][conclusion]") {
   Inside story;
-  CHECK(story.conclusion() == "Two at once.");
+  CHECK(story.conclusion() == "Mutual exclusion violated: alice and bob were in the critical section at once.");
 }
 
 TEST_CASE("whichever check alone has found something, the conclusion is a sentence", "[check][conclusion]") {
   const auto conclusion = [](Check check) { return conclusion_of(Trace(), std::vector<Violation>{{.check = check}}); };
   for (std::size_t i = 0; i < check_count; ++i) CHECK(conclusion(static_cast<Check>(i)).size() > 10);
-  CHECK(conclusion(Check::raft_safety) == "Something broke (servers disagree).");
+  CHECK(conclusion(Check::raft_safety) == "Raft safety violation.");
 }
 
 TEST_CASE("of a semaphore too many are inside, not two", "[check][conclusion]") {
@@ -59,7 +60,7 @@ TEST_CASE("of a semaphore too many are inside, not two", "[check][conclusion]") 
   for (const char* name : {"alice", "bob", "carol"})
     story.grant(story.at(1s).acquire(story.client(name), printer, 1), {.until = 60s});
   story.at(9s).end();
-  CHECK(conclusion_of(story.trace(), check_all(story.trace(), Bounds())) == "Too many at once.");
+  CHECK(conclusion_of(story.trace(), check_all(story.trace(), Bounds())) == "Semaphore limit exceeded: more holders than permits.");
 }
 
 TEST_CASE("an accepted write is called by what it did", "[check][conclusion]") {
@@ -67,8 +68,8 @@ TEST_CASE("an accepted write is called by what it did", "[check][conclusion]") {
                                              {.check = Check::lost_update, .fact = 7},
                                              {.check = Check::stale_write, .fact = 7},
                                              {.check = Check::mutual_exclusion, .fact = 9}};
-  CHECK(harm_done_at(4, violations) == "an update lost");
-  CHECK(harm_done_at(7, violations) == "too late");
+  CHECK(harm_done_at(4, violations) == "lost update");
+  CHECK(harm_done_at(7, violations) == "stale write");
   CHECK(harm_done_at(9, violations).empty());
 }
 

@@ -149,7 +149,7 @@ TEST_CASE("a client that asks again for the lock that it has waits for itself", 
     REQUIRE(violations.size() == 1);
     CHECK(violations[0].clients == std::vector{story.alice});
     CHECK(violations[0].text ==
-          "From 1.000 s for 59 s alice waits for itself: it asks for \"left\", which it has had since 0.000 s.");
+          "From 1.000 s for 59 s alice waits for itself: it tries to acquire \"left\", which it has held since 0.000 s.");
   }
   SECTION("until its lease is over") {
     story.grant(first, {.until = 10s});

@@ -34,8 +34,8 @@ TEST_CASE("a write accepted after a later holder was granted is stale", "[check]
   CHECK(violations[0].resource == story.file);
   CHECK(violations[0].fact == write);
   CHECK(violations[0].text ==
-        "The store accepted alice's write of \"page\" at 15.000 s, 4 s after bob had been granted \"file\"; "
-        "alice had acquired it at 0.000 s.");
+        "The store accepted alice's write of \"page\" at 15.000 s, 4 s after bob had acquired \"file\"; alice had acquired "
+        "it at 0.000 s.");
 }
 
 TEST_CASE("a write after the release counts under the lock that protects the register", "[check][stale_write]") {
@@ -50,8 +50,8 @@ TEST_CASE("a write after the release counts under the lock that protects the reg
     REQUIRE(violations.size() == 1);
     CHECK(violations[0].clients == std::vector{story.alice, story.bob});
     CHECK(violations[0].text ==
-          "The store accepted alice's write of \"page\" at 4.000 s, 2 s after bob had been granted \"file\"; alice had "
-          "given it back at 1.000 s.");
+          "The store accepted alice's write of \"page\" at 4.000 s, 2 s after bob had acquired \"file\"; alice had released"
+          " it at 1.000 s.");
   }
   SECTION("no lock protects that register") {
     story.at(4s).write(story.disk, story.alice, story.page, 2);
@@ -158,8 +158,8 @@ TEST_CASE("a fencing token that does not grow is out of order", "[check][token_o
     CHECK(violations[0].fact == story.last_fact());
     CHECK(
         violations[0].text ==
-        "bob was granted \"file\" with fencing token 34 at 11.000 s, which is not larger than token 34 that alice had "
-        "been given at 0.000 s.");
+        "bob acquired \"file\" with fencing token 34 at 11.000 s, which is not larger than token 34 that alice had "
+        "received at 0.000 s.");
   }
   SECTION("smaller than an earlier one, though larger than the last") {
     story.granted(story.bob, 11s, 20);

@@ -49,7 +49,7 @@ TEST_CASE("two workers that do a job at once do it twice, and the sentence says 
   story.ends(70s, story.ben);
   const std::vector<Violation> found = story.violations(Check::ran_twice);
   REQUIRE(found.size() == 1);
-  CHECK(found[0].text == "ben did job 1 again at 31.000 s, while anna was still at it: both for 9 s.");
+  CHECK(found[0].text == "ben ran job 1 again at 31.000 s, while anna was still running it; they overlapped for 9 s.");
   CHECK(found[0].clients == std::vector{story.anna, story.ben});
   CHECK(found[0].lasted == 9s);
 }
@@ -61,8 +61,8 @@ TEST_CASE("a job that is done after it has been done is done twice, although nob
   story.ends(5s, story.anna);
   story.begins(9s, story.ben);
   story.ends(12s, story.ben);
-  CHECK(story.said(Check::ran_twice) == "ben did job 1 again at 9.000 s, 4 s after anna had done it.");
-  CHECK(conclusion_of(story.trace(), story.violations(Check::ran_twice)) == "A job ran too often.");
+  CHECK(story.said(Check::ran_twice) == "ben ran job 1 again at 9.000 s, 4 s after anna had finished it.");
+  CHECK(conclusion_of(story.trace(), story.violations(Check::ran_twice)) == "1 job ran more than once.");
 }
 
 TEST_CASE("a job that another worker takes over from one that left it or crashed runs once", "[check][jobs]") {
@@ -89,13 +89,13 @@ TEST_CASE("a job that nobody began, and one that was left for good, never ran", 
   TwoWorkers story;
   SECTION("nobody") {
     CHECK(story.said(Check::never_ran) ==
-          "Job 1 was due at 0.000 s and never done: when the run ended 60 s later, nobody had begun it.");
+          "Job 1 was due at 0.000 s and never completed: when the run ended 60 s later, no worker had started it.");
   }
   SECTION("left") {
     story.begins(1s, story.anna);
     story.at(5s).crash(story.anna);
     CHECK(story.said(Check::never_ran) ==
-          "Job 1 was due at 0.000 s and never done: when the run ended 60 s later, anna had left it unfinished at "
+          "Job 1 was due at 0.000 s and never completed: when the run ended 60 s later, anna had left it unfinished at "
           "5.000 s.");
   }
 }

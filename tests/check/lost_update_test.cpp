@@ -30,8 +30,8 @@ TEST_CASE("a write that goes back to a read before another's update loses that u
   CHECK(violations[0].fact == story.last_fact());
   CHECK(
       violations[0].text ==
-      "At 4.000 s alice wrote \"page\" from what it had read at 1.000 s (version 3), and so overwrote bob's update of "
-      "3.000 s (version 4) unseen.");
+      "At 4.000 s alice wrote \"page\" based on its read at 1.000 s (version 3), overwriting bob's update at 3.000 s "
+      "(version 4).");
 }
 
 TEST_CASE("a write that goes back to the newest version loses nothing", "[check][lost_update]") {
@@ -147,7 +147,7 @@ TEST_CASE("each addition or decrement that ends below zero is an oversale", "[ch
     REQUIRE(violations.size() == 2);
     CHECK(violations[0].clients == std::vector{story.bob});
     CHECK(violations[0].fact == 0);
-    CHECK(violations[0].text == "bob took \"page\" to -1 at 1.000 s, below zero.");
+    CHECK(violations[0].text == "bob decremented \"page\" to -1 at 1.000 s, below zero.");
   }
   SECTION("a register that holds a negative number is no counter") {
     took(store::op::write, -1);

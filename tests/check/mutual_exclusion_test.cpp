@@ -46,8 +46,8 @@ TEST_CASE("a client that was told of its lease's end has overrun it from then on
   story.granted(story.bob, 5s, 15s);
   story.at(6s).release(a);
   CHECK(story.verdict().at(0).text ==
-        "alice and bob were both in the critical section of \"file\" from 5.000 s for 1 s; "
-        "alice had been told at 4.000 s that its lease was over.");
+        "alice and bob were both in the critical section of \"file\" from 5.000 s for 1 s; alice's library had learned at"
+        " 4.000 s that the lock was lost.");
   CHECK(story.violations(Check::lease_overlap).empty());
 }
 

@@ -33,7 +33,7 @@ TEST_CASE("a lock that stays locked after its holder's crash is stuck", "[check]
   CHECK(violations[0].clients == std::vector{story.bob});
   CHECK(violations[0].fact == story.last_fact());
   CHECK(violations[0].text ==
-        "Nobody held \"file\" and nobody got it from 1.000 s for 59 s, although bob wanted it; then the run ended.");
+        "\"file\" had no holder from 1.000 s for 59 s, although bob tried to acquire it; then the run ended.");
 }
 
 TEST_CASE("a lock is stuck only after the bound", "[check][stuck_lock]") {

@@ -75,7 +75,7 @@ TEST_CASE("two entries of one index and term must be the same, and stand behind 
   SECTION("another command") {
     story.append(2, 1, 1, 8);
     CHECK(story.verdict() ==
-          "Violation of log matching: at 5.000 s n2 has another entry 1 of term 1 than n1, or another one before it.\n");
+          "Violation of log matching: at 5.000 s n2 differs in entry 1 of term 1 from n1, or in an earlier entry.\n");
   }
   SECTION("another one before it") {
     story.append(1, 2, 3, 9);
@@ -101,7 +101,7 @@ TEST_CASE("two servers may not execute different commands at one index", "[check
   story.commit(1, 1);
   story.append(2, 1, 2, 8);
   story.commit(2, 1);
-  CHECK(story.verdict() == "Violation of state machine safety: at 7.000 s n2 executes another entry 1 than n1 did.\n");
+  CHECK(story.verdict() == "Violation of state machine safety: at 7.000 s n2 applies a different entry 1 than n1 did.\n");
 }
 
 TEST_CASE("elections of others, such as sentinels, are not judged", "[check][raft]") {

@@ -112,16 +112,16 @@ TEST_CASE("a name that is no UTF-8 does not break the line of JSON", "[report]")
 
 TEST_CASE("what broke is said in plain words, the worst of it", "[report]") {
   Summary summary;
-  CHECK(what_broke(summary) == "nothing");
+  CHECK(what_broke(summary) == "none");
   summary.harm = Harm::blemish;
   summary.violation_counts[static_cast<std::size_t>(Check::foreign_release)] = 2;
-  CHECK(what_broke(summary) == "another's lock touched");
+  CHECK(what_broke(summary) == "foreign release");
   summary.violation_counts[static_cast<std::size_t>(Check::mutual_exclusion)] = 1;
-  CHECK(what_broke(summary) == "two at once");
+  CHECK(what_broke(summary) == "two holders");
   summary.numbers = {{"accepted_writes", 1}, {"rejected_writes", 1}};
-  CHECK(what_broke(summary) == "two at once, data safe");
+  CHECK(what_broke(summary) == "two holders, data intact");
   summary.harm = Harm::data;
-  CHECK(what_broke(summary) == "the data suffered");
+  CHECK(what_broke(summary) == "data corrupted");
 }
 
 TEST_CASE("who never got the lock is named, with how long it waited", "[report]") {
@@ -148,9 +148,9 @@ TEST_CASE("the table has a row per scenario, with columns that fit them all", "[
   Desk desk;
   const VerdictTable table(desk.console, {{"paused-client", "A paused client outlives its lease"}, {"x", "y"}}, {});
   CHECK(table.heading() ==
-        "        scenario       title                               grants  broken at  what broke");
+        "        scenario       title                               grants   first at  violation");
   CHECK(table.row(summarise(paused_client(), overlap())) ==
-        "ok      paused-client  A paused client outlives its lease       2   12.000 s  two at once");
+        "ok      paused-client  A paused client outlives its lease       2   12.000 s  two holders");
 }
 
 TEST_CASE("in 80 columns a row has room for the longest name and what broke", "[report]") {
