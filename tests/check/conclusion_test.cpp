@@ -50,7 +50,7 @@ TEST_CASE("a story without a store says nothing of data", "[check][conclusion]")
 
 TEST_CASE("whichever check alone has found something, the conclusion is a sentence", "[check][conclusion]") {
   const auto conclusion = [](Check check) { return conclusion_of(Trace(), std::vector<Violation>{{.check = check}}); };
-  for (std::size_t i = 0; i < check_count; ++i) CHECK(conclusion(static_cast<Check>(i)).size() > 10);
+  for (std::size_t i = 0; i < check_count; ++i) CHECK(conclusion(static_cast<Check>(i)).size() > title_of(static_cast<Check>(i)).size());
   CHECK(conclusion(Check::raft_safety) == "Raft safety violation.");
 }
 

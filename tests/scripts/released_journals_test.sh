@@ -26,7 +26,7 @@ for release in $releases; do
   status 0 "$lockstep" merge both.jsonl --out now.csv
   same_figures grid.csv
   status 0 "$lockstep" merge shard-1.jsonl --partial
-  says out "Not complete"
+  says out "Incomplete"
 
   status 2 "$lockstep" sweep gc-pause.json --runs 6 --until 83s --journal numbers.jsonl
   says err "cannot be added"
@@ -38,7 +38,7 @@ for release in $releases; do
 done
 
 status 2 "$lockstep" merge "$released/2f03d8b/shard-1.jsonl" "$released/83a18df/shard-2.jsonl"
-says err "do not belong together"
+says err "are from different sweeps"
 
 # Today's journals also outlive their files of measurements.
 status 0 "$lockstep" sweep measured.json --runs 20 --vary /algorithm/ttl=1s,5s --journal own.jsonl --out own.csv

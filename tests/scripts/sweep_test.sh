@@ -56,7 +56,7 @@ cmp merged.html one.html || fail "merged shards differ in the report"
 status 2 "$lockstep" merge shard-1.journal.jsonl shard-2.journal.jsonl
 says err "--partial"
 status 0 "$lockstep" merge shard-1.journal.jsonl --partial
-says out "Not complete"
+says out "Incomplete"
 status 0 sweep 500 --journal all.jsonl
 cmp out one.txt || fail "going on from the merged journal differs"
 
@@ -109,7 +109,7 @@ says out '"finished":"enough hits"'
 status 0 "$lockstep" sweep paused.json --until-width 0.1 --json
 says out '"finished":"narrow enough"'
 status 0 "$lockstep" sweep paused.json --runs 1000000000 --budget 200ms
-says out "the budget was used up"
+says out "the time budget ran out"
 
 # --- numbers ---
 status 0 "$lockstep" sweep paused.json --runs 100 --estimate "violations > 0" --estimate acquisitions
@@ -152,7 +152,7 @@ says err "cannot write"
 printf '{"sum":"1"}' >other.txt
 cp other.txt untouched.txt
 status 2 "$lockstep" sweep paused.json --journal other.txt
-says err "this is no journal of a sweep"
+says err "not a sweep journal"
 cmp other.txt untouched.txt || fail "a file that is no journal was changed"
 
 # Nothing random.

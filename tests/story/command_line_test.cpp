@@ -93,7 +93,7 @@ TEST_CASE("no command at all shows the help and is bad usage", "[command_line]")
 TEST_CASE("a mistyped command gets a suggestion", "[command_line]") {
   CHECK(call({"rnu"}).status == 2);
   CHECK(call({"rnu"}).err == "lockstep: \"rnu\" is not a command; did you mean \"run\"?\n");
-  CHECK_THAT(call({"fly"}).err, ContainsSubstring("lockstep: \"fly\" is not a command; there are: choose, run, "));
+  CHECK_THAT(call({"fly"}).err, ContainsSubstring("lockstep: \"fly\" is not a command; expected one of: choose, run, "));
 }
 
 TEST_CASE("a mistyped option gets a suggestion", "[command_line]") {
@@ -149,7 +149,7 @@ TEST_CASE("an empty folder and a missing file are bad input", "[command_line]") 
   const Folder folder;
   CHECK_THAT(call({"run", folder / ""}).err, ContainsSubstring("there are no scenario files (*.json) in"));
   CHECK_THAT(call({"run", folder / "nothing.json"}).err,
-             ContainsSubstring("there is no file, folder or catalogue story"));
+             ContainsSubstring("there is no file, folder or catalogue scenario"));
   CHECK(call({"run", folder / "nothing.json"}).status == 2);
 }
 
@@ -161,7 +161,7 @@ TEST_CASE("nothing is run when one of the files is not sound", "[command_line]")
 }
 
 TEST_CASE("list tells what there is, and as JSON for scripts", "[command_line]") {
-  CHECK_THAT(call({"list", "checks"}).out, ContainsSubstring("mutual_exclusion  belief: "));
+  CHECK_THAT(call({"list", "checks"}).out, ContainsSubstring("mutual_exclusion  two clients are in the critical section"));
   CHECK_THAT(call({"list", "faults"}).out, ContainsSubstring("partition"));
   CHECK_THAT(call({"list", "distributions"}).out, ContainsSubstring("lognormal"));
   CHECK_THAT(call({"list", "algorithms"}).out, ContainsSubstring("redlock"));
@@ -186,7 +186,7 @@ TEST_CASE("export takes the format from --format or from the file's name", "[com
   const Folder folder;
   const std::string file = folder.file("calm.json", calm);
   CHECK_THAT(call({"export", file, "--out", folder / "calm.pdf"}).err,
-             ContainsSubstring("calm.pdf\" names no format; --format takes one of: text, jsonl"));
+             ContainsSubstring("calm.pdf\" is not a known format; --format takes one of: text, jsonl"));
   CHECK_THAT(call({"export", file, "--format", "sgv"}).err,
              ContainsSubstring("\"sgv\" is not a format; did you mean \"svg\"?"));
   CHECK(call({"export", file, "--out", folder / "trace.jsonl"}).status == 0);
@@ -204,7 +204,7 @@ TEST_CASE("a picture is drawn for an occasion, and only a picture", "[command_li
   CHECK_THAT(call({"export", file, "--for", "slides"}).err,
              ContainsSubstring("--for: expected one of page, slide, handout, found \"slides\""));
   CHECK_THAT(call({"export", file, "--format", "text", "--for", "slide"}).err,
-             ContainsSubstring("--for is about pictures: svg, png and html; found the format text"));
+             ContainsSubstring("--for applies only to svg, png and html; found the format text"));
 }
 
 TEST_CASE("every format has one name", "[command_line]") {

@@ -6,6 +6,7 @@
 #include <nlohmann/json.hpp>
 #include <sstream>
 
+#include "tests/story/catalogue_story.hpp"
 #include "tests/support/history_builder.hpp"
 
 using namespace lockstep;
@@ -140,7 +141,7 @@ TEST_CASE("who never got the lock is named, with how long it waited", "[report]"
   Desk desk;
   const std::string page = full_report(desk.console, summarise(paused_client(), run), {});
   CHECK_THAT(page, ContainsSubstring("still waiting at the end: bob for 15 s\n"));
-  CHECK_THAT(page, ContainsSubstring("refused in the end: carol after 2 s\n"));
+  CHECK_THAT(page, ContainsSubstring("gave up: carol after 2 s\n"));
   CHECK_THAT(page, !ContainsSubstring("who wants the lock gets it"));
 }
 
@@ -161,7 +162,7 @@ TEST_CASE("in 80 columns a row has room for the longest name and what broke", "[
   Scenario scenario = paused_client();
   scenario.name = longest;
   CHECK(columns_of(table.heading()) <= 80);
-  CHECK(table.row(summarise(scenario, overlap())) == "ok      " + longest + "   12.000 s  two at once");
+  CHECK(table.row(summarise(scenario, overlap())) == "ok      " + longest + "   12.000 s  two holders");
   for (std::size_t check = 0; check < check_count; ++check) CHECK(columns_of(title_of(static_cast<Check>(check))) <= 23);
 }
 
@@ -173,7 +174,7 @@ TEST_CASE("on a terminal the title gives way, and the row fits the width", "[rep
   scenario.title = std::string(200, 'x');
   const std::string row = table.row(summarise(scenario, overlap()));
   CHECK(columns_of(row) <= 100);
-  CHECK_THAT(row, ContainsSubstring("x...") && ContainsSubstring("two at once"));
+  CHECK_THAT(row, ContainsSubstring("x...") && ContainsSubstring("two holders"));
 }
 
 TEST_CASE("a failed expectation becomes a sentence", "[report]") {
@@ -198,14 +199,27 @@ TEST_CASE("the page about one run tells question, settings, verdicts and lesson"
   CHECK_THAT(page, ContainsSubstring("  seed       7\n"));
   CHECK_THAT(page, ContainsSubstring("  duration   20s\n"));
   CHECK_THAT(page, ContainsSubstring("simulated 20 s: 1234 events, 456 messages, 321 requests, 3 timeouts"));
-  CHECK_THAT(page, ContainsSubstring("  promise   kept    leases do not overlap\n"));
-  CHECK_THAT(page, ContainsSubstring("  belief    broken  mutual_exclusion 1\n"));
+  CHECK(page.starts_with("Verdict\n  Mutual exclusion violated: alice and bob "));
   CHECK_THAT(page, ContainsSubstring("12.000 s  mutual_exclusion"));
   CHECK_THAT(page, ContainsSubstring("  held      never lease_overlap\n"));
   CHECK_THAT(page, ContainsSubstring("A lease ends whether or not its holder knows."));
   CHECK_THAT(page, ContainsSubstring("ok: 2 of 2 expectations held. Digest "));
   CHECK_THAT(page, !ContainsSubstring("\033"));
   CHECK_THAT(page, !ContainsSubstring("stopped before"));
+}
+
+TEST_CASE("the page gives verdict, cause, programs, numbers and settings, and only checks that apply", "[report]") {
+  Desk desk;
+  const Scenario pause = testing::catalogue_story("gc-pause");
+  const std::string page = full_report(desk.console, summarise_with_cause(pause, run(pause)), {});
+  std::size_t at = 0;
+  for (const char* part : {"Verdict\n  Data corrupted", "Not observed: lease overlap, foreign release, orphaned lock, starvation.\n",
+                           "\nCause\n  alice was paused", "\nClients\n  alice  acquire region, read log, work 2s,",
+                           "\nNumbers\n", "\nSettings\n", "at 1s: pause alice, for 79s"}) {
+    INFO(part);
+    at = page.find(part, at);
+    REQUIRE(at != std::string::npos);
+  }
 }
 
 TEST_CASE("a run that was cut short says so", "[report]") {
@@ -223,7 +237,7 @@ TEST_CASE("the page shows the first ten violations and counts the others", "[rep
   run.violations.assign(25, one);
   SECTION("those that differ only in their times are one") {
     const std::string page = full_report(desk.console, summarise(paused_client(), run), {});
-    CHECK_THAT(page, ContainsSubstring("(25 times, the last"));
+    CHECK_THAT(page, ContainsSubstring("own clock. (25"));
     CHECK_THAT(page, !ContainsSubstring("more"));
     return;
   }

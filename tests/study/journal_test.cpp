@@ -137,18 +137,18 @@ TEST_CASE("a damaged, strange or foreign journal is not used, and the reason is 
   CHECK_THAT(read_journal(file.path()).error, ContainsSubstring("damaged (its checksum is wrong)"));
 
   file.set("a,b,c\n1,2,3\n");
-  CHECK_THAT(read_journal(file.path()).error, ContainsSubstring("line 1: this is no journal of a sweep"));
+  CHECK_THAT(read_journal(file.path()).error, ContainsSubstring("line 1: not a sweep journal"));
   file.set("a,b,c");
-  CHECK_THAT(read_journal(file.path()).error, ContainsSubstring("this is no journal of a sweep"));
+  CHECK_THAT(read_journal(file.path()).error, ContainsSubstring("not a sweep journal"));
   // Not even one that begins like a journal, and has no end of a line.
   for (const char* text :
        {"{\"sum\":\"12\",\"total\":3}", "{\"summary\":1}", "{\"sum\":\"0123456789abcdef\",\"entry\":{\"plan\"",
         "{\"sum\":\"0123456789abcdef\",\"entry\":{\"journal\":1}}\n"}) {
     file.set(text);
     INFO(text);
-    CHECK_THAT(read_journal(file.path()).error, ContainsSubstring("this is no journal of a sweep"));
+    CHECK_THAT(read_journal(file.path()).error, ContainsSubstring("not a sweep journal"));
   }
-  CHECK_THAT(read_journal("/").error, ContainsSubstring("no regular file"));
+  CHECK_THAT(read_journal("/").error, ContainsSubstring("not a regular file"));
 
   const JournalHead head = head_of(plan_with(50), "1.0");
   CHECK_THAT(foreign_because(head, head_of(plan_with(50), "1.1")),

@@ -16,10 +16,9 @@ namespace {
 
 constexpr const char* merge_examples =
     "Examples:\n"
-    "  lockstep sweep story.json --runs 100000 --shard 1/2 --journal one.jsonl     on one machine\n"
-    "  lockstep sweep story.json --runs 100000 --shard 2/2 --journal two.jsonl     on another\n"
-    "  lockstep merge one.jsonl two.jsonl --out report.html                        the same as without shards\n"
-    "\n"
+    "  lockstep sweep scenario.json --runs 100000 --shard 1/2 --journal one.jsonl     on one machine\n"
+    "  lockstep sweep scenario.json --runs 100000 --shard 2/2 --journal two.jsonl     on another\n"
+    "  lockstep merge one.jsonl two.jsonl --out report.html                           the same as without shards\n\n"
     "Exit status: as lockstep sweep; 2 when runs are missing, unless --partial is given.";
 
 struct MergeOptions {
@@ -48,7 +47,7 @@ int merge_command(const MergeOptions& options, const CommandContext& context) {
     ReadJournal read = read_journal(path);
     if (!read.content) return refuse(read.error);
     JournalContent& content = *read.content;
-    if (content.lines == 0 || !content.plan) return refuse(quote(path) + " is empty, or not there");
+    if (content.lines == 0 || !content.plan) return refuse(quote(path) + " is empty or does not exist");
     if (!content.note.empty()) console.err << "lockstep merge: " << content.note << "\n";
     if (!all) {
       all = std::move(content);
@@ -56,11 +55,11 @@ int merge_command(const MergeOptions& options, const CommandContext& context) {
     }
     const std::string reasons = foreign_because(content.head, all->head);
     if (!reasons.empty())
-      return refuse(fmt::format("{} and {} do not belong together: of the second, {}", quote(options.journals.front()),
+      return refuse(fmt::format("{} and {} are from different sweeps; as for the second, {}", quote(options.journals.front()),
                                 quote(path), reasons));
     if (*content.plan != *all->plan)
       return refuse(
-          fmt::format("{} and {} are of sweeps with different options", quote(options.journals.front()), quote(path)));
+          fmt::format("{} and {} are from sweeps with different options", quote(options.journals.front()), quote(path)));
     if (all->batches.empty()) all->head = content.head;  // only batches show which checks an older version had
     for (auto& [key, batches] : content.batches) {
       std::vector<Batch>& mine = all->batches[key];
@@ -70,7 +69,7 @@ int merge_command(const MergeOptions& options, const CommandContext& context) {
   const std::optional<SweepPlan> plan = plan_from(*all->plan);
   if (!plan) return refuse(quote(options.journals.front()) + " has a plan that this program cannot read");
   if (all->point_keys.empty() && !has_same_measurements(*all, *plan))
-    return refuse(fmt::format("this journal identifies its runs by the files of measurements that {} names, and one of "
+    return refuse(fmt::format("this journal identifies its runs by the measurement files that {} names, and one of "
                               "them is missing or has changed. Restore it, and merge in the folder where the sweep ran",
                               quote(plan->file)));
   const StoredPoints made = stored_points(*all, *plan);
@@ -79,7 +78,7 @@ int merge_command(const MergeOptions& options, const CommandContext& context) {
 
   if (!options.into.empty()) {
     const ReadJournal there = read_journal(options.into);
-    if (!there.content || there.content->lines > 0) return refuse(quote(options.into) + " is there already");
+    if (!there.content || there.content->lines > 0) return refuse(quote(options.into) + " already exists");
     JournalWriter writer;
     std::optional<std::string> wrong = writer.open(options.into);
     if (!wrong) wrong = writer.write_head(all->head);
@@ -94,10 +93,10 @@ int merge_command(const MergeOptions& options, const CommandContext& context) {
   SweepReport report = stored_report(*all, *plan, made, schedule);
   if (!schedule.is_complete()) {
     const std::string missing =
-        fmt::format("{} of at most {} runs are there; {} of {} points are complete", schedule.runs_done(),
+        fmt::format("{} of at most {} runs are recorded; {} of {} points are complete", schedule.runs_done(),
                     schedule.runs_planned(), schedule.points_finished(), schedule.points());
-    if (!options.partial) return refuse(missing + ". --partial reports them all the same");
-    report.incomplete = "Not complete: " + missing + ".";
+    if (!options.partial) return refuse(missing + ". Use --partial to report them anyway");
+    report.incomplete = "Incomplete: " + missing + ".";
   }
   if (const std::optional<std::string> wrong = publish(*options.output, report, console)) return refuse(*wrong);
   return status_of(report);
@@ -106,14 +105,14 @@ int merge_command(const MergeOptions& options, const CommandContext& context) {
 }  // namespace
 
 Action add_merge(CLI::App& app, const CommandContext& context) {
-  CLI::App* command = app.add_subcommand("merge", "Put the journals of a sweep's shards together");
+  CLI::App* command = app.add_subcommand("merge", "Merge the journals of a sharded sweep");
   command->footer(merge_examples);
   auto options = std::make_shared<MergeOptions>();
-  command->add_option("JOURNAL", options->journals, "Journals that lockstep sweep has written")
+  command->add_option("JOURNAL", options->journals, "Journals written by lockstep sweep")
       ->required()
       ->type_name("");
-  command->add_option("--journal", options->into, "Also write one journal with all of it")->type_name("FILE");
-  command->add_flag("--partial", options->partial, "Report what there is even if runs are missing");
+  command->add_option("--journal", options->into, "Also write the merged journal to this file")->type_name("FILE");
+  command->add_flag("--partial", options->partial, "Report even if runs are missing");
   options->output = add_sweep_output(*command);
   return [options, context] { return merge_command(*options, context); };
 }

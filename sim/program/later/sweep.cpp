@@ -29,14 +29,13 @@ namespace {
 
 constexpr const char* sweep_examples =
     "Examples:\n"
-    "  lockstep sweep gc-pauses                                     how often does it break?\n"
-    "  lockstep sweep gc-pauses --vary /algorithm/ttl=5s..30s/5s    at six lease lengths\n"
+    "  lockstep sweep gc-pauses                                     how often does it fail?\n"
+    "  lockstep sweep gc-pauses --vary /algorithm/ttl=5s..30s/5s    at six TTLs\n"
     "  lockstep sweep gc-pauses --vary /algorithm/name=redlock,set-token --vary /faults/0/rate=1/min..16/min*4\n"
     "  lockstep sweep gc-pauses --with '/faults/0/for={\"median\":\"50ms\",\"p99.9\":\"5s\"}'\n"
-    "  lockstep sweep gc-pauses --estimate \"acquire_latency.p99 > 5s\"  how often is the wait that long?\n"
+    "  lockstep sweep gc-pauses --estimate \"acquire_latency.p99 > 5s\"  how often is latency that high?\n"
     "  lockstep sweep gc-pauses --decide \"mutual_exclusion < 1% @ 95%\"\n"
-    "  lockstep sweep story.json --runs 1000000 --journal j.jsonl --out report.html\n"
-    "\n"
+    "  lockstep sweep scenario.json --runs 1000000 --journal j.jsonl --out report.html\n\n"
     "Exit status: 0 done, 1 the claim of --decide is false or undecided, 2 bad input, 130 interrupted.";
 
 struct SweepOptions {
@@ -83,7 +82,7 @@ void read_rules(const SweepOptions& options, SweepPlan& plan, OptionReader& read
     if (share && *share >= 0.5 && *share < 1) {
       plan.confidence = *share;
     } else {
-      reader.fail("--confidence: expected a share from 50% to below 100%, found " + quote(options.confidence));
+      reader.fail("--confidence: expected a level from 50% to below 100%, found " + quote(options.confidence));
     }
   }
   if (!options.width.empty()) {
@@ -170,7 +169,7 @@ std::optional<SweepRequest> read_request(const SweepOptions& options, const Comm
     const std::optional<Shard> shard = parse_shard(options.shard);
     if (!shard) reader.fail("--shard: expected k/n with k from 1 to n, such as 1/4, found " + quote(options.shard));
     request.shard = shard.value_or(Shard{});
-    if (options.journal.empty()) reader.fail("--shard needs --journal: the shards meet in `lockstep merge`");
+    if (options.journal.empty()) reader.fail("--shard needs --journal: `lockstep merge` combines the shards' journals");
     if (!options.output->files.empty() || options.output->json)
       reader.fail("--shard has no report of its own: give --out and --json to `lockstep merge`");
   }
@@ -200,7 +199,7 @@ std::string changed_since(const SweepPlan& plan, const std::vector<SweepPoint>& 
   for (std::size_t i = 0; i < std::min(tried, reused.size()); ++i) {
     const auto& [point, batch] = reused[i * reused.size() / std::min(tried, reused.size())];
     if (do_runs(plan, points[point], {batch.runs.first, 1}).first_digest != batch.first_digest)
-      return fmt::format("run {} of {} is not the one that the journal has; it was written by another program",
+      return fmt::format("run {} of {} does not match the journal, which was written by a different build",
                          batch.runs.first, points[point].label);
   }
   return {};
@@ -256,7 +255,7 @@ int sweep_command(const SweepOptions& options, const CommandContext& context) {
   if (journal.lines > 0) {
     const JournalHead head = head_of(plan, only_reports ? journal.head.version : program_version());
     if (const std::string reasons = foreign_because(journal.head, head); !reasons.empty())
-      return refuse_journal("is another sweep's: " + reasons);
+      return refuse_journal("belongs to another sweep: " + reasons);
   }
 
   const StoredPoints stored = only_reports ? stored_points(journal, plan) : StoredPoints{};
@@ -266,7 +265,7 @@ int sweep_command(const SweepOptions& options, const CommandContext& context) {
       return refuse_journal(fmt::format("lacks runs that this sweep needs, and runs of version {} cannot be added to "
                                         "those of {}", quote(program_version()), quote(journal.head.version)));
   } else if (const std::string changed = changed_since(plan, points, schedule); !changed.empty()) {
-    return refuse("the journal " + quote(options.journal) + " is not used: " + changed);
+    return refuse("the journal " + quote(options.journal) + " cannot be used: " + changed);
   }
   if (writer.is_open()) {
     if (!journal.note.empty()) console.err << "lockstep sweep: " << journal.note << "\n";
@@ -310,11 +309,11 @@ int sweep_command(const SweepOptions& options, const CommandContext& context) {
   if (request->shard.n > 1) {
     if (!end.stopped && !options.output->quiet)
       console.out << fmt::format(
-          "Shard {}/{} is done: {} runs are in {}. With all of them: ./lockstep merge JOURNAL...\n", request->shard.k,
+          "Shard {}/{} is done: {} runs are in {}. When all shards are done: ./lockstep merge JOURNAL...\n", request->shard.k,
           request->shard.n, schedule.runs_done(), plain(options.journal));
     if (end.stopped)
-      console.err << fmt::format("{}: {} runs are in {}; the same command goes on from there\n",
-                                 was_interrupted ? "interrupted" : "the budget was used up", schedule.runs_done(),
+      console.err << fmt::format("{}: {} runs are in {}; run the same command to resume\n",
+                                 was_interrupted ? "interrupted" : "the time budget ran out", schedule.runs_done(),
                                  plain(options.journal));
     return was_interrupted && end.stopped ? interrupted : as_expected;
   }
@@ -323,12 +322,12 @@ int sweep_command(const SweepOptions& options, const CommandContext& context) {
       only_reports ? stored_report(journal, plan, stored, schedule) : report_of(plan, points, schedule, LOCKSTEP_VERSION);
   if (end.stopped)
     report.incomplete =
-        fmt::format("Not complete: {} after {} of {} runs.", was_interrupted ? "interrupted" : "the budget was used up",
+        fmt::format("Incomplete: {} after {} of {} runs.", was_interrupted ? "interrupted" : "the time budget ran out",
                     schedule.runs_done(), schedule.runs_planned());
   if (const std::optional<std::string> wrong = publish(*options.output, report, console)) return refuse(*wrong);
   if (end.stopped && was_interrupted) {
-    console.err << "interrupted: the report has what there was"
-                << (writer.is_open() ? "; the same command goes on from there\n" : "\n");
+    console.err << "interrupted: the report covers the finished runs"
+                << (writer.is_open() ? "; run the same command to resume\n" : "\n");
     return interrupted;
   }
   return status_of(report);
@@ -338,7 +337,7 @@ int sweep_command(const SweepOptions& options, const CommandContext& context) {
 
 Action add_sweep(CLI::App& app, const CommandContext& context) {
   CLI::App* command =
-      app.add_subcommand("sweep", "Run a scenario many times, at several settings: how often, and how sure");
+      app.add_subcommand("sweep", "Estimate violation rates over many seeds and settings, with confidence intervals");
   command->footer(sweep_examples);
   auto options = std::make_shared<SweepOptions>();
   command->add_option("FILE", options->path, "A scenario file, or a name from the catalogue")
@@ -347,31 +346,31 @@ Action add_sweep(CLI::App& app, const CommandContext& context) {
   command
       ->add_option(
           "--vary", options->vary,
-          "A place of the file and its values: a list v1,v2, a range a..b/step or a..b*factor; may be repeated")
+          "A JSON pointer and its values: a list v1,v2, a range a..b/step or a..b*factor; may be repeated")
       ->type_name("/POINTER=VALUES")
       ->allow_extra_args(false);
-  command->add_option("--runs", options->runs, "Runs of each point, at most (default: 1000; with a rule, a million)")
+  command->add_option("--runs", options->runs, "Maximum runs per point (default: 1000; with a stopping rule, a million)")
       ->type_name("N");
   options->run = add_run_options(*command);
-  command->add_option("--check", options->check, "The check that rules and pictures are about (default: any)")
+  command->add_option("--check", options->check, "The check used by stopping rules and charts (default: any)")
       ->type_name("NAME");
   command->add_option("--until-width", options->width, "Stop a point when its interval is this narrow: 0.01, or 20%")
       ->type_name("W");
-  command->add_option("--until-hits", options->hits, "Stop a point after this many runs that were hit")->type_name("K");
+  command->add_option("--until-hits", options->hits, "Stop a point after this many runs with a violation")->type_name("K");
   command->add_option("--decide", options->decide, "Stop a point when this is decided: \"p < 1e-4 @ 95%\"")
       ->type_name("CLAIM");
   command
       ->add_option("--estimate", options->estimate,
-                   "A number of a run, or a bound on it: refusals, \"acquire_latency.p99 > 50ms\"; may be repeated")
+                   "A metric, or a bound on it: refusals, \"acquire_latency.p99 > 50ms\"; may be repeated")
       ->type_name("NUMBER")
       ->allow_extra_args(false);
-  command->add_option("--confidence", options->confidence, "Of the intervals (default: 95%)")->type_name("C");
+  command->add_option("--confidence", options->confidence, "Confidence level of the intervals (default: 95%)")->type_name("C");
   command->add_option("--budget", options->budget, "Stop after this much real time, such as 60s")->type_name("T");
-  command->add_option("--jobs", options->jobs, "How many runs at once (default: one per core; under MPI, per rank: 1)")
+  command->add_option("--jobs", options->jobs, "Number of parallel runs (default: one per core; under MPI, per rank: 1)")
       ->type_name("N");
-  command->add_option("--journal", options->journal, "Keep finished runs there, and go on from what is there")
+  command->add_option("--journal", options->journal, "Record finished runs in this file, and resume from it")
       ->type_name("FILE");
-  command->add_option("--shard", options->shard, "Only this share of the runs; see lockstep merge")->type_name("K/N");
+  command->add_option("--shard", options->shard, "Run only shard K of N; see lockstep merge")->type_name("K/N");
   options->output = add_sweep_output(*command);
   return [options, context] { return sweep_command(*options, context); };
 }

@@ -32,7 +32,7 @@ std::optional<Distribution> read_uniform(const JsonCursor& at) {
   const auto max = (*ends)[1].duration();
   if (!min || !max) return std::nullopt;
   if (*min > *max) {
-    (*ends)[1].expected("not less than the minimum (" + format_duration(*min) + ")");
+    (*ends)[1].expected("at least the minimum (" + format_duration(*min) + ")");
     return std::nullopt;
   }
   return Distribution::uniform(*min, *max);
@@ -51,11 +51,11 @@ std::optional<Distribution> read_normal(const JsonCursor& at) {
   if (!mean || !sd || !min || !max) return std::nullopt;
   if (!max_at && *sd <= (limits::any_duration - *mean) / 8) max = *mean + 8 * *sd;
   if (*min > *mean) {
-    min_at->expected("not more than the mean (" + format_duration(*mean) + ")");
+    min_at->expected("at most the mean (" + format_duration(*mean) + ")");
     return std::nullopt;
   }
   if (*max < *mean) {
-    max_at->expected("not less than the mean (" + format_duration(*mean) + ")");
+    max_at->expected("at least the mean (" + format_duration(*mean) + ")");
     return std::nullopt;
   }
   if (*sd == Duration(0)) return Distribution::constant(*mean);
@@ -99,7 +99,7 @@ std::optional<Distribution> read_percentiles(const JsonCursor& at) {
     const bool is_maximum = member.key == "max" || member.key == "p100";
     const auto percent = is_maximum ? std::optional(100.0) : parse_percentile(member.key);
     if (!is_maximum && !means_percentile(member.key)) {
-      member.value.complain("is no percentile, as the other keys here are");
+      member.value.complain("is not a percentile, unlike the other keys here");
     } else if (!percent) {
       at.problems().add({member.value.pointer(), "a percentile between p0 and p100, such as \"p99.9\"",
                          quote(member.key), suggest_percentile(member.key)});
@@ -124,7 +124,7 @@ std::optional<Distribution> read_percentiles(const JsonCursor& at) {
       const Percentile& last = given.back();
       const std::string before = (last.percent == 50 ? "the " : "") + name_of_percentile(last.percent);
       if (point.percent == last.percent) {
-        point.at.complain("is " + before + " once more");
+        point.at.complain("is " + before + " again");
         return std::nullopt;
       }
       const bool only_caps = given.size() > 1 && point.percent == 100 && point.value == last.value;
@@ -139,7 +139,7 @@ std::optional<Distribution> read_percentiles(const JsonCursor& at) {
   // Two neighbours far apart would make a tail that no run of any length could hold.
   if (distribution.expected() > limits::any_duration) {
     at.expected("percentiles with a mean below " + format_duration(limits::any_duration),
-                "some that rise too steeply for that");
+                "a tail that is too heavy");
     return std::nullopt;
   }
   return distribution;
@@ -153,7 +153,7 @@ std::optional<Distribution> read_lognormal(const JsonCursor& at) {
   const auto p99_at = object.take("p99"), sigma_at = object.take("sigma");
   const auto median = median_at ? median_at->positive_duration() : std::nullopt;
   if (p99_at && sigma_at) {
-    sigma_at->complain("contradicts \"p99\": one of them says it all");
+    sigma_at->complain("contradicts \"p99\": use only one of them");
     return std::nullopt;
   }
   if (!p99_at && !sigma_at) {
@@ -188,7 +188,7 @@ std::optional<Distribution> read_exponential(const JsonCursor& at) {
   const auto min = min_at ? min_at->duration() : std::optional(Duration(0));
   if (!mean || !min) return std::nullopt;
   if (*min > *mean) {
-    min_at->expected("not more than the mean (" + format_duration(*mean) + ")");
+    min_at->expected("at most the mean (" + format_duration(*mean) + ")");
     return std::nullopt;
   }
   return Distribution::exponential(*mean, *min);
@@ -224,7 +224,7 @@ std::optional<std::string> measurements_path(const JsonCursor& at, const std::st
   if (status.type() != std::filesystem::file_type::regular) {
     const bool directory_there = status.type() == std::filesystem::file_type::directory;
     at.expected("a CSV file", describe(at.value()) + (directory_there                   ? ", which is a directory"
-                                                      : std::filesystem::exists(status) ? ", which is no ordinary file"
+                                                      : std::filesystem::exists(status) ? ", which is not a regular file"
                                                                                         : ", which does not exist"));
     return std::nullopt;
   }

@@ -92,7 +92,7 @@ std::string words_of_targets(const FaultSpec& fault) {
   return text;
 }
 
-/// "at 3s: stop alice, for 15s".
+/// "at 3s: pause alice, for 15s".
 std::string words_of(const FaultSpec& fault) {
   std::string text;
   if (fault.at) text = "at " + words_of(*fault.at);
@@ -105,7 +105,7 @@ std::string words_of(const FaultSpec& fault) {
 
   std::string_view kind;
   for (const FaultWord& word : fault_words())
-    if (word.kind == fault.kind && kind.empty()) kind = word.name;
+    if (word.kind == fault.kind && (kind.empty() || word.name == "pause")) kind = word.name;
   text += fmt::format(": {} {}", kind, words_of_targets(fault));
 
   switch (fault.kind) {

@@ -146,7 +146,7 @@ ReadJournal read_journal(const std::string& path) {
     if (errno == ENOENT) return {content, ""};
     return {std::nullopt, "cannot read the journal " + quote(path) + ": " + why()};
   }
-  if (!S_ISREG(status.st_mode)) return {std::nullopt, "the journal " + quote(path) + " is no regular file"};
+  if (!S_ISREG(status.st_mode)) return {std::nullopt, "the journal " + quote(path) + " is not a regular file"};
   std::ifstream file(path, std::ios::binary);
   std::ostringstream buffer;
   buffer << file.rdbuf();
@@ -157,7 +157,7 @@ ReadJournal read_journal(const std::string& path) {
   const std::string text = buffer.str();
 
   const auto fail = [&path](std::size_t line, std::string_view what) {
-    return ReadJournal{std::nullopt, fmt::format("{}, line {}: {}; the journal is not used", quote(path), line, what)};
+    return ReadJournal{std::nullopt, fmt::format("{}, line {}: {}; the journal cannot be used", quote(path), line, what)};
   };
   Json stored_head;
   CheckNumbers check_numbers;
@@ -175,12 +175,12 @@ ReadJournal read_journal(const std::string& path) {
             fmt::format("{}: the last line is torn ({} bytes) and was dropped", quote(path), text.size() - at);
         break;
       }
-      return fail(number, number == 1 ? "this is no journal of a sweep" : "damaged (its checksum is wrong)");
+      return fail(number, number == 1 ? "not a sweep journal" : "damaged (its checksum is wrong)");
     }
     if (number == 1) {
       const auto head = entry->find("journal");
       std::optional<JournalHead> read = head == entry->end() ? std::nullopt : head_from(*head);
-      if (!read) return fail(number, "this is no journal of a sweep that this program can read");
+      if (!read) return fail(number, "not a sweep journal that this version can read");
       content.head = std::move(*read);
       stored_head = *head;
     } else if (const auto plan = entry->find("plan"); plan != entry->end()) {
@@ -199,10 +199,10 @@ ReadJournal read_journal(const std::string& path) {
         upgrade_tally(*tally, check_numbers);
       }
       std::optional<Batch> batch = batch_from(*entry);
-      if (!batch) return fail(number, "this is no batch of runs");
+      if (!batch) return fail(number, "not a batch of runs");
       content.batches[point->get<std::string>()].push_back(std::move(*batch));
     } else {
-      return fail(number, "this is no entry of a journal");
+      return fail(number, "not a journal entry");
     }
     at = end + 1;
     content.lines = number;
