@@ -49,20 +49,17 @@ lockstep_library(exports OPTIMISE -Og PARTS report/exports LINKS lockstep::servi
 # The viewer walks this graph, of up to millions of facts, at a click.
 set_source_files_properties(report/exports/causality.cpp PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O2>)
 lockstep_library(picture OPTIMISE -O2 FOLDERS report/picture report/telling LINKS lockstep::story lockstep::exports)
-# `run` prints the cause of a violation too, and needs no picture for that.
-file(GLOB reasons ${CMAKE_CURRENT_SOURCE_DIR}/report/picture/reason*.cpp)
-get_target_property(picture_sources lockstep_picture SOURCES)
-list(REMOVE_ITEM picture_sources ${reasons})
-set_target_properties(lockstep_picture PROPERTIES SOURCES "${picture_sources}")
-target_sources(lockstep_exports PRIVATE ${reasons})
 if(LOCKSTEP_SANITIZE)
   target_compile_options(lockstep_picture PRIVATE -O1)  # also in an unoptimised build: the tests paint thousands of frames
   set_target_properties(lockstep_picture PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
 endif()
 
+# The failures of a run by root cause, shrunk and explained.
+lockstep_library(counterexample OPTIMISE -Og PARTS study/counterexample LINKS lockstep::commands)
+
 # All other commands.
 lockstep_library(later_commands OPTIMISE -Og FOLDERS study/sweep study/matrix study/ranks PARTS program/later
-                 LINKS lockstep::commands lockstep::picture)
+                 LINKS lockstep::commands lockstep::counterexample lockstep::picture)
 add_executable(lockstep program/lockstep_main.cpp)
 target_link_libraries(lockstep PRIVATE lockstep::later_commands)
 lockstep_optimise(-Og lockstep lockstep-plain)

@@ -6,7 +6,7 @@
 
 #include "sim/check/words.hpp"
 #include "sim/report/applicable_checks.hpp"
-#include "sim/report/picture/reason.hpp"
+#include "sim/report/exports/cause.hpp"
 #include "sim/report/programs.hpp"
 #include "sim/story/format/vocabulary.hpp"
 #include "sim/story/format/warnings.hpp"
@@ -115,8 +115,8 @@ Summary summarise(const Scenario& scenario, const Run& run) {
 
 Summary summarise_with_cause(const Scenario& scenario, const Run& run) {
   Summary summary = summarise(scenario, run);
-  if (const std::optional<std::size_t> worst = picture::headline_of(run.violations))
-    summary.cause = picture::reason_of(run.trace, exports::Story(run.trace, run.history), run.violations[*worst]);
+  if (const std::optional<std::size_t> worst = headline_violation(run.violations))
+    summary.cause = describe(run.trace, cause_of(run.trace, exports::Story(run.trace, run.history), run.violations[*worst]));
   return summary;
 }
 

@@ -14,7 +14,7 @@ namespace lockstep::picture {
 /// The one to tell first: that two were inside, else the first of all; nothing when nothing was broken.
 std::optional<std::size_t> headline_of(const std::vector<Violation>& violations);
 
-/// Empty where the trace has no more to say than the violation itself.
+/// The wording of `cause_of` in sim/report/exports/cause.hpp.
 std::string reason_of(const Trace& trace, const exports::Story& story, const Violation& violation);
 
 }  // namespace lockstep::picture

@@ -1,4 +1,4 @@
-// What the sentences about how a violation came about have in common.
+// Kept for programs written against a release. Use sim/report/exports/cause.hpp.
 #pragma once
 
 #include <fmt/format.h>

@@ -1,0 +1,218 @@
+// Why nobody acquired a lock that had no holder: an orphaned key, unavailable servers, or waiters that did not ask.
+#include "sim/report/exports/cause_index.hpp"
+#include "sim/service/list/words.hpp"
+
+namespace lockstep::exports {
+namespace {
+
+class StuckCause {
+ public:
+  StuckCause(const CauseIndex& run, const Violation& violation)
+      : run_(run),
+        waiters_(violation.clients),
+        lock_(violation.resource),
+        span_{violation.at, violation.at + violation.lasted} {}
+
+  Cause find() const {
+    if (std::optional<Cause> cause = refusal()) return *cause;
+    const KeyLease* orphan = nullptr;
+    for (const KeyLease* key : orphans())
+      if (orphan == nullptr || key->life.end > orphan->life.end + 100ms) orphan = key;
+    const std::optional<Evidence> down = nodes_down();
+    if (orphan != nullptr && orphan->life.end + 1s >= span_.end && !is_unreachable(*orphan)) {
+      Cause cause = orphaned(*orphan);
+      // Where one server takes another's place, those that are down do not matter.
+      if (down && run_.events(FactKind::role_changed, {TrueTime(), span_.end}).empty()) cause.evidence.push_back(*down);
+      return cause;
+    }
+    if (std::optional<Cause> cause = waiter_fault()) return *cause;
+    if (down) return unavailable(*down);
+    const Disturbance servers = run_.server_fault(span_);
+    if (dominates(servers)) return unavailable(servers.evidence);
+    if (std::optional<Cause> cause = no_retry()) return *cause;
+    if (orphan != nullptr) return orphaned(*orphan);
+    if (const Fact* crash = run_.last(FactKind::crashed, span_.end, [this](const Fact& fact) {
+          return run_.last_attempt(fact.process, lock_, fact.at) != nullptr;
+        }))
+      return {Mechanism::crashed_holder,
+              {{.pattern = "{who} crashed at {at}", .who = crash->process, .at = crash->at}, failed_attempts()}};
+    if (servers) return unavailable(servers.evidence);
+    return {Mechanism::requests_refused, {failed_attempts()}};
+  }
+
+ private:
+  bool dominates(const Disturbance& fault) const { return fault.overlap * 2 > span_.length(); }
+
+  Evidence failed_attempts() const {
+    return {.pattern = "no attempt by {group} succeeded from {at} to {until}",
+            .group = waiters_,
+            .at = span_.begin,
+            .until = span_.end};
+  }
+
+  /// A key is not what blocks the lock if its node answers nobody, or if its owner is the only waiter and is cut off.
+  bool is_unreachable(const KeyLease& key) const {
+    return dominates(run_.pause_of(key.node, span_)) || (waiters_ == std::vector{run_.owner_of(key)} && waiter_fault());
+  }
+
+  std::optional<Cause> refusal() const {
+    for (const Fact* fact : run_.hindrances({TrueTime(), span_.end})) {
+      const FactWords& words = words_of(fact->kind);
+      if ((words.hinders == Hindrance::requests && fact->at >= span_.begin) ||
+          (words.hinders == Hindrance::redirection && redirects_to_crashed_node(*fact)))
+        return Cause{Mechanism::requests_refused,
+                     {{.pattern = words.hindrance, .who = fact->process, .at = fact->at, .fact = *fact}}};
+    }
+    return std::nullopt;
+  }
+
+  bool redirects_to_crashed_node(const Fact& redirection) const {
+    return std::ranges::any_of(run_.sent_by(redirection.process, span_), [&](const Fact* reply) {
+      return reply->resource == lock_ && reply->outcome == Outcome::no && reply->extra != 0 &&
+             run_.is_down(redirection.peer, reply->at);
+    });
+  }
+
+  std::optional<Cause> waiter_fault() const {
+    std::optional<Cause> cause;
+    for (const ProcessId waiter : waiters_) {
+      if (const Disturbance pause = run_.pause_of(waiter, span_); dominates(pause))
+        cause = Cause{Mechanism::paused_client, {pause.evidence, {.pattern = ", while acquiring the lock"}}};
+      else if (const Disturbance cut = run_.network_fault(waiter, span_); dominates(cut))
+        cause = Cause{Mechanism::waiter_cut_off, {cut.evidence, failed_attempts()}};
+    }
+    return cause;
+  }
+
+  std::optional<Evidence> nodes_down() const {
+    Evidence down{.pattern = "{group} {was} down until {until}", .at = span_.begin};
+    const TrueTime middle = span_.begin + span_.length() / 2;
+    for (const Condition* crash : run_.conditions({middle, middle})) {
+      if (crash->kind != Condition::Trouble::crashed || !run_.has_role(crash->process, Role::node)) continue;
+      if (crash->lasts || (!down.group.empty() && down.until != crash->span.end)) down.pattern = "{group} {was} down";
+      down.group.push_back(crash->process);
+      down.until = crash->span.end;
+    }
+    return down.group.empty() ? std::nullopt : std::optional(down);
+  }
+
+  Cause unavailable(const Evidence& servers) const {
+    Evidence monitors{.pattern = ", and {group} {detail}"};
+    for (const Fact* fact : run_.hindrances({TrueTime(), span_.end})) {
+      const FactWords& words = words_of(fact->kind);
+      if (words.hinders != Hindrance::replacement || fact->outcome != Outcome::yes) continue;
+      monitors.detail = words.hindrance;
+      if (std::ranges::count(monitors.group, fact->process) == 0) monitors.group.push_back(fact->process);
+    }
+    if (monitors.group.empty()) monitors = {.pattern = ", and {group} could not acquire the lock", .group = waiters_};
+    return {Mechanism::servers_unavailable, {servers, monitors}};
+  }
+
+  std::optional<Cause> no_retry() const {
+    const Duration margin = span_.length() / 10;
+    Evidence idle{.pattern = "{group} did not retry after {at}", .until = span_.end};
+    for (const ProcessId waiter : waiters_) {
+      const Hold* wait = run_.last_attempt(waiter, lock_, span_.begin + margin);
+      if (wait != nullptr && wait->wait(run_.story.end).end >= span_.end) idle.group.push_back(waiter);
+      for (const Fact* request : run_.sent_by(waiter, {wait != nullptr ? wait->asked : span_.begin, span_.end})) {
+        if (request->resource != lock_) continue;
+        if (request->at <= span_.begin + margin) {
+          idle.at = std::max(idle.at, request->at);
+        } else if (request->at >= span_.end - margin) {
+          idle.pattern = "{group} did not retry until {until}";
+          idle.until = std::min(idle.until, request->at);
+        } else {
+          return std::nullopt;
+        }
+      }
+    }
+    return idle.group.empty() ? std::nullopt : std::optional(Cause{Mechanism::no_retry, {idle}});
+  }
+
+  /// Keys on running nodes that were there at the beginning, or nearly.
+  std::vector<const KeyLease*> orphans() const {
+    const Duration soon = std::min(std::max<Duration>(500ms, span_.length() / 10), span_.length() / 2);
+    std::vector<const KeyLease*> keys = run_.keys(lock_, {span_.begin + 1ns, span_.begin + soon});
+    std::erase_if(keys, [&](const KeyLease* key) { return run_.is_down(key->node, span_.begin + span_.length() / 2); });
+    return keys;
+  }
+
+  Cause orphaned(const KeyLease& key) const {
+    Cause cause = origin_of(key);
+    const ProcessId owner = run_.owner_of(key);
+    for (const Fact* renewal : run_.events(FactKind::key_retimed, span_))
+      if (renewal->process == key.node && renewal->resource == lock_ && renewal->token == key.token &&
+          renewal->at < key.life.end && renewal->peer != owner && run_.has_role(renewal->peer, Role::client)) {
+        cause.evidence.push_back({.pattern = "every attempt by {who} reset the key's TTL", .who = renewal->peer});
+        return cause;
+      }
+    Evidence place{.pattern = "its key, which had no TTL, remained on {group}"};
+    for (const KeyLease* copy : orphans()) {
+      if (copy->token != key.token) continue;
+      if (copy->end == key.end && copy->life.end + 100ms > key.life.end) place.group.push_back(copy->node);
+      if (run_.trace.facts()[copy->fact].value != no_deadline || !copy->retimed.empty() ||
+          copy->end == KeyLease::End::expired)
+        place.pattern = "its key remained on {group}";
+    }
+    cause.evidence.push_back(place);
+    if (place.group.size() == 1) run_.add_clock_offset(key.node, key.life.end, cause);
+    Evidence end{.pattern = " until {at}", .who = key.ended_by, .at = key.life.end};
+    if (key.life.end >= run_.story.end)
+      end.pattern = " until the end of the run";
+    else if (key.end == KeyLease::End::overwritten && key.ended_by)
+      end.pattern = " until {who} overwrote it at {at}";
+    else if (key.end == KeyLease::End::expired)
+      end.pattern = " until it expired at {at}";
+    cause.evidence.push_back(end);
+    return cause;
+  }
+
+  /// Why the key's owner did not remove it.
+  Cause origin_of(const KeyLease& key) const {
+    const ProcessId owner = run_.owner_of(key);
+    const auto because = [&](Mechanism mechanism, std::string_view pattern, TrueTime at) {
+      return Cause{mechanism, {{.pattern = pattern, .who = owner, .whom = key.node, .at = at}}};
+    };
+    const TrueTime set = key.life.begin;
+    if (!owner) return because(Mechanism::orphaned_key, "the lock had no known owner", set);
+    const Hold* hold = run_.last_attempt(owner, lock_, set);
+    if (const Hold* granted = run_.last_grant(owner, lock_, span_.begin);
+        granted != nullptr && granted->token == key.token && granted->believed_until >= set)
+      hold = granted;
+    if (const Condition* crash =
+            run_.condition(owner, Condition::Trouble::crashed,
+                           {hold != nullptr ? std::min(hold->asked, set) : set, span_.begin + span_.length() / 10}))
+      return because(Mechanism::crashed_holder, "{who} crashed at {at}", crash->span.begin);
+    if (hold == nullptr) return because(Mechanism::orphaned_key, "{who} last wrote the lock at {at}", set);
+    if (const Disturbance pause = run_.pause_of(owner, span_); dominates(pause))
+      return {Mechanism::paused_client, {pause.evidence}};
+    if (!hold->granted || *hold->granted > span_.begin)
+      return because(Mechanism::lost_reply, "{who}'s acquire took effect at {at}, but did not return the lock", set);
+    for (const Fact* load : run_.events(FactKind::data_loaded, {hold->believed_until, set}))
+      if (load->process == key.node)
+        return because(Mechanism::key_restored,
+                       "{whom} restarted at {at} and restored {who}'s key, which {who} had released", load->at);
+    if (set > hold->believed_until)
+      return because(Mechanism::late_request,
+                     "{who}'s request did not reach {whom} until {at}, after {who} had finished", set);
+    if (!hold->release && hold->end == Hold::End::abandoned)
+      return because(Mechanism::orphaned_key, "{who} abandoned its work at {at} without a release",
+                     hold->believed_until);
+    if (hold->release != Outcome::yes)
+      return because(Mechanism::lost_release, "{who} finished at {at}, but its release failed", hold->believed_until);
+    return because(Mechanism::orphaned_key, "{who}'s release at {at} did not free the lock", hold->believed_until);
+  }
+
+  const CauseIndex& run_;
+  const std::vector<ProcessId>& waiters_;
+  Resource lock_;
+  TimeSpan span_;
+};
+
+}  // namespace
+
+Cause cause_of_stuck_lock(const CauseIndex& run, const Violation& violation) {
+  return StuckCause(run, violation).find();
+}
+
+}  // namespace lockstep::exports
