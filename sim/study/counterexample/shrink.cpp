@@ -65,7 +65,8 @@ class Shrinker {
     if (!found) return result(true);
     violation_ = found->violation;
     if (!options_.faults_only) {
-      best_.expect = {};  // it may name clients that are about to go
+      best_.expect = {};  // these may name clients and numbers that are about to change
+      best_.question.clear();
       needs_faults_ = !best_.faults.empty() && !fails_without_faults(best_);
     }
     for (std::uint64_t before = UINT64_MAX; before != reductions_;) {

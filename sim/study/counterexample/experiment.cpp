@@ -1,0 +1,152 @@
+#include "sim/study/counterexample/experiment.hpp"
+
+#include <algorithm>
+#include <set>
+
+#include "sim/story/format/reader.hpp"
+#include "sim/story/format/units.hpp"
+#include "sim/story/format/write.hpp"
+
+namespace lockstep {
+namespace {
+
+std::set<std::string_view> acquired_locks(const Run& run) {
+  std::set<std::string_view> locks;
+  for (const Holding& holding : run.history.beliefs()) locks.insert(run.trace.name_of(holding.resource));
+  return locks;
+}
+
+/// When the fault begins; nothing if its trigger never fires, or if the time is random.
+std::optional<TrueTime> strike_time(const FaultSpec& fault, const Trace& trace) {
+  if (!fault.when)
+    return fault.at && fault.at->is_constant() ? std::optional(TrueTime(fault.at->base())) : std::nullopt;
+  const TriggerSpec& when = *fault.when;
+  const auto matches = [&](const std::string& name, auto id) { return name.empty() || name == trace.name_of(id); };
+  std::uint64_t seen = 0;
+  for (const Fact& fact : trace.facts())
+    if (fact.kind == when.fact && matches(when.process, fact.process) && matches(when.peer, fact.peer) &&
+        matches(when.resource, fact.resource) && (when.operation == no_operation || when.operation == fact.operation) &&
+        ++seen == when.nth)
+      return fact.at + fault.after.smallest();
+  return std::nullopt;
+}
+
+/// A holder that has abandoned its work before the fault counts: it has dealt with it.
+bool strikes_holder(const FaultSpec& fault, TrueTime at, const Run& run) {
+  return std::ranges::any_of(run.history.beliefs(), [&](const Holding& holding) {
+    return holding.begin <= at && (at <= holding.end || run.history.acquisitions()[holding.acquisition].abandoned) &&
+           std::ranges::count(fault.processes, run.trace.name_of(holding.client)) > 0;
+  });
+}
+
+}  // namespace
+
+Experimenter::Experimenter(const Scenario& scenario, const Failure& failure, const ExplainOptions& options)
+    : scenario_(scenario),
+      failure_(failure),
+      options_(options),
+      source_(options.source.is_null() ? to_json(scenario) : options.source),
+      baseline_(run(scenario)),
+      originals_(failures_in(baseline_)) {}
+
+std::optional<Scenario> Experimenter::changed(const std::vector<Change>& changes) const {
+  Json json = source_;
+  for (const Change& change : changes)
+    if (make_change(change, json)) return std::nullopt;
+  std::optional<Scenario> scenario = read_scenario_json(json, scenario_.file, directory_of(scenario_.file)).scenario;
+  if (scenario) {
+    scenario->seed = scenario_.seed;
+    scenario->name = scenario_.name;
+  }
+  return scenario;
+}
+
+std::optional<Run> Experimenter::try_run(const Scenario& scenario) {
+  is_stopped_ = is_stopped_ || (options_.should_stop && options_.should_stop());
+  if (is_stopped_) return std::nullopt;
+  ++runs_;
+  try {
+    return run(scenario, {.events_max = 20 * baseline_.counters.events + 1'000'000});
+  } catch (const TooMuchWork&) {
+    return std::nullopt;
+  }
+}
+
+bool Experimenter::is_other_original(const Failure& failure) const {
+  return failure.mechanism != failure_.mechanism && std::ranges::any_of(originals_, [&](const Failure& original) {
+           return original.mechanism == failure.mechanism && (failure.checks & ~original.checks).none();
+         });
+}
+
+std::optional<bool> Experimenter::still_fails(const Change& change) {
+  const std::optional<Scenario> scenario = changed({change});
+  const std::optional<Run> done = scenario ? try_run(*scenario) : std::nullopt;
+  if (!done) return std::nullopt;
+  if (originals_.size() == 1) return (violated_checks(*done) & failure_.checks).any();
+  return std::ranges::any_of(failures_in(*done), [this](const Failure& one) {
+    return (one.checks & failure_.checks).any() && !is_other_original(one);
+  });
+}
+
+Effect Experimenter::effect_in(const Run& run) const {
+  const std::vector<Failure> failures = failures_in(run);
+  if (failures.empty()) return Effect::no_violation;
+  if (std::ranges::all_of(failures, [this](const Failure& one) { return is_other_original(one); }))
+    return Effect::others_remain;
+  if (corrupts_data(failure_.checks) && !corrupts_data(violated_checks(run))) return Effect::data_intact;
+  const bool is_same = std::ranges::any_of(failures, [this](const Failure& one) {
+    return one.mechanism == failure_.mechanism && (one.checks & failure_.checks).any();
+  });
+  return is_same ? Effect::still_fails : Effect::other_failure;
+}
+
+bool Experimenter::misses_a_fault(const Scenario& scenario, const Run& run) const {
+  return std::ranges::any_of(scenario.faults, [&](const FaultSpec& fault) {
+    const std::optional<TrueTime> before = strike_time(fault, baseline_.trace), now = strike_time(fault, run.trace);
+    return before && (!now || (strikes_holder(fault, *before, baseline_) && !strikes_holder(fault, *now, run)));
+  });
+}
+
+/// A longer TTL may only move the failure past the end of the run.
+void Experimenter::check_longer_run(const Scenario& scenario, Experiment& experiment) {
+  const Duration ttl = scenario.algorithm.ttl == LockOptions::no_ttl ? Duration(0) : scenario.algorithm.ttl;
+  std::vector<Change> changes = experiment.changes;
+  changes.push_back(
+      {"/duration", format_duration(std::chrono::ceil<std::chrono::seconds>(2 * (scenario.duration + ttl)))});
+  const std::optional<Scenario> longer = changed(changes);
+  const std::optional<Run> done = longer ? try_run(*longer) : std::nullopt;
+  if (!done) return;
+  const TrueTime end(scenario.duration);
+  for (const Failure& again : failures_in(*done)) {
+    if (again.mechanism != failure_.mechanism || (again.checks & failure_.checks).none()) continue;
+    if (experiment.effect == Effect::data_intact && !corrupts_data(again.checks)) continue;
+    // A new incident later in a repeating workload says nothing about this one.
+    const Violation& violation = done->violations[again.violation];
+    const auto was_pending = [&](const Acquisition& one) {
+      return one.started.at < end && (one.granted ? one.belief_ended : one.wait_ended).at >= violation.at &&
+             std::ranges::count(violation.clients, one.client) > 0;
+    };
+    if (std::ranges::none_of(done->history.acquisitions(), was_pending)) continue;
+    experiment = {experiment.what, changes, Effect::postponed, violated_checks(*done)};
+  }
+}
+
+std::optional<Experiment> Experimenter::perform(Experiment experiment, bool is_sceptical) {
+  const std::optional<Scenario> scenario = changed(experiment.changes);
+  if (!scenario || (is_sceptical && *scenario == scenario_)) return std::nullopt;
+  const std::optional<Run> done = try_run(*scenario);
+  if (!done) return std::nullopt;
+  experiment.violated = violated_checks(*done);
+  experiment.effect = effect_in(*done);
+  if (!is_sceptical || !helps(experiment.effect)) return experiment;
+  const std::set<std::string_view> acquired = acquired_locks(*done);
+  if (acquired.empty() || !std::ranges::includes(acquired, acquired_locks(baseline_)))
+    experiment.effect = Effect::nobody_acquires;
+  else if (misses_a_fault(*scenario, *done))
+    experiment.effect = Effect::fault_missed;
+  else
+    check_longer_run(*scenario, experiment);
+  return is_stopped_ ? std::nullopt : std::optional(std::move(experiment));
+}
+
+}  // namespace lockstep

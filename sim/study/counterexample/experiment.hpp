@@ -1,0 +1,47 @@
+// Runs a changed scenario and judges what became of one failure.
+#pragma once
+
+#include "sim/study/counterexample/explain.hpp"
+
+namespace lockstep {
+
+/// Needs: its arguments outlive it.
+class Experimenter {
+ public:
+  Experimenter(const Scenario& scenario, const Failure& failure, const ExplainOptions& options);
+
+  const Json& source() const { return source_; }
+  const Run& baseline() const { return baseline_; }
+  std::uint64_t runs() const { return runs_; }
+  bool is_stopped() const { return is_stopped_; }
+
+  // These give nothing if the reader rejects the changes, the run exceeds a limit, or the caller has asked to stop.
+
+  /// Whether a check of the failure is still violated, other than by another failure of the original run.
+  std::optional<bool> still_fails(const Change& change);
+  /// Fills in the effect.
+  std::optional<Experiment> observe(Experiment experiment) { return perform(std::move(experiment), false); }
+  /// The same, but an improvement counts only if the changed run still puts the lock to the test. Gives nothing for
+  /// changes that leave the scenario as it is.
+  std::optional<Experiment> challenge(Experiment experiment) { return perform(std::move(experiment), true); }
+
+ private:
+  std::optional<Experiment> perform(Experiment experiment, bool is_sceptical);
+  std::optional<Scenario> changed(const std::vector<Change>& changes) const;
+  std::optional<Run> try_run(const Scenario& scenario);
+  bool is_other_original(const Failure& failure) const;
+  Effect effect_in(const Run& run) const;
+  bool misses_a_fault(const Scenario& scenario, const Run& run) const;
+  void check_longer_run(const Scenario& scenario, Experiment& experiment);
+
+  const Scenario& scenario_;
+  const Failure& failure_;
+  const ExplainOptions& options_;
+  Json source_;
+  Run baseline_;
+  std::vector<Failure> originals_;
+  std::uint64_t runs_ = 1;
+  bool is_stopped_ = false;
+};
+
+}  // namespace lockstep

@@ -1,0 +1,79 @@
+// What a failure depends on, found by experiment: which faults it needs, at which values it begins, and what prevents
+// it. Every experiment is a list of --with changes to the scenario's file, so `lockstep run` repeats it.
+#pragma once
+
+#include <functional>
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/study/counterexample/failure.hpp"
+#include "sim/study/variation.hpp"
+
+namespace lockstep {
+
+/// What a change did to the failure, from best to worst.
+enum class Effect : std::uint8_t {
+  no_violation,
+  others_remain,    ///< this failure is gone; others that the run had before are not
+  data_intact,      ///< a check is still violated, but the data is no longer corrupted
+  other_failure,    ///< the run now fails for another reason
+  nobody_acquires,  ///< no credit: a lock is no longer acquired at all
+  fault_missed,     ///< no credit: a fault is not triggered, or no longer strikes the holder
+  postponed,        ///< no credit: the same failure comes after the original end of the run
+  still_fails
+};
+/// The enumerator's name, and the same for people: "no violation".
+std::string_view name_of(Effect effect);
+std::string_view title_of(Effect effect);
+inline bool helps(Effect effect) { return effect <= Effect::data_intact; }
+
+struct Experiment {
+  std::string what;  ///< "with a TTL of 20 s"
+  std::vector<Change> changes;
+  Effect effect = Effect::still_fails;
+  CheckSet violated{};
+};
+
+/// Two values of a duration, one microsecond apart, between which the failure begins.
+struct Threshold {
+  std::string pointer;  ///< "/faults/0/for"
+  std::string subject;  ///< "alice's pause"
+  Duration passes{0}, fails{0};
+  Experiment passing, failing;
+  /// The passing side was sampled from `passes` to here.
+  Duration sampled_to{0};
+  /// A sample beyond `fails` that passes: the outcome is not monotonic.
+  std::optional<Experiment> exception;
+};
+
+struct Explanation {
+  Failure failure;
+  std::string verdict;                    ///< of the unchanged run
+  std::vector<Experiment> without_fault;  ///< one for each fault
+  std::vector<Threshold> thresholds;
+  std::vector<Experiment> remedies;  ///< those that fit the lock, best first
+  std::uint64_t runs = 0;
+  bool is_complete = true;  ///< false: it was stopped, and lacks some experiments
+};
+
+struct ExplainOptions {
+  /// The file's values, to which changes apply. Null: `to_json(scenario)`.
+  Json source{};
+  std::function<bool()> should_stop{};  ///< asked before each run; may be empty
+};
+
+/// Needs: `failure` is one of the scenario's. Errors: TooMuchWork, from the unchanged scenario only.
+Explanation explain(const Scenario& scenario, const Failure& failure, const ExplainOptions& options = {});
+
+// explain_words.cpp
+
+/// "alice's pause is at most 9.98 s".
+std::string threshold_text(const Threshold& threshold);
+/// "It does not happen if ... The data stays intact with ... It still happens with ..."
+std::string summary_of(const Explanation& explanation);
+/// `run_command`, such as "lockstep run mine.json", followed by the experiment's changes, quoted for a POSIX shell.
+std::string command_of(const Experiment& experiment, const std::string& run_command);
+Json to_json(const Explanation& explanation, const std::string& run_command);
+
+}  // namespace lockstep

@@ -1,0 +1,100 @@
+// An explanation as sentences, commands and JSON.
+#include <fmt/format.h>
+
+#include "sim/report/exports/wording.hpp"
+#include "sim/study/counterexample/explain.hpp"
+
+namespace lockstep {
+namespace {
+
+struct EffectWords {
+  std::string_view name, title;
+};
+constexpr EffectWords effect_words[] = {
+    {"no_violation", "no violation"},
+    {"others_remain", "this failure is gone, others remain"},
+    {"data_intact", "data intact, but still a violation"},
+    {"other_failure", "fails in another way"},
+    {"nobody_acquires", "inconclusive, nobody acquires the lock"},
+    {"fault_missed", "inconclusive, the fault no longer strikes"},
+    {"postponed", "fails later, in a longer run"},
+    {"still_fails", "still fails"},
+};
+static_assert(std::size(effect_words) == static_cast<std::size_t>(Effect::still_fails) + 1);
+
+void add_alternatives(std::string& text, std::string_view opening, const std::vector<std::string>& clauses) {
+  if (clauses.empty()) return;
+  text += fmt::format("{}{} {}", text.empty() ? "" : " ", opening, clauses.front());
+  for (std::size_t i = 1; i < clauses.size(); ++i) text += (i + 1 == clauses.size() ? ", or " : ", ") + clauses[i];
+  text += '.';
+}
+
+}  // namespace
+
+std::string_view name_of(Effect effect) { return effect_words[static_cast<std::size_t>(effect)].name; }
+std::string_view title_of(Effect effect) { return effect_words[static_cast<std::size_t>(effect)].title; }
+
+std::string threshold_text(const Threshold& threshold) {
+  const Duration size = std::chrono::abs(threshold.passes);
+  return fmt::format("{} is {} {}", threshold.subject,
+                     size < std::chrono::abs(threshold.fails) ? "at most" : "at least", exports::exact_length(size));
+}
+
+std::string summary_of(const Explanation& explanation) {
+  std::vector<std::string> prevents, protects, useless;
+  bool has_ttl_threshold = false;
+  for (const Threshold& threshold : explanation.thresholds) {
+    if (threshold.passing.effect > Effect::others_remain) continue;
+    prevents.push_back("if " + threshold_text(threshold));
+    has_ttl_threshold = has_ttl_threshold || threshold.pointer == "/algorithm/ttl";
+  }
+  for (const Experiment& remedy : explanation.remedies) {
+    if (has_ttl_threshold && remedy.changes.front().pointer == "/algorithm/ttl") continue;
+    if (helps(remedy.effect)) (remedy.effect == Effect::data_intact ? protects : prevents).push_back(remedy.what);
+    if (remedy.effect >= Effect::postponed) useless.push_back(remedy.what);
+  }
+  std::string text = prevents.empty() && protects.empty() ? "No remedy was found." : "";
+  add_alternatives(text, "It does not happen", prevents);
+  add_alternatives(text, "The data stays intact", protects);
+  add_alternatives(text, "It still happens", useless);
+  return text;
+}
+
+std::string command_of(const Experiment& experiment, const std::string& run_command) {
+  std::string command = run_command;
+  for (const Change& change : experiment.changes) command += " --with " + shell_word(text_of(change));
+  return command;
+}
+
+Json to_json(const Explanation& explanation, const std::string& run_command) {
+  const auto one = [&](const Experiment& experiment) {
+    return Json{{"what", experiment.what},
+                {"effect", name_of(experiment.effect)},
+                {"violated", check_names(experiment.violated)},
+                {"command", command_of(experiment, run_command)}};
+  };
+  const Failure& failure = explanation.failure;
+  Json json{{"check", name_of(failure.check)},
+            {"mechanism", name_of(failure.mechanism)},
+            {"checks", check_names(failure.checks)},
+            {"cause", failure.cause},
+            {"summary", summary_of(explanation)},
+            {"without_fault", Json::array()},
+            {"thresholds", Json::array()},
+            {"remedies", Json::array()},
+            {"runs", explanation.runs},
+            {"complete", explanation.is_complete}};
+  for (const Experiment& experiment : explanation.without_fault) json["without_fault"].push_back(one(experiment));
+  for (const Experiment& experiment : explanation.remedies) json["remedies"].push_back(one(experiment));
+  for (const Threshold& threshold : explanation.thresholds)
+    json["thresholds"].push_back(Json{{"pointer", threshold.pointer},
+                                      {"passes_ns", threshold.passes.count()},
+                                      {"fails_ns", threshold.fails.count()},
+                                      {"sampled_to_ns", threshold.sampled_to.count()},
+                                      {"passing", one(threshold.passing)},
+                                      {"failing", one(threshold.failing)},
+                                      {"exception", threshold.exception ? one(*threshold.exception) : Json()}});
+  return json;
+}
+
+}  // namespace lockstep

@@ -1,0 +1,193 @@
+#include "sim/study/counterexample/remedies.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "algorithms/registry.hpp"
+#include "sim/report/exports/wording.hpp"
+#include "sim/service/list/services.hpp"
+#include "sim/story/format/units.hpp"
+
+namespace lockstep {
+namespace {
+
+/// A `raise_fence` before each read that is made under a lock.
+Json with_fenced_reads(const Json& steps, int locks_held) {
+  Json fenced = Json::array();
+  for (Json step : steps) {
+    if (step.contains("raise_fence")) return steps;
+    if (step.contains("acquire")) ++locks_held;
+    if (step.contains("release")) --locks_held;
+    if (step.contains("loop")) step["loop"] = with_fenced_reads(step["loop"], locks_held);
+    if (step.contains("read") && locks_held > 0) fenced.push_back(Json{{"raise_fence", step["read"]}});
+    fenced.push_back(std::move(step));
+  }
+  return fenced;
+}
+
+class RemedyList {
+ public:
+  RemedyList(const Scenario& scenario, const Json& source, const Failure& failure)
+      : scenario_(scenario),
+        source_(source),
+        failure_(failure),
+        lock_(scenario.algorithm),
+        algorithm_(*find_algorithm(lock_.name)) {}
+
+  std::vector<std::vector<Experiment>> take() {
+    if (corrupts_data(failure_.checks)) add_fencing();
+    if (has_ttl()) add_ttl();
+    if (!is_liveness(failure_.check)) add_holder_remedies();
+    add_lock_remedies();
+    add_server_remedies();
+    add_more_nodes();
+    return std::move(remedies_);
+  }
+
+ private:
+  using Changes = std::vector<Change>;
+
+  void add(std::string what, Changes changes) { remedies_.push_back({{std::move(what), std::move(changes)}}); }
+  bool has_ttl() const { return algorithm_.uses("ttl") && lock_.ttl != LockOptions::no_ttl; }
+  bool is(std::initializer_list<Mechanism> mechanisms) const {
+    return std::ranges::count(mechanisms, failure_.mechanism) > 0;
+  }
+  std::ptrdiff_t replicas() const {
+    return std::ranges::count_if(scenario_.nodes,
+                                 [this](const NodeSpec& node) { return !original_of(scenario_, node).empty(); });
+  }
+
+  Changes on_every_client(const std::string& key, const Json& value) const {
+    Changes changes;
+    for (const std::string& client : client_pointers(source_)) changes.push_back({client + '/' + key, value});
+    if (scenario_.jobs) changes.push_back({"/jobs/" + key, value});
+    return changes;
+  }
+
+  /// Also on the nodes that override the setting.
+  Changes on_every_node(const std::string& key, const Json& value) const {
+    Changes changes{{"/nodes/" + key, value}};
+    for (const NodeSpec& node : scenario_.nodes) {
+      const std::string own = pointer_to("/nodes/override", node.name) + '/' + key;
+      if (source_.contains(Json::json_pointer(own))) changes.push_back({own, value});
+    }
+    return changes;
+  }
+
+  void add_fencing() {
+    Changes changes;
+    if (!algorithm_.has_tokens && !lock_.fencing) changes.push_back({"/algorithm/fencing", true});
+    for (std::size_t i = 0; i < scenario_.stores.size(); ++i)
+      changes.push_back(
+          {(source_.contains("stores") ? pointer_to("/stores", i) : "/storage") + "/checks_fencing_token", true});
+    add("with fencing tokens checked by the store", changes);
+    for (const std::string& client : client_pointers(source_))
+      if (const Json::json_pointer does(client + "/does"); source_.contains(does))
+        changes.push_back({client + "/does", with_fenced_reads(source_.at(does), 0)});
+    if (scenario_.jobs) changes.push_back({"/jobs/shows_token", true});
+    remedies_.back().push_back({"with fencing tokens checked on reads and writes", changes});
+  }
+
+  void add_ttl() {
+    std::vector<Experiment>& variants = remedies_.emplace_back();
+    for (const int factor : {2, 4, 10}) {
+      const Duration ttl = is_liveness(failure_.check)
+                               ? std::chrono::ceil<std::chrono::milliseconds>(lock_.ttl / factor)
+                               : lock_.ttl * factor;
+      variants.push_back({"with a TTL of " + exports::exact_length(ttl), {{"/algorithm/ttl", format_duration(ttl)}}});
+    }
+  }
+
+  void add_holder_remedies() {
+    if (has_ttl() && (!lock_.extension || lock_.extension->limit >= 0)) {
+      const Duration unit = lock_.ttl >= 3s ? Duration(1s) : Duration(1ms);
+      const Duration every = lock_.ttl / 3 / unit * unit;
+      add("with a renewal every " + exports::exact_length(every),
+          {{"/algorithm/extension", Json{{"every", format_duration(every)}}}});
+    }
+    if (algorithm_.loss_signal == LossSignal::watchable && (lock_.extension || !algorithm_.loss_signal_name.empty()))
+      add("with holders that watch for the loss of the lock", on_every_client("on_refused_renewal", "leave"));
+    if (has_ttl()) add("with holders that stop at expiry", on_every_client("on_expiry", "abort"));
+  }
+
+  void add_lock_remedies() {
+    if (is({Mechanism::foreign_delete, Mechanism::foreign_overwrite, Mechanism::foreign_renewal}))
+      add("with an atomic owner check (set-token)", {{"/algorithm/name", "set-token"}});
+    else if (is_liveness(failure_.check) && lock_.name.starts_with("setnx"))
+      add("with key and TTL set atomically (set-token)", {{"/algorithm/name", "set-token"}});
+    if (lock_.renewal == Renewal::set_any) add("with an owner check on renewal", {{"/algorithm/renewal", "set"}});
+    if (is({Mechanism::client_clock})) add("with the monotonic clock", {{"/algorithm/clock", "monotonic"}});
+    if (is({Mechanism::expired_when_granted, Mechanism::lease_overestimated})) {
+      Changes changes{{"/algorithm/check_elapsed", true}};
+      if (lock_.validity_from == ValidityFrom::reply) changes.push_back({"/algorithm/validity_from", "send"});
+      add("with a check of the time that the acquire took", changes);
+    }
+    if (is({Mechanism::without_lock, Mechanism::no_retry}))
+      add("with unlimited retries", {{"/algorithm/retry_count", "forever"}});
+    if (is({Mechanism::rerun_after_release}) && scenario_.jobs && scenario_.jobs->every) {
+      const Duration held = *scenario_.jobs->every / 2;
+      add("with the lock held for at least " + exports::exact_length(held),
+          {{"/jobs/lock_at_least_for", format_duration(held)}});
+    }
+  }
+
+  void add_server_remedies() {
+    if (is({Mechanism::lost_in_restart, Mechanism::key_restored, Mechanism::raft_state_lost})) {
+      const Changes persistence = on_every_node("persistence", Json{{"mode", "aof"}, {"fsync", "always"}});
+      Changes kept;  // a fault that says "data": "lost" overrides any persistence
+      for (std::size_t i = 0; i < scenario_.faults.size(); ++i)
+        if (!scenario_.faults[i].data_kept.value_or(true)) kept.push_back({pointer_to("/faults", i) + "/data", "kept"});
+      if (kept.empty())
+        add("with an fsync on every write", persistence);
+      else
+        add("with data that survives the restart", kept);
+      if (const Duration delay = lock_.ttl + lock_.ttl / 10; has_ttl())
+        add("with restarts delayed by " + exports::exact_length(delay),
+            on_every_node("delayed_restart", format_duration(delay)));
+    }
+    if (is({Mechanism::evicted})) add("with the policy noeviction", on_every_node("maxmemory/policy", "noeviction"));
+    if (replicas() == 0 || is_liveness(failure_.check)) return;
+    const std::ptrdiff_t each = replicas() / (std::ssize(scenario_.nodes) - replicas());
+    add(fmt::format("with WAIT for {} replica{}", each, each == 1 ? "" : "s"),
+        {{"/algorithm/wait", Json{{"replicas", each}, {"timeout", "100ms"}}}});
+    add("with min-replicas-to-write 1", on_every_node("min_replicas_to_write", 1));
+  }
+
+  void add_more_nodes() {
+    const bool has_consensus = &service_of(scenario_) != lock_services().front() && scenario_.nodes.size() > 1;
+    if (!algorithm_.majority && !has_consensus) return;
+    const std::size_t count = scenario_.nodes.size() + 2;
+    Change change{"/nodes/count", count};
+    if (const Json::json_pointer names("/nodes/names"); source_.contains(names)) {
+      change = {"/nodes/names", source_.at(names)};
+      for (const std::size_t number : {count - 1, count}) change.value.push_back(fmt::format("node-{}", number));
+    }
+    add(fmt::format("with {} nodes", count), {change});
+  }
+
+  const Scenario& scenario_;
+  const Json& source_;
+  const Failure& failure_;
+  const LockOptions& lock_;
+  const Algorithm& algorithm_;
+  std::vector<std::vector<Experiment>> remedies_;
+};
+
+}  // namespace
+
+std::vector<std::string> client_pointers(const Json& source) {
+  std::vector<std::string> pointers;
+  for (const char* key : {"clients", "populations"})
+    if (source.contains(key))
+      for (const auto& member : source.at(key).items())
+        pointers.push_back(pointer_to(pointer_to("", key), member.key()));
+  return pointers;
+}
+
+std::vector<std::vector<Experiment>> candidate_remedies(const Scenario& scenario, const Json& source,
+                                                        const Failure& failure) {
+  return RemedyList(scenario, source, failure).take();
+}
+
+}  // namespace lockstep
