@@ -136,7 +136,7 @@ int show(const choose::JobSystem& system, const choose::Advice& advice, const Ch
   if (found.example->incident == choose::Incident::clock_skew || found.example->incident == choose::Incident::late_start)
     console.out << "Duplicate run: a late host acquires the lock after the first has released it, and runs the same tick again.\n"
                    "Mutual exclusion holds, so no check below reports it.\n\n";
-  console.out << full_report(console, summarise(story, run(story)), {});
+  console.out << full_report(console, summarise_with_cause(story, run(story)), {});
   if (options.save.empty())
     console.out << "To edit or draw it: add --save run.json, then ./lockstep export run.json --out run.svg\n";
   return as_expected;

@@ -154,7 +154,9 @@ void write_verdict(TextPage& page, const Summary& summary) {
   for (const std::string& warning : summary.warnings) page.hanging("Warning: ", warning);
   std::vector<std::string_view> passed;
   for (const Check check : summary.passed)
-    passed.push_back(check == Check::mutual_exclusion && summary.has_shared_locks ? "too many holders" : title_of(check));
+    passed.push_back(check == Check::mutual_exclusion && summary.has_shared_locks ? "too many holders"
+                     : check == Check::stale_write                                ? "accepted stale write"
+                                                                                  : title_of(check));
   if (!passed.empty()) page.hanging("Not observed: ", fmt::format("{}.", fmt::join(passed, ", ")));
   if (summary.number("acquisitions") > 0) page.hanging("On lock loss: ", summary.lock_loss + ".");
 }

@@ -115,8 +115,8 @@ TEST_CASE("locks on the servers in use come before their equals on others", "[ch
   const Advice advice = advise(system, tried(system));
   CHECK(is_before(advice, "set-token, renewed", "etcd-mutex"));
   CHECK(is_before(advice, "set-token, renewed", "sql-row, renewed"));
-  CHECK(of(advice.findings, "set-token").option.setup->text == "a Redis with a replica and three sentinels");
-  CHECK(of(advice.findings, "etcd-mutex").option.setup->text == "three members of etcd");
+  CHECK(of(advice.findings, "set-token").option.setup->text == "Redis with a replica and 3 sentinels");
+  CHECK(of(advice.findings, "etcd-mutex").option.setup->text == "a 3-node etcd cluster");
   CHECK(of(advice.findings, "redlock").option.setup->servers == Servers::five);
 }
 

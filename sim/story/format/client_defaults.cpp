@@ -24,9 +24,9 @@ std::string reaction_to_signal(const ClientSpec& client, const Algorithm& algori
   if (algorithm.loss_signal == LossSignal::never) {
     if (watches && renews)
       return fmt::format("abandons its work on {}, although the real library does not report one", signal);
-    return "is not notified, since this lock has no loss signal";
+    return "gets no signal from this lock";
   }
-  if (algorithm.loss_signal_name.empty() && !renews) return "is not notified, since nothing renews the lock";
+  if (algorithm.loss_signal_name.empty() && !renews) return "gets no signal (nothing renews the lock)";
   if (watches) return fmt::format("abandons its work on {}", signal);
   return fmt::format(R"(does not watch for {} ("on_refused_renewal": "leave" would))", signal);
 }
@@ -64,10 +64,10 @@ std::string describe_loss_reaction(const Scenario& scenario, const ClientSpec& c
   if (algorithm == nullptr) return "";
   std::string text = reaction_to_signal(client, *algorithm, options.extension || has_extend_step(client.does));
   if (client.on_failed_renewal == OnNews::act)
-    text += ", abandons its work when a renewal fails or its session is suspended";
-  if (client.on_expiry == OnExpiry::abort) text += ", abandons its work when the lease expires on its own clock";
+    text += ", and abandons its work when a renewal fails or its session is suspended";
+  if (client.on_expiry == OnExpiry::abort) text += ", and abandons its work when the lease expires on its own clock";
   if (client.on_expiry == OnExpiry::check_before_write)
-    text += ", checks the expiry on its own clock before each write";
+    text += ", and checks the expiry on its own clock before each write";
   return text;
 }
 
