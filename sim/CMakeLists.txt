@@ -57,9 +57,12 @@ endif()
 # The failures of a run by root cause, shrunk and explained.
 lockstep_library(counterexample OPTIMISE -Og PARTS study/counterexample LINKS lockstep::commands)
 
+# The search for faults that break a lock.
+lockstep_library(explore OPTIMISE -O1 PARTS study/explore LINKS lockstep::counterexample)
+
 # All other commands.
 lockstep_library(later_commands OPTIMISE -Og FOLDERS study/sweep study/matrix study/ranks PARTS program/later
-                 LINKS lockstep::commands lockstep::counterexample lockstep::picture)
+                 LINKS lockstep::commands lockstep::explore lockstep::picture)
 add_executable(lockstep program/lockstep_main.cpp)
 target_link_libraries(lockstep PRIVATE lockstep::later_commands)
 lockstep_optimise(-Og lockstep lockstep-plain)

@@ -38,6 +38,7 @@ Action add_sweep(CLI::App& app, const CommandContext& context);
 Action add_merge(CLI::App& app, const CommandContext& context);
 Action add_compare(CLI::App& app, const CommandContext& context);
 Action add_view(CLI::App& app, const CommandContext& context);
+Action add_explore(CLI::App& app, const CommandContext& context);
 Action add_shrink(CLI::App& app, const CommandContext& context);
 Action add_explain(CLI::App& app, const CommandContext& context);
 

@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <nlohmann/json.hpp>
 
+#include "tests/bench/explore.hpp"
 #include "tests/bench/plain_loop.hpp"
 #include "tests/bench/redis_doors.hpp"
 #include "tests/bench/scale.hpp"
@@ -162,15 +163,16 @@ int main(int argc, char** argv) {
       "  lockstep-bench waiters --lock etcd         cost per event with 300 and with 3000 clients that wait for one lock\n"
       "  lockstep-bench redis                       one server without a network: typed, argv and EVAL commands\n"
       "  lockstep-bench viz                         the viewer on a trace of a million facts");
-  std::string workload, lock;
+  std::string workload, lock, scenario;
   double seconds = 0;
   std::uint64_t events = 0, seed = 1;
   std::size_t queue = 1024, clients = 100'000;
   bool json = false, trace = false;
-  app.add_option("workload", workload, "hold, setnx, redlock, redis, setup, services, scale, waiters or viz")
+  app.add_option("workload", workload, "hold, setnx, redlock, redis, setup, services, scale, waiters, explore or viz")
       ->required()
-      ->check(CLI::IsMember({"hold", "setnx", "redlock", "redis", "setup", "services", "scale", "waiters", "viz"}));
-  auto* by_time = app.add_option("--seconds", seconds, "simulated seconds to run")->check(CLI::Range(0.001, 1e6));
+      ->check(CLI::IsMember({"hold", "setnx", "redlock", "redis", "setup", "services", "scale", "waiters", "explore", "viz"}));
+  auto* by_time = app.add_option("--seconds", seconds, "simulated seconds to run; explore: CPU seconds for each search")
+                      ->check(CLI::Range(0.001, 1e6));
   app.add_option("--events", events, "events (redis: commands, setup: worlds) to execute")
       ->excludes(by_time)
       ->check(CLI::PositiveNumber);
@@ -181,6 +183,7 @@ int main(int argc, char** argv) {
       ->check(CLI::Range(100, 1'000'000))
       ->capture_default_str();
   app.add_option("--lock", lock, "waiters: only the locks with this in their name");
+  app.add_option("--scenario", scenario, "explore: only the scenarios with this in their name");
   app.add_option("--seed", seed, "seed of all random numbers")->capture_default_str();
   app.add_flag("--trace", trace, "record every fact (setnx and redlock)");
   app.add_flag("--json", json, "one JSON object instead of text");
@@ -210,6 +213,10 @@ int main(int argc, char** argv) {
     if (app.count("--clients") > 0) options.waiters = clients;
     if (events > 0) options.events = events;
     return bench::print_waiters(options) ? 0 : 2;
+  }
+  if (workload == "explore") {
+    bench::print_explore(scenario, seconds > 0 ? seconds : 30, json);
+    return 0;
   }
   if (workload == "scale") {
     std::vector<std::uint64_t> sizes;

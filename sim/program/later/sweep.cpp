@@ -6,6 +6,7 @@
 #include <ostream>
 
 #include "sim/program/commands.hpp"
+#include "sim/program/later/shard_option.hpp"
 #include "sim/program/later/sweep_output.hpp"
 #include "sim/program/output_file.hpp"
 #include "sim/program/run_options.hpp"
@@ -113,16 +114,6 @@ void read_rules(const SweepOptions& options, SweepPlan& plan, OptionReader& read
   constexpr std::uint64_t runs_max = 1'000'000'000;
   constexpr std::uint64_t runs_with_rules = 1'000'000;
   plan.runs = reader.whole("--runs", options.runs, runs_max).value_or(plan.rules.any() ? runs_with_rules : 1000);
-}
-
-std::optional<Shard> parse_shard(const std::string& text) {
-  const std::size_t stroke = text.find('/');
-  if (stroke == std::string::npos) return std::nullopt;
-  const std::optional<std::uint64_t> k = parse_whole_number(text.substr(0, stroke));
-  const std::optional<std::uint64_t> n = parse_whole_number(text.substr(stroke + 1));
-  constexpr std::uint64_t shards_max = 100'000;
-  if (!k || !n || *k < 1 || *k > *n || *n > shards_max) return std::nullopt;
-  return Shard{*k, *n};
 }
 
 /// Everything that the options say, checked.

@@ -81,6 +81,20 @@ class MpiRanks : public Ranks {
   std::size_t workers() const override { return static_cast<std::size_t>(world_.size() - 1); }
   std::size_t under_way() const override { return tasks_.size(); }
 
+  Shard shard() const override {
+    return {static_cast<std::uint64_t>(world_.rank()) + 1, static_cast<std::uint64_t>(world_.size())};
+  }
+
+  std::vector<std::string> gather(const std::string& text) override {
+    if (!is_first()) {
+      world_.send(first_rank, tag_to_first, text);
+      return {};
+    }
+    std::vector<std::string> texts = {text};
+    for (int rank = 1; rank < world_.size(); ++rank) world_.recv(rank, tag_to_first, texts.emplace_back());
+    return texts;
+  }
+
   void share(const SweepPlan& plan, const std::vector<SweepPoint>& points) override {
     std::string text = compact_text(json_of(plan));
     mpi::broadcast(world_, text, first_rank);

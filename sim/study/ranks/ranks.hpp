@@ -24,6 +24,11 @@ class Ranks : public RemoteCrew {
   virtual void share(const SweepPlan& plan, const std::vector<SweepPoint>& points) = 0;
   /// The other ranks work here until the first one is done. False when they could not.
   virtual bool help(std::size_t jobs) = 0;
+
+  /// For work that is divided in advance: this rank's share.
+  virtual Shard shard() const { return {}; }
+  /// All ranks call it once, before help(). The first gets the texts of all, in their order; the others get none.
+  virtual std::vector<std::string> gather(const std::string& text) { return {text}; }
 };
 
 }  // namespace lockstep

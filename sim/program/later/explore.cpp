@@ -1,0 +1,272 @@
+// `lockstep explore`: the fewest faults that break a scenario's lock.
+#include <fmt/format.h>
+
+#include <CLI/CLI.hpp>
+#include <algorithm>
+#include <cmath>
+#include <filesystem>
+#include <fstream>
+#include <iterator>
+
+#include "sim/check/conclusion.hpp"
+#include "sim/program/commands.hpp"
+#include "sim/program/later/shard_option.hpp"
+#include "sim/program/output_file.hpp"
+#include "sim/program/run_options.hpp"
+#include "sim/program/scenario_files.hpp"
+#include "sim/report/progress.hpp"
+#include "sim/story/format/typed_values.hpp"
+#include "sim/story/format/units.hpp"
+#include "sim/story/format/write.hpp"
+#include "sim/study/batch.hpp"
+#include "sim/study/explore/report.hpp"
+#include "sim/study/ranks/ranks.hpp"
+#include "sim/study/sweep/program_version.hpp"
+
+namespace lockstep {
+namespace {
+
+constexpr const char* explore_examples =
+    "Examples:\n"
+    "  lockstep explore mine.json --out found/                     search, and save the counterexamples\n"
+    "  lockstep explore mine.json --faults 'pause<=5s,crash'       only the faults that you expect\n"
+    "  lockstep explore mine.json --max-faults 1 --junit out.xml   as a test in CI\n"
+    "  lockstep explore gc-pause --with '/faults=[]' --first       rediscover a scenario's fault\n"
+    "\n"
+    "Exit status: 0 nothing found, 1 a violation, 2 bad input or a run over a limit, 3 a defect of the simulator.";
+
+struct ExploreArguments {
+  std::string path, max_faults = "3", budget = "30s", jobs, shard, journal, out, junit;
+  std::vector<std::string> faults, checks, merge;
+  std::shared_ptr<RunOptionTexts> run;
+  bool json = false, first = false;
+};
+
+class ExploreCommand {
+ public:
+  ExploreCommand(const ExploreArguments& arguments, const CommandContext& context)
+      : arguments_(arguments), context_(context), console_(context.console) {}
+
+  int execute() {
+    const std::unique_ptr<Ranks> ranks = Ranks::join();
+    const bool is_first = !ranks || ranks->is_first();
+    if (ranks) console_.colour = false;
+    read_arguments(ranks.get());
+    if (is_first) check_outputs();
+    std::optional<explore::Exploration> search = arguments_.merge.empty() ? run_search(is_first) : read_journals();
+    if (ranks) {
+      std::vector<explore::ShardText> shards;
+      for (std::string& text : ranks->gather(search ? explore::shard_text(*search, program_version()) : ""))
+        shards.push_back({fmt::format("the result of rank {}", shards.size()), std::move(text)});
+      if (!is_first) return ranks->help(1) ? as_expected : defect;  // waits until the first rank is done
+      if (search) search = explore::merge_shards(shards, problems_);
+    }
+    int status = bad_input;
+    if (search && !arguments_.journal.empty())
+      write(arguments_.journal, explore::shard_text(*search, program_version()));
+    if (search && !arguments_.shard.empty()) {
+      console_.out << fmt::format("Shard {} is in {}. For the report: ./lockstep explore --merge JOURNAL...\n",
+                                  arguments_.shard, quote(arguments_.journal));
+      status = as_expected;
+    } else if (search) {
+      status = report(*search);
+    }
+    for (const std::string& problem : problems_) status = refuse(console_, "explore", problem);
+    return context_.is_interrupted() ? interrupted : status;
+  }
+
+ private:
+  std::size_t whole_number(std::string_view option, const std::string& text, std::uint64_t low, std::uint64_t high) {
+    const std::optional<std::uint64_t> number = parse_whole_number(text);
+    if (number && *number >= low && *number <= high) return static_cast<std::size_t>(*number);
+    problems_.push_back(
+        fmt::format("{}: expected a whole number from {} to {}, found {}", option, low, high, quote(text)));
+    return static_cast<std::size_t>(low);
+  }
+
+  void read_arguments(const Ranks* ranks) {
+    if (arguments_.path.empty() && arguments_.merge.empty())
+      problems_.emplace_back("name a scenario: a file, or one of the catalogue");
+    run_ = parse(*arguments_.run);
+    if (!run_.error.empty()) problems_.push_back(run_.error);
+    std::vector<std::string> wrong;
+    if (!arguments_.faults.empty())
+      options_.menu = explore::parse_menu(fmt::format("{}", fmt::join(arguments_.faults, ",")), wrong);
+    for (const std::string& problem : wrong) problems_.push_back("--faults: " + problem);
+    for (const std::string& name : arguments_.checks) {
+      CheckSet named;
+      for (std::size_t i = 0; i < check_count; ++i)
+        named[i] = name == name_of(static_cast<Check>(i)) || (name == "data" && is_about_data(static_cast<Check>(i))) ||
+                   name == "any";
+      if (named.none())
+        problems_.push_back("--check: expected \"data\", \"any\" or a name from `lockstep list checks`, found " +
+                            quote(name));
+      options_.checks |= named;
+    }
+    const Typed<Duration> budget = parse_typed_duration(arguments_.budget);
+    if (budget.value.value_or(0s) <= 0s)
+      problems_.push_back("--budget: " + (budget.value ? "expected more than zero" : budget.error));
+    budget_s_ = std::chrono::duration<double>(budget.value.value_or(0s)).count();
+    options_.max_faults = whole_number("--max-faults", arguments_.max_faults, 0, explore::faults_max);
+    options_.jobs = !arguments_.jobs.empty() ? whole_number("--jobs", arguments_.jobs, 1, 1024)
+                    : ranks != nullptr       ? 1
+                                             : default_jobs();
+    options_.horizon = run_.options.until;
+    options_.stops_at_first = arguments_.first;
+    options_.finishes = false;
+    if (ranks != nullptr) options_.shard = ranks->shard();
+    if (ranks != nullptr && !(arguments_.journal.empty() && arguments_.merge.empty()))
+      problems_.emplace_back("under MPI the ranks are the shards: leave out --shard, --journal and --merge");
+    if (arguments_.shard.empty()) return;
+    const std::optional<Shard> shard = parse_shard(arguments_.shard);
+    if (!shard)
+      problems_.push_back("--shard: expected k/n with k from 1 to n, such as 1/4, found " + quote(arguments_.shard));
+    options_.shard = shard.value_or(Shard());
+  }
+
+  /// Before the search, so that none of it is lost.
+  void check_outputs() {
+    std::error_code error;
+    if (!arguments_.out.empty() && problems_.empty()) {
+      std::filesystem::create_directories(arguments_.out, error);
+      if (error || cannot_write(arguments_.out + "/.probe"))
+        problems_.push_back("--out: cannot write to the folder " + quote(arguments_.out));
+    }
+    std::vector<std::string> inputs = arguments_.merge;
+    inputs.push_back(arguments_.path);
+    for (const auto& [option, path] : {std::pair("--junit", arguments_.junit), {"--journal", arguments_.journal}}) {
+      if (path.empty()) continue;
+      if (const std::optional<std::string> wrong = cannot_write(path))
+        problems_.push_back(fmt::format("{}: {}", option, *wrong));
+      for (const std::string& input : inputs)
+        if (!input.empty() && is_same_file(path, input))
+          problems_.push_back(fmt::format("{} would overwrite {}", option, quote(input)));
+    }
+  }
+
+  std::optional<explore::Exploration> read_journals() {
+    constexpr std::uintmax_t bytes_max = 256 << 20;
+    std::vector<explore::ShardText> shards;
+    for (const std::string& path : arguments_.merge) {
+      std::error_code error;
+      if (std::filesystem::file_size(path, error) > bytes_max) {
+        problems_.push_back("--merge: " + quote(path) + ": " + (error ? error.message() : "larger than 256 MiB"));
+        continue;
+      }
+      std::ifstream file(path, std::ios::binary);
+      shards.push_back({quote(path), std::string(std::istreambuf_iterator<char>(file), {})});
+    }
+    return explore::merge_shards(shards, problems_);
+  }
+
+  std::optional<explore::Exploration> run_search(bool is_first) {
+    if (arguments_.path.empty()) return std::nullopt;
+    // As a change, the length of the runs is validated with the scenario.
+    std::vector<Change> changes = run_.changes;
+    if (options_.horizon) changes.push_back({"/duration", format_duration(*options_.horizon)});
+    std::optional<Scenario> scenario = read_one_scenario(arguments_.path, context_, run_.changes);
+    if (!scenario || !problems_.empty() || (options_.horizon && !read_one_scenario(arguments_.path, context_, changes)))
+      return std::nullopt;
+    scenario->seed = run_.options.seed.value_or(scenario->seed);
+    if (is_first && !arguments_.out.empty()) replays_ = explore::replay_saved(arguments_.out, *scenario, options_);
+    const bool has_enough =
+        arguments_.first &&
+        std::any_of(replays_.begin(), replays_.end(), [](const explore::Replay& one) { return !one.findings.empty(); });
+
+    const Stopwatch stopwatch;
+    Progress progress(console_.err, console_.err_is_terminal && is_first, 1, "s");
+    explore::Options options = options_;
+    options.should_stop = [&] { return has_enough || stopwatch.seconds() >= budget_s_ || context_.is_interrupted(); };
+    options.progress = [&](const explore::Result& so_far) {
+      progress.show(
+          static_cast<std::size_t>(stopwatch.seconds()), static_cast<std::size_t>(std::ceil(budget_s_)),
+          fmt::format(", {}, runs: {}, causes: {}", so_far.is_complete(1) ? "pairs and triples" : "single faults",
+                      so_far.runs(), so_far.violations()));
+    };
+    explore::Result result = explore::search(*scenario, options);
+    if (result.menu.empty()) {
+      problems_.push_back("--faults: none of these fits the scenario: " + explore::menu_text(options_.menu));
+      return std::nullopt;
+    }
+    return explore::Exploration{std::move(*scenario), options_, std::move(result)};
+  }
+
+  void write(const std::string& path, const std::string& content) {
+    if (path.empty()) return;
+    if (const std::optional<std::string> failed = write_file(path, content)) problems_.push_back(*failed);
+  }
+
+  int report(explore::Exploration& search) {
+    explore::Result& result = search.result;
+    for (const explore::Replay& replay : replays_)
+      for (const explore::Finding& finding : replay.findings) result.add(finding);
+    explore::finish(result, search.scenario, search.options);
+    const explore::Report report{search, replays_, arguments_.out};
+    for (const explore::Finding& finding : result.findings)
+      write(report.file_of(finding), file_text(to_json(finding.scenario)));
+    for (std::size_t i = 0; i < result.incidents.size(); ++i)
+      write(report.file_of_incident(i), file_text(to_json(result.incidents[i].scenario)));
+    write(arguments_.junit, report.junit_xml());
+    console_.out << (arguments_.json ? report.json_lines() : report.text(console_));
+    if (arguments_.json) console_.err << explore::coverage_text(result) << "\n";
+    console_.err << report.incidents_text();
+    if (!result.incidents.empty() && result.incidents.front().is_defect) return defect;
+    if (result.violations() > 0) return expectation_failed;
+    return result.incidents.empty() ? as_expected : bad_input;
+  }
+
+  const ExploreArguments& arguments_;
+  const CommandContext& context_;
+  Console console_;
+  ParsedRunOptions run_;
+  explore::Options options_;
+  double budget_s_ = 0;
+  std::vector<explore::Replay> replays_;
+  std::vector<std::string> problems_;
+};
+
+}  // namespace
+
+Action add_explore(CLI::App& app, const CommandContext& context) {
+  CLI::App* command = app.add_subcommand("explore", "Search for the fewest faults that break a scenario's lock");
+  command->footer(explore_examples);
+  const auto arguments = std::make_shared<ExploreArguments>();
+  CLI::Option* path =
+      command->add_option("FILE", arguments->path, "A scenario file, or a name from the catalogue")->type_name("");
+  command->add_option("--faults", arguments->faults, "Only these kinds, with bounds: 'pause<=5s,crash,drift<=1%'")
+      ->type_name("LIST")
+      ->allow_extra_args(false)
+      ->needs(path);
+  command->add_option("--max-faults", arguments->max_faults, "Inject at most so many faults into a run (default: 3)")
+      ->type_name("N")
+      ->needs(path);
+  command->add_option("--check", arguments->checks, "Report only violations of this check, or \"data\"")
+      ->type_name("NAME")
+      ->delimiter(',')
+      ->allow_extra_args(false)
+      ->needs(path);
+  command->add_option("--budget", arguments->budget, "Stop after this much real time (default: 30s)")->type_name("T");
+  command->add_flag("--first", arguments->first, "Stop at the first violation");
+  CLI::Option* out =
+      command->add_option("--out", arguments->out, "Save the counterexamples there; replay saved ones first")
+          ->type_name("DIR");
+  CLI::Option* json = command->add_flag("--json", arguments->json, "One JSON object per cause and line");
+  CLI::Option* junit =
+      command->add_option("--junit", arguments->junit, "Also write the result as JUnit XML")->type_name("OUT.xml");
+  arguments->run = add_run_options(*command);
+  command->get_option("--until")->description("The length of each run (default: enough for the lock to expire)");
+  command->add_option("--jobs", arguments->jobs, "Number of parallel runs (default: one per core)")->type_name("N");
+  CLI::Option* journal = command->add_option("--journal", arguments->journal, "Store the result there, for --merge")
+                             ->type_name("FILE")
+                             ->needs(path);
+  command->add_option("--shard", arguments->shard, "Search only this share of the faults")
+      ->type_name("K/N")
+      ->needs(journal)
+      ->excludes(out, json, junit);
+  command->add_option("--merge", arguments->merge, "Report on these journals instead of searching")
+      ->type_name("JOURNAL")
+      ->excludes(path);
+  return [arguments, context] { return ExploreCommand(*arguments, context).execute(); };
+}
+
+}  // namespace lockstep

@@ -1,0 +1,51 @@
+// The search for the fewest faults that break a scenario's lock. docs/exploring.md describes what it covers.
+#pragma once
+
+#include <functional>
+#include <optional>
+
+#include "sim/study/explore/placements.hpp"
+#include "sim/study/explore/result.hpp"
+#include "sim/study/schedule.hpp"
+
+namespace lockstep::explore {
+
+inline constexpr std::size_t faults_max = 3;
+
+/// What the search leaves out. Each can be turned off, which tests do to compare it with brute force.
+struct Reductions {
+  bool repeats = true;     ///< see points_of
+  bool unrelated = true;   ///< see Targets::place
+  bool time_order = true;  ///< a further fault begins no earlier than the one before
+  Duration grid{0};        ///< not zero: all multiples of this are tried as lengths, instead of the critical times
+};
+
+struct Options {
+  Menu menu = default_menu();
+  std::size_t max_faults = faults_max;
+  CheckSet checks;                  ///< none: all, but for waits that end with their fault
+  std::optional<Duration> horizon;  ///< nothing: the scenario's duration, or longer if its lock cannot expire in that
+  std::size_t jobs = 1;             ///< one: on the calling thread
+  Shard shard;                      ///< of the first faults
+  bool stops_at_first = false;
+  bool finishes = true;  ///< false: the findings are left as they were run, for merging; see finish()
+  Reductions reductions;
+  std::uint64_t events_max = 0;  ///< of one run; zero: far more than the scenario needs without a fault
+
+  // Each may be empty.
+  std::function<bool(const Placement&, const Trace&)> allows;
+  std::function<bool()> should_stop;  ///< called before each run, on any of the threads
+  std::function<void(const Result&)> progress;
+};
+
+/// The scenario's own faults stay in every run. A search that is not stopped gives the same result for any `jobs`.
+/// Errors: TooMuchWork, if the scenario exceeds a limit as it is.
+Result search(const Scenario& scenario, const Options& options);
+
+/// Rounds the faults of each finding, and gives its scenario a title and the violations as expectations.
+void finish(Result& result, const Scenario& scenario, const Options& options);
+
+/// The failures of one run that `checks` asks for. `scenario` is the one that was run.
+std::vector<Finding> findings_in(const Scenario& scenario, const Run& run, const CheckSet& checks);
+
+}  // namespace lockstep::explore

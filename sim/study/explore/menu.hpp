@@ -1,0 +1,51 @@
+// The kinds of fault that a search may inject, and the user's bounds on them.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/story/format/scenario.hpp"
+
+namespace lockstep::explore {
+
+/// The one number of a fault that a search varies.
+enum class Magnitude : std::uint8_t {
+  length,  ///< in ns
+  delay,   ///< of one message, in ns
+  step,    ///< of a clock, in ns, forward or back
+  ppm,     ///< fast or slow
+  factor,
+  none,
+};
+
+/// The magnitude of a fault that lasts to the end of the run, and the bound of a kind that has none.
+inline constexpr std::int64_t unbounded = INT64_MAX;
+
+struct MenuItem {
+  std::string_view name;
+  std::optional<FaultKind> kind;  ///< nothing: another order of simultaneous events
+  Magnitude magnitude = Magnitude::length;
+  int rank = 0;            ///< the lower, the sooner it is tried
+  bool is_default = true;  ///< false: another kind has much the same effects
+  bool loses_data = false;
+  std::int64_t bound = unbounded;
+};
+using Menu = std::vector<MenuItem>;
+
+Menu default_menu();
+
+/// "pause<=5s,crash,partition". Appends a sentence for each mistake.
+Menu parse_menu(std::string_view text, std::vector<std::string>& problems);
+/// As parse_menu reads it.
+std::string menu_text(const Menu& menu);
+
+/// `network` gives the usual delay, of which a slow link's is a multiple.
+void set_magnitude(FaultSpec& fault, Magnitude magnitude, std::int64_t value, const NetworkSpec& network);
+/// Whether the menu has this kind of fault, and the fault is within its bound.
+bool is_on_menu(const FaultSpec& fault, const Menu& menu, const NetworkSpec& network);
+
+}  // namespace lockstep::explore

@@ -1,0 +1,68 @@
+#include "sim/study/explore/replay.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+
+#include "sim/kernel/defect.hpp"
+#include "sim/story/format/catalogue.hpp"
+#include "sim/story/format/reader.hpp"
+#include "sim/story/format/write.hpp"
+
+namespace lockstep::explore {
+namespace {
+
+Replay replay(const std::string& file, const Scenario& scenario, const Options& options) {
+  const ReadResult saved = read_scenario_file(file);
+  if (!saved.scenario) return {file, "it is not a valid scenario"};
+  Scenario now = scenario;
+  now.expect = {};
+  now.duration = options.horizon.value_or(std::max(now.duration, saved.scenario->duration));
+  bool is_allowed = true;
+  for (const FaultSpec& fault : saved.scenario->faults) {
+    if (!is_injected(fault) || std::find(now.faults.begin(), now.faults.end(), fault) != now.faults.end()) continue;
+    is_allowed = is_allowed && is_on_menu(fault, options.menu, now.network);
+    now.faults.push_back(fault);
+  }
+  for (const Choice& choice : saved.scenario->choices) {
+    if (std::find(now.choices.begin(), now.choices.end(), choice) != now.choices.end()) continue;
+    is_allowed = is_allowed &&
+                 std::any_of(options.menu.begin(), options.menu.end(), [](const MenuItem& item) { return !item.kind; });
+    now.choices.push_back(choice);
+  }
+  const std::size_t count = now.faults.size() + now.choices.size() - scenario.faults.size() - scenario.choices.size();
+  if (!is_allowed || count > options.max_faults) return {file, "its faults are outside --faults or --max-faults"};
+  if (!read_scenario_json(to_json(now), now.file, "").scenario)
+    return {file, "its faults do not fit the scenario any more"};
+  const DefectsThrow defects_throw;
+  try {
+    Replay replayed{file, "", findings_in(now, run(now), options.checks)};
+    std::erase_if(replayed.findings, [](const Finding& finding) { return finding.only_blocks; });
+    for (Finding& finding : replayed.findings) {
+      finding.size = {static_cast<std::int64_t>(count), 1};  // behind what the search itself finds with as many faults
+      finding.runs = 0;
+    }
+    return replayed;
+  } catch (const std::exception& error) {
+    return {file, std::string("it has no verdict: ") + error.what()};
+  }
+}
+
+}  // namespace
+
+std::string file_name_of(const Finding& finding, const Scenario& scenario) {
+  return fmt::format("{}.{}.{}.json", scenario.name, name_of(finding.failure.check),
+                     name_of(finding.failure.mechanism));
+}
+
+std::vector<Replay> replay_saved(const std::string& folder, const Scenario& scenario, const Options& options) {
+  std::vector<Replay> replays;
+  for (const std::string& file : scenarios_below(folder).files)
+    for (std::size_t check = 0; check < check_count; ++check)
+      if (stem_of(file).starts_with(fmt::format("{}.{}.", scenario.name, name_of(static_cast<Check>(check)))))
+        replays.push_back(replay(file, scenario, options));
+  return replays;
+}
+
+}  // namespace lockstep::explore

@@ -1,0 +1,31 @@
+// A search's result for people, for scripts and for CI.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/report/console.hpp"
+#include "sim/study/explore/replay.hpp"
+#include "sim/study/explore/shard_file.hpp"
+
+namespace lockstep::explore {
+
+struct Report {
+  const Exploration& search;
+  std::vector<Replay> replays;
+  std::string folder;  ///< of the saved counterexamples; empty: they were not saved
+
+  /// Empty if nothing was saved.
+  std::string file_of(const Finding& finding) const;
+  std::string file_of_incident(std::size_t index) const;
+
+  std::string text(const Console& console) const;
+  /// One line for each cause of a violation.
+  std::string json_lines() const;
+  /// The runs without a verdict, with their input; empty: there are none.
+  std::string incidents_text() const;
+  /// A failed test case for each cause, an error for each incident, and a case for each number of faults.
+  std::string junit_xml() const;
+};
+
+}  // namespace lockstep::explore

@@ -1,0 +1,104 @@
+#include "sim/study/explore/result.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <tuple>
+
+namespace lockstep::explore {
+namespace {
+
+std::string runs_text(std::uint64_t runs) {
+  std::string digits = std::to_string(runs);
+  for (std::size_t end = digits.size(); end > 3; end -= 3) digits.insert(end - 3, " ");
+  return digits + (runs == 1 ? " run" : " runs");
+}
+
+std::string level_text(const Result& result, std::size_t faults) {
+  const Coverage& level = result.coverage[faults - 1];
+  if (result.is_complete(faults)) return "complete, " + runs_text(level.runs);
+  if (level.runs == 0) return "not begun";
+  double share = 1;
+  for (std::size_t i = 0; i < faults; ++i)
+    share *= static_cast<double>(result.coverage[i].done) /
+             static_cast<double>(std::max<std::uint64_t>(result.coverage[i].parents, 1) * Coverage::whole);
+  const int percent = static_cast<int>(share * 100);
+  return fmt::format("{}, {}{}",
+                     percent == 0     ? "under 1 %"
+                     : percent == 100 ? "incomplete"
+                                      : fmt::format("{} %", percent),
+                     runs_text(level.runs),
+                     level.incidents == 0 ? "" : fmt::format(", {} of them without a verdict", level.incidents));
+}
+
+}  // namespace
+
+void Result::add(Finding finding) {
+  const auto same = std::find_if(findings.begin(), findings.end(), [&finding](const Finding& other) {
+    return other.failure.check == finding.failure.check && other.failure.mechanism == finding.failure.mechanism &&
+           other.only_blocks == finding.only_blocks;
+  });
+  if (same == findings.end()) return findings.push_back(std::move(finding));
+  finding.runs = same->runs += finding.runs;
+  if (finding.size < same->size) *same = std::move(finding);
+}
+
+void Result::add(Incident incident) {
+  constexpr std::size_t kept = 5;
+  incidents.push_back(std::move(incident));
+  std::sort(incidents.begin(), incidents.end(), [](const Incident& a, const Incident& b) {
+    return std::tie(b.is_defect, a.size) < std::tie(a.is_defect, b.size);
+  });
+  if (incidents.size() > kept) incidents.pop_back();
+}
+
+void Result::merge(Result other) {
+  for (Finding& finding : other.findings) add(std::move(finding));
+  for (Incident& incident : other.incidents) add(std::move(incident));
+  coverage.resize(std::max(coverage.size(), other.coverage.size()));
+  for (std::size_t i = 0; i < other.coverage.size(); ++i) {
+    coverage[i].runs += other.coverage[i].runs;
+    coverage[i].parents += other.coverage[i].parents;
+    coverage[i].done += other.coverage[i].done;
+    coverage[i].incidents += other.coverage[i].incidents;
+  }
+}
+
+void Result::sort() {
+  const auto key = [](const Finding& one) {
+    return std::tie(one.only_blocks, one.size, one.failure.check, one.failure.mechanism);
+  };
+  std::sort(findings.begin(), findings.end(), [&key](const Finding& a, const Finding& b) { return key(a) < key(b); });
+}
+
+std::size_t Result::violations() const {
+  return static_cast<std::size_t>(
+      std::count_if(findings.begin(), findings.end(), [](const Finding& one) { return !one.only_blocks; }));
+}
+
+std::uint64_t Result::runs() const {
+  std::uint64_t sum = 0;
+  for (const Coverage& level : coverage) sum += level.runs;
+  return sum;
+}
+
+bool Result::is_complete(std::size_t faults) const {
+  return faults <= coverage.size() &&
+         std::all_of(coverage.begin(), coverage.begin() + static_cast<std::ptrdiff_t>(faults),
+                     [](const Coverage& level) {
+                       return level.done == level.parents * Coverage::whole && level.incidents == 0;
+                     });
+}
+
+std::string coverage_text(const Result& result) {
+  if (result.coverage.empty()) return "No fault was injected.";
+  const bool fails_with_one = std::any_of(result.findings.begin(), result.findings.end(),
+                                          [](const Finding& one) { return !one.only_blocks && one.size.front() <= 1; });
+  std::string text = !fails_with_one && result.is_complete(1) ? "No violation with one fault from this menu"
+                                                              : "Single faults from this menu";
+  for (std::size_t faults = 1; faults <= result.coverage.size(); ++faults)
+    text += fmt::format("{}: {}.", faults == 1 ? "" : faults == 2 ? " Pairs" : " Triples", level_text(result, faults));
+  return text;
+}
+
+}  // namespace lockstep::explore

@@ -1,0 +1,68 @@
+// What a search has found and covered. The results of shards add up to that of the whole search, in any order.
+#pragma once
+
+#include <cstdint>
+#include <string>
+#include <vector>
+
+#include "sim/study/counterexample/failure.hpp"
+#include "sim/study/explore/menu.hpp"
+
+namespace lockstep::explore {
+
+/// One cause, with the smallest counterexample that showed it.
+struct Finding {
+  Failure failure;
+  /// Clients only wait while the fault lasts. That is no violation unless its check was asked for by name.
+  bool only_blocks = false;
+  Scenario scenario;
+  /// Compared lexicographically; it begins with the number of injected faults, and no two runs have the same.
+  std::vector<std::int64_t> size;
+  std::uint64_t runs = 1;  ///< that showed this cause
+};
+
+/// A run that has no verdict.
+struct Incident {
+  bool is_defect = false;  ///< of the simulator; otherwise the run exceeded a limit
+  std::string what;
+  Scenario scenario;
+  std::vector<std::int64_t> size;
+};
+
+/// The runs with a given number of faults. Each extends a parent: a run with one fault fewer and no violation.
+struct Coverage {
+  static constexpr std::uint64_t whole = 1'000'000;
+
+  std::uint64_t runs = 0;
+  std::uint64_t parents = 0;
+  std::uint64_t done = 0;  ///< `whole` for each parent that has been extended in every way
+  std::uint64_t incidents = 0;
+};
+
+struct Result {
+  std::vector<Finding> findings;    ///< smallest first, those that only block last
+  std::vector<Incident> incidents;  ///< the smallest few, defects first
+  std::vector<Coverage> coverage;   ///< for one fault, for two, ...
+  std::string menu;                 ///< the kinds that fit the scenario
+  Duration horizon{0};              ///< the length of each run
+  bool is_shuffled = false;         ///< there are so many program points that they are taken in a seeded random order
+
+  void add(Finding finding);
+  void add(Incident incident);
+  void merge(Result other);
+  void sort();
+
+  std::size_t violations() const;
+  std::uint64_t runs() const;
+  /// Every run with at most so many faults has a verdict.
+  bool is_complete(std::size_t faults) const;
+};
+
+/// Faults that a search has injected are named so, with a number.
+inline constexpr std::string_view injected_prefix = "injected-";
+inline bool is_injected(const FaultSpec& fault) { return fault.name.starts_with(injected_prefix); }
+
+/// "No violation with one fault from this menu: complete, 8 212 runs. Pairs: 31 %, 90 417 runs."
+std::string coverage_text(const Result& result);
+
+}  // namespace lockstep::explore

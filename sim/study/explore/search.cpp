@@ -1,0 +1,224 @@
+// The order of a search: all single faults, then further faults on the runs that survived, the most promising first.
+//
+// A parent is extended in stages, so that many parents get their likeliest second faults before any gets all of them.
+// Results are taken in the order in which trials were planned, whichever thread ran them.
+#include <algorithm>
+#include <atomic>
+#include <map>
+#include <tuple>
+
+#include "sim/study/batch.hpp"
+#include "sim/study/explore/trial.hpp"
+
+namespace lockstep::explore {
+namespace {
+
+constexpr std::size_t points_per_stage = 400;
+constexpr std::size_t trials_per_batch = 256;
+/// Waiting parents of one size. The least promising beyond these are dropped, and the search cannot be complete.
+constexpr std::size_t parents_max = 20'000;
+/// Placements up to this rank make the first stage.
+constexpr int likely_rank = 3;
+
+bool is_endless(const std::vector<Step>& steps) {
+  return std::any_of(steps.begin(), steps.end(), [](const Step& step) {
+    return step.kind == StepKind::loop && (!step.times || is_endless(step.body));
+  });
+}
+
+/// Long enough for a lease to expire after the last step, and for an orphaned lock to exceed its bound.
+Duration horizon_of(const Scenario& scenario, const Options& options) {
+  if (options.horizon) return *options.horizon;
+  if (scenario.jobs) return scenario.duration;  // a longer run has other jobs
+  Duration wait{0};
+  bool ends = true;
+  for (const ClientSpec& client : scenario.clients) {
+    const LockOptions& lock = scenario.algorithm_of(client);
+    if (lock.ttl != LockOptions::no_ttl) wait = std::max(wait, 2 * std::min<Duration>(lock.ttl, 1h) + lock.lock_delay);
+    ends = ends && !is_endless(client.does);
+  }
+  if (options.checks.none() || options.checks[static_cast<std::size_t>(Check::stuck_lock)])
+    wait = std::max(wait, scenario.bounds.stuck_lock);
+  const Run plain = run(scenario);
+  Duration last{0};
+  for (const Acquisition& one : plain.history.acquisitions())
+    if (ends) last = std::max(last, (one.released ? one.released : one.started).at.since_zero());
+  Scenario longer = scenario;
+  longer.duration =
+      std::min<Duration>((last + std::min<Duration>(wait, 2h)) / 10s * 10s + 20s, 100 * scenario.duration);
+  constexpr std::uint64_t events_max = 300'000;
+  try {
+    // A program that relies on the end of the run, and never releases, would fail without any fault.
+    if (longer.duration > scenario.duration &&
+        run(longer, {.events_max = events_max}).violations.size() == plain.violations.size())
+      return longer.duration;
+  } catch (const TooMuchWork&) {
+    return scenario.duration;
+  }
+  return scenario.duration;
+}
+
+Scenario with_horizon(Scenario scenario, const Options& options) {
+  scenario.duration = horizon_of(scenario, options);
+  scenario.expect = {};
+  scenario.lesson = scenario.exercise = scenario.answer = "";
+  return scenario;
+}
+
+class Search {
+ public:
+  Search(const Scenario& scenario, const Options& options)
+      : options_(options),
+        base_(with_horizon(scenario, options)),
+        base_run_(run(base_)),
+        known_(findings_in(base_, base_run_, options.checks)),
+        targets_(base_, base_run_.trace, options.menu),
+        waiting_(std::min(options.max_faults, faults_max)) {
+    result_.coverage.resize(waiting_.size());
+    result_.menu = menu_text(targets_.fitting());
+    result_.horizon = base_.duration;
+  }
+
+  Result run_all() {
+    for (Finding finding : known_) {
+      finding.size = {0};
+      finding.runs = options_.shard.k == 1 ? 1 : 0;
+      result_.add(std::move(finding));
+    }
+    has_enough_ = options_.stops_at_first && result_.violations() > 0;
+    if (!waiting_.empty()) enqueue({});
+    while (!should_stop()) {
+      Queue* queue = next_queue();
+      if (queue == nullptr) break;
+      auto parent = queue->extract(queue->begin());
+      if (!extend(parent.mapped())) continue;
+      std::get<0>(parent.key()) += 2;
+      queue->insert(std::move(parent));
+    }
+    result_.sort();
+    return std::move(result_);
+  }
+
+ private:
+  struct Parent {
+    Injection injection;
+    std::size_t stage = 0;
+    std::uint64_t done = 0;  // of Coverage::whole
+  };
+  /// By how often its behaviour was seen before, its copies, and its arrival.
+  using Queue = std::map<std::tuple<std::uint64_t, std::size_t, std::uint64_t>, Parent>;
+
+  bool should_stop() const { return has_enough_ || (options_.should_stop && options_.should_stop()); }
+
+  /// Triples get a fifth of the runs while pairs are left.
+  Queue* next_queue() {
+    const auto first =
+        std::find_if(waiting_.begin(), waiting_.end(), [](const Queue& queue) { return !queue.empty(); });
+    if (first == waiting_.end()) return nullptr;
+    const bool is_triples_turn = first - waiting_.begin() == 1 && waiting_.size() > 2 && !waiting_[2].empty() &&
+                                 4 * result_.coverage[2].runs + 10'000 < result_.coverage[1].runs;
+    return is_triples_turn ? &waiting_[2] : &*first;
+  }
+
+  void enqueue(Survivor survivor) {
+    const std::size_t faults = survivor.injection.count();
+    const std::uint64_t arrival = result_.coverage[faults].parents++;
+    Queue& queue = waiting_[faults];
+    queue.emplace(std::tuple(seen_[survivor.behaviour % seen_.size()]++, survivor.copies, arrival),
+                  Parent{std::move(survivor.injection)});
+    if (queue.size() > parents_max) queue.erase(std::prev(queue.end()));
+  }
+
+  /// In a large world the earliest points stay in front, and the others follow in an order that the seed decides.
+  std::vector<Point> ordered_points(const Run& parent_run, const Injection& parent) {
+    std::vector<Point> points = points_of(parent_run, options_.reductions.time_order ? parent.last_begin : TrueTime(),
+                                          !options_.reductions.repeats);
+    if (points.size() <= points_per_stage) return points;
+    result_.is_shuffled = result_.is_shuffled || parent.count() == 0;
+    for (std::size_t i = points_per_stage / 2; i < points.size(); ++i)
+      std::swap(points[i], points[i + random::scale(random::mix(random::mix(base_.seed) + i), points.size() - i)]);
+    return points;
+  }
+
+  /// Runs the parent's next stage. Returns whether it has another.
+  bool extend(Parent& parent) {
+    const Scenario scenario = parent.injection.applied_to(base_);
+    const Run parent_run = run(scenario);
+    const std::vector<Point> points = ordered_points(parent_run, parent.injection);
+    const std::size_t slices = std::max<std::size_t>((points.size() + points_per_stage - 1) / points_per_stage, 1);
+    const std::size_t slice = std::max<std::size_t>(parent.stage, 1) - 1;
+    const std::span<const Point> rest = std::span(points).subspan(slice * points_per_stage);
+    std::vector<Placement> placements =
+        targets_.place(scenario, rest.first(std::min(rest.size(), points_per_stage)), !options_.reductions.unrelated);
+    if (options_.allows)
+      std::erase_if(placements, [&](const Placement& one) { return !options_.allows(one, parent_run.trace); });
+    const auto likely = static_cast<std::size_t>(std::count_if(
+        placements.begin(), placements.end(), [](const Placement& one) { return one.rank() <= likely_rank; }));
+    const std::size_t begin = parent.stage == 1 ? likely : 0, end = parent.stage == 0 ? likely : placements.size();
+
+    const auto advance = [&](std::size_t placed) {
+      const std::uint64_t done =
+          (slice * Coverage::whole +
+           (placements.empty() ? Coverage::whole : placed * Coverage::whole / placements.size())) /
+          slices;
+      result_.coverage[parent.injection.count()].done += done - std::exchange(parent.done, done);
+    };
+    const std::uint64_t events_max = options_.events_max > 0
+                                         ? options_.events_max
+                                         : std::max<std::uint64_t>(2'000'000, 20 * base_run_.counters.events);
+    const TrialSetup setup{
+        options_, base_, known_, parent.injection, parent_run, events_max, [this] { return should_stop(); }};
+    bool is_whole = true;
+    for_each_in_order(
+        begin, end,
+        [&](std::size_t i) {
+          if (parent.injection.count() == 0 && i % options_.shard.n != options_.shard.k - 1) return TrialResult();
+          return run_trial(setup, placements[i], static_cast<std::int64_t>(slice << 32 | i));
+        },
+        [&](std::size_t i, TrialResult&& trial) {
+          if (has_enough_) return;
+          is_whole = is_whole && trial.is_whole;
+          if (is_whole) advance(i + 1);
+          take(std::move(trial));
+        });
+    if (placements.empty()) advance(0);
+    return ++parent.stage <= slices && parent.done < Coverage::whole;
+  }
+
+  void take(TrialResult trial) {
+    result_.merge(std::move(trial.result));
+    for (Survivor& survivor : trial.survivors) enqueue(std::move(survivor));
+    has_enough_ = options_.stops_at_first && result_.violations() > 0;
+    if (options_.progress) options_.progress(result_);
+  }
+
+  void for_each_in_order(std::size_t begin, std::size_t end, const std::function<TrialResult(std::size_t)>& work,
+                         const std::function<void(std::size_t, TrialResult&&)>& deliver) const {
+    for (; options_.jobs <= 1 && begin < end && !should_stop(); ++begin) deliver(begin, work(begin));
+    const std::size_t batch = std::max(trials_per_batch, 16 * options_.jobs);
+    for (; begin < end && !should_stop(); begin += batch)
+      run_batch<TrialResult>(
+          std::min(batch, end - begin), options_.jobs, [&](std::size_t i) { return work(begin + i); },
+          [&](std::size_t i, TrialResult&& trial) { deliver(begin + i, std::move(trial)); });
+  }
+
+  const Options& options_;
+  const Scenario base_;
+  const Run base_run_;
+  const std::vector<Finding> known_;
+  Targets targets_;
+  std::vector<Queue> waiting_;                                             // by the number of their faults
+  std::vector<std::uint32_t> seen_ = std::vector<std::uint32_t>(1 << 16);  // by the hash of a behaviour
+  std::atomic<bool> has_enough_ = false;
+  Result result_;
+};
+
+}  // namespace
+
+Result search(const Scenario& scenario, const Options& options) {
+  Result result = Search(scenario, options).run_all();
+  if (options.finishes) finish(result, scenario, options);
+  return result;
+}
+
+}  // namespace lockstep::explore

@@ -1,0 +1,137 @@
+#include "sim/study/explore/shard_file.hpp"
+
+#include <set>
+#include <stdexcept>
+
+#include "sim/story/format/reader.hpp"
+#include "sim/story/format/write.hpp"
+
+namespace lockstep::explore {
+namespace {
+
+constexpr int shard_format = 1;
+
+template <class Enum>
+Enum named(const Json& name) {
+  for (std::size_t i = 0; i < static_cast<std::size_t>(Enum::count); ++i)
+    if (name_of(static_cast<Enum>(i)) == name.get<std::string>()) return static_cast<Enum>(i);
+  throw std::invalid_argument("unknown name " + compact_text(name));
+}
+
+CheckSet checks_from(const Json& names) {
+  CheckSet checks;
+  for (const Json& name : names) checks.set(static_cast<std::size_t>(named<Check>(name)));
+  return checks;
+}
+
+Exploration read_shard(const Json& json) {
+  if (json.at("lockstep_explore") != shard_format) throw std::invalid_argument("it was written by a later version");
+  const auto scenario_from = [&json](const Json& values) {
+    ReadResult read = read_scenario_json(values, json.at("file").get<std::string>(), "");
+    if (!read.scenario) throw std::invalid_argument(format_problems("its scenario", read.problems));
+    return std::move(*read.scenario);
+  };
+  const Json& search = json.at("search");
+  Exploration shard{.scenario = scenario_from(search.at("scenario"))};
+  std::vector<std::string> problems;
+  Result& result = shard.result;
+  result.menu = search.at("menu").get<std::string>();
+  shard.options.menu = parse_menu(result.menu, problems);
+  shard.options.checks = checks_from(search.at("checks"));
+  shard.options.shard = {json.at("shard").get<std::uint64_t>(), search.at("shards").get<std::uint64_t>()};
+  result.horizon = Duration(search.at("horizon_ns").get<std::int64_t>());
+  result.is_shuffled = json.at("shuffled").get<bool>();
+  for (const Json& level : json.at("coverage"))
+    result.coverage.push_back({level.at("runs"), level.at("parents"), level.at("done"), level.at("incidents")});
+  for (const Json& one : json.at("findings")) {
+    Failure failure{};
+    failure.check = named<Check>(one.at("check"));
+    failure.mechanism = named<Mechanism>(one.at("mechanism"));
+    failure.checks = checks_from(one.at("checks"));
+    failure.cause = one.at("cause").get<std::string>();
+    result.findings.push_back(
+        {failure, one.at("only_blocks"), scenario_from(one.at("scenario")), one.at("size"), one.at("runs")});
+    const Finding& finding = result.findings.back();
+    if (finding.size.empty() || finding.scenario.faults.size() < shard.scenario.faults.size() ||
+        finding.scenario.choices.size() < shard.scenario.choices.size())
+      throw std::invalid_argument("a finding does not extend the scenario");
+  }
+  for (const Json& one : json.at("incidents"))
+    result.incidents.push_back({one.at("defect"), one.at("what"), scenario_from(one.at("scenario")), one.at("size")});
+  if (shard.options.shard.k < 1 || shard.options.shard.k > shard.options.shard.n || result.coverage.size() > faults_max)
+    throw std::invalid_argument("a number is out of range");
+  return shard;
+}
+
+}  // namespace
+
+std::string shard_text(const Exploration& shard, const std::string& engine) {
+  const Result& result = shard.result;
+  Json json = {{"lockstep_explore", shard_format},
+               {"search",
+                {{"engine", engine},
+                 {"scenario", to_json(shard.scenario)},
+                 {"menu", result.menu},
+                 {"max_faults", result.coverage.size()},
+                 {"checks", check_names(shard.options.checks)},
+                 {"horizon_ns", result.horizon.count()},
+                 {"shards", shard.options.shard.n}}},
+               {"file", shard.scenario.file},
+               {"shard", shard.options.shard.k},
+               {"shuffled", result.is_shuffled},
+               {"coverage", Json::array()},
+               {"findings", Json::array()},
+               {"incidents", Json::array()}};
+  for (const Coverage& level : result.coverage)
+    json["coverage"].push_back(
+        {{"runs", level.runs}, {"parents", level.parents}, {"done", level.done}, {"incidents", level.incidents}});
+  for (const Finding& one : result.findings)
+    json["findings"].push_back({{"check", name_of(one.failure.check)},
+                                {"mechanism", name_of(one.failure.mechanism)},
+                                {"checks", check_names(one.failure.checks)},
+                                {"cause", one.failure.cause},
+                                {"only_blocks", one.only_blocks},
+                                {"size", one.size},
+                                {"runs", one.runs},
+                                {"scenario", to_json(one.scenario)}});
+  for (const Incident& one : result.incidents)
+    json["incidents"].push_back(
+        {{"defect", one.is_defect}, {"what", one.what}, {"size", one.size}, {"scenario", to_json(one.scenario)}});
+  return compact_text(json) + "\n";
+}
+
+std::optional<Exploration> merge_shards(const std::vector<ShardText>& shards, std::vector<std::string>& problems) {
+  std::optional<Exploration> whole;
+  Json search;
+  std::set<std::uint64_t> seen;
+  for (const auto& [name, text] : shards) {
+    try {
+      Problems unreadable;
+      const std::optional<Json> json = parse_json(text, unreadable);
+      if (!json || !json->is_object() || !json->contains("lockstep_explore")) {
+        problems.push_back(name + " is not a whole journal of `lockstep explore`");
+        continue;
+      }
+      Exploration shard = read_shard(*json);
+      if (whole && json->at("search") != search) {
+        problems.push_back(
+            name + " is of another search: its scenario, options, number of shards or Lockstep version differs");
+      } else if (!seen.insert(shard.options.shard.k).second) {
+        problems.push_back(name + " repeats shard " + std::to_string(shard.options.shard.k));
+      } else if (whole) {
+        whole->result.merge(std::move(shard.result));
+      } else {
+        whole = std::move(shard);
+        search = json->at("search");
+      }
+    } catch (const std::exception& error) {
+      problems.push_back(name + " cannot be read: " + error.what());
+    }
+  }
+  if (!whole || !problems.empty()) return std::nullopt;
+  if (!whole->result.coverage.empty()) whole->result.coverage.front().parents += whole->options.shard.n - seen.size();
+  whole->result.sort();
+  return whole;
+}
+
+}  // namespace lockstep::explore

@@ -1,0 +1,49 @@
+// One placement of a fault, run with each magnitude that may matter.
+#pragma once
+
+#include <cstdint>
+#include <vector>
+
+#include "sim/study/explore/explore.hpp"
+
+namespace lockstep::explore {
+
+/// The faults that a search has added to the scenario.
+struct Injection {
+  std::vector<FaultSpec> faults;
+  std::vector<Choice> orders;
+  TrueTime last_begin{};
+  std::int64_t rank = 0;
+  std::vector<std::int64_t> path;  ///< magnitude and number of each placement
+
+  std::size_t count() const { return faults.size() + orders.size(); }
+  Scenario applied_to(Scenario scenario) const;
+};
+
+/// A run without a violation, to which a further fault can be added.
+struct Survivor {
+  Injection injection;
+  std::uint64_t behaviour = 0;  ///< equal for runs in which the lock took the same course
+  std::size_t copies = 0;       ///< the fewest servers that knew of a grant: the fewer, the closer to a failure
+};
+
+struct TrialSetup {
+  const Options& options;
+  const Scenario& base;
+  const std::vector<Finding>& known;  ///< what the scenario violates without an injected fault
+  const Injection& parent;
+  const Run& parent_run;
+  std::uint64_t events_max;
+  std::function<bool()> should_stop;
+};
+
+struct TrialResult {
+  Result result;
+  std::vector<Survivor> survivors;
+  bool is_whole = true;
+};
+
+/// `number` tells the placement from the parent's others.
+TrialResult run_trial(const TrialSetup& setup, const Placement& placement, std::int64_t number);
+
+}  // namespace lockstep::explore

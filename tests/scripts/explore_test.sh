@@ -1,0 +1,53 @@
+# `lockstep explore` from outside: exit statuses, saved counterexamples, and the same bytes however the work is divided.
+. "$(dirname "$0")/support.sh"
+rm -rf found ./*.jsonl
+cp "$source_folder/docs/examples/two-workers.json" mine.json
+
+status 0 "$lockstep" explore mine.json --faults 'pauses of at most 5 s' --max-faults 1
+says out "No violation with one fault from this menu: complete"
+says out "pause<=5s"
+
+status 1 "$lockstep" explore mine.json --faults pause --max-faults 1 --check data --out found --json --junit report.xml
+says out '{"checks":["mutual_exclusion","stale_write","lost_update"],"faults":[{'
+says out '"file":"found/mine.mutual_exclusion.paused_past_expiry.json"'
+says report.xml '<failure message="two holders, stale write, lost update: alice '
+status 0 "$lockstep" run found
+status 1 "$lockstep" run found --with '/faults=[]' --quiet
+
+# Saved faults are tried first, on the scenario as it is now.
+status 1 "$lockstep" explore mine.json --faults pause --check data --out found --first
+says out "still fails  found/mine."
+says out "not begun"
+status 0 "$lockstep" explore mine.json --faults pause --max-faults 1 --check data --out found \
+  --with '/clients/alice/does/3/if_version=true; /clients/bob/does/3/if_version=true'
+says out "passes now   found/mine."
+
+set -- explore mine.json --faults 'restart,slow' --max-faults 2 --budget 1h
+status 1 "$lockstep" "$@" --jobs 1
+mv out alone.txt
+tr -s ' \n' ' ' <alone.txt >one-line.txt
+says one-line.txt "Pairs: complete"
+status 1 "$lockstep" "$@" --jobs 3
+cmp out alone.txt || fail "three jobs differ from one"
+for k in 1 2 3; do status 0 "$lockstep" "$@" --shard "$k/3" --journal "$k.jsonl"; done
+status 1 "$lockstep" explore --merge 3.jsonl 1.jsonl 2.jsonl
+cmp out alone.txt || fail "three shards differ from one search"
+status 1 "$lockstep" explore --merge 1.jsonl 2.jsonl
+says out "from this menu: 66 %"
+status 2 "$lockstep" explore --merge 1.jsonl 1.jsonl mine.json
+says err "repeats shard 1"
+says err "is not a whole journal"
+if [ "${LOCKSTEP_HAS_MPI:-}" = 1 ] && command -v mpirun >/dev/null; then
+  export OMPI_ALLOW_RUN_AS_ROOT=1 OMPI_ALLOW_RUN_AS_ROOT_CONFIRM=1
+  status 1 mpirun --oversubscribe -n 3 "$lockstep" "$@"
+  grep -B 1000 '^To save these' out | cmp - alone.txt || fail "three ranks differ from one search"
+  status 2 mpirun --oversubscribe -n 2 "$lockstep" explore mine.json --max-faults 9
+fi
+
+status 2 "$lockstep" explore mine.json --faults 'pasue,crash<=5' --max-faults 9 --check nothing --budget 0 --junit mine.json
+for problem in 'did you mean "pause"?' '--faults: crash: expected' '--max-faults: expected' '--check: expected' \
+  '--budget: expected' '--junit would overwrite'; do
+  says err "$problem"
+done
+status 2 "$lockstep" explore mine.json --faults cache_fill
+says err "none of these fits"
