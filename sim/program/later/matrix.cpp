@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <memory>
 #include <ostream>
 
@@ -24,6 +25,10 @@ constexpr const char* matrix_examples =
     "  lockstep matrix set-token redlock --fenced        two of them, with a store that checks fencing tokens\n"
     "  lockstep matrix --show set-token/holder-pause     the full report of one cell\n"
     "  lockstep matrix --show set-token/failover --save scenario.json";
+
+/// The table leads with these.
+constexpr std::string_view most_used[] = {"set-token",     "redlock",     "redisson-lock", "redis-py-lock", "etcd-mutex",
+                                          "curator-mutex", "consul-lock", "sql-advisory",  "shedlock",      "kubernetes-election"};
 
 struct Options {
   std::vector<std::string> locks;
@@ -72,11 +77,13 @@ int matrix_command(const Options& options, const CommandContext& context) {
     locks.push_back(find_lock(name));
     if (locks.back() == nullptr) return refuse(console, "matrix", "there is no lock \"" + name + "\": see lockstep list algorithms");
   }
-  if (locks.empty())
+  if (locks.empty()) {
+    for (const std::string_view name : most_used) locks.push_back(find_lock(name));
     for (const Algorithm& lock : algorithms())
-      if (!lock.is_latch) locks.push_back(&lock);
+      if (!lock.is_latch && std::find(locks.begin(), locks.end(), &lock) == locks.end()) locks.push_back(&lock);
+  }
 
-  Progress progress(console.err, console.err_is_terminal, 1, "runs");
+  Progress progress(console.err, console.err_is_terminal, 1, "cells");
   const auto cells = matrix::run_all(locks, {.fenced = options.fenced,
                                              .jobs = options.jobs,
                                              .progress = [&](std::size_t done, std::size_t total) { progress.show(done, total, ""); },
@@ -89,20 +96,25 @@ int matrix_command(const Options& options, const CommandContext& context) {
   }
   console.out << matrix::table_text(*cells, options.markdown);
   if (options.markdown) return as_expected;
-  console.out << "\n-       no violation\n"
-                 "stuck   no client can acquire the lock any more\n"
+  console.out << "\n-       no violation found\n"
+                 "waits   other clients block while the fault lasts\n"
+                 "stuck   orphaned lock: unavailable for over 150 s after the fault\n"
                  "other   foreign release: a client deleted or renewed another's lock\n"
                  "two     two holders: mutual exclusion violated\n"
                  "DATA    data corrupted: a lost update or stale write\n"
+                 "+       needs a second fault: a partition that leaves the lock on a bare\n"
+                 "        majority, or on the master alone. No other pairs were searched\n"
                  "        (empty: there is no replica to fail over to)\n"
                  "*       a violation even without a fault: see LOCK/calm\n\n";
   for (const matrix::TroubleWords& row : matrix::troubles()) console.out << fmt::format("{:<14} {}\n", row.name, row.text);
+  std::uint64_t runs = 0;
+  for (const matrix::Cell& cell : *cells) runs += cell.runs;
   console.out << (options.watches
                       ? "\nAssumed: the holder watches its lock's loss signal, if there is one, and abandons its work when\n"
-                        "it fires. That does not stop a write if the pause comes between the last check and the write.\n"
+                        "it fires. That does not stop a write that has passed the last check.\n"
                       : "\nAssumed: the holder does not watch for the loss of its lock, and continues, unless the library has\n"
                         "an obligatory callback. --watch assumes that it does.\n")
-              << "Each cell is one run with the fault at one moment; another moment may be worse.\n";
+              << "Each cell is the worst found over the fault's program points and lengths, in " << runs << " runs in all.\n";
   console.out << "\nThe run behind a cell: ./lockstep matrix --show " << cells->front().lock << "/holder-pause"
               << (options.fenced ? " --fenced" : "") << (options.watches ? " --watch" : "") << "\n";
   return as_expected;
@@ -111,7 +123,7 @@ int matrix_command(const Options& options, const CommandContext& context) {
 }  // namespace
 
 Action add_matrix(CLI::App& app, const CommandContext& context) {
-  CLI::App* command = app.add_subcommand("matrix", "Run every lock against every fault, and tabulate the violations");
+  CLI::App* command = app.add_subcommand("matrix", "Search every lock with every kind of fault, and tabulate the worst");
   command->footer(matrix_examples);
   auto options = std::make_shared<Options>();
   command->add_option("LOCK", options->locks, "Only these locks")->type_name("");

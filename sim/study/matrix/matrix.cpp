@@ -3,169 +3,41 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <map>
-#include <stdexcept>
 
-#include "sim/kernel/assert.hpp"
-#include "sim/check/conclusion.hpp"
+#include "algorithms/registry.hpp"
 #include "sim/report/table.hpp"
-#include "sim/service/list/services.hpp"
-#include "sim/service/list/words.hpp"
-#include "sim/story/format/reader.hpp"
-#include "sim/story/run.hpp"
 #include "sim/study/batch.hpp"
+#include "sim/study/matrix/cell_search.hpp"
 
 namespace lockstep::matrix {
 namespace {
 
 constexpr TroubleWords rows[] = {
     {Trouble::none, "calm", "", "no fault"},
-    {Trouble::holder_crash, "holder-crash", "crash", "the holder crashes and does not restart"},
-    {Trouble::holder_pause, "holder-pause", "pause", "the holder pauses for ten minutes"},
-    {Trouble::pause_before, "pause-before", "late grant", "the client pauses while its grant is in flight"},
-    {Trouble::server_clock, "server-clock", "server clock", "the wall clock of a server jumps forward by an hour"},
-    {Trouble::client_clock, "client-clock", "client clock", "the wall clock of another client is an hour ahead"},
-    {Trouble::server_restart, "server-restart", "re- start", "a server restarts with only its persisted data"},
-    {Trouble::failover, "failover", "fail- over", "the server that has the lock is partitioned from the others, "
-                                                  "then crashes"},
-    {Trouble::late_release, "late-release", "late release", "the holder's release is delayed by ten minutes"},
+    {Trouble::holder_crash, "holder-crash", "crash", "the worker crashes, and restarts or stays down"},
+    {Trouble::holder_pause, "holder-pause", "pause", "the worker pauses while it holds or releases the lock"},
+    {Trouble::pause_before, "pause-before", "late grant", "the worker pauses while it acquires the lock"},
+    {Trouble::server_clock, "server-clock", "server clock", "a server's wall clock steps by up to an hour"},
+    {Trouble::client_clock, "client-clock", "client clock", "a client's wall clock steps by up to an hour"},
+    {Trouble::server_restart, "server-restart", "re- start", "a server crashes and restarts within 5 s, from its disk"},
+    {Trouble::failover, "failover", "fail- over", "the master or leader crashes and stays down"},
+    {Trouble::late_release, "late-release", "late release", "a request of the worker's release is delayed"},
+    {Trouble::partition, "partition", "parti- tion", "the worker is cut off from some or all lock servers"},
 };
 
-const Setup* setup_for(const Algorithm& lock, Servers wanted) {
-  for (const Setup& setup : service_named(lock.service).setups)
-    if (setup.servers == wanted) return &setup;
-  return nullptr;
-}
-
-constexpr const char* worker = "worker";
-
-Json when_granted() { return {{"client", worker}, {"acquired", "job"}}; }
-
-/// The request whose answer gives the worker the lock, as a run without faults shows it: the one that it heard of last.
-Json granting_request(const Scenario& calm, bool asks_many) {
-  const Run once = run(calm);
-  const Trace& trace = once.trace;
-  Operation answered = no_operation;
-  std::map<Operation, int> sent;
-  for (const Fact& fact : trace.facts()) {
-    if (fact.kind == FactKind::message_sent && trace.name_of(fact.process) == worker) ++sent[fact.operation];
-    if (fact.kind == FactKind::message_delivered && trace.name_of(fact.process) == worker) answered = fact.operation;
-    if (fact.kind == FactKind::granted && trace.name_of(fact.process) == worker) break;
-  }
-  return {{"client", worker}, {"sends", name_of(answered)}, {"nth", asks_many ? 1 : sent[answered]}};
-}
-
-Json faults_of(Trouble trouble, const Setup& setup, const Json& scenario, const Json& granting) {
-  Json all_servers = Json::array();
-  const Scenario read = *read_scenario_json(scenario, "matrix.json", "").scenario;
-  for (const NodeSpec& node : read.nodes) all_servers.push_back(node.name);
-  Json others = all_servers;
-  others.erase(std::remove(others.begin(), others.end(), Json(setup.first)), others.end());
-  switch (trouble) {
-    case Trouble::holder_crash:
-      return {{{"when", when_granted()}, {"after", "1s"}, {"crash", worker}}};
-    case Trouble::holder_pause:
-      return {{{"when", when_granted()}, {"after", "1s"}, {"stop", worker}, {"for", "10min"}}};
-    case Trouble::pause_before:
-      return {{{"when", granting}, {"stop", worker}, {"for", "10min"}}};
-    case Trouble::server_clock:
-      return {{{"when", when_granted()}, {"after", "1s"}, {"step_clock", setup.first}, {"by", "1h"}}};
-    case Trouble::none:
-    case Trouble::client_clock:
-      return Json::array();
-    case Trouble::server_restart:
-      return {{{"when", when_granted()}, {"after", "1s"}, {"crash", setup.first}, {"for", "100ms"},
-               {"data", setup.keeps_data ? "kept" : "lost"}}};
-    case Trouble::failover:
-      return {{{"at", "5s"}, {"partition", {{setup.first}, others}}, {"for", "10min"}},
-              {{"at", "8s"}, {"crash", setup.first}}};
-    case Trouble::late_release:
-      return {{{"when", {{"client", worker}, {"releases", "job"}}}, {"stall", {{worker}, all_servers}}, {"one_way", true},
-               {"for", "10min"}}};
-  }
-  return Json::array();
-}
-
-Json story_json(const Algorithm& lock, const Setup& setup, bool fenced) {
-  Json algorithm = {{"name", lock.name}};
-  if (lock.uses("ttl")) algorithm["ttl"] = "40s";
-  if (lock.uses("retry_count")) algorithm["retry_count"] = "forever";
-  if (lock.uses("retry_delay") && lock.defaults.retry_delay.expected() < 50ms) algorithm["retry_delay"] = "100ms";
-  const bool is_shared = lock.others_max != nullptr;  // by readers, or by those who have permits: they write nothing
-  const bool brings_tokens = fenced && (lock.has_tokens || lock.uses("fencing"));
-  if (brings_tokens && !lock.has_tokens) algorithm["fencing"] = true;
-  const auto steps = [&](const char* length) {
-    Json job = Json::array({{{"acquire", "job"}}});
-    if (brings_tokens) job.push_back({{"raise_fence", "data"}});
-    if (!is_shared) job.push_back({{"read", "data"}});
-    job.push_back({{"work", length}});
-    if (!is_shared) job.push_back({{"write", "data"}});
-    job.push_back({{"release", "job"}});
-    return job;
-  };
-  Json turns = steps("3s");
-  turns.push_back({{"sleep", "1s"}});
-  const auto other = [&](const char* starts) { 
-    Json client = {{"starts", starts}, {"if_server_dies", "fails"}, {"does", {{{"loop", turns}}}}};
-    if (!lock.excluded_by.empty()) client["algorithm"] = {{"name", lock.excluded_by}, {"ttl", "40s"}};
-    return client;
-  };
-  Json json = {{"title", fmt::format("Fault matrix: {}", lock.name)},
-               {"question", "Which checks are violated?"},
-               {"seed", 1},
-               {"duration", "30min"},
-               {"network", {{"one_way_delay", "1ms"}}},
-               {"algorithm", algorithm},
-               {"storage", {{"name", "data"}, {"checks_fencing_token", brings_tokens}}},
-               {"clients", {{worker, {{"starts", "6s"}, {"if_server_dies", "fails"}, {"does", steps("30s")}}}, {"other", other("7s")}, {"third", other("25s")}}},
-               {"bounds", {{"stuck_lock", "15min"}, {"starvation", "1h"}}}};
-  json.merge_patch(Json::parse(setup.scenario));
-  json.merge_patch(Json::parse(setup.quick_failover));
-  return json;
-}
-
-Harm harm_of(const Scenario& story) {
-  const Run once = run(story);
-  Harm worst = Harm::none;
-  for (const Violation& violation : once.violations) {
-    Harm harm = Harm::none;
-    if (is_about_data(violation.check))
-      harm = Harm::data;
-    else if (violation.check == Check::mutual_exclusion || violation.check == Check::lease_overlap)
-      harm = Harm::both;
-    else if (violation.check == Check::foreign_release)
-      harm = Harm::touched;
-    else if (violation.check == Check::stuck_lock || violation.check == Check::starvation || violation.check == Check::deadlock)
-      harm = Harm::nobody;
-    worst = std::max(worst, harm);
-  }
-  return worst;
-}
+std::string text_of(const Cell& cell) { return std::string(word_of(cell.harm)) + (cell.needs_second_fault ? "+" : ""); }
 
 }  // namespace
 
 std::span<const TroubleWords> troubles() { return rows; }
 
 std::string_view word_of(Harm harm) {
-  constexpr std::string_view words[] = {"-", "stuck", "other", "two", "DATA", ""};
+  constexpr std::string_view words[] = {"-", "stuck", "other", "two", "DATA", "", "waits"};
   return words[static_cast<std::size_t>(harm)];
 }
 
 std::optional<Scenario> story_of(const Algorithm& lock, Trouble trouble, bool fenced, bool watches) {
-  const Servers wanted = lock.majority ? Servers::five : trouble == Trouble::failover ? Servers::replica : Servers::one;
-  const Setup* setup = setup_for(lock, wanted);
-  if (setup == nullptr || (trouble == Trouble::failover && lock.majority)) return std::nullopt;
-  Json json = story_json(lock, *setup, fenced);
-  if (watches && lock.loss_signal != LossSignal::never)
-    for (Json& client : json["clients"]) client["on_refused_renewal"] = "leave";
-  if (trouble == Trouble::client_clock) json["clients"]["other"]["wall_clock"] = {{"offset", "1h"}};
-  Json granting;
-  if (trouble == Trouble::pause_before)
-    granting = granting_request(*read_scenario_json(json, "matrix.json", "").scenario, lock.majority);
-  json["faults"] = faults_of(trouble, *setup, json, granting);
-  ReadResult read = read_scenario_json(json, "matrix.json", "");
-  if (!read.scenario) throw std::logic_error(format_problems("generated scenario", read.problems));
-  return std::move(*read.scenario);
+  return search_cell(lock, trouble, {.fenced = fenced, .watches = watches}, true).witness;
 }
 
 std::optional<std::vector<Cell>> run_all(const std::vector<const Algorithm*>& locks, const MatrixOptions& options) {
@@ -173,14 +45,12 @@ std::optional<std::vector<Cell>> run_all(const std::vector<const Algorithm*>& lo
   for (const Algorithm* lock : locks)
     for (const TroubleWords& row : rows) cells.push_back({std::string(lock->name), row.trouble});
   const std::vector<Cell> tasks = cells;
-  const BatchEnd end = run_batch<Harm>(
+  const BatchEnd end = run_batch<Cell>(
       cells.size(), options.jobs,
       [tasks, fenced = options.fenced, watches = options.watches](std::size_t i) {
-        const std::optional<Scenario> story =
-            story_of(*find_algorithm(tasks[i].lock), tasks[i].trouble, fenced, watches);
-        return story ? harm_of(*story) : Harm::absent;
+        return search_cell(*find_algorithm(tasks[i].lock), tasks[i].trouble, {.fenced = fenced, .watches = watches}, false).cell;
       },
-      [&cells](std::size_t i, Harm&& harm) { cells[i].harm = harm; },
+      [&cells](std::size_t i, Cell&& cell) { cells[i] = std::move(cell); },
       {.progress = [&](std::size_t done) { options.progress(done, cells.size()); }, .is_interrupted = options.is_interrupted});
   if (end == BatchEnd::interrupted) return std::nullopt;
   return cells;
@@ -202,7 +72,7 @@ std::string table_text(const std::vector<Cell>& cells, bool markdown) {
     text += "\n" + line + "\n";
     for (std::size_t i = 0; i < cells.size(); i += columns) {
       text += "| " + name_of(i) + " |";
-      for (std::size_t k = 1; k < columns; ++k) text += fmt::format(" {} |", word_of(cells[i + k].harm));
+      for (std::size_t k = 1; k < columns; ++k) text += fmt::format(" {} |", text_of(cells[i + k]));
       text += "\n";
     }
     return text;
@@ -222,7 +92,7 @@ std::string table_text(const std::vector<Cell>& cells, bool markdown) {
   std::string text = table.row(first) + "\n" + table.row(second) + "\n";
   for (std::size_t i = 0; i < cells.size(); i += columns) {
     std::vector<std::string> row = {name_of(i)};
-    for (std::size_t k = 1; k < columns; ++k) row.emplace_back(word_of(cells[i + k].harm));
+    for (std::size_t k = 1; k < columns; ++k) row.emplace_back(text_of(cells[i + k]));
     text += table.row(row) + "\n";
   }
   return text;

@@ -1,7 +1,7 @@
-// Every lock against every kind of fault: a small story for each pair, and what broke when it was run.
+// Every lock against every kind of fault: for each pair, the worst that a search over one such fault finds.
 //
-// The story is always the same: a worker has the lock for half a minute, reads, works, and writes. Two others want the lock
-// all the time. The fault strikes at one fixed moment; it lasts longer than any lease.
+// The scenario is always the same: a worker holds the lock for half a minute, reads, works and writes, and two others
+// contend for it. docs/which-lock-breaks.md says what each column searches.
 #pragma once
 
 #include <cstdint>
@@ -27,6 +27,7 @@ enum class Trouble : std::uint8_t {
   server_restart, ///< a server restarts, with what it has on its disk
   failover,       ///< the server that has the lock is cut off from the others, and dies
   late_release,   ///< the release is held back on its way
+  partition,      ///< the worker is cut off from some or all servers
 };
 
 struct TroubleWords {
@@ -45,6 +46,7 @@ enum class Harm : std::uint8_t {
   both,    ///< two were inside who exclude each other
   data,    ///< and the data suffered
   absent,  ///< there is no such thing here: a single server has no failover
+  blocks,  ///< others wait while the fault lasts; less severe than `nobody`
 };
 std::string_view word_of(Harm harm);
 
@@ -52,8 +54,11 @@ struct Cell {
   std::string lock;
   Trouble trouble{};
   Harm harm = Harm::absent;
+  bool needs_second_fault = false;  ///< a partition that is harmless by itself
+  std::uint64_t runs = 0;
 };
 
+/// The cell's witness.
 /// Nothing: the lock's service has no other servers that could take over. `fenced`: the store looks at fencing tokens, and
 /// the lock brings them, if it can. `watches`: the programs watch the lock's loss signal, if it has one.
 std::optional<Scenario> story_of(const Algorithm& lock, Trouble trouble, bool fenced, bool watches = false);
