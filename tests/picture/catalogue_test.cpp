@@ -224,15 +224,16 @@ TEST_CASE("the reason is what the story is about", "[picture][catalogue][reason]
   tells("losers-prolong-the-lock", "every attempt by bob reset the key's TTL");
   tells("getset-late-loser", "remained on redis until carol overwrote it at 19.1");
   tells("overrun", "past its 10 s lease without checking for expiry");
-  tells("redisson-cut-off", "it was partitioned from 11.000 s to 51.000 s; it expired at 40.0");
+  tells("redisson-cut-off", "alice was partitioned from 11.000 s to 51.000 s, so alice could not renew");
   tells("redisson-fair-clock", "bob and carol did not retry until 30.00");
-  tells("redisson-latch", "the value that loader-1 last wrote remained on redis until the end of the run");
+  tells("redisson-latch", "loader-1 last wrote the lock at 9.1");
   tells("setnx-crashed-holder", "its key, which had no TTL, remained on redis until the end of the run");
   tells("promoted-replica-clock-behind",
         "its key remained on r1, whose clock was 20 s behind, until it expired at 30.001 s");
   tells("redlock-orphan-votes-block", "its key remained on C, D and E until it expired");
   tells("redlock-orphan-vote",
-        "C and D were down, and alice's request did not reach E until 0.510005 s, after alice had finished");
+        "alice's request did not reach E until 0.510005 s, after alice had finished");
+  tells("redlock-orphan-vote", "C and D were down");
   tells("redlock-partition-while-held", "its release failed; its key remained on A, C, D and 2 others");
   tells("snapshot-brings-back-a-released-lock",
         "redis restarted at 4.000 s and restored alice's key, which alice had released");
@@ -241,7 +242,7 @@ TEST_CASE("the reason is what the story is about", "[picture][catalogue][reason]
   tells("etcd-late-unlock", "alice sent a release at 1.012010 s, but n2 did not delete its key until 11.903 s");
   tells("node-redlock-expired-grant", "bob's lease had already expired when its acquire returned");
   tells("node-redlock-tie", "alice and bob did not retry after 0.00");
-  tells("redlock-py-frozen-server", "B did not reply, and worker-");
+  tells("redlock-py-frozen-server", "B was paused from 5.000 s to 25.000 s, and worker-");
   tells("spring-late-unlock", "alice sent a release at 1.0");
   tells("redisson-redlock-late-expire", "alice renewed bob's keys at 7.0");
   tells("redlock-net-taken-again", "alice was paused from 4.900 s to 12.900 s; its lease expired at 9.898 s");

@@ -107,10 +107,13 @@ class ViolationCause {
     return hold != nullptr && hold->granted ? hold : nullptr;
   }
 
-  /// A write that the store applied after its sender had left the critical section.
+  /// A write that the store applied after its sender had left the critical section and another client had entered.
   std::optional<Cause> delayed(const Fact& write) const {
     const Hold* hold = granted_hold(&write);
     if (hold == nullptr || write.at <= hold->believed_until) return std::nullopt;
+    if (std::ranges::all_of(run_.holders(hold->resource, {hold->believed_until, write.at}),
+                            [&](const Hold* next) { return next->client == write.peer; }))
+      return std::nullopt;
     for (const Fact* sent : run_.sent_by(write.peer, hold->belief()))
       if (sent->message == write.message)
         return Cause{Mechanism::delayed_write,
@@ -267,6 +270,10 @@ class ViolationCause {
                 {{.pattern = "{who} crashed at {at}", .who = owner, .at = crash->span.begin}, remained, missed}};
       if (key->life.end > due.end) return {Mechanism::orphaned_key, {remained, missed}};
     }
+    for (const Condition* condition : run_.conditions(due))
+      if (const Disturbance pause = run_.pause_of(condition->process, due);
+          pause && run_.has_role(condition->process, Role::client))
+        return {Mechanism::paused_client, {pause.evidence, missed}};
     return {Mechanism::job_not_started, {missed}};
   }
 

@@ -39,7 +39,7 @@ class KeyLoss {
     if (!has_expired && std::ranges::none_of(losses, is_clock) &&
         (is_served || losses.empty() || !was_replaced_in_place()))
       if (std::optional<Cause> cause = failover()) return cause;
-    if (losses.empty()) return has_expired ? std::nullopt : disjoint_quorums();
+    if (losses.empty()) return has_expired ? lost_renewal() : disjoint_quorums();
 
     Cause cause = losses.front();
     if (losses.size() > 1)
@@ -191,6 +191,24 @@ class KeyLoss {
               .at = rival->at}}};
       if (promotion != nullptr && (copy == nullptr || copy->life.end <= promotion->at))
         return promoted_without_key(*promotion);
+    }
+    return std::nullopt;
+  }
+
+  /// The key expired on a new master, which had not received a renewal that the old one had confirmed.
+  std::optional<Cause> lost_renewal() const {
+    const KeyLease& original = *keys_.front();
+    if (original.retimed.empty() || original.life.end <= at_ || first_.valid_until <= at_) return std::nullopt;
+    for (const KeyLease* copy : keys_) {
+      const Fact* promotion = promotion_of(copy->node, at_);
+      if (promotion == nullptr || copy->life.end > at_ || copy->retimed.size() >= original.retimed.size()) continue;
+      return Cause{Mechanism::failover,
+                   {{.pattern = "{who} became master at {at} and missed {whom}'s renewals on {group}",
+                     .who = copy->node,
+                     .whom = first_.client,
+                     .group = {original.node},
+                     .at = promotion->at},
+                    end_of(*copy, ", so the key expired on {group} at {at}")}};
     }
     return std::nullopt;
   }

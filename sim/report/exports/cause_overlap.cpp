@@ -7,7 +7,7 @@ namespace {
 /// When the lease had last expired by `at` on its holder's clock, or was reported lost.
 std::optional<TrueTime> lapse_before(const Hold& hold, TrueTime at) {
   std::optional<TrueTime> expired;
-  if (hold.valid_until <= at) expired = hold.valid_until;
+  if (hold.valid_until <= std::min(at, hold.believed_until)) expired = hold.valid_until;
   for (const TimeSpan& lapse : hold.lapses)
     if (lapse.begin <= at && at <= lapse.end) expired = std::min(hold.valid_until, lapse.begin);
   return expired;
@@ -53,7 +53,7 @@ class LateHolder {
                      .at = slow->span.begin,
                      .until = slow->span.end},
                     expiry()}};
-    return std::nullopt;
+    return store_wait();
   }
 
   /// The holder's clock lost time, so it misjudged its lease or its timers fired late.
@@ -72,13 +72,21 @@ class LateHolder {
 
   Cause cause() const {
     if (std::optional<Cause> cause = any_fault()) return *cause;
-    if (std::optional<Cause> cause = store_wait()) return *cause;
+
     if (const Duration late = *hold_.granted - taken_; explains_delay(late))
       return {Mechanism::expired_when_granted,
               {{.pattern = "{who}'s acquire returned {length} into its lease", .who = who_, .length = late}, expiry()}};
     if (!hold_.not_extended.empty() && hold_.not_extended.front() <= expired_)
       return {Mechanism::renewal_unanswered,
               {{.pattern = "{who}'s renewal failed at {at}", .who = who_, .at = hold_.not_extended.front()}, expiry()}};
+    for (const Fact* start : run_.events(FactKind::acquire_started, {*hold_.granted, expired_}))
+      if (const Hold* next = run_.hold(start->acquisition);
+          next != nullptr && next->client == who_ && next->wait(run_.story.end).end >= expired_)
+        return {Mechanism::work_outlasted_lease,
+                {{.pattern = "{who} was still waiting for {resource} when its first lease expired at {at}",
+                  .who = who_,
+                  .at = expired_,
+                  .resource = next->resource}}};
     if (!hold_.extended.empty())
       return {Mechanism::work_outlasted_lease, {{.pattern = "{who} did not renew in time", .who = who_}, expiry()}};
     return {Mechanism::work_outlasted_lease,
@@ -89,7 +97,6 @@ class LateHolder {
              {.pattern = " past its {length} lease without checking for expiry", .length = expired_ - *hold_.granted}}};
   }
 
- private:
   /// Whether it depends on reaching the servers to keep the lock.
   bool renews() const {
     if (!hold_.extended.empty() || !hold_.not_extended.empty() || hold_.valid_until == TrueTime::max()) return true;
@@ -100,6 +107,7 @@ class LateHolder {
                                });
   }
 
+ private:
   /// Whether the holder would have finished in time without this delay. Ordinary latency is not blamed.
   bool explains_delay(Duration delay) const {
     return delay * 100 > expired_ - taken_ && delay > 0s && hold_.believed_until - delay <= at_;
@@ -145,26 +153,31 @@ class LateHolder {
     const std::vector<Exchange>& all = run_.story.exchanges;
     auto one =
         std::ranges::partition_point(all, [this](const Exchange& early) { return early.life.begin < *hold_.granted; });
-    for (; one != all.end() && one->life.begin <= at_; ++one) {
-      if (one->client != who_ || !run_.has_role(one->server, Role::store) || !explains_delay(one->life.length()))
-        continue;
-      for (const Fact* write : run_.events(FactKind::store_written, {at_, one->life.end}))
-        if (write->message == one->message)
-          return Cause{Mechanism::delayed_write,
-                       {{.pattern = "{who} sent a write at {at}, and it was in flight for {length}",
-                         .who = who_,
-                         .at = one->life.begin,
-                         .length = write->at - one->life.begin},
-                        {.pattern = "its lease expired at {at}", .at = expired_}}};
-      return Cause{Mechanism::slow_store,
-                   {{.pattern = "{who} waited for {whom} from {at} to {until}",
-                     .who = who_,
-                     .whom = one->server,
-                     .at = one->life.begin,
-                     .until = one->life.end},
-                    expiry()}};
+    Duration waited{0};
+    const Exchange* longest = nullptr;
+    for (; one != all.end() && one->life.begin < hold_.believed_until; ++one) {
+      if (one->client != who_ || !run_.has_role(one->server, Role::store)) continue;
+      waited += one->life.length();
+      if (one->life.begin <= at_ && (longest == nullptr || one->life.length() > longest->life.length()))
+        longest = &*one;
     }
-    return std::nullopt;
+    if (longest == nullptr || !explains_delay(waited)) return std::nullopt;
+    const TimeSpan wait = longest->life;
+    for (const Fact* write : run_.events(FactKind::store_written, {at_, longest->executed.value_or(run_.story.end)}))
+      if (write->message == longest->message)
+        return Cause{Mechanism::delayed_write,
+                     {{.pattern = "{who} sent a write at {at}, and it was in flight for {length}",
+                       .who = who_,
+                       .at = wait.begin,
+                       .length = write->at - wait.begin},
+                      {.pattern = "its lease expired at {at}", .at = expired_}}};
+    return Cause{Mechanism::slow_store,
+                 {{.pattern = "{who} waited for {whom} from {at} to {until}",
+                   .who = who_,
+                   .whom = longest->server,
+                   .at = wait.begin,
+                   .until = wait.end},
+                  expiry()}};
   }
 
   const CauseIndex& run_;
@@ -178,7 +191,7 @@ class LateHolder {
 Cause lapsed_lease(const CauseIndex& run, const Hold& first, const Hold& second, TrueTime expired, TrueTime at) {
   const LateHolder holder(run, first, expired, at);
   // A renewal also fails when the key is gone already; then what removed the key is the cause.
-  if (!first.not_extended.empty() && first.not_extended.front() <= expired) {
+  if (holder.renews()) {
     if (std::optional<Cause> loss = cause_of_key_loss(run, first, second, at);
         loss && loss->evidence.front().at <= expired) {
       const bool may_be_expiry =
@@ -208,10 +221,20 @@ std::optional<Cause> mistaken_renewal(const CauseIndex& run, const Hold& one, co
 /// The holder considers its lease valid, but the service does not. Nothing: its keys are all there.
 std::optional<Cause> unnoticed_loss(const CauseIndex& run, const Hold& first, const Hold& second, TrueTime at) {
   if (std::optional<Cause> loss = cause_of_key_loss(run, first, second, at)) {
-    // Where contenders expire a lock by overwriting it, a holder with a slow clock is the one at fault.
     if (loss->mechanism != Mechanism::foreign_overwrite) return loss;
-    const TrueTime overwritten = loss->evidence.front().at;
-    return LateHolder(run, first, overwritten, at).slow_clock(10ms).value_or(*loss);
+    // Some locks expire by being overwritten. Then the cause is whatever made the lease look expired.
+    const Evidence& act = *std::ranges::find(loss->evidence, first.client, &Evidence::whom);
+    const LateHolder holder(run, first, act.at, at);
+    if (std::optional<Cause> clock = holder.slow_clock(10ms)) return clock;
+    if (const Duration ahead = run.clock_offset(act.group.front(), act.at); ahead >= first.valid_until - at)
+      return Cause{Mechanism::server_clock,
+                   {{.pattern = "{group}'s clock was {length} ahead, so {who}",
+                     .who = act.who,
+                     .group = act.group,
+                     .length = ahead},
+                    act}};
+    const bool is_unexplained = loss->evidence.size() == 2 && holder.renews();
+    return is_unexplained ? holder.own_fault().value_or(*loss) : *loss;
   }
   Evidence end{.pattern = "{who}'s key expired on {group} at {at}, while {who} still considered its lease valid",
                .who = first.client};

@@ -14,10 +14,15 @@ class StuckCause {
         span_{violation.at, violation.at + violation.lasted} {}
 
   Cause find() const {
-    if (std::optional<Cause> cause = refusal()) return *cause;
     const KeyLease* orphan = nullptr;
     for (const KeyLease* key : orphans())
       if (orphan == nullptr || key->life.end > orphan->life.end + 100ms) orphan = key;
+    if (std::optional<Cause> refused = refusal()) {
+      if (orphan == nullptr) return *refused;
+      Cause cause = origin_of(*orphan);  // a lock-delay follows the end of a session
+      cause.evidence.push_back(refused->evidence.front());
+      return cause.mechanism == Mechanism::orphaned_key ? *refused : cause;
+    }
     const std::optional<Evidence> down = nodes_down();
     if (orphan != nullptr && orphan->life.end + 1s >= span_.end && !is_unreachable(*orphan)) {
       Cause cause = orphaned(*orphan);
@@ -50,9 +55,18 @@ class StuckCause {
             .until = span_.end};
   }
 
-  /// A key is not what blocks the lock if its node answers nobody, or if its owner is the only waiter and is cut off.
+  /// A key is not what blocks the lock if its node answers nobody, or if no waiter can ask.
   bool is_unreachable(const KeyLease& key) const {
-    return dominates(run_.pause_of(key.node, span_)) || (waiters_ == std::vector{run_.owner_of(key)} && waiter_fault());
+    return dominates(run_.pause_of(key.node, span_)) || std::ranges::all_of(waiters_, [&](ProcessId waiter) {
+             return dominates(run_.pause_of(waiter, span_)) ||
+                    (dominates(run_.network_fault(waiter, span_)) && !is_served(waiter, key.node));
+           });
+  }
+
+  bool is_served(ProcessId waiter, ProcessId node) const {
+    const Duration margin = span_.length() / 4;
+    return std::ranges::any_of(run_.events(FactKind::message_delivered, {span_.begin + margin, span_.end - margin}),
+                               [&](const Fact* reply) { return reply->process == waiter && reply->peer == node; });
   }
 
   std::optional<Cause> refusal() const {
@@ -129,10 +143,9 @@ class StuckCause {
     return idle.group.empty() ? std::nullopt : std::optional(Cause{Mechanism::no_retry, {idle}});
   }
 
-  /// Keys on running nodes that were there at the beginning, or nearly.
+  /// Keys on running nodes that existed during the first half of the wait.
   std::vector<const KeyLease*> orphans() const {
-    const Duration soon = std::min(std::max<Duration>(500ms, span_.length() / 10), span_.length() / 2);
-    std::vector<const KeyLease*> keys = run_.keys(lock_, {span_.begin + 1ns, span_.begin + soon});
+    std::vector<const KeyLease*> keys = run_.keys(lock_, {span_.begin + 1ns, span_.begin + span_.length() / 2});
     std::erase_if(keys, [&](const KeyLease* key) { return run_.is_down(key->node, span_.begin + span_.length() / 2); });
     return keys;
   }
@@ -140,6 +153,13 @@ class StuckCause {
   Cause orphaned(const KeyLease& key) const {
     Cause cause = origin_of(key);
     const ProcessId owner = run_.owner_of(key);
+    if (cause.mechanism == Mechanism::lost_release || cause.mechanism == Mechanism::lost_reply) {
+      const TrueTime at = cause.evidence.front().at;
+      if (const Disturbance cut = run_.network_fault(owner, {at, at + 10ms}))
+        cause.evidence.insert(cause.evidence.begin(), cut.evidence);
+      else if (const Disturbance servers = run_.server_fault({at, at + 10ms}); servers && !nodes_down())
+        cause.evidence.insert(cause.evidence.begin(), servers.evidence);
+    }
     for (const Fact* renewal : run_.events(FactKind::key_retimed, span_))
       if (renewal->process == key.node && renewal->resource == lock_ && renewal->token == key.token &&
           renewal->at < key.life.end && renewal->peer != owner && run_.has_role(renewal->peer, Role::client)) {
@@ -186,6 +206,9 @@ class StuckCause {
     if (hold == nullptr) return because(Mechanism::orphaned_key, "{who} last wrote the lock at {at}", set);
     if (const Disturbance pause = run_.pause_of(owner, span_); dominates(pause))
       return {Mechanism::paused_client, {pause.evidence}};
+    if (hold->refused && *hold->refused < set)
+      return because(Mechanism::late_request,
+                     "{who}'s request did not reach {whom} until {at}, after {who} had given up", set);
     if (!hold->granted || *hold->granted > span_.begin)
       return because(Mechanism::lost_reply, "{who}'s acquire took effect at {at}, but did not return the lock", set);
     for (const Fact* load : run_.events(FactKind::data_loaded, {hold->believed_until, set}))

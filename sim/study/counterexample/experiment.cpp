@@ -103,8 +103,54 @@ Effect Experimenter::effect_in(const Run& run) const {
 bool Experimenter::misses_a_fault(const Scenario& scenario, const Run& run) const {
   return std::ranges::any_of(scenario.faults, [&](const FaultSpec& fault) {
     const std::optional<TrueTime> before = strike_time(fault, baseline_.trace), now = strike_time(fault, run.trace);
-    return before && (!now || (strikes_holder(fault, *before, baseline_) && !strikes_holder(fault, *now, run)));
+    if (!before || !now) return before.has_value();
+    const auto was_acquired = [](const Run& one, TrueTime at) {
+      return !one.history.beliefs().empty() && one.history.beliefs().front().begin <= at;
+    };
+    // Refusing the lock is a fair remedy once an earlier fault has struck, but not before the first.
+    const bool is_first = std::ranges::none_of(scenario.faults, [&](const FaultSpec& other) {
+      return strike_time(other, baseline_.trace).value_or(*before) < *before;
+    });
+    return (is_first && was_acquired(baseline_, *before) && !was_acquired(run, *now)) ||
+           (strikes_holder(fault, *before, baseline_) && !strikes_holder(fault, *now, run));
   });
+}
+
+/// Neither more nodes nor fencing tokens can keep a second client out. If they seem to, the faults have missed.
+bool Experimenter::is_coincidence(const Scenario& scenario, const Experiment& experiment) const {
+  if (scenario.nodes.size() > scenario_.nodes.size()) return !is_liveness(failure_.check);
+  return scenario.algorithm.fencing != scenario_.algorithm.fencing && failure_.check == Check::mutual_exclusion &&
+         experiment.effect != Effect::data_intact;
+}
+
+/// A check by the holder itself cannot cover the time between that check and the write: moves the pause there.
+void Experimenter::check_later_pause(Experiment& experiment) {
+  const auto write = std::ranges::find(baseline_.violations, Check::stale_write, &Violation::check);
+  const Violation& violation = write != baseline_.violations.end() ? *write : baseline_.violations[failure_.violation];
+  const std::string holder(baseline_.trace.name_of(violation.clients.front()));
+  const auto earlier_writes = std::ranges::count_if(
+      baseline_.trace.facts().first(violation.fact),
+      [&](const Fact& fact) { return fact.kind == FactKind::store_written && fact.peer == violation.clients.front(); });
+  for (std::size_t i = 0; i < scenario_.faults.size(); ++i) {
+    const FaultSpec& fault = scenario_.faults[i];
+    if ((fault.kind != FaultKind::stop && fault.kind != FaultKind::suspend) || !fault.lasts ||
+        std::ranges::count(fault.processes, holder) == 0)
+      continue;
+    FaultSpec moved;
+    moved.kind = fault.kind;
+    moved.processes = {holder};
+    moved.when = TriggerSpec{
+        .fact = FactKind::write_started, .process = holder, .nth = static_cast<std::uint64_t>(earlier_writes) + 1};
+    moved.lasts = Distribution::constant(fault.lasts->quantile(0.999));
+    Experiment later = experiment;
+    later.changes.push_back({pointer_to("/faults", i), to_json(moved)});
+    later.changes.push_back({"/duration", format_duration(scenario_.duration + moved.lasts->base())});
+    if (const std::optional<Experiment> done = observe(later); done && corrupts_data(done->violated)) {
+      experiment = *done;
+      experiment.effect = Effect::check_too_early;
+      return;
+    }
+  }
 }
 
 /// A longer TTL may only move the failure past the end of the run.
@@ -144,8 +190,14 @@ std::optional<Experiment> Experimenter::perform(Experiment experiment, bool is_s
     experiment.effect = Effect::nobody_acquires;
   else if (misses_a_fault(*scenario, *done))
     experiment.effect = Effect::fault_missed;
+  else if (is_coincidence(*scenario, experiment))
+    experiment.effect = Effect::coincidental;
   else
     check_longer_run(*scenario, experiment);
+  const std::string& changed_key = experiment.changes.front().pointer;
+  if (experiment.effect == Effect::data_intact &&
+      (changed_key.ends_with("/on_expiry") || changed_key.ends_with("/on_refused_renewal")))
+    check_later_pause(experiment);
   return is_stopped_ ? std::nullopt : std::optional(std::move(experiment));
 }
 

@@ -32,6 +32,8 @@ class Experimenter {
   bool is_other_original(const Failure& failure) const;
   Effect effect_in(const Run& run) const;
   bool misses_a_fault(const Scenario& scenario, const Run& run) const;
+  bool is_coincidence(const Scenario& scenario, const Experiment& experiment) const;
+  void check_later_pause(Experiment& experiment);
   void check_longer_run(const Scenario& scenario, Experiment& experiment);
 
   const Scenario& scenario_;

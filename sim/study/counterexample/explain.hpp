@@ -20,7 +20,9 @@ enum class Effect : std::uint8_t {
   other_failure,    ///< the run now fails for another reason
   nobody_acquires,  ///< no credit: a lock is no longer acquired at all
   fault_missed,     ///< no credit: a fault is not triggered, or no longer strikes the holder
+  coincidental,     ///< no credit: it only shifts the timing, or adds nodes that the faults spare
   postponed,        ///< no credit: the same failure comes after the original end of the run
+  check_too_early,  ///< no credit: the same pause between the last check and the write still corrupts the data
   still_fails
 };
 /// The enumerator's name, and the same for people: "no violation".

@@ -17,7 +17,9 @@ constexpr EffectWords effect_words[] = {
     {"other_failure", "fails in another way"},
     {"nobody_acquires", "inconclusive, nobody acquires the lock"},
     {"fault_missed", "inconclusive, the fault no longer strikes"},
+    {"coincidental", "inconclusive, it only sidesteps this schedule"},
     {"postponed", "fails later, in a longer run"},
+    {"check_too_early", "fails if the pause comes between check and write"},
     {"still_fails", "still fails"},
 };
 static_assert(std::size(effect_words) == static_cast<std::size_t>(Effect::still_fails) + 1);
@@ -51,9 +53,9 @@ std::string summary_of(const Explanation& explanation) {
   for (const Experiment& remedy : explanation.remedies) {
     if (has_ttl_threshold && remedy.changes.front().pointer == "/algorithm/ttl") continue;
     if (helps(remedy.effect)) (remedy.effect == Effect::data_intact ? protects : prevents).push_back(remedy.what);
-    if (remedy.effect >= Effect::postponed) useless.push_back(remedy.what);
+    if (remedy.effect == Effect::postponed || remedy.effect == Effect::still_fails) useless.push_back(remedy.what);
   }
-  std::string text = prevents.empty() && protects.empty() ? "No remedy was found." : "";
+  std::string text = prevents.empty() && protects.empty() && explanation.is_complete ? "No remedy was found." : "";
   add_alternatives(text, "It does not happen", prevents);
   add_alternatives(text, "The data stays intact", protects);
   add_alternatives(text, "It still happens", useless);

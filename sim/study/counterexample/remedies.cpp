@@ -107,12 +107,13 @@ class RemedyList {
           {{"/algorithm/extension", Json{{"every", format_duration(every)}}}});
     }
     if (algorithm_.loss_signal == LossSignal::watchable && (lock_.extension || !algorithm_.loss_signal_name.empty()))
-      add("with holders that watch for the loss of the lock", on_every_client("on_refused_renewal", "leave"));
+      add("with holders that watch for lock loss", on_every_client("on_refused_renewal", "leave"));
     if (has_ttl()) add("with holders that stop at expiry", on_every_client("on_expiry", "abort"));
   }
 
   void add_lock_remedies() {
-    if (is({Mechanism::foreign_delete, Mechanism::foreign_overwrite, Mechanism::foreign_renewal}))
+    if (lock_.name.starts_with("set") &&
+        is({Mechanism::foreign_delete, Mechanism::foreign_overwrite, Mechanism::foreign_renewal}))
       add("with an atomic owner check (set-token)", {{"/algorithm/name", "set-token"}});
     else if (is_liveness(failure_.check) && lock_.name.starts_with("setnx"))
       add("with key and TTL set atomically (set-token)", {{"/algorithm/name", "set-token"}});
@@ -121,7 +122,7 @@ class RemedyList {
     if (is({Mechanism::expired_when_granted, Mechanism::lease_overestimated})) {
       Changes changes{{"/algorithm/check_elapsed", true}};
       if (lock_.validity_from == ValidityFrom::reply) changes.push_back({"/algorithm/validity_from", "send"});
-      add("with a check of the time that the acquire took", changes);
+      add("with a validity check after the acquire", changes);
     }
     if (is({Mechanism::without_lock, Mechanism::no_retry}))
       add("with unlimited retries", {{"/algorithm/retry_count", "forever"}});
@@ -149,8 +150,10 @@ class RemedyList {
     if (is({Mechanism::evicted})) add("with the policy noeviction", on_every_node("maxmemory/policy", "noeviction"));
     if (replicas() == 0 || is_liveness(failure_.check)) return;
     const std::ptrdiff_t each = replicas() / (std::ssize(scenario_.nodes) - replicas());
-    add(fmt::format("with WAIT for {} replica{}", each, each == 1 ? "" : "s"),
-        {{"/algorithm/wait", Json{{"replicas", each}, {"timeout", "100ms"}}}});
+    std::vector<Experiment>& waits = remedies_.emplace_back();
+    for (std::ptrdiff_t count = 1; count <= each; ++count)
+      waits.push_back({fmt::format("with WAIT for {} replica{}", count, count == 1 ? "" : "s"),
+                       {{"/algorithm/wait", Json{{"replicas", count}, {"timeout", "100ms"}}}}});
     add("with min-replicas-to-write 1", on_every_node("min_replicas_to_write", 1));
   }
 

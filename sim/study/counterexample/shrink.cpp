@@ -216,6 +216,15 @@ class Shrinker {
         pin_starts(s);
         keep_last_iterations(s, run_, violation());
       });
+    attempt(Edit::structure, [](Scenario& s) {
+      Scenario pinned = s;
+      pin_starts(pinned);
+      Names late;
+      for (const ClientSpec& client : pinned.clients)
+        if (client.starts.base() >= s.duration) late.insert(client.name);
+      remove_processes(pinned, late);
+      if (!late.empty()) s = std::move(pinned);
+    });
     minimise(own_clients(), Edit::structure, [](Scenario& s, std::size_t first, std::size_t count) {
       Names names;
       for (std::size_t i = first; i < first + count; ++i) names.insert(s.clients[i].name);
