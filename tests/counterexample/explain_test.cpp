@@ -55,8 +55,8 @@ TEST_CASE("a remedy gets no credit for avoiding the test") {
 
 TEST_CASE("an outcome that is not monotonic is reported with a value that passes again") {
   const Explanation explanation = explained(catalogue_story("node-redlock-old-votes"));
-  CHECK(std::ranges::any_of(explanation.thresholds,
-                            [](const Threshold& one) { return one.exception && helps(one.exception->effect); }));
+  CHECK(std::any_of(explanation.thresholds.begin(), explanation.thresholds.end(),
+                    [](const Threshold& one) { return one.exception && helps(one.exception->effect); }));
 }
 
 TEST_CASE("commands are quoted for the shell") {

@@ -19,10 +19,15 @@ struct FailureArguments {
   bool json = false;
 };
 
+bool has_check_named(const CheckSet& checks, const std::string& name) {
+  const std::vector<std::string> names = check_names(checks);
+  return std::find(names.begin(), names.end(), name) != names.end();
+}
+
 bool names_check_or_mechanism(const std::string& name) {
   for (std::size_t i = 0; i < mechanism_count; ++i)
     if (name_of(static_cast<Mechanism>(i)) == name) return true;
-  return std::ranges::count(check_names(~CheckSet()), name) > 0;
+  return has_check_named(~CheckSet(), name);
 }
 
 int choose_failure(const FailureArguments& arguments, const CommandContext& context,
@@ -56,9 +61,9 @@ int choose_failure(const FailureArguments& arguments, const CommandContext& cont
                             parsed.options.changes +
                             (parsed.options.seed ? fmt::format(" --seed {}", scenario.seed) : "");
   const std::vector<Failure> failures = failures_in(run(scenario));
-  const auto chosen = std::ranges::find_if(failures, [&](const Failure& one) {
+  const auto chosen = std::find_if(failures.begin(), failures.end(), [&](const Failure& one) {
     return arguments.check.empty() || name_of(one.mechanism) == arguments.check ||
-           std::ranges::count(check_names(one.checks), arguments.check) > 0;
+           has_check_named(one.checks, arguments.check);
   });
   int status = expectation_failed;
   if (chosen != failures.end())

@@ -111,8 +111,8 @@ class ViolationCause {
   std::optional<Cause> delayed(const Fact& write) const {
     const Hold* hold = granted_hold(&write);
     if (hold == nullptr || write.at <= hold->believed_until) return std::nullopt;
-    if (std::ranges::all_of(run_.holders(hold->resource, {hold->believed_until, write.at}),
-                            [&](const Hold* next) { return next->client == write.peer; }))
+    const auto holders = run_.holders(hold->resource, {hold->believed_until, write.at});
+    if (std::all_of(holders.begin(), holders.end(), [&](const Hold* next) { return next->client == write.peer; }))
       return std::nullopt;
     for (const Fact* sent : run_.sent_by(write.peer, hold->belief()))
       if (sent->message == write.message)
@@ -296,7 +296,8 @@ class ViolationCause {
                   .at = vote->at,
                   .count = vote->value},
                  breach}};
-    const std::int64_t nodes = std::ranges::count(run_.trace.processes(), Role::node, &ProcessInfo::role);
+    const std::int64_t nodes = std::count_if(run_.trace.processes().begin(), run_.trace.processes().end(),
+                                             [&](const ProcessInfo& each) { return each.role == Role::node; });
     if (const Fact* election = run_.last(FactKind::elected, at_, [nodes](const Fact& fact) {
           return fact.at > TrueTime() && fact.extra * 2 <= nodes;
         }))
@@ -336,7 +337,8 @@ Cause cause_of(const Trace& trace, const exports::Story& story, const Violation&
 
 std::optional<std::size_t> headline_violation(std::span<const Violation> violations) {
   if (violations.empty()) return std::nullopt;
-  const auto first = std::ranges::find(violations, Check::mutual_exclusion, &Violation::check);
+  const auto first = std::find_if(violations.begin(), violations.end(),
+                                  [&](const Violation& each) { return each.check == Check::mutual_exclusion; });
   return first == violations.end() ? 0 : static_cast<std::size_t>(first - violations.begin());
 }
 

@@ -120,14 +120,16 @@ const Hold* CauseIndex::hold(AcquisitionId acquisition) const {
 const Hold* CauseIndex::last_attempt(ProcessId client, Resource lock, TrueTime at) const {
   const auto all = attempts_.find({client, lock});
   if (all == attempts_.end()) return nullptr;
-  const auto later = std::ranges::partition_point(all->second, [at](const Hold* one) { return one->asked <= at; });
+  const auto later =
+      std::partition_point(all->second.begin(), all->second.end(), [at](const Hold* one) { return one->asked <= at; });
   return later == all->second.begin() ? nullptr : *std::prev(later);
 }
 
 const Hold* CauseIndex::last_grant(ProcessId client, Resource lock, TrueTime at) const {
   const auto all = grants_.find({client, lock});
   if (all == grants_.end()) return nullptr;
-  const auto later = std::ranges::partition_point(all->second, [at](const Hold* one) { return *one->granted <= at; });
+  const auto later = std::partition_point(all->second.begin(), all->second.end(),
+                                          [at](const Hold* one) { return *one->granted <= at; });
   return later == all->second.begin() ? nullptr : *std::prev(later);
 }
 
@@ -135,7 +137,7 @@ std::vector<const KeyLease*> CauseIndex::keys_of(const Hold& hold, TrueTime at) 
   std::vector<const KeyLease*> own = keys(hold.resource, {hold.asked, at});
   std::erase_if(own, [&](const KeyLease* key) { return owner_of(*key) != hold.client; });
   // Keys of failed attempts have other tokens. Some locks do not store the token that they report.
-  if (std::ranges::any_of(own, [&](const KeyLease* key) { return key->token == hold.token; }))
+  if (std::any_of(own.begin(), own.end(), [&](const KeyLease* key) { return key->token == hold.token; }))
     std::erase_if(own, [&](const KeyLease* key) { return key->token != hold.token; });
   std::vector<const KeyLease*> latest;
   for (const KeyLease* key : own) {
@@ -178,7 +180,7 @@ Disturbance CauseIndex::network_fault(ProcessId client, TimeSpan window) const {
   };
   DisturbanceSum sum(window);
   for (const Cut* cut : cuts_.during(window)) {
-    if (std::ranges::none_of(cut->links, matters)) continue;
+    if (std::none_of(cut->links.begin(), cut->links.end(), matters)) continue;
     if (!client)
       sum.add(cut->span, {.pattern = "the servers were partitioned ({detail}) from {at} to {until}",
                           .detail = describe_links(trace, cut->links)});
@@ -188,7 +190,8 @@ Disturbance CauseIndex::network_fault(ProcessId client, TimeSpan window) const {
       sum.add(cut->span, {.pattern = "{who} was partitioned from {at} to {until}", .who = client});
   }
   for (const LinkChange& change : story.link_changes)
-    if (change.span.begin < window.end && window.begin < change.span.end && std::ranges::any_of(change.links, matters))
+    if (change.span.begin < window.end && window.begin < change.span.end &&
+        std::any_of(change.links.begin(), change.links.end(), matters))
       sum.add(change.span, {.pattern = "the network had {detail} from {at} to {until}",
                             .who = client,
                             .detail = describe_change(change)});

@@ -36,7 +36,7 @@ class KeyLoss {
     // Followers expire a key because their leader's clock says so. Any other loss is moot once the key has expired.
     const auto is_clock = [](const Cause& loss) { return loss.mechanism == Mechanism::server_clock; };
     if (has_expired) std::erase_if(losses, [&](const Cause& loss) { return !is_clock(loss); });
-    if (!has_expired && std::ranges::none_of(losses, is_clock) &&
+    if (!has_expired && std::none_of(losses.begin(), losses.end(), is_clock) &&
         (is_served || losses.empty() || !was_replaced_in_place()))
       if (std::optional<Cause> cause = failover()) return cause;
     if (losses.empty()) return has_expired ? lost_renewal() : disjoint_quorums();
@@ -56,7 +56,7 @@ class KeyLoss {
 
  private:
   static const KeyLease* key_on(const std::vector<const KeyLease*>& keys, ProcessId node) {
-    const auto found = std::ranges::find(keys, node, &KeyLease::node);
+    const auto found = std::find_if(keys.begin(), keys.end(), [&](const KeyLease* each) { return each->node == node; });
     return found == keys.end() ? nullptr : *found;
   }
 
@@ -156,6 +156,11 @@ class KeyLoss {
     const Duration paused = run_.pause_of(first_.client, key.life).overlap;
     if (std::max(gain, ahead) <= std::max<Duration>(paused, 10us)) return std::nullopt;
     if (ahead > gain && origin == first_.client && run_.clock_offset(key.node, key.life.begin) < 1ms)
+      return std::nullopt;
+
+    // The error must account for most of what the lease has lost.
+    if (first_.valid_until != TrueTime::max() && std::max(gain, ahead) * 2 < first_.valid_until - key.life.end &&
+        first_.valid_until > at_)
       return std::nullopt;
 
     Evidence clock{.pattern = "{who}'s clock was {length} ahead", .who = key.node, .length = ahead};

@@ -1,4 +1,6 @@
 // Why two clients had one lock: which of them had lost it, and what kept that one from renewing or finishing in time.
+#include <utility>
+
 #include "sim/report/exports/cause_index.hpp"
 
 namespace lockstep::exports {
@@ -25,7 +27,7 @@ class LateHolder {
         taken_(run.taken_at(hold)),
         unrenewed_{taken_, expired} {
     for (const TrueTime renewed : hold.extended)
-      if (renewed < expired) unrenewed_.begin = renewed;
+      if (renewed < expired) renewal_before_ = std::exchange(unrenewed_.begin, renewed);
   }
 
   /// A fault of the holder or of its links.
@@ -35,7 +37,7 @@ class LateHolder {
     const Disturbance silent = run_.pause_of(who_, unrenewed_);
     const Disturbance pause = run_.pause_of(who_, {taken_, hold_.believed_until});
     const bool slept_through = pause && pause.evidence.at <= expired_ && at_ <= pause.evidence.until;
-    if (cut.overlap > silent.overlap) return not_renewed(Mechanism::renewal_cut_off, cut);
+    if (cut.overlap > silent.overlap && !is_negligible(cut)) return not_renewed(Mechanism::renewal_cut_off, cut);
     if (renews() && silent.overlap * 4 >= unrenewed_.length() && silent) return paused(silent);
     if (slept_through || (pause.evidence.at <= at_ && explains_delay(pause.overlap))) return paused(pause);
     return std::nullopt;
@@ -44,7 +46,7 @@ class LateHolder {
   std::optional<Cause> any_fault() const {
     if (std::optional<Cause> cause = own_fault()) return cause;
     if (renews())
-      if (const Disturbance servers = run_.server_fault(unrenewed_))
+      if (const Disturbance servers = run_.server_fault(unrenewed_); !is_negligible(servers))
         return not_renewed(Mechanism::renewal_unanswered, servers);
     if (const Condition* slow = run_.condition(who_, Condition::Trouble::slowed, {taken_, at_}))
       return Cause{Mechanism::slowed_past_expiry,
@@ -73,9 +75,16 @@ class LateHolder {
   Cause cause() const {
     if (std::optional<Cause> cause = any_fault()) return *cause;
 
-    if (const Duration late = *hold_.granted - taken_; explains_delay(late))
-      return {Mechanism::expired_when_granted,
-              {{.pattern = "{who}'s acquire returned {length} into its lease", .who = who_, .length = late}, expiry()}};
+    // The reply to the last renewal may itself have been read late.
+    const Disturbance pause = run_.pause_of(who_, {renewal_before_, expired_});
+    if (renews() && pause.overlap * 4 > expired_ - renewal_before_) return paused(pause);
+    if (const Duration late = *hold_.granted - taken_; explains_delay(late) || late * 2 > expired_ - taken_) {
+      Cause cause{
+          Mechanism::expired_when_granted,
+          {{.pattern = "{who}'s acquire returned {length} into its lease", .who = who_, .length = late}, expiry()}};
+      if (pause) cause.evidence.insert(cause.evidence.begin(), pause.evidence);
+      return cause;
+    }
     if (!hold_.not_extended.empty() && hold_.not_extended.front() <= expired_)
       return {Mechanism::renewal_unanswered,
               {{.pattern = "{who}'s renewal failed at {at}", .who = who_, .at = hold_.not_extended.front()}, expiry()}};
@@ -100,14 +109,18 @@ class LateHolder {
   /// Whether it depends on reaching the servers to keep the lock.
   bool renews() const {
     if (!hold_.extended.empty() || !hold_.not_extended.empty() || hold_.valid_until == TrueTime::max()) return true;
-    return std::ranges::any_of(run_.sent_by(who_, {*hold_.granted + 1ns, std::min(at_, hold_.believed_until) - 1ns}),
-                               [this](const Fact* request) {
-                                 return run_.has_role(request->peer, Role::node) &&
-                                        (!request->resource || request->resource == hold_.resource);
-                               });
+    const auto requests = run_.sent_by(who_, {*hold_.granted + 1ns, std::min(at_, hold_.believed_until) - 1ns});
+    return std::any_of(requests.begin(), requests.end(), [this](const Fact* request) {
+      return run_.has_role(request->peer, Role::node) && (!request->resource || request->resource == hold_.resource);
+    });
   }
 
  private:
+  /// A brief fault can break a renewal, but is not blamed if a wait for the store explains the expiry.
+  bool is_negligible(const Disturbance& fault) const {
+    return !fault || (fault.overlap * 4 < unrenewed_.length() && store_wait());
+  }
+
   /// Whether the holder would have finished in time without this delay. Ordinary latency is not blamed.
   bool explains_delay(Duration delay) const {
     return delay * 100 > expired_ - taken_ && delay > 0s && hold_.believed_until - delay <= at_;
@@ -151,8 +164,8 @@ class LateHolder {
 
   std::optional<Cause> store_wait() const {
     const std::vector<Exchange>& all = run_.story.exchanges;
-    auto one =
-        std::ranges::partition_point(all, [this](const Exchange& early) { return early.life.begin < *hold_.granted; });
+    auto one = std::partition_point(all.begin(), all.end(),
+                                    [this](const Exchange& early) { return early.life.begin < *hold_.granted; });
     Duration waited{0};
     const Exchange* longest = nullptr;
     for (; one != all.end() && one->life.begin < hold_.believed_until; ++one) {
@@ -184,7 +197,8 @@ class LateHolder {
   const Hold& hold_;
   ProcessId who_;
   TrueTime expired_, at_, taken_;
-  TimeSpan unrenewed_;  // from the last successful renewal to the expiry
+  TrueTime renewal_before_ = taken_;  // the last but one
+  TimeSpan unrenewed_;                // from the last successful renewal to the expiry
 };
 
 /// The holder's own clock, or its library, says that the lease is over.
@@ -196,7 +210,7 @@ Cause lapsed_lease(const CauseIndex& run, const Hold& first, const Hold& second,
         loss && loss->evidence.front().at <= expired) {
       const bool may_be_expiry =
           loss->mechanism == Mechanism::server_clock || loss->mechanism == Mechanism::foreign_overwrite;
-      return may_be_expiry ? holder.own_fault().value_or(*loss) : *loss;
+      return may_be_expiry ? holder.any_fault().value_or(*loss) : *loss;
     }
     if (std::optional<Cause> clock = holder.slow_clock((expired - *first.granted) / 10 + 1ms)) return *clock;
   }
@@ -223,7 +237,8 @@ std::optional<Cause> unnoticed_loss(const CauseIndex& run, const Hold& first, co
   if (std::optional<Cause> loss = cause_of_key_loss(run, first, second, at)) {
     if (loss->mechanism != Mechanism::foreign_overwrite) return loss;
     // Some locks expire by being overwritten. Then the cause is whatever made the lease look expired.
-    const Evidence& act = *std::ranges::find(loss->evidence, first.client, &Evidence::whom);
+    const Evidence& act = *std::find_if(loss->evidence.begin(), loss->evidence.end(),
+                                        [&](const Evidence& evidence) { return evidence.whom == first.client; });
     const LateHolder holder(run, first, act.at, at);
     if (std::optional<Cause> clock = holder.slow_clock(10ms)) return clock;
     if (const Duration ahead = run.clock_offset(act.group.front(), act.at); ahead >= first.valid_until - at)
@@ -233,7 +248,7 @@ std::optional<Cause> unnoticed_loss(const CauseIndex& run, const Hold& first, co
                      .group = act.group,
                      .length = ahead},
                     act}};
-    const bool is_unexplained = loss->evidence.size() == 2 && holder.renews();
+    const bool is_unexplained = loss->evidence.size() == 2 && (holder.renews() || *first.granted >= act.at);
     return is_unexplained ? holder.own_fault().value_or(*loss) : *loss;
   }
   Evidence end{.pattern = "{who}'s key expired on {group} at {at}, while {who} still considered its lease valid",
@@ -289,7 +304,8 @@ Cause granted_anyway(const CauseIndex& run, const Hold& first, const Hold& secon
   Evidence taken{.pattern = ", and {who} acquired it on {group} only", .who = second.client, .at = at};
   for (const KeyLease* key : keys) held.group.push_back(key->node);
   for (const KeyLease* key : others) taken.group.push_back(key->node);
-  if (!others.empty() && std::ranges::find_first_of(held.group, taken.group) == held.group.end())
+  if (!others.empty() && std::find_first_of(held.group.begin(), held.group.end(), taken.group.begin(),
+                                            taken.group.end()) == held.group.end())
     return {Mechanism::disjoint_quorums, {held, taken}};
   taken.pattern = ", but {who}'s acquire succeeded anyway at {at}";
   return {Mechanism::granted_while_held, {held, taken}};

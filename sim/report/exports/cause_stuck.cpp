@@ -34,11 +34,15 @@ class StuckCause {
     if (down) return unavailable(*down);
     const Disturbance servers = run_.server_fault(span_);
     if (dominates(servers)) return unavailable(servers.evidence);
-    if (std::optional<Cause> cause = no_retry()) return *cause;
-    if (orphan != nullptr) return orphaned(*orphan);
-    if (const Fact* crash = run_.last(FactKind::crashed, span_.end, [this](const Fact& fact) {
-          return run_.last_attempt(fact.process, lock_, fact.at) != nullptr;
-        }))
+    if (std::optional<Cause> cause = no_retry()) {
+      if (servers) cause->evidence.insert(cause->evidence.begin(), servers.evidence);
+      return *cause;
+    }
+    if (orphan != nullptr && orphan->life.end - span_.begin > servers.overlap) return orphaned(*orphan);
+    if (const Fact* crash =
+            run_.last(FactKind::crashed, span_.end,
+                      [this](const Fact& fact) { return run_.last_attempt(fact.process, lock_, fact.at) != nullptr; });
+        crash != nullptr && servers.overlap * 4 < span_.length())
       return {Mechanism::crashed_holder,
               {{.pattern = "{who} crashed at {at}", .who = crash->process, .at = crash->at}, failed_attempts()}};
     if (servers) return unavailable(servers.evidence);
@@ -57,7 +61,8 @@ class StuckCause {
 
   /// A key is not what blocks the lock if its node answers nobody, or if no waiter can ask.
   bool is_unreachable(const KeyLease& key) const {
-    return dominates(run_.pause_of(key.node, span_)) || std::ranges::all_of(waiters_, [&](ProcessId waiter) {
+    return dominates(run_.pause_of(key.node, span_)) ||
+           std::all_of(waiters_.begin(), waiters_.end(), [&](ProcessId waiter) {
              return dominates(run_.pause_of(waiter, span_)) ||
                     (dominates(run_.network_fault(waiter, span_)) && !is_served(waiter, key.node));
            });
@@ -65,8 +70,9 @@ class StuckCause {
 
   bool is_served(ProcessId waiter, ProcessId node) const {
     const Duration margin = span_.length() / 4;
-    return std::ranges::any_of(run_.events(FactKind::message_delivered, {span_.begin + margin, span_.end - margin}),
-                               [&](const Fact* reply) { return reply->process == waiter && reply->peer == node; });
+    const auto replies = run_.events(FactKind::message_delivered, {span_.begin + margin, span_.end - margin});
+    return std::any_of(replies.begin(), replies.end(),
+                       [&](const Fact* reply) { return reply->process == waiter && reply->peer == node; });
   }
 
   std::optional<Cause> refusal() const {
@@ -81,7 +87,8 @@ class StuckCause {
   }
 
   bool redirects_to_crashed_node(const Fact& redirection) const {
-    return std::ranges::any_of(run_.sent_by(redirection.process, span_), [&](const Fact* reply) {
+    const auto replies = run_.sent_by(redirection.process, span_);
+    return std::any_of(replies.begin(), replies.end(), [&](const Fact* reply) {
       return reply->resource == lock_ && reply->outcome == Outcome::no && reply->extra != 0 &&
              run_.is_down(redirection.peer, reply->at);
     });
@@ -116,7 +123,8 @@ class StuckCause {
       const FactWords& words = words_of(fact->kind);
       if (words.hinders != Hindrance::replacement || fact->outcome != Outcome::yes) continue;
       monitors.detail = words.hindrance;
-      if (std::ranges::count(monitors.group, fact->process) == 0) monitors.group.push_back(fact->process);
+      if (std::count(monitors.group.begin(), monitors.group.end(), fact->process) == 0)
+        monitors.group.push_back(fact->process);
     }
     if (monitors.group.empty()) monitors = {.pattern = ", and {group} could not acquire the lock", .group = waiters_};
     return {Mechanism::servers_unavailable, {servers, monitors}};
@@ -143,9 +151,10 @@ class StuckCause {
     return idle.group.empty() ? std::nullopt : std::optional(Cause{Mechanism::no_retry, {idle}});
   }
 
-  /// Keys on running nodes that existed during the first half of the wait.
+  /// Keys on running nodes that existed when the wait began, or else in its first half.
   std::vector<const KeyLease*> orphans() const {
-    std::vector<const KeyLease*> keys = run_.keys(lock_, {span_.begin + 1ns, span_.begin + span_.length() / 2});
+    std::vector<const KeyLease*> keys = run_.keys(lock_, {span_.begin + 1ns, span_.begin + span_.length() / 5});
+    if (keys.empty()) keys = run_.keys(lock_, {span_.begin + 1ns, span_.begin + span_.length() / 2});
     std::erase_if(keys, [&](const KeyLease* key) { return run_.is_down(key->node, span_.begin + span_.length() / 2); });
     return keys;
   }

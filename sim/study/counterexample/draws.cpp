@@ -59,7 +59,7 @@ std::vector<FaultSpec> occurrences_of(const Scenario& scenario, const FaultSpec&
     own.processes = {process};
     add_occurrences(choices, own, fault.name + '/' + process, until, occurrences);
   }
-  std::ranges::sort(occurrences, [](const FaultSpec& a, const FaultSpec& b) {
+  std::sort(occurrences.begin(), occurrences.end(), [](const FaultSpec& a, const FaultSpec& b) {
     return a.at->base() != b.at->base() ? a.at->base() < b.at->base() : a.name < b.name;
   });
   return occurrences;
@@ -86,13 +86,14 @@ void keep_last_iterations(Scenario& scenario, const Run& run, const Violation& v
   choices.set_overrides(scenario.choices);
   Names others;
   for (ClientSpec& client : scenario.clients) {
-    const auto id =
-        std::ranges::find_if(violation.clients, [&](ProcessId one) { return run.trace.name_of(one) == client.name; });
+    const auto id = std::find_if(violation.clients.begin(), violation.clients.end(),
+                                 [&](ProcessId one) { return run.trace.name_of(one) == client.name; });
     if (id == violation.clients.end()) others.insert(client.name);
     if (id == violation.clients.end() || client.does.size() != 1 || client.does.front().kind != StepKind::loop)
       continue;
     std::vector<Step> body = client.does.front().body;
-    body.erase(body.begin(), std::ranges::find(body, StepKind::acquire, &Step::kind));
+    body.erase(body.begin(), std::find_if(body.begin(), body.end(),
+                                          [&](const Step& each) { return each.kind == StepKind::acquire; }));
     Stream work = choices.stream("client/" + client.name + "/work");
     for (const Acquisition& acquisition : run.history.acquisitions()) {
       if (acquisition.client != *id || acquisition.granted.at > violation.at) continue;

@@ -20,8 +20,8 @@ Program::const_iterator release_of(Program::const_iterator acquire, Program::con
 /// Whether it releases more often than it acquires, so that removing it would leave a lock held.
 bool releases_outer_lock(Program part) {
   const std::vector<Step*> steps = all_steps(part);
-  return std::ranges::count(steps, StepKind::release, &Step::kind) >
-         std::ranges::count(steps, StepKind::acquire, &Step::kind);
+  return std::count_if(steps.begin(), steps.end(), [&](const Step* each) { return each->kind == StepKind::release; }) >
+         std::count_if(steps.begin(), steps.end(), [&](const Step* each) { return each->kind == StepKind::acquire; });
 }
 
 }  // namespace
@@ -77,7 +77,8 @@ std::vector<Program> simpler_programs(const Program& steps) {
     if (release != steps.end()) {
       if (!releases_outer_lock({step, release + 1})) replace(step, release + 1, {});
       // A client keeps its last lock: without any it would fail for want of one.
-      if (std::ranges::count(steps, StepKind::acquire, &Step::kind) > 1)
+      if (std::count_if(steps.begin(), steps.end(), [&](const Step& each) { return each.kind == StepKind::acquire; }) >
+          1)
         replace(step, release + 1, {step + 1, release});
     } else if (!releases_outer_lock({*step})) {
       replace(step, step + 1, {});
@@ -121,7 +122,7 @@ std::vector<std::int64_t> rounder_values(std::int64_t value, std::int64_t unit, 
   const std::int64_t size = std::abs(value), sign = value < 0 ? -1 : 1;
   std::vector<std::int64_t> values;
   const auto add = [&](std::int64_t one) {
-    if (std::ranges::count(values, sign * one) == 0) values.push_back(sign * one);
+    if (std::count(values.begin(), values.end(), sign * one) == 0) values.push_back(sign * one);
   };
   for (std::int64_t power = unit; also_smaller && power < size; power *= 10)
     for (const std::int64_t digit : {1, 2, 5})

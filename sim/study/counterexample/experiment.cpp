@@ -33,9 +33,9 @@ std::optional<TrueTime> strike_time(const FaultSpec& fault, const Trace& trace) 
 
 /// A holder that has abandoned its work before the fault counts: it has dealt with it.
 bool strikes_holder(const FaultSpec& fault, TrueTime at, const Run& run) {
-  return std::ranges::any_of(run.history.beliefs(), [&](const Holding& holding) {
+  return std::any_of(run.history.beliefs().begin(), run.history.beliefs().end(), [&](const Holding& holding) {
     return holding.begin <= at && (at <= holding.end || run.history.acquisitions()[holding.acquisition].abandoned) &&
-           std::ranges::count(fault.processes, run.trace.name_of(holding.client)) > 0;
+           std::count(fault.processes.begin(), fault.processes.end(), run.trace.name_of(holding.client)) > 0;
   });
 }
 
@@ -73,7 +73,8 @@ std::optional<Run> Experimenter::try_run(const Scenario& scenario) {
 }
 
 bool Experimenter::is_other_original(const Failure& failure) const {
-  return failure.mechanism != failure_.mechanism && std::ranges::any_of(originals_, [&](const Failure& original) {
+  return failure.mechanism != failure_.mechanism &&
+         std::any_of(originals_.begin(), originals_.end(), [&](const Failure& original) {
            return original.mechanism == failure.mechanism && (failure.checks & ~original.checks).none();
          });
 }
@@ -83,7 +84,8 @@ std::optional<bool> Experimenter::still_fails(const Change& change) {
   const std::optional<Run> done = scenario ? try_run(*scenario) : std::nullopt;
   if (!done) return std::nullopt;
   if (originals_.size() == 1) return (violated_checks(*done) & failure_.checks).any();
-  return std::ranges::any_of(failures_in(*done), [this](const Failure& one) {
+  const auto failures = failures_in(*done);
+  return std::any_of(failures.begin(), failures.end(), [this](const Failure& one) {
     return (one.checks & failure_.checks).any() && !is_other_original(one);
   });
 }
@@ -91,24 +93,24 @@ std::optional<bool> Experimenter::still_fails(const Change& change) {
 Effect Experimenter::effect_in(const Run& run) const {
   const std::vector<Failure> failures = failures_in(run);
   if (failures.empty()) return Effect::no_violation;
-  if (std::ranges::all_of(failures, [this](const Failure& one) { return is_other_original(one); }))
+  if (std::all_of(failures.begin(), failures.end(), [this](const Failure& one) { return is_other_original(one); }))
     return Effect::others_remain;
   if (corrupts_data(failure_.checks) && !corrupts_data(violated_checks(run))) return Effect::data_intact;
-  const bool is_same = std::ranges::any_of(failures, [this](const Failure& one) {
+  const bool is_same = std::any_of(failures.begin(), failures.end(), [this](const Failure& one) {
     return one.mechanism == failure_.mechanism && (one.checks & failure_.checks).any();
   });
   return is_same ? Effect::still_fails : Effect::other_failure;
 }
 
 bool Experimenter::misses_a_fault(const Scenario& scenario, const Run& run) const {
-  return std::ranges::any_of(scenario.faults, [&](const FaultSpec& fault) {
+  return std::any_of(scenario.faults.begin(), scenario.faults.end(), [&](const FaultSpec& fault) {
     const std::optional<TrueTime> before = strike_time(fault, baseline_.trace), now = strike_time(fault, run.trace);
     if (!before || !now) return before.has_value();
     const auto was_acquired = [](const Run& one, TrueTime at) {
       return !one.history.beliefs().empty() && one.history.beliefs().front().begin <= at;
     };
     // Refusing the lock is a fair remedy once an earlier fault has struck, but not before the first.
-    const bool is_first = std::ranges::none_of(scenario.faults, [&](const FaultSpec& other) {
+    const bool is_first = std::none_of(scenario.faults.begin(), scenario.faults.end(), [&](const FaultSpec& other) {
       return strike_time(other, baseline_.trace).value_or(*before) < *before;
     });
     return (is_first && was_acquired(baseline_, *before) && !was_acquired(run, *now)) ||
@@ -125,16 +127,18 @@ bool Experimenter::is_coincidence(const Scenario& scenario, const Experiment& ex
 
 /// A check by the holder itself cannot cover the time between that check and the write: moves the pause there.
 void Experimenter::check_later_pause(Experiment& experiment) {
-  const auto write = std::ranges::find(baseline_.violations, Check::stale_write, &Violation::check);
+  const auto write = std::find_if(baseline_.violations.begin(), baseline_.violations.end(),
+                                  [&](const Violation& each) { return each.check == Check::stale_write; });
   const Violation& violation = write != baseline_.violations.end() ? *write : baseline_.violations[failure_.violation];
   const std::string holder(baseline_.trace.name_of(violation.clients.front()));
-  const auto earlier_writes = std::ranges::count_if(
-      baseline_.trace.facts().first(violation.fact),
-      [&](const Fact& fact) { return fact.kind == FactKind::store_written && fact.peer == violation.clients.front(); });
+  const auto earlier = baseline_.trace.facts().first(violation.fact);
+  const auto earlier_writes = std::count_if(earlier.begin(), earlier.end(), [&](const Fact& fact) {
+    return fact.kind == FactKind::store_written && fact.peer == violation.clients.front();
+  });
   for (std::size_t i = 0; i < scenario_.faults.size(); ++i) {
     const FaultSpec& fault = scenario_.faults[i];
     if ((fault.kind != FaultKind::stop && fault.kind != FaultKind::suspend) || !fault.lasts ||
-        std::ranges::count(fault.processes, holder) == 0)
+        std::count(fault.processes.begin(), fault.processes.end(), holder) == 0)
       continue;
     FaultSpec moved;
     moved.kind = fault.kind;
@@ -170,9 +174,9 @@ void Experimenter::check_longer_run(const Scenario& scenario, Experiment& experi
     const Violation& violation = done->violations[again.violation];
     const auto was_pending = [&](const Acquisition& one) {
       return one.started.at < end && (one.granted ? one.belief_ended : one.wait_ended).at >= violation.at &&
-             std::ranges::count(violation.clients, one.client) > 0;
+             std::count(violation.clients.begin(), violation.clients.end(), one.client) > 0;
     };
-    if (std::ranges::none_of(done->history.acquisitions(), was_pending)) continue;
+    if (std::none_of(done->history.acquisitions().begin(), done->history.acquisitions().end(), was_pending)) continue;
     experiment = {experiment.what, changes, Effect::postponed, violated_checks(*done)};
   }
 }
@@ -185,8 +189,8 @@ std::optional<Experiment> Experimenter::perform(Experiment experiment, bool is_s
   experiment.violated = violated_checks(*done);
   experiment.effect = effect_in(*done);
   if (!is_sceptical || !helps(experiment.effect)) return experiment;
-  const std::set<std::string_view> acquired = acquired_locks(*done);
-  if (acquired.empty() || !std::ranges::includes(acquired, acquired_locks(baseline_)))
+  const std::set<std::string_view> acquired = acquired_locks(*done), before = acquired_locks(baseline_);
+  if (acquired.empty() || !std::includes(acquired.begin(), acquired.end(), before.begin(), before.end()))
     experiment.effect = Effect::nobody_acquires;
   else if (misses_a_fault(*scenario, *done))
     experiment.effect = Effect::fault_missed;

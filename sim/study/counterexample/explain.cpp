@@ -79,7 +79,9 @@ class FailureExplainer {
       result_.without_fault.push_back(*without);
       if (without->effect == Effect::still_fails) continue;
       std::string subject = fault_subject(fault, i);
-      if (std::ranges::count(scenario_.faults, fault.kind, &FaultSpec::kind) > 1 && !subject.starts_with("the length"))
+      if (std::count_if(scenario_.faults.begin(), scenario_.faults.end(),
+                        [&](const FaultSpec& each) { return each.kind == fault.kind; }) > 1 &&
+          !subject.starts_with("the length"))
         subject += fmt::format(" (fault {})", i + 1);
       if (fault.by != 0s)
         find_threshold({pointer + "/by", subject, fault.by, {fault.by < 0s ? -1us : 1us}});
@@ -184,8 +186,9 @@ class FailureExplainer {
       std::optional<Experiment> tried = lab_.challenge(variant);
       if (tried && (!best || (helps(tried->effect) && tried->effect < best->effect))) best = std::move(tried);
     }
-    if (best)
-      result_.remedies.insert(std::ranges::upper_bound(result_.remedies, best->effect, {}, &Experiment::effect), *best);
+    if (!best) return;
+    const auto is_worse = [&](const Experiment& other) { return other.effect > best->effect; };
+    result_.remedies.insert(std::find_if(result_.remedies.begin(), result_.remedies.end(), is_worse), *best);
   }
 
   const Scenario& scenario_;

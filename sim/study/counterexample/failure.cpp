@@ -13,7 +13,7 @@ std::ptrdiff_t root_rank(Check check) {
       Check::mutual_exclusion, Check::lease_overlap, Check::raft_safety, Check::stale_write,     Check::lost_update,
       Check::oversold,         Check::ran_twice,     Check::token_order, Check::foreign_release, Check::deadlock,
       Check::stuck_lock,       Check::starvation,    Check::never_ran};
-  return std::ranges::find(order, check) - std::begin(order);
+  return std::find(std::begin(order), std::end(order), check) - std::begin(order);
 }
 
 std::vector<Check> listed_checks(const CheckSet& checks) {
@@ -31,7 +31,8 @@ std::vector<Failure> failures_in(const Run& run) {
   std::vector<Failure> failures;
   for (std::size_t i = 0; i < causes.size(); ++i) {
     const Check check = run.violations[i].check;
-    auto failure = std::ranges::find(failures, causes[i].mechanism, &Failure::mechanism);
+    auto failure = std::find_if(failures.begin(), failures.end(),
+                                [&](const Failure& each) { return each.mechanism == causes[i].mechanism; });
     if (failure == failures.end()) failure = failures.insert(failure, {check, causes[i].mechanism, {}, i, {}});
     failure->checks.set(static_cast<std::size_t>(check));
     if (root_rank(check) >= root_rank(failure->check)) continue;
@@ -39,9 +40,10 @@ std::vector<Failure> failures_in(const Run& run) {
     failure->violation = i;
   }
   for (Failure& failure : failures) failure.cause = describe(run.trace, causes[failure.violation]);
-  std::ranges::sort(failures, {}, [](const Failure& one) {
+  const auto rank = [](const Failure& one) {
     return std::tuple(!corrupts_data(one.checks), root_rank(one.check), one.violation);
-  });
+  };
+  std::sort(failures.begin(), failures.end(), [&](const Failure& a, const Failure& b) { return rank(a) < rank(b); });
   return failures;
 }
 
@@ -57,7 +59,10 @@ std::vector<std::string> check_names(const CheckSet& checks) {
   return names;
 }
 
-bool corrupts_data(const CheckSet& checks) { return std::ranges::any_of(listed_checks(checks), is_about_data); }
+bool corrupts_data(const CheckSet& checks) {
+  const auto list = listed_checks(checks);
+  return std::any_of(list.begin(), list.end(), is_about_data);
+}
 
 bool is_liveness(Check check) {
   return check == Check::stuck_lock || check == Check::starvation || check == Check::deadlock ||

@@ -51,11 +51,11 @@ class RemedyList {
   void add(std::string what, Changes changes) { remedies_.push_back({{std::move(what), std::move(changes)}}); }
   bool has_ttl() const { return algorithm_.uses("ttl") && lock_.ttl != LockOptions::no_ttl; }
   bool is(std::initializer_list<Mechanism> mechanisms) const {
-    return std::ranges::count(mechanisms, failure_.mechanism) > 0;
+    return std::count(mechanisms.begin(), mechanisms.end(), failure_.mechanism) > 0;
   }
   std::ptrdiff_t replicas() const {
-    return std::ranges::count_if(scenario_.nodes,
-                                 [this](const NodeSpec& node) { return !original_of(scenario_, node).empty(); });
+    return std::count_if(scenario_.nodes.begin(), scenario_.nodes.end(),
+                         [this](const NodeSpec& node) { return !original_of(scenario_, node).empty(); });
   }
 
   Changes on_every_client(const std::string& key, const Json& value) const {

@@ -43,7 +43,7 @@ std::vector<std::string> removed_parts(const Scenario& before, const Scenario& a
 
 /// Whether a fault that is meant to end outlasts the run.
 bool cuts_a_fault_short(const Scenario& scenario) {
-  return std::ranges::any_of(scenario.faults, [&](const FaultSpec& fault) {
+  return std::any_of(scenario.faults.begin(), scenario.faults.end(), [&](const FaultSpec& fault) {
     return fault.lasts && !is_random(fault) &&
            fault.at.value_or(fault.after).base() + fault.lasts->base() >= scenario.duration;
   });
@@ -128,7 +128,8 @@ class Shrinker {
     if (*candidate == best_) return false;
     if (edit == Edit::structure) candidate = read_back(*candidate);
     if (!candidate || *candidate == best_ || (options_.allows && !options_.allows(*candidate))) return false;
-    if (cuts_a_fault_short(*candidate) && !cuts_a_fault_short(best_) && std::ranges::none_of(best_.faults, is_random))
+    if (cuts_a_fault_short(*candidate) && !cuts_a_fault_short(best_) &&
+        std::none_of(best_.faults.begin(), best_.faults.end(), is_random))
       return false;
 
     std::optional<Run> done = try_run(*candidate);
