@@ -10,12 +10,12 @@
 #include "sim/story/run.hpp"
 #include "sim/study/variation.hpp"
 #include "viz/lab/branches.hpp"
+#include "viz/lab/diagnosis.hpp"
 #include "viz/lab/hand.hpp"
 #include "viz/lab/latest.hpp"
 #include "viz/lab/lessons.hpp"
 #include "viz/lab/many_runs.hpp"
 #include "viz/lab/parameters.hpp"
-#include "viz/lab/shrink.hpp"
 #include "viz/lab/view_file.hpp"
 
 namespace lockstep::viz {
@@ -345,20 +345,38 @@ TEST_CASE("the lessons are the stories of the catalogue, with where to begin on 
   CHECK_FALSE(lessons.front().question.empty());
 }
 
-TEST_CASE("shrinking leaves a smaller story that still breaks") {
-  Scenario story = catalogue_scenario("gc-pause");
-  const Json root = to_json(story);
-  const Json noisy = with_fault(root, step_clock_here(story.nodes.front().name, TrueTime(1ms), Duration(1)));
-  const Check check = run_of(noisy).violations.front().check;
-  Shrunk last;
-  shrink(
-      noisy, check, [] { return false; }, [&](Shrunk one) { last = std::move(one); });
-  CHECK(last.is_finished);
-  CHECK_FALSE(last.removed.empty());
-  const Run smaller = run_of(last.json);
-  CHECK(std::any_of(smaller.violations.begin(), smaller.violations.end(),
-                    [&](const Violation& one) { return one.check == check; }));
-  CHECK(smaller.trace.facts().size() <= run_of(noisy).trace.facts().size());
+TEST_CASE("shrinking keeps the pause that causes the failure, and drops the other fault") {
+  const Json root = to_json(catalogue_scenario("redlock-pause-after-check"));
+  Diagnosis diagnosis;
+  diagnosis.shrink(with_fault(root, step_clock_here("A", TrueTime(1ms), Duration(1))), "noisy.json");
+  diagnosis.wait();
+  diagnosis.pump();
+  REQUIRE(diagnosis.shrunk());
+  CHECK(diagnosis.shrunk()->at("faults").size() == 1);
+  CHECK(diagnosis.shrunk()->at("faults").at(0).at("stop") == "alice");
+  CHECK(failures_in(run_of(*diagnosis.shrunk())).at(0).mechanism == Mechanism::paused_past_expiry);
+}
+
+TEST_CASE("a cancelled search delivers nothing") {
+  Json json = to_json(catalogue_scenario("redlock-pause-after-check"));
+  json.erase("faults");
+  Diagnosis diagnosis;
+  diagnosis.find_failure(json, "fault-free.json");
+  CHECK(diagnosis.is_busy());
+  diagnosis.cancel();
+  diagnosis.wait();
+  CHECK_FALSE(diagnosis.pump());
+  CHECK_FALSE(diagnosis.is_busy());
+}
+
+TEST_CASE("the lab prints small shares without an exponent, and flags as in a scenario") {
+  Odds rare;
+  rare.runs = 2000;
+  rare.hits[check_count] = 1;
+  rare.interval[check_count] = {1.2e-7, 0.006};
+  CHECK(rare.words(check_count) == "1 of 2000 runs, 0.000012 to 0.60 %; about 1 in 2000");
+  CHECK(rare.in_short() == "0.000012 to 0.60 % of seeds have a violation");
+  CHECK(value_text(Parameter{.kind = ParameterKind::flag}, 1) == "true");
 }
 
 }  // namespace

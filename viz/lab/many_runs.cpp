@@ -14,9 +14,7 @@ namespace lockstep::viz {
 std::string Odds::words(std::size_t check) const {
   if (!problem.empty()) return problem;
   if (runs == 0) return "no runs yet";
-  const auto percent = [](double share) { return short_number(std::max(share, 0.0) * 100) + " %"; };
-  std::string text = fmt::format("{} of {} runs, {} to {}", hits[check], runs, percent(interval[check].low),
-                                 percent(std::min(interval[check].high, 1.0)));
+  std::string text = fmt::format("{} of {} runs, {}", hits[check], runs, percent(interval[check]));
   if (hits[check] > 0 && hits[check] < runs)
     text += fmt::format("; about 1 in {}", short_number(static_cast<double>(runs) / static_cast<double>(hits[check])));
   return text;
@@ -24,9 +22,7 @@ std::string Odds::words(std::size_t check) const {
 
 std::string Odds::in_short() const {
   if (!problem.empty() || runs == 0) return "";
-  const Interval& any = interval[check_count];
-  return fmt::format("{} % to {} % of seeds have a violation", short_number(std::max(any.low, 0.0) * 100),
-                     short_number(std::min(any.high, 1.0) * 100));
+  return percent(interval[check_count]) + " of seeds have a violation";
 }
 
 void estimate(const Json& json, const std::string& file, const std::string& base_directory, std::uint64_t most,

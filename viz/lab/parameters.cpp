@@ -286,7 +286,6 @@ Json json_value(const Parameter& parameter, double value) {
 
 std::string value_text(const Parameter& parameter, double value) {
   const Json json = json_value(parameter, value);
-  if (json.is_boolean()) return json.get<bool>() ? "yes" : "no";
   return json.is_string() ? json.get<std::string>() : json.dump();
 }
 

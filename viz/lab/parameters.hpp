@@ -35,7 +35,7 @@ std::vector<Parameter> parameters_of(const Json& json, const Scenario& scenario,
 
 /// The value as a scenario file has it: durations with three significant digits and a unit.
 Json json_value(const Parameter& parameter, double value);
-/// The same for people: "30s", "0.05", "yes".
+/// The same for people: "30s", "0.05", "true".
 std::string value_text(const Parameter& parameter, double value);
 
 /// What a range should be for a duration of that length.

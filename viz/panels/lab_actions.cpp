@@ -151,11 +151,37 @@ void add_editing(ActionList& list, const LabDeskPtr& lab) {
                 model.notice = fmt::format("expected on or off, found \"{}\"", argument);
             },
             "[on|off]"});
+  list.add({"lab.find-failure",
+            "Find a failure",
+            {},
+            "",
+            [lab](Model&, const std::string&) { lab->find_failure(); },
+            ""});
+  list.add({"lab.explain",
+            "Find thresholds and remedies",
+            {},
+            "",
+            [lab](Model&, const std::string&) { lab->explain_failure(); },
+            ""});
+  list.add({"lab.remedy",
+            "Apply a remedy",
+            {},
+            "",
+            [lab](Model& model, const std::string& argument) {
+              if (const auto index = number_in(model, argument, "the index of a remedy")) lab->apply_remedy(*index);
+            },
+            "N"});
+  list.add({"lab.cancel",
+            "Cancel the search, explanation or shrinking",
+            {},
+            "",
+            [lab](Model&, const std::string&) { lab->cancel_diagnosis(); },
+            ""});
   list.add({"lab.shrink",
             "Shrink to a minimal failing scenario",
             {},
             "",
-            [lab](Model& model, const std::string&) { lab->shrink_story(model); },
+            [lab](Model&, const std::string&) { lab->shrink_failure(); },
             ""});
   list.add({"lab.take-shrunk",
             "Show the shrunk scenario",

@@ -24,10 +24,9 @@ void LabDesk::begin(const Model& model) {
   difference_ = {};
   problems_.clear();
   search_.reset();
-  shrunk_.reset();
   runner_.cancel();
   seeds_.cancel();
-  shrinker_.cancel();
+  diagnosis_.reset();
   shown_branch_ = 0;
   pending_view_.reset();
   pending_version_.reset();
@@ -50,10 +49,7 @@ void LabDesk::stop(Model& model) {
     seeds_.cancel();
     search_.reset();
   }
-  if (shrinker_.is_busy()) {
-    shrinker_.cancel();
-    shrunk_.reset();
-  }
+  if (diagnosis_.is_busy()) diagnosis_.cancel();
 }
 
 void LabDesk::refresh(const Model& model) {
@@ -94,11 +90,16 @@ void LabDesk::pump(Model& model) {
   }
   if (auto odds = odds_worker_.take()) odds_ = std::move(odds);
   model.odds = wants_odds_ && odds_ ? odds_->in_short() : "";
-  if (auto shrunk = shrinker_.take()) shrunk_ = std::move(shrunk);
+  if (std::optional<Json> found = diagnosis_.pump()) {
+    edit(std::move(*found), "counterexample");
+    explain_failure();
+  }
+  if (model.rerunning.empty() && diagnosis_.is_busy()) model.rerunning = diagnosis_.status();
   if (!notice_.empty()) model.notice = std::exchange(notice_, "");
 }
 
 void LabDesk::run_current() {
+  diagnosis_.cancel();  // it was about another version
   meter_ = std::make_shared<Meter>();
   runner_.order([json = branches_.json(), branch = branches_.current(), file = file_, meter = meter_](auto& desk) {
     ReadResult read = read_scenario_json(json, file, directory_of(file));
@@ -138,7 +139,6 @@ void LabDesk::edit(Json json, std::string label, std::string gesture) {
   if (branches_.is_empty()) return;
   pending_version_.reset();
   branches_.push(std::move(json), std::move(label), std::move(gesture));
-  shrunk_.reset();
   run_current();
 }
 
@@ -227,23 +227,30 @@ void LabDesk::show_odds(bool on) {
     odds_worker_.cancel();
 }
 
-void LabDesk::shrink_story(const Model& model) {
-  if (!model.has_run() || branches_.is_empty()) return;
-  if (model.recording->run.violations.empty()) {
-    notice_ = "nothing to shrink: this run has no violation";
-    return;
-  }
-  shrunk_ = Shrunk{};
-  shrinker_.order([json = branches_.json(), check = model.recording->run.violations.front().check](auto& desk) {
-    shrink(
-        json, check, [&desk] { return desk.is_outdated(); }, [&desk](Shrunk one) { desk.publish(std::move(one)); });
-  });
+void LabDesk::find_failure() {
+  if (has_scenario()) diagnosis_.find_failure(branches_.json(), file_);
+}
+
+void LabDesk::explain_failure() {
+  if (has_scenario()) diagnosis_.explain(branches_.json(), file_);
+}
+
+void LabDesk::shrink_failure() {
+  if (has_scenario()) diagnosis_.shrink(branches_.json(), file_);
 }
 
 void LabDesk::take_shrunk() {
-  if (!shrunk_ || shrunk_->json.is_null()) return;
-  Json json = shrunk_->json;
-  edit(std::move(json), fmt::format("shrunk: {} removed", shrunk_->removed.size()));
+  if (!diagnosis_.shrunk()) return;
+  edit(*diagnosis_.shrunk(), "shrunk");
+  diagnosis_.reset();
+}
+
+void LabDesk::apply_remedy(std::size_t index) {
+  const std::optional<Explanation>& explanation = diagnosis_.explanation();
+  if (explanation && index < explanation->remedies.size())
+    edit(diagnosis_.with_remedy(index), explanation->remedies[index].what);
+  else
+    notice_ = "there is no such remedy: explain the failure first";
 }
 
 void LabDesk::open_view(Model& model, const std::string& text) {

@@ -9,10 +9,10 @@
 
 #include "sim/report/exercise.hpp"
 #include "viz/lab/branches.hpp"
+#include "viz/lab/diagnosis.hpp"
 #include "viz/lab/latest.hpp"
 #include "viz/lab/many_runs.hpp"
 #include "viz/lab/parameters.hpp"
-#include "viz/lab/shrink.hpp"
 #include "viz/lab/view_file.hpp"
 #include "viz/shell/actions.hpp"
 #include "viz/shell/meter.hpp"
@@ -26,7 +26,7 @@ class LabDesk {
   /// Takes over what is finished; between two frames.
   void pump(Model& model);
   bool is_busy() const {
-    return runner_.is_busy() || seeds_.is_busy() || odds_worker_.is_busy() || shrinker_.is_busy();
+    return runner_.is_busy() || seeds_.is_busy() || odds_worker_.is_busy() || diagnosis_.is_busy();
   }
   bool is_running() const { return runner_.is_busy(); }
 
@@ -45,7 +45,7 @@ class LabDesk {
   const std::optional<Odds>& odds() const { return odds_; }
   bool wants_odds() const { return wants_odds_; }
   const std::optional<SeedSearch>& seed_search() const { return search_; }
-  const std::optional<Shrunk>& shrunk() const { return shrunk_; }
+  const Diagnosis& diagnosis() const { return diagnosis_; }
   const std::string& file() const { return file_; }
 
   // What the actions do.
@@ -60,7 +60,11 @@ class LabDesk {
   std::uint64_t seed() const;
   void search_violation();
   void show_odds(bool on);
-  void shrink_story(const Model& model);
+  void find_failure();
+  void explain_failure();
+  void shrink_failure();
+  void cancel_diagnosis() { diagnosis_.cancel(); }
+  void apply_remedy(std::size_t index);
   void take_shrunk();
   /// The text of a view file whose scenario is open: makes its changes, and stands where it says once that has run,
   /// with the same earlier run behind it.
@@ -92,7 +96,6 @@ class LabDesk {
   bool wants_odds_ = false;
   std::optional<Odds> odds_;
   std::optional<SeedSearch> search_;
-  std::optional<Shrunk> shrunk_;
   std::string notice_;
   std::optional<ViewFile> pending_view_;
   std::optional<Json> pending_version_;  // to be run once the one is run that stays behind it
@@ -102,7 +105,7 @@ class LabDesk {
   Latest<Ran> runner_;
   Latest<SeedSearch> seeds_;
   Latest<Odds> odds_worker_;
-  Latest<Shrunk> shrinker_;
+  Diagnosis diagnosis_;
 };
 
 }  // namespace lockstep::viz

@@ -3,8 +3,10 @@
 
 #include <algorithm>
 #include <cmath>
+#include <set>
 
-#include "sim/study/figures.hpp"
+#include "sim/report/exports/wording.hpp"
+#include "sim/study/plain_numbers.hpp"
 #include "sim/study/variation.hpp"
 #include "viz/lab/hand.hpp"
 #include "viz/panels/controls.hpp"
@@ -39,12 +41,13 @@ class LabPanel final : public Panel {
   void draw(const Model& model, Ui& ui) override {
     if (!model.has_run() || !lab_->has_scenario()) return ui.quiet("Open a scenario to change its settings.");
     draw_verdict(model, ui);
-    draw_odds(ui);
+    draw_odds(model, ui);
+    draw_thresholds(ui);
+    draw_diagnosis(lab_->diagnosis(), ui);
     draw_buttons(ui);
     draw_seed(ui);
     draw_numbers(ui);
     draw_faults(ui);
-    draw_shrink(model, ui);
   }
 
  private:
@@ -112,19 +115,20 @@ class LabPanel final : public Panel {
                                    : fmt::format("{} seeds tried\u2026", search->tried));
   }
 
-  void draw_odds(Ui& ui) {
+  void draw_odds(const Model& model, Ui& ui) {
     const float top = ImGui::GetCursorPosY();
-    draw_many_runs(ui);
+    draw_many_runs(model, ui);
     // As for the verdict: they begin anew with every change, and what stands below does not move.
     const float high = ImGui::GetCursorPosY() - top;
     odds_high_ = lab_->wants_odds() ? std::max(odds_high_, high) : high;
     ImGui::Dummy({1, odds_high_ - high + ui.em(0.2F)});
   }
 
-  void draw_many_runs(Ui& ui) {
+  void draw_many_runs(const Model& model, Ui& ui) {
     if (chip(ui, "lab/odds", "Many runs", lab_->wants_odds(),
              "Run many seeds to estimate the violation probability"))
       ui.ask("lab.odds");
+    draw_diagnosis_buttons(lab_->diagnosis(), !model.whole_run()->run.violations.empty(), ui);
     if (!lab_->wants_odds()) return;
     const auto& odds = lab_->odds();
     if (!odds) return ui.quiet("running\u2026");
@@ -151,7 +155,7 @@ class LabPanel final : public Panel {
       if (odds->hits[check] == 0) continue;
       std::string name(name_of(static_cast<Check>(check)));
       std::replace(name.begin(), name.end(), '_', ' ');
-      ui.quiet(fmt::format("{}: {} %", name, short_number(odds->share(check) * 100)));
+      ui.quiet(fmt::format("{}: {}", name, percent(odds->share(check))));
     }
     for (std::size_t i = 0; i < odds->examples.size() && i < 3; ++i) {
       if (i == 0) ui.quiet("Failing runs:");
@@ -164,9 +168,30 @@ class LabPanel final : public Panel {
 
   static std::string_view name_of(Check check) { return lockstep::name_of(check); }
 
+  /// The sliders that have a threshold move to the top, next to the remedies.
+  void draw_thresholds(Ui& ui) {
+    on_top_.clear();
+    if (!lab_->diagnosis().explanation()) return;
+    for (const Threshold& threshold : lab_->diagnosis().explanation()->thresholds) {
+      const auto& all = lab_->parameters();
+      const auto found =
+          std::find_if(all.begin(), all.end(), [&](const Parameter& one) { return one.pointer == threshold.pointer; });
+      const std::string text = fmt::format("If {}: {}{}.", threshold_text(threshold), title_of(threshold.passing.effect),
+                                           threshold.exception ? " (not monotonic)" : "");
+      if (found == all.end() || threshold.exception || threshold.passing.effect != Effect::no_violation) ui.quiet(text);
+      if (found == all.end()) continue;
+      Parameter parameter = *found;
+      parameter.label = threshold.subject;
+      parameter.help = text;
+      draw_number(parameter, ui);
+      on_top_.insert(parameter.pointer);
+    }
+  }
+
   void draw_numbers(Ui& ui) {
     std::string group;
     for (const Parameter& parameter : lab_->parameters()) {
+      if (on_top_.contains(parameter.pointer)) continue;
       if (parameter.group != group) {
         group = parameter.group;
         ui.heading(group);
@@ -200,6 +225,9 @@ class LabPanel final : public Panel {
     const double shown = is_held ? held_value_ : parameter.value;
     const Slid slid = slider(ui, name, parameter.label, value_text(parameter, shown), position_of(parameter, shown),
                              edited || is_held, parameter.help);
+    if (const Threshold* threshold = lab_->diagnosis().threshold(parameter.pointer, lab_->branches().json()))
+      mark_threshold(ui, name + "/threshold", position_of(parameter, static_cast<double>(threshold->passes.count())),
+                     threshold->passes > threshold->fails, exports::exact_length(threshold->passes));
     if (slid.changed) {
       const double value = value_at(parameter, slid.position);
       const std::string next = change(value), before = change(shown);
@@ -230,23 +258,8 @@ class LabPanel final : public Panel {
     }
   }
 
-  void draw_shrink(const Model& model, Ui& ui) {
-    if (model.recording->run.violations.empty() && !lab_->shrunk()) return;
-    ui.heading("Minimal scenario");
-    const auto& shrunk = lab_->shrunk();
-    if (!shrunk) {
-      if (button(ui, "lab/shrink", "Shrink", true, "Remove everything that the violation does not need"))
-        ui.ask("lab.shrink");
-      return;
-    }
-    if (!shrunk->is_finished) ui.quiet(fmt::format("attempt {}\u2026", shrunk->tried));
-    for (const std::string& what : shrunk->removed) ui.words("\u2212 " + what, Face::small, ui.look.quiet);
-    if (shrunk->is_finished && shrunk->removed.empty()) ui.quiet("Nothing can be removed.");
-    if (shrunk->is_finished && !shrunk->removed.empty() && button(ui, "lab/take-shrunk", "Show it"))
-      ui.ask("lab.take-shrunk");
-  }
-
   LabDeskPtr lab_;
+  std::set<std::string> on_top_;  // the pointers of the sliders that have a threshold
   std::string held_;  // the slider in the hand
   double held_value_ = 0;
   float verdict_high_ = 0, odds_high_ = 0;  // the most that these have needed so far

@@ -24,6 +24,8 @@ std::unique_ptr<Panel> make_lessons_panel(LabDeskPtr lab);
 std::unique_ptr<Panel> make_hand_panel(LabDeskPtr lab);
 std::unique_ptr<Panel> make_tour_panel();
 
+void draw_diagnosis_buttons(const Diagnosis& diagnosis, bool has_violation, Ui& ui);
+void draw_diagnosis(const Diagnosis& diagnosis, Ui& ui);
 void add_lab_actions(ActionList& list, const LabDeskPtr& lab);
 
 // What is saved, as wishes of the model.

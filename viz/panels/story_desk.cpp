@@ -1,5 +1,7 @@
 #include "viz/panels/story_desk.hpp"
 
+#include "sim/report/exports/cause.hpp"
+
 namespace lockstep::viz {
 
 namespace {
@@ -47,6 +49,8 @@ const std::vector<Reason>& StoryDesk::reasons(const Model& model, std::size_t vi
   const auto& violations = model.recording->run.violations;
   if (violation != explained_ && violation < violations.size()) {
     reasons_ = explain_violation(told(*model.recording), model.recording->causality, violations[violation]);
+    const Trace& trace = model.recording->trace();
+    cause_ = lockstep::describe(trace, cause_of(trace, model.recording->story, violations[violation]));
     explained_ = violation;
   }
   return reasons_;

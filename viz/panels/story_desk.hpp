@@ -25,6 +25,8 @@ class StoryDesk {
   const WorldState* state(const Model& model);
   /// Why the first violation, or the one chosen, came about.
   const std::vector<Reason>& reasons(const Model& model, std::size_t violation);
+  /// The cause of the violation that `reasons` was last asked about.
+  const std::string& cause() const { return cause_; }
 
  private:
   struct Telling {
@@ -46,6 +48,7 @@ class StoryDesk {
   std::size_t inspected_fact_ = SIZE_MAX;
   TrueTime inspected_at_{};
   std::vector<Reason> reasons_;
+  std::string cause_;
   std::size_t explained_ = SIZE_MAX;
 };
 

@@ -58,6 +58,8 @@ class WhyPanel final : public Panel {
     }
     ImGui::Dummy({1, ui.em(0.2F)});
     const std::vector<Reason>& reasons = desk_->reasons(model, violation_);
+    ui.words("Cause: " + plain_words(model, desk_->cause()) + ".");
+    ui.mark("why/cause");
     for (std::size_t i = 0; i < reasons.size(); ++i) {
       const Reason& reason = reasons[i];
       RowLook look;

@@ -1,0 +1,111 @@
+#include "viz/lab/diagnosis.hpp"
+
+#include <fmt/format.h>
+
+#include "sim/report/progress.hpp"
+#include "sim/story/format/reader.hpp"
+#include "sim/story/format/settings.hpp"
+#include "sim/story/format/write.hpp"
+#include "sim/study/explore/explore.hpp"
+#include "sim/study/plain_numbers.hpp"
+
+namespace lockstep::viz {
+
+void Diagnosis::start(const Json& json, const std::string& file, std::string status,
+                      std::function<Report(const Scenario&, Desk&)> work) {
+  is_busy_ = true;
+  status_ = std::move(status);
+  shrunk_.reset();
+  worker_.order([json, file, work = std::move(work)](Desk& desk) {
+    const ReadResult read = read_scenario_json(json, file, directory_of(file));
+    try {
+      desk.publish(read.scenario ? work(*read.scenario, desk) : Report{.status = "This scenario cannot be run."});
+    } catch (const TooMuchWork& limit) {
+      desk.publish({.status = limit.what()});
+    }
+  });
+}
+
+void Diagnosis::find_failure(const Json& json, const std::string& file) {
+  start(json, file, "searching\u2026", [](const Scenario& scenario, Desk& desk) -> Report {
+    constexpr double budget_seconds = 30;
+    const Stopwatch stopwatch;
+    explore::Options options;
+    options.stops_at_first = true;
+    options.should_stop = [&] { return desk.is_outdated() || stopwatch.seconds() > budget_seconds; };
+    options.progress = [&](const explore::Result& so_far) {
+      desk.publish({.status = fmt::format("searching: {} runs", grouped(so_far.runs())), .is_final = false});
+    };
+    const explore::Result result = explore::search(scenario, options);
+    if (result.violations() == 0) return {.status = explore::coverage_text(result)};
+    return {.found = to_json(result.findings.front().scenario)};
+  });
+}
+
+void Diagnosis::shrink(const Json& json, const std::string& file) {
+  start(json, file, "shrinking\u2026", [](const Scenario& scenario, Desk& desk) -> Report {
+    const std::vector<Failure> failures = failures_in(run(scenario));
+    if (failures.empty()) return {.status = "Nothing to shrink: this run has no violation."};
+    ShrinkOptions options;
+    options.should_stop = [&] { return desk.is_outdated(); };
+    options.progress = [&](const Shrunk& so_far) {
+      desk.publish({.status = fmt::format("shrinking: {} runs", grouped(so_far.runs)), .is_final = false});
+    };
+    const Shrunk shrunk = lockstep::shrink(scenario, failures.front(), options);
+    return {.status = shrunk.removed.empty() ? "Nothing can be removed."
+                                             : "The same cause without " + listed(shrunk.removed) + '.',
+            .shrunk = to_json(with_expectations(shrunk.scenario))};
+  });
+}
+
+void Diagnosis::explain(const Json& json, const std::string& file) {
+  explanation_.reset();
+  explained_ = json;
+  start(json, file, "trying remedies\u2026", [json](const Scenario& scenario, Desk& desk) -> Report {
+    const std::vector<Failure> failures = failures_in(run(scenario));
+    if (failures.empty()) return {.status = "Nothing to explain: this run has no violation."};
+    return {.explanation = lockstep::explain(scenario, failures.front(),
+                                             {.source = json, .should_stop = [&] { return desk.is_outdated(); }})};
+  });
+}
+
+void Diagnosis::cancel() {
+  worker_.cancel();
+  is_busy_ = false;
+  status_.clear();
+  shrunk_.reset();
+}
+
+void Diagnosis::reset() {
+  cancel();
+  explanation_.reset();
+}
+
+std::optional<Json> Diagnosis::pump() {
+  std::optional<Report> report = worker_.take();
+  if (!report) return std::nullopt;
+  is_busy_ = !report->is_final;
+  status_ = std::move(report->status);
+  shrunk_ = std::move(report->shrunk);
+  if (report->explanation) explanation_ = std::move(report->explanation);
+  return std::move(report->found);
+}
+
+Json Diagnosis::with_remedy(std::size_t index) const {
+  Json json = explained_;
+  for (const Change& change : explanation_->remedies.at(index).changes) make_change(change, json);
+  return json;
+}
+
+const Threshold* Diagnosis::threshold(const std::string& pointer, const Json& json) const {
+  if (!explanation_) return nullptr;
+  for (const Threshold& threshold : explanation_->thresholds) {
+    if (threshold.pointer != pointer) continue;
+    const Json differences = Json::diff(explained_, json);
+    if (differences.empty() || (differences.size() == 1 && differences.front().at("path") == pointer))
+      return &threshold;
+  }
+  return nullptr;
+}
+
+}  // namespace lockstep::viz
