@@ -31,6 +31,7 @@ TEST_CASE("Find a failure injects one fault into a clean run, and explains it") 
   CHECK(viewer.violated().any());
   CHECK(viewer.scenario().faults.size() == 1);
   CHECK(viewer.shows("lab/remedy/0"));
+  viewer.hover("lab/verdict");
   viewer.save_png(artefact("lab-found.png"));
   viewer.act("lab.undo");
   CHECK(viewer.violated().none());

@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "sim/report/progress.hpp"
 #include "sim/story/format/reader.hpp"
 #include "sim/story/format/settings.hpp"
@@ -28,7 +30,7 @@ void Diagnosis::start(const Json& json, const std::string& file, std::string sta
 
 void Diagnosis::find_failure(const Json& json, const std::string& file) {
   start(json, file, "searching\u2026", [](const Scenario& scenario, Desk& desk) -> Report {
-    constexpr double budget_seconds = 30;
+    double budget_seconds = 30;
     const Stopwatch stopwatch;
     explore::Options options;
     options.stops_at_first = true;
@@ -38,7 +40,13 @@ void Diagnosis::find_failure(const Json& json, const std::string& file) {
     };
     const explore::Result result = explore::search(scenario, options);
     if (result.violations() == 0) return {.status = explore::coverage_text(result)};
-    return {.found = to_json(result.findings.front().scenario)};
+    // The first hit is often a fault without an end. A little more search finds a shorter one that harms the data.
+    const Scenario& first = result.findings.front().scenario;
+    options.stops_at_first = false;
+    options.max_faults = std::max(first.faults.size(), scenario.faults.size() + 1) - scenario.faults.size();
+    budget_seconds = stopwatch.seconds() + 2;
+    const explore::Result more = explore::search(scenario, options);
+    return {.found = to_json(more.violations() > 0 ? more.findings.front().scenario : first)};
   });
 }
 

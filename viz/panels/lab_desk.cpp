@@ -12,6 +12,8 @@
 
 namespace lockstep::viz {
 
+constexpr const char* counterexample_label = "counterexample";
+
 void LabDesk::begin(const Model& model) {
   shown_ = model.whole_run();
   file_ = shown_->scenario.file;
@@ -91,7 +93,7 @@ void LabDesk::pump(Model& model) {
   if (auto odds = odds_worker_.take()) odds_ = std::move(odds);
   model.odds = wants_odds_ && odds_ ? odds_->in_short() : "";
   if (std::optional<Json> found = diagnosis_.pump()) {
-    edit(std::move(*found), "counterexample");
+    edit(std::move(*found), counterexample_label);
     explain_failure();
   }
   if (model.rerunning.empty() && diagnosis_.is_busy()) model.rerunning = diagnosis_.status();
@@ -128,6 +130,13 @@ std::string LabDesk::task(const Model& model) const {
 
 std::optional<Judgement> LabDesk::judgement(const Model& model) const {
   if (changes_ == 0) return std::nullopt;
+  // Edits of a counterexample are measured against it, not against the file.
+  const Recording& shown = *model.whole_run();
+  for (std::size_t branch = shown_branch_; branch != 0; branch = branches_.nodes()[branch].parent) {
+    if (branches_.nodes()[branch].label != counterexample_label) continue;
+    if (branch != shown_branch_) return judgement_of(shown.scenario, shown.run);
+    return Judgement{Judgement::Result::same, "Found a failure. " + shown.conclusion};
+  }
   Judgement judgement = judgement_of(baseline_, model.whole_run()->scenario, model.whole_run()->run);
   if (judgement.result == Judgement::Result::mended)
     judgement.sentence += changes_ == 1 ? " This is one seed: \"Many runs\" estimates the probability."
