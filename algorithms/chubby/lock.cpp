@@ -39,8 +39,12 @@ Task<AcquireResult> ChubbyLock::acquire(Client& client, Resource resource) {
 }
 
 Task<Outcome> ChubbyLock::release(Client& client, Lease lease) {
-  const Reply reply = co_await client.ask(cell_, chubby::release(lease.resource, lease.owner), options_.node_timeout);
-  co_return reply.outcome;
+  for (;;) {  // the library hides a failover for as long as the session lasts (section 2.9)
+    const Reply reply = co_await client.ask(cell_, chubby::release(lease.resource, lease.owner), options_.node_timeout);
+    const bool is_answered = !reply.unknown() && reply.error != ReplyError::closed;
+    if (is_answered || !session_.id() || session_.id() != lease.owner) co_return reply.outcome;
+    if (reply.error == ReplyError::closed) co_await client.sleep_for(1s);
+  }
 }
 
 }  // namespace lockstep

@@ -35,8 +35,8 @@ std::string level_text(const Result& result, std::size_t faults) {
 
 void Result::add(Finding finding) {
   const auto same = std::find_if(findings.begin(), findings.end(), [&finding](const Finding& other) {
-    return other.failure.check == finding.failure.check && other.failure.mechanism == finding.failure.mechanism &&
-           other.only_blocks == finding.only_blocks;
+    return is_liveness(other.failure.check) == is_liveness(finding.failure.check) &&
+           other.failure.mechanism == finding.failure.mechanism && other.only_blocks == finding.only_blocks;
   });
   if (same == findings.end()) return findings.push_back(std::move(finding));
   finding.runs = same->runs += finding.runs;

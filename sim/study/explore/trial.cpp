@@ -147,9 +147,9 @@ class Trial {
 
   /// Of counterexamples with as many faults, one that corrupts data shows more of its cause.
   std::vector<std::int64_t> size_of(const CheckSet& checks) const {
-    std::int64_t harm = 0;
-    for (const Check check : {Check::stale_write, Check::lost_update, Check::oversold, Check::ran_twice})
-      harm += checks[static_cast<std::size_t>(check)] ? 1 : 0;
+    const auto has = [&checks](Check check) { return checks[static_cast<std::size_t>(check)] ? 1 : 0; };
+    const std::int64_t harm = (corrupts_data(checks) ? 4 : 0) + has(Check::mutual_exclusion) + has(Check::lost_update) +
+                              has(Check::ran_twice);
     std::vector<std::int64_t> size = {static_cast<std::int64_t>(injection_.count()), -harm, injection_.rank};
     size.insert(size.end(), injection_.path.begin(), injection_.path.end());
     return size;

@@ -13,10 +13,11 @@ namespace {
 
 constexpr const char* worker = "worker";
 
-/// A worker holds the lock for 30 s; one client waits for it from the start, and another comes later.
+/// A worker holds the lock; one client waits for it from the start, and another comes later. The work fits into the
+/// TTL, unless the lock renews itself: then it outlasts the TTL and any lock-delay, so that it depends on the renewals.
 Scenario fault_free_scenario(const Algorithm& lock, const Setup& setup, const MatrixOptions& options) {
   Json algorithm = {{"name", lock.name}, {"retry_count", "forever"}, {"retry_delay", {{"uniform", {"1s", "2s"}}}}};
-  if (lock.uses("ttl")) algorithm["ttl"] = "40s";
+  if (lock.uses("ttl")) algorithm["ttl"] = lock.stays_alive ? "15s" : "40s";
   if (lock.uses("permits")) algorithm["permits"] = 1;
   const bool writes = lock.others_max == nullptr;
   const bool has_tokens = options.fenced && (lock.has_tokens || lock.uses("fencing"));
@@ -41,10 +42,10 @@ Scenario fault_free_scenario(const Algorithm& lock, const Setup& setup, const Ma
                {"algorithm", algorithm},
                {"storage", {{"name", "data"}, {"checks_fencing_token", has_tokens}}},
                {"clients",
-                {{worker, client("6s", "30s", false)},
+                {{worker, client("6s", lock.stays_alive ? "80s" : "30s", false)},
                  {"other", client("7s", "3s", true)},
                  {"third", client("25s", "3s", true)}}},
-               {"bounds", {{"stuck_lock", "150s"}, {"starvation", "150s"}}}};
+               {"bounds", {{"stuck_lock", "2min"}, {"starvation", "3min"}}}};
   json.merge_patch(Json::parse(setup.scenario));
   json.merge_patch(Json::parse(setup.quick_failover));
   ReadResult read = read_scenario_json(json, "matrix.json", "");
@@ -101,6 +102,7 @@ Harm harm_of(const explore::Finding& finding) {
   if (has(Check::stale_write) || has(Check::lost_update)) return Harm::data;
   if (has(Check::mutual_exclusion) || has(Check::lease_overlap)) return Harm::both;
   if (has(Check::foreign_release)) return Harm::touched;
+  if (finding.failure.mechanism == Mechanism::overtaken) return Harm::none;  // few locks promise an order
   if (finding.only_blocks) return Harm::blocks;
   return has(Check::stuck_lock) || has(Check::starvation) || has(Check::deadlock) ? Harm::nobody : Harm::none;
 }

@@ -1,6 +1,6 @@
 // Every lock against every kind of fault: for each pair, the worst that a search over one such fault finds.
 //
-// The scenario is always the same: a worker holds the lock for half a minute, reads, works and writes, and two others
+// The scenario is always the same: a worker holds the lock, reads, works and writes, and two others
 // contend for it. docs/which-lock-breaks.md says what each column searches.
 #pragma once
 
