@@ -34,7 +34,7 @@ Task<AcquireResult> ShedLock::acquire(Client& client, Resource resource) {
   if (known(resource) == nullptr) {                                                                          // Step 1
     const Request insert = sql::insert_row(resource, locked_by_, options_.ttl, now(client, time_));
     reply = co_await client.ask(database_, insert, options_.node_timeout);
-    if (reply.unknown()) co_return Outcome::unknown;
+    if (reply.unknown() || reply.error != ReplyError::none) co_return Outcome::unknown;  // the row may not exist
     known_.push_back({.lock = resource});
   }
   if (!reply.yes()) {                                                                                        // Step 2

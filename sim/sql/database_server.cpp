@@ -163,6 +163,9 @@ DatabaseServer::Connection& DatabaseServer::connection_of(ProcessId client, Mess
     }
   } else if (known != nullptr && known->began == began) {
     return *known;
+  } else {  // a late request of an earlier connection may have come in between
+    for (Connection* open : clients_[client.value].open)
+      if (open->began == began) return *(known = open);
   }
   if (free_.empty()) {
     free_.push_back(&connections_.emplace_back());
@@ -172,6 +175,7 @@ DatabaseServer::Connection& DatabaseServer::connection_of(ProcessId client, Mess
   free_.pop_back();
   known->client = client;
   known->began = began;
+  if (!settings_.is_pooled) clients_[client.value].open.push_back(known);
   const bool is_mariadb = settings_.product == Product::mariadb;
   known->session = &database_->connect(
       settings_.isolation.value_or(is_mariadb ? Isolation::repeatable_read : Isolation::read_committed));
@@ -197,6 +201,7 @@ void DatabaseServer::forget(Connection& connection) {
   connection.written.clear();
   Connection*& last = clients_[connection.client.value].connection;
   if (last == &connection) last = nullptr;
+  std::erase(clients_[connection.client.value].open, &connection);
   free_.push_back(&connection);
 }
 
@@ -243,7 +248,7 @@ void DatabaseServer::crashed(Ending) {
   for (Connection& connection : connections_) record_loss_of_locks(connection);
   connections_.clear();
   free_.clear();
-  for (auto& client : clients_) client.connection = nullptr;  // its program still believes in its transaction
+  for (auto& client : clients_) client = {.in_transaction = client.in_transaction};  // its program still believes in it
   database_->restart();
 }
 

@@ -57,6 +57,7 @@ class DatabaseServer : public Service {
   };
   struct ClientState {
     Connection* connection = nullptr;  ///< the last one
+    std::vector<Connection*> open{};   ///< all of them, unless there is a pool
     AcquisitionId in_transaction{};    ///< for which it has begun one, and not ended it. Later ones belong to it too
   };
 

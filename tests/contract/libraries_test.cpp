@@ -124,5 +124,20 @@ TEST_CASE("PostgreSQL serves its waiters in order, however long they wait", "[li
   }
 }
 
+TEST_CASE("a late request of a crashed client does not replace the session of its successor", "[libraries]") {
+  const Run restarted = run(parse(two_workers(R"({"nodes": {"service": "sql"}, "algorithm": "sql-advisory", "faults": [
+    {"when": {"process": "alice", "acquires": "job"}, "crash": "alice", "for": "1ms"},
+    {"when": {"process": "alice", "sends": "advisory lock"}, "partition": [["alice"], ["n1"]], "for": "1ms"}]})")));
+  CHECK(acquisitions_of(restarted, "alice").back().release_outcome == Outcome::yes);
+  CHECK(acquisitions_of(restarted, "bob").at(0).granted);
+}
+
+TEST_CASE("ShedLock repeats an insert that failed with an error", "[libraries]") {
+  const Run retried = run(parse(two_workers(R"({"nodes": {"service": "sql"}, "clients": {"bob": null},
+    "algorithm": {"name": "shedlock", "retry_count": "forever", "retry_delay": "2s"},
+    "faults": [{"when": {"process": "alice", "acquires": "job"}, "crash": "n1", "for": "1s"}]})")));
+  CHECK(acquisitions_of(retried, "alice").at(0).granted);
+}
+
 }  // namespace
 }  // namespace lockstep::contract
