@@ -1,7 +1,7 @@
 // The search finds what is known to be there, keeps to its bounds, and says truly what it covered.
 #include <catch2/matchers/catch_matchers_string.hpp>
 #include <fstream>
-#include <set>
+#include <map>
 
 #include "sim/kernel/defect.hpp"
 #include "sim/story/format/write.hpp"
@@ -30,25 +30,26 @@ Options with_menu(std::string_view menu, std::size_t max_faults = 1) {
   return options;
 }
 
-/// Every violated check with its cause.
-std::set<std::string> causes_found(const Scenario& scenario, Options options) {
+/// Every cause, with the faults of its smallest counterexample.
+std::map<std::string, std::string> causes_found(const Scenario& scenario, Options options) {
   options.finishes = false;
   const Result result = search(scenario, options);
   CHECK(result.is_complete(options.max_faults));
-  std::set<std::string> causes;
+  std::map<std::string, std::string> causes;
   for (const Finding& one : result.findings)
     if (!one.only_blocks)
-      causes.insert(std::string(name_of(one.failure.mechanism)) + (corrupts_data(one.failure.checks) ? " data" : ""));
+      causes.emplace(std::string(name_of(one.failure.mechanism)) + (corrupts_data(one.failure.checks) ? " data" : ""),
+                     to_json(one.scenario)["faults"].dump());
   return causes;
 }
 
 void check_against_brute_force(const Scenario& scenario, Options options, const Reductions& brute_force) {
   options.horizon = 16s;
-  const std::set<std::string> reduced = causes_found(scenario, options);
+  const auto reduced = causes_found(scenario, options);
   CHECK_FALSE(reduced.empty());
   options.reductions = brute_force;
-  for (const std::string& cause : causes_found(scenario, options)) {
-    INFO(scenario.algorithm.name << ": " << cause);
+  for (const auto& [cause, faults] : causes_found(scenario, options)) {
+    INFO(scenario.algorithm.name << ": " << cause << " by " << faults);
     CHECK((reduced.contains(cause) || reduced.contains(cause + " data")));
   }
 }
