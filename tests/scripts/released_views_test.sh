@@ -8,12 +8,15 @@ content() { tr -d ' \n' <"$1" | sed 's/"digest":"[0-9a-f]*",//'; }
 for release in $releases; do
   enter "$release"
   printf 'wait\ndo view.save again.view.json\nwait\n' >again.script
-  # As docs/upgrading.md says for a catalogue scenario that has been revised since.
-  cp "$source_folder"/scenarios/*/gc-pause.json .
-  sed -i "s|gc-pause.json|$(echo scenarios/*/gc-pause.json)|" saved.view.json
   status 0 "$viewer" --view saved.view.json --gui-script again.script
   [ "$(content saved.view.json)" = "$(content again.view.json)" ] ||
     fail "$release: $(diff saved.view.json again.view.json)"
+  # The catalogue's gc-pause has other process names than the user's copy above.
+  cp "$source_folder"/scenarios/*/gc-pause.json .
+  sed 's/server-1/alice/; s/server-2/bob/' saved.view.json >renamed.view.json
+  status 0 "$viewer" --view saved.view.json --gui-script again.script
+  [ "$(content renamed.view.json)" = "$(content again.view.json)" ] ||
+    fail "$release, on the catalogue: $(diff renamed.view.json again.view.json)"
 done
 says "$work/2f03d8b/again.view.json" '"hides_messages": true'
 

@@ -8,6 +8,7 @@
 #include "sim/story/format/reader.hpp"
 #include "sim/story/format/write.hpp"
 #include "sim/study/variation.hpp"
+#include "viz/lab/view_upgrade.hpp"
 #include "viz/panels/lab_panels.hpp"
 
 namespace lockstep::viz {
@@ -264,11 +265,12 @@ void LabDesk::apply_remedy(std::size_t index) {
 
 void LabDesk::open_view(Model& model, const std::string& text) {
   if (model.has_run() && model.whole_run() != shown_) begin(model);
-  const ReadView read = read_view(text);
+  ReadView read = read_view(text);
   if (!read.view || branches_.is_empty()) {
     model.notice = read.view ? "the view's scenario is not open" : read.problem;
     return;
   }
+  upgrade_names(*read.view, branches_.root());
   const std::optional<Json> edited = patched(branches_.root(), read.view->overrides);
   const std::optional<Json> before = patched(branches_.root(), read.view->before.value_or(Json::array()));
   if (!edited || !before) {
