@@ -75,7 +75,9 @@ std::string_view menu_of(Trouble trouble) {
 bool belongs_to(Trouble trouble, const Setup& setup, const explore::Placement& placement, const Trace& trace) {
   const explore::Target& target = *placement.target;
   const bool hits_worker = target.client && trace.name_of(target.client) == worker;
-  const bool cuts_off_nodes = hits_worker && !target.servers.empty() && trace.name_of(target.servers.back()) != "data";
+  // Of several single nodes, the first stands for all.
+  const bool cuts_off_nodes = hits_worker && !target.servers.empty() &&
+                              (target.servers.size() > 1 || trace.name_of(target.servers.front()) == setup.first);
   switch (trouble) {
     case Trouble::holder_crash:
       return hits_worker;
