@@ -199,7 +199,7 @@ std::optional<Experiment> Experimenter::perform(Experiment experiment, bool is_s
   else
     check_longer_run(*scenario, experiment);
   const std::string& changed_key = experiment.changes.front().pointer;
-  if (experiment.effect == Effect::data_intact &&
+  if (helps(experiment.effect) && corrupts_data(failure_.checks) &&
       (changed_key.ends_with("/on_expiry") || changed_key.ends_with("/on_refused_renewal")))
     check_later_pause(experiment);
   return is_stopped_ ? std::nullopt : std::optional(std::move(experiment));
