@@ -1,17 +1,18 @@
-# lockstep_library(NAME [OPTIMISE level] [FOLDERS folder...] [PARTS folder...] [LINKS target...]): the library
-# lockstep::NAME, from every .cpp in these folders. Each of FOLDERS is a target too, so that nobody has to know its
-# library: sim/check is lockstep::check. Programs live in *_main.cpp files, which are left out here.
+# lockstep_library(NAME [OPTIMISE level] [FOLDERS folder...] [PARTS folder...] [EXCEPT file...] [LINKS target...]):
+# the library lockstep::NAME, from every .cpp in these folders. Each of FOLDERS is a target too, so that nobody has to know
+# its library: sim/check is lockstep::check. Programs (*_main.cpp) and the absolute paths in EXCEPT are left out.
 #
 # With CMAKE_UNITY_BUILD a library is one translation unit. Most of the compiler's time goes into headers and their
 # templates, once a unit, so there are few libraries of several folders each. Which folder may include which is checked
 # by tests/tidy.
 function(lockstep_library name)
-  cmake_parse_arguments(LIBRARY "" "OPTIMISE" "FOLDERS;PARTS;LINKS" ${ARGN})
+  cmake_parse_arguments(LIBRARY "" "OPTIMISE" "FOLDERS;PARTS;EXCEPT;LINKS" ${ARGN})
   add_library(lockstep_${name} STATIC)
   foreach(folder ${LIBRARY_FOLDERS} ${LIBRARY_PARTS})
     get_filename_component(folder ${folder} ABSOLUTE)
     file(GLOB sources CONFIGURE_DEPENDS ${folder}/*.cpp)
     list(FILTER sources EXCLUDE REGEX "_main\\.cpp$")
+    list(REMOVE_ITEM sources "" ${LIBRARY_EXCEPT})
     target_sources(lockstep_${name} PRIVATE ${sources})
   endforeach()
   target_include_directories(lockstep_${name} PUBLIC

@@ -9,8 +9,13 @@ if(CMAKE_UNITY_BUILD AND NOT CMAKE_BUILD_TYPE STREQUAL "Release" AND NOT CMAKE_C
   target_precompile_headers(lockstep_headers PRIVATE <fmt/format.h> <set> model/world.hpp)
 endif()
 
+# A sweep runs these after every run, so they need -O2. They are compiled with `story`: a unit of their own would parse
+# the same headers again.
+set(per_run report/metrics.cpp study/histogram.cpp study/question.cpp study/run_measures.cpp study/tally.cpp)
+list(TRANSFORM per_run PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
+
 # What a newcomer asks first: run, choose, check, list.
-lockstep_library(commands OPTIMISE -Og FOLDERS report study study/choose PARTS program
+lockstep_library(commands OPTIMISE -Og FOLDERS report study study/choose PARTS program EXCEPT ${per_run}
                  LINKS lockstep::story lockstep::exports $<BUILD_INTERFACE:CLI11::CLI11>)
 # Where the catalogue is: in the source tree that was built, or, once installed, beside the program.
 file(RELATIVE_PATH installed_catalogue "/${CMAKE_INSTALL_BINDIR}" "/${CMAKE_INSTALL_DATADIR}/lockstep/scenarios")
@@ -43,6 +48,7 @@ lockstep_library(format OPTIMISE -Og PARTS story/format
 # The formats of measurement files, which have up to a million rows. This library and the one above call each other.
 lockstep_library(measurements OPTIMISE -O1 PARTS story/format/measurements LINKS lockstep::format Libcsv::Libcsv)
 lockstep_library(story OPTIMISE -O2 PARTS story LINKS lockstep::format Threads::Threads)
+target_sources(lockstep_story PRIVATE ${per_run})
 
 # One run as files for other tools, as a picture, and in sentences. No window, no Dear ImGui.
 lockstep_library(exports OPTIMISE -Og PARTS report/exports LINKS lockstep::services nlohmann_json::nlohmann_json)

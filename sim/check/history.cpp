@@ -32,7 +32,7 @@ class History::Reader {
   }
 
  private:
-  void read(const Fact& fact, std::size_t index) {
+  [[gnu::always_inline]] void read(const Fact& fact, std::size_t index) {
 #pragma GCC diagnostic push
 #pragma GCC diagnostic ignored "-Wswitch"  // the facts of Raft are no enumerators of FactKind
     switch (fact.kind) {
@@ -267,6 +267,13 @@ class History::Reader {
 
 History::History(const Trace& trace) : is_lock_(trace.resource_count() + 1, false) {
   if (!trace.facts().empty()) end_ = {trace.end(), trace.facts().size() - 1};
+  constexpr std::size_t few = 4;  // acquisitions: a short run then reallocates nothing
+  acquisitions_.reserve(few);
+  beliefs_.reserve(few);
+  leases_.reserve(few);
+  lock_facts_.reserve(4 * few);
+  key_facts_.reserve(10 * few);
+  store_facts_.reserve(2 * few);
   Reader(trace, *this).read();
 }
 

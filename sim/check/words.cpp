@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <array>
 
 namespace lockstep {
 namespace {
@@ -12,14 +13,24 @@ std::uint64_t magnitude_of(std::int64_t ns) {
   return ns < 0 ? ~static_cast<std::uint64_t>(ns) + 1 : static_cast<std::uint64_t>(ns);
 }
 
-std::string_view sign_of(std::int64_t ns) { return ns < 0 ? "-" : ""; }
+/// `scaled` / 10^decimals, with all its decimals. Faster than fmt::format, and every violation has several.
+std::string fixed_point(bool is_negative, std::uint64_t scaled, int decimals) {
+  std::array<char, 24> text{};  // a sign, 20 digits and a point
+  auto first = text.end();
+  for (int digits = 1; scaled != 0 || digits <= decimals + 1; ++digits, scaled /= 10) {
+    *--first = static_cast<char>('0' + scaled % 10);
+    if (digits == decimals) *--first = '.';
+  }
+  if (is_negative) *--first = '-';
+  return {first, text.end()};
+}
 
 }  // namespace
 
 std::string words_of(Duration length) {
-  const std::string_view sign = sign_of(length.count());
+  const bool is_negative = length.count() < 0;
   std::uint64_t thousandths = magnitude_of(length.count());
-  if (thousandths < 1000) return fmt::format("{}{} ns", sign, thousandths);
+  if (thousandths < 1000) return fixed_point(is_negative, thousandths, 0) + " ns";
 
   // Rounding may carry into the next unit: 999'999'600 ns is a second, not 1000 ms.
   std::string_view unit = "us";
@@ -28,27 +39,30 @@ std::string words_of(Duration length) {
     thousandths = (thousandths + 500) / 1000;
     unit = larger;
   }
-  std::string text = fmt::format("{}{}", sign, thousandths / 1000);
-  if (thousandths % 1000 != 0) {
-    text += fmt::format(".{:03}", thousandths % 1000);
-    while (text.back() == '0') text.pop_back();
-  }
-  return fmt::format("{} {}", text, unit);
+  std::string text = fixed_point(is_negative, thousandths, 3);
+  while (text.back() == '0') text.pop_back();
+  if (text.back() == '.') text.pop_back();
+  text.append(" ").append(unit);
+  return text;
 }
 
 std::string words_of(TrueTime at) {
-  const std::string_view sign = sign_of(at.ns());
+  const bool is_negative = at.ns() < 0;
   std::uint64_t ns = magnitude_of(at.ns());
   if (ns != 0 && ns < 1'000'000) {
-    if (ns % 1000 != 0) return fmt::format("{}0.{:09} s", sign, ns);
-    return fmt::format("{}0.{:06} s", sign, ns / 1000);
+    if (ns % 1000 != 0) return fixed_point(is_negative, ns, 9) + " s";
+    return fixed_point(is_negative, ns / 1000, 6) + " s";
   }
   const std::uint64_t us = (ns + 500) / 1000;
-  if (us % 1000 != 0) return fmt::format("{}{}.{:06} s", sign, us / 1'000'000, us % 1'000'000);
-  return fmt::format("{}{}.{:03} s", sign, us / 1'000'000, us / 1000 % 1000);
+  if (us % 1000 != 0) return fixed_point(is_negative, us, 6) + " s";
+  return fixed_point(is_negative, us / 1000, 3) + " s";
 }
 
-std::string quoted(const Trace& trace, Resource resource) { return fmt::format("\"{}\"", trace.name_of(resource)); }
+std::string quoted(const Trace& trace, Resource resource) {
+  std::string text(1, '"');
+  text.append(trace.name_of(resource)).push_back('"');
+  return text;
+}
 
 std::string names_of(const Trace& trace, std::span<const ProcessId> clients) {
   constexpr std::size_t most = 4;  // with more of them, three and the number of the others

@@ -4,13 +4,18 @@
 
 namespace lockstep {
 
+std::uint64_t Stream::word_at_position() {
+  if (key_ == no_key_yet) key_ = random::squares_key(ahead_);
+  return random::squares(position(), key_);
+}
+
 Duration Stream::uniform(const Distribution& distribution) {
   return distribution.base() + Duration(static_cast<std::int64_t>(random::scale(draw(), distribution.width())));
 }
 
 Duration Stream::first_exponential(const Distribution& distribution) {
   counter_ = position() | exponential_ahead;
-  ahead_ = __builtin_bit_cast(std::uint64_t, exponential_from(random::squares(position(), key_), position()));
+  ahead_ = __builtin_bit_cast(std::uint64_t, exponential_from(word_at_position(), position()));
   return exponential(distribution);
 }
 
@@ -120,15 +125,19 @@ bool Choices::may_answer_for(std::string_view beginning) const {
   return oracle_ != nullptr || (first != overrides_.end() && first->first.compare(0, beginning.size(), beginning) == 0);
 }
 
-Stream Choices::stream(std::string_view name) {
-  const std::uint64_t key = random::squares_key(random::mix(seed_ + 0x9e3779b97f4a7c15u) ^ random::hash(name));
-  if (!watched()) return Stream(key, nullptr);
+Stream Choices::stream(std::string_view name) { return stream_of_parts({name}); }
+
+Stream Choices::stream_of_parts(std::initializer_list<std::string_view> parts) {
+  const std::uint64_t seed = random::mix(seed_ + 0x9e3779b97f4a7c15u) ^ random::hash_of_parts(parts);
+  if (!watched()) return Stream(seed, nullptr);
+  std::string name;
+  for (const std::string_view part : parts) name += part;
   const auto recorded = overrides_.find(name);
   const Stream::Answers* answers = recorded == overrides_.end() ? nullptr : &recorded->second;
   // With nothing but a record to answer from, streams that it does not mention stay on the fast path.
-  if (oracle_ == nullptr && !recording_ && answers == nullptr) return Stream(key, nullptr);
-  watched_streams_.push_back(std::make_unique<Stream::Watched>(Stream::Watched{this, std::string(name), answers}));
-  return Stream(key, watched_streams_.back().get());
+  if (oracle_ == nullptr && !recording_ && answers == nullptr) return Stream(seed, nullptr);
+  watched_streams_.push_back(std::make_unique<Stream::Watched>(Stream::Watched{this, std::move(name), answers}));
+  return Stream(seed, watched_streams_.back().get());
 }
 
 std::int64_t Choices::answer(const Stream::Watched& stream, const Question& question) {

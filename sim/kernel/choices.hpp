@@ -9,6 +9,7 @@
 #pragma once
 
 #include <cstdint>
+#include <initializer_list>
 #include <map>
 #include <memory>
 #include <optional>
@@ -131,7 +132,13 @@ class Stream {
     std::string name;
     const Answers* recorded;  // nullptr: none
   };
-  Stream(std::uint64_t key, const Watched* watched) : key_(key), counter_(nothing_ahead), watched_(watched) {}
+  Stream(std::uint64_t seed, const Watched* watched)
+      : key_(no_key_yet), counter_(nothing_ahead), watched_(watched), ahead_(seed) {}
+
+  // Many streams never draw, so the first draw derives the key. Until then `ahead_` holds its seed. Keys are odd.
+  static constexpr std::uint64_t no_key_yet = 2;
+  /// The random word at `position()`, when it was not computed ahead.
+  [[gnu::noinline]] std::uint64_t word_at_position();
 
   // One choice has 256 counters of the generator, one per attempt: rejection sampling stays inside its ordinal.
   // So the low bits of the counter are free to say what is ahead: a word, a value of the exponential, or nothing.
@@ -146,7 +153,7 @@ class Stream {
     std::uint64_t word = ahead_;
     if ((counter_ & (attempts - 1)) != 0) [[unlikely]] {
       counter_ = position();
-      word = random::squares(counter_, key_);
+      word = word_at_position();
     }
     counter_ += attempts;
     ahead_ = random::squares(counter_, key_);
@@ -195,6 +202,8 @@ class Choices {
   /// A stream by name. Ask once, at wiring time; asking for one name twice gives two streams with the same
   /// numbers, which is rarely what you want.
   Stream stream(std::string_view name);
+  /// The same for the concatenation of `parts`, which is built only if an oracle or a record needs it.
+  Stream stream_of_parts(std::initializer_list<std::string_view> parts);
 
  private:
   friend class Stream;

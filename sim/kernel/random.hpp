@@ -6,6 +6,7 @@
 #pragma once
 
 #include <cstdint>
+#include <initializer_list>
 #include <string_view>
 
 #include "sim/kernel/math.hpp"
@@ -19,12 +20,15 @@ constexpr std::uint64_t mix(std::uint64_t z) {
   return z ^ (z >> 31);
 }
 
-/// A 64-bit hash of a text (FNV-1a, then mixed).
-constexpr std::uint64_t hash(std::string_view text) {
+/// A 64-bit hash of the concatenation of `parts` (FNV-1a, then mixed).
+constexpr std::uint64_t hash_of_parts(std::initializer_list<std::string_view> parts) {
   std::uint64_t h = 0xcbf29ce484222325u;
-  for (char c : text) h = (h ^ static_cast<unsigned char>(c)) * 0x100000001b3u;
+  for (const std::string_view part : parts)
+    for (char c : part) h = (h ^ static_cast<unsigned char>(c)) * 0x100000001b3u;
   return mix(h);
 }
+
+constexpr std::uint64_t hash(std::string_view text) { return hash_of_parts({text}); }
 
 /// A key as squares wants it: two groups of eight different nonzero hexadecimal digits, the last one made odd
 /// (so that it may equal another one of its group).
@@ -32,14 +36,13 @@ constexpr std::uint64_t squares_key(std::uint64_t seed) {
   std::uint64_t state = seed;
   std::uint64_t key = 0;
   for (int half = 0; half < 2; ++half) {
-    std::uint64_t digits = 0xfedcba987654321u;  // the nonzero digits, one per nibble
+    std::uint64_t digits = 0xfedcba987654321u;  // the unused nonzero digits, one per nibble
     for (unsigned i = 0; i < 8; ++i) {
       state += 0x9e3779b97f4a7c15u;
       const unsigned left = 15 - i;
-      const unsigned pick = i + static_cast<unsigned>((mix(state) >> 32) * left >> 32);
-      const std::uint64_t chosen = digits >> (4 * pick) & 15, first = digits >> (4 * i) & 15;
-      digits &= ~(std::uint64_t{15} << (4 * pick));
-      digits |= first << (4 * pick);
+      const unsigned shift = 4 * static_cast<unsigned>((mix(state) >> 32) * left >> 32);
+      const std::uint64_t chosen = digits >> shift & 15;
+      digits = (digits ^ (chosen ^ (digits & 15)) << shift) >> 4;  // the lowest digit replaces the chosen one
       key = key << 4 | chosen;
     }
   }

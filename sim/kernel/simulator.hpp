@@ -113,7 +113,7 @@ class Simulator {
   /// new one is put in from the tail.
   struct Ring {
     Duration length{0};
-    std::vector<Timeout> entries = std::vector<Timeout>(64);
+    std::vector<Timeout> entries = std::vector<Timeout>(8);
     std::size_t head = 0, tail = 0;  // counted without wrapping
     Timeout& at(std::size_t i) { return entries[i & (entries.size() - 1)]; }
   };

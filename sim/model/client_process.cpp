@@ -11,8 +11,8 @@ ClientProcess::ClientProcess(Simulator& simulator, Recorder& recorder, Network& 
     : Process(simulator, recorder, id, clocks),
       network_(&network),
       view_(*this, strand()),
-      tokens_(choices.stream("client/" + name + "/token")),
-      delays_(choices.stream("client/" + name + "/delay")) {}
+      tokens_(choices.stream_of_parts({"client/", name, "/token"})),
+      delays_(choices.stream_of_parts({"client/", name, "/delay"})) {}
 
 void ClientProcess::start() {
   started_ = true;

@@ -40,11 +40,11 @@ void FaultInjector::add(Fault fault) {
   faults_.push_back({.fault = std::move(fault)});
   Armed& armed = faults_.back();
   const std::string name = name_of(index);
-  armed.intervals = choices_->stream(name + "/interval");
-  armed.delays = choices_->stream(name + "/after");
-  armed.lengths = choices_->stream(name + "/for");
-  armed.chances = choices_->stream(name + "/happens");
-  armed.picks = choices_->stream(name + "/who");
+  armed.intervals = choices_->stream_of_parts({name, "/interval"});
+  armed.delays = choices_->stream_of_parts({name, "/after"});
+  armed.lengths = choices_->stream_of_parts({name, "/for"});
+  armed.chances = choices_->stream_of_parts({name, "/happens"});
+  armed.picks = choices_->stream_of_parts({name, "/who"});
   const Fault& added = armed.fault;
   if (added.at) schedule_next(index, *added.at + armed.delays.duration(added.after));
   if (added.every) schedule_next(index, armed.intervals.duration(*added.every));

@@ -24,7 +24,9 @@ Network::Network(Simulator& simulator, Recorder& recorder, Choices& choices, Top
       topology_(std::move(topology)),
       rules_(rules),
       hosts_(1),
-      incarnations_(1) {}
+      incarnations_(1) {
+  messages_.reserve(16);
+}
 
 Subject Network::subject_of(void* self, std::uint32_t handle) {
   const Network& network = *static_cast<Network*>(self);
@@ -64,21 +66,20 @@ ConnectionIndex Network::open(ProcessId from, ProcessId to, Endpoint* both) {
   return index;
 }
 
-std::string Network::link_name(std::size_t index) const {
+Stream Network::link_stream(std::size_t index, std::string_view purpose) const {
   const Wire& wire = wires_[index];
-  std::string name = "link/";
-  name.append(recorder_->trace().name_of(origin(wire))).append("-").append(recorder_->trace().name_of(wire.to));
+  const Trace& trace = recorder_->trace();
   // Of two servers each opens a connection to the other. The way back of one carries its handshake alone, and must not
   // draw the numbers of the other one's messages.
   const bool is_for_itself = wire.receiver == hosts_[wire.to.value].endpoint;
-  if (index % 2 != 0 && !is_for_itself) name += "/handshake";
-  return name;
+  const std::string_view way = index % 2 != 0 && !is_for_itself ? "/handshake/" : "/";
+  return choices_->stream_of_parts({"link/", trace.name_of(origin(wire)), "-", trace.name_of(wire.to), way, purpose});
 }
 
 void Network::setup_wire(std::size_t index, Endpoint* both) {
   Wire& wire = wires_[index];
   wire.receiver = both != nullptr ? both : hosts_[wire.to.value].endpoint;
-  wire.delay = choices_->stream(link_name(index) + "/delay");
+  wire.delay = link_stream(index, "delay");
   wire.datagrams = rules_.datagrams && both == nullptr;
   wire.established = !rules_.handshake || index % 2 == 1;
   wire.distribution = nullptr;
@@ -91,7 +92,7 @@ void Network::make_slow(std::size_t index) {
   const ProcessId from = origin(wire);
   slow_[index] = std::make_unique<SlowWire>();
   SlowWire& slow = *slow_[index];
-  slow.loss = choices_->stream(link_name(index) + "/loss");
+  slow.loss = link_stream(index, "loss");
   slow.route = topology_.route(hosts_[from.value].host, hosts_[wire.to.value].host);
   slow.state = &state(from, wire.to);
 }

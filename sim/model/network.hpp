@@ -277,8 +277,8 @@ class Network {
   void follow(MessageHandle orphan);
   void retry(MessageHandle handle);
   void make_slow(std::size_t index);
-  /// The beginning of the names of a wire's streams.
-  std::string link_name(std::size_t index) const;
+  /// A wire's stream "link/FROM-TO/PURPOSE".
+  Stream link_stream(std::size_t index, std::string_view purpose) const;
   /// `both`: receives on either side; nullptr: each process does itself.
   ConnectionIndex open(ProcessId from, ProcessId to, Endpoint* both);
   void setup_wire(std::size_t index, Endpoint* both);

@@ -11,6 +11,7 @@
 #include <vector>
 
 #include "sim/kernel/choices.hpp"
+#include "sim/kernel/frame_pool.hpp"
 #include "sim/model/network.hpp"
 #include "sim/model/server_connections.hpp"
 #include "sim/model/process.hpp"
@@ -167,7 +168,7 @@ class Server : public Process, public Endpoint, public ServerMessageReceiver {
   ServerConnections* connections_ = nullptr;
   bool waits_ = false;  // with current_ == own_work, and no end in sight
   TrueTime waits_since_{};
-  std::deque<Incoming> incoming_;              // came while it was stopped or busy
+  std::deque<Incoming, PoolAllocator<Incoming>> incoming_;  // came while it was stopped or busy
   std::uint32_t interrupted_ = no_epoch; // the epoch of the current service, when messages wait for its end
   static constexpr std::uint32_t no_epoch = ~std::uint32_t{0};
   std::vector<MessageHandle> deferred_;  // executed, not answered yet

@@ -21,7 +21,7 @@ struct Topology::Links {
   Graph graph;
 };
 
-Topology::Topology(LinkQuality default_quality) : default_quality_(std::move(default_quality)) {}
+Topology::Topology(LinkQuality default_quality) : default_quality_(std::move(default_quality)) { places_.reserve(16); }
 Topology::Topology(Topology&&) noexcept = default;
 Topology::~Topology() = default;
 

@@ -25,6 +25,11 @@ World::World(std::uint64_t seed, Topology topology, const NetworkRules& rules, b
       servers_(1, nullptr) {
   if (traced) recorder_.switch_on();
   choices_.set_context(this);
+  // Searches and sweeps build a small world per run: room for one saves the first reallocations of every table.
+  constexpr std::size_t few_processes = 12, few_facts = 256;
+  expect_clients(few_processes);
+  owned_servers_.reserve(few_processes);
+  if (traced) trace_.expect_facts(few_facts);
 }
 
 Server& World::server_of(void* self, std::uint32_t service) {
@@ -65,8 +70,8 @@ NodeId World::add_server(const std::string& name, Role role, Topology::Host host
   SIM_ASSERT(owned_servers_.size() < Server::servers_max, "too many servers");
   const ProcessId id = trace_.declare_process(name, role);
   owned_servers_.push_back(std::make_unique<Server>(simulator_, recorder_, network_, id, clocks, times,
-                                                    choices_.stream("server/" + name + "/service"), service_kind_,
-                                                    static_cast<std::uint32_t>(owned_servers_.size()),
+                                                    choices_.stream_of_parts({"server/", name, "/service"}),
+                                                    service_kind_, static_cast<std::uint32_t>(owned_servers_.size()),
                                                     make(recorder_, id)));
   owned_servers_.back()->join(connections_);
   network_.attach(id, host, owned_servers_.back().get());

@@ -5,7 +5,7 @@
 namespace lockstep::redis {
 
 Resource KeyNames::find(unsigned database, std::string_view name) {
-  if (learned_ != trace_->resource_count()) [[unlikely]]
+  if (by_name_.empty() || learned_ != trace_->resource_count()) [[unlikely]]
     learn();
   const Resource* found = by_name_[database].find(name);
   return found == nullptr ? Resource() : *found;
@@ -23,6 +23,10 @@ Resource KeyNames::intern(unsigned database, std::string_view name) {
 
 // The names that were declared elsewhere since the last time. The first of two equal names counts.
 void KeyNames::learn() {
+  if (by_name_.empty()) {
+    by_name_.resize(databases);
+    by_database_.resize(databases);
+  }
   while (learned_ < trace_->resource_count()) {
     const Resource key(static_cast<std::uint32_t>(++learned_));
     add(key, 0, trace_->name_of(key));

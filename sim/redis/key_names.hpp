@@ -18,7 +18,7 @@ class KeyNames {
  public:
   static constexpr unsigned databases = 16;
 
-  explicit KeyNames(Trace& trace) : trace_(&trace), by_name_(databases), by_database_(databases) {}
+  explicit KeyNames(Trace& trace) : trace_(&trace) {}
 
   /// The zero number if the name has not been used.
   Resource find(unsigned database, std::string_view name);
@@ -46,7 +46,7 @@ class KeyNames {
   void add(Resource key, unsigned database, std::string_view name);
 
   Trace* trace_;
-  std::vector<TextIndex<Resource>> by_name_;
+  std::vector<TextIndex<Resource>> by_name_;  // this and the next are empty until learn(): typed requests need no names
   std::vector<std::vector<Resource>> by_database_;
   std::vector<Name> names_;  // by key number
   std::size_t learned_ = 0;  // of the trace's resources

@@ -63,6 +63,7 @@ class Keyspace {
  public:
   /// The record of a key, present or not. It stays where it is.
   [[gnu::always_inline]] Record& at(Resource key) {
+    if (key.value < first_.size()) return first_[key.value];
     const std::size_t block = key.value / block_size;
     if (block >= blocks_.size() || !blocks_[block]) [[unlikely]]
       return grow_to(key);
@@ -79,6 +80,7 @@ class Keyspace {
     return at(key);
   }
   std::vector<std::unique_ptr<Block>> blocks_;  // by key number: keys are interned
+  std::array<Record, 8> first_;                 // most runs have no other keys, and need no block
 };
 
 }  // namespace lockstep

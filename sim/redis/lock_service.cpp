@@ -58,6 +58,7 @@ class RedisInstallation : public Installation {
 
   std::vector<NodeId> addresses() const override {
     std::vector<NodeId> places;
+    places.reserve(deployment().nodes.size());
     switch (place_->kind) {
       case PlaceKind::nodes:
         for (const std::string& name : place_->nodes) places.push_back(NodeId(id_of(name).value));

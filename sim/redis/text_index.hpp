@@ -4,6 +4,7 @@
 
 #include <cstddef>
 #include <cstdint>
+#include <cstring>
 #include <string>
 #include <string_view>
 #include <utility>
@@ -24,7 +25,7 @@ class TextIndex {
 
   const Value* find(std::string_view text) const {
     if (slots_.empty()) return nullptr;
-    const Slot& slot = slots_[place_of(text, random::hash(text))];
+    const Slot& slot = slots_[place_of(text, hash_of(text))];
     return slot.hash == 0 ? nullptr : &slot.value;
   }
   Value* find(std::string_view text) { return const_cast<Value*>(std::as_const(*this).find(text)); }
@@ -32,9 +33,9 @@ class TextIndex {
   /// A text that is there already keeps its value. Returns whether it was new.
   bool insert(std::string_view text, Value value) {
     if (slots_.size() < 2 * (used_ + 1)) grow();
-    Slot& slot = slots_[place_of(text, random::hash(text))];
+    Slot& slot = slots_[place_of(text, hash_of(text))];
     if (slot.hash != 0) return false;
-    slot.hash = marked(random::hash(text));
+    slot.hash = marked(hash_of(text));
     slot.text = text;
     slot.value = std::move(value);
     ++used_;
@@ -43,7 +44,7 @@ class TextIndex {
 
   void erase(std::string_view text) {
     if (slots_.empty()) return;
-    std::size_t hole = place_of(text, random::hash(text));
+    std::size_t hole = place_of(text, hash_of(text));
     if (slots_[hole].hash == 0) return;
     --used_;
     // What was pushed past the hole moves into it, so that every search still ends where it should.
@@ -63,6 +64,18 @@ class TextIndex {
     Value value{};
   };
 
+  /// Eight bytes at a time, since EVAL looks up its whole script at every call.
+  static std::uint64_t hash_of(std::string_view text) {
+    std::uint64_t hash = text.size(), word = 0;
+    for (; text.size() >= sizeof(word); text.remove_prefix(sizeof(word))) {
+      std::memcpy(&word, text.data(), sizeof(word));
+      hash = (hash ^ word) * 0x9fb21c651e98df25u;
+      hash ^= hash >> 32;
+    }
+    word = 0;
+    for (const char c : text) word = (word | static_cast<unsigned char>(c)) << 8;
+    return random::mix(hash ^ word);
+  }
   static std::uint64_t marked(std::uint64_t hash) { return hash | std::uint64_t{1} << 63; }
   std::size_t mask() const { return slots_.size() - 1; }
   std::size_t place_of(std::string_view text, std::uint64_t hash) const {

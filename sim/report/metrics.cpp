@@ -19,7 +19,11 @@
 namespace lockstep {
 namespace {
 
-bool starts_with(std::string_view text, std::string_view prefix) { return text.substr(0, prefix.size()) == prefix; }
+inline bool starts_with(std::string_view text, std::string_view prefix) {
+  if (text.size() < prefix.size()) return false;
+  // Names of one family differ at their ends: the last letter saves most calls of memcmp.
+  return prefix.empty() || (text[prefix.size() - 1] == prefix.back() && text.starts_with(prefix));
+}
 
 /// Most different clients that were inside one lock at the same time.
 std::int64_t holders_max(const History& history) {
@@ -42,8 +46,8 @@ std::int64_t holders_max(const History& history) {
 
 /// The register that a fact of the store is about, as metrics name it.
 std::string register_of(std::string_view store, std::string_view resource) {
-  const std::string prefix = std::string(store) + "/";
-  if (starts_with(resource, prefix)) resource.remove_prefix(prefix.size());
+  if (resource.starts_with(store) && resource.substr(store.size()).starts_with('/'))
+    resource.remove_prefix(store.size() + 1);
   return register_name(store, resource);
 }
 
@@ -62,6 +66,8 @@ std::int64_t percentile(const std::vector<std::int64_t>& sorted, std::int64_t pe
 
 Metrics::Metrics(const Run& run, const Scenario& scenario, std::vector<std::string> wanted)
     : wanted_(std::move(wanted)) {
+  for (const std::string& name : wanted_) initials_.set(static_cast<unsigned char>(name[0]));
+  all_.reserve(wanted_.size() + 4);
   add("simulated", run.trace.end().ns());
   add("events", static_cast<std::int64_t>(run.counters.events));
   add("messages", static_cast<std::int64_t>(run.counters.messages));
@@ -112,15 +118,29 @@ std::int64_t Metrics::count_own(const Trace& trace, std::string_view metric) {
 
 /// Called for every number of every run of a sweep, so the first letter is compared before the rest.
 bool Metrics::wants(std::string_view prefix) const {
+  if (!initials_[static_cast<unsigned char>(prefix[0])]) return wanted_.empty();
   for (const std::string& name : wanted_)
     if (name[0] == prefix[0] && starts_with(name, prefix)) return true;
-  return wanted_.empty();
+  return false;
 }
 
 void Metrics::add(std::string_view name, std::int64_t value) {
   if (!wants(name)) return;
-  index_.emplace(name, all_.size());
+  if (wanted_.empty()) index_.emplace(name, all_.size());
   all_.push_back({.name = std::string(name), .value = value});
+}
+
+void Metrics::add_of(std::string_view family, std::string_view subject, std::int64_t value, std::string_view suffix) {
+  bool is_wanted = wanted_.empty();
+  for (const std::string& wanted : wanted_)
+    if (wanted[0] == family[0] && wanted.size() >= family.size())
+      is_wanted |= starts_with(std::string_view(wanted).substr(family.size()), subject) && starts_with(wanted, family);
+  if (!is_wanted) return;
+  std::string name;
+  name.reserve(family.size() + subject.size() + suffix.size());
+  name.append(family).append(subject).append(suffix);
+  if (wanted_.empty()) index_.emplace(name, all_.size());
+  all_.push_back({.name = std::move(name), .value = value});
 }
 
 void Metrics::add_share(std::string_view name, std::int64_t part, std::int64_t whole) {
@@ -130,6 +150,7 @@ void Metrics::add_share(std::string_view name, std::int64_t part, std::int64_t w
 }
 
 void Metrics::measure_overlaps(const History& history) {
+  if (!wants("overlaps") && !wants("time_overlapped") && !wants("late_releases") && !wants("share.")) return;
   std::vector<bool> is_overlapped(history.acquisitions().size(), false);
   std::vector<TrueTime> counted_to(history.resource_count() + 1);  // by lock; a third one adds no time
   Duration overlapped{0};
@@ -180,11 +201,11 @@ void Metrics::count_violations(const Run& run) {
   const bool wants_zeros = wants("violations.") || wants("longest.");
   for (std::size_t i = 0; i < check_count; ++i) {
     if (!by_check[i].first && !wants_zeros) continue;
-    const std::string name(name_of(static_cast<Check>(i)));
-    add("violations." + name, by_check[i].count);
-    add("longest." + name, by_check[i].longest.count());
-    if (by_check[i].first) add("first_violation." + name + ".at", by_check[i].first->ns());
-    if (by_check[i].last) add("last_violation." + name + ".at", by_check[i].last->ns());
+    const std::string_view name = name_of(static_cast<Check>(i));
+    add_of("violations.", name, by_check[i].count);
+    add_of("longest.", name, by_check[i].longest.count());
+    if (by_check[i].first) add_of("first_violation.", name, by_check[i].first->ns(), ".at");
+    if (by_check[i].last) add_of("last_violation.", name, by_check[i].last->ns(), ".at");
   }
 }
 
@@ -194,6 +215,7 @@ void Metrics::measure_locks(const Run& run, const Scenario& scenario) {
   const History& history = run.history;
 
   std::vector<std::int64_t> waits;
+  waits.reserve(history.beliefs().size());
   std::vector<TrueTime> first_grant(trace.processes().size() + 1, TrueTime::max());
   for (const Acquisition& acquisition : history.acquisitions()) {
     if (!acquisition.granted) continue;
@@ -216,7 +238,7 @@ void Metrics::measure_locks(const Run& run, const Scenario& scenario) {
 
   for (std::uint32_t i = 1; i < first_grant.size(); ++i) {
     const TrueTime first = first_grant[i];
-    if (first != TrueTime::max()) add("first_grant." + std::string(trace.name_of(ProcessId(i))), first.ns());
+    if (first != TrueTime::max()) add_of("first_grant.", trace.name_of(ProcessId(i)), first.ns());
   }
   if (!wants("stuck_at_end.")) return;
   // A client that was refused may still come back, but not for ever.
@@ -226,7 +248,7 @@ void Metrics::measure_locks(const Run& run, const Scenario& scenario) {
     if (!stuck.was_granted && end - stuck.refused_until <= patience) stuck_at_end[stuck.lock] = end - stuck.begin;
   for (std::uint32_t i = 1; i <= trace.resource_count(); ++i)
     if (history.is_lock(Resource(i)) && !is_of_one_job(trace.name_of(Resource(i)), scenario))
-      add("stuck_at_end." + std::string(trace.name_of(Resource(i))), stuck_at_end[Resource(i)].count());
+      add_of("stuck_at_end.", trace.name_of(Resource(i)), stuck_at_end[Resource(i)].count());
 }
 
 void Metrics::measure_stores(const Run& run, const Scenario& scenario) {
@@ -261,32 +283,43 @@ void Metrics::measure_stores(const Run& run, const Scenario& scenario) {
   add("accepted_writes", accepted);
   add("rejected_writes", rejected);
   for (const auto& entry : registers) {
-    add("final." + entry.first, entry.second.last);
-    add("taken." + entry.first, entry.second.taken);
-    add("oversold." + entry.first, std::max<std::int64_t>(0, -entry.second.least));
+    add_of("final.", entry.first, entry.second.last);
+    add_of("taken.", entry.first, entry.second.taken);
+    add_of("oversold.", entry.first, std::max<std::int64_t>(0, -entry.second.least));
   }
 }
 
 void Metrics::measure_servers(const Run& run) {
+  if (!wants("commands.") && !wants("busy.") && !wants("waited.")) return;
   for (const ServerLoad& server : run.servers) {
-    add("commands." + server.name, static_cast<std::int64_t>(server.commands));
-    add("busy." + server.name, server.busy.count());
-    add("waited." + server.name, server.waited.count());
+    add_of("commands.", server.name, static_cast<std::int64_t>(server.commands));
+    add_of("busy.", server.name, server.busy.count());
+    add_of("waited.", server.name, server.waited.count());
   }
 }
 
+const Metric* Metrics::find(std::string_view name) const {
+  if (wanted_.empty()) {
+    const auto found = index_.find(name);
+    return found == index_.end() ? nullptr : &all_[found->second];
+  }
+  for (const Metric& one : all_)
+    if (one.name == name) return &one;
+  return nullptr;
+}
+
 std::optional<std::int64_t> Metrics::value(std::string_view name) const {
-  auto found = index_.find(name);
-  if (found == index_.end()) {
+  const Metric* found = find(name);
+  if (found == nullptr) {
     // "final.disk/disk" is the long way to write "final.disk".
     const std::size_t dot = name.find('.');
     const std::size_t slash = name.rfind('/');
     if (dot == std::string_view::npos || slash == std::string_view::npos || slash < dot) return std::nullopt;
     if (name.substr(dot + 1, slash - dot - 1) != name.substr(slash + 1)) return std::nullopt;
-    found = index_.find(name.substr(0, slash));
-    if (found == index_.end()) return std::nullopt;
+    found = find(name.substr(0, slash));
+    if (found == nullptr) return std::nullopt;
   }
-  return all_[found->second].value;
+  return found->value;
 }
 
 std::optional<double> metric(const Run& run, const Scenario& scenario, std::string_view name) {

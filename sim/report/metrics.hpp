@@ -36,6 +36,7 @@
 // to have a share of.
 #pragma once
 
+#include <bitset>
 #include <cstdint>
 #include <map>
 #include <optional>
@@ -68,6 +69,9 @@ class Metrics {
   /// Whether a number is wanted whose name begins like this.
   bool wants(std::string_view prefix) const;
   void add(std::string_view name, std::int64_t value);
+  /// The number `family + subject + suffix`, whose name is built only if it may be wanted.
+  void add_of(std::string_view family, std::string_view subject, std::int64_t value, std::string_view suffix = {});
+  const Metric* find(std::string_view name) const;
   void add_share(std::string_view name, std::int64_t part, std::int64_t whole);
   static std::int64_t count_own(const Trace& trace, std::string_view metric);
   void count_violations(const Run& run);
@@ -78,7 +82,8 @@ class Metrics {
 
   std::vector<std::string> wanted_;
   std::vector<Metric> all_;
-  std::map<std::string, std::size_t, std::less<>> index_;
+  std::map<std::string, std::size_t, std::less<>> index_;  // only if all are wanted: a few are searched
+  std::bitset<256> initials_;                              // of the wanted names
 };
 
 /// One number, for a caller who wants no more than that.

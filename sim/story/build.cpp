@@ -7,6 +7,7 @@
 
 #include "algorithms/registry.hpp"
 #include "sim/kernel/assert.hpp"
+#include "sim/kernel/frame_pool.hpp"
 #include "sim/service/list/services.hpp"
 #include "sim/story/format/client_defaults.hpp"
 #include "sim/story/format/vocabulary.hpp"
@@ -23,8 +24,11 @@ ClockStart clock_start(const ClockSpec& spec) {
           .monotonic_rate = ppb(spec.monotonic_drift_ppm)};
 }
 
+template <class Value>
+using ByName = std::map<std::string, Value, std::less<>, PoolAllocator<std::pair<const std::string, Value>>>;
+
 /// Places in the topology by host name: of nodes, stores, clients and switches.
-using Hosts = std::map<std::string, Topology::Host>;
+using Hosts = ByName<Topology::Host>;
 
 Topology make_topology(const Scenario& scenario, Hosts& hosts) {
   const NetworkSpec& network = scenario.network;
@@ -97,8 +101,8 @@ struct BuiltWorld::Parts {
 
   const Scenario& scenario;
   Hosts hosts;
-  std::map<std::string, ProcessId> processes;
-  std::map<std::string, Resource> resources;
+  ByName<ProcessId> processes;
+  ByName<Resource> resources;
   // What the clients' programs and their locks refer to must outlive the world, which has their coroutines.
   std::map<std::vector<std::string>, LockPlace> places;  // by the nodes that a client knows; none: all
   std::unique_ptr<Installation> installation;
@@ -222,6 +226,7 @@ void BuiltWorld::Parts::name_locks() {
 
 std::vector<BoundStep> BuiltWorld::Parts::bind(const std::vector<Step>& from) {
   std::vector<BoundStep> bound;
+  bound.reserve(from.size());
   for (const Step& step : from) {
     BoundStep& one = bound.emplace_back();
     one.step = &step;
@@ -260,6 +265,7 @@ const LockPlace& BuiltWorld::Parts::place_of(const ClientSpec& client) {
 
 void BuiltWorld::Parts::add_clients() {
   steps.reserve(scenario.clients.size());
+  programs.reserve(scenario.clients.size());
   Stream ahead = scenario.jobs ? world.choices().stream("jobs/clocks") : Stream();
   for (const ClientSpec& spec : scenario.clients) {
     ClockStart clocks = clock_start(spec.clock);
@@ -359,9 +365,9 @@ Fault BuiltWorld::Parts::resolve(const FaultSpec& spec) {
 void BuiltWorld::Parts::add_faults() {
   std::vector<Fault> faults;
   for (const FaultSpec& spec : scenario.faults) {
-    const Fault fault = resolve(spec);
+    Fault fault = resolve(spec);
     if (!spec.rate || spec.processes.empty()) {
-      faults.push_back(fault);
+      faults.push_back(std::move(fault));
       continue;
     }
     // Each process has a rate of its own, and its own luck.

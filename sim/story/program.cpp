@@ -28,9 +28,9 @@ ClientProgram::ClientProgram(World& world, const Algorithm& algorithm, const Loc
       place_(&place),
       spec_(&spec),
       steps_(&steps),
-      starts_(world.choices().stream("client/" + spec.name + "/start")),
-      works_(world.choices().stream("client/" + spec.name + "/work")),
-      sleeps_(world.choices().stream("client/" + spec.name + "/sleep")),
+      starts_(world.choices().stream_of_parts({"client/", spec.name, "/start"})),
+      works_(world.choices().stream_of_parts({"client/", spec.name, "/work"})),
+      sleeps_(world.choices().stream_of_parts({"client/", spec.name, "/sleep"})),
       watches_(watches_for_loss(spec, algorithm)) {}
 
 Task<void> ClientProgram::run(Client& client) {

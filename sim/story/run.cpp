@@ -98,6 +98,7 @@ Run run(const Scenario& scenario, const RunOptions& options) {
     result.counters.timeouts += client->timeouts();
   }
   const auto length = static_cast<double>(std::max<std::int64_t>(world.simulator().now().ns(), 1));
+  result.servers.reserve(world.all_servers().size());
   for (const auto& server : world.all_servers()) {
     result.servers.push_back({.name = std::string(world.trace().name_of(server->id())),
                               .busy = server->busy_time(),

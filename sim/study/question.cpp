@@ -43,6 +43,8 @@ std::vector<FoundNumber> numbers_found(const std::vector<NumberQuestion>& questi
   std::vector<FoundNumber> found;
   if (questions.empty()) return found;
   std::vector<std::string> names;
+  names.reserve(questions.size());
+  found.reserve(questions.size());
   for (const NumberQuestion& question : questions) names.push_back(question.metric);
   const Metrics metrics(run, scenario, std::move(names));
   for (const NumberQuestion& question : questions) {

@@ -104,6 +104,7 @@ class Reader {
     std::vector<std::uint64_t> grants(trace_.processes().size() + 1, never_wanted);
     for (const Acquisition& acquisition : history_.acquisitions())
       if (was_asked(acquisition)) grants[acquisition.client.value] = 0;
+    measures_.waits.reserve(history_.beliefs().size());
     for (const Holding& belief : history_.beliefs()) {
       const Acquisition& acquisition = history_.acquisitions()[belief.acquisition];
       if (!was_asked(acquisition)) continue;
@@ -127,6 +128,7 @@ class Reader {
 
   void measure_idleness() {
     std::vector<LockChange> changes;
+    changes.reserve(3 * history_.acquisitions().size());
     std::vector<bool> is_wanted(history_.resource_count() + 1, false);
     for (const Acquisition& acquisition : history_.acquisitions()) {
       if (!was_asked(acquisition)) continue;

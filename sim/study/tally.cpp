@@ -23,7 +23,8 @@ void count(CheckTally& check, std::uint64_t violations, std::uint64_t acquisitio
   check.violations += violations;
   check.squares += Wide{violations} * violations;
   check.with_acquisitions += Wide{violations} * acquisitions;
-  keep_examples(check.examples, {replication});
+  if (check.examples.size() < examples_kept || replication < check.examples.back())
+    keep_examples(check.examples, {replication});
 }
 
 /// How often the data suffered: in so many jobs, where there are jobs; else by so many writes, each counted once whatever

@@ -57,7 +57,7 @@ class FlatIndex {
   }
 
   void grow() {
-    std::vector<Slot> larger(slots_.empty() ? 32 : slots_.size() * 2);
+    std::vector<Slot> larger(slots_.empty() ? 8 : slots_.size() * 2);
     for (const Slot& slot : slots_)
       if (slot.used) larger[place_of(larger, slot.key)] = slot;
     slots_.swap(larger);

@@ -56,6 +56,8 @@ class Trace {
   Resource declare_resource(std::string name);
   /// Makes room for so many further processes.
   void expect_processes(std::size_t count) { processes_.reserve(processes_.size() + count); }
+  /// Likewise for facts.
+  void expect_facts(std::size_t count) { facts_.reserve(facts_.size() + count); }
 
   void append(const Fact& fact) {
     digest_.add(fact);

@@ -80,6 +80,22 @@ TEST_CASE("a choice uses one ordinal however many random words it takes", "[choi
   }
 }
 
+TEST_CASE("a stream named in parts is the stream of the whole name", "[choices]") {
+  Choices plain(7), replayed(7);
+  replayed.set_overrides({{"link/a-b/delay", 0, 42}});
+  CHECK(plain.stream_of_parts({"link/", "a-b", "", "/delay"}).bits() == plain.stream("link/a-b/delay").bits());
+  CHECK(replayed.stream_of_parts({"link/", "a-b", "", "/delay"}).bits() == 42);
+}
+
+TEST_CASE("a stream that skips or is copied before its first draw keeps its numbers", "[choices]") {
+  Choices choices(7);
+  Stream drawn = choices.stream("x"), skipped = choices.stream("x");
+  drawn.bits();
+  skipped.skip();
+  CHECK(Stream(skipped).bits() == Stream(drawn).bits());
+  CHECK(skipped.duration(Distribution::exponential(1s)) == drawn.duration(Distribution::exponential(1s)));
+}
+
 TEST_CASE("a watched stream gives the same answers as an unwatched one", "[choices]") {
   Choices plain(7), recording(7), listened(7);
   recording.record();
