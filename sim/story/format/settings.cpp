@@ -74,13 +74,16 @@ std::string words_of(const LinkSpec& link) {
 }
 
 std::string words_of(const TriggerSpec& trigger) {
-  std::string text = trigger.nth == 1 ? "when" : fmt::format("on occurrence {}:", trigger.nth);
+  std::string text = "when";
   if (!trigger.process.empty()) text.append(" ").append(trigger.process);
-  text += " " + std::string(name_of(trigger.fact));
+  std::string_view event = trigger.fact == FactKind::write_started ? "is about to write" : name_of(trigger.fact);
+  for (const TriggerWord& word : trigger_words())
+    if (word.fact == trigger.fact && !trigger.process.empty()) event = word.name;
+  text.append(" ").append(event);
   if (trigger.operation != no_operation) text += " " + std::string(name_of(trigger.operation));
   if (!trigger.peer.empty()) text += " with " + trigger.peer;
   if (!trigger.resource.empty()) text += " " + trigger.resource;
-  return text;
+  return trigger.nth == 1 ? text : fmt::format("{} (occurrence {})", text, trigger.nth);
 }
 
 std::string words_of_targets(const FaultSpec& fault) {
