@@ -212,7 +212,7 @@ void Raft::receive(ProcessId follower, const AppendEntriesResult& result) {
   if (result.success) {
     from.match_index = std::max(from.match_index, result.index);
     advance_commit_index();
-  } else {
+  } else if (result.index > 0) {  // 0: it rejects an RPC that this server sent in an earlier term
     from.next_index = result.index;
     replicate_to(from);
   }
