@@ -44,6 +44,22 @@ bool has_permits(const Trace& trace, std::span<const Violation> violations) {
          });
 }
 
+/// Whether a running server had a key of the lock during the first half of the wait.
+bool has_orphaned_key(const Trace& trace, const Violation& wait) {
+  std::vector<const Fact*> keys;
+  for (const Fact& fact : trace.facts()) {
+    if (fact.at > wait.at + wait.lasted / 2) break;
+    const bool is_of_lock = fact.resource == wait.resource;
+    if (is_of_lock && fact.kind == FactKind::key_set && fact.at <= wait.at + wait.lasted / 4) keys.push_back(&fact);
+    const bool ends_all = fact.kind == FactKind::crashed || fact.kind == FactKind::memory_lost;
+    const bool ends_one = is_of_lock && (fact.kind == FactKind::key_deleted || fact.kind == FactKind::key_expired ||
+                                         fact.kind == FactKind::key_evicted || fact.kind == FactKind::key_lost);
+    if (ends_all || ends_one)
+      std::erase_if(keys, [&](const Fact* key) { return key->process == fact.process && (ends_all || key->token == fact.token); });
+  }
+  return !keys.empty();
+}
+
 /// The worst finding: its standard term, and what that means in this run.
 struct Headline {
   std::string term, detail;
@@ -94,6 +110,7 @@ Headline what_happened(const Trace& trace, std::span<const Violation> violations
   const bool too_many = has_permits(trace, violations);
   Headline headline{std::string(title_of(worst)), detail_of(trace, first, too_many)};
   if (worst == Check::mutual_exclusion) headline.term = too_many ? "Semaphore limit exceeded" : "Mutual exclusion violated";
+  if (worst == Check::stuck_lock && !has_orphaned_key(trace, first)) headline.term = "Lock unavailable";
   if (headline.term[0] >= 'a') headline.term[0] = static_cast<char>(headline.term[0] - 'a' + 'A');
   if (times_of(worst) == 1) return headline;
   headline.term += fmt::format(" ({} times)", times_of(worst));

@@ -139,5 +139,28 @@ TEST_CASE("ShedLock repeats an insert that failed with an error", "[libraries]")
   CHECK(acquisitions_of(retried, "alice").at(0).granted);
 }
 
+TEST_CASE("a re-elected Raft leader ignores the rejection of what it sent in an earlier term", "[libraries]") {
+  const Run reelected = run(parse(Json::parse(R"({
+    "duration": "40s", "nodes": {"service": "etcd", "count": 3}, "network": {"one_way_delay": "1ms"},
+    "algorithm": {"name": "etcd-mutex", "ttl": "10s"}, "bounds": {"stuck_lock": "15s"},
+    "clients": {"alice": {"does": [{"acquire": "file"}, {"work": "60s"}]},
+                "bob": {"starts": "500ms", "does": [{"acquire": "file"}, {"work": "1s"}, {"release": "file"}]}},
+    "faults": [{"at": "0s", "pause": "n1", "for": "3.30901s"},
+               {"when": {"process": "alice", "sends": "LeaseGrant", "nth": 2},
+                "partition": [["n3", "alice"], ["n1", "n2", "bob"]], "for": "3.358120694s"}]})")));
+  CHECK(violations_of(reelected).empty());
+  CHECK(acquisitions_of(reelected, "alice").at(0).granted);
+}
+
+TEST_CASE("a lock is called orphaned only if a key remains", "[libraries]") {
+  const auto verdict_after_crash_of = [](const char* process) {
+    Json json = two_workers(R"({"algorithm": "setnx", "faults": [{"at": "8s"}]})");
+    json["faults"][0]["crash"] = process;
+    return summary_of(json).conclusion;
+  };
+  CHECK(verdict_after_crash_of("alice").starts_with("Orphaned lock"));
+  CHECK(verdict_after_crash_of("n1").starts_with("Lock unavailable"));
+}
+
 }  // namespace
 }  // namespace lockstep::contract

@@ -1,6 +1,7 @@
 #include "sim/report/exports/cause.hpp"
 
 #include "sim/report/exports/cause_index.hpp"
+#include "sim/trace/raft_facts.hpp"
 #include "sim/trace/store_operations.hpp"
 
 namespace lockstep {
@@ -277,6 +278,28 @@ class ViolationCause {
     return {Mechanism::job_not_started, {missed}};
   }
 
+  /// The last commit of an entry that no majority had appended.
+  std::optional<Evidence> minority_commit(std::int64_t nodes) const {
+    std::map<std::int64_t, std::map<ProcessId, std::int64_t>> terms;  // by log index and server
+    std::optional<Evidence> found;
+    for (std::size_t i = 0; i <= violation_.fact; ++i) {
+      const Fact& fact = run_.trace.facts()[i];
+      if (fact.kind == raft::fact::entry_appended) terms[fact.value][fact.process] = fact.extra;
+      if (fact.kind != raft::fact::entries_committed) continue;
+      auto& copies = terms[fact.value];
+      const std::int64_t term = copies[fact.process];
+      const std::int64_t count =
+          std::count_if(copies.begin(), copies.end(), [term](const auto& copy) { return copy.second == term; });
+      if (count * 2 <= nodes)
+        found = {.pattern = "{who} committed an entry at {at} that only {count} of {total} servers had",
+                 .who = fact.process,
+                 .at = fact.at,
+                 .count = count,
+                 .total = nodes};
+    }
+    return found;
+  }
+
   Cause raft() const {
     Evidence breach = unknown().evidence.front();
     if (breach.detail.starts_with('V')) breach.detail.front() = 'v';
@@ -308,6 +331,8 @@ class ViolationCause {
                 .count = election->extra,
                 .total = nodes},
                breach}};
+    if (std::optional<Evidence> commit = minority_commit(nodes))
+      return {Mechanism::raft_log_conflict, {*commit, breach}};
     if (event_.kind != FactKind::elected) return {Mechanism::raft_log_conflict, {breach}};
     return {who_ == whom_ ? Mechanism::raft_stale_leader : Mechanism::raft_double_vote, {breach}};
   }

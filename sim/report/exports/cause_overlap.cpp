@@ -276,7 +276,13 @@ std::optional<Cause> unnoticed_loss(const CauseIndex& run, const Hold& first, co
                    .whom = first.client,
                    .at = end.at,
                    .length = ahead}}};
-  if (std::optional<Cause> cause = holder.any_fault()) return cause;
+  if (std::optional<Cause> cause = holder.any_fault()) {
+    const auto renewed = std::upper_bound(first.extended.begin(), first.extended.end(), end.at);
+    if (!is_session && renewed != first.extended.end() && *renewed <= at)
+      cause->evidence.push_back(
+          {.pattern = "yet {who}'s lock reported a successful renewal at {at}", .who = first.client, .at = *renewed});
+    return cause;
+  }
   if (is_session) end.pattern = "{group} revoked {who}'s lock at {at}, and {who} did not notice";
   return Cause{is_session ? Mechanism::session_ended : Mechanism::lease_overestimated, {end}};
 }
