@@ -58,7 +58,7 @@ std::string list_of(const std::vector<std::string>& words) {
   std::string text;
   for (std::size_t i = 0; i < words.size(); ++i) {
     if (i == list_length && words.size() > list_length + 1) {
-      return text + ", ... (" + std::to_string(words.size()) + " in total";
+      return text + ", ... (" + std::to_string(words.size()) + " in total)";
     }
     if (i > 0) text += ", ";
     text += words[i];
