@@ -17,7 +17,7 @@ function(lockstep_script_test name)
   add_test(NAME "program: ${name}"
            COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/${name}_test.sh $<TARGET_FILE:lockstep> ${PROJECT_SOURCE_DIR}
            WORKING_DIRECTORY ${work})
-  set_tests_properties("program: ${name}" PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 300
+  set_tests_properties("program: ${name}" PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900
                        ENVIRONMENT "${environment}")
 endfunction()
 

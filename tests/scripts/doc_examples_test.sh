@@ -71,6 +71,7 @@ for page in $selected; do
   mkdir scratch
   ln -s "$lockstep" scratch/lockstep
   cp -R "$source_folder/scenarios" scratch/
+  mkdir scratch/docs && cp -R "$source_folder/docs/examples" scratch/docs/
   render <"$source_folder/$page" >rendered
   settle "$page" rendered || failures=$((failures + 1))
 done
