@@ -13,7 +13,16 @@ Task<AcquireResult> CuratorSemaphore::acquire(Client& client, Resource resource)
   const Outcome permitted = created.yes() ? co_await wait_for_permit(client, resource, session, name, number) : Outcome::no;
   co_await mutex_.release(client, turn.lease);                                                                   // Step 5
   if (permitted != Outcome::yes) co_return Outcome::no;
-  co_return Lease{.resource = resource, .owner = name, .valid_until = session_->valid_until()};
+  if (session_->id() == session) co_return Lease{.resource = resource, .owner = name, .valid_until = session_->valid_until()};
+  // The session expired during step 5. Curator returns the lease all the same, and a new session does not renew it.
+  reporting_ = report_lost(client, resource);
+  reporting_.start();
+  co_return Lease{.resource = resource, .owner = name, .valid_until = client.now(session_->valid_until().clock)};
+}
+
+Task<void> CuratorSemaphore::report_lost(Client& client, Resource resource) {
+  co_await client.sleep_for(1ns);
+  holder_->lease_lost(resource);
 }
 
 Task<Outcome> CuratorSemaphore::wait_for_permit(Client& client, Resource resource, OwnerToken session, OwnerToken name,

@@ -22,7 +22,10 @@ class CuratorSemaphore : public Lock {
         session_(session),
         mutex_(std::move(session), zookeeper::Part::turn) {}
 
-  void begin(Client&, LeaseHolder& holder) override { session_->begin(holder); }
+  void begin(Client&, LeaseHolder& holder) override {
+    holder_ = &holder;
+    session_->begin(holder);
+  }
   Task<AcquireResult> acquire(Client& client, Resource resource) override;
   Task<Outcome> release(Client& client, Lease lease) override;
   Task<void> end(Client& client) override { return session_->close(client); }
@@ -31,10 +34,14 @@ class CuratorSemaphore : public Lock {
   /// Steps 3 and 4. no: our lease is gone, with its session or since we have waited long enough.
   Task<Outcome> wait_for_permit(Client& client, Resource resource, OwnerToken session, OwnerToken name,
                                 std::int32_t number);
+  /// Once the program has the lease.
+  Task<void> report_lost(Client& client, Resource resource);
 
   std::int64_t permits_;
   std::shared_ptr<ZooKeeperSession> session_;
   ZooKeeperMutex mutex_;
+  LeaseHolder* holder_ = nullptr;
+  Task<void> reporting_;
 };
 
 }  // namespace lockstep

@@ -162,5 +162,14 @@ TEST_CASE("a lock is called orphaned only if a key remains", "[libraries]") {
   CHECK(verdict_after_crash_of("n1").starts_with("Lock unavailable"));
 }
 
+TEST_CASE("a new session does not renew a semaphore's lease of the expired one", "[libraries]") {
+  const Summary paused = summary_of(two_workers(R"({"nodes": {"service": "zookeeper"},
+    "algorithm": {"name": "curator-semaphore", "permits": 1, "ttl": "10s"},
+    "clients": {"bob": {"does": [{"acquire": "job"}, {"work": "30s"}, {"release": "job"}]}},
+    "faults": [{"when": {"process": "alice", "sends": "getChildren, watch"}, "pause": "alice", "for": "12s"}]})"));
+  CHECK(paused.number("violations.mutual_exclusion") == 1);
+  CHECK(paused.number("violations.lease_overlap") == 0);
+}
+
 }  // namespace
 }  // namespace lockstep::contract
