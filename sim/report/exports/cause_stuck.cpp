@@ -151,11 +151,13 @@ class StuckCause {
     return idle.group.empty() ? std::nullopt : std::optional(Cause{Mechanism::no_retry, {idle}});
   }
 
-  /// Keys on running nodes that existed when the wait began, or else in its first half.
+  /// Keys on running nodes that existed when the wait began, or in its first half if those did not last.
   std::vector<const KeyLease*> orphans() const {
     std::vector<const KeyLease*> keys = run_.keys(lock_, {span_.begin + 1ns, span_.begin + span_.length() / 5});
-    if (keys.empty()) keys = run_.keys(lock_, {span_.begin + 1ns, span_.begin + span_.length() / 2});
-    std::erase_if(keys, [&](const KeyLease* key) { return run_.is_down(key->node, span_.begin + span_.length() / 2); });
+    const TrueTime middle = span_.begin + span_.length() / 2;
+    if (std::all_of(keys.begin(), keys.end(), [middle](const KeyLease* key) { return key->life.end < middle; }))
+      keys = run_.keys(lock_, {span_.begin + 1ns, middle});
+    std::erase_if(keys, [&](const KeyLease* key) { return run_.is_down(key->node, middle); });
     return keys;
   }
 
