@@ -46,7 +46,7 @@ if grep -q 'src="http\|href="http\|<script' one.html; then fail "the report need
 command=$(grep -m 1 -o 'run paused.json .*' one.txt)
 # shellcheck disable=SC2086 # a list of words
 status 0 "$lockstep" $command
-says out "mutual_exclusion 1"
+says out "mutual_exclusion  alice and bob"
 
 # --- shards ---
 for shard in 1 2 3; do status 0 sweep 500 --shard "$shard/3" --journal "shard-$shard.journal.jsonl" --jobs 1; done

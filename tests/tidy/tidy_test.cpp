@@ -58,7 +58,7 @@ std::vector<std::string> complaints(std::string_view file, std::string_view text
     }
     if (!header.empty()) continue;
     for (const Forbidden& rule : forbidden_names())
-      if (in_any(file, rule.folders) && uses(code[i], rule.name))
+      if (in_any(file, rule.folders) && uses(code[i], rule.name) && file != rule.except)
         found.push_back(complaint(file, i + 1, "uses " + std::string(rule.name), rule.instead));
   }
   return found;
