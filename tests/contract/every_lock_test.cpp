@@ -118,7 +118,8 @@ void check_hold(Subject subject, Duration hold) {
 }
 
 void check_no_violation(const Subject& subject, const Run& run) {
-  if (subject.lock.name != "setnx-expire-always") CHECK(violations_of(run) == std::string());
+  INFO(violations_of(run));
+  if (subject.lock.name != "setnx-expire-always") CHECK(run.violations.empty());
 }
 
 TEST_CASE("without a fault, holds from 1 ms to 100 TTLs end as the lock promises", "[contract]") {

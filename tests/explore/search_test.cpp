@@ -3,6 +3,7 @@
 #include <fstream>
 #include <map>
 
+#include "sim/kernel/assert.hpp"
 #include "sim/kernel/defect.hpp"
 #include "sim/story/format/write.hpp"
 #include "sim/study/explore/explore.hpp"
