@@ -203,6 +203,7 @@ std::string what_broke(const Summary& summary) {
   const auto count = [&](Check check) { return summary.violation_counts[static_cast<std::size_t>(check)]; };
   if (count(Check::mutual_exclusion) > 0)
     return std::string(title_of(Check::mutual_exclusion)) + (has_written(summary) ? ", data intact" : "");
+  if (summary.conclusion.starts_with("Lock unavailable")) return "lock unavailable";
   for (std::size_t i = 0; i < check_count; ++i)
     if (count(static_cast<Check>(i)) > 0) return std::string(title_of(static_cast<Check>(i)));
   return "none";
