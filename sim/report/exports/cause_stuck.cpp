@@ -155,7 +155,9 @@ class StuckCause {
   std::vector<const KeyLease*> orphans() const {
     std::vector<const KeyLease*> keys = run_.keys(lock_, {span_.begin + 1ns, span_.begin + span_.length() / 5});
     const TrueTime middle = span_.begin + span_.length() / 2;
-    if (std::all_of(keys.begin(), keys.end(), [middle](const KeyLease* key) { return key->life.end < middle; }))
+    if (std::all_of(keys.begin(), keys.end(), [middle](const KeyLease* key) {
+          return key->life.end < middle && key->end != KeyLease::End::overwritten;
+        }))
       keys = run_.keys(lock_, {span_.begin + 1ns, middle});
     std::erase_if(keys, [&](const KeyLease* key) { return run_.is_down(key->node, middle); });
     return keys;
