@@ -3,6 +3,7 @@
 // Each service has its list in its folder, such as algorithms/redis/list.cpp.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <string_view>
 #include <vector>
@@ -56,6 +57,8 @@ struct Algorithm {
   bool is_election = false;  ///< its waiters are standbys, which do not starve
   Duration ttl_min{0};       ///< its service rejects a TTL outside this range
   Duration ttl_max = Duration::max();
+  /// Used instead of `make` if set; it may capture. Runs on several threads call it at once.
+  std::function<std::unique_ptr<Lock>(const LockOptions& options, const LockPlace& place)> factory = {};
 
   bool uses(std::string_view option) const;
 };

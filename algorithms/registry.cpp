@@ -1,6 +1,8 @@
 #include "algorithms/registry.hpp"
 
 #include <algorithm>
+#include <set>
+#include <string>
 #include <utility>
 
 #include "algorithms/lists.hpp"
@@ -9,38 +11,53 @@ namespace lockstep {
 namespace {
 
 /// Fills in what follows from the options.
-std::vector<Algorithm> described(std::vector<Algorithm> list) {
-  for (Algorithm& algorithm : list) {
-    std::vector<std::string_view> named;
-    for (const Setting& row : lock_settings.rows) {
-      const ObjectSettings* own = row.type == ValueType::own ? algorithm.defaults.own.settings() : nullptr;
-      if (own == nullptr && !algorithm.uses(row.name)) continue;
-      algorithm.rows.push_back(row);
-      if (own == nullptr) {
-        named.push_back(row.name);
-      } else {
-        for (const Setting& own_row : own->rows) named.push_back(own_row.name);
-      }
+Algorithm described(Algorithm algorithm) {
+  std::vector<std::string_view> named;
+  algorithm.rows.clear();
+  for (const Setting& row : lock_settings.rows) {
+    const ObjectSettings* own = row.type == ValueType::own ? algorithm.defaults.own.settings() : nullptr;
+    if (own == nullptr && !algorithm.uses(row.name)) continue;
+    algorithm.rows.push_back(row);
+    if (own == nullptr) {
+      named.push_back(row.name);
+    } else {
+      for (const Setting& own_row : own->rows) named.push_back(own_row.name);
     }
-    if (algorithm.uses("place")) named.push_back("place");  // which the lock service describes
-    algorithm.options = std::move(named);
-    if (algorithm.loss_signal_name.empty() && !algorithm.uses("extension")) algorithm.loss_signal = LossSignal::never;
-    algorithm.settings = lock_settings;
-    algorithm.settings.rows = algorithm.rows;
   }
-  return list;
+  if (algorithm.uses("place")) named.push_back("place");  // which the lock service describes
+  algorithm.options = std::move(named);
+  if (algorithm.loss_signal_name.empty() && !algorithm.uses("extension")) algorithm.loss_signal = LossSignal::never;
+  algorithm.settings = lock_settings;
+  algorithm.settings.rows = algorithm.rows;
+  return algorithm;
 }
 
-const std::vector<Algorithm>& all() {
-  static const std::vector<Algorithm> list = [] {
-    std::vector<Algorithm> together;
+struct Registry {
+  Registry() {
     for (const auto locks : {redis::locks, etcd::locks, kubernetes::locks, zookeeper::locks, consul::locks, chubby::locks,
                              wlock::locks, sql::locks, redisson::locks, redlock_clients::locks, redis_libraries::locks,
                              schedulers::locks})
-      for (Algorithm& lock : locks()) together.push_back(std::move(lock));
-    return described(std::move(together));
-  }();
-  return list;
+      for (Algorithm& lock : locks()) listed.push_back(described(std::move(lock)));
+    built_in = listed.size();
+    listed.reserve(built_in + registered_algorithms_max);  // pointers to rows stay valid
+  }
+  std::span<Algorithm> registered() { return std::span(listed).subspan(built_in); }
+
+  std::vector<Algorithm> listed;
+  std::size_t built_in = 0;
+  std::set<std::string> texts;  // of the registered ones
+};
+static_assert(std::is_nothrow_move_constructible_v<Algorithm>, "a copy's settings would point to the original's rows");
+
+Registry& registry() {
+  static Registry only;
+  return only;
+}
+
+Algorithm* find_in(std::span<Algorithm> list, std::string_view name) {
+  for (Algorithm& algorithm : list)
+    if (algorithm.name == name) return &algorithm;
+  return nullptr;
 }
 
 }  // namespace
@@ -49,12 +66,24 @@ bool Algorithm::uses(std::string_view option) const {
   return std::find(options.begin(), options.end(), option) != options.end();
 }
 
-std::span<const Algorithm> algorithms() { return all(); }
+std::span<const Algorithm> algorithms() { return registry().listed; }
 
-const Algorithm* find_algorithm(std::string_view name) {
-  for (const Algorithm& algorithm : all())
-    if (algorithm.name == name) return &algorithm;
-  return nullptr;
+const Algorithm* find_algorithm(std::string_view name) { return find_in(registry().listed, name); }
+
+const Algorithm* find_registered_algorithm(std::string_view name) { return find_in(registry().registered(), name); }
+
+const Algorithm* register_algorithm(Algorithm algorithm) {
+  Registry& all = registry();
+  Algorithm* row = find_in(all.registered(), algorithm.name);
+  if (row == nullptr) {
+    if (find_algorithm(algorithm.name) != nullptr || all.registered().size() == registered_algorithms_max) return nullptr;
+    row = &all.listed.emplace_back();
+  }
+  for (std::string_view* text : {&algorithm.name, &algorithm.summary, &algorithm.source, &algorithm.service,
+                                 &algorithm.excluded_by, &algorithm.version, &algorithm.loss_signal_name})
+    *text = *all.texts.emplace(*text).first;
+  *row = described(std::move(algorithm));
+  return row;
 }
 
 }  // namespace lockstep

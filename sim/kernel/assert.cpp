@@ -6,6 +6,8 @@
 #include <utility>
 
 #include "sim/kernel/defect.hpp"
+#include "sim/kernel/lock_error.hpp"
+#include "sim/kernel/task.hpp"
 
 namespace lockstep {
 namespace {
@@ -16,16 +18,18 @@ thread_local int defects_throw = 0;
 
 }  // namespace
 
+void detail::abandon_run() { throw; }
+
 void set_replay_hint(std::string command) { replay_hint = std::move(command); }
 
 DefectsThrow::DefectsThrow() { ++defects_throw; }
 DefectsThrow::~DefectsThrow() { --defects_throw; }
 
+void fail_lock(const std::string& message) { throw LockError(message); }
+
 void assertion_failed(const char* file, int line, const char* what) {
-  if (defects_throw > 0 && std::uncaught_exceptions() == 0) {
-    if (std::current_exception()) throw;  // on its way out of a coroutine
+  if (defects_throw > 0 && std::uncaught_exceptions() == 0)
     throw Defect(std::string(file) + ":" + std::to_string(line) + ": " + what);
-  }
   std::fflush(stdout);
   std::fprintf(stderr, "%s:%d: %s\n", file, line, what);
   if (!replay_hint.empty()) std::fprintf(stderr, "  replay with: %s\n", replay_hint.c_str());

@@ -2,7 +2,8 @@
 //
 // A Task starts when it is first awaited (or start()ed by a combinator). When it ends it hands back to
 // whoever awaits it, directly. Destroying a Task destroys its frame with everything it was waiting for:
-// that is how cancellation, a timeout and a crash are modelled. Exceptions do not cross a coroutine.
+// that is how cancellation, a timeout and a crash are modelled. An exception that leaves a coroutine does
+// not reach its awaiter: it leaves the event loop and ends the run.
 #pragma once
 
 #include <optional>
@@ -18,6 +19,9 @@ template <class T>
 class Task;
 
 namespace detail {
+
+/// Rethrows the current exception.
+[[noreturn]] void abandon_run();
 
 class TaskPromiseBase {
  public:
@@ -35,7 +39,7 @@ class TaskPromiseBase {
     void await_resume() noexcept {}
   };
   HandBack final_suspend() noexcept { return {}; }
-  void unhandled_exception() { assertion_failed(__FILE__, __LINE__, "an exception left a coroutine"); }
+  void unhandled_exception() { abandon_run(); }
 
   std::coroutine_handle<> continuation = std::noop_coroutine();
 };

@@ -5,6 +5,8 @@
 // happen later, or never.
 #pragma once
 
+#include <memory>
+#include <string_view>
 #include <vector>
 
 #include "sim/kernel/sleep.hpp"
@@ -14,6 +16,7 @@
 #include "sim/model/pending_replies.hpp"
 #include "sim/model/request.hpp"
 #include "sim/trace/ids.hpp"
+#include "sim/trace/payload.hpp"
 
 namespace lockstep {
 
@@ -36,6 +39,15 @@ class Client {
   OwnerToken new_owner_token();
   /// A random length of time, such as a retry delay.
   Duration random_delay(const Distribution& distribution);
+  /// 64 random bits.
+  std::uint64_t random_bits();
+
+  /// A lock's name in the scenario. Valid until the next wait.
+  std::string_view name_of(Resource lock) const;
+  /// Stores the payload of a request.
+  PayloadId add_payload(std::shared_ptr<const Payload> payload);
+  /// The payload of a reply. Valid until the run ends.
+  const Payload& payload(PayloadId id) const;
 
   /// For how much longer the program wants to wait for the lock that it asks for; `no_timeout`: as long as it takes. A lock
   /// whose clients wait for their turn gives up when nothing is left, as with a context that has a deadline in Go.

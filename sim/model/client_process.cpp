@@ -244,6 +244,13 @@ LocalTime Client::now(ClockKind clock) const {
 
 OwnerToken Client::new_owner_token() { return OwnerToken(process_->tokens_.bits() | 1); }
 Duration Client::random_delay(const Distribution& distribution) { return process_->delays_.duration(distribution); }
+std::uint64_t Client::random_bits() { return process_->tokens_.bits(); }
+
+std::string_view Client::name_of(Resource lock) const { return process_->recorder().trace().name_of(lock); }
+PayloadId Client::add_payload(std::shared_ptr<const Payload> payload) {
+  return process_->recorder().trace().add_payload(std::move(payload));
+}
+const Payload& Client::payload(PayloadId id) const { return process_->recorder().trace().payload(id); }
 
 void Client::close_connection(NodeId node) { process_->close_connection(node); }
 

@@ -2,7 +2,14 @@
 
 namespace lockstep {
 
+void Recorder::record_as(Resource key, Resource lock) {
+  if (lock_of_key_.size() <= key.value) lock_of_key_.resize(key.value + 1);
+  lock_of_key_[key.value] = lock;
+}
+
 void Recorder::keep(Fact fact) {
+  if (fact.resource.value < lock_of_key_.size() && lock_of_key_[fact.resource.value]) [[unlikely]]
+    fact.resource = lock_of_key_[fact.resource.value];
   fact.at = simulator_->now();
   trace_->append(fact);
   for (Watcher* watcher : watchers_) watcher->saw(fact);

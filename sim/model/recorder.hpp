@@ -27,6 +27,9 @@ class Recorder {
   /// For the names of resources that turn up during the run.
   Trace& trace() const { return *trace_; }
 
+  /// From now on events about `key` are recorded as events about `lock`: for a library that prefixes its keys.
+  void record_as(Resource key, Resource lock);
+
   /// Records a fact of the present instant.
   void record(const Fact& fact) {
     if (on_) [[unlikely]] keep(fact);
@@ -39,6 +42,7 @@ class Recorder {
   Trace* trace_;
   std::vector<Watcher*> watchers_;
   bool on_ = false;
+  std::vector<Resource> lock_of_key_;
 };
 
 }  // namespace lockstep

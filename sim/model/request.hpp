@@ -1,7 +1,7 @@
 // What travels between a client and a server: typed requests and replies, small and plain.
 //
 // No strings: lock names and registers are interned when a world is wired, owner tokens and values are
-// numbers. The argv door of a Redis node (strings in, RESP out) is another door to the same effects.
+// numbers. Anything longer is a payload (sim/trace/payload.hpp).
 #pragma once
 
 #include "sim/kernel/time.hpp"

@@ -121,7 +121,7 @@ int run_command_line(const std::vector<std::string>& arguments, const CommandCon
     if (!entry.first->parsed()) continue;
     try {
       return entry.second();
-    } catch (const TooMuchWork& stopped) {
+    } catch (const RunError& stopped) {
       console.out.flush();
       console.err << "lockstep " << entry.first->get_name() << ": " << stopped.what() << "\n";
       return bad_input;

@@ -50,6 +50,7 @@ struct OperationWords {
   Use use = Use::request;
   Words told;             ///< as one would type it; nothing: the name, and what it is about
   std::string_view also;  ///< another word by which people look for it
+  bool has_payload = false;  ///< its requests and replies carry one: sim/trace/payload.hpp
 };
 
 /// The sign of a fact in a picture.

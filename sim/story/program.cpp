@@ -43,7 +43,7 @@ Task<void> ClientProgram::run(Client& client) {
       co_await client.sleep_for(starts);
   }
   memory.client = &client;
-  memory.lock = algorithm_->make(*options_, *place_);
+  memory.lock = algorithm_->factory ? algorithm_->factory(*options_, *place_) : algorithm_->make(*options_, *place_);
   memory.lock->begin(client, *this);
   memory.doing = do_all(client);
   co_await std::move(memory.doing);

@@ -5,8 +5,10 @@
 #include <algorithm>
 #include <optional>
 
+#include "algorithms/registry.hpp"
 #include "sim/check/words.hpp"
 #include "sim/kernel/assert.hpp"
+#include "sim/kernel/defect.hpp"
 #include "sim/story/build.hpp"
 #include "sim/story/format/units.hpp"
 
@@ -71,9 +73,7 @@ class Audience : public Recorder::Watcher {
   std::uint64_t asked_at_ = 0;
 };
 
-}  // namespace
-
-Run run(const Scenario& scenario, const RunOptions& options) {
+Run simulate(const Scenario& scenario, const RunOptions& options) {
   Run result;
   result.seed = options.seed.value_or(scenario.seed);
   set_replay_hint("./lockstep run " + scenario.file + options.changes + " --seed " + std::to_string(result.seed));
@@ -112,6 +112,30 @@ Run run(const Scenario& scenario, const RunOptions& options) {
   result.history = History(result.trace);
   if (!result.given_up) result.violations = check_all(result.trace, result.history, scenario.bounds);
   return result;
+}
+
+const Algorithm* user_lock_in(const Scenario& scenario) {
+  if (const Algorithm* common = find_registered_algorithm(scenario.algorithm.name)) return common;
+  for (const ClientSpec& client : scenario.clients)
+    if (const Algorithm* own = client.algorithm ? find_registered_algorithm(client.algorithm->name) : nullptr) return own;
+  return nullptr;
+}
+
+}  // namespace
+
+Run run(const Scenario& scenario, const RunOptions& options) {
+  const Algorithm* user_lock = user_lock_in(scenario);
+  if (user_lock == nullptr) return simulate(scenario, options);
+  const DefectsThrow defects_throw;  // a lock can violate a precondition of the simulator
+  try {
+    return simulate(scenario, options);
+  } catch (const RunError&) {
+    throw;
+  } catch (const std::exception& error) {
+    throw LockError(fmt::format("the run with the lock {} failed: {}", user_lock->name, error.what()));
+  } catch (...) {
+    throw LockError(fmt::format("the lock {} threw something that is not a std::exception", user_lock->name));
+  }
 }
 
 }  // namespace lockstep

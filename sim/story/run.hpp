@@ -15,6 +15,7 @@
 #include "sim/check/history.hpp"
 #include "sim/check/verdict.hpp"
 #include "sim/kernel/choices.hpp"
+#include "sim/kernel/lock_error.hpp"
 #include "sim/story/format/limits.hpp"
 #include "sim/story/format/scenario.hpp"
 #include "sim/trace/trace.hpp"
@@ -49,9 +50,9 @@ struct RunOptions {
 
 /// A run that grew beyond the limits, though the estimate of its scenario was below. What it says names the scenario, and
 /// how far the run had come. It is the scenario's fault: bad input, and no defect.
-class TooMuchWork : public std::runtime_error {
+class TooMuchWork : public RunError {
  public:
-  using std::runtime_error::runtime_error;
+  using RunError::RunError;
 };
 
 /// What the kernel and the model counted, beside what can be read from the trace.
@@ -83,7 +84,7 @@ struct Run {
 };
 
 /// Runs a validated scenario once.
-/// Errors: TooMuchWork.
+/// Errors: TooMuchWork; LockError, from a user's lock.
 Run run(const Scenario& scenario, const RunOptions& options = {});
 
 }  // namespace lockstep

@@ -12,6 +12,11 @@ Resource Trace::declare_resource(std::string name) {
   return Resource(static_cast<std::uint32_t>(resources_.size()));
 }
 
+PayloadId Trace::add_payload(std::shared_ptr<const Payload> payload) {
+  payloads_.push_back(std::move(payload));
+  return static_cast<PayloadId>(payloads_.size());
+}
+
 std::string_view Trace::name_of(ProcessId process) const {
   return process ? std::string_view(processes_.at(process.value - 1).name) : "nobody";
 }

@@ -5,12 +5,14 @@
 #pragma once
 
 #include <cstdint>
+#include <memory>
 #include <span>
 #include <string>
 #include <string_view>
 #include <vector>
 
 #include "sim/trace/fact.hpp"
+#include "sim/trace/payload.hpp"
 
 namespace lockstep {
 
@@ -64,6 +66,13 @@ class Trace {
     facts_.push_back(fact);
   }
 
+  PayloadId add_payload(std::shared_ptr<const Payload> payload);
+  /// Needs: an id from add_payload(), of a payload of that type.
+  template <class Type = Payload>
+  const Type& payload(PayloadId id) const {
+    return static_cast<const Type&>(*payloads_.at(static_cast<std::size_t>(id - 1)));
+  }
+
   std::span<const Fact> facts() const { return facts_; }
   std::uint64_t digest() const { return digest_.value(); }
   /// The true time up to which the run was simulated: that of its last fact.
@@ -81,6 +90,7 @@ class Trace {
   std::vector<std::string> resources_;
   std::vector<Fact> facts_;
   Digest digest_;
+  std::vector<std::shared_ptr<const Payload>> payloads_;
 };
 
 /// The digest as 16 hexadecimal digits.

@@ -22,7 +22,7 @@ void Diagnosis::start(const Json& json, const std::string& file, std::string sta
     const ReadResult read = read_scenario_json(json, file, directory_of(file));
     try {
       desk.publish(read.scenario ? work(*read.scenario, desk) : Report{.status = "This scenario cannot be run."});
-    } catch (const TooMuchWork& limit) {
+    } catch (const RunError& limit) {
       desk.publish({.status = limit.what()});
     }
   });

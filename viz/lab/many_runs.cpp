@@ -48,7 +48,7 @@ void estimate(const Json& json, const std::string& file, const std::string& base
     Batch done;
     try {
       done = do_runs(plan, points.points.front(), stretch);
-    } catch (const TooMuchWork& stopped) {
+    } catch (const RunError& stopped) {
       odds.problem = stopped.what();
       odds.is_finished = true;
       return publish(odds);
@@ -81,7 +81,7 @@ void search_seed(const Scenario& scenario, std::uint64_t after, std::uint64_t mo
     Run one;
     try {
       one = run(scenario, options);
-    } catch (const TooMuchWork&) {  // and so is every further one
+    } catch (const RunError&) {  // and so is every further one
       search.is_finished = true;
       return publish(search);
     }

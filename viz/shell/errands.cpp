@@ -49,7 +49,7 @@ Errands::Opened Errands::read_and_run(const std::string& path, const std::string
   if (!read.scenario) return {path, nullptr, format_problems(path, read.problems), ""};
   try {
     return {path, record_beside(std::move(*read.scenario), meter), "", ""};
-  } catch (const TooMuchWork& stopped) {
+  } catch (const RunError& stopped) {
     return {path, nullptr, std::string(stopped.what()) + "\n", ""};
   }
 }

@@ -67,7 +67,7 @@ std::optional<Run> Experimenter::try_run(const Scenario& scenario) {
   ++runs_;
   try {
     return run(scenario, {.events_max = 20 * baseline_.counters.events + 1'000'000});
-  } catch (const TooMuchWork&) {
+  } catch (const RunError&) {
     return std::nullopt;
   }
 }

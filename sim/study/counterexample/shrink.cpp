@@ -97,7 +97,7 @@ class Shrinker {
     ++runs_;
     try {
       return run(scenario, {.events_max = events_max_});
-    } catch (const TooMuchWork&) {
+    } catch (const RunError&) {
       return std::nullopt;
     }
   }

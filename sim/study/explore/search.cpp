@@ -52,7 +52,7 @@ Duration horizon_of(const Scenario& scenario, const Options& options) {
     if (longer.duration > scenario.duration &&
         run(longer, {.events_max = events_max}).violations.size() == plain.violations.size())
       return longer.duration;
-  } catch (const TooMuchWork&) {
+  } catch (const RunError&) {
     return scenario.duration;
   }
   return scenario.duration;

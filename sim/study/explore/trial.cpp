@@ -140,7 +140,7 @@ class Trial {
     } catch (const std::exception& error) {
       ++coverage.incidents;
       outcome_.result.add(
-          Incident{dynamic_cast<const TooMuchWork*>(&error) == nullptr, error.what(), scenario_, size_of({})});
+          Incident{dynamic_cast<const RunError*>(&error) == nullptr, error.what(), scenario_, size_of({})});
       return std::nullopt;
     }
   }

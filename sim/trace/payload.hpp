@@ -1,0 +1,22 @@
+// The content of a request or reply that does not fit into its numbers: a Redis command, an etcd transaction.
+//
+// The trace owns all payloads of a run, so a message can be duplicated, resent and replicated with just a number. A
+// request carries that number in `argument` and a reply in `value`; either is the `value` of its `message_sent` event.
+#pragma once
+
+#include <cstdint>
+#include <string>
+
+namespace lockstep {
+
+class Payload {
+ public:
+  virtual ~Payload() = default;
+  /// For people, on one line: "SET file 81 NX PX 10000".
+  virtual std::string text() const = 0;
+};
+
+/// Counts from 1 within a run; zero means none.
+using PayloadId = std::int64_t;
+
+}  // namespace lockstep
