@@ -15,18 +15,21 @@ set(per_run report/metrics.cpp study/histogram.cpp study/question.cpp study/run_
 list(TRANSFORM per_run PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
 
 # What a newcomer asks first: run, choose, check, list.
-lockstep_library(commands OPTIMISE -Og FOLDERS report study study/choose PARTS program EXCEPT ${per_run}
-                 LINKS lockstep::story lockstep::exports $<BUILD_INTERFACE:CLI11::CLI11>)
+lockstep_library(studies OPTIMISE -Og FOLDERS report study study/choose EXCEPT ${per_run}
+                 LINKS lockstep::story lockstep::exports)
+target_compile_definitions(lockstep_studies PUBLIC LOCKSTEP_VERSION="${PROJECT_VERSION}")
+lockstep_library(commands OPTIMISE -Og PARTS program LINKS lockstep::studies $<BUILD_INTERFACE:CLI11::CLI11>)
 # Where the catalogue is: in the source tree that was built, or, once installed, beside the program.
 file(RELATIVE_PATH installed_catalogue "/${CMAKE_INSTALL_BINDIR}" "/${CMAKE_INSTALL_DATADIR}/lockstep/scenarios")
 target_compile_definitions(lockstep_commands
-  PUBLIC LOCKSTEP_VERSION="${PROJECT_VERSION}"
   PRIVATE LOCKSTEP_SOURCE_CATALOGUE="${PROJECT_SOURCE_DIR}/scenarios" LOCKSTEP_INSTALLED_CATALOGUE="${installed_catalogue}")
 add_executable(lockstep-plain EXCLUDE_FROM_ALL program/plain_main.cpp)
 target_link_libraries(lockstep-plain PRIVATE lockstep::commands)
 
 # The simulated world, and the verdicts about a run of it.
 lockstep_library(core FOLDERS kernel trace model service lock check LINKS Boost::headers fmt::fmt)
+# Samplers are inline, so a user's code must not fuse their multiplications and additions either.
+target_compile_options(lockstep_core INTERFACE -ffp-contract=off)
 if(CMAKE_UNITY_BUILD AND CMAKE_CXX_COMPILER_ID STREQUAL "GNU")
   # g++ inlines less in a long source than in many short ones, unless it may let the source grow.
   target_compile_options(lockstep_core PRIVATE $<$<CONFIG:Release>:--param=inline-unit-growth=200>)
@@ -61,14 +64,17 @@ if(LOCKSTEP_SANITIZE)
 endif()
 
 # The failures of a run by root cause, shrunk and explained.
-lockstep_library(counterexample OPTIMISE -Og PARTS study/counterexample LINKS lockstep::commands)
+lockstep_library(counterexample OPTIMISE -Og PARTS study/counterexample LINKS lockstep::studies)
 
 # The search for faults that break a lock.
 lockstep_library(explore OPTIMISE -O1 PARTS study/explore LINKS lockstep::counterexample)
 
+# The reports and journals of sweeps, and the matrix.
+lockstep_library(sweeps OPTIMISE -Og FOLDERS study/sweep study/matrix study/ranks
+                 LINKS lockstep::explore lockstep::picture)
+
 # All other commands.
-lockstep_library(later_commands OPTIMISE -Og FOLDERS study/sweep study/matrix study/ranks PARTS program/later
-                 LINKS lockstep::commands lockstep::explore lockstep::picture)
+lockstep_library(later_commands OPTIMISE -Og PARTS program/later LINKS lockstep::commands lockstep::sweeps)
 add_executable(lockstep program/lockstep_main.cpp)
 target_link_libraries(lockstep PRIVATE lockstep::later_commands)
 lockstep_optimise(-Og lockstep lockstep-plain)
@@ -83,8 +89,8 @@ add_custom_command(OUTPUT ${header}
                    DEPENDS ${deciding} ${script}
                    COMMENT "Fingerprint of the sources")
 add_custom_target(source_fingerprint DEPENDS ${header})
-add_dependencies(lockstep_later_commands source_fingerprint)
-target_include_directories(lockstep_later_commands PRIVATE ${PROJECT_BINARY_DIR})  # as in the sources, from the root
+add_dependencies(lockstep_sweeps source_fingerprint)
+target_include_directories(lockstep_sweeps PRIVATE ${PROJECT_BINARY_DIR})  # as in the sources, from the root
 # Compiled alone, since it changes with every source.
 set_source_files_properties(study/sweep/program_version.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 
@@ -95,8 +101,8 @@ if(NOT LOCKSTEP_MPI STREQUAL "OFF")
   find_package(Boost 1.74 COMPONENTS mpi serialization QUIET)
   if(MPI_CXX_FOUND AND Boost_MPI_FOUND)
     set(LOCKSTEP_HAS_MPI TRUE CACHE INTERNAL "the program knows MPI")
-    target_compile_definitions(lockstep_later_commands PRIVATE LOCKSTEP_WITH_MPI)
-    target_link_libraries(lockstep_later_commands PRIVATE Boost::mpi Boost::serialization MPI::MPI_CXX)
+    target_compile_definitions(lockstep_sweeps PRIVATE LOCKSTEP_WITH_MPI)
+    target_link_libraries(lockstep_sweeps PRIVATE Boost::mpi Boost::serialization MPI::MPI_CXX)
   elseif(LOCKSTEP_MPI STREQUAL "ON")
     message(FATAL_ERROR "LOCKSTEP_MPI is ON, but Boost.MPI or an MPI was not found. "
                         "On Debian or Ubuntu: apt-get install libboost-mpi-dev libopenmpi-dev openmpi-bin")

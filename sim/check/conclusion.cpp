@@ -15,7 +15,7 @@
 namespace lockstep {
 namespace {
 
-using Counts = std::array<std::size_t, check_count>;
+using Counts = std::array<std::size_t, check_slots>;
 
 /// Without the jobs that were skipped, which is what their lock is there for.
 Counts count(std::span<const Violation> violations) {

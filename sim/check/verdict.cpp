@@ -12,6 +12,7 @@
 #include "sim/check/mutual_exclusion.hpp"
 #include "sim/check/progress.hpp"
 #include "sim/check/raft_safety.hpp"
+#include "sim/check/user_checks.hpp"
 
 namespace lockstep {
 namespace {
@@ -38,11 +39,17 @@ constexpr std::array<Description, check_count> descriptions = {{
     {"raft_safety", "Raft safety violation", "two leaders in one term, or logs that diverge where Raft forbids it"},
 }};
 
+Description description_of(Check check) {
+  if (!is_user_check(check)) return descriptions.at(static_cast<std::size_t>(check));
+  const UserCheck& own = user_check(check);
+  return {own.name, own.name, own.description};
+}
+
 }  // namespace
 
-std::string_view name_of(Check check) { return descriptions.at(static_cast<std::size_t>(check)).name; }
-std::string_view title_of(Check check) { return descriptions.at(static_cast<std::size_t>(check)).title; }
-std::string_view explain(Check check) { return descriptions.at(static_cast<std::size_t>(check)).explanation; }
+std::string_view name_of(Check check) { return description_of(check).name; }
+std::string_view title_of(Check check) { return description_of(check).title; }
+std::string_view explain(Check check) { return description_of(check).explanation; }
 
 std::vector<Violation> check_all(const Trace& trace, const Bounds& bounds) {
   return check_all(trace, History(trace), bounds);
@@ -62,6 +69,7 @@ std::vector<Violation> check_all(const Trace& trace, const History& history, con
   check_deadlock(trace, history, violations);
   check_jobs(trace, history, violations);
   check_raft_safety(trace, history, violations);
+  run_user_checks(trace, history, violations);
   std::stable_sort(violations.begin(), violations.end(), [](const Violation& a, const Violation& b) {
     return a.at != b.at ? a.at < b.at : a.check < b.check;
   });

@@ -3,6 +3,7 @@
 
 #include <array>
 #include <cstddef>
+#include <span>
 #include <string>
 #include <string_view>
 #include <vector>
@@ -31,6 +32,15 @@ enum class Check : std::uint8_t {
   count
 };
 inline constexpr std::size_t check_count = static_cast<std::size_t>(Check::count);
+
+/// Registered checks (user_checks.hpp) are numbered from here. Sweeps use the two numbers before for "any" and "data".
+inline constexpr std::size_t first_user_check = check_count + 2;
+inline constexpr std::size_t user_checks_max = 8;
+/// The size of a table that is indexed by Check.
+inline constexpr std::size_t check_slots = first_user_check + user_checks_max;
+constexpr bool is_user_check(Check check) { return check > Check::count; }
+/// Of the built-in checks, then of the registered ones.
+std::span<const std::size_t> check_numbers();
 
 std::string_view name_of(Check check);
 /// A few plain words for tables and sentences: "two holders", "lost update". At most 24 letters.

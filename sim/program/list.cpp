@@ -95,7 +95,7 @@ std::vector<Entry> list_scenarios(const CommandContext& context) {
 
 std::vector<Entry> list_checks(const CommandContext&) {
   std::vector<Entry> entries;
-  for (std::size_t i = 0; i < check_count; ++i) {
+  for (const std::size_t i : check_numbers()) {
     const Check check = static_cast<Check>(i);
     entries.push_back({std::string(name_of(check)), std::string(explain(check))});
   }

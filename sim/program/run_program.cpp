@@ -46,7 +46,8 @@ std::string folder_of_this_program(const char* called_as) {
 
 }  // namespace
 
-int lockstep::run_program(int argc, char** argv, std::vector<AddCommand> commands, ExportRun export_run) {
+int lockstep::run_program(int argc, char** argv, std::vector<AddCommand> commands, ExportRun export_run,
+                          decltype(CommandContext::draw_png) draw_png) {
   std::ios::sync_with_stdio(false);
   listen_for_interrupts();
   std::set_new_handler(end_without_memory);
@@ -58,7 +59,8 @@ int lockstep::run_program(int argc, char** argv, std::vector<AddCommand> command
                                                     .program_folder = folder_of_this_program(argv[0]),
                                                     .commands = std::move(commands),
                                                     .export_run = export_run,
-                                                    .is_interrupted = [] { return interrupt_requested != 0; }});
+                                                    .is_interrupted = [] { return interrupt_requested != 0; },
+                                                    .draw_png = std::move(draw_png)});
   } catch (const std::exception& error) {
     std::cout.flush();
     std::cerr << "lockstep: internal error: " << error.what() << "\n";

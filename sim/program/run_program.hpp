@@ -8,6 +8,7 @@
 namespace lockstep {
 
 /// For main(). Returns the exit status.
-int run_program(int argc, char** argv, std::vector<AddCommand> commands, ExportRun export_run);
+int run_program(int argc, char** argv, std::vector<AddCommand> commands, ExportRun export_run,
+                decltype(CommandContext::draw_png) draw_png = nullptr);
 
 }  // namespace lockstep

@@ -16,6 +16,8 @@ namespace {
 
 namespace fs = std::filesystem;
 
+std::string default_catalogue = LOCKSTEP_SOURCE_CATALOGUE;
+
 /// As a person would write it from here.
 std::string as_written_here(const fs::path& path) {
   std::error_code error;
@@ -66,8 +68,10 @@ std::string catalogue_folder(const std::string& program_folder) {
   const fs::path installed = fs::path(program_folder) / LOCKSTEP_INSTALLED_CATALOGUE;
   if (!program_folder.empty() && fs::is_directory(installed, error))
     return as_written_here(installed.lexically_normal());
-  return as_written_here(LOCKSTEP_SOURCE_CATALOGUE);
+  return as_written_here(default_catalogue);
 }
+
+void set_default_catalogue(std::string folder) { default_catalogue = std::move(folder); }
 
 FoundFiles find_scenarios(const std::vector<std::string>& paths, const std::string& program_folder) {
   FoundFiles found;

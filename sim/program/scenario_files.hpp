@@ -12,9 +12,10 @@
 namespace lockstep {
 
 /// The folder of the catalogue: that of the environment variable LOCKSTEP_CATALOGUE, or the one installed beside
-/// the program, or the one in the source tree that the program was built from. Below the current folder it is
-/// written relative to it.
+/// the program, or the default one. Below the current folder it is written relative to it.
 std::string catalogue_folder(const std::string& program_folder);
+/// Replaces the default, which is in the source tree that the library was built from.
+void set_default_catalogue(std::string folder);
 
 struct FoundFiles {
   std::vector<std::string> files;     ///< in the order of the arguments; those of a folder sorted by name

@@ -50,6 +50,7 @@ Usage usage_of(const Scenario& scenario) {
 }  // namespace
 
 bool is_applicable(Check check, const Scenario& scenario) {
+  if (is_user_check(check)) return true;
   const Usage usage = usage_of(scenario);
   switch (check) {
     case Check::stale_write:

@@ -182,7 +182,7 @@ void Metrics::count_violations(const Run& run) {
     Duration longest{0};
     std::optional<TrueTime> first, last;
   };
-  std::array<OfOneCheck, check_count> by_check{};
+  std::array<OfOneCheck, check_slots> by_check{};
   std::optional<TrueTime> first, last;
   for (const Violation& violation : run.violations) {
     OfOneCheck& entry = by_check[static_cast<std::size_t>(violation.check)];
@@ -199,7 +199,7 @@ void Metrics::count_violations(const Run& run) {
   if (first) add("first_violation.at", first->ns());
   if (last) add("last_violation.at", last->ns());
   const bool wants_zeros = wants("violations.") || wants("longest.");
-  for (std::size_t i = 0; i < check_count; ++i) {
+  for (const std::size_t i : check_numbers()) {
     if (!by_check[i].first && !wants_zeros) continue;
     const std::string_view name = name_of(static_cast<Check>(i));
     add_of("violations.", name, by_check[i].count);

@@ -204,7 +204,7 @@ std::string what_broke(const Summary& summary) {
   if (count(Check::mutual_exclusion) > 0)
     return std::string(title_of(Check::mutual_exclusion)) + (has_written(summary) ? ", data intact" : "");
   if (summary.conclusion.starts_with("Lock unavailable")) return "lock unavailable";
-  for (std::size_t i = 0; i < check_count; ++i)
+  for (const std::size_t i : check_numbers())
     if (count(static_cast<Check>(i)) > 0) return std::string(title_of(static_cast<Check>(i)));
   return "none";
 }
@@ -286,7 +286,7 @@ std::string full_report(const Console& console, const Summary& summary, const Re
 
 std::string json_line(const Summary& summary, const ReportOptions& options) {
   Json violations = Json::object();
-  for (std::size_t i = 0; i < check_count; ++i)
+  for (const std::size_t i : check_numbers())
     violations[std::string(name_of(static_cast<Check>(i)))] = summary.violation_counts[i];
 
   Json first = nullptr;

@@ -107,7 +107,7 @@ Summary summarise(const Scenario& scenario, const Run& run) {
   summary.first_abandoned = first_abandoned(run);
   if (auto unused = unused_choices_warning(scenario, run)) summary.warnings.push_back(std::move(*unused));
   summary.programs = programs_of(scenario);
-  for (std::size_t i = 0; i < check_count; ++i)
+  for (const std::size_t i : check_numbers())
     if (summary.violation_counts[i] == 0 && is_applicable(static_cast<Check>(i), scenario))
       summary.passed.push_back(static_cast<Check>(i));
   return summary;

@@ -43,7 +43,7 @@ struct Summary {
   RunCounters counters;
   std::vector<ServerLoad> servers;
   std::vector<Metric> numbers;
-  std::array<std::int64_t, check_count> violation_counts{};
+  std::array<std::int64_t, check_slots> violation_counts{};
   Harm harm{};
   std::string conclusion;                     ///< one sentence, with what became of the data
   std::vector<ReportedViolation> violations;  ///< the first ones, in order of time

@@ -7,6 +7,7 @@
 
 #include "algorithms/registry.hpp"
 #include "sim/kernel/assert.hpp"
+#include "sim/kernel/lock_error.hpp"
 #include "sim/kernel/frame_pool.hpp"
 #include "sim/service/list/services.hpp"
 #include "sim/story/format/client_defaults.hpp"
@@ -277,7 +278,7 @@ void BuiltWorld::Parts::add_clients() {
     steps.push_back(bind(spec.does));
     const LockOptions& lock = scenario.algorithm_of(spec);
     const Algorithm* algorithm = find_algorithm(lock.name);
-    SIM_ASSERT(algorithm != nullptr, "a validated scenario names an algorithm that exists");
+    if (algorithm == nullptr) throw RunError("there is no lock \"" + lock.name + "\"");
     if (const ServerDeath death = server_death_of(scenario, spec, *algorithm); death != ServerDeath::unnoticed)
       world.network().tell_of_deaths(client.id(), death, spec.reconnect, spec.name);
     programs.push_back(std::make_unique<ClientProgram>(world, *algorithm, lock, place_of(spec), spec, steps.back()));

@@ -220,7 +220,7 @@ std::size_t subject_of(const SweepReport& report) {
   constexpr auto two_at_once = static_cast<std::size_t>(Check::mutual_exclusion);
   for (const std::size_t check : {static_cast<std::size_t>(Check::ran_twice), data_check, two_at_once})
     if (report.seen(check)) return check;
-  for (std::size_t check = 0; check < check_count; ++check)
+  for (const std::size_t check : check_numbers())
     if (report.seen(check)) return check;
   return any_check;
 }

@@ -65,7 +65,7 @@ NumberFigures figures_of(const SweepPlan& plan, const NumberQuestion& question, 
 PointFigures figures_of(const SweepPlan& plan, const PointResult& result) {
   const Tally& tally = result.tally;
   PointFigures figures{.runs = tally.runs};
-  for (std::size_t i = 0; i < tally.checks.size(); ++i) figures.checks[i] = figures_of(plan, tally.checks[i], tally);
+  for (std::size_t i = 0; i < hits_in_use(); ++i) figures.checks[i] = figures_of(plan, tally.checks[i], tally);
   figures.acquisitions = tally.acquisitions;
   figures.refusals = tally.refusals;
   figures.jobs = tally.jobs;
@@ -132,7 +132,7 @@ std::vector<std::size_t> checks_to_show(const SweepReport& report) {
   if (report.plan.hit != any_check || report.plan.rules.any()) add(report.plan.hit);
   for (const std::size_t check : {static_cast<std::size_t>(Check::ran_twice), data_check, two_at_once})
     if (report.seen(check)) add(check);
-  for (std::size_t check = 0; check < check_count; ++check)
+  for (const std::size_t check : check_numbers())
     if (report.seen(check)) add(check);
   // All of them together say something when no single one was found in as many runs.
   const auto says_more = [&](const PointFigures& point) {

@@ -31,7 +31,7 @@ struct NumberFigures {
 
 struct PointFigures {
   std::uint64_t runs = 0;
-  std::array<CheckFigures, hit_count> checks;  ///< and those of any_check and data_check
+  std::array<CheckFigures, check_slots> checks;  ///< and those of any_check and data_check
   std::vector<NumberFigures> numbers;  ///< in the order of the point's questions
   std::uint64_t acquisitions = 0, refusals = 0, jobs = 0;
   std::optional<double> latency_mean_ns;
@@ -67,7 +67,7 @@ struct SweepReport {
   std::string incomplete;
   /// Of stored runs that this program cannot repeat: why not, in sentences; otherwise empty.
   std::string provenance = {};
-  std::array<bool, hit_count> unrecorded = {};  ///< checks that the stored runs did not make; their zeros mean nothing
+  std::array<bool, check_slots> unrecorded = {};  ///< checks that the stored runs did not make; their zeros mean nothing
   bool settings_are_known = true;               ///< whether the points' scenarios are those that were run
 
   /// Whether the check found anything at any point.

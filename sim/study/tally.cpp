@@ -85,7 +85,7 @@ void Tally::add(const Run& run, std::uint64_t replication, const std::vector<Num
   const RunMeasures measures(run);
   ++runs;
 
-  std::array<std::uint64_t, hit_count> hits{};
+  std::array<std::uint64_t, check_slots> hits{};
   for (const Violation& violation : run.violations) {
     ++hits[static_cast<std::size_t>(violation.check)];
     ++hits[any_check];

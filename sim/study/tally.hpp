@@ -57,10 +57,13 @@ struct NumberTally {
 inline constexpr std::size_t any_check = check_count;
 inline constexpr std::size_t data_check = check_count + 1;
 inline constexpr std::size_t hit_count = check_count + 2;
+static_assert(hit_count == first_user_check);
+/// With the registered checks, which follow.
+inline std::size_t hits_in_use() { return hit_count + check_numbers().size() - check_count; }
 
 struct Tally {
   std::uint64_t runs = 0;
-  std::array<CheckTally, hit_count> checks;
+  std::array<CheckTally, check_slots> checks;
 
   std::uint64_t acquisitions = 0;  ///< grants
   Wide acquisitions_squared = 0;   ///< of each run

@@ -95,7 +95,7 @@ class ExploreCommand {
     for (const std::string& problem : wrong) problems_.push_back("--faults: " + problem);
     for (const std::string& name : arguments_.checks) {
       CheckSet named;
-      for (std::size_t i = 0; i < check_count; ++i)
+      for (const std::size_t i : check_numbers())
         named[i] = name == name_of(static_cast<Check>(i)) || (name == "data" && is_about_data(static_cast<Check>(i))) ||
                    name == "any";
       if (named.none())

@@ -39,9 +39,9 @@ std::vector<RunPicture> pictures_of(const SweepReport& report) {
   for (std::size_t i = 0; i < report.points.size(); ++i) {
     if (pictures.size() == pictures_max || bytes >= bytes_in_all || tries == tries_max) break;
     std::size_t check = report.plan.hit;
-    if (check == any_check)
-      for (check = 0; check < check_count && report.figures[i].checks[check].runs == 0;) ++check;
-    if (check >= check_count || report.figures[i].checks[check].examples.empty()) continue;
+    for (const std::size_t seen : check_numbers())
+      if (check == any_check && report.figures[i].checks[seen].runs > 0) check = seen;
+    if (check == any_check || check == data_check || report.figures[i].checks[check].examples.empty()) continue;
     ++tries;
     const std::uint64_t replication = report.figures[i].checks[check].examples.front();
     const Scenario& scenario = report.points[i].scenario;

@@ -47,7 +47,7 @@ Json algorithm_name() {
 
 Json check_list() {
   Json choices = Json::array();
-  for (std::size_t i = 0; i < check_count; ++i) {
+  for (const std::size_t i : check_numbers()) {
     const Check check = static_cast<Check>(i);
     choices.push_back({{"const", name_of(check)}, {"description", explain(check)}});
   }

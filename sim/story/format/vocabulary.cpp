@@ -591,12 +591,12 @@ std::vector<std::string> names_of(std::span<const Word> words) {
 
 std::vector<std::string> check_names() {
   std::vector<std::string> result;
-  for (std::size_t i = 0; i < check_count; ++i) result.emplace_back(name_of(static_cast<Check>(i)));
+  for (const std::size_t i : check_numbers()) result.emplace_back(name_of(static_cast<Check>(i)));
   return result;
 }
 
 std::optional<Check> check_named(std::string_view name) {
-  for (std::size_t i = 0; i < check_count; ++i) {
+  for (const std::size_t i : check_numbers()) {
     if (name_of(static_cast<Check>(i)) == name) return static_cast<Check>(i);
   }
   return std::nullopt;

@@ -18,7 +18,7 @@ std::ptrdiff_t root_rank(Check check) {
 
 std::vector<Check> listed_checks(const CheckSet& checks) {
   std::vector<Check> list;
-  for (std::size_t i = 0; i < check_count; ++i)
+  for (const std::size_t i : check_numbers())
     if (checks[i]) list.push_back(static_cast<Check>(i));
   return list;
 }
@@ -31,8 +31,10 @@ std::vector<Failure> failures_in(const Run& run) {
   std::vector<Failure> failures;
   for (std::size_t i = 0; i < causes.size(); ++i) {
     const Check check = run.violations[i].check;
-    auto failure = std::find_if(failures.begin(), failures.end(),
-                                [&](const Failure& each) { return each.mechanism == causes[i].mechanism; });
+    auto failure = std::find_if(failures.begin(), failures.end(), [&](const Failure& each) {
+      if (is_user_check(check) || is_user_check(each.check)) return each.check == check;
+      return each.mechanism == causes[i].mechanism;
+    });
     if (failure == failures.end()) failure = failures.insert(failure, {check, causes[i].mechanism, {}, i, {}});
     failure->checks.set(static_cast<std::size_t>(check));
     if (root_rank(check) >= root_rank(failure->check)) continue;

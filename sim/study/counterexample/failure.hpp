@@ -11,7 +11,7 @@
 namespace lockstep {
 
 /// Indexed by Check.
-using CheckSet = std::bitset<check_count>;
+using CheckSet = std::bitset<check_slots>;
 
 /// A root cause with its consequences: a pause past expiry that also loses an update is one failure.
 struct Failure {

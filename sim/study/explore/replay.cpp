@@ -59,7 +59,7 @@ std::string file_name_of(const Finding& finding, const Scenario& scenario) {
 std::vector<Replay> replay_saved(const std::string& folder, const Scenario& scenario, const Options& options) {
   std::vector<Replay> replays;
   for (const std::string& file : scenarios_below(folder).files)
-    for (std::size_t check = 0; check < check_count; ++check)
+    for (const std::size_t check : check_numbers())
       if (stem_of(file).starts_with(fmt::format("{}.{}.", scenario.name, name_of(static_cast<Check>(check)))))
         replays.push_back(replay(file, scenario, options));
   return replays;

@@ -25,7 +25,7 @@ std::string count_of(std::uint64_t count, std::string_view noun) {
 
 std::string titles_of(const CheckSet& checks) {
   std::vector<std::string_view> titles;
-  for (std::size_t i = 0; i < check_count; ++i)
+  for (const std::size_t i : check_numbers())
     if (checks[i]) titles.push_back(title_of(static_cast<Check>(i)));
   return fmt::format("{}", fmt::join(titles, ", "));
 }
@@ -69,7 +69,7 @@ void write_scope(TextPage& page, const Exploration& search) {
   Scenario as_run = search.scenario;
   as_run.duration = result.horizon;
   CheckSet checked = search.options.checks;
-  for (std::size_t i = 0; i < check_count; ++i) {
+  for (const std::size_t i : check_numbers()) {
     const bool applies = is_applicable(static_cast<Check>(i), as_run);
     if (search.options.checks.none()) checked[i] = applies;
     if (search.options.checks[i] && !applies && static_cast<Check>(i) != Check::raft_safety && result.violations() == 0)

@@ -4,6 +4,7 @@
 #include <stdexcept>
 
 #include "sim/story/format/reader.hpp"
+#include "sim/story/format/vocabulary.hpp"
 #include "sim/story/format/write.hpp"
 
 namespace lockstep::explore {
@@ -16,6 +17,12 @@ Enum named(const Json& name) {
   for (std::size_t i = 0; i < static_cast<std::size_t>(Enum::count); ++i)
     if (name_of(static_cast<Enum>(i)) == name.get<std::string>()) return static_cast<Enum>(i);
   throw std::invalid_argument("unknown name " + compact_text(name));
+}
+
+template <>
+Check named<Check>(const Json& name) {
+  if (const std::optional<Check> check = check_named(name.get<std::string>())) return *check;
+  throw std::invalid_argument("unknown check " + compact_text(name));
 }
 
 CheckSet checks_from(const Json& names) {

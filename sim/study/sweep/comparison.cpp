@@ -87,7 +87,7 @@ std::string side_in_full(const ComparedSide& side) {
 
 std::vector<std::size_t> seen_checks(const Comparison& comparison) {
   std::vector<std::size_t> order = {data_check, two_inside};
-  for (std::size_t check = 0; check < check_count; ++check)
+  for (const std::size_t check : check_numbers())
     if (check != two_inside) order.push_back(check);
   std::vector<std::size_t> seen;
   for (const std::size_t check : order)
@@ -255,7 +255,7 @@ std::string comparison_json(const Comparison& comparison) {
   Json sides = Json::object();
   for (const ComparedSide& side : comparison.sides) sides[side.name] = side_in_full(side);
   Json checks = Json::object();
-  for (std::size_t check = 0; check < hit_count; ++check) {
+  for (std::size_t check = 0; check < hits_in_use(); ++check) {
     const PairedHits& hits = comparison.pairing.hits[check];
     const auto commands = [&](const ComparedSide& side, const std::vector<std::uint64_t>& replications) {
       Json list = Json::array();

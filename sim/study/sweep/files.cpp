@@ -60,7 +60,7 @@ std::string sweep_csv(const SweepReport& report) {
                         point.requests, point.timeouts);
     back += fmt::format(",{},{},{}", csv_number(point.messages_per_acquisition), csv_number(point.in_vain),
                         csv_number(point.busiest));
-    for (std::size_t check = 0; check < hit_count; ++check) {
+    for (std::size_t check = 0; check < hits_in_use(); ++check) {
       if (report.unrecorded[check]) continue;
       const CheckFigures& figures = point.checks[check];
       text += front + fmt::format(",{},{},{},", hit_name(check), figures.runs, figures.violations) +
@@ -90,7 +90,7 @@ std::string sweep_jsonl(const SweepReport& report) {
     Json values = Json::object();
     for (std::size_t v = 0; v < at.values.size(); ++v) values[report.plan.vary[v].pointer] = at.values[v];
     Json checks = Json::object();
-    for (std::size_t check = 0; check < hit_count; ++check) {
+    for (std::size_t check = 0; check < hits_in_use(); ++check) {
       if (report.unrecorded[check]) continue;
       const CheckFigures& figures = point.checks[check];
       Json examples = Json::array();

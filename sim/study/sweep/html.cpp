@@ -131,7 +131,7 @@ class SweepHtml {
   /// One check at all points.
   void one_check(std::size_t check) {
     html_ += fmt::format("<section>\n<h2>{}</h2>\n", escaped(capitalised(hit_title(check))));
-    if (check < check_count)
+    if (check != any_check && check != data_check)
       html_ += fmt::format("<p class=\"quiet\">{}</p>\n", escaped(explain(static_cast<Check>(check))));
     if (report_.plan.vary.size() == 1) html_ += scrolling(probability_curve(report_, check, links(check)));
     if (report_.plan.vary.size() == 2) html_ += scrolling(heat_map(report_, check, links(check)));

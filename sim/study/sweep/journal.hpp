@@ -32,7 +32,7 @@ struct JournalHead {
   std::string behaviour;  ///< the key of the scenario before anything varies, without its seed
   std::uint64_t seed = 0;
   std::string until;  ///< of --until; empty: none
-  std::array<bool, hit_count> unrecorded = {};  ///< checks that the version did not have
+  std::array<bool, check_slots> unrecorded = {};  ///< checks that the version did not have
 };
 
 JournalHead head_of(const SweepPlan& plan, std::string version);

@@ -20,9 +20,9 @@ Json released_check_names(const Json& tally) {
 
 }  // namespace
 
-Json stored_check_names(const std::array<bool, hit_count>& unrecorded) {
+Json stored_check_names(const std::array<bool, check_slots>& unrecorded) {
   Json names = Json::array();
-  for (std::size_t check = 0; check < hit_count; ++check)
+  for (std::size_t check = 0; check < hits_in_use(); ++check)
     names.push_back(unrecorded[check] ? Json() : Json(hit_name(check)));
   return names;
 }

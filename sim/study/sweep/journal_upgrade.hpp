@@ -14,7 +14,7 @@ namespace lockstep {
 using CheckNumbers = std::vector<std::optional<std::size_t>>;
 
 /// The "checks" of a journal's head: today's names in order, with null for those that were not recorded.
-Json stored_check_names(const std::array<bool, hit_count>& unrecorded);
+Json stored_check_names(const std::array<bool, check_slots>& unrecorded);
 
 /// From the head's "checks". Without them, the form of a tally shows which release wrote it.
 CheckNumbers stored_check_numbers(const Json& head, const Json& tally);

@@ -109,7 +109,7 @@ SweepReport stored_report(const JournalContent& journal, const SweepPlan& plan, 
         quote(journal.head.version), quote(program_version()));
   }
   std::string unrecorded;
-  for (std::size_t check = 0; check < hit_count; ++check) {
+  for (std::size_t check = 0; check < hits_in_use(); ++check) {
     if (report.unrecorded[check]) unrecorded += (unrecorded.empty() ? "" : ", ") + hit_name(check);
   }
   if (!unrecorded.empty()) report.provenance += " That version did not record: " + unrecorded + ".";

@@ -126,7 +126,7 @@ void write_questions(TextPage& page, const SweepReport& report) {
 
 void write_never_seen(TextPage& page, const SweepReport& report, const std::vector<std::size_t>& checks) {
   std::string never;
-  for (std::size_t check = 0; check < check_count; ++check)
+  for (const std::size_t check : check_numbers())
     if (!report.unrecorded[check] && std::find(checks.begin(), checks.end(), check) == checks.end() &&
         std::any_of(report.points.begin(), report.points.end(),
                     [&](const SweepPoint& point) {
