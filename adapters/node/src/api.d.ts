@@ -1,0 +1,41 @@
+/** One simulated process. */
+export interface Client {
+  name: string;
+  /** The TTL of the scenario's lock. */
+  ttlMs: number;
+  /** The simulated Redis nodes. No other address can be reached. */
+  nodes: { host: string; port: number }[];
+}
+
+/** For a library that renews its lock by itself. Calls after the release are ignored. */
+export interface LeaseEvents {
+  renewed(): void;
+  lost(): void;
+}
+
+type Awaitable<T> = T | PromiseLike<T>;
+
+/** A client's lock. `Handle` is whatever the library needs to release it. */
+export interface Lock<Handle> {
+  /** A falsy result is a refusal. */
+  acquire(name: string, lease: LeaseEvents): Awaitable<Handle | false | null | undefined>;
+  /** `false`, `0` and `null` are refusals. */
+  release(handle: Handle): unknown;
+  /** `false`, `0` and `null` are refusals. An object of the handle's class replaces the handle. */
+  extend?(handle: Handle): unknown;
+  /** The end of the validity time, as of `Date.now()`, or `Infinity`. By default, the TTL from the last request. */
+  validUntil?(handle: Handle): number;
+  fencingToken?(handle: Handle): number;
+  /** Whether an exception means "no". Otherwise the outcome is unknown, or it is a bug such as a `TypeError`. */
+  isRefusal?(error: Error): boolean;
+}
+
+export interface Options {
+  /** What the library puts before a lock's name to make its Redis key. */
+  keyPrefix?: string;
+}
+
+/** Serves `lockstep --lock-command`. `setup` is called whenever a client starts: create connections there. */
+export function serve<Handle>(setup: (client: Client) => Awaitable<Lock<Handle>>, options?: Options): void;
+
+export {};

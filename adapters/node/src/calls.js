@@ -1,0 +1,169 @@
+// Runs acquire, release and extend of one client, and turns their results and exceptions into outcomes.
+"use strict";
+const { describe, fail, isBug } = require("./errors");
+
+/** @typedef {import("./api").Lock<unknown>} Lock */
+/** @typedef {import("./protocol").Result} Result */
+/** @typedef {{handle: unknown, held: boolean}} Lease */
+
+const members = ["acquire", "release", "extend", "validUntil", "fencingToken", "isRefusal"];
+let hasWarned = false;
+
+/** @param {Lock} lock */
+function checked(lock) {
+  if (typeof lock?.acquire !== "function" || typeof lock.release !== "function") {
+    fail("the function given to serve() must return an object with the functions acquire and release");
+  }
+  const isLiteral = Object.getPrototypeOf(lock) === Object.prototype;
+  for (const [name, value] of isLiteral ? Object.entries(lock) : []) {
+    if (!members.includes(name)) fail(`the lock has an unknown member "${name}"; known are ${members.join(", ")}`);
+    if (value !== undefined && typeof value !== "function") fail(`the lock's ${name} must be a function`);
+  }
+  return lock;
+}
+
+/** @param {unknown} result of release or extend */
+const isRefused = (result) => result === false || result === 0 || result === null;
+
+/**
+ * @param {Lock} lock
+ * @param {unknown} handle
+ */
+function validUntilUs(lock, handle) {
+  if (!lock.validUntil) return undefined;
+  const ms = lock.validUntil(handle);
+  if (ms === Infinity) return "forever";
+  if (!Number.isFinite(ms)) fail(`validUntil must return milliseconds since 1970 or Infinity, not ${ms}`);
+  return Math.round(ms * 1000);
+}
+
+/**
+ * @param {Lock} lock
+ * @param {unknown} handle
+ */
+function fencingToken(lock, handle) {
+  if (!lock.fencingToken) return undefined;
+  const token = lock.fencingToken(handle);
+  if (!Number.isSafeInteger(token) || token < 1) fail(`fencingToken must return a positive integer, not ${token}`);
+  return token;
+}
+
+class Calls {
+  #process;
+  #setup;
+  /** @type {Promise<Lock> | undefined} */
+  #starting;
+  /** @type {Map<number, Lease>} */
+  #leases = new Map();
+
+  /**
+   * @param {import("./process").Process} process
+   * @param {() => Lock | PromiseLike<Lock>} setup
+   */
+  constructor(process, setup) {
+    this.#process = process;
+    this.#setup = setup;
+    this.#lock();
+  }
+
+  /** A setup that fails because a node is down is repeated by the next call. */
+  #lock() {
+    if (!this.#starting) {
+      this.#starting = (async () => checked(await this.#setup()))();
+      this.#starting.catch((error) => {
+        if (isBug(error) || !this.#process.disturbed) fail(describe(error));
+        this.#starting = undefined;
+      });
+    }
+    return this.#starting;
+  }
+
+  /** @param {import("./protocol").Call} call */
+  async run(call) {
+    /** @type {Lock | undefined} */
+    let lock;
+    /** @type {Result} */
+    let result;
+    try {
+      lock = await this.#lock();
+      if (call.event === "acquire") {
+        result = await this.#acquire(lock, call.lock, call.call);
+      } else {
+        const lease = this.#leases.get(call.lease) ?? fail(`${call.event} of the unknown lease ${call.lease}`);
+        result = await (call.event === "release" ? this.#release(lock, lease) : this.#extend(lock, lease));
+      }
+    } catch (error) {
+      result = { outcome: this.#outcomeOf(error, lock, call.event) };
+    }
+    this.#process.actions.push({ do: "return", call: call.call, ...result });
+  }
+
+  /**
+   * @param {Lock} lock
+   * @param {string} name
+   * @param {number} id
+   * @returns {Promise<Result>}
+   */
+  async #acquire(lock, name, id) {
+    /** @type {Lease} */
+    const lease = { handle: undefined, held: false };
+    lease.handle = await lock.acquire(name, {
+      renewed: () => {
+        if (!lease.held) return;
+        this.#process.actions.push({ do: "renewed", lease: id, valid_until_us: validUntilUs(lock, lease.handle) });
+      },
+      lost: () => {
+        if (lease.held) this.#process.actions.push({ do: "lost", lease: id });
+        lease.held = false;
+      },
+    });
+    if (!lease.handle) return { outcome: "no" };
+    lease.held = true;
+    this.#leases.set(id, lease);
+    return {
+      outcome: "yes",
+      valid_until_us: validUntilUs(lock, lease.handle),
+      fencing_token: fencingToken(lock, lease.handle),
+    };
+  }
+
+  /**
+   * @param {Lock} lock
+   * @param {Lease} lease
+   * @returns {Promise<Result>}
+   */
+  async #release(lock, lease) {
+    lease.held = false;
+    return { outcome: isRefused(await lock.release(lease.handle)) ? "no" : "yes" };
+  }
+
+  /**
+   * @param {Lock} lock
+   * @param {Lease} lease
+   * @returns {Promise<Result>}
+   */
+  async #extend(lock, lease) {
+    if (!lock.extend) fail("the scenario renews the lock, but the lock has no function extend");
+    const result = await lock.extend(lease.handle);
+    if (isRefused(result)) return { outcome: "no" };
+    if (typeof result === "object" && result?.constructor === Object(lease.handle).constructor) lease.handle = result;
+    return { outcome: "yes", valid_until_us: validUntilUs(lock, lease.handle) };
+  }
+
+  /**
+   * @param {unknown} error
+   * @param {Lock | undefined} lock
+   * @param {string} operation
+   */
+  #outcomeOf(error, lock, operation) {
+    if (isBug(error)) fail(describe(error));
+    if (lock?.isRefusal?.(/** @type {Error} */ (error))) return "no";
+    if (!this.#process.disturbed && !hasWarned) {
+      hasWarned = true;
+      console.error(`lockstep-adapter: ${operation} threw, which counts as "unknown" (see isRefusal): ${describe(error)}`);
+    }
+    return "unknown";
+  }
+}
+
+module.exports = { Calls };

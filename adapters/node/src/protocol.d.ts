@@ -1,0 +1,49 @@
+// The messages of docs/reference/lock-protocol.md.
+
+interface ClientEvent {
+  client: number;
+  monotonic_us: number;
+  wall_us: number;
+}
+
+export type Start = ClientEvent & {
+  event: "start";
+  name: string;
+  seed: number;
+  ttl_ms: number;
+  nodes: { host: string; port: number }[];
+};
+
+export type Call = ClientEvent & { call: number } & (
+  | { event: "acquire"; lock: string }
+  | { event: "release" | "extend"; lease: number }
+);
+
+export type Event =
+  | { event: "reset" }
+  | Start
+  | Call
+  | (ClientEvent & { event: "timer" })
+  | (ClientEvent & { event: "connected" | "closed"; socket: number })
+  | (ClientEvent & { event: "data"; socket: number; bytes: string });
+
+export interface Result {
+  outcome: "yes" | "no" | "unknown";
+  valid_until_us?: number | "forever";
+  fencing_token?: number;
+}
+
+export type Action =
+  | { do: "connect"; socket: number; host: string }
+  | { do: "write"; socket: number; bytes: string }
+  | { do: "close"; socket: number }
+  | ({ do: "return"; call: number } & Result)
+  | { do: "renewed"; lease: number; valid_until_us?: number | "forever" }
+  | { do: "lost"; lease: number };
+
+export interface Answer {
+  actions?: Action[];
+  wake_us?: number;
+  key_prefix?: string;
+  error?: string;
+}

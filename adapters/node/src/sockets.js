@@ -1,0 +1,162 @@
+// Connections over the simulated network, in the place of net.connect.
+"use strict";
+const net = require("node:net");
+const { Duplex } = require("node:stream");
+const { refuse } = require("./errors");
+const { loader, running } = require("./process");
+
+/** @typedef {(error?: Error | null) => void} Done */
+
+/** The part of net.Socket that Redis clients use. */
+class VirtualSocket extends Duplex {
+  connecting = true;
+  #owner = running.process;
+  #id = ++this.#owner.socketsOpened;
+  /** @type {NodeJS.Timeout | undefined} */
+  #idleTimer;
+
+  /**
+   * @param {string} host
+   * @param {number} port
+   */
+  constructor(host, port) {
+    super({ allowHalfOpen: false, emitClose: false });
+    this.remoteAddress = host;
+    this.remotePort = port;
+    this.#owner.sockets.set(this.#id, this);
+    this.#owner.actions.push({ do: "connect", socket: this.#id, host });
+  }
+
+  onConnected() {
+    this.connecting = false;
+    this.#idleTimer?.refresh();
+    this.emit("connect");
+    this.emit("ready");
+  }
+
+  /** @param {string} bytes */
+  onData(bytes) {
+    this.#idleTimer?.refresh();
+    this.push(Buffer.from(bytes, "latin1"));
+  }
+
+  onClosed() {
+    this.#owner.sockets.delete(this.#id);
+    if (this.connecting) {
+      const error = new Error(`connect ECONNREFUSED ${this.remoteAddress}:${this.remotePort}`);
+      this.destroy(Object.assign(error, { code: "ECONNREFUSED", syscall: "connect" }));
+    } else {
+      this.#endOfInput();
+    }
+  }
+
+  #endOfInput() {
+    this.push(null);
+    this.read(0);
+  }
+
+  #close() {
+    if (this.#owner.sockets.delete(this.#id)) this.#owner.actions.push({ do: "close", socket: this.#id });
+  }
+
+  _read() {}
+
+  /**
+   * @param {Buffer} chunk
+   * @param {BufferEncoding} encoding
+   * @param {Done} done
+   */
+  _write(chunk, encoding, done) {
+    if (this.#owner !== running.process) {
+      refuse("a connection is shared between clients or runs: create it in the function given to serve()");
+    }
+    if (this.connecting) {
+      this.once("connect", () => this._write(chunk, encoding, done));
+      return;
+    }
+    this.#idleTimer?.refresh();
+    const bytes = chunk.toString("latin1");
+    const last = this.#owner.actions.at(-1);
+    if (last?.do === "write" && last.socket === this.#id) last.bytes += bytes;
+    else this.#owner.actions.push({ do: "write", socket: this.#id, bytes });
+    done();
+  }
+
+  /**
+   * There is no half-closed state: replies that are still to come are lost.
+   * @param {Done} done
+   */
+  _final(done) {
+    this.#close();
+    this.#endOfInput();
+    done();
+  }
+
+  /**
+   * @param {Error | null} error
+   * @param {Done} done
+   */
+  _destroy(error, done) {
+    this.connecting = false;
+    this.setTimeout(0);
+    this.#close();
+    done(error);
+    process.nextTick(() => this.emit("close", Boolean(error)));
+  }
+
+  /**
+   * @param {number} ms
+   * @param {() => void} [listener]
+   */
+  setTimeout(ms, listener) {
+    this.#owner.timers.clear(this.#idleTimer);
+    this.#idleTimer = ms > 0 ? this.#owner.timers.add(() => this.emit("timeout"), ms, [], false) : undefined;
+    if (listener && ms > 0) this.once("timeout", listener);
+    else if (listener) this.off("timeout", listener);
+    return this;
+  }
+
+  setNoDelay() {
+    return this;
+  }
+
+  setKeepAlive() {
+    return this;
+  }
+
+  ref() {
+    return this;
+  }
+
+  unref() {
+    return this;
+  }
+}
+
+/** @param {unknown[]} args options, or a port and a host, and then perhaps a listener */
+function connect(...args) {
+  const [first, second] = args;
+  const options = /** @type {{host?: string, port?: number, path?: string, timeout?: number, signal?: AbortSignal}} */ (
+    typeof first === "object" ? first : { port: first, host: typeof second === "string" ? second : undefined }
+  );
+  const { host = "localhost", port = 6379, path, timeout, signal } = options;
+  const { hosts } = running.process;
+  if (running.process === loader) {
+    refuse("a connection is opened outside any client: create it in the function given to serve()");
+  }
+  if (path || !hosts.includes(host)) {
+    refuse(`a real socket to ${path || `${host}:${port}`} is not allowed: connect to the client's nodes (${hosts.join(", ")})`);
+  }
+  const socket = new VirtualSocket(host, port);
+  const listener = args.at(-1);
+  if (typeof listener === "function") socket.once("connect", () => listener.call(socket));
+  if (timeout) socket.setTimeout(timeout);
+  signal?.addEventListener("abort", () => socket.destroy(signal.reason), { once: true });
+  return socket;
+}
+
+function installSockets() {
+  Object.assign(net, { connect, createConnection: connect });
+}
+
+module.exports = { VirtualSocket, installSockets };

@@ -1,0 +1,199 @@
+// Each test starts a lock file as Lockstep would, and plays the simulator by hand.
+"use strict";
+const assert = require("node:assert/strict");
+const { spawn } = require("node:child_process");
+const fs = require("node:fs");
+const os = require("node:os");
+const path = require("node:path");
+const readline = require("node:readline");
+const { test } = require("node:test");
+
+const adapter = path.join(__dirname, "..");
+const header = `const { serve } = require(${JSON.stringify(adapter)}); const net = require("net");`;
+const epochUs = 1_700_000_000_000_000;
+const returned = (outcome, more = {}) => ({ do: "return", call: 1, outcome, ...more });
+
+function launch(t, source, name = "lock.js") {
+  const folder = fs.mkdtempSync(path.join(os.tmpdir(), "lockstep adapter "));
+  fs.writeFileSync(path.join(folder, name), source);
+  const child = spawn(process.execPath, [name], { cwd: folder });
+  t.after(() => {
+    child.kill();
+    fs.rmSync(folder, { recursive: true });
+  });
+  let stderr = "";
+  child.stderr.on("data", (text) => (stderr += text));
+  const closed = new Promise((resolve) => child.on("close", resolve));
+  const lines = readline.createInterface(child.stdout)[Symbol.asyncIterator]();
+  const read = async () => JSON.parse((await lines.next()).value);
+  const send = (event, fields = {}, us = 0) => {
+    child.stdin.write(`${JSON.stringify({ event, client: 1, monotonic_us: us, wall_us: epochUs + us, ...fields })}\n`);
+    return read();
+  };
+  return {
+    read,
+    send,
+    start: (fields) => send("start", { name: "alice", seed: 7, ttl_ms: 5000, nodes: [{ host: "n1", port: 6379 }], ...fields }),
+    acquire: (fields, us) => send("acquire", { call: 1, lock: "job", ...fields }, us),
+    async finish() {
+      child.stdin.end();
+      return { status: await closed, stderr };
+    },
+  };
+}
+
+/** A started client of a lock with these members, which stand on line 2 of the file. */
+async function started(t, members) {
+  const child = launch(t, `${header}\nserve((client) => ({ release() {}, ${members} }));`);
+  assert.deepEqual(await child.read(), { protocol: 1 });
+  assert.deepEqual(await child.start(), { actions: [] });
+  return child;
+}
+
+test("a grant carries its validity and fencing token, and extend replaces the handle", async (t) => {
+  const child = await started(t, `acquire: () => ({ end: Date.now() + client.ttlMs }), extend: () => ({ end: Infinity }),
+    validUntil: (held) => held.end, fencingToken: () => 9, release: (held) => held.end !== Infinity`);
+  assert.deepEqual((await child.acquire()).actions, [returned("yes", { valid_until_us: epochUs + 5e6, fencing_token: 9 })]);
+  assert.deepEqual((await child.send("extend", { call: 1, lease: 1 })).actions, [returned("yes", { valid_until_us: "forever" })]);
+  assert.deepEqual((await child.send("release", { call: 1, lease: 1 })).actions, [returned("no")]);
+  assert.equal((await child.finish()).status, 0);
+});
+
+test("an exception is a refusal, an unknown outcome or a bug with its line", async (t) => {
+  const child = await started(t, `acquire(name) { if (name === "bug") null.x; if (name) throw new Error(name); },
+    isRefusal: (error) => error.message === "taken"`);
+  assert.deepEqual((await child.acquire({ lock: "" })).actions, [returned("no")]);
+  assert.deepEqual((await child.acquire({ lock: "taken" })).actions, [returned("no")]);
+  assert.deepEqual((await child.acquire({ lock: "timeout" })).actions, [returned("unknown")]);
+  assert.match((await child.acquire({ lock: "bug" })).error, /^lock\.js:2: TypeError/);
+  assert.match((await child.finish()).stderr, /counts as "unknown".*lock\.js:2: Error: timeout/);
+});
+
+test("timers follow the monotonic clock, and an interval does not catch up after a pause", async (t) => {
+  const child = await started(t, `acquire(name, lease) { setInterval(lease.renewed, 100); setTimeout(lease.lost, 2000); return 1; },
+    validUntil: () => Date.now() + performance.now()`);
+  assert.equal((await child.acquire({}, 250)).wake_us, 100250);
+  assert.deepEqual(await child.send("timer", { wall_us: 5000 }, 1e6), {
+    actions: [{ do: "renewed", lease: 1, valid_until_us: 1005000 }],
+    wake_us: 1100000,
+  });
+  assert.deepEqual((await child.send("timer", {}, 3e6)).actions.map((action) => action.do), ["renewed", "lost"]);
+  assert.deepEqual((await child.send("timer", {}, 4e6)).actions, []);
+});
+
+for (const wait of [
+  `require("timers/promises").setTimeout(30)`,
+  `require("timers/promises").scheduler.wait(30)`,
+  `require("util").promisify(setTimeout)(30)`,
+  `require("events").once(AbortSignal.timeout(30), "abort")`,
+]) {
+  test(`${wait} waits in the virtual time of its own client`, async (t) => {
+    const child = await started(t, `acquire: async () => (await ${wait}, true)`);
+    assert.deepEqual(await child.acquire(), { actions: [], wake_us: 30000 });
+    await child.start({ client: 2 });
+    assert.deepEqual(await child.send("timer", { client: 2 }, 1e6), { actions: [] });
+    assert.deepEqual(await child.send("timer", {}, 30000), { actions: [returned("yes")] });
+  });
+}
+
+test("immediates and file reads end within their event", async (t) => {
+  const child = await started(t, `async acquire() {
+    for (let i = 0; i < 5; i++) await new Promise(setImmediate);
+    return require("fs").promises.readFile(__filename); }`);
+  assert.deepEqual((await child.acquire()).actions, [returned("yes")]);
+});
+
+test("randomness depends on the seed alone, and prints go to standard error", async (t) => {
+  const child = await started(t, `acquire() { const crypto = require("crypto");
+    console.log(JSON.stringify([Math.random(), crypto.randomBytes(9).toString("hex"), crypto.randomUUID(), crypto.randomInt(1e9),
+      crypto.webcrypto.randomUUID(), crypto.getRandomValues(new Uint32Array(2)).join(), process.pid])); }`);
+  for (const seed of [1, 2, 1]) {
+    assert.deepEqual(await child.send("reset"), {});
+    await child.start({ seed });
+    await child.acquire();
+  }
+  const [first, other, again] = (await child.finish()).stderr.trim().split("\n").map((line) => JSON.parse(line));
+  assert.deepEqual(again, first);
+  first.forEach((value, i) => assert.notEqual(other[i], value));
+});
+
+test("a socket carries every byte, and reports refusal, timeout and the server's close", async (t) => {
+  const child = await started(t, `acquire: () => new Promise((resolve, reject) => {
+    const socket = net.connect(6379, "n1").setTimeout(50, () => socket.destroy(new Error("timeout")));
+    socket.on("data", (data) => socket.write(data)).on("error", reject).on("close", () => resolve(true)).write("a"); })`);
+  assert.deepEqual(await child.acquire(), { actions: [{ do: "connect", socket: 1, host: "n1" }], wake_us: 50000 });
+  assert.deepEqual((await child.send("connected", { socket: 1 })).actions, [{ do: "write", socket: 1, bytes: "a" }]);
+  const bytes = String.fromCharCode(...Array(256).keys()).repeat(1000);
+  assert.deepEqual((await child.send("data", { socket: 1, bytes })).actions, [{ do: "write", socket: 1, bytes }]);
+  assert.deepEqual(await child.send("closed", { socket: 1 }), { actions: [returned("yes")] });
+  await child.acquire();
+  assert.deepEqual(await child.send("closed", { socket: 2 }), { actions: [returned("unknown")] });
+  await child.acquire();
+  assert.deepEqual(await child.send("timer", {}, 50000), { actions: [{ do: "close", socket: 3 }, returned("unknown")] });
+});
+
+test("calls wait for an asynchronous setup, and repeat one that a fault broke", async (t) => {
+  const child = launch(t, `${header} serve(async ({ nodes }) => {
+    await require("events").once(net.connect(nodes[0]), "connect");
+    return { acquire: () => true, release() {} }; }, { keyPrefix: "p:" });`);
+  await child.read();
+  assert.equal((await child.start()).key_prefix, "p:");
+  assert.deepEqual((await child.acquire()).actions, []);
+  assert.deepEqual((await child.send("closed", { socket: 1 })).actions, [returned("unknown")]);
+  await child.acquire();
+  assert.deepEqual((await child.send("connected", { socket: 2 })).actions, [returned("yes")]);
+});
+
+// Were a guard broken, the sockets would only reach a path in the test's own folder.
+for (const [code, message] of [
+  [`new (require("worker_threads").Worker)("", { eval: true })`, "a thread is not allowed"],
+  [`require("child_process").execSync("true")`, "a child process is not allowed"],
+  [`net.connect({ path: "own.sock" })`, "a real socket to own.sock is not allowed"],
+  [`new net.Socket().connect("own.sock")`, "a real socket is not allowed"],
+  [`net.createServer().listen("own.sock")`, "a real socket is not allowed"],
+  [`require("dgram").createSocket("udp4")`, "a real socket is not allowed"],
+  [`require("tls").connect({ path: "own.sock" })`, "TLS is not allowed"],
+  [`Promise.reject(new Error("late"))`, "Error: late (an unhandled rejection"],
+]) {
+  test(`${code} is an error that cannot be caught`, async (t) => {
+    const child = await started(t, `acquire() { try { ${code}; } catch {} }`);
+    const { error } = await child.acquire();
+    assert.ok(error.startsWith(`lock.js:2: ${message}`), error);
+  });
+}
+
+test("a connection that two clients share is an error", async (t) => {
+  const child = await started(t, `acquire: () => (globalThis.shared ??= net.connect(client.nodes[0])).write("a")`);
+  await child.acquire();
+  await child.send("connected", { socket: 1 });
+  await child.start({ client: 2 });
+  assert.match((await child.acquire({ client: 2 })).error, /shared between clients/);
+});
+
+for (const [source, message] of [
+  [header, /without calling serve/],
+  [`${header}\nrequire("./missing");`, /^lock\.js:2: Error: Cannot find module/],
+  [`${header}\nnet.connect({ path: "own.sock" });`, /^lock\.js:2: a connection is opened outside any client/],
+  [`${header}\nserve({});`, /takes a function/],
+  [`setTimeout(() => {}, 1e6); ${header} serve(() => {});`, /real timer/],
+]) {
+  test(`a file that fails to load says so in the first line: ${message}`, async (t) => {
+    assert.match((await launch(t, source).read()).error, message);
+  });
+}
+
+test("a misspelt member is an error", async (t) => {
+  const child = launch(t, `${header} serve(() => ({ acquire() {}, release() {}, validUntill() {} }));`);
+  await child.read();
+  assert.match((await child.start()).error, /unknown member "validUntill"/);
+});
+
+test("an ES module gets the virtual functions by name", async (t) => {
+  const child = launch(t, `import { serve } from ${JSON.stringify(require.resolve(adapter))};
+    import { setTimeout } from "node:timers/promises";
+    serve(() => ({ async acquire() { await setTimeout(7); missing(); }, release() {} }));`, "lock.mjs");
+  await child.read();
+  await child.start();
+  assert.equal((await child.acquire()).wake_us, 7000);
+  assert.match((await child.send("timer", {}, 7000)).error, /^lock\.mjs:3: ReferenceError/);
+});

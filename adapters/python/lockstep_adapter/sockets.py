@@ -1,0 +1,161 @@
+"""Connections over the simulated network, in the place of socket.socket."""
+
+import errno
+import io
+import socket
+from typing import Any, NoReturn
+
+from .errors import refuse
+from .patching import replace
+from .process import Running, loader
+
+
+def _check_address(host: object, address: str) -> None:
+    hosts = Running.process.hosts
+    if Running.process is loader:
+        refuse("a connection is opened outside any client: create it in the lock given to serve()")
+    if host not in hosts:
+        refuse(f"a real socket to {address} is not allowed: connect to the client's nodes ({', '.join(hosts)})")
+
+
+class VirtualSocket:
+    """The part of a TCP socket that Redis clients use."""
+
+    def __init__(self, family: int = socket.AF_INET, type: int = socket.SOCK_STREAM, proto: int = 0,
+                 fileno: int | None = None) -> None:
+        if fileno is not None or type != socket.SOCK_STREAM:
+            refuse("a real socket is not allowed: only TCP connections to the client's nodes are simulated")
+        self.family = family
+        self._owner = Running.process
+        self._id = 0
+        self._peer = ("", 0)
+        self._timeout = socket.getdefaulttimeout()
+        self._received = b""
+        self._is_connected = False
+        self._is_ended = False
+        self._is_closed = False
+        self._files = 0
+
+    def on_connected(self) -> None:
+        self._is_connected = True
+
+    def on_data(self, data: bytes) -> None:
+        self._received += data
+
+    def on_closed(self) -> None:
+        self._is_ended = True
+        del self._owner.sockets[self._id]
+
+    def connect(self, address: tuple[str, int] | str) -> None:
+        host, port = address[:2] if isinstance(address, tuple) else (None, None)
+        _check_address(host, f"{host}:{port}" if host is not None else str(address))
+        if self._timeout == 0:
+            refuse("a non-blocking connect is not supported")
+        self._peer = (str(host), int(port or 0))
+        owner = self._owner = Running.process
+        self._id = owner.sockets_opened = owner.sockets_opened + 1
+        owner.sockets[self._id] = self
+        owner.actions.append({"do": "connect", "socket": self._id, "host": host})
+        if not owner.wait(lambda: self._is_connected or self._is_ended, self._timeout):
+            self.shutdown()
+            raise TimeoutError("timed out")
+        if not self._is_connected:
+            raise ConnectionRefusedError(errno.ECONNREFUSED, "Connection refused")
+
+    def _check_usable(self) -> None:
+        if self._owner is not Running.process:
+            refuse("a connection is shared between clients or runs: create it in the lock given to serve()")
+        if not self._is_connected or (self._is_closed and not self._files):
+            raise OSError(errno.EBADF, "Bad file descriptor")
+
+    def send(self, data: bytes, flags: int = 0) -> int:
+        self._check_usable()
+        text = str(data, "latin-1")
+        self._owner.actions.append({"do": "write", "socket": self._id, "bytes": text})
+        return len(text)
+
+    def sendall(self, data: bytes, flags: int = 0) -> None:
+        self.send(data)
+
+    def recv(self, size: int, flags: int = 0) -> bytes:
+        self._check_usable()
+        timeout = 0 if flags and flags & socket.MSG_DONTWAIT else self._timeout
+        if not self._owner.wait(lambda: bool(self._received) or self._is_ended, timeout):
+            if timeout == 0:
+                raise BlockingIOError(errno.EAGAIN, "Resource temporarily unavailable")
+            raise TimeoutError("timed out")
+        data = self._received[:size]
+        if not (flags and flags & socket.MSG_PEEK):
+            self._received = self._received[size:]
+        return data
+
+    def recv_into(self, buffer: Any, size: int = 0, flags: int = 0) -> int:
+        data = self.recv(size or len(buffer), flags)
+        buffer[:len(data)] = data
+        return len(data)
+
+    def makefile(self, mode: str = "r", *args: Any, **kwargs: Any) -> io.IOBase:
+        self._io_refs = self._files = self._files + 1
+        file: io.IOBase = _real_makefile(self, mode, *args, **kwargs)
+        return file
+
+    def _decref_socketios(self) -> None:
+        """Called when a file from makefile() is closed."""
+        self._files -= 1
+        if self._is_closed:
+            self.close()
+
+    def shutdown(self, how: int = socket.SHUT_RDWR) -> None:
+        """There is no half-closed state: replies that are still to come are lost."""
+        self._is_ended = True
+        if self._owner.sockets.pop(self._id, None):
+            self._owner.actions.append({"do": "close", "socket": self._id})
+
+    def close(self) -> None:
+        self._is_closed = True
+        if not self._files:
+            self.shutdown()
+
+    def __enter__(self) -> "VirtualSocket":
+        return self
+
+    def __exit__(self, *exception: object) -> None:
+        self.close()
+
+    def settimeout(self, seconds: float | None) -> None:
+        self._timeout = seconds
+
+    def gettimeout(self) -> float | None:
+        return self._timeout
+
+    def setblocking(self, blocking: bool) -> None:
+        self._timeout = None if blocking else 0
+
+    def setsockopt(self, *option: object) -> None:
+        """Options have no effect."""
+
+    def getpeername(self) -> tuple[str, int]:
+        return self._peer
+
+    def getsockname(self) -> tuple[str, int]:
+        return (self._owner.name, 32768 + self._id)
+
+    def bind(self, address: object) -> NoReturn:
+        if Running.process is loader:  # urllib3 probes for IPv6 when it is imported
+            raise OSError(errno.EADDRNOTAVAIL, "a real socket is not allowed under Lockstep")
+        refuse("a real socket is not allowed (bind)")
+
+    def fileno(self) -> NoReturn:
+        refuse("a simulated socket has no file descriptor: select and poll are not supported")
+
+
+_real_makefile: Any = socket.socket.makefile
+
+
+def _getaddrinfo(host: str, port: int, *args: object, **kwargs: object) -> list[tuple[object, ...]]:
+    _check_address(host, f"{host}:{port}")
+    return [(socket.AF_INET, socket.SOCK_STREAM, socket.IPPROTO_TCP, "", (host, port))]
+
+
+def install() -> None:
+    replace(socket, socket=VirtualSocket, getaddrinfo=_getaddrinfo)
