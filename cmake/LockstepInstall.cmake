@@ -1,9 +1,4 @@
-# cmake --install: the programs, the catalogue, and what another project needs to build on ours:
-#
-#   find_package(lockstep REQUIRED)
-#   target_link_libraries(mine PRIVATE lockstep::algorithms)
-#
-# with the same include paths as in this tree ("sim/trace/trace.hpp").
+# cmake --install: the programs, scenarios, documentation, adapters and examples, and the C++ library (docs/library.md).
 include(CMakePackageConfigHelpers)
 
 set(package_folder ${CMAKE_INSTALL_LIBDIR}/cmake/lockstep)
@@ -14,21 +9,28 @@ foreach(program lockstep lockstep-bench lockstep-viz conformance redis-conforman
   endif()
 endforeach()
 
-foreach(folder sim algorithms)
-  get_directory_property(libraries DIRECTORY ${folder} LOCKSTEP_LIBRARIES)
-  install(TARGETS ${libraries} EXPORT lockstepTargets ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR})
-endforeach()
+get_property(libraries GLOBAL PROPERTY LOCKSTEP_LIBRARIES)
+install(TARGETS ${libraries} EXPORT lockstepTargets ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR})
 install(EXPORT lockstepTargets NAMESPACE lockstep:: DESTINATION ${package_folder})
 
 install(DIRECTORY sim algorithms DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/lockstep
         FILES_MATCHING PATTERN "*.hpp"
         PATTERN program EXCLUDE)
-install(DIRECTORY scenarios DESTINATION ${CMAKE_INSTALL_DATADIR}/lockstep)
+install(DIRECTORY include/lockstep DESTINATION ${CMAKE_INSTALL_INCLUDEDIR})
+
+# Side by side as in the source tree, so that the links between them work.
+install(FILES README.md CONTRIBUTING.md DESTINATION ${CMAKE_INSTALL_DATADIR}/lockstep)
+install(DIRECTORY scenarios docs DESTINATION ${CMAKE_INSTALL_DATADIR}/lockstep)
+install(DIRECTORY adapters examples DESTINATION ${CMAKE_INSTALL_DATADIR}/lockstep OPTIONAL USE_SOURCE_PERMISSIONS
+        REGEX "/(node_modules|__pycache__|build|venv|[^/]*\\.egg-info|\\.[^/]*)$" EXCLUDE)
+file(RELATIVE_PATH docs_link "/${CMAKE_INSTALL_DOCDIR}" "/${CMAKE_INSTALL_DATADIR}/lockstep/docs")
+file(CREATE_LINK ${docs_link} ${PROJECT_BINARY_DIR}/manual SYMBOLIC)
+install(FILES ${PROJECT_BINARY_DIR}/manual DESTINATION ${CMAKE_INSTALL_DOCDIR})
 
 configure_package_config_file(cmake/lockstepConfig.cmake.in ${CMAKE_CURRENT_BINARY_DIR}/lockstepConfig.cmake
                               INSTALL_DESTINATION ${package_folder})
 write_basic_package_version_file(${CMAKE_CURRENT_BINARY_DIR}/lockstepConfigVersion.cmake
-                                 COMPATIBILITY SameMinorVersion)
+                                 COMPATIBILITY SameMajorVersion)
 install(FILES ${CMAKE_CURRENT_BINARY_DIR}/lockstepConfig.cmake ${CMAKE_CURRENT_BINARY_DIR}/lockstepConfigVersion.cmake
-              cmake/FindLibcsv.cmake
+              cmake/FindLibcsv.cmake cmake/Findimgui.cmake
         DESTINATION ${package_folder})

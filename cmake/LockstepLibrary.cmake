@@ -41,7 +41,7 @@ endfunction()
 function(lockstep_publish name)
   add_library(lockstep::${name} ALIAS lockstep_${name})
   set_target_properties(lockstep_${name} PROPERTIES EXPORT_NAME ${name})
-  set_property(DIRECTORY APPEND PROPERTY LOCKSTEP_LIBRARIES lockstep_${name})
+  set_property(GLOBAL APPEND PROPERTY LOCKSTEP_LIBRARIES lockstep_${name})
 endfunction()
 
 # lockstep_optimise(LEVEL target...): in a release build, LEVEL instead of -O3. -Og compiles fastest: it is for what

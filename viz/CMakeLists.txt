@@ -8,13 +8,16 @@ lockstep_library(viz_lab OPTIMISE -Og PARTS lab LINKS lockstep::explore lockstep
 if(LOCKSTEP_HAS_IMGUI)
   lockstep_library(viz OPTIMISE -O1 PARTS shell panels headless LINKS lockstep::viz_lab imgui::imgui)
 
-  add_executable(lockstep-viz viz_main.cpp)
-  target_link_libraries(lockstep-viz PRIVATE lockstep::viz lockstep::later_commands CLI11::CLI11)
+  # Its command line and its window.
+  lockstep_library(viewer OPTIMISE -Og LINKS lockstep::viz lockstep::later_commands)
+  target_sources(lockstep_viewer PRIVATE viz_main.cpp)
   if(LOCKSTEP_HAS_WINDOW)
-    target_sources(lockstep-viz PRIVATE window/window.cpp)
-    target_link_libraries(lockstep-viz PRIVATE glfw OpenGL::GL)
-    target_compile_definitions(lockstep-viz PRIVATE LOCKSTEP_HAS_WINDOW)
+    target_sources(lockstep_viewer PRIVATE window/window.cpp)
+    target_link_libraries(lockstep_viewer PRIVATE glfw OpenGL::GL)
+    target_compile_definitions(lockstep_viewer PRIVATE LOCKSTEP_HAS_WINDOW)
   endif()
+  add_executable(lockstep-viz lockstep_viz_main.cpp)
+  target_link_libraries(lockstep-viz PRIVATE lockstep::viewer)
 
   add_executable(lockstep-viz-bench bench/viz_bench_main.cpp)
   target_link_libraries(lockstep-viz-bench PRIVATE lockstep::viz lockstep::later_commands)

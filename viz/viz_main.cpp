@@ -1,9 +1,12 @@
 // The program `lockstep-viz`: options in, a window or a picture out.
+#include "viz/viz_main.hpp"
+
 #include <CLI/CLI.hpp>
 #include <exception>
 #include <filesystem>
 #include <iostream>
 
+#include "compat/command_line.hpp"
 #include "sim/program/command_line.hpp"
 #include "sim/program/commands.hpp"
 #include "sim/program/scenario_files.hpp"
@@ -29,7 +32,7 @@ std::string folder_of_this_program(const char* called_as) {
 
 struct Options {
   lockstep::viz::ScreenshotOptions shot;
-  std::string size, theme = "dark", at;
+  std::string size, theme = "dark", at, html;
   bool key_table = false;
   float scale = 0;
 };
@@ -42,7 +45,17 @@ int refuse(const std::string& sentence) {
   return 2;
 }
 
-int run(Options& options, const char* called_as) {
+/// `lockstep export` comes here for what takes letters as pixels.
+int run_export(const std::vector<std::string>& arguments, const char* called_as) {
+  const lockstep::Console console = lockstep::standard_console();
+  return lockstep::run_command_line(arguments, {.console = console,
+                                                .program_folder = folder_of_this_program(called_as),
+                                                .commands = lockstep::all_commands(),
+                                                .export_run = lockstep::export_run,
+                                                .draw_png = lockstep::viz::still_png});
+}
+
+int run_viewer(Options& options, const char* called_as) {
   using namespace lockstep::viz;
   ScreenshotOptions& shot = options.shot;
   if (options.key_table) {
@@ -85,6 +98,10 @@ int run(Options& options, const char* called_as) {
     const std::vector<lockstep::Topic> topics = lockstep::topics_of(shot.catalogue);
     if (!topics.empty()) shot.scenario = topics.front().files.front();
   }
+  if (!options.html.empty()) {
+    std::cerr << "lockstep-viz: --html is deprecated; use lockstep export --out FILE.html\n";
+    return run_export(lockstep::compat::html_export(shot.scenario, options.html), called_as);
+  }
   if (!shot.out.empty() || !shot.script.empty()) {
     if (options.scale != 0) shot.scale = options.scale;
     return take_screenshot(shot);
@@ -103,20 +120,10 @@ int run(Options& options, const char* called_as) {
 #endif
 }
 
-/// `lockstep export` comes here for what takes letters as pixels.
-int run_export(int argc, char** argv) {
-  const lockstep::Console console = lockstep::standard_console();
-  return lockstep::run_command_line({argv + 1, argv + argc}, {.console = console,
-                                                              .program_folder = folder_of_this_program(argv[0]),
-                                                              .commands = lockstep::all_commands(),
-                                                              .export_run = lockstep::export_run,
-                                                              .draw_png = lockstep::viz::still_png});
-}
-
 }  // namespace
 
-int main(int argc, char** argv) {
-  if (argc > 1 && std::string(argv[1]) == "export") return run_export(argc, argv);
+int lockstep::viz::viewer_main(int argc, char** argv) {
+  if (argc > 1 && std::string(argv[1]) == "export") return run_export({argv + 1, argv + argc}, argv[0]);
   CLI::App app{"View a scenario's run as an interactive timeline"};
   app.footer(
       "Examples:\n  lockstep-viz redlock-pause-after-check\n"
@@ -136,6 +143,7 @@ int main(int argc, char** argv) {
   app.add_option("--font", options.shot.font, "A font file to use instead of Inter")->type_name("FILE");
   app.add_option("--gui-script", options.shot.script, "Play named actions and gestures from a file, without a window")
       ->type_name("FILE");
+  app.add_option("--html", options.html)->group("");  // deprecated, so not in the help
   app.add_flag("--key-table", options.key_table, "Print all keys and gestures as a Markdown table and exit");
   try {
     app.parse(argc, argv);
@@ -143,7 +151,7 @@ int main(int argc, char** argv) {
     return app.exit(error) == 0 ? 0 : 2;
   }
   try {
-    return run(options, argv[0]);
+    return run_viewer(options, argv[0]);
   } catch (const std::exception& error) {
     std::cerr << "lockstep-viz: internal error: " << error.what() << "\n";
     return 3;

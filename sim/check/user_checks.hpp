@@ -12,6 +12,7 @@ namespace lockstep {
 
 struct UserCheck {
   std::string name;
+  std::string title;        ///< for tables and sentences
   std::string description;  ///< one line
   /// Returns complete violations, apart from their `check`. Runs on several threads call it at once.
   std::function<std::vector<Violation>(const Trace&, const History&)> find;

@@ -42,7 +42,7 @@ constexpr std::array<Description, check_count> descriptions = {{
 Description description_of(Check check) {
   if (!is_user_check(check)) return descriptions.at(static_cast<std::size_t>(check));
   const UserCheck& own = user_check(check);
-  return {own.name, own.name, own.description};
+  return {own.name, own.title, own.description};
 }
 
 }  // namespace

@@ -54,6 +54,7 @@ ConnectionIndex Network::connect(ProcessId client, ProcessId server) { return op
 ConnectionIndex Network::connect_stream(ProcessId from, ProcessId to, Endpoint& both) { return open(from, to, &both); }
 
 ConnectionIndex Network::open(ProcessId from, ProcessId to, Endpoint* both) {
+  SIM_ASSERT(to && to.value < hosts_.size(), "a connection to a node that does not exist");
   const auto index = static_cast<ConnectionIndex>(wires_.size() / 2);
   wires_.resize(wires_.size() + 2);
   slow_.resize(slow_.size() + 2);

@@ -5,6 +5,7 @@
 #include <filesystem>
 #include <ostream>
 
+#include "compat/command_line.hpp"
 #include "sim/report/table.hpp"
 #include "sim/story/format/catalogue.hpp"
 #include "sim/story/format/lessons.hpp"
@@ -77,8 +78,9 @@ FoundFiles find_scenarios(const std::vector<std::string>& paths, const std::stri
   FoundFiles found;
   std::vector<std::string> wanted = paths;
   if (wanted.empty()) wanted.push_back(catalogue_folder(program_folder));
-  for (const std::string& path : wanted) {
+  for (std::string& path : wanted) {
     std::error_code error;
+    if (!fs::exists(path, error)) path = compat::moved_from_catalogue(path, catalogue_folder(program_folder)).value_or(path);
     if (fs::is_directory(path, error)) {
       const ScenarioListing listing = scenarios_below(path);
       if (!listing.error.empty()) {

@@ -44,3 +44,10 @@ lockstep_script_test(sweep_interrupt)
 lockstep_script_test(ranks)
 lockstep_script_test(explore)
 lockstep_script_test(install)
+lockstep_script_test(library)
+lockstep_script_test(fetch_content)
+lockstep_script_test(package)
+lockstep_script_test(released_programs)
+# They all write the build's install manifest.
+set_tests_properties("program: install" "program: library" "program: package" "program: released_programs"
+                     PROPERTIES RESOURCE_LOCK installation)

@@ -3,12 +3,6 @@
 prefix=$PWD/prefix
 rm -rf "$prefix" consumer
 
-step() {
-  "$@" >log 2>&1 || {
-    cat log >&2
-    fail "$*"
-  }
-}
 step "$LOCKSTEP_CMAKE" --install "$LOCKSTEP_BUILD" --prefix "$prefix"
 step "$LOCKSTEP_CMAKE" -S "$here/consumer" -B consumer -DCMAKE_PREFIX_PATH="$prefix"
 step "$LOCKSTEP_CMAKE" --build consumer

@@ -21,6 +21,14 @@ status() {
   }
 }
 
+# step COMMAND...: it must succeed; its output goes to ./log.
+step() {
+  "$@" >log 2>&1 || {
+    cat log >&2
+    fail "$*"
+  }
+}
+
 # says FILE TEXT: the file holds the text, word for word.
 says() {
   grep -qF -- "$2" "$1" || {

@@ -89,10 +89,10 @@ inline const std::vector<Layer>& layers() {
       {"sim/study/",
        {"sim/study/", "sim/report/", "sim/story/", "algorithms/", "sim/check/", "sim/service/", "sim/trace/", "sim/kernel/"},
        "a study knows no command line, and knows services by their list alone"},
-      {"sim/", {"sim/", "algorithms/"}, "everything runs without a window"},
+      {"sim/", {"sim/", "algorithms/", "compat/command_line.hpp"}, "everything runs without a window"},
       {"viz/",
        {"viz/", "sim/story/", "sim/report/", "sim/study/", "sim/program/", "algorithms/registry.hpp", "sim/lock/page.hpp",
-        "sim/service/list/", "sim/check/", "sim/trace/", "sim/kernel/"},
+        "sim/service/list/", "sim/check/", "sim/trace/", "sim/kernel/", "compat/command_line.hpp"},
        "drawing replays a trace; it does not simulate"},
   };
   return list;

@@ -164,8 +164,7 @@ std::string Report::incidents_text() const {
   for (std::size_t i = 0; i < search.result.incidents.size(); ++i) {
     const Incident& one = search.result.incidents[i];
     text += fmt::format(
-        "No verdict, {}: {}\n  input: {}\n", one.is_defect ? "a defect of the simulator" : "a limit was exceeded",
-        plain(one.what),
+        "No verdict{}: {}\n  input: {}\n", one.is_defect ? ", a defect of the simulator" : "", plain(one.what),
         folder.empty() ? compact_text(changes_of(one.scenario, search.scenario)) : plain(file_of_incident(i)));
   }
   return text;

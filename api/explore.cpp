@@ -1,0 +1,112 @@
+// Simulation::explore.
+#include <fmt/format.h>
+
+#include <filesystem>
+#include <fstream>
+
+#include "api/source.hpp"
+#include "sim/check/conclusion.hpp"
+#include "sim/report/progress.hpp"
+#include "sim/report/text_page.hpp"
+#include "sim/story/format/vocabulary.hpp"
+#include "sim/story/format/write.hpp"
+#include "sim/study/counterexample/explain.hpp"
+#include "sim/study/explore/report.hpp"
+
+namespace lockstep {
+namespace {
+
+CheckSet checks_named(const std::vector<std::string>& names, std::vector<std::string>& problems) {
+  CheckSet checks;
+  for (const std::string& name : names) {
+    CheckSet named;
+    for (const std::size_t i : check_numbers()) {
+      const auto check = static_cast<Check>(i);
+      named[i] = name == name_of(check) || name == "any" || (name == "data" && is_about_data(check));
+    }
+    if (named.none())
+      problems.push_back(fmt::format("checks: expected data, any or one of {}; found {}",
+                                     fmt::join(check_names(), ", "), quote(name)));
+    checks |= named;
+  }
+  return checks;
+}
+
+explore::Options search_options(const ExploreSettings& settings) {
+  std::vector<std::string> problems;
+  explore::Options options;
+  if (!settings.faults.empty()) options.menu = explore::parse_menu(settings.faults, problems);
+  for (std::string& problem : problems) problem.insert(0, "faults: ");
+  options.checks = checks_named(settings.checks, problems);
+  options.max_faults = settings.max_faults;
+  if (settings.max_faults > explore::faults_max)
+    problems.push_back(
+        fmt::format("max_faults: expected at most {}, found {}", explore::faults_max, settings.max_faults));
+  options.jobs = api::threads_for(settings.jobs, problems);
+  if (settings.budget && *settings.budget <= 0s) problems.emplace_back("budget: expected more than zero");
+  if (std::error_code error; !settings.out.empty() && problems.empty()) {
+    std::filesystem::create_directories(settings.out, error);
+    if (error)
+      problems.push_back(fmt::format("out: cannot create the folder {}: {}", quote(settings.out), error.message()));
+  }
+  api::reject(problems);
+  if (settings.budget) {
+    options.should_stop = [stopwatch = Stopwatch(), seconds = std::chrono::duration<double>(*settings.budget).count()] {
+      return stopwatch.seconds() >= seconds;
+    };
+  }
+  return options;
+}
+
+void save_scenario(const Scenario& scenario, const std::string& path) {
+  if (path.empty()) return;
+  std::ofstream file(path, std::ios::binary);
+  file << file_text(to_json(scenario));
+  if (!file.flush()) throw InputError("out: cannot write " + quote(path));
+}
+
+/// The command's page, with the explanations in place of its last line, which says how to get them.
+std::string report_text(const explore::Report& report, const ExploreResult& result) {
+  const Console console = api::plain_console();
+  std::string text = report.text(console);
+  if (!result.counterexamples.empty()) {
+    text.erase(text.rfind('\n', text.size() - 2) + 1);
+    TextPage page(console, page_width_of(console));
+    page.heading("Explanation");
+    for (std::size_t i = 0; i < result.counterexamples.size(); ++i)
+      page.hanging(fmt::format("{}. ", i + 1), result.counterexamples[i].explanation);
+    text += page.take();
+  }
+  return text + report.incidents_text();
+}
+
+}  // namespace
+
+ExploreResult Simulation::explore(const ExploreSettings& settings) const {
+  explore::Exploration search{.scenario = scenario(), .options = search_options(settings)};
+  search.result = explore::search(search.scenario, search.options);
+  const explore::Result& found = search.result;
+  if (found.menu.empty())
+    throw InputError("faults: none of these fits the scenario: " + explore::menu_text(search.options.menu));
+
+  const explore::Report report{.search = search, .folder = settings.out};
+  ExploreResult result{.passed = found.violations() == 0 && found.incidents.empty(),
+                       .complete = found.is_complete(settings.max_faults)};
+  for (const explore::Finding& finding : found.findings) {
+    if (finding.only_blocks) continue;
+    save_scenario(finding.scenario, report.file_of(finding));
+    result.counterexamples.push_back({.checks = check_names(finding.failure.checks),
+                                      .cause = finding.failure.cause,
+                                      .explanation = summary_of(explain(finding.scenario, finding.failure)),
+                                      .scenario = finding.scenario,
+                                      .file = report.file_of(finding)});
+  }
+  for (std::size_t i = 0; i < found.incidents.size(); ++i) {
+    save_scenario(found.incidents[i].scenario, report.file_of_incident(i));
+    result.errors.push_back(found.incidents[i].what);
+  }
+  result.report = report_text(report, result);
+  return result;
+}
+
+}  // namespace lockstep

@@ -1,0 +1,106 @@
+// Reading, changing and running a scenario.
+#include <fmt/format.h>
+
+#include <cstdlib>
+#include <filesystem>
+#include <iostream>
+
+#include "algorithms/registry.hpp"
+#include "api/source.hpp"
+#include "sim/kernel/defect.hpp"
+#include "sim/report/report.hpp"
+#include "sim/story/format/catalogue.hpp"
+#include "sim/story/format/reader.hpp"
+#include "sim/story/format/write.hpp"
+#include "sim/study/batch.hpp"
+
+namespace lockstep {
+namespace {
+
+[[noreturn]] void reject_scenario(const std::string& file, const std::vector<Problem>& problems) {
+  std::string text = format_problems(file, problems);
+  if (text.ends_with('\n')) text.pop_back();
+  throw InputError(text);
+}
+
+Json json_of_struct(const Scenario& scenario) {
+  const auto require = [](const LockOptions& lock) {
+    if (find_algorithm(lock.name) == nullptr) throw InputError("there is no lock " + quote(lock.name));
+  };
+  require(scenario.algorithm);
+  for (const ClientSpec& client : scenario.clients) require(scenario.algorithm_of(client));
+  const DefectsThrow defects_throw;
+  try {
+    return to_json(scenario);
+  } catch (const std::exception& error) {
+    throw InputError(fmt::format("the scenario is inconsistent: {}", error.what()));
+  }
+}
+
+}  // namespace
+
+Console api::plain_console() { return {.out = std::cout, .err = std::cerr, .width = 76}; }
+
+std::size_t api::threads_for(std::size_t jobs, std::vector<std::string>& problems) {
+  constexpr std::size_t jobs_max = 1024;
+  if (jobs > jobs_max) problems.push_back(fmt::format("jobs: expected at most {}, found {}", jobs_max, jobs));
+  return jobs == 0 ? default_jobs() : jobs;
+}
+
+void api::reject(const std::vector<std::string>& problems) {
+  if (!problems.empty()) throw InputError(fmt::format("{}", fmt::join(problems, "\n")));
+}
+
+Simulation::Simulation(Source source) {
+  ReadResult read = read_scenario_json(source.json, source.file, source.base_directory);
+  if (!read.scenario) reject_scenario(source.file, read.problems);
+  source.scenario = std::move(*read.scenario);
+  source_ = std::make_shared<const Source>(std::move(source));
+}
+
+Simulation::Simulation(const Scenario& scenario)
+    : Simulation(Source{.json = json_of_struct(scenario), .file = scenario.file.empty() ? "scenario" : scenario.file}) {
+}
+
+Simulation Simulation::load(const std::string& path, const std::string& catalogue) {
+  std::optional<std::string> file = path;
+  if (std::error_code error; !std::filesystem::exists(path, error)) {
+    const char* given = std::getenv("LOCKSTEP_CATALOGUE");
+    file = story_named(path, given != nullptr && *given != '\0' ? given : catalogue);
+  }
+  if (!file) throw InputError("there is no file or catalogue scenario " + quote(path));
+  ReadValues values = read_values_of_file(*file);
+  if (!values.json || !values.problems.empty()) reject_scenario(*file, values.problems);
+  return Simulation(Source{.json = std::move(*values.json), .file = *file, .base_directory = directory_of(*file)});
+}
+
+Simulation Simulation::parse(std::string_view json, const std::string& name) {
+  // First as text, whose size is limited and whose problems have lines.
+  const ReadResult read = read_scenario_text(json, name, "");
+  if (!read.scenario) reject_scenario(name, read.problems);
+  Problems none;
+  return Simulation(Source{.json = parse_json(json, none).value_or(Json()), .file = name});
+}
+
+Simulation Simulation::with(std::string_view change) const {
+  const ParsedChange parsed = parse_change(change);
+  if (!parsed.change) throw InputError("with: " + parsed.error);
+  Source changed = *source_;
+  if (const std::optional<Problem> problem = make_change(*parsed.change, changed.json))
+    reject_scenario(changed.file, {*problem});
+  changed.changes.push_back(*parsed.change);
+  return Simulation(std::move(changed));
+}
+
+const Scenario& Simulation::scenario() const { return source_->scenario; }
+
+RunResult Simulation::run(std::optional<std::uint64_t> seed) const {
+  Run done = lockstep::run(scenario(), {.seed = seed});
+  const Summary summary = summarise_with_cause(scenario(), done);
+  return {.passed = done.violations.empty(),
+          .meets_expectations = summary.ok(),
+          .report = full_report(api::plain_console(), summary, {.is_changed = !source_->changes.empty()}),
+          .run = std::move(done)};
+}
+
+}  // namespace lockstep

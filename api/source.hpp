@@ -1,0 +1,31 @@
+// What a Simulation holds, and what its commands share.
+#pragma once
+
+#include <lockstep/lockstep.hpp>
+
+#include "sim/report/console.hpp"
+#include "sim/study/variation.hpp"
+
+namespace lockstep {
+
+struct Simulation::Source {
+  Json json;  ///< with `changes` made
+  std::string file;
+  std::string base_directory;
+  std::vector<Change> changes;
+  Scenario scenario;  ///< read from `json`
+};
+
+namespace api {
+
+/// Formats reports without colour, and narrow enough for a test framework to indent. Nothing is written to it.
+Console plain_console();
+
+/// The number of threads for a setting `jobs`. Adds a problem if there are too many.
+std::size_t threads_for(std::size_t jobs, std::vector<std::string>& problems);
+
+/// Errors: InputError, with a line for each problem, if there is any.
+void reject(const std::vector<std::string>& problems);
+
+}  // namespace api
+}  // namespace lockstep

@@ -1,0 +1,59 @@
+// Simulation::sweep.
+#include <fmt/format.h>
+
+#include "api/source.hpp"
+#include "sim/study/crew.hpp"
+#include "sim/study/seeds.hpp"
+#include "sim/study/sweep/table.hpp"
+
+namespace lockstep {
+namespace {
+
+SweepResult::Point result_at(const SweepPlan& plan, const SweepPoint& point, const PointFigures& figures) {
+  SweepResult::Point result{.label = point.label};
+  for (std::size_t check = 0; check < hits_in_use(); ++check) {
+    SweepResult::Rate& rate = result.checks[hit_name(check)];
+    rate.runs = figures.checks[check].runs;
+    rate.interval = interval_of(plan, rate.runs, figures.runs);
+    for (const std::uint64_t replication : figures.checks[check].examples)
+      rate.seeds.push_back(replication_seed(point.scenario.seed, replication));
+  }
+  return result;
+}
+
+}  // namespace
+
+SweepResult Simulation::sweep(const SweepSettings& settings) const {
+  constexpr std::uint64_t runs_max = 1'000'000'000;
+  SweepPlan plan{.file = source_->file,
+                 .base_directory = source_->base_directory,
+                 .scenario = source_->json,
+                 .changes = source_->changes,
+                 .runs = settings.runs};
+  std::vector<std::string> problems;
+  if (settings.runs == 0 || settings.runs > runs_max)
+    problems.push_back(fmt::format("runs: expected a number from 1 to {}, found {}", runs_max, settings.runs));
+  for (const std::string& text : settings.vary) {
+    ParsedVariation parsed = parse_variation(text);
+    if (!parsed.variation) {
+      problems.push_back("vary: " + parsed.error);
+      continue;
+    }
+    std::erase_if(plan.changes, [&](const Change& change) { return change.pointer == parsed.variation->pointer; });
+    plan.vary.push_back(std::move(*parsed.variation));
+  }
+  const std::size_t jobs = api::threads_for(settings.jobs, problems);
+  api::reject(problems);
+  const SweepPoints made = points_of(plan);
+  api::reject(made.problems);
+
+  Schedule schedule(plan, std::vector<std::vector<Batch>>(made.points.size()));
+  work_off(plan, made.points, schedule, jobs, {});
+  const SweepReport report = report_of(plan, made.points, schedule, LOCKSTEP_VERSION);
+  SweepResult result{.passed = !report.seen(any_check), .report = sweep_page(api::plain_console(), report)};
+  for (std::size_t i = 0; i < made.points.size(); ++i)
+    result.points.push_back(result_at(plan, made.points[i], report.figures[i]));
+  return result;
+}
+
+}  // namespace lockstep

@@ -1,0 +1,25 @@
+# What 2f03d8b documented and 83a18df removed, as deprecated forwards. docs/upgrading.md lists them.
+
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS headers.txt)
+file(STRINGS headers.txt rows REGEX "^[a-z]")
+foreach(row ${rows})
+  string(REPLACE " " ";" row ${row})
+  list(POP_FRONT row old new forward)
+  if(forward)
+    set(include "#include \"${forward}\"")
+  else()
+    # Today's header must not see the macro of compat/lock.hpp.
+    set(include "#pragma push_macro(\"Lock\")\n#undef Lock\n#include \"${new}\"\n#pragma pop_macro(\"Lock\")")
+  endif()
+  configure_file(forward.hpp.in include/${old} @ONLY)
+endforeach()
+install(DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/include/ DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/lockstep)
+install(FILES clock_line.hpp lock.hpp operations.hpp DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/lockstep/compat)
+if(NOT PROJECT_IS_TOP_LEVEL)
+  target_include_directories(lockstep_core INTERFACE $<BUILD_INTERFACE:${CMAKE_CURRENT_BINARY_DIR}/include>)
+endif()
+
+add_library(lockstep_scenarios INTERFACE)
+target_link_libraries(lockstep_scenarios INTERFACE lockstep::story)
+set_target_properties(lockstep_scenarios PROPERTIES DEPRECATION "Link lockstep::story or lockstep::lockstep instead.")
+lockstep_publish(scenarios)

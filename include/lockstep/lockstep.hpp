@@ -1,0 +1,158 @@
+// Lockstep as a library: register a lock or a check, then run, sweep or explore a scenario. See docs/library.md.
+//
+// Errors are exceptions derived from RunError: InputError for bad input, LockError for a lock that throws.
+// Locks and checks are registered for the whole process, while no other thread reads or runs a scenario.
+#pragma once
+
+#include <cstdint>
+#include <functional>
+#include <map>
+#include <memory>
+#include <optional>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/lock/lock.hpp"
+#include "sim/lock/options.hpp"
+#include "sim/redis/requests.hpp"
+#include "sim/story/run.hpp"
+#include "sim/study/interval.hpp"
+
+// The CMake package defines it.
+#ifndef LOCKSTEP_CATALOGUE_FOLDER
+#define LOCKSTEP_CATALOGUE_FOLDER "/usr/share/lockstep/scenarios"
+#endif
+
+namespace lockstep {
+
+/// A scenario, a name or a setting is wrong. what() gives the place and the cause of each problem.
+class InputError : public RunError {
+ public:
+  using RunError::RunError;
+};
+
+// --- Locks ---
+
+struct LockTraits {
+  std::string service = "redis";  ///< the servers that it talks to
+  bool majority = false;          ///< it asks all nodes and needs more than half; otherwise only the first
+  bool blocks = false;            ///< one attempt waits while another client holds the lock
+  bool has_tokens = false;        ///< it sets Lease::fencing itself
+  std::string summary = "a user's lock";
+};
+
+/// Called for each client when it starts or restarts, on several threads at once. Its arguments outlive the lock.
+using LockFactory = std::function<std::unique_ptr<Lock>(const LockOptions&, const LockPlace&)>;
+
+/// Lets scenarios name the lock in "algorithm". Replaces a lock that was registered under this name.
+void register_lock(const std::string& name, LockFactory factory, const LockTraits& traits = {});
+
+/// The same for a class with the constructor (const LockOptions&, const LockPlace&).
+template <class UserLock>
+void register_lock(const std::string& name, const LockTraits& traits = {}) {
+  const auto factory = [](const LockOptions& options, const LockPlace& place) {
+    return std::make_unique<UserLock>(options, place);
+  };
+  register_lock(name, factory, traits);
+}
+
+// --- Checks ---
+
+/// Judges a finished run, on several threads at once. A violation needs only `at` and `text`.
+using CheckFunction = std::function<std::vector<Violation>(const Trace&, const History&)>;
+
+/// Adds a check to every later run. Replaces a check that was registered under this name.
+void register_check(const std::string& name, const std::string& description, CheckFunction check);
+/// Removes all registered checks. Scenarios and results that name one must not be used afterwards.
+void unregister_checks();
+
+// --- Running ---
+
+struct RunResult {
+  bool passed = false;              ///< no check was violated
+  bool meets_expectations = false;  ///< the scenario's "expect" holds
+  std::string report;               ///< as `lockstep run` prints it
+  Run run;                          ///< trace, history and violations
+};
+
+struct SweepSettings {
+  std::uint64_t runs = 1000;        ///< at each point
+  std::vector<std::string> vary{};  ///< each as for --vary: "/algorithm/ttl=5s,30s"
+  std::size_t jobs = 0;             ///< threads; 0: one per core
+};
+
+struct SweepResult {
+  struct Rate {
+    std::uint64_t runs = 0;            ///< with a violation
+    Interval interval;                 ///< of their share, at 95 % confidence
+    std::vector<std::uint64_t> seeds;  ///< of the first few, for Simulation::run
+  };
+  struct Point {
+    std::string label;                   ///< "/algorithm/ttl=5s"
+    std::map<std::string, Rate> checks;  ///< by name, including "any" and "data"
+  };
+
+  bool passed = false;        ///< no run violated a check
+  std::string report;         ///< as `lockstep sweep` prints it
+  std::vector<Point> points;  ///< the last of `vary` varies fastest
+};
+
+struct ExploreSettings {
+  std::vector<std::string> checks{};  ///< each as for --check; none: all
+  std::string faults{};               ///< as for --faults: "pause<=5s,crash"; empty: all kinds
+  std::size_t max_faults = 1;         ///< in one run; at most 3
+  std::string out{};                  ///< the folder for counterexamples; empty: they are not written
+  std::optional<Duration> budget{};   ///< of real time; nothing: until the search is complete
+  std::size_t jobs = 0;               ///< threads; 0: one per core
+};
+
+struct ExploreResult {
+  struct Counterexample {
+    std::vector<std::string> checks;  ///< that it violates
+    std::string cause;
+    std::string explanation;  ///< what the failure depends on, and what prevents it
+    Scenario scenario;
+    std::string file;  ///< empty unless `out` was given
+  };
+
+  bool passed = false;    ///< no counterexample and no error
+  bool complete = false;  ///< every run with up to `max_faults` faults has a verdict
+  std::string report;
+  std::vector<Counterexample> counterexamples;  ///< one for each cause, the smallest first
+  std::vector<std::string> errors;              ///< of the first runs with a fault that have no verdict
+};
+
+/// A validated scenario. Immutable, cheap to copy, and usable from several threads.
+class Simulation {
+ public:
+  /// A scenario file, or a name from the catalogue. The environment variable LOCKSTEP_CATALOGUE overrides `catalogue`.
+  static Simulation load(const std::string& path, const std::string& catalogue = LOCKSTEP_CATALOGUE_FOLDER);
+  /// The text of a scenario file. `name` is used in messages and in the names of counterexamples.
+  static Simulation parse(std::string_view json, const std::string& name = "scenario");
+  /// From a struct, such as an edited copy of scenario().
+  explicit Simulation(const Scenario& scenario);
+
+  /// A copy with one change, as for --with: "/algorithm/ttl=5s".
+  [[nodiscard]] Simulation with(std::string_view change) const;
+  const Scenario& scenario() const;
+
+  /// Without a seed, the scenario's own is used.
+  RunResult run(std::optional<std::uint64_t> seed = {}) const;
+  SweepResult sweep(const SweepSettings& settings = {}) const;
+  ExploreResult explore(const ExploreSettings& settings = {}) const;
+
+ private:
+  struct Source;
+  explicit Simulation(Source source);
+
+  std::shared_ptr<const Source> source_;
+};
+
+// --- The command line ---
+
+/// For main(): the program `lockstep`, with all that has been registered. Returns the exit status.
+/// It is in the target lockstep::cli.
+int run_main(int argc, char** argv, const std::string& catalogue = LOCKSTEP_CATALOGUE_FOLDER);
+
+}  // namespace lockstep
