@@ -77,8 +77,9 @@ void register_lock(const std::string& name, LockFactory factory, const LockTrait
   const bool is_on_redis = traits.service == "redis";
   Algorithm row{
       .name = name, .summary = traits.summary, .source = "registered by the program", .service = traits.service};
-  row.options = {"node_timeout", "retry_count", "retry_delay", "ttl", "extension"};
-  if (is_on_redis) row.options = redis::with_common({"ttl", "extension"});
+  row.options = {"node_timeout", "retry_count", "retry_delay", "ttl"};
+  if (is_on_redis) row.options = redis::with_common({"ttl"});
+  if (traits.has_extend) row.options.emplace_back("extension");
   row.defaults.retry_delay = Distribution::constant(100ms);
   row.majority = traits.majority;
   row.has_tokens = traits.has_tokens;

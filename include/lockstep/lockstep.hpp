@@ -11,6 +11,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <type_traits>
 #include <vector>
 
 #include "sim/lock/lock.hpp"
@@ -39,6 +40,7 @@ struct LockTraits {
   bool majority = false;          ///< it asks all nodes and needs more than half; otherwise only the first
   bool blocks = false;            ///< one attempt waits while another client holds the lock
   bool has_tokens = false;        ///< it sets Lease::fencing itself
+  bool has_extend = false;        ///< it overrides Lock::extend, so a scenario may ask for renewal
   std::string summary = "a user's lock";
 };
 
@@ -48,9 +50,15 @@ using LockFactory = std::function<std::unique_ptr<Lock>(const LockOptions&, cons
 /// Lets scenarios name the lock in "algorithm". Replaces a lock that was registered under this name.
 void register_lock(const std::string& name, LockFactory factory, const LockTraits& traits = {});
 
-/// The same for a class with the constructor (const LockOptions&, const LockPlace&).
+namespace detail {
 template <class UserLock>
-void register_lock(const std::string& name, const LockTraits& traits = {}) {
+concept inherits_extend = std::is_same_v<decltype(&UserLock::extend), decltype(&Lock::extend)>;
+}  // namespace detail
+
+/// The same for a class with the constructor (const LockOptions&, const LockPlace&). Detects `has_extend`.
+template <class UserLock>
+void register_lock(const std::string& name, LockTraits traits = {}) {
+  traits.has_extend = !detail::inherits_extend<UserLock>;
   const auto factory = [](const LockOptions& options, const LockPlace& place) {
     return std::make_unique<UserLock>(options, place);
   };

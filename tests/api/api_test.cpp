@@ -5,6 +5,9 @@
 #include <filesystem>
 #include <lockstep/lockstep.hpp>
 
+#include "algorithms/registry.hpp"
+#include "sim/study/matrix/matrix.hpp"
+
 namespace lockstep {
 namespace {
 
@@ -52,7 +55,7 @@ class TestLock : public Lock {
     co_return reply.outcome;
   }
 
- private:
+ protected:
   void throw_if(Mistake mistake) const {
     if (mistake_ == mistake) throw std::runtime_error("out of luck");
   }
@@ -112,6 +115,38 @@ TEST_CASE("a registered lock runs as the built-in one that it copies") {
   CHECK_FALSE(overrun.passed);
   CHECK_THAT(overrun.report, ContainsSubstring("mutual_exclusion"));
   CHECK(mine.with("/algorithm/fencing=true").run().run.history.acquisitions().front().fencing.value > 0);
+}
+
+TEST_CASE("only a lock that overrides extend can be renewed") {
+  struct Plain : TestLock {
+    Plain(const LockOptions& options, const LockPlace& place) : TestLock(options, place, Mistake::none) {}
+  };
+  struct Renewing : Plain {
+    using Plain::Plain;
+    Task<AcquireResult> extend(Client& client, Lease lease) override {
+      lease.valid_until = client.now(ClockKind::monotonic) + 1s;
+      const Reply reply = co_await client.ask(node_, redis::compare_and_expire(lease.resource, lease.owner, 1s), 1s);
+      if (reply.yes()) co_return lease;
+      co_return reply.outcome;
+    }
+  };
+  const Simulation overrun = two_workers().with("/algorithm/ttl=1s");
+  const auto renewed = [&] { return overrun.with("/algorithm/extension/every=300ms").run(); };
+  register_lock<Plain>("test-lock");
+  CHECK_THAT(error_of<InputError>(renewed), ContainsSubstring("/algorithm/extension"));
+  register_lock<Renewing>("test-lock");
+  CHECK_FALSE(overrun.run().passed);
+  CHECK(renewed().passed);
+}
+
+TEST_CASE("a lock can be registered on every service") {
+  const std::string name = GENERATE("etcd-mutex", "curator-mutex", "consul-lock", "sql-advisory", "redlock");
+  const Algorithm& built_in = *find_algorithm(name);
+  register_lock("test-copy", built_in.make, {.service = std::string(built_in.service), .majority = built_in.majority});
+  const RunResult result = two_workers().with("/algorithm/name=test-copy").run();
+  CAPTURE(name, result.report);
+  CHECK(result.passed);
+  CHECK(result.run.history.critical_sections().size() == 2);
 }
 
 TEST_CASE("a scenario comes from the catalogue, a file or a struct") {
@@ -177,6 +212,8 @@ TEST_CASE("a lock that throws only under a fault fails the search, which says wh
   REQUIRE_FALSE(result.errors.empty());
   CHECK_THAT(result.errors[0], ContainsSubstring("out of luck"));
   CHECK_THAT(result.report, ContainsSubstring("out of luck") && !ContainsSubstring("limit"));
+  CHECK_THAT(error_of<RunError>([] { matrix::run_all({find_algorithm("test-lock")}, {.jobs = 2}); }),
+             ContainsSubstring("out of luck"));
 }
 
 TEST_CASE("a registered check judges run, sweep and explore under its own name") {

@@ -158,9 +158,12 @@ SearchedCell search_one_fault(const Algorithm& lock, const Setup& setup, Trouble
   options.should_stop = [&] { return found.cell.harm == worst_possible; };
 
   explore::Result result = explore::search(scenario, options);
-  if (!result.incidents.empty())
-    throw std::runtime_error(result.incidents.front().what + "\n" +
-                             compact_text(to_json(result.incidents.front().scenario)));
+  if (!result.incidents.empty()) {
+    const explore::Incident& first = result.incidents.front();
+    const std::string text = first.what + "\n" + compact_text(to_json(first.scenario));
+    if (first.is_defect) throw std::runtime_error(text);
+    throw RunError(text);
+  }
   options.progress(result);
   found.cell.runs = result.runs();
   // A failover is over once another server has taken over, although the old one stays down.
