@@ -277,10 +277,13 @@ Task<bool> ClientProgram::ask_store(Client& client, const BoundStep& bound) {
                                .acquisition = client.serving()});
   const Reply reply = co_await client.ask(bound.store, *request, store_timeout);
   if (writes && reply.outcome == Outcome::no) memory_->was_turned_away = true;
-  if (request->operation == store::op::read && reply.yes()) {
+  if (request->operation == store::op::read) {
     LastRead& read = last_read(bound.resource);
-    read.value = reply.value;
-    read.version = reply.version;
+    read.has_failed = !reply.yes();
+    if (reply.yes()) {
+      read.value = reply.value;
+      read.version = reply.version;
+    }
   }
   co_return reply.outcome != Outcome::no;
 }
@@ -301,12 +304,13 @@ std::optional<Request> ClientProgram::store_request(const BoundStep& bound) {
       request = store::raise_fence(name, token);
       break;
     case StepKind::write:
+      if (read.has_failed && (!step.value || step.if_version)) return std::nullopt;
       request = step.if_version ? store::write_if(name, value, read.version)
                 : token         ? store::write_fenced(name, value, token)
                                 : store::write(name, value);
       break;
     case StepKind::take:
-      if (!step.atomic && read.value < 1) return std::nullopt;  // sold out, as far as we read
+      if (!step.atomic && (read.has_failed || read.value < 1)) return std::nullopt;  // sold out, as far as we read
       request = step.atomic      ? store::decrement(name, 1)
                 : step.overwrite ? store::write(name, read.value - 1)
                                  : store::add(name, -1);

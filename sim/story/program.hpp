@@ -82,6 +82,7 @@ class ClientProgram final : private LeaseHolder {
   struct LastRead {
     Resource name{};
     std::int64_t value = 0, version = 0;
+    bool has_failed = false;
   };
   /// What one run of the program keeps in memory: a crash takes it along.
   struct Memory {

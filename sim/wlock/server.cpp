@@ -126,7 +126,7 @@ Reply WLockServer::acquire(const Command& command, Record& present) {
 
 Reply WLockServer::renew(const Command& command, Record& present) {
   if (present.owner == 0) return no;
-  if (present.version != command.request.version) return token_error;
+  if (present.owner != command.request.token || present.version != command.request.version) return token_error;
   present.ends = WallTime(Duration(command.request.argument));
   record(FactKind::key_retimed, command, present.owner, command.request.argument);
   return yes;
@@ -134,7 +134,7 @@ Reply WLockServer::renew(const Command& command, Record& present) {
 
 Reply WLockServer::release(const Command& command, Record& present) {
   if (present.owner == 0) return no;
-  if (present.version != command.request.version) return token_error;
+  if (present.owner != command.request.token || present.version != command.request.version) return token_error;
   record(command.client ? FactKind::key_deleted : FactKind::key_expired, command, present.owner);
   present.owner = 0;
   give_to_next(command.request.resource);

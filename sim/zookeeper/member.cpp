@@ -36,7 +36,8 @@ Reply Member::execute(const Request& asked, ProcessId client, MessageId message,
     return broadcast_.submit(write);
   }
   Connection& connection = connection_of(client);
-  if (connection.session == no_session || connection.session != session_of(request) || !hears_of(connection))
+  if (connection.session == no_session || connection.session != session_of(request) || message < connection.began ||
+      !hears_of(connection))
     return closed;
   if (request.operation == op::ping) return yes;
   if (request.operation == op::await_end) {
@@ -97,8 +98,11 @@ Reply Member::apply(const Transaction& write) {
     reply = open_session(write);
   } else if (request.operation == op::close_session) {
     reply = end_session(write);
-  } else if (state_.sessions.count(session_of(request)) == 0) {
+  } else if (const auto session = state_.sessions.find(session_of(request)); session == state_.sessions.end()) {
     reply = closed;
+  } else if (session->second.server != write.server) {  // SessionMoved, which also closes the connection
+    reply = closed;
+    if (write.server == self_ && connection_of(write.client).session == session->first) disconnect(write.client);
   } else {
     reply = nodes_.write(request, write.zxid);
     if (recorder_->on()) {
@@ -116,12 +120,13 @@ Reply Member::open_session(const Transaction& write) {
   SessionId session = session_of(write.request);
   if (session == no_session)
     session = write.zxid;
-  else if (state_.sessions.count(session) == 0)
-    return no;
+  else if (const auto known = state_.sessions.find(session);
+           known == state_.sessions.end() || known->second.client != write.client)
+    return no;  // after a loss of data its id may be another client's, whose password differs
   const Duration timeout = sessions_.granted(write.request.argument * 1ms);
-  state_.sessions[session] = {timeout, write.client};
+  state_.sessions[session] = {timeout, write.client, write.server};
   if (broadcast_.leads()) sessions_.begin(session, timeout, now());
-  if (write.server == self_) connection_of(write.client) = {.session = session, .was_heard = true};
+  if (write.server == self_) connection_of(write.client) = {.session = session, .began = write.message, .was_heard = true};
   return {.outcome = Outcome::yes, .token = static_cast<std::uint64_t>(session), .value = timeout / 1ms};
 }
 

@@ -42,6 +42,7 @@ class Member : public Service, private Executor, private EventReceiver {
   /// Of a client to this server.
   struct Connection {
     SessionId session = no_session;  // none: it has no connection
+    MessageId began{};               // its connect request: earlier ones came over a connection that is closed
     MessageId awaits_end{};
     bool was_heard = false;  // since this follower told its leader
   };

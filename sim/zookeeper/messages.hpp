@@ -28,6 +28,7 @@ struct State {
   struct SessionRecord {
     Duration timeout{0};
     ProcessId client{};
+    ProcessId server{};  ///< to which it connected last
   };
   DataTree tree;
   std::map<SessionId, SessionRecord> sessions;

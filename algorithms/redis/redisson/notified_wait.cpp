@@ -17,12 +17,15 @@ Task<NotifiedWait::Taken> NotifiedWait::take(Client& client, NodeId node, Reques
   Taken taken = co_await run(client, node, script);                              // Step 1
   if (!taken.is_refused() || left() <= Duration(0)) co_return taken;
 
-  co_await client.ask(node, subscribe, options_.node_timeout);                   // Step 2
-  for (;;) {
+  for (bool is_subscribed = false;;) {
+    if (!is_subscribed) {                                                        // Step 2
+      const Reply subscribed = co_await client.ask(node, subscribe, options_.node_timeout);
+      is_subscribed = !subscribed.unknown() && subscribed.error != ReplyError::closed;
+    }
     taken = co_await run(client, node, script);                                  // Step 3
     if (!taken.is_refused() || left() <= Duration(0)) break;
     const Duration busy = taken.reply.value < 0 ? Client::no_timeout : taken.reply.value * 1ms;
-    co_await hear(client, node, subscribe, std::min(busy, left()));
+    if (is_subscribed) is_subscribed = co_await hear(client, node, subscribe, std::min(busy, left()));
     if (left() <= Duration(0)) break;
   }
   unsubscribing_ = unsubscribe(client, node, script.resource);
@@ -37,15 +40,16 @@ Task<NotifiedWait::Taken> NotifiedWait::run(Client& client, NodeId node, Request
   co_return Taken{reply, sent};
 }
 
-Task<void> NotifiedWait::hear(Client& client, NodeId node, Request subscribe, Duration longest) {
+Task<bool> NotifiedWait::hear(Client& client, NodeId node, Request subscribe, Duration longest) {
   const MonotonicTime began = client.monotonic_now();
   for (Duration left = longest; left > Duration(0);) {
     const Reply message = co_await client.ask(node, redis::next_message(subscribe.resource), left);
-    if (message.error != ReplyError::closed) co_return;
+    if (message.error != ReplyError::closed) break;
     const Reply subscribed = co_await client.ask(node, subscribe, options_.node_timeout);
-    if (!subscribed.yes()) co_return;
+    if (!subscribed.yes()) co_return false;
     if (longest != Client::no_timeout) left = longest - (client.monotonic_now() - began);
   }
+  co_return true;
 }
 
 Task<void> NotifiedWait::unsubscribe(Client& client, NodeId node, Resource resource) {

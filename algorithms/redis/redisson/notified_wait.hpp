@@ -36,7 +36,8 @@ class NotifiedWait {
  private:
   Task<Taken> run(Client& client, NodeId node, Request script);
   /// Until a message comes, or for `longest`, also over a new connection.
-  Task<void> hear(Client& client, NodeId node, Request subscribe, Duration longest);
+  /// False: the subscription was lost, and could not be restored.
+  Task<bool> hear(Client& client, NodeId node, Request subscribe, Duration longest);
   Task<void> unsubscribe(Client& client, NodeId node, Resource resource);
 
   const LockOptions& options_;
