@@ -44,22 +44,6 @@ bool has_permits(const Trace& trace, std::span<const Violation> violations) {
          });
 }
 
-/// Whether a running server had a key of the lock during the first half of the wait.
-bool has_orphaned_key(const Trace& trace, const Violation& wait) {
-  std::vector<const Fact*> keys;
-  for (const Fact& fact : trace.facts()) {
-    if (fact.at > wait.at + wait.lasted / 2) break;
-    const bool is_of_lock = fact.resource == wait.resource;
-    if (is_of_lock && fact.kind == FactKind::key_set && fact.at <= wait.at + wait.lasted / 4) keys.push_back(&fact);
-    const bool ends_all = fact.kind == FactKind::crashed || fact.kind == FactKind::memory_lost;
-    const bool ends_one = is_of_lock && (fact.kind == FactKind::key_deleted || fact.kind == FactKind::key_expired ||
-                                         fact.kind == FactKind::key_evicted || fact.kind == FactKind::key_lost);
-    if (ends_all || ends_one)
-      std::erase_if(keys, [&](const Fact* key) { return key->process == fact.process && (ends_all || key->token == fact.token); });
-  }
-  return !keys.empty();
-}
-
 /// The worst finding: its standard term, and what that means in this run.
 struct Headline {
   std::string term, detail;
@@ -92,7 +76,7 @@ std::string detail_of(const Trace& trace, const Violation& violation, bool has_p
   }
 }
 
-Headline what_happened(const Trace& trace, std::span<const Violation> violations) {
+Headline what_happened(const Trace& trace, std::span<const Violation> violations, std::string_view stuck_title) {
   const Counts counts = count(violations);
   const auto times_of = [&counts](Check check) { return counts[static_cast<std::size_t>(check)]; };
   if (counts == Counts{})
@@ -110,7 +94,7 @@ Headline what_happened(const Trace& trace, std::span<const Violation> violations
   const bool too_many = has_permits(trace, violations);
   Headline headline{std::string(title_of(worst)), detail_of(trace, first, too_many)};
   if (worst == Check::mutual_exclusion) headline.term = too_many ? "Semaphore limit exceeded" : "Mutual exclusion violated";
-  if (worst == Check::stuck_lock && !has_orphaned_key(trace, first)) headline.term = "Lock unavailable";
+  if (worst == Check::stuck_lock) headline.term = stuck_title;
   if (headline.term[0] >= 'a') headline.term[0] = static_cast<char>(headline.term[0] - 'a' + 'A');
   if (times_of(worst) == 1) return headline;
   headline.term += fmt::format(" ({} times)", times_of(worst));
@@ -191,6 +175,10 @@ Harm harm_of(std::span<const Violation> violations) {
 }
 
 std::string conclusion_of(const Trace& trace, std::span<const Violation> violations) {
+  return conclusion_of(trace, violations, title_of(Check::stuck_lock));
+}
+
+std::string conclusion_of(const Trace& trace, std::span<const Violation> violations, std::string_view stuck_title) {
   Counts counts = count(violations);
   if (std::size_t& lost = counts[static_cast<std::size_t>(Check::lost_update)]; lost > 0)
     lost = static_cast<std::size_t>(std::max<std::int64_t>(count_lost_updates(trace), 1));
@@ -208,7 +196,7 @@ std::string conclusion_of(const Trace& trace, std::span<const Violation> violati
     case Harm::blemish:
       break;
   }
-  const auto [term, detail] = what_happened(trace, violations);
+  const auto [term, detail] = what_happened(trace, violations, stuck_title);
   if (!refused.empty()) return fmt::format("{}, but the data is intact: {}.", term, refused);
   return term + (detail.empty() ? "" : ": " + detail) + (use.any ? ". The data is intact." : ".");
 }

@@ -31,7 +31,7 @@ constexpr std::array<Description, check_count> descriptions = {{
     {"oversold", "oversold counter", "a counter in the store went below zero"},
     {"foreign_release", "foreign release", "a client released or renewed another client's lock"},
     {"token_order", "token out of order", "a later grant's fencing token is not larger than an earlier one"},
-    {"stuck_lock", "orphaned lock", "a lock had no holder, yet could not be acquired for longer than the bound"},
+    {"stuck_lock", "lock unavailable", "a lock had no holder, yet could not be acquired for longer than the bound"},
     {"starvation", "starvation", "a client waited longer than the bound while others held the lock"},
     {"deadlock", "deadlock", "clients wait for each other's locks in a cycle, or one waits for its own"},
     {"ran_twice", "duplicate job", "two workers ran the same job, concurrently or in sequence"},

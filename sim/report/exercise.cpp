@@ -4,6 +4,7 @@
 #include <set>
 
 #include "sim/check/conclusion.hpp"
+#include "sim/report/exports/cause_verdict.hpp"
 
 namespace lockstep {
 namespace {
@@ -52,7 +53,7 @@ Judgement judgement_of(const Scenario& scenario, const Run& run) {
 Judgement judgement_of(std::span<const Check> expected, const Scenario& scenario, const Run& run) {
   using Result = Judgement::Result;
   const Harm before = harm_of(expected), now = harm_of(run.violations);
-  const std::string conclusion = conclusion_of(run.trace, run.violations);
+  const std::string conclusion = conclusion_of(run.trace, run.history, run.violations);
   const auto happened = [&run](Check check) {
     return std::any_of(run.violations.begin(), run.violations.end(),
                        [check](const Violation& violation) { return violation.check == check; });

@@ -203,9 +203,9 @@ std::string what_broke(const Summary& summary) {
   const auto count = [&](Check check) { return summary.violation_counts[static_cast<std::size_t>(check)]; };
   if (count(Check::mutual_exclusion) > 0)
     return std::string(title_of(Check::mutual_exclusion)) + (has_written(summary) ? ", data intact" : "");
-  if (summary.conclusion.starts_with("Lock unavailable")) return "lock unavailable";
   for (const std::size_t i : check_numbers())
-    if (count(static_cast<Check>(i)) > 0) return std::string(title_of(static_cast<Check>(i)));
+    if (const auto check = static_cast<Check>(i); count(check) > 0)
+      return check == Check::stuck_lock ? summary.stuck_title : std::string(title_of(check));
   return "none";
 }
 

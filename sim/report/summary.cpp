@@ -7,6 +7,7 @@
 #include "sim/check/words.hpp"
 #include "sim/report/applicable_checks.hpp"
 #include "sim/report/exports/cause.hpp"
+#include "sim/report/exports/cause_verdict.hpp"
 #include "sim/report/programs.hpp"
 #include "sim/story/format/vocabulary.hpp"
 #include "sim/story/format/warnings.hpp"
@@ -94,7 +95,8 @@ Summary summarise(const Scenario& scenario, const Run& run) {
     told.times = static_cast<std::int64_t>(repeated.times);
   }
   summary.harm = harm_of(run.violations);
-  summary.conclusion = conclusion_of(run.trace, run.violations);
+  summary.stuck_title = stuck_lock_title(run.trace, run.history, run.violations);
+  summary.conclusion = conclusion_of(run.trace, run.violations, summary.stuck_title);
   const auto is_shared = [](const Acquisition& acquisition) { return acquisition.others_max > 0; };
   summary.has_shared_locks = std::any_of(run.history.acquisitions().begin(), run.history.acquisitions().end(), is_shared);
   summary.unmet = unmet_wishes(scenario, run.trace, run.history);

@@ -58,6 +58,7 @@ struct Summary {
   std::vector<SettingLine> programs;
   std::vector<Check> passed;  ///< the checks that apply to the scenario and found nothing
   std::string cause;          ///< of the worst violation; only summarise_with_cause looks for it
+  std::string stuck_title{title_of(Check::stuck_lock)};  ///< or a more specific term, by the cause
 
   bool ok() const;
   /// The number of that name, or zero when the run has none.

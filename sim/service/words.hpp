@@ -88,6 +88,9 @@ struct FactWords {
   Hindrance hinders = Hindrance::none;
   std::string_view hindrance;  ///< how: a sentence, of a replacement what follows the names
 
+  /// Whether it ends its peer's session for being idle: no heartbeat keeps such a session, so none can have failed.
+  bool (*ends_idle_session)(const Fact&) = nullptr;
+
   std::string_view metric;  ///< the number of a run that counts it; facts about the same value count once
 };
 

@@ -58,6 +58,8 @@ std::string_view session_end_sentence(const Fact& fact) {
   return "{process} ends {peer}'s session: idle timeout. Its locks are released.";
 }
 
+bool is_idle_timeout(const Fact& fact) { return fact.value == 2; }
+
 constexpr FactWords facts[] = {
     {.kind = fact::session_ended,
      .name = "session_ended",
@@ -65,7 +67,8 @@ constexpr FactWords facts[] = {
      .sentence = session_end_sentence,
      .is_turn = true,
      .mark = FactMark::cut_off,
-     .label = "ends {peer}'s session"},
+     .label = "ends {peer}'s session",
+     .ends_idle_session = is_idle_timeout},
     {.kind = fact::deadlock_found,
      .name = "deadlock_found",
      .phrase = "detects a deadlock and aborts {peer}'s transaction",

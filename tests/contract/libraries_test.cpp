@@ -152,16 +152,6 @@ TEST_CASE("a re-elected Raft leader ignores the rejection of what it sent in an 
   CHECK(acquisitions_of(reelected, "alice").at(0).granted);
 }
 
-TEST_CASE("a lock is called orphaned only if a key remains", "[libraries]") {
-  const auto verdict_after_crash_of = [](const char* process) {
-    Json json = two_workers(R"({"algorithm": "setnx", "faults": [{"at": "8s"}]})");
-    json["faults"][0]["crash"] = process;
-    return summary_of(json).conclusion;
-  };
-  CHECK(verdict_after_crash_of("alice").starts_with("Orphaned lock"));
-  CHECK(verdict_after_crash_of("n1").starts_with("Lock unavailable"));
-}
-
 TEST_CASE("a new session does not renew a semaphore's lease of the expired one", "[libraries]") {
   const Summary paused = summary_of(two_workers(R"({"nodes": {"service": "zookeeper"},
     "algorithm": {"name": "curator-semaphore", "permits": 1, "ttl": "10s"},

@@ -1,5 +1,8 @@
 // The mechanism that a failure is attributed to is that of the fault which was injected.
 #include "scenarios.hpp"
+#include "sim/report/exports/formats.hpp"
+#include "sim/report/report.hpp"
+#include "sim/report/telling/narration.hpp"
 
 namespace lockstep::testing {
 namespace {
@@ -88,6 +91,88 @@ TEST_CASE("lost state explains repeated fencing tokens and a breach of Raft") {
       worst_failure(two_writers(R"({"algorithm": "etcd-mutex", "nodes": {"service": "etcd", "count": 3}})",
                                 R"({"at": "20s", "restart": ["n1", "n2", "n3"], "data": "lost"})"));
   CHECK(raft.mechanism == Mechanism::raft_state_lost);
+}
+
+TEST_CASE("a fault that is present but irrelevant is not blamed") {
+  struct Case {
+    const char *patch, *faults;
+    std::string_view mechanism;
+  };
+  const char* const idle =
+      R"({"algorithm": {"name": "sql-advisory"}, "nodes": {"service": "sql", "idle_timeout": "10s"}})";
+  const Case cases[] = {
+      // An idle session has no renewals that a fault of the database or of the link to it could break.
+      {idle, R"({"at": "2s", "pause": "n1", "for": "4s"}, {"at": "1s", "partition": [["a"], ["d"]]})", "slow_store"},
+      {idle, R"({"at": "2s", "partition": [["a"], ["n1"]]}, {"at": "1s", "partition": [["a"], ["d"]]})", "slow_store"},
+      // A pause within a pause, and a slowdown that outlasts a restart.
+      {idle, R"({"at": "5s", "pause": "a", "for": "6s"}, {"at": "10s", "pause": "a", "for": "1ms"})",
+       "paused_past_expiry"},
+      {R"({"clients": {"b": {"starts": "15s"}}})",
+       R"({"at": "0s", "slow": "a", "times": 4}, {"at": "500ms", "crash": "a", "for": "1ms"},
+          {"at": "2s", "crash": "a", "for": "10s"})",
+       "slowed_past_expiry"},
+      // ShedLock compares its clients' clocks.
+      {R"({"algorithm": {"name": "shedlock", "ttl": "10s", "retry_count": "forever"}, "nodes": {"service": "sql"}})",
+       R"({"at": "2s", "step_clock": "n1", "by": "6s"}, {"at": "2s", "step_clock": "b", "by": "7s"})", "client_clock"},
+  };
+  for (const Case& one : cases) {
+    CAPTURE(one.faults);
+    CHECK(name_of(worst_failure(two_writers(one.patch, one.faults)).mechanism) == one.mechanism);
+  }
+}
+
+TEST_CASE("a suspension that delays the first renewal is the cause, not the work") {
+  Scenario scenario =
+      two_writers(R"({"algorithm": {"name": "quartz-cluster", "retry_count": "forever"}, "nodes": {"service": "sql"}})",
+                  R"({"at": "2s", "suspend": "a", "for": "13s"})");
+  scenario.clients[0].does[2].duration = Distribution::constant(80s);
+  CHECK(worst_failure(scenario).cause.starts_with("a was suspended from 2.000 s"));
+}
+
+TEST_CASE("a lock that stays unavailable because of a clock or lost data says so") {
+  const char* const shedlock =
+      R"({"algorithm": {"name": "shedlock", "ttl": "10s", "retry_count": "forever", "retry_delay": "1s"},
+                                   "nodes": {"service": "sql"}})";
+  CHECK(worst_failure(two_writers(shedlock, R"({"at": "2s", "step_clock": "a", "by": "100s"})"))
+            .cause.starts_with("a last held the lock, with its clock 100 s ahead"));
+  CHECK(worst_failure(two_writers(shedlock, R"({"at": "4s", "restart": "n1", "data": "lost"})")).mechanism ==
+        Mechanism::lost_in_restart);
+}
+
+TEST_CASE("verdict, table, transcript and narration call a lock orphaned only if that is the cause") {
+  const std::tuple<const char*, std::string, std::string, std::string> cases[] = {
+      {R"({"at": "2s", "crash": "a"})", "orphaned lock", "Orphaned lock: ", "a crashed at 2.000 s"},
+      {R"({"at": "2s", "crash": "n1"})", "lock unavailable", "Lock unavailable: ", "n1 was down"}};
+  for (const auto& [fault, title, heading, cause] : cases) {
+    CAPTURE(fault);
+    const picture::RecordingPtr recording = picture::record(two_writers(R"({"algorithm": {"name": "setnx"}})", fault));
+    const Run& done = recording->run;
+    const Summary summary = summarise(recording->scenario, done);
+    CHECK(summary.conclusion.starts_with(heading));
+    CHECK(recording->conclusion == summary.conclusion);
+    CHECK(what_broke(summary) == title);
+    CHECK(export_text({done.trace, done.history, done.violations, "", "", ""})
+              .find(summary.conclusion + "\ncause: " + cause) != std::string::npos);
+    std::string narrated;
+    for (const picture::Sentence& sentence : picture::narrate(picture::told(*recording)).sentences)
+      if (sentence.tone == picture::Tone::danger) narrated += sentence.text;
+    CHECK(narrated.starts_with(heading));
+    CHECK(narrated.find(" Cause: " + cause) != std::string::npos);
+  }
+}
+
+TEST_CASE("a failover is the cause, also after an attempt on the old master or after its demotion") {
+  for (const char* fault : {R"({"at": "6s", "stall": [["m"], ["r", "s1", "s2", "s3"]], "for": "1.6s"})",
+                            R"({"when": {"process": "a", "acquired": "l"}, "pause": "m", "for": "2s"})"}) {
+    CAPTURE(fault);
+    Scenario scenario = two_writers(R"({"nodes": {"count": null, "names": ["m", "r"], "replica_of": "m"},
+      "sentinels": {"quorum": 2, "down_after": "1s"}, "clients": {"a": {"starts": "6s"}, "b": {"starts": "7s"}},
+      "algorithm": {"name": "redisson-lock", "ttl": "15s", "place": "sentinels", "retry_count": "forever",
+                    "retry_delay": "1.5s"}})",
+                                    fault);
+    scenario.clients[0].does[2].duration = Distribution::constant(20s);
+    CHECK(name_of(worst_failure(scenario).mechanism) == "failover");
+  }
 }
 
 }  // namespace

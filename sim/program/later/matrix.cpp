@@ -98,7 +98,7 @@ int matrix_command(const Options& options, const CommandContext& context) {
   if (options.markdown) return as_expected;
   console.out << "\n-       no violation found\n"
                  "waits   other clients block while the fault lasts\n"
-                 "stuck   orphaned lock: unavailable for over 2 min after the fault\n"
+                 "stuck   lock unavailable for over 2 min after the fault\n"
                  "other   foreign release: a client deleted or renewed another's lock\n"
                  "two     two holders: mutual exclusion violated\n"
                  "DATA    data corrupted: a lost update or stale write\n"

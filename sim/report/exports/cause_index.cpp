@@ -159,6 +159,16 @@ const Condition* CauseIndex::condition(ProcessId process, Condition::Trouble kin
   return found;
 }
 
+bool CauseIndex::idled_out(ProcessId client, TrueTime at) const {
+  const std::span<const Fact> facts = trace.facts();
+  auto fact = std::partition_point(facts.begin(), facts.end(), [at](const Fact& one) { return one.at < at; });
+  for (; fact != facts.end() && fact->at == at; ++fact)
+    if (const auto ends = words_of(fact->kind).ends_idle_session;
+        ends != nullptr && fact->peer == client && ends(*fact))
+      return true;
+  return false;
+}
+
 Disturbance CauseIndex::pause_of(ProcessId process, TimeSpan window) const {
   DisturbanceSum sum(window);
   for (const Condition* one : conditions(window)) {

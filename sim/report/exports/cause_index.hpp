@@ -86,6 +86,8 @@ class CauseIndex {
   bool is_down(ProcessId process, TrueTime at) const {
     return condition(process, Condition::Trouble::crashed, {at, at}) != nullptr;
   }
+  /// Whether a server ended this client's session at that instant for being idle.
+  bool idled_out(ProcessId client, TrueTime at) const;
   Disturbance pause_of(ProcessId process, TimeSpan window) const;
   /// Between this client and the nodes; for no client, among the nodes.
   Disturbance network_fault(ProcessId client, TimeSpan window) const;

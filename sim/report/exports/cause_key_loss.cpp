@@ -14,7 +14,13 @@ class KeyLoss {
         second_(second),
         at_(at),
         keys_(run.keys_of(first, at)),
-        successors_(run.keys_of(second, at)) {}
+        successors_(run.keys_of(second, at)) {
+    // An attempt on an old master that was undone before the client turned to the new one is no part of its lock.
+    if (keys_.empty() || promotion_of(keys_.back()->node, at) == nullptr) return;
+    std::erase_if(keys_, [&first, last = keys_.back()](const KeyLease* key) {
+      return key->ended_by == first.client && key->life.end < last->life.begin;
+    });
+  }
 
   std::optional<Cause> find() const {
     std::vector<Cause> losses;
@@ -148,13 +154,17 @@ class KeyLoss {
   }
 
   std::optional<Cause> fast_clock(const KeyLease& key) const {
-    const Duration gain = std::max(run_.clock_gain(key.node, ClockKind::wall, key.life),
-                                   run_.clock_gain(key.node, ClockKind::monotonic, key.life));
+    // A renewal sets the deadline anew, so what the clock gained before it does not count.
+    const TimeSpan unrenewed{key.retimed.empty() ? key.life.begin : key.retimed.back(), key.life.end};
+    const Duration gain = std::max(run_.clock_gain(key.node, ClockKind::wall, unrenewed),
+                                   run_.clock_gain(key.node, ClockKind::monotonic, unrenewed));
     // A constant offset matters only for a deadline that another clock has set: the first node's, or the client's.
     const ProcessId origin = keys_.front()->node == key.node ? first_.client : keys_.front()->node;
-    const Duration ahead = run_.clock_offset(key.node, key.life.begin) - run_.clock_offset(origin, key.life.begin);
+    const TrueTime set = origin == first_.client ? key.life.begin : unrenewed.begin;
+    const Duration ahead = run_.clock_offset(key.node, set) - run_.clock_offset(origin, set);
     const Duration paused = run_.pause_of(first_.client, key.life).overlap;
-    if (std::max(gain, ahead) <= std::max<Duration>(paused, 10us)) return std::nullopt;
+    const Duration holder_lost = -run_.clock_gain(first_.client, ClockKind::monotonic, unrenewed);
+    if (std::max(gain, ahead) <= std::max<Duration>({paused, holder_lost, 10us})) return std::nullopt;
     if (ahead > gain && origin == first_.client && run_.clock_offset(key.node, key.life.begin) < 1ms)
       return std::nullopt;
 
@@ -162,12 +172,16 @@ class KeyLoss {
     if (first_.valid_until != TrueTime::max() && std::max(gain, ahead) * 2 < first_.valid_until - key.life.end &&
         first_.valid_until > at_)
       return std::nullopt;
+    // Some locks compare deadlines with the clients' clocks.
+    if (const Duration early = first_.valid_until - key.life.end;
+        std::max(gain, ahead) < early && run_.clock_offset(second_.client, key.life.end) >= early)
+      return std::nullopt;
 
     Evidence clock{.pattern = "{who}'s clock was {length} ahead", .who = key.node, .length = ahead};
     if (gain >= ahead) {
       clock = {.pattern = "{who}'s clock ran fast and gained {length}", .who = key.node, .length = gain};
       for (const ClockStep& step : run_.story.clock_steps)
-        if (step.process == key.node && step.by > gain / 2 && key.life.begin <= step.at && step.at <= key.life.end)
+        if (step.process == key.node && step.by > gain / 2 && unrenewed.begin <= step.at && step.at <= key.life.end)
           clock = {.pattern = "{who}'s clock jumped {length} ahead", .who = key.node, .at = step.at, .length = step.by};
     }
     return Cause{Mechanism::server_clock, {clock, end_of(key, ", so {whom}'s key expired there at {at}")}};
@@ -203,7 +217,8 @@ class KeyLoss {
   /// The key expired on a new master, which had not received a renewal that the old one had confirmed.
   std::optional<Cause> lost_renewal() const {
     const KeyLease& original = *keys_.front();
-    if (original.retimed.empty() || original.life.end <= at_ || first_.valid_until <= at_) return std::nullopt;
+    const bool has_expired = original.end == KeyLease::End::expired && original.life.end <= at_;
+    if (original.retimed.empty() || has_expired || first_.valid_until <= at_) return std::nullopt;
     for (const KeyLease* copy : keys_) {
       const Fact* promotion = promotion_of(copy->node, at_);
       if (promotion == nullptr || copy->life.end > at_ || copy->retimed.size() >= original.retimed.size()) continue;

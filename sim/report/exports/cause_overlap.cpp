@@ -49,12 +49,12 @@ class LateHolder {
       if (const Disturbance servers = run_.server_fault(unrenewed_); !is_negligible(servers))
         return not_renewed(Mechanism::renewal_unanswered, servers);
     if (const Condition* slow = run_.condition(who_, Condition::Trouble::slowed, {taken_, at_}))
-      return Cause{Mechanism::slowed_past_expiry,
-                   {{.pattern = "{who} was slowed down from {at} to {until}",
-                     .who = who_,
-                     .at = slow->span.begin,
-                     .until = slow->span.end},
-                    expiry()}};
+      return paused_renewal().value_or(Cause{Mechanism::slowed_past_expiry,
+                                             {{.pattern = "{who} was slowed down from {at} to {until}",
+                                               .who = who_,
+                                               .at = slow->span.begin,
+                                               .until = slow->span.end},
+                                              expiry()}});
     return store_wait();
   }
 
@@ -75,9 +75,8 @@ class LateHolder {
   Cause cause() const {
     if (std::optional<Cause> cause = any_fault()) return *cause;
 
-    // The reply to the last renewal may itself have been read late.
+    if (std::optional<Cause> cause = paused_renewal()) return *cause;
     const Disturbance pause = run_.pause_of(who_, {renewal_before_, expired_});
-    if (renews() && pause.overlap * 4 > expired_ - renewal_before_) return paused(pause);
     if (const Duration late = *hold_.granted - taken_; explains_delay(late) || late * 2 > expired_ - taken_) {
       Cause cause{
           Mechanism::expired_when_granted,
@@ -108,14 +107,23 @@ class LateHolder {
 
   /// Whether it depends on reaching the servers to keep the lock.
   bool renews() const {
+    if (run_.idled_out(who_, expired_)) return false;
     if (!hold_.extended.empty() || !hold_.not_extended.empty() || hold_.valid_until == TrueTime::max()) return true;
-    const auto requests = run_.sent_by(who_, {*hold_.granted + 1ns, std::min(at_, hold_.believed_until) - 1ns});
+    // A suspension can delay even the first renewal until another client has the lock.
+    const auto requests = run_.sent_by(who_, {*hold_.granted + 1ns, hold_.believed_until - 1ns});
     return std::any_of(requests.begin(), requests.end(), [this](const Fact* request) {
       return run_.has_role(request->peer, Role::node) && (!request->resource || request->resource == hold_.resource);
     });
   }
 
  private:
+  /// The reply to the last renewal may itself have been read late.
+  std::optional<Cause> paused_renewal() const {
+    const Disturbance pause = run_.pause_of(who_, {renewal_before_, expired_});
+    if (renews() && pause.overlap * 4 > expired_ - renewal_before_) return paused(pause);
+    return std::nullopt;
+  }
+
   /// A brief fault can break a renewal, but is not blamed if a wait for the store explains the expiry.
   bool is_negligible(const Disturbance& fault) const {
     return !fault || (fault.overlap * 4 < unrenewed_.length() && store_wait());
@@ -127,11 +135,14 @@ class LateHolder {
   }
 
   Evidence expiry() const {
-    return {.pattern = "its lease expired at {at}, and {who} kept working for another {length}",
+    return {.pattern = "its {detail} expired at {at}, and {who} kept working for another {length}",
             .who = who_,
             .at = expired_,
-            .length = hold_.believed_until - expired_};
+            .length = hold_.believed_until - expired_,
+            .detail = lease_word()};
   }
+
+  const char* lease_word() const { return hold_.valid_until == TrueTime::max() ? "session" : "lease"; }
 
   Cause paused(const Disturbance& pause) const {
     return {Mechanism::paused_past_expiry,
@@ -183,7 +194,7 @@ class LateHolder {
                        .who = who_,
                        .at = wait.begin,
                        .length = write->at - wait.begin},
-                      {.pattern = "its lease expired at {at}", .at = expired_}}};
+                      {.pattern = "its {detail} expired at {at}", .at = expired_, .detail = lease_word()}}};
     return Cause{Mechanism::slow_store,
                  {{.pattern = "{who} waited for {whom} from {at} to {until}",
                    .who = who_,
@@ -241,7 +252,8 @@ std::optional<Cause> unnoticed_loss(const CauseIndex& run, const Hold& first, co
                                         [&](const Evidence& evidence) { return evidence.whom == first.client; });
     const LateHolder holder(run, first, act.at, at);
     if (std::optional<Cause> clock = holder.slow_clock(10ms)) return clock;
-    if (const Duration ahead = run.clock_offset(act.group.front(), act.at); ahead >= first.valid_until - at)
+    if (const Duration ahead = run.clock_offset(act.group.front(), act.at);
+        ahead >= first.valid_until - at && run.clock_offset(act.who, act.at) < first.valid_until - at)
       return Cause{Mechanism::server_clock,
                    {{.pattern = "{group}'s clock was {length} ahead, so {who}",
                      .who = act.who,
@@ -266,7 +278,7 @@ std::optional<Cause> unnoticed_loss(const CauseIndex& run, const Hold& first, co
 
   const LateHolder holder(run, first, end.at, at);
   if (std::optional<Cause> cause = holder.slow_clock(is_session ? 100ms : 10us)) return cause;
-  if (const Duration behind = -run.clock_offset(first.client, first.asked); behind >= first.valid_until - at)
+  if (const Duration behind = -run.clock_offset(first.client, run.taken_at(first)); behind >= first.valid_until - at)
     return Cause{Mechanism::client_clock,
                  {{.pattern = "{who}'s clock was {length} behind", .who = first.client, .length = behind}, end}};
   if (const Duration ahead = run.clock_offset(second.client, at); ahead >= first.valid_until - at)
@@ -284,6 +296,7 @@ std::optional<Cause> unnoticed_loss(const CauseIndex& run, const Hold& first, co
     return cause;
   }
   if (is_session) end.pattern = "{group} revoked {who}'s lock at {at}, and {who} did not notice";
+  if (run.idled_out(first.client, end.at)) end.pattern = "{group} ended {who}'s idle session at {at}, unnoticed";
   return Cause{is_session ? Mechanism::session_ended : Mechanism::lease_overestimated, {end}};
 }
 

@@ -38,14 +38,22 @@ class StuckCause {
       if (servers) cause->evidence.insert(cause->evidence.begin(), servers.evidence);
       return *cause;
     }
-    if (orphan != nullptr && orphan->life.end - span_.begin > servers.overlap) return orphaned(*orphan);
+    const Duration remained = orphan == nullptr ? Duration(0) : orphan->life.end - span_.begin;
+    if (remained * 2 < span_.length())
+      if (std::optional<Cause> cause = wrong_clock()) return *cause;
+    if (remained > std::max(servers.overlap, span_.length() / 20)) return orphaned(*orphan);
     if (const Fact* crash =
             run_.last(FactKind::crashed, span_.end,
                       [this](const Fact& fact) { return run_.last_attempt(fact.process, lock_, fact.at) != nullptr; });
         crash != nullptr && servers.overlap * 4 < span_.length())
       return {Mechanism::crashed_holder,
               {{.pattern = "{who} crashed at {at}", .who = crash->process, .at = crash->at}, failed_attempts()}};
-    if (servers) return unavailable(servers.evidence);
+    if (servers.overlap * 20 > span_.length()) return unavailable(servers.evidence);
+    if (const Fact* loss = run_.last(FactKind::memory_lost, span_.end,
+                                     [this](const Fact& fact) { return run_.has_role(fact.process, Role::node); }))
+      return {Mechanism::lost_in_restart,
+              {{.pattern = "{who} lost its data at {at}", .who = loss->process, .at = loss->at}, failed_attempts()}};
+    if (servers) return {Mechanism::requests_refused, {servers.evidence, failed_attempts()}};
     return {Mechanism::requests_refused, {failed_attempts()}};
   }
 
@@ -78,7 +86,7 @@ class StuckCause {
   std::optional<Cause> refusal() const {
     for (const Fact* fact : run_.hindrances({TrueTime(), span_.end})) {
       const FactWords& words = words_of(fact->kind);
-      if ((words.hinders == Hindrance::requests && fact->at >= span_.begin) ||
+      if ((words.hinders == Hindrance::requests && fact->at + span_.length() / 20 >= span_.begin) ||
           (words.hinders == Hindrance::redirection && redirects_to_crashed_node(*fact)))
         return Cause{Mechanism::requests_refused,
                      {{.pattern = words.hindrance, .who = fact->process, .at = fact->at, .fact = *fact}}};
@@ -128,6 +136,28 @@ class StuckCause {
     }
     if (monitors.group.empty()) monitors = {.pattern = ", and {group} could not acquire the lock", .group = waiters_};
     return {Mechanism::servers_unavailable, {servers, monitors}};
+  }
+
+  /// A deadline is too late if the clock that set it was ahead, or if the one that judges it is behind.
+  std::optional<Cause> wrong_clock() const {
+    const TrueTime middle = span_.begin + span_.length() / 2;
+    const auto blame = [&](Mechanism mechanism, ProcessId process, std::string_view pattern, Duration by) {
+      return Cause{mechanism, {{.pattern = pattern, .who = process, .length = by}, failed_attempts()}};
+    };
+    const Duration enough = span_.length() / 2;
+    if (const Fact* grant =
+            run_.last(FactKind::granted, span_.begin, [this](const Fact& fact) { return fact.resource == lock_; }))
+      if (const Duration ahead = run_.clock_offset(grant->process, span_.begin); ahead > enough)
+        return blame(Mechanism::client_clock, grant->process, "{who} last held the lock, with its clock {length} ahead",
+                     ahead);
+    for (const ProcessId waiter : waiters_)
+      if (const Duration behind = -run_.clock_offset(waiter, middle); behind > enough)
+        return blame(Mechanism::client_clock, waiter, "{who}'s clock was {length} behind", behind);
+    for (const ClockStep& step : run_.story.clock_steps)
+      if (run_.has_role(step.process, Role::node) && -step.by > enough && span_.begin + step.by <= step.at &&
+          step.at <= span_.end)
+        return blame(Mechanism::server_clock, step.process, "{who}'s clock jumped back by {length}", -step.by);
+    return std::nullopt;
   }
 
   std::optional<Cause> no_retry() const {
@@ -212,9 +242,9 @@ class StuckCause {
     if (const Hold* granted = run_.last_grant(owner, lock_, span_.begin);
         granted != nullptr && granted->token == key.token && granted->believed_until >= set)
       hold = granted;
-    if (const Condition* crash =
-            run_.condition(owner, Condition::Trouble::crashed,
-                           {hold != nullptr ? std::min(hold->asked, set) : set, span_.begin + span_.length() / 10}))
+    if (const Condition* crash = run_.condition(
+            owner, Condition::Trouble::crashed,
+            {hold != nullptr ? std::min(hold->asked, set) + 1ns : set, span_.begin + span_.length() / 10}))
       return because(Mechanism::crashed_holder, "{who} crashed at {at}", crash->span.begin);
     if (hold == nullptr) return because(Mechanism::orphaned_key, "{who} last wrote the lock at {at}", set);
     if (const Disturbance pause = run_.pause_of(owner, span_); dominates(pause))

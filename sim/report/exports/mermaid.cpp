@@ -14,8 +14,9 @@
 #include <utility>
 #include <vector>
 
-#include "sim/check/conclusion.hpp"
 #include "sim/check/words.hpp"
+#include "sim/report/exports/cause.hpp"
+#include "sim/report/exports/cause_verdict.hpp"
 #include "sim/report/exports/formats.hpp"
 #include "sim/report/exports/narrator.hpp"
 #include "sim/report/exports/story.hpp"
@@ -432,12 +433,9 @@ class Diagram {
 
   /// What it came to, and the violation to tell first.
   std::vector<std::string> closing_notes() const {
-    std::vector<std::string> notes = {conclusion_of(trace_, input_.violations)};
-    const auto two_inside = std::find_if(input_.violations.begin(), input_.violations.end(),
-                                         [](const Violation& one) { return one.check == Check::mutual_exclusion; });
-    if (!input_.violations.empty())
-      notes.push_back(with_short_times(
-          (two_inside == input_.violations.end() ? input_.violations.front() : *two_inside).text));
+    std::vector<std::string> notes = {conclusion_of(trace_, input_.history, input_.violations)};
+    if (const std::optional<std::size_t> headline = headline_violation(input_.violations))
+      notes.push_back(with_short_times(input_.violations[*headline].text));
     return notes;
   }
 

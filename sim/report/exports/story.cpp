@@ -60,6 +60,7 @@ class Teller {
         break;
       case FactKind::slowed:
         end_condition(fact, Condition::Trouble::slowed);
+        slowdowns_[fact.process] = fact.value;
         if (fact.value != 1000) begin_condition(fact, index, Condition::Trouble::slowed);
         break;
       case FactKind::crashed:
@@ -67,6 +68,8 @@ class Teller {
         break;
       case FactKind::restarted:
         end_condition(fact, Condition::Trouble::crashed);
+        if (const auto slow = slowdowns_.find(fact.process); slow != slowdowns_.end() && slow->second != 1000)
+          begin_condition(fact, index, Condition::Trouble::slowed);
         break;
       case FactKind::message_sent:
         take_sent(fact, index);
@@ -198,12 +201,13 @@ class Teller {
   }
 
   void begin_condition(const Fact& fact, std::size_t index, Condition::Trouble kind) {
+    if (open_conditions_.contains({fact.process, kind})) return;  // a pause within a pause
     Condition condition;
     condition.process = fact.process;
     condition.kind = kind;
     condition.span.begin = fact.at;
     condition.fact = index;
-    if (kind == Condition::Trouble::slowed) condition.factor = fact.value;
+    if (kind == Condition::Trouble::slowed) condition.factor = slowdowns_.at(fact.process);
     open_conditions_[{fact.process, kind}] = story_.conditions.size();
     story_.conditions.push_back(condition);
   }
@@ -545,6 +549,7 @@ class Teller {
   std::map<std::pair<ProcessId, ClockKind>, ClockSegment> last_segment_;
   std::map<std::pair<ProcessId, ClockKind>, std::int64_t> told_rate_;
   std::map<std::pair<ProcessId, Condition::Trouble>, std::size_t> open_conditions_;
+  std::map<ProcessId, std::int64_t> slowdowns_;  // in thousandths; they outlast a restart
   std::map<Direction, std::size_t> trip_of_;
   std::map<MessageId, std::size_t> request_of_;
   std::map<OpenCut, TrueTime> open_cuts_;

@@ -4,6 +4,8 @@
 #include <algorithm>
 
 #include "sim/check/conclusion.hpp"
+#include "sim/report/exports/cause.hpp"
+#include "sim/report/exports/cause_verdict.hpp"
 #include "sim/report/exports/formats.hpp"
 #include "sim/report/exports/narrator.hpp"
 
@@ -30,7 +32,11 @@ std::string export_text(const ExportInput& input) {
                        narrator.phrase(i));
   }
   out += "\n";
-  out += conclusion_of(trace, input.violations) + "\n";
+  out += conclusion_of(trace, input.history, input.violations) + "\n";
+  if (const std::optional<std::size_t> headline = headline_violation(input.violations)) {
+    const Cause cause = cause_of(trace, Story(trace, input.history), input.violations[*headline]);
+    if (cause.mechanism != Mechanism::unknown) out += fmt::format("cause: {}.\n", describe(trace, cause));
+  }
   for (const Repeated& repeated : told_once(input.violations)) {
     const Violation& violation = input.violations[repeated.first];
     out += fmt::format("{}: {}{}\n", name_of(violation.check), violation.text, words_of(repeated));

@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/check/conclusion.hpp"
+#include "sim/report/exports/cause_verdict.hpp"
 #include "sim/report/picture/excerpt.hpp"
 #include "sim/report/picture/reason.hpp"
 
@@ -16,7 +16,7 @@ Recording::Recording(Scenario of, Run recorded)
       narrator(run.trace),
       causality(run.trace),
       scene(run.trace, story, run.violations, scenario),
-      conclusion(conclusion_of(run.trace, run.violations)),
+      conclusion(conclusion_of(run.trace, run.history, run.violations)),
       headline(headline_of(run.violations)),
       reason(headline ? reason_of(run.trace, story, run.violations[*headline]) : ""),
       folding(folded_lanes(*this)) {}

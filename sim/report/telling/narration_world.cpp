@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 #include <map>
 #include <tuple>
 #include <utility>
@@ -290,18 +291,26 @@ void NarrationWriter::tell_losses() {
 }
 
 void NarrationWriter::tell_violations() {
-  for (const Violation& violation : told_.violations) {
-    if (!shows(violation.at)) continue;
-    std::string text = violation.text;
-    if (!text.empty() && text.back() != '.') text += '.';
-    add(violation.at, violation.clients.empty() ? ProcessId() : violation.clients.front(), Tone::danger,
-        fmt::format("{}: {}", title_of(violation.check), text), violation.fact)
-        .at = violation.at;
+  std::vector<Violation> shown;
+  std::copy_if(told_.violations.begin(), told_.violations.end(), std::back_inserter(shown),
+               [this](const Violation& one) { return shows(one.at); });
+  if (shown.empty()) return;
+  const std::vector<Cause> causes = causes_of(told_.trace, told_.story, shown);
+  std::set<std::string> stated;  // a consequence does not repeat its cause
+  for (std::size_t i = 0; i < shown.size(); ++i) {
+    const Violation& violation = shown[i];
+    std::string text = fmt::format("{}: {}", heading_of(violation.check, causes[i].mechanism), violation.text);
+    if (text.back() != '.') text += '.';
+    if (causes[i].mechanism != Mechanism::unknown)
+      if (const auto [cause, is_new] = stated.insert(lockstep::describe(told_.trace, causes[i])); is_new)
+        text += fmt::format(" Cause: {}.", *cause);
+    add(violation.at, violation.clients.empty() ? ProcessId() : violation.clients.front(), Tone::danger, text,
+        violation.fact);
   }
 }
 
-std::string NarrationWriter::title_of(Check check) {
-  std::string name(name_of(check));
+std::string NarrationWriter::heading_of(Check check, Mechanism mechanism) {
+  std::string name(check == Check::stuck_lock ? lockstep::title_of(check, mechanism) : name_of(check));
   std::replace(name.begin(), name.end(), '_', ' ');
   if (!name.empty() && name[0] >= 'a') name[0] = static_cast<char>(name[0] - 'a' + 'A');
   return name;

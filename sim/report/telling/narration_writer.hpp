@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/report/exports/cause.hpp"
 #include "sim/report/telling/narration.hpp"
 
 namespace lockstep::picture {
@@ -54,7 +55,7 @@ class NarrationWriter {
   bool is_lock(Resource resource) const;
   void tell_losses();
   void tell_violations();
-  static std::string title_of(Check check);
+  static std::string heading_of(Check check, Mechanism mechanism);
   Narration shorten(const NarrationLimits& limits);
 
   struct Votes {

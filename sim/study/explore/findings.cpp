@@ -117,8 +117,8 @@ void finish(Result& result, const Scenario& scenario, const Options& options) {
     finding.size.front() = static_cast<std::int64_t>(small.faults.size() - scenario.faults.size() +
                                                      small.choices.size() - scenario.choices.size());
     finding.scenario = with_expectations(std::move(small));
-    finding.scenario.title =
-        "Counterexample for " + scenario.algorithm.name + ": " + std::string(title_of(finding.failure.check));
+    finding.scenario.title = "Counterexample for " + scenario.algorithm.name + ": " +
+                             std::string(title_of(finding.failure.check, finding.failure.mechanism));
     finding.scenario.question.clear();
     finding.scenario.source.clear();
   }

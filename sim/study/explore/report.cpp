@@ -23,12 +23,14 @@ std::string count_of(std::uint64_t count, std::string_view noun) {
   return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
 }
 
-std::string titles_of(const CheckSet& checks) {
+std::string titles_of(const CheckSet& checks, Mechanism mechanism = Mechanism::unknown) {
   std::vector<std::string_view> titles;
   for (const std::size_t i : check_numbers())
-    if (checks[i]) titles.push_back(title_of(static_cast<Check>(i)));
+    if (checks[i]) titles.push_back(title_of(static_cast<Check>(i), mechanism));
   return fmt::format("{}", fmt::join(titles, ", "));
 }
+
+std::string titles_of(const Failure& failure) { return titles_of(failure.checks, failure.mechanism); }
 
 /// The keys in which a counterexample differs from its scenario; always "faults".
 Json changes_of(const Scenario& found, const Scenario& scenario) {
@@ -61,7 +63,7 @@ std::string headline_of(const Exploration& search) {
                      faults > 0
                          ? "fails with " + count_of(faults, search.scenario.faults.empty() ? "fault" : "further fault")
                          : "already fails in this scenario",
-                     titles_of(first.failure.checks), count_of(result.violations(), "cause"));
+                     titles_of(first.failure), count_of(result.violations(), "cause"));
 }
 
 void write_scope(TextPage& page, const Exploration& search) {
@@ -129,7 +131,7 @@ std::string Report::text(const Console& console) const {
       page.hanging("- ", fmt::format("{}", fmt::join(faults, "; ")));
       continue;
     }
-    page.heading(fmt::format("{}. {} ({})", i + 1, titles_of(finding.failure.checks),
+    page.heading(fmt::format("{}. {} ({})", i + 1, titles_of(finding.failure),
                              finding.runs == 0 ? "replayed" : count_of(finding.runs, "run")));
     page.hanging("cause  ", finding.failure.cause);
     for (const std::string& fault : faults) page.hanging("fault  ", fault);
@@ -186,7 +188,7 @@ std::string Report::junit_xml() const {
   for (const Finding& one : result.findings)
     if (!one.only_blocks)
       add(fmt::format("{}: {}", name_of(one.failure.check), name_of(one.failure.mechanism)), "failure",
-          titles_of(one.failure.checks) + ": " + one.failure.cause,
+          titles_of(one.failure) + ": " + one.failure.cause,
           folder.empty() ? compact_text(changes_of(one.scenario, search.scenario))
                          : "./lockstep run " + shell_word(file_of(one)));
   for (const Incident& one : result.incidents)
