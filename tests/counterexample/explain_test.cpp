@@ -28,11 +28,37 @@ TEST_CASE("a threshold is exact to a microsecond") {
       two_writers(R"({"clients": {"b": {"starts": "12s"}}})",
                   R"({"at": "2s", "pause": "a", "for": "20s"}, {"at": "1s", "step_clock": "b", "by": "1s"})"));
   const Threshold& pause = explanation.thresholds.at(0);
-  CHECK(pause.passes == 6s - 2 * 2005us);
-  CHECK(pause.fails == pause.passes + 1us);
+  CHECK(pause.passes * 1us == 6s - 2 * 2005us);
+  CHECK(pause.fails == pause.passes + 1);
   CHECK(command_of(pause.failing, "run x") == "run x --with /faults/0/for=5.995991s");
   CHECK(explanation.without_fault.at(0).effect == Effect::no_violation);
   CHECK(explanation.without_fault.at(1).effect == Effect::still_fails);
+}
+
+TEST_CASE("a drift and a slowdown have thresholds") {
+  // Without a fault, a leaves at 6 s plus three requests of 2.005 ms; b enters at 12 s plus one.
+  const char* const late_b = R"({"clients": {"b": {"starts": "12s"}}})";
+  const Explanation slowed = explained(two_writers(late_b, R"({"at": "0s", "slow": "a", "times": 4})"));
+  CHECK(threshold_text(slowed.thresholds.at(0)) == "a's slowdown is at most 2.199x");  // 10.996 s over 5 s
+  CHECK(command_of(slowed.thresholds.at(0).failing, "run") == "run --with /faults/0/times=2.2");
+  CHECK(to_json(slowed, "run").at("thresholds").at(0).at("fails_times") == 2.2);
+
+  const Explanation drifted = explained(two_writers(late_b, R"({"at": "0s", "drift": "a", "ppm": -900000})"));
+  CHECK(drifted.thresholds.at(0).fails == drifted.thresholds.at(0).passes - 1);
+  CHECK(threshold_text(drifted.thresholds.at(0)).starts_with("a's clock drift is at most 5"));
+  CHECK(threshold_text(drifted.thresholds.at(0)).ends_with(" ppm slow"));
+  CHECK(summary_of(explained(catalogue_story("redlock-fast-node"))).find("the drift of C's wall clock is at most") !=
+        std::string::npos);
+}
+
+TEST_CASE("remedies outside the TTL are found, and their absence is stated with what was tried") {
+  CHECK(effect_of(explained(catalogue_story("redis-py-no-timeout")), "TTL of 10 s") == "no_violation");
+  CHECK(effect_of(explained(catalogue_story("for-update-power-loss")), "keepalive") == "no_violation");
+  CHECK(effect_of(explained(catalogue_story("quartz-same-name")), "default for instance_id") == "no_violation");
+  CHECK(effect_of(explained(catalogue_story("stock-read-then-write")), "atomic decrement") == "no_violation");
+  CHECK(summary_of(explained(catalogue_story("for-update-deadlock"))).starts_with("No remedy was tried"));
+  CHECK(summary_of(explained(catalogue_story("setnx-lost-reply")))
+            .starts_with("No remedy was found among those tried. The result is inconclusive with"));
 }
 
 TEST_CASE("remedies against a pause are told apart") {

@@ -226,8 +226,8 @@ class LabPanel final : public Panel {
     const Slid slid = slider(ui, name, parameter.label, value_text(parameter, shown), position_of(parameter, shown),
                              edited || is_held, parameter.help);
     if (const Threshold* threshold = lab_->diagnosis().threshold(parameter.pointer, lab_->branches().json()))
-      mark_threshold(ui, name + "/threshold", position_of(parameter, static_cast<double>(threshold->passes.count())),
-                     threshold->passes > threshold->fails, exports::exact_length(threshold->passes));
+      mark_threshold(ui, name + "/threshold", position_of(parameter, number_of(threshold->quantity, threshold->passes)),
+                     threshold->passes > threshold->fails, amount_text(threshold->quantity, threshold->passes));
     if (slid.changed) {
       const double value = value_at(parameter, slid.position);
       const std::string next = change(value), before = change(shown);

@@ -7,7 +7,6 @@
 
 #include "sim/program/later/failure_command.hpp"
 #include "sim/program/output_file.hpp"
-#include "sim/report/exports/wording.hpp"
 #include "sim/report/text_page.hpp"
 #include "sim/story/format/settings.hpp"
 
@@ -31,7 +30,7 @@ std::string explanation_page(const Console& console, const Explanation& explanat
   for (const Threshold& threshold : explanation.thresholds) {
     page.heading(fmt::format("Threshold of {} (sampled {} to {})", threshold.subject,
                              threshold.sampled_to < threshold.fails ? "down" : "up",
-                             exports::exact_length(threshold.sampled_to)));
+                             amount_text(threshold.quantity, threshold.sampled_to)));
     show(threshold.passing, title_of(threshold.passing.effect));
     show(threshold.failing, "fails");
     if (threshold.exception) show(*threshold.exception, "passes again, so the outcome is not monotonic");

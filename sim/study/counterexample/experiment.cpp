@@ -190,7 +190,8 @@ std::optional<Experiment> Experimenter::perform(Experiment experiment, bool is_s
   experiment.effect = effect_in(*done);
   if (!is_sceptical || !helps(experiment.effect)) return experiment;
   const std::set<std::string_view> acquired = acquired_locks(*done), before = acquired_locks(baseline_);
-  if (acquired.empty() || !std::includes(acquired.begin(), acquired.end(), before.begin(), before.end()))
+  if ((acquired.empty() && is_liveness(failure_.check)) ||
+      !std::includes(acquired.begin(), acquired.end(), before.begin(), before.end()))
     experiment.effect = Effect::nobody_acquires;
   else if (misses_a_fault(*scenario, *done))
     experiment.effect = Effect::fault_missed;

@@ -3,10 +3,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 
 #include "algorithms/registry.hpp"
-#include "sim/check/conclusion.hpp"
-#include "sim/report/exports/wording.hpp"
+#include "sim/report/exports/cause_verdict.hpp"
 #include "sim/story/format/settings.hpp"
 #include "sim/story/format/units.hpp"
 #include "sim/study/counterexample/experiment.hpp"
@@ -15,15 +15,33 @@
 namespace lockstep {
 namespace {
 
-/// A duration of the scenario that may have a threshold.
+/// A value of the scenario that may have a threshold, in the steps of its quantity.
 struct Variable {
   std::string pointer, subject;
-  Duration value;
-  std::vector<Duration> extremes;  ///< the search runs between `value` and the first of these that passes
+  Quantity quantity = Quantity::duration;
+  double value = 0;
+  std::vector<std::int64_t> extremes;  ///< the search runs between `value` and the first of these that passes
+
+  Change change_to(std::int64_t steps) const {
+    if (quantity == Quantity::duration) return {pointer, format_duration(std::chrono::microseconds(steps))};
+    return {pointer, quantity == Quantity::drift ? Json(steps) : Json(number_of(quantity, steps))};
+  }
 };
 
+Variable duration_variable(const std::string& pointer, const std::string& subject, Duration value,
+                           const std::vector<Duration>& extremes) {
+  Variable variable{pointer, subject, Quantity::duration, static_cast<double>(value.count()) / 1000, {}};
+  for (const Duration extreme : extremes)
+    variable.extremes.push_back(std::chrono::round<std::chrono::microseconds>(extreme).count());
+  return variable;
+}
+
+std::string owner_words(const FaultSpec& fault) {
+  return fault.processes.size() == 1 ? fault.processes.front() + "'s " : "the ";
+}
+
 std::string fault_subject(const FaultSpec& fault, std::size_t index) {
-  const std::string whose = fault.processes.size() == 1 ? fault.processes.front() + "'s " : "the ";
+  const std::string whose = owner_words(fault);
   switch (fault.kind) {
     case FaultKind::stop:
       return whose + "pause";
@@ -55,7 +73,7 @@ class FailureExplainer {
 
   Explanation explain() {
     result_.failure = failure_;
-    result_.verdict = conclusion_of(lab_.baseline().trace, lab_.baseline().violations);
+    result_.verdict = conclusion_of(lab_.baseline().trace, lab_.baseline().history, lab_.baseline().violations);
     examine_faults();
     examine_settings();
     for (const std::vector<Experiment>& variants : candidate_remedies(scenario_, lab_.source(), failure_))
@@ -77,19 +95,31 @@ class FailureExplainer {
           {fmt::format("without fault {} ({})", i + 1, lines.at(i).text), {{pointer + "/probability", 0}}});
       if (!without) continue;
       result_.without_fault.push_back(*without);
-      if (without->effect == Effect::still_fails) continue;
-      std::string subject = fault_subject(fault, i);
-      if (std::count_if(scenario_.faults.begin(), scenario_.faults.end(),
-                        [&](const FaultSpec& each) { return each.kind == fault.kind; }) > 1 &&
-          !subject.starts_with("the length"))
-        subject += fmt::format(" (fault {})", i + 1);
-      if (fault.by != 0s)
-        find_threshold({pointer + "/by", subject, fault.by, {fault.by < 0s ? -1us : 1us}});
-      else if (!fault.lasts)
-        find_threshold({pointer + "/for", subject, scenario_.duration, {1us}});
-      else if (fault.lasts->is_constant())
-        find_threshold({pointer + "/for", subject, fault.lasts->base(), {1us, 2 * scenario_.duration}});
+      if (without->effect != Effect::still_fails) examine_fault(fault, i);
     }
+  }
+
+  void examine_fault(const FaultSpec& fault, std::size_t index) {
+    const std::string pointer = pointer_to("/faults", index);
+    const bool has_twin = std::count_if(scenario_.faults.begin(), scenario_.faults.end(),
+                                        [&](const FaultSpec& each) { return each.kind == fault.kind; }) > 1;
+    const std::string which = has_twin ? fmt::format(" (fault {})", index + 1) : "";
+    if (fault.kind == FaultKind::drift)
+      find_threshold({pointer + "/ppm", owner_words(fault) + "clock drift" + which, Quantity::drift, fault.ppm, {0}});
+    if (fault.factor != 1)
+      find_threshold(
+          {pointer + "/times", owner_words(fault) + "slowdown" + which, Quantity::factor, fault.factor * 1000, {1000}});
+    // A step keeps the speed at which it began, so the length of a slowdown only decides which steps it catches.
+    if (fault.kind == FaultKind::slow) return;
+
+    std::string subject = fault_subject(fault, index);
+    if (!subject.starts_with("the length")) subject += which;
+    if (fault.by != 0s)
+      find_threshold(duration_variable(pointer + "/by", subject, fault.by, {fault.by < 0s ? -1us : 1us}));
+    else if (!fault.lasts)
+      find_threshold(duration_variable(pointer + "/for", subject, scenario_.duration, {1us}));
+    else if (fault.lasts->is_constant())
+      find_threshold(duration_variable(pointer + "/for", subject, fault.lasts->base(), {1us, 2 * scenario_.duration}));
   }
 
   void examine_settings() {
@@ -102,8 +132,9 @@ class FailureExplainer {
     for (const NodeSpec& node : scenario_.nodes) examine_clock(pointer_to("/nodes/override", node.name), node.name);
     const Duration ttl = scenario_.algorithm.ttl;
     if (!find_algorithm(scenario_.algorithm.name)->uses("ttl") || ttl == LockOptions::no_ttl) return;
-    find_threshold({"/algorithm/ttl", "the TTL", ttl,
-                    is_liveness(failure_.check) ? std::vector{ttl / 10, ttl / 2} : std::vector{ttl * 10, ttl * 2}});
+    find_threshold(duration_variable(
+        "/algorithm/ttl", "the TTL", ttl,
+        is_liveness(failure_.check) ? std::vector{ttl / 10, ttl / 2} : std::vector{ttl * 10, ttl * 2}));
   }
 
   std::optional<Duration> duration_at(const std::string& pointer) const {
@@ -115,25 +146,35 @@ class FailureExplainer {
   void examine_clock(const std::string& process, const std::string& name) {
     const std::string pointer = process + "/wall_clock/offset";
     if (const std::optional<Duration> offset = duration_at(pointer))
-      find_threshold({pointer, name + "'s clock offset", *offset, {0s}});
+      find_threshold(duration_variable(pointer, name + "'s clock offset", *offset, {0s}));
+    for (const char* clock : {"wall", "monotonic"}) {
+      const Json::json_pointer drift(fmt::format("{}/{}_clock/drift_ppm", process, clock));
+      if (lab_.source().contains(drift) && lab_.source().at(drift).is_number())
+        find_threshold({drift.to_string(),
+                        fmt::format("the drift of {}'s {} clock", name, clock),
+                        Quantity::drift,
+                        lab_.source().at(drift).get<double>(),
+                        {0}});
+    }
   }
 
   /// The client's longest work step.
   void examine_work(const std::string& client) {
     const std::string does = pointer_to("/clients", client) + "/does";
-    Variable longest{"", client + "'s work", 0s, {1us}};
+    std::string longest;
+    Duration length{0};
     for (std::size_t i = 0; lab_.source().contains(Json::json_pointer(pointer_to(does, i))); ++i) {
       const std::string pointer = pointer_to(does, i) + "/work";
-      if (const Duration work = duration_at(pointer).value_or(0s); work > longest.value) {
-        longest.pointer = pointer;
-        longest.value = work;
+      if (const Duration work = duration_at(pointer).value_or(0s); work > length) {
+        longest = pointer;
+        length = work;
       }
     }
-    if (!longest.pointer.empty()) find_threshold(longest);
+    if (!longest.empty()) find_threshold(duration_variable(longest, client + "'s work", length, {1us}));
   }
 
   void find_threshold(const Variable& variable) {
-    for (const Duration extreme : variable.extremes)
+    for (const std::int64_t extreme : variable.extremes)
       if (std::optional<Threshold> threshold = threshold_towards(variable, extreme)) {
         result_.thresholds.push_back(std::move(*threshold));
         return;
@@ -141,20 +182,20 @@ class FailureExplainer {
   }
 
   /// Samples evenly from the extreme to the scenario's value, and bisects at the first sample that fails.
-  std::optional<Threshold> threshold_towards(const Variable& variable, Duration extreme) {
-    using Micros = std::chrono::microseconds;
-    const auto change = [&](Micros value) { return Change{variable.pointer, format_duration(value)}; };
-    const auto setting = [&](Micros value) { return Experiment{exports::exact_length(value), {change(value)}}; };
-    const Micros from = std::chrono::round<Micros>(extreme);
-    const Micros to = extreme < variable.value ? std::chrono::ceil<Micros>(variable.value)
-                                               : std::chrono::floor<Micros>(variable.value);
+  std::optional<Threshold> threshold_towards(const Variable& variable, std::int64_t from) {
+    const auto change = [&](std::int64_t value) { return variable.change_to(value); };
+    const auto setting = [&](std::int64_t value) {
+      return Experiment{amount_text(variable.quantity, value), {change(value)}};
+    };
+    const auto to = static_cast<std::int64_t>(static_cast<double>(from) < variable.value ? std::ceil(variable.value)
+                                                                                         : std::floor(variable.value));
     if (lab_.still_fails(change(from)).value_or(true)) return std::nullopt;
 
     constexpr int samples = 32;
-    Micros passes = from;
-    std::optional<Micros> fails, exception;
+    std::int64_t passes = from;
+    std::optional<std::int64_t> fails, exception;
     for (int i = 1; i <= samples && !exception; ++i) {
-      const Micros value = from + (to - from) * i / samples;
+      const std::int64_t value = from + (to - from) * i / samples;
       const std::optional<bool> failed = lab_.still_fails(change(value));
       if (!failed) return std::nullopt;
       if (*failed)
@@ -165,26 +206,34 @@ class FailureExplainer {
         passes = value;
     }
     if (!fails) return std::nullopt;
-    while (std::chrono::abs(*fails - passes) > 1us) {
-      const Micros middle = passes + (*fails - passes) / 2;
+    while (std::abs(*fails - passes) > 1) {
+      const std::int64_t middle = passes + (*fails - passes) / 2;
       const std::optional<bool> failed = lab_.still_fails(change(middle));
       if (!failed) return std::nullopt;
       (*failed ? *fails : passes) = middle;
     }
     const std::optional<Experiment> passing = lab_.challenge(setting(passes)), failing = lab_.observe(setting(*fails));
     if (!passing || !failing || passing->effect > Effect::other_failure) return std::nullopt;
-    return Threshold{
-        variable.pointer, variable.subject, passes, *fails,
-        *passing,         *failing,         from,   exception ? lab_.observe(setting(*exception)) : std::nullopt};
+    return Threshold{variable.pointer,
+                     variable.subject,
+                     variable.quantity,
+                     passes,
+                     *fails,
+                     *passing,
+                     *failing,
+                     from,
+                     exception ? lab_.observe(setting(*exception)) : std::nullopt};
   }
 
-  /// Keeps the mildest variant with the best effect.
+  /// Keeps the mildest variant with the best effect, or the strongest that still fails.
   void try_remedy(const std::vector<Experiment>& variants) {
     std::optional<Experiment> best;
     for (const Experiment& variant : variants) {
       if (best && best->effect == Effect::no_violation) break;
       std::optional<Experiment> tried = lab_.challenge(variant);
-      if (tried && (!best || (helps(tried->effect) && tried->effect < best->effect))) best = std::move(tried);
+      if (tried && (!best || (best->effect == Effect::still_fails && tried->effect == best->effect) ||
+                    (helps(tried->effect) && tried->effect < best->effect)))
+        best = std::move(tried);
     }
     if (!best) return;
     const auto is_worse = [&](const Experiment& other) { return other.effect > best->effect; };

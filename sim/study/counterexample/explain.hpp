@@ -37,14 +37,18 @@ struct Experiment {
   CheckSet violated{};
 };
 
-/// Two values of a duration, one microsecond apart, between which the failure begins.
+/// What a threshold is a value of. It is counted in whole steps: 1 us, 1 ppm, or a factor of 0.001.
+enum class Quantity : std::uint8_t { duration, drift, factor };
+
+/// Two values, one step apart, between which the failure begins.
 struct Threshold {
   std::string pointer;  ///< "/faults/0/for"
   std::string subject;  ///< "alice's pause"
-  Duration passes{0}, fails{0};
+  Quantity quantity = Quantity::duration;
+  std::int64_t passes = 0, fails = 0;
   Experiment passing, failing;
   /// The passing side was sampled from `passes` to here.
-  Duration sampled_to{0};
+  std::int64_t sampled_to = 0;
   /// A sample beyond `fails` that passes: the outcome is not monotonic.
   std::optional<Experiment> exception;
 };
@@ -70,6 +74,10 @@ Explanation explain(const Scenario& scenario, const Failure& failure, const Expl
 
 // explain_words.cpp
 
+/// So many steps in nanoseconds, in ppm, or as a factor.
+double number_of(Quantity quantity, std::int64_t steps);
+/// "9.98 s", "-500 ppm", "2.5x".
+std::string amount_text(Quantity quantity, std::int64_t steps);
 /// "alice's pause is at most 9.98 s".
 std::string threshold_text(const Threshold& threshold);
 /// "It does not happen if ... The data stays intact with ... It still happens with ..."

@@ -3,7 +3,9 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
+#include "algorithms/library_terms.hpp"
 #include "algorithms/registry.hpp"
 #include "sim/report/exports/wording.hpp"
 #include "sim/service/list/services.hpp"
@@ -26,6 +28,18 @@ Json with_fenced_reads(const Json& steps, int locks_held) {
   return fenced;
 }
 
+/// Sets `flag` on each step of this kind whose register the client has read before.
+void flag_updates(Json& steps, const std::string& kind, const std::string& flag, std::set<Json>& read) {
+  for (Json& step : steps) {
+    if (step.contains("loop")) flag_updates(step["loop"], kind, flag, read);
+    if (step.contains("read")) read.insert(step["read"]);
+    if (step.contains(kind) && read.contains(step[kind])) {
+      step.erase("overwrite");
+      step[flag] = true;
+    }
+  }
+}
+
 class RemedyList {
  public:
   RemedyList(const Scenario& scenario, const Json& source, const Failure& failure)
@@ -37,9 +51,11 @@ class RemedyList {
 
   std::vector<std::vector<Experiment>> take() {
     if (corrupts_data(failure_.checks)) add_fencing();
-    if (has_ttl()) add_ttl();
+    if (is({Mechanism::unprotected_access})) add_atomic_updates();
+    if (algorithm_.uses("ttl")) add_ttl();
     if (!is_liveness(failure_.check)) add_holder_remedies();
     add_lock_remedies();
+    add_defaults();
     add_server_remedies();
     add_more_nodes();
     return std::move(remedies_);
@@ -89,13 +105,53 @@ class RemedyList {
     remedies_.back().push_back({"with fencing tokens checked on reads and writes", changes});
   }
 
+  void add_atomic_updates() {
+    const auto add_flag = [this](std::string what, const std::string& kind, const std::string& flag) {
+      Changes changes;
+      for (const std::string& client : client_pointers(source_)) {
+        const Json::json_pointer does(client + "/does");
+        if (!source_.contains(does)) continue;
+        Json steps = source_.at(does);
+        std::set<Json> read;
+        flag_updates(steps, kind, flag, read);
+        if (steps != source_.at(does)) changes.push_back({client + "/does", steps});
+      }
+      if (!changes.empty()) add(std::move(what), changes);
+    };
+    add_flag("with an atomic decrement", "take", "atomic");
+    add_flag("with compare-and-set writes", "write", "if_version");
+  }
+
+  /// Short enough that a lock which expires after it is not reported as unavailable.
+  Duration within_bound() const {
+    return std::chrono::ceil<std::chrono::milliseconds>(scenario_.bounds.stuck_lock / 2);
+  }
+
   void add_ttl() {
+    std::vector<Duration> ttls;
+    if (has_ttl())
+      for (const int factor : {2, 4, 10})
+        ttls.push_back(is_liveness(failure_.check) ? std::chrono::ceil<std::chrono::milliseconds>(lock_.ttl / factor)
+                                                   : lock_.ttl * factor);
+    if (failure_.check == Check::stuck_lock && (ttls.empty() || within_bound() < ttls.back()))
+      ttls.push_back(within_bound());
     std::vector<Experiment>& variants = remedies_.emplace_back();
-    for (const int factor : {2, 4, 10}) {
-      const Duration ttl = is_liveness(failure_.check)
-                               ? std::chrono::ceil<std::chrono::milliseconds>(lock_.ttl / factor)
-                               : lock_.ttl * factor;
+    for (const Duration ttl : ttls)
       variants.push_back({"with a TTL of " + exports::exact_length(ttl), {{"/algorithm/ttl", format_duration(ttl)}}});
+  }
+
+  /// Each option of the lock that the scenario sets.
+  void add_defaults() {
+    // These say what the lock is for, or have remedies of their own.
+    static const std::set<std::string_view> general = {
+        "name",    "permits",   "place",   "node_timeout", "retry_count", "retry_delay",   "ttl",
+        "fencing", "extension", "renewal", "wait",         "clock",       "check_elapsed", "validity_from"};
+    if (!source_.contains("algorithm") || !source_.at("algorithm").is_object()) return;
+    for (const auto& option : source_.at("algorithm").items()) {
+      if (general.contains(option.key())) continue;
+      Json without = source_.at("algorithm");
+      without.erase(option.key());
+      add("with the lock's default for " + option.key(), {{"/algorithm", without}});
     }
   }
 
@@ -116,7 +172,13 @@ class RemedyList {
         is({Mechanism::foreign_delete, Mechanism::foreign_overwrite, Mechanism::foreign_renewal}))
       add("with an atomic owner check (set-token)", {{"/algorithm/name", "set-token"}});
     else if (is_liveness(failure_.check) && lock_.name.starts_with("setnx"))
-      add("with key and TTL set atomically (set-token)", {{"/algorithm/name", "set-token"}});
+      remedies_.push_back({{"with key and TTL set atomically (set-token)", {{"/algorithm/name", "set-token"}}},
+                           {"with set-token and a TTL of " + exports::exact_length(within_bound()),
+                            {{"/algorithm/name", "set-token"}, {"/algorithm/ttl", format_duration(within_bound())}}}});
+    if (const std::string key(terms_of(algorithm_).hold_key);
+        !key.empty() && has_ttl() && is({Mechanism::unprotected_access}))
+      add("with the lock held for at least " + exports::exact_length(lock_.ttl / 2),
+          {{"/algorithm/" + key, format_duration(lock_.ttl / 2)}});
     if (lock_.renewal == Renewal::set_any) add("with an owner check on renewal", {{"/algorithm/renewal", "set"}});
     if (is({Mechanism::client_clock})) add("with the monotonic clock", {{"/algorithm/clock", "monotonic"}});
     if (is({Mechanism::expired_when_granted, Mechanism::lease_overestimated})) {
@@ -147,6 +209,9 @@ class RemedyList {
         add("with restarts delayed by " + exports::exact_length(delay),
             on_every_node("delayed_restart", format_duration(delay)));
     }
+    if (is({Mechanism::crashed_holder}) && failure_.check == Check::stuck_lock)  // where the service has it
+      add("with a TCP keepalive of " + exports::exact_length(within_bound()),
+          on_every_node("keep_alive", format_duration(within_bound())));
     if (is({Mechanism::evicted})) add("with the policy noeviction", on_every_node("maxmemory/policy", "noeviction"));
     if (replicas() == 0 || is_liveness(failure_.check)) return;
     const std::ptrdiff_t each = replicas() / (std::ssize(scenario_.nodes) - replicas());
