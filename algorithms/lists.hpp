@@ -40,6 +40,9 @@ std::vector<Algorithm> locks();
 namespace redis_libraries {
 std::vector<Algorithm> locks();
 }
+namespace user {
+std::vector<Algorithm> locks();
+}
 namespace schedulers {
 std::vector<Algorithm> locks();
 }

@@ -38,12 +38,14 @@ struct Registry {
                              wlock::locks, sql::locks, redisson::locks, redlock_clients::locks, redis_libraries::locks,
                              schedulers::locks})
       for (Algorithm& lock : locks()) listed.push_back(described(std::move(lock)));
+    for (Algorithm& row : user::locks()) unlisted.push_back(described(std::move(row)));
     built_in = listed.size();
     listed.reserve(built_in + registered_algorithms_max);  // pointers to rows stay valid
   }
   std::span<Algorithm> registered() { return std::span(listed).subspan(built_in); }
 
   std::vector<Algorithm> listed;
+  std::vector<Algorithm> unlisted;  // user/user_locks.hpp
   std::size_t built_in = 0;
   std::set<std::string> texts;  // of the registered ones
 };
@@ -68,7 +70,10 @@ bool Algorithm::uses(std::string_view option) const {
 
 std::span<const Algorithm> algorithms() { return registry().listed; }
 
-const Algorithm* find_algorithm(std::string_view name) { return find_in(registry().listed, name); }
+const Algorithm* find_algorithm(std::string_view name) {
+  const Algorithm* listed = find_in(registry().listed, name);
+  return listed != nullptr ? listed : find_in(registry().unlisted, name);
+}
 
 const Algorithm* find_registered_algorithm(std::string_view name) { return find_in(registry().registered(), name); }
 

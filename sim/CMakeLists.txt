@@ -38,7 +38,7 @@ endif()
 # Redis as locks use it, and every other command as a client sends it. Each of the two calls the other.
 lockstep_library(redis OPTIMISE -O2 PARTS redis redis/replication redis/sentinel redis/cluster redis/libraries
                  LINKS lockstep::core lockstep::redis_argv)
-lockstep_library(redis_argv OPTIMISE -O1 PARTS redis/argv redis/argv/commands redis/argv/lua
+lockstep_library(redis_argv OPTIMISE -O1 PARTS lua redis/argv redis/argv/commands redis/argv/lua
                  LINKS lockstep::redis PkgConfig::LUA)
 
 # The other lock services, and the list of all.

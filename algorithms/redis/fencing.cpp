@@ -6,7 +6,7 @@ namespace lockstep {
 
 Task<AcquireResult> Fenced::acquire(Client& client, Resource resource) {
   AcquireResult result = co_await lock_->acquire(client, resource);
-  if (!result.granted()) co_return result;
+  if (!result.granted() || (keeps_own_token_ && result.lease.fencing)) co_return result;
 
   Lease& lease = result.lease;
   const Request incr = redis::incr(place_.counter_of(resource));

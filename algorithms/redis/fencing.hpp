@@ -17,14 +17,16 @@ namespace lockstep {
 
 class Fenced : public LockWrapper {
  public:
-  Fenced(std::unique_ptr<Lock> lock, const LockOptions& options, const LockPlace& place)
-      : LockWrapper(std::move(lock)), options_(options), place_(place) {}
+  /// `keeps_own_token`: a lease that has a token already gets no other.
+  Fenced(std::unique_ptr<Lock> lock, const LockOptions& options, const LockPlace& place, bool keeps_own_token = false)
+      : LockWrapper(std::move(lock)), options_(options), place_(place), keeps_own_token_(keeps_own_token) {}
 
   Task<AcquireResult> acquire(Client& client, Resource resource) override;
 
  private:
   const LockOptions& options_;
   const LockPlace& place_;
+  bool keeps_own_token_;
 };
 
 }  // namespace lockstep

@@ -4,6 +4,7 @@
 #include <cstring>
 
 #include "sim/etcd/operations.hpp"
+#include "sim/etcd/payloads.hpp"
 #include "sim/etcd/queue.hpp"
 #include "sim/etcd/requests.hpp"
 #include "sim/kernel/assert.hpp"
@@ -72,6 +73,9 @@ std::optional<Reply> Member::answer_alone(const Command& command) {
   const Request& request = command.request;
   if (request.operation == op::watch_deletion) return wait_for_deletion(command);
   if (request.operation == op::get_key && request.argument == serializable) return read_key(request);
+  if (request.operation == op::watch) return wait_for_events(command);
+  if (request.operation == op::range && recorder().trace().payload<TxnPayload>(request.argument).serializable)
+    return transact(request);
   return std::nullopt;
 }
 
@@ -102,6 +106,23 @@ Reply Member::wait_for_deletion(const Command& command) {
   return {.outcome = Outcome::yes};
 }
 
+Reply Member::wait_for_events(const Command& command) {
+  const WatchId watch = state_->watches().add(recorder().trace().payload<WatchPayload>(command.request.argument).watch);
+  if (state_->watches().ready().count(watch) == 0) {
+    watching_.emplace(watch, Waiting{.command = command, .arrival = ++arrivals_});
+    return later;
+  }
+  const Reply reply = take_events(watch);
+  state_->watches().remove(watch);
+  return reply;
+}
+
+Reply Member::take_events(WatchId watch) {
+  auto taken = std::make_shared<EventsPayload>();
+  taken->events = state_->watches().take_events(watch);
+  return {.outcome = Outcome::yes, .value = recorder().trace().add_payload(std::move(taken))};
+}
+
 Member::Waiting Member::end_watch(WatchId watch) {
   Waiting ended = std::move(watching_.extract(watch).mapped());
   watch_of_.erase({ended.command.client, ended.key});
@@ -112,14 +133,19 @@ Member::Waiting Member::end_watch(WatchId watch) {
 /// To those whose lease is gone, or whose key has been deleted.
 void Member::answer_waiting() {
   std::vector<Waiting> ready;
-  while (!state_->watches().ready().empty()) ready.push_back(end_watch(*state_->watches().ready().begin()));
+  while (!state_->watches().ready().empty()) {
+    const WatchId watch = *state_->watches().ready().begin();
+    Waiting& waiting = watching_.at(watch);
+    waiting.reply = waiting.command.request.operation == op::watch ? take_events(watch) : Reply{.outcome = Outcome::yes};
+    ready.push_back(end_watch(watch));
+  }
   std::erase_if(late_keep_alives_, [&](const Waiting& one) {
     if (state_->leases().has(lease_of(one.command.request))) return false;
     ready.push_back(one);
     return true;
   });
   std::sort(ready.begin(), ready.end(), [](const Waiting& a, const Waiting& b) { return a.arrival < b.arrival; });
-  for (const Waiting& one : ready) answer(one.command, {.outcome = one.key.empty() ? Outcome::no : Outcome::yes});
+  for (const Waiting& one : ready) answer(one.command, one.reply);
 }
 
 // --- from the log -------------------------------------------------------------------------------------------------
@@ -129,7 +155,9 @@ Reply Member::perform(const Command& command) {
   const Reply reply = change(command);
   if (recorder().on()) {
     const Cause cause = cause_of(command);
-    if (command.request.operation == op::create_key) {
+    if (command.request.operation == op::transaction && command.request.resource)
+      lock_keys_[command.request.resource] = recorder().trace().payload<TxnPayload>(command.request.argument).lock_key;
+    if (command.request.operation == op::create_key || lock_keys_.count(command.request.resource) != 0) {
       records_.try_emplace(command.request.resource);
       if (state_->revision() != before) creators_[state_->revision()] = cause;
     }
@@ -166,10 +194,21 @@ Reply Member::change(const Command& command) {
     case op::get_record:
     case op::update_record:
       return use_record(command);
+    case op::transaction:
+    case op::range:
+      return transact(request);
     default:
       SIM_ASSERT(false, "a member of etcd does not know this operation");
       return no;
   }
+}
+
+Reply Member::transact(const Request& request) {
+  Trace& trace = recorder().trace();
+  auto done = std::make_shared<TxnReplyPayload>();
+  done->result = state_->txn(trace.payload<TxnPayload>(request.argument).txn);
+  const Outcome outcome = done->result && done->result.reply.succeeded ? Outcome::yes : Outcome::no;
+  return {.outcome = outcome, .value = trace.add_payload(std::move(done))};
 }
 
 Reply Member::use_record(const Command& command) {
@@ -265,13 +304,16 @@ void Member::record_changes(Resource changed, const Cause& cause) {
 }
 
 void Member::record_change(Resource lock, Record& known, const Cause& cause) {
-  const std::vector<KeyValue> oldest = state_->range(oldest_under(prefix_of(lock))).reply.kvs;
+  const auto own = lock_keys_.find(lock);
+  const bool has_own_key = own != lock_keys_.end();
+  std::vector<KeyValue> oldest = state_->range(oldest_under(has_own_key ? own->second + "/" : prefix_of(lock))).reply.kvs;
+  if (oldest.empty() && has_own_key) oldest = state_->range({.keys = {own->second}}).reply.kvs;
   const Record present = oldest.empty() ? Record{} : Record{oldest.front().lease, oldest.front().create_revision};
   if (present.created == known.created) return;
-  if (known.lease != no_lease)
+  if (known.created != 0)
     record(cause.client ? FactKind::key_deleted : FactKind::key_expired, lock, known.lease, cause);
   known = present;
-  if (present.lease == no_lease) return;
+  if (present.created == 0) return;
   const auto creator = creators_.extract(present.created);
   record(FactKind::key_set, lock, present.lease, creator ? creator.mapped() : Cause{}, deadline_of(present.lease));
 }
@@ -285,7 +327,7 @@ void Member::record_new_end(LeaseId lease, const Cause& cause) {
 /// Followers do not end leases.
 std::int64_t Member::deadline_of(LeaseId lease) const {
   const Clocks now = clocks();
-  return leads() ? (now.wall + state_->leases().left(lease, now.monotonic)).ns() : no_deadline;
+  return leads() && lease != no_lease ? (now.wall + state_->leases().left(lease, now.monotonic)).ns() : no_deadline;
 }
 
 void Member::record(FactKind kind, Resource lock, LeaseId lease, const Cause& cause, std::int64_t deadline) const {

@@ -51,11 +51,12 @@ class Member : public raft::ReplicatedService {
     Command command;
     std::uint64_t arrival = 0;  // answers go out in this order
     std::string key = {};       // whose deletion it waits for; none: a late keep-alive waits for the end of its lease
+    Reply reply = {.outcome = Outcome::no};
   };
   /// What the trace knows as the record of a lock: the key that was created first.
   struct Record {
-    LeaseId lease = no_lease;  // that it is named after; none: nobody holds the lock
-    Revision created = 0;
+    LeaseId lease = no_lease;  // that it is named after
+    Revision created = 0;      // 0: nobody holds the lock
   };
 
   std::optional<Reply> answer_alone(const Command& command) override;
@@ -68,6 +69,9 @@ class Member : public raft::ReplicatedService {
   Reply read_key(const Request& request) const;
   Reply create_key(const std::string& prefix, LeaseId lease);
   Reply wait_for_deletion(const Command& command);
+  Reply transact(const Request& request);
+  Reply wait_for_events(const Command& command);
+  Reply take_events(WatchId watch);
   Task<void> revoke_ended_leases();
   Waiting end_watch(WatchId watch);
   void answer_waiting();
@@ -94,6 +98,7 @@ class Member : public raft::ReplicatedService {
 
   // For the trace alone.
   std::map<Resource, Record> records_;
+  std::map<Resource, std::string> lock_keys_;  // of locks that are not built in: TxnPayload::lock_key
   std::map<Revision, Cause> creators_;  // of the keys, by create revision
 };
 

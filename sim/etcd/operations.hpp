@@ -18,9 +18,12 @@ inline constexpr Operation watch_deletion{70}; ///< Watch: until a key is delete
 inline constexpr Operation delete_key{71};     ///< DeleteRange: one key
 inline constexpr Operation get_record{72};     ///< an API server: read an object
 inline constexpr Operation update_record{73};  ///< an API server: write an object, unless it has changed
+inline constexpr Operation transaction{74};    ///< any Txn, as a payload (payloads.hpp)
+inline constexpr Operation range{75};          ///< the same, of one that only reads
+inline constexpr Operation watch{76};          ///< any Watch, until its first events
 
 /// Those that change nothing.
-inline constexpr OperationSet reads = {keep_alive, get_key, get_key_before, watch_deletion, get_record};
+inline constexpr OperationSet reads = {keep_alive, get_key, get_key_before, watch_deletion, get_record, range, watch};
 
 }  // namespace lockstep::etcd::op
 // clang-format on

@@ -19,6 +19,9 @@ constexpr OperationWords operations[] = {
     {op::delete_key,     "DeleteRange",    Use::request, "delete {resource}/{token}"},
     {op::get_record,     "Get Lease",      Use::request, "read the Lease {resource}"},
     {op::update_record,  "Update Lease",   Use::locking, "write {token} to the Lease {resource} if unchanged"},
+    {op::transaction,    "any Txn",        Use::locking, {}, "", true},
+    {op::range,          "any Range",      Use::request, {}, "", true},
+    {op::watch,          "any Watch",      Use::request, {}, "", true},
 };
 // clang-format on
 

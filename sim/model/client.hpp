@@ -42,6 +42,8 @@ class Client {
   /// 64 random bits.
   std::uint64_t random_bits();
 
+  /// Its own name in the scenario.
+  std::string_view name() const;
   /// A lock's name in the scenario. Valid until the next wait.
   std::string_view name_of(Resource lock) const;
   /// Stores the payload of a request.

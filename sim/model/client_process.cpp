@@ -246,6 +246,7 @@ OwnerToken Client::new_owner_token() { return OwnerToken(process_->tokens_.bits(
 Duration Client::random_delay(const Distribution& distribution) { return process_->delays_.duration(distribution); }
 std::uint64_t Client::random_bits() { return process_->tokens_.bits(); }
 
+std::string_view Client::name() const { return process_->recorder().trace().name_of(process_->id()); }
 std::string_view Client::name_of(Resource lock) const { return process_->recorder().trace().name_of(lock); }
 PayloadId Client::add_payload(std::shared_ptr<const Payload> payload) {
   return process_->recorder().trace().add_payload(std::move(payload));

@@ -4,6 +4,7 @@
 #include <optional>
 #include <ostream>
 
+#include "sim/child/lock_command.hpp"
 #include "sim/program/commands.hpp"
 #include "sim/story/format/problem.hpp"
 #include "sim/story/format/suggestion.hpp"
@@ -30,6 +31,16 @@ constexpr const char* program_examples =
     "3 internal error, 130 interrupted.\n"
     "`./lockstep test`, in the source folder, builds and runs the tests.";
 
+/// To every command that reads and runs scenarios.
+void add_lock_command(CLI::App& command) {
+  for (const char* other : {"choose", "list", "schema", "merge", "grade"})
+    if (command.get_name() == other) return;
+  command.add_option_function<std::string>("--lock-command", set_lock_command,
+                                           "Use a real Redis client library as the lock, such as 'node my-lock.js'")
+      ->type_name("COMMAND")
+      ->check([](const std::string& text) { return text.empty() ? "expected a command" : ""; });
+}
+
 struct Commands {
   CLI::App app{about, "lockstep"};
   std::vector<std::pair<CLI::App*, Action>> actions;
@@ -42,6 +53,7 @@ struct Commands {
       const std::size_t before = app.get_subcommands(nullptr).size();
       Action action = add(app, context);
       actions.emplace_back(app.get_subcommands(nullptr).at(before), std::move(action));
+      add_lock_command(*actions.back().first);
     }
   }
 

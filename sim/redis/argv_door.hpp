@@ -28,6 +28,8 @@ class LibraryDoor {
   virtual Reply execute(const Request& request, ProcessId client, MessageId message, WallTime started) = 0;
   /// A restart: nobody listens any more.
   virtual void forget() = 0;
+  /// Something else has happened on the node: clients that waited for that get their answers.
+  virtual void send_output() {}
 };
 
 }  // namespace lockstep::redis

@@ -90,6 +90,8 @@ Reply RedisNode::execute_with_care(Request request, ProcessId client, MessageId 
 
 /// In the order of processCommand.
 Reply RedisNode::refusal_of(const Request& request, ProcessId client, UnixMs now) {
+  if (redis::op::has_payload(request.operation))  // refused where it is executed
+    return cluster_ && request.resource ? cluster_->admits(request, now) : Reply{};
   if (persistence_ && persistence_->loading()) return refused(redis::err::loading);
   if (request.operation == redis::op::wait || request.operation == redis::op::count_replicas) return {};
   if (cluster_) {
@@ -122,7 +124,7 @@ bool RedisNode::would_write(const Request& request, UnixMs now) {
 // One typed request against one record.
 [[gnu::always_inline]] inline Reply RedisNode::perform(const Request& request, ProcessId client, MessageId message, WallTime started) {
   if (redis::op::is_sent_as_text(request.operation)) [[unlikely]]
-    return library_door().execute(request, client, message, started);
+    return execute_text(request, client, message, started);
   const UnixMs now = started.ns() / 1'000'000;
   Record& record = data_.look(request.resource, now);
   if (is_refused(request, record)) return nil;
@@ -212,6 +214,7 @@ void RedisNode::load() {
 
 void RedisNode::started(Server& server) {
   server_ = &server;
+  if (connections_) connections_->forget();
   if (persistence_) persistence_->started(server);
   if (memory_) memory_->started(server);
   if (replication_) replication_->started(server);
@@ -224,6 +227,7 @@ void RedisNode::receive(ProcessId from, const ServerMessage& message) {
   if (!replication_) return;
   replication_->receive(from, message);
   if (persistence_ && replication_->is_replica()) persistence_->changes_applied();
+  if (connections_) connections_->send_output();  // to those who WAIT
 }
 
 /// What a message has changed is on its way to disk and replicas like the effects of a command.

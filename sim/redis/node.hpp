@@ -105,10 +105,12 @@ class RedisNode : public Service {
   std::unique_ptr<redis::Cluster> cluster_;
   bool with_care_ = false;  // one of them is there
   redis::LibraryDoor& library_door();
+  [[gnu::noinline]] Reply execute_text(const Request& request, ProcessId client, MessageId message, WallTime started);
 
   Server* server_ = nullptr;
   std::unique_ptr<redis::ArgvDoor> argv_;  // made when it is first used
   std::unique_ptr<redis::LibraryDoor> libraries_;  // likewise
+  std::unique_ptr<redis::LibraryDoor> connections_;  // likewise, for commands that come as payloads
 };
 
 }  // namespace lockstep

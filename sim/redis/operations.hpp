@@ -97,6 +97,14 @@ inline constexpr Operation redisson_await{50};
 inline constexpr Operation redisson_count_down{51};
 inline constexpr Operation redisson_latch_subscribe{52};
 
+// Any command, as a payload (command_payloads.hpp):
+inline constexpr Operation command{54};
+inline constexpr Operation lock_command{55};  ///< the same, of an acquire, and it can create the lock's key
+inline constexpr Operation connect{56};       ///< the TCP handshake
+inline constexpr Operation receive{57};       ///< no command: what the server writes unasked, or its closing
+inline constexpr Operation disconnect{58};
+
+constexpr bool has_payload(Operation operation) { return operation >= command && operation <= disconnect; }
 constexpr bool is_sent_as_text(Operation operation) { return operation >= set_or_keep && operation != count_replicas; }
 
 }  // namespace lockstep::redis::op

@@ -32,6 +32,12 @@ constexpr OperationWords operations[] = {
     {op::count_replicas,     "INFO replication",   Use::request, "INFO replication"},
     {op::get_master,         "get master",         Use::request, "which node is the master"},
 
+    {op::command,            "command",            Use::request, {}, "", true},
+    {op::lock_command,       "lock command",       Use::locking, {}, "", true},
+    {op::connect,            "TCP connect",        Use::request, "connect"},
+    {op::receive,            "receive",            Use::request, "stay connected", "", true},
+    {op::disconnect,         "TCP close",          Use::request, "close the connection"},
+
     {op::next_message,       "next message",       Use::request, "wait for a pub/sub message"},
     {op::unsubscribe,        "UNSUBSCRIBE",        Use::request, "UNSUBSCRIBE"},
     {op::set_or_keep,        "set or keep",        Use::locking, "SET {resource} {token} PX {value:ms}, if it is free or has that value", "EVAL"},

@@ -6,7 +6,9 @@
 #include <optional>
 
 #include "algorithms/registry.hpp"
+#include "algorithms/user/user_locks.hpp"
 #include "sim/check/words.hpp"
+#include "sim/child/lock_command.hpp"
 #include "sim/kernel/assert.hpp"
 #include "sim/kernel/defect.hpp"
 #include "sim/story/build.hpp"
@@ -114,10 +116,15 @@ Run simulate(const Scenario& scenario, const RunOptions& options) {
   return result;
 }
 
+const Algorithm* as_user_lock(const LockOptions& options) {
+  const bool is_external = lua_source_of(options) != nullptr || options.name == command_algorithm;
+  return is_external ? find_algorithm(options.name) : find_registered_algorithm(options.name);
+}
+
 const Algorithm* user_lock_in(const Scenario& scenario) {
-  if (const Algorithm* common = find_registered_algorithm(scenario.algorithm.name)) return common;
+  if (const Algorithm* common = as_user_lock(scenario.algorithm)) return common;
   for (const ClientSpec& client : scenario.clients)
-    if (const Algorithm* own = client.algorithm ? find_registered_algorithm(client.algorithm->name) : nullptr) return own;
+    if (const Algorithm* own = client.algorithm ? as_user_lock(*client.algorithm) : nullptr) return own;
   return nullptr;
 }
 
@@ -128,6 +135,8 @@ Run run(const Scenario& scenario, const RunOptions& options) {
   if (user_lock == nullptr) return simulate(scenario, options);
   const DefectsThrow defects_throw;  // a lock can violate a precondition of the simulator
   try {
+    if (user_lock->name == command_algorithm && is_first_use_of_lock_command())
+      simulate(scenario, {.seed = options.seed, .until = options.until, .events_max = options.events_max});
     return simulate(scenario, options);
   } catch (const RunError&) {
     throw;

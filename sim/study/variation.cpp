@@ -7,6 +7,7 @@
 
 #include "sim/story/format/json_cursor.hpp"
 #include "sim/story/format/units.hpp"
+#include "sim/story/format/user_lock.hpp"
 #include "sim/story/format/vocabulary.hpp"
 #include "sim/study/value_list.hpp"
 
@@ -77,6 +78,12 @@ std::optional<Halves> halves_of(std::string_view text) {
 std::optional<Problem> make_change(const Change& change, Json& json) {
   const auto steps = steps_of(change.pointer);
   if (!steps) return Problem{change.pointer, "a JSON pointer", quote(change.pointer), ""};
+  if (change.pointer == "/algorithm/lua" && json.is_object() && !change.value.is_null()) {
+    use_lua(json, change.value);
+    return std::nullopt;
+  }
+  if (change.pointer == "/algorithm/name" && json.contains("algorithm") && json["algorithm"].is_object())
+    for (const char* key : {"lua", "lua_name"}) json["algorithm"].erase(key);
   Json* at = &json;
   std::string here;
   for (const std::string& step : *steps) {

@@ -24,6 +24,8 @@ class LockNodes {
 
   /// The node with which a lock is held: of several in a queue the first. nullptr: there is none.
   const DataTree::Node* holder(Resource lock);
+  /// The same, of the lock at this path.
+  const DataTree::Node* first_of(std::string_view parent) const;
 
  private:
   Reply create(const Request& request, Zxid zxid);
@@ -36,7 +38,6 @@ class LockNodes {
   void go_to_parent(Resource lock, Part part);
   const DataTree::Node* numbered(const DataTree::Node& parent, std::int64_t number) const;
   const DataTree::Node* named(const DataTree::Node& parent, std::uint64_t name);
-  const DataTree::Node* first_of(std::string_view parent) const;
 
   DataTree* tree_;
   Watches* watches_;

@@ -20,6 +20,7 @@ Member::Member(Recorder& recorder, ProcessId self, std::vector<ProcessId> server
       self_(self),
       watches_(*this),
       nodes_(state_.tree, watches_),
+      calls_(recorder.trace(), state_.tree, watches_),
       sessions_(times_of(settings)),
       broadcast_(*this, recorder, self, std::move(servers), settings) {}
 
@@ -45,6 +46,8 @@ Reply Member::execute(const Request& asked, ProcessId client, MessageId message,
     return later;
   }
   if (!op::reads.has(request.operation)) return broadcast_.submit(write);
+  if (request.operation == op::read) return calls_.read(request, client);
+  if (request.operation == op::next_event) return calls_.next_event(client, message);
   const Reply reply = nodes_.read(request, message.value);
   if (reply.error == ReplyError::deferred) waiting_.push_back({client, message});
   return reply;
@@ -74,12 +77,16 @@ void Member::disconnect(ProcessId client) {
     watches_.remove(request.value);
     server_->answer(request, closed);
   }
+  if (const MessageId waiting = calls_.disconnect(client)) server_->answer(waiting, closed);
   if (connection.awaits_end) server_->answer(connection.awaits_end, closed);
 }
 
-void Member::happened(Watcher watcher, EventType, std::string_view) { events_.push_back(MessageId(watcher)); }
+void Member::happened(Watcher watcher, EventType type, std::string_view path) {
+  if (!calls_.takes_event(watcher, type, path)) events_.push_back(MessageId(watcher));
+}
 
 void Member::tell_events() {
+  for (const Calls::Answer& answer : calls_.take_answers()) server_->answer(answer.request, answer.reply);
   if (events_.empty()) return;
   for (const MessageId request : events_) server_->answer(request, yes);
   std::sort(events_.begin(), events_.end());
@@ -104,8 +111,11 @@ Reply Member::apply(const Transaction& write) {
     reply = closed;
     if (write.server == self_ && connection_of(write.client).session == session->first) disconnect(write.client);
   } else {
-    reply = nodes_.write(request, write.zxid);
+    const bool is_call = request.operation == op::write;
+    reply = is_call ? calls_.write(request, write.zxid) : nodes_.write(request, write.zxid);
     if (recorder_->on()) {
+      if (is_call && request.resource)
+        state_.lock_paths[request.resource] = recorder_->trace().payload<CallPayload>(request.argument).lock_path;
       const bool is_named = request.operation == op::create_numbered;
       const std::uint64_t token = is_named ? static_cast<std::uint64_t>(request.argument) : request.token;
       if (reply.yes() && request.operation != op::delete_node) state_.creators[write.zxid] = {token, request.acquisition};
@@ -158,6 +168,7 @@ void Member::begins_to_serve() {
 }
 
 void Member::ends_serving() {
+  calls_.disconnect_all();
   for (const Waiting& one : waiting_) watches_.remove(one.request.value);
   waiting_.clear();
   std::fill(connections_.begin(), connections_.end(), Connection{});
@@ -199,6 +210,7 @@ void Member::crashed(Ending how) {
   const bool served = broadcast_.serves();
   broadcast_.crashed(system_lives);
   if (system_lives && served) return ends_serving();
+  calls_.disconnect_all();
   for (const Waiting& one : waiting_) watches_.remove(one.request.value);
   waiting_.clear();
   connections_.clear();
@@ -218,7 +230,8 @@ void Member::record_changes(const Transaction& write) {
 }
 
 void Member::record_change(Resource lock, const Transaction& write) {
-  const DataTree::Node* node = nodes_.holder(lock);
+  const auto own = state_.lock_paths.find(lock);
+  const DataTree::Node* node = own == state_.lock_paths.end() ? nodes_.holder(lock) : nodes_.first_of(own->second);
   if (node == nullptr && records_.count(lock) == 0) return;
   const Zxid created = node == nullptr ? 0 : node->czxid;
   const Record before = records_[lock];

@@ -17,6 +17,7 @@
 #include "sim/model/recorder.hpp"
 #include "sim/model/service.hpp"
 #include "sim/zookeeper/broadcast.hpp"
+#include "sim/zookeeper/calls.hpp"
 #include "sim/zookeeper/lock_nodes.hpp"
 #include "sim/zookeeper/sessions.hpp"
 
@@ -78,6 +79,7 @@ class Member : public Service, private Executor, private EventReceiver {
   State state_;
   Watches watches_;
   LockNodes nodes_;
+  Calls calls_;
   Sessions sessions_;  // as the leader
   Broadcast broadcast_;
   std::vector<Connection> connections_;  // by client

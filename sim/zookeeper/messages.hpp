@@ -39,6 +39,7 @@ struct State {
     AcquisitionId acquisition{};
   };
   std::map<Zxid, Creator> creators;
+  std::map<Resource, std::string> lock_paths;  ///< of locks that are not built in: CallPayload::lock_path
 };
 
 /// One connection of one follower to a leader, numbered by the follower; what belongs to an older one is ignored.

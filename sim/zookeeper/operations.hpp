@@ -22,6 +22,9 @@ inline constexpr Operation owner_of_node{104};   ///< exists, without a watch
 inline constexpr Operation watch_node{105};      ///< exists, with a watch
 inline constexpr Operation watch_count{106};     ///< getChildren, with a watch
 inline constexpr Operation delete_node{107};
+inline constexpr Operation write{108};           ///< any create, delete or setData, as a payload (payloads.hpp)
+inline constexpr Operation read{109};            ///< any exists, getData or getChildren
+inline constexpr Operation next_event{110};      ///< no request: the next event of the watches that such reads have left
 
 // Between servers.
 inline constexpr Operation vote{112};
@@ -37,7 +40,8 @@ inline constexpr Operation acknowledge{121};     ///< ACK
 inline constexpr Operation commit{122};          ///< COMMIT
 
 /// Requests that change nothing: any server answers them by itself.
-inline constexpr OperationSet reads = {await_end, ping, find_numbered, node_before, owner_of_node, watch_node, watch_count};
+inline constexpr OperationSet reads = {await_end, ping, find_numbered, node_before, owner_of_node, watch_node, watch_count,
+                                       read, next_event};
 
 }  // namespace lockstep::zookeeper::op
 // clang-format on

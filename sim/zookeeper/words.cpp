@@ -27,6 +27,9 @@ constexpr OperationWords operations[] = {
     {op::watch_node,      "exists, watch",      Use::request, "watch the blocking znode of {resource}"},
     {op::watch_count,     "getChildren, watch", Use::request, "watch the leases of {resource}"},
     {op::delete_node,     "delete",             Use::request, "delete the znode of {resource}"},
+    {op::write,           "znode write",        Use::locking, {}, "", true},
+    {op::read,            "znode read",         Use::request, {}, "", true},
+    {op::next_event,      "watch event",        Use::request, {}, "", true},
 
     {op::vote,            "vote",               Use::message},
     {op::follow,          "FOLLOWERINFO",       Use::message},

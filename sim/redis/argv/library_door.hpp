@@ -27,6 +27,7 @@ class CommandSender : public LibraryDoor {
     clients_.clear();
     handed_over_ = -1;
   }
+  void send_output() override { hand_over_messages(); }
 
  private:
   struct Client {

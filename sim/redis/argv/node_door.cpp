@@ -1,4 +1,5 @@
 // How a node opens its door for arbitrary commands, and what it does after each of them.
+#include "sim/redis/argv/client_connections.hpp"
 #include "sim/redis/argv/engine.hpp"
 #include "sim/redis/argv/library_door.hpp"
 #include "sim/redis/memory_limit.hpp"
@@ -21,6 +22,14 @@ redis::Engine& RedisNode::engine() {
 redis::LibraryDoor& RedisNode::library_door() {
   if (!libraries_) libraries_ = std::make_unique<redis::CommandSender>(*this, *server_);
   return *libraries_;
+}
+
+Reply RedisNode::execute_text(const Request& request, ProcessId client, MessageId message, WallTime started) {
+  const bool has_payload = redis::op::has_payload(request.operation);
+  if (has_payload && !connections_) connections_ = std::make_unique<redis::ClientConnections>(*this, *server_);
+  const Reply reply = (has_payload ? *connections_ : library_door()).execute(request, client, message, started);
+  if (const auto& other = has_payload ? libraries_ : connections_) other->send_output();
+  return reply;
 }
 
 redis::Connection& RedisNode::connect(ProcessId client) { return engine().connect(client); }

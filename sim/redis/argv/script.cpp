@@ -3,10 +3,8 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cstdlib>
 #include <cstring>
 
-#include "sim/kernel/assert.hpp"
 #include "sim/redis/argv/engine.hpp"
 #include "sim/redis/argv/lua/convert.hpp"
 #include "sim/redis/argv/lua/state.hpp"
@@ -36,12 +34,10 @@ ScriptEngine::ScriptEngine(Engine& engine) : engine_(&engine), session_(0, Proce
   open();
 }
 
-ScriptEngine::~ScriptEngine() { lua_close(lua_); }
+ScriptEngine::~ScriptEngine() = default;
 
 void ScriptEngine::open() {
-  lua_ = lua_newstate(allocate, this);
-  SIM_ASSERT(lua_ != nullptr, "Lua did not start");
-  lua::open_sandbox(lua_, *this);
+  lua_ = state_.emplace(*this, "redis", [this](lua_State* fresh) { lua::open_sandbox(fresh, *this); }).get();
   lua_newtable(lua_);
   lua_createtable(lua_, 0, 1);
   lua_pushliteral(lua_, "k");
@@ -53,8 +49,6 @@ void ScriptEngine::open() {
 void ScriptEngine::flush() {
   scripts_.clear();
   by_text_.clear();
-  lua_close(lua_);
-  memory_ = 0;
   open();
 }
 
@@ -62,23 +56,10 @@ bool ScriptEngine::exists(std::string_view digest) const { return scripts_.find(
 
 // --- memory, steps and chance -----------------------------------------------------------------------------------
 
-void* ScriptEngine::allocate(void* self, void* block, std::size_t old_size, std::size_t new_size) {
-  auto& engine = *static_cast<ScriptEngine*>(self);
-  if (new_size == 0) {
-    std::free(block);
-    engine.memory_ -= old_size;
-    return nullptr;
-  }
-  if (new_size > old_size) {
-    if (engine.memory_ + (new_size - old_size) > memory_max ||
-        (engine.running_ && (engine.allocated_ += new_size) > allocations_max)) {
-      engine.steps_ += steps_per_refusal;
-      return nullptr;
-    }
-  }
-  void* moved = std::realloc(block, new_size);
-  if (moved != nullptr) engine.memory_ += new_size - old_size;
-  return moved;
+bool ScriptEngine::may_allocate(std::size_t in_use, std::size_t size) {
+  if (in_use <= memory_max && (!running_ || (allocated_ += size) <= allocations_max)) return true;
+  steps_ += steps_per_refusal;
+  return false;
 }
 
 // An instruction that compares or converts a text is one step for Lua, however long the text is. So where a function has
@@ -323,7 +304,7 @@ RespReply ScriptEngine::run(Call& call, const Script& script, std::size_t keys, 
   running_ = false;
   lua_settop(lua_, 0);
   if (++runs_ % 50 == 0) lua_gc(lua_, LUA_GCSTEP, 1);
-  if (memory_ > memory_max / 2) lua_gc(lua_, LUA_GCCOLLECT, 0);
+  if (state_->bytes_in_use() > memory_max / 2) lua_gc(lua_, LUA_GCCOLLECT, 0);
 
   if (overrun_ || steps_ / steps_per_ms > 0) [[unlikely]] {
     LongScript script_ran{steps_, overrun_, engine_->data().changes() != changes, {}};

@@ -13,10 +13,12 @@
 
 #include <cstdint>
 #include <memory>
+#include <optional>
 #include <string>
 #include <string_view>
 #include <vector>
 
+#include "sim/lua/state.hpp"
 #include "sim/redis/argv/call.hpp"
 #include "sim/redis/text_index.hpp"
 
@@ -25,7 +27,7 @@ struct lua_Debug;
 
 namespace lockstep::redis {
 
-class ScriptEngine : public Data::Observer {
+class ScriptEngine : public Data::Observer, public LuaHost {
  public:
   static constexpr std::uint64_t steps_per_ms = 100'000;
   static constexpr std::uint64_t steps_max = 20'000'000;
@@ -47,7 +49,7 @@ class ScriptEngine : public Data::Observer {
   Engine& engine() { return *engine_; }
   int call_command(lua_State* lua, bool raise);
   /// Counts work that Lua's own count does not see; ends the script when it is too much.
-  void charge(lua_State* lua, std::uint64_t steps) {
+  void charge(lua_State* lua, std::uint64_t steps) final {
     steps_ += steps;
     if (steps_ > steps_max) [[unlikely]]
       overrun(lua);
@@ -75,9 +77,10 @@ class ScriptEngine : public Data::Observer {
   RespReply run(Call& call, const Script& script, std::size_t keys, bool read_only);
   RespReply failure(const Script& script);
   static void on_steps(lua_State* lua, lua_Debug*);
-  static void* allocate(void* self, void* block, std::size_t old_size, std::size_t new_size);
+  bool may_allocate(std::size_t in_use, std::size_t size) final;
 
   Engine* engine_;
+  std::optional<LuaState> state_;
   lua_State* lua_ = nullptr;
   TextIndex<std::unique_ptr<Script>> scripts_;  // by digest
   TextIndex<Script*> by_text_;
@@ -90,7 +93,6 @@ class ScriptEngine : public Data::Observer {
   bool overrun_ = false;
   std::uint64_t steps_ = 0;
   std::uint64_t stored_ = 0;  // bytes of the strings that it has changed
-  std::size_t memory_ = 0;
   std::size_t allocated_ = 0;
   std::uint64_t runs_ = 0;
   std::vector<std::string_view> argv_;

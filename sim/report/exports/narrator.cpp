@@ -61,6 +61,8 @@ std::string Narrator::reading(ClockKind clock, std::int64_t value) const {
 
 std::string Narrator::request(const Fact& sent) const {
   const Words& told = words_of(sent.operation).told;
+  if (told.empty() && words_of(sent.operation).has_payload && sent.kind == FactKind::message_sent && sent.value != 0)
+    return trace_.payload(sent.value).text();
   if (!told.empty()) return fill(told.of(sent), sent);
   return fill(sent.resource ? "{operation} {resource}" : "{operation}", sent);
 }
@@ -271,6 +273,8 @@ std::string Narrator::phrase(std::size_t index) const {
       if (fact.outcome != Outcome::none && fact.extra != 0)
         return fmt::format("replies to {}'s {}: {}", peer, name_of(fact.operation),
                            name_of(static_cast<ReplyError>(fact.extra)));
+      if (fact.outcome != Outcome::none && words_of(fact.operation).has_payload && fact.value != 0)
+        return fmt::format("replies to {}'s {}: {}", peer, name_of(fact.operation), trace_.payload(fact.value).text());
       if (fact.outcome != Outcome::none)
         return fmt::format("replies to {}'s {}: {}", peer, name_of(fact.operation), name_of(fact.outcome));
       const std::string round = fact.extra != 0 ? fmt::format(" (round {})", fact.extra) : std::string();

@@ -8,11 +8,13 @@
 #include <map>
 #include <system_error>
 
+#include "sim/child/lock_command.hpp"
 #include "sim/story/format/choice_streams.hpp"
 #include "sim/story/format/json_cursor.hpp"
 #include "sim/story/format/limits.hpp"
 #include "sim/story/format/reader_parts.hpp"
 #include "sim/story/format/units.hpp"
+#include "sim/story/format/user_lock.hpp"
 
 namespace lockstep {
 namespace {
@@ -133,7 +135,8 @@ ReadResult read_values(const Json& json, std::string file, std::string base_dire
         {"", "at most " + std::to_string(limits::nesting) + " levels of nesting", "more", ""});
     return {std::nullopt, problems.take()};
   }
-  const JsonCursor at(json, "", problems);
+  const std::optional<Json> with_lua = with_lua_loaded(json, reading.base_directory, problems);
+  const JsonCursor at(with_lua ? *with_lua : json, "", problems);
   ObjectCursor root(at, ObjectKind::scenario, "a JSON object");
   if (root) {
     read_head(root, scenario);
@@ -232,6 +235,9 @@ std::string stem_of(const std::string& path) {
 }
 
 ReadResult read_scenario_file(const std::string& path) {
+  if (!lock_command().empty())
+    if (const ReadValues values = read_values_of_file(path); values.json)
+      return read_scenario_json(*values.json, path, directory_of(path));
   const FileText file = text_of_file(path);
   if (!file.problems.empty()) return {std::nullopt, file.problems};
   return read_scenario_text(file.text, path, directory_of(path));
@@ -242,6 +248,7 @@ ReadValues read_values_of_file(const std::string& path) {
   if (!file.problems.empty()) return {std::nullopt, file.problems};
   Problems problems;
   std::optional<Json> json = parse_json(file.text, problems);
+  if (json) use_lock_command(*json);
   if (problems.empty() && json) return {std::move(json), {}};
   return {std::nullopt, problems.take()};
 }

@@ -3,6 +3,7 @@
 #include <map>
 
 #include "algorithms/registry.hpp"
+#include "algorithms/user/user_locks.hpp"
 #include "sim/story/format/event_estimate.hpp"
 #include "sim/story/format/limits.hpp"
 #include "sim/story/format/reader_parts.hpp"
@@ -46,6 +47,8 @@ void check_lease(const JsonCursor& root, const LockOptions& lock, const std::str
     const auto at = find(root, pointer + "/" + key);
     if (const auto place = at ? at : find(root, pointer)) place->complain(sentence);
   };
+  if (const LuaSource* script = lua_source_of(lock); script != nullptr && script->name.empty() && root.problems().empty())
+    complain("name", "needs a script: write {\"lua\": \"my-lock.lua\"}");
   if (lock.ttl == LockOptions::no_ttl && !algorithm->may_last && algorithm->uses("ttl"))
     complain("ttl", "must be finite: " + lock.name + " requires a TTL");
   if (lock.validity_from == ValidityFrom::first_attempt && !algorithm->uses("owner_token") && !algorithm->retries_itself)
@@ -196,6 +199,8 @@ void check_service(const JsonCursor& root, Reading& reading) {
 void check_rules(const JsonCursor& root, Reading& reading) {
   check_service(root, reading);
   const Scenario& scenario = reading.scenario;
+  if (scenario.algorithm.name == command_algorithm && scenario.network.datagrams)
+    root.problems().add({"/network/datagrams", "", "is not possible with --lock-command: a real client uses TCP", ""});
   check_timeout(root, scenario.algorithm, "/algorithm");
   check_lease(root, scenario.algorithm, "/algorithm");
   check_clients(root, reading);

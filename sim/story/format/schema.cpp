@@ -1,6 +1,7 @@
 #include "sim/story/format/schema.hpp"
 
 #include "algorithms/registry.hpp"
+#include "algorithms/user/user_locks.hpp"
 #include "sim/check/verdict.hpp"
 #include "sim/story/format/limits.hpp"
 #include "sim/service/list/services.hpp"
@@ -42,6 +43,7 @@ Json algorithm_name() {
   for (const Algorithm& algorithm : algorithms()) {
     choices.push_back({{"const", algorithm.name}, {"description", algorithm.summary}});
   }
+  choices.push_back({{"const", command_algorithm}, {"description", find_algorithm(command_algorithm)->summary}});
   return {{"anyOf", std::move(choices)}};
 }
 
@@ -322,6 +324,7 @@ void add_exclusions(Json& definitions) {
   for (const TriggerWord& word : trigger_words()) triggers.emplace_back(word.name);
   triggers.emplace_back("fact");
   definitions[std::string(object_of(ObjectKind::trigger).name)].update(one_required(triggers));
+  definitions[std::string(object_of(ObjectKind::algorithm).name)].update(one_required({"name", "lua"}));
   // As in a JSON merge patch, null takes away what /algorithm says.
   for (Json& option : definitions[std::string(object_of(ObjectKind::own_algorithm).name)]["properties"]) {
     Json text = option["description"];

@@ -63,13 +63,17 @@ constexpr Setting link_keys[] = {
 };
 
 constexpr Setting algorithm_keys[] = {
-    {"name", Shape::algorithm_name, "", "the lock algorithm; required"},
+    {"name", Shape::algorithm_name, "", "the lock algorithm, unless there is `lua`"},
+    {"lua", Shape::lines, "", "a lock in Lua: a file name that ends in .lua, or the script as a string or an array of lines"},
+    {"lua_name", Shape::text, "the file's name", "the script's name in messages"},
     included(lock_settings),
     {"place", Shape::place, "\"nodes\"", "the deployment: how a client finds the node that has a key"},
 };
 
 constexpr Setting own_algorithm_keys[] = {
     {"name", Shape::algorithm_name, "as in /algorithm", "the lock algorithm"},
+    {"lua", Shape::lines, "as in /algorithm", "a lock in Lua"},
+    {"lua_name", Shape::text, "as in /algorithm", "the script's name in messages"},
     included(lock_settings),
 };
 

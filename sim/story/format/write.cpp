@@ -5,6 +5,7 @@
 #include "algorithms/registry.hpp"
 #include "sim/story/format/fault_names.hpp"
 #include "sim/story/format/units.hpp"
+#include "sim/story/format/user_lock.hpp"
 #include "sim/story/format/write_parts.hpp"
 
 namespace lockstep {
@@ -26,6 +27,7 @@ void append(Json& object, std::string key, Json value) {
 Json algorithm_of(const LockOptions& lock) {
   Json object{{"name", lock.name}};
   write_settings(find_algorithm(lock.name)->settings, &lock, Write::everything, object);
+  write_lua_as_lines(object);
   return object;
 }
 

@@ -22,7 +22,7 @@ struct Capture {
 class Matcher {
  public:
   Matcher(lua_State* lua, std::string_view text, std::string_view pattern)
-      : lua_(lua), engine_(engine_of(lua)), text_(text), pattern_end_(pattern.data() + pattern.size()) {}
+      : lua_(lua), engine_(LuaHost::of(lua)), text_(text), pattern_end_(pattern.data() + pattern.size()) {}
 
   /// Where the match that starts at `s` ends, or nullptr.
   const char* match_at(const char* s, const char* p) {
@@ -268,7 +268,7 @@ class Matcher {
   }
 
   lua_State* lua_;
-  ScriptEngine& engine_;
+  LuaHost& engine_;
   std::string_view text_;
   const char* pattern_end_;
   int captures_ = 0;
@@ -284,7 +284,7 @@ int find_or_match(lua_State* lua, bool find) {
   start = start < 1 ? 0 : start - 1;
   if (start > size) start = size;
   if (find && (lua_toboolean(lua, 4) != 0 || pattern.find_first_of("^$*+?.([%-") == std::string_view::npos)) {
-    engine_of(lua).charge(lua, static_cast<std::uint64_t>(size - start) / 8);
+    LuaHost::of(lua).charge(lua, static_cast<std::uint64_t>(size - start) / 8);
     const std::size_t at = text.find(pattern, static_cast<std::size_t>(start));
     if (at == std::string_view::npos) {
       lua_pushnil(lua);
@@ -416,9 +416,28 @@ int bounded_gsub(lua_State* lua) {
   return 2;
 }
 
+int bounded_rep(lua_State* lua) {
+  std::size_t length = 0;
+  const char* text = luaL_checklstring(lua, 1, &length);
+  const lua_Integer times = luaL_checkinteger(lua, 2);
+  if (times <= 0 || length == 0) {
+    lua_pushliteral(lua, "");
+    return 1;
+  }
+  if (static_cast<std::size_t>(times) > ScriptEngine::memory_max / length) return luaL_error(lua, "not enough memory");
+  const std::size_t total = length * static_cast<std::size_t>(times);
+  LuaHost::of(lua).charge(lua, total / 8);
+  auto* space = static_cast<char*>(lua_newuserdata(lua, total));
+  for (std::size_t at = 0; at < total; at += length) std::memcpy(space + at, text, length);
+  lua_pushlstring(lua, space, total);
+  return 1;
+}
+
 }  // namespace
 
 void replace_pattern_functions(lua_State* lua, int library) {
+  lua_pushcfunction(lua, bounded_rep);
+  lua_setfield(lua, library, "rep");
   constexpr luaL_Reg functions[] = {{"find", bounded_find},
                                     {"match", bounded_match},
                                     {"gmatch", bounded_gmatch},

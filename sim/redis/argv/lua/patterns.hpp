@@ -1,4 +1,4 @@
-// string.find, match, gmatch and gsub with a bound on the work they do.
+// string.find, match, gmatch, gsub and rep with a bound on the work they do.
 //
 // Lua's own matcher recurses as deeply as a pattern is long and may take exponential time; both would let a script
 // bring the simulator down. This one counts its steps as steps of the script, and refuses patterns that nest too deep.

@@ -22,7 +22,7 @@ namespace lockstep::redis::lua {
 namespace {
 
 // Addresses of these are keys of the registry and of metatables.
-const char engine_key = 0, globals_key = 0, behind_key = 0, front_key = 0;
+const char globals_key = 0, behind_key = 0, front_key = 0;
 
 void* key(const char& name) { return const_cast<char*>(&name); }
 
@@ -106,23 +106,6 @@ int safe_getmetatable(lua_State* lua) {
     protect(lua);
   else
     luaL_getmetafield(lua, 1, "__metatable");
-  return 1;
-}
-
-int bounded_rep(lua_State* lua) {
-  std::size_t length = 0;
-  const char* text = luaL_checklstring(lua, 1, &length);
-  const lua_Integer times = luaL_checkinteger(lua, 2);
-  if (times <= 0 || length == 0) {
-    lua_pushliteral(lua, "");
-    return 1;
-  }
-  if (static_cast<std::size_t>(times) > ScriptEngine::memory_max / length) return luaL_error(lua, "not enough memory");
-  const std::size_t total = length * static_cast<std::size_t>(times);
-  engine_of(lua).charge(lua, total / 8);
-  auto* space = static_cast<char*>(lua_newuserdata(lua, total));
-  for (std::size_t at = 0; at < total; at += length) std::memcpy(space + at, text, length);
-  lua_pushlstring(lua, space, total);
   return 1;
 }
 
@@ -333,7 +316,6 @@ void replace_functions(lua_State* lua) {
   set_function(lua, lua_gettop(lua), "randomseed", redis_randomseed);
   lua_getglobal(lua, "string");
   replace_pattern_functions(lua, lua_gettop(lua));
-  set_function(lua, lua_gettop(lua), "rep", bounded_rep);
   protect_string_metatable(lua);
   lua_pop(lua, 3);
 }
@@ -367,13 +349,7 @@ void define_handler(lua_State* lua) {
 
 }  // namespace
 
-ScriptEngine& engine_of(lua_State* lua) {
-  lua_pushlightuserdata(lua, key(engine_key));
-  lua_rawget(lua, LUA_REGISTRYINDEX);
-  auto* engine = static_cast<ScriptEngine*>(lua_touserdata(lua, -1));
-  lua_pop(lua, 1);
-  return *engine;
-}
+ScriptEngine& engine_of(lua_State* lua) { return static_cast<ScriptEngine&>(LuaHost::of(lua)); }
 
 // The parser would take what starts with the mark of a binary chunk for one; the parser of Redis' Lua does not know
 // them, and stumbles over that character.
@@ -433,10 +409,7 @@ void set_global(lua_State* lua, const char* name) {
   lua_pop(lua, 1);
 }
 
-void open_sandbox(lua_State* lua, ScriptEngine& engine) {
-  lua_pushlightuserdata(lua, key(engine_key));
-  lua_pushlightuserdata(lua, &engine);
-  lua_rawset(lua, LUA_REGISTRYINDEX);
+void open_sandbox(lua_State* lua, ScriptEngine&) {
   lua_pushlightuserdata(lua, key(front_key));
   lua_newtable(lua);
   lua_rawset(lua, LUA_REGISTRYINDEX);

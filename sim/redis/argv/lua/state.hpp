@@ -19,7 +19,7 @@ namespace lua {
 /// The engine that owns this state.
 ScriptEngine& engine_of(lua_State* lua);
 
-/// Fills the globals of a fresh state, and makes them read-only. `engine` lives as long as the state.
+/// Fills the globals of a fresh state, and makes them read-only. Needs: `engine` is its LuaHost.
 void open_sandbox(lua_State* lua, ScriptEngine& engine);
 /// Compiles a text as luaL_loadbuffer does, and never a binary chunk, which could do anything.
 int load_text(lua_State* lua, std::string_view text, const char* name);

@@ -21,7 +21,7 @@ void move(lua_State* lua, int from, int to) {
 }
 
 void charge_move(lua_State* lua, int from, int to) {
-  if (to > from) engine_of(lua).charge(lua, static_cast<std::uint64_t>(std::int64_t{to} - from));
+  if (to > from) LuaHost::of(lua).charge(lua, static_cast<std::uint64_t>(std::int64_t{to} - from));
 }
 
 int insert(lua_State* lua) {
@@ -60,7 +60,7 @@ int setn(lua_State* lua) {
 // comparison may be any function, and an inconsistent one must have the same consequences.
 class Sort {
  public:
-  explicit Sort(lua_State* lua) : lua_(lua), engine_(engine_of(lua)) {}
+  explicit Sort(lua_State* lua) : lua_(lua), engine_(LuaHost::of(lua)) {}
 
   void range(int low, int high) {
     while (low < high) {
@@ -148,7 +148,7 @@ class Sort {
   }
 
   lua_State* lua_;
-  ScriptEngine& engine_;
+  LuaHost& engine_;
 };
 
 int sort(lua_State* lua) {
@@ -168,7 +168,7 @@ int unpack_table(lua_State* lua) {
   const std::int64_t count = std::int64_t{last} - first + 1;
   if (count > INT32_MAX || lua_checkstack(lua, static_cast<int>(count)) == 0)
     return luaL_error(lua, "too many results to unpack");
-  engine_of(lua).charge(lua, static_cast<std::uint64_t>(count));
+  LuaHost::of(lua).charge(lua, static_cast<std::uint64_t>(count));
   if (push_protected(lua, 1)) lua_replace(lua, 1);
   for (std::int64_t i = first; i <= last; ++i) lua_rawgeti(lua, 1, static_cast<int>(i));
   return static_cast<int>(count);

@@ -1,0 +1,92 @@
+#include "algorithms/user/user_locks.hpp"
+
+#include "algorithms/command/command_lock.hpp"
+#include "algorithms/lists.hpp"
+#include "algorithms/lua/lua_lock.hpp"
+#include "algorithms/redis/fencing.hpp"
+
+namespace lockstep {
+namespace {
+
+constexpr Setting lua_rows[] = {
+    setting<&LuaSource::name>("lua_name", "the script's name in messages").say("{lua_name}"),
+    setting<&LuaSource::text>("lua", "the script").required("a lock in Lua").unsaid(),
+};
+constexpr ObjectSettings lua_settings = describes<LuaSource>("lua_options", "A lock in Lua", lua_rows);
+
+template <std::unique_ptr<lua_lock::ServiceApi> (*make_api)(const LockOptions&, const LockPlace&)>
+std::unique_ptr<Lock> make_lua_lock(const LockOptions& options, const LockPlace& place) {
+  return std::make_unique<lua_lock::LuaLock>(options, place, make_api(options, place));
+}
+
+template <std::unique_ptr<Lock> (*make_lock)(const LockOptions&, const LockPlace&)>
+std::unique_ptr<Lock> make_on_redis(const LockOptions& options, const LockPlace& place) {
+  std::unique_ptr<Lock> lock = make_lock(options, place);
+  if (options.fencing) return std::make_unique<Fenced>(std::move(lock), options, place, true);
+  return lock;
+}
+
+Algorithm lua_row(std::string_view name, std::string_view service) {
+  return {.name = name,
+          .summary = "a lock written in Lua",
+          .source = "its script",
+          .service = service,
+          .options = {"node_timeout", "retry_count", "retry_delay", "ttl", "extension"},
+          .defaults = {.retry_delay = Distribution::constant(100ms), .own = Values(lua_settings)},
+          .loss_signal_name = "a refused renewal or lost()"};
+}
+
+}  // namespace
+
+const LuaSource* lua_source_of(const LockOptions& options) {
+  return options.own.settings() == &lua_settings ? &options.own.as<LuaSource>() : nullptr;
+}
+
+LuaDescription describe_lua(const LuaSource& source) {
+  const lua_lock::Declarations declared = lua_lock::read_declarations(source);
+  return {.algorithm = declared.service == "etcd"        ? "lua-etcd"
+                       : declared.service == "zookeeper" ? "lua-zookeeper"
+                       : declared.majority               ? "lua-majority"
+                                                         : "lua",
+          .has_extend = declared.has_extend,
+          .problem = declared.problem};
+}
+
+std::vector<Algorithm> user::locks() {
+  Algorithm single = lua_row("lua", "redis");
+  single.options.insert(single.options.end(), {"fencing", "place"});
+  single.make = make_on_redis<make_lua_lock<lua_lock::make_redis_api>>;
+
+  Algorithm majority = single;
+  majority.name = "lua-majority";
+  majority.majority = true;
+  majority.defaults.node_timeout = 50ms;
+  majority.defaults.retry_delay = Distribution::uniform(100ms, 300ms);
+
+  Algorithm on_etcd = lua_row("lua-etcd", "etcd");
+  on_etcd.make = make_lua_lock<lua_lock::make_etcd_api>;
+
+  Algorithm on_zookeeper = lua_row("lua-zookeeper", "zookeeper");
+  on_zookeeper.options = {"retry_count", "retry_delay", "ttl"};
+  on_zookeeper.make = make_lua_lock<lua_lock::make_zookeeper_api>;
+
+  for (Algorithm* row : {&on_etcd, &on_zookeeper}) {
+    row->stays_alive = row->has_tokens = true;
+    row->loss_signal_name = "the end of its session, or lost()";
+    row->if_server_dies = ServerDeath::fails;
+    row->blocks = always_blocks;
+  }
+
+  Algorithm command{.name = command_algorithm,
+                    .summary = "the lock of --lock-command",
+                    .source = "its library",
+                    .service = "redis",
+                    .options = {"retry_count", "retry_delay", "fencing", "ttl", "extension", "place"},
+                    .defaults = {.retry_delay = Distribution::constant(100ms)},
+                    .make = make_on_redis<make<CommandLock>>,
+                    .loss_signal_name = "a refused renewal or the library's report",
+                    .if_server_dies = ServerDeath::fails};
+  return {single, majority, on_etcd, on_zookeeper, command};
+}
+
+}  // namespace lockstep

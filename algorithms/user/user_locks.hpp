@@ -1,0 +1,35 @@
+// The rows of the locks that users bring without compiling: a Lua script, or a real library in a child process.
+//
+// find_algorithm() knows them and algorithms() does not, since a row is no lock without its script or command.
+#pragma once
+
+#include <string>
+#include <string_view>
+
+#include "algorithms/algorithm.hpp"
+
+namespace lockstep {
+
+/// The `own` options of the Lua rows.
+struct LuaSource {
+  std::string name;  ///< in messages: that of its file
+  std::string text;
+
+  static constexpr std::size_t bytes_max = std::size_t{128} << 10;
+};
+
+/// What a script says about itself at its top level.
+struct LuaDescription {
+  std::string_view algorithm;  ///< the name of its row
+  bool has_extend = false;
+  std::string problem;  ///< if not empty, the rest is void. It names the line
+};
+LuaDescription describe_lua(const LuaSource& source);
+
+/// nullptr: these are not the options of a Lua lock.
+const LuaSource* lua_source_of(const LockOptions& options);
+
+/// The row of the lock of --lock-command.
+inline constexpr std::string_view command_algorithm = "command";
+
+}  // namespace lockstep
