@@ -7,6 +7,7 @@
 #include <iostream>
 
 #include "compat/command_line.hpp"
+#include "sim/child/lock_command.hpp"
 #include "sim/program/command_line.hpp"
 #include "sim/program/commands.hpp"
 #include "sim/program/scenario_files.hpp"
@@ -143,6 +144,9 @@ int lockstep::viz::viewer_main(int argc, char** argv) {
   app.add_option("--font", options.shot.font, "A font file to use instead of Inter")->type_name("FILE");
   app.add_option("--gui-script", options.shot.script, "Play named actions and gestures from a file, without a window")
       ->type_name("FILE");
+  app.add_option_function<std::string>("--lock-command", lockstep::set_lock_command,
+                                       "Use a real Redis client library as the lock")
+      ->type_name("COMMAND");
   app.add_option("--html", options.html)->group("");  // deprecated, so not in the help
   app.add_flag("--key-table", options.key_table, "Print all keys and gestures as a Markdown table and exit");
   try {

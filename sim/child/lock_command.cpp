@@ -77,7 +77,8 @@ std::shared_ptr<LockProcess> LockProcess::of_this_thread() {
 
 LockProcess::LockProcess() {
   LockCommand& shared = the_lock_command();
-  if (shared.command.empty()) fail_lock("this scenario needs --lock-command");
+  if (shared.command.empty())
+    fail_lock("this scenario needs its lock as an option, such as --lock-command 'node my-lock.js'");
   if (const std::lock_guard guard(shared.mutex); !shared.idle.empty()) {
     child_ = std::move(shared.idle.back());
     shared.idle.pop_back();

@@ -22,7 +22,7 @@ std::string seconds(double wall_s, bool with_times) { return fmt::format("{:.3f}
 }  // namespace
 
 std::string replay_command_of(const Summary& summary, const std::string& changes) {
-  return fmt::format("./lockstep run {}{} --seed {}", shell_word(summary.file), changes, summary.seed);
+  return fmt::format("./lockstep run {}{} --seed {}", shell_word(summary.file), changes + lock_command_flag(), summary.seed);
 }
 
 std::string junit_xml(const std::vector<Summary>& summaries, const std::string& changes, bool with_times) {

@@ -85,9 +85,9 @@ class Hint {
     interest_ = interest;
     file_ = summary.file;
   }
-  std::string page() const { return fmt::format("Full report: ./lockstep run {}\n", file_); }
+  std::string page() const { return fmt::format("Full report: ./lockstep run {}{}\n", file_, lock_command_flag()); }
   std::string picture(const std::string& changes) const {
-    return fmt::format("Timeline:    ./lockstep export {}{}\n", file_, changes);
+    return fmt::format("Timeline:    ./lockstep export {}{}\n", file_, changes + lock_command_flag());
   }
 
  private:

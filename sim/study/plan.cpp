@@ -266,7 +266,7 @@ SweepPoints points_of(const SweepPlan& plan, void (*adapt)(Json& scenario)) {
 }
 
 std::string command_of(const SweepPlan& plan) {
-  std::string text = "./lockstep sweep " + shell_word(plan.file) + fmt::format(" --runs {}", plan.runs);
+  std::string text = "./lockstep sweep " + shell_word(plan.file) + lock_command_flag() + fmt::format(" --runs {}", plan.runs);
   for (const Change& change : plan.changes) text += " --with " + shell_word(text_of(change));
   for (const Variation& variation : plan.vary) text += " --vary " + shell_word(variation.text);
   for (const std::string& question : plan.questions) text += " --estimate " + shell_word(question);
@@ -291,7 +291,7 @@ std::string changes_of(const SweepPoint& point) {
 
 std::string replay_command(const SweepPlan& plan, const SweepPoint& point, std::uint64_t replication,
                            std::string_view command) {
-  std::string text = fmt::format("./lockstep {} {}", command, shell_word(plan.file)) + changes_of(point);
+  std::string text = fmt::format("./lockstep {} {}", command, shell_word(plan.file)) + lock_command_flag() + changes_of(point);
   if (plan.until) text += " --until " + format_duration(*plan.until);
   return text + fmt::format(" --seed {}", replication_seed(point.scenario.seed, replication));
 }

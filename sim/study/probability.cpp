@@ -50,7 +50,7 @@ std::vector<JudgedExpectation> judge_probabilities(const Scenario& scenario, con
           fmt::format("{} {}", is_below ? "below" : "above", short_number(is_below ? bounds.high : bounds.low));
     }
     if (!one.held && !check.examples.empty())
-      one.found += fmt::format("; one of them: ./lockstep run {}{} --seed {}", shell_word(scenario.file),
+      one.found += fmt::format("; one of them: ./lockstep run {}{} --seed {}", shell_word(scenario.file) + lock_command_flag(),
                                options.changes, replication_seed(points.front().scenario.seed, check.examples.front()));
     judged.push_back(std::move(one));
   }

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <set>
 
+#include "sim/child/lock_command.hpp"
 #include "sim/story/format/json_cursor.hpp"
 #include "sim/story/format/units.hpp"
 #include "sim/story/format/user_lock.hpp"
@@ -138,6 +139,8 @@ ParsedVariation parse_variation(std::string_view text) {
               fmt::format("{}: expected each value once, found {} again", halves->pointer, quote(label_of(value)))};
   return {Variation{std::string(halves->pointer), std::move(list.values), std::string(text)}, ""};
 }
+
+std::string lock_command_flag() { return lock_command().empty() ? "" : " --lock-command " + shell_word(lock_command()); }
 
 std::string shell_word(std::string_view text) {
   const bool plain_word =

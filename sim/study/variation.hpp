@@ -48,5 +48,7 @@ ParsedVariation parse_variation(std::string_view text);
 
 /// A word of a command line, in quotes where a shell needs them.
 std::string shell_word(std::string_view text);
+/// What a printed command needs to use the same lock: " --lock-command 'node my-lock.js'", or nothing.
+std::string lock_command_flag();
 
 }  // namespace lockstep

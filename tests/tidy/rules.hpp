@@ -14,6 +14,14 @@ struct Layer {
   std::string_view instead;
 };
 
+inline const std::vector<std::string_view> user_lock_includes = {
+    "algorithms/", "sim/lock/", "sim/lua/", "sim/child/", "sim/model/client.hpp", "sim/model/lease.hpp",
+    "sim/redis/command_payloads.hpp", "sim/redis/argv/lua/", "sim/redis/argv/sha1.hpp", "sim/etcd/api.hpp",
+    "sim/etcd/payloads.hpp", "sim/etcd/requests.hpp", "sim/zookeeper/operations.hpp", "sim/zookeeper/payloads.hpp",
+    "sim/trace/abbreviated.hpp", "sim/kernel/combinators.hpp", "sim/kernel/lock_error.hpp", "sim/kernel/random.hpp",
+    "sim/kernel/time.hpp"};
+inline constexpr std::string_view user_lock_rule = "a user's lock sees the Client view, payloads, and what runs its code";
+
 inline const std::vector<Layer>& layers() {
   static const std::vector<Layer> list = {
       {"sim/kernel/",
@@ -35,8 +43,10 @@ inline const std::vector<Layer>& layers() {
       {"sim/raft/",
        {"sim/raft/", "sim/service/", "sim/model/", "sim/trace/", "sim/kernel/"},
        "Raft does not know what its commands mean"},
+      {"sim/lua/", {"sim/lua/", "sim/kernel/assert.hpp"}, "a Lua state does not know what its scripts are for"},
+      {"sim/child/", {"sim/child/", "sim/trace/", "sim/kernel/"}, "a child process does not know the simulated world"},
       {"sim/redis/",
-       {"sim/redis/", "sim/service/", "sim/model/", "sim/trace/", "sim/kernel/"},
+       {"sim/redis/", "sim/lua/", "sim/service/", "sim/model/", "sim/trace/", "sim/kernel/"},
        "a Redis server does not know what a lock is"},
       {"sim/etcd/",
        {"sim/etcd/", "sim/raft/", "sim/service/", "sim/model/", "sim/trace/", "sim/kernel/"},
@@ -72,6 +82,9 @@ inline const std::vector<Layer>& layers() {
         "sim/trace/ids.hpp", "sim/trace/fact.hpp", "sim/kernel/task.hpp", "sim/kernel/combinators.hpp",
         "sim/kernel/time.hpp", "sim/kernel/distribution.hpp", "sim/service/settings.hpp"},
        "an algorithm sees what a real process sees: the Client view and the vocabulary types"},
+      {"algorithms/user/", user_lock_includes, user_lock_rule},
+      {"algorithms/lua/", user_lock_includes, user_lock_rule},
+      {"algorithms/command/", user_lock_includes, user_lock_rule},
       {"sim/report/exports/",
        {"sim/report/exports/", "sim/service/list/words.hpp", "sim/check/", "sim/trace/", "sim/kernel/time.hpp",
         "sim/kernel/true_time.hpp", "sim/kernel/clock_segment.hpp"},
@@ -81,18 +94,19 @@ inline const std::vector<Layer>& layers() {
         "sim/kernel/time.hpp", "sim/kernel/true_time.hpp", "sim/kernel/clock_segment.hpp"},
        "a picture is drawn from a run that is over"},
       {"sim/story/",
-       {"sim/story/", "algorithms/", "sim/check/", "sim/lock/", "sim/service/", "sim/model/", "sim/trace/", "sim/kernel/"},
+       {"sim/story/", "algorithms/", "sim/child/lock_command.hpp", "sim/check/", "sim/lock/", "sim/service/", "sim/model/", "sim/trace/", "sim/kernel/"},
        "a run does not know what is said about it, and knows services by their list alone"},
       {"sim/report/",
        {"sim/report/", "sim/story/", "algorithms/", "sim/check/", "sim/service/", "sim/model/", "sim/trace/", "sim/kernel/"},
        "a report is about one run, and knows services by their list alone"},
       {"sim/study/",
-       {"sim/study/", "sim/report/", "sim/story/", "algorithms/", "sim/check/", "sim/service/", "sim/trace/", "sim/kernel/"},
+       {"sim/study/", "sim/report/", "sim/story/", "algorithms/", "sim/child/lock_command.hpp",
+        "sim/check/", "sim/service/", "sim/trace/", "sim/kernel/"},
        "a study knows no command line, and knows services by their list alone"},
       {"sim/", {"sim/", "algorithms/", "compat/command_line.hpp"}, "everything runs without a window"},
       {"viz/",
        {"viz/", "sim/story/", "sim/report/", "sim/study/", "sim/program/", "algorithms/registry.hpp", "sim/lock/page.hpp",
-        "sim/service/list/", "sim/check/", "sim/trace/", "sim/kernel/", "compat/command_line.hpp"},
+        "sim/child/lock_command.hpp", "sim/service/list/", "sim/check/", "sim/trace/", "sim/kernel/", "compat/command_line.hpp"},
        "drawing replays a trace; it does not simulate"},
   };
   return list;

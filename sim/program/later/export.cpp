@@ -118,7 +118,7 @@ int export_command(const ExportOptions& options, const CommandContext& context) 
     return become_viewer(context, "export", arguments_of(options), "--out timeline.svg writes the same timeline as SVG");
 
   set_replay_hint(
-      fmt::format("./lockstep run {} --seed {}", scenario->file, parsed.options.seed.value_or(scenario->seed)));
+      fmt::format("./lockstep run {} --seed {}", scenario->file + lock_command_flag(), parsed.options.seed.value_or(scenario->seed)));
   const Run done = run(*scenario, parsed.options);
   const std::string content = wanted.format == ExportFormat::png
                                   ? context.draw_png(*scenario, done, wanted.occasion)

@@ -58,7 +58,7 @@ int choose_failure(const FailureArguments& arguments, const CommandContext& cont
   Scenario& scenario = *read.scenario;
   scenario.seed = parsed.options.seed.value_or(scenario.seed);
   const std::string input = shell_word(arguments.path.starts_with('-') ? "./" + arguments.path : arguments.path) +
-                            parsed.options.changes +
+                            parsed.options.changes + lock_command_flag() +
                             (parsed.options.seed ? fmt::format(" --seed {}", scenario.seed) : "");
   const std::vector<Failure> failures = failures_in(run(scenario));
   const auto chosen = std::find_if(failures.begin(), failures.end(), [&](const Failure& one) {

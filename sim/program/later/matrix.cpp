@@ -5,16 +5,21 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <list>
 #include <memory>
 #include <ostream>
 
+#include "algorithms/user/user_locks.hpp"
+#include "sim/child/lock_command.hpp"
 #include "sim/program/commands.hpp"
 #include "sim/program/output_file.hpp"
 #include "sim/report/progress.hpp"
 #include "sim/report/report.hpp"
+#include "sim/story/format/user_lock.hpp"
 #include "sim/story/format/write.hpp"
 #include "sim/story/run.hpp"
 #include "sim/study/batch.hpp"
+#include "sim/study/variation.hpp"
 
 namespace lockstep {
 namespace {
@@ -23,6 +28,7 @@ constexpr const char* matrix_examples =
     "Examples:\n"
     "  lockstep matrix                                   every lock, every fault\n"
     "  lockstep matrix set-token redlock --fenced        two of them, with a store that checks fencing tokens\n"
+    "  lockstep matrix my-lock.lua set-token             a lock in Lua beside a built-in one\n"
     "  lockstep matrix --show set-token/holder-pause     the full report of one cell\n"
     "  lockstep matrix --show set-token/failover --save scenario.json";
 
@@ -32,20 +38,42 @@ constexpr std::string_view most_used[] = {"set-token",     "redlock",     "redis
 
 struct Options {
   std::vector<std::string> locks;
-  bool fenced = false, markdown = false, watches = false;
+  bool fenced = false, markdown = false, watches = false, majority = false;
   std::string show, save;
   std::size_t jobs = default_jobs();
 };
 
-/// nullptr: there is none. A latch is no lock, since nobody ever has it.
-const Algorithm* find_lock(std::string_view name) {
-  const Algorithm* found = find_algorithm(name);
-  return found != nullptr && found->is_latch ? nullptr : found;
-}
+/// Finds locks by what the user calls them: a name, a Lua file, or "command".
+class LockFinder {
+ public:
+  explicit LockFinder(const Options& options) : majority_(options.majority) {}
+
+  /// nullptr: there is none. A latch is no lock, since nobody ever has it.
+  /// Errors: RunError, for a Lua file with problems.
+  const Algorithm* operator()(std::string_view name) {
+    if (name.ends_with(".lua")) {
+      Problems problems;
+      std::optional<Algorithm> row = row_of_lua_file(paths_.emplace_back(name), problems);
+      if (!row) throw RunError(std::string(name) + ": " + message_of(problems.take().front()));
+      return &rows_.emplace_back(std::move(*row));
+    }
+    const Algorithm* found = find_algorithm(name);
+    if (found == nullptr || found->is_latch || lua_source_of(found->defaults) != nullptr) return nullptr;
+    if (name != command_algorithm) return found;
+    rows_.emplace_back(*found).majority = majority_;
+    return &rows_.back();
+  }
+
+ private:
+  bool majority_;
+  std::list<std::string> paths_;
+  std::list<Algorithm> rows_;
+};
 
 /// What a cell is called: set-token/holder-pause.
 int show(const Options& options, const Console& console) {
-  const std::size_t slash = options.show.find('/');
+  LockFinder find_lock(options);
+  const std::size_t slash = options.show.rfind('/');
   const Algorithm* lock = find_lock(options.show.substr(0, slash));
   const std::string name = slash == std::string::npos ? "" : options.show.substr(slash + 1);
   const matrix::TroubleWords* trouble = nullptr;
@@ -72,7 +100,9 @@ int show(const Options& options, const Console& console) {
 int matrix_command(const Options& options, const CommandContext& context) {
   const Console& console = context.console;
   if (!options.show.empty()) return show(options, console);
+  LockFinder find_lock(options);
   std::vector<const Algorithm*> locks;
+  if (!lock_command().empty()) locks.push_back(find_lock(command_algorithm));
   for (const std::string& name : options.locks) {
     locks.push_back(find_lock(name));
     if (locks.back() == nullptr) return refuse(console, "matrix", "there is no lock \"" + name + "\": see lockstep list algorithms");
@@ -115,7 +145,8 @@ int matrix_command(const Options& options, const CommandContext& context) {
                       : "\nAssumed: the holder does not watch for the loss of its lock, and continues, unless the library has\n"
                         "an obligatory callback. --watch assumes that it does.\n")
               << "Each cell is the worst found over the fault's program points and lengths, in " << runs << " runs in all.\n";
-  console.out << "\nThe run behind a cell: ./lockstep matrix --show " << cells->front().lock << "/holder-pause"
+  console.out << "\nThe run behind a cell: ./lockstep matrix --show " << shell_word(cells->front().lock + "/holder-pause")
+              << lock_command_flag() << (options.majority ? " --majority" : "")
               << (options.fenced ? " --fenced" : "") << (options.watches ? " --watch" : "") << "\n";
   return as_expected;
 }
@@ -126,9 +157,10 @@ Action add_matrix(CLI::App& app, const CommandContext& context) {
   CLI::App* command = app.add_subcommand("matrix", "Search every lock with every kind of fault, and tabulate the worst");
   command->footer(matrix_examples);
   auto options = std::make_shared<Options>();
-  command->add_option("LOCK", options->locks, "Only these locks")->type_name("");
+  command->add_option("LOCK", options->locks, "Only these locks: names, or Lua files")->type_name("");
   command->add_flag("--fenced", options->fenced, "The store checks fencing tokens, for locks that issue them");
   command->add_flag("--watch", options->watches, "The holder watches its lock's loss signal, and abandons its work");
+  command->add_flag("--majority", options->majority, "The lock of --lock-command gets five independent nodes, not one");
   command->add_option("--show", options->show, "Print the full report of one cell")->type_name("LOCK/FAULT");
   command->add_option("--save", options->save, "With --show: save the cell's scenario to this file")->type_name("FILE.json");
   command->add_flag("--markdown", options->markdown, "Print only the table, as Markdown");

@@ -31,7 +31,8 @@ std::string shrunk_page(const Console& console, const Shrunk& shrunk, const Fail
     if (line.name.starts_with("fault") || line.name == "jobs") lines.push_back(line);
   for (const SettingLine& line : lines) page.hanging(fmt::format("{:<8} ", line.name), line.text);
   page.raw("");
-  page.raw(out.empty() ? "To save it: add --out FILE.json" : "Saved. Next: ./lockstep explain " + shell_word(out));
+  page.raw(out.empty() ? "To save it: add --out FILE.json"
+                       : "Saved. Next: ./lockstep explain " + shell_word(out) + lock_command_flag());
   return page.take();
 }
 

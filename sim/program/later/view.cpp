@@ -10,6 +10,7 @@
 #include <ostream>
 #include <utility>
 
+#include "sim/child/lock_command.hpp"
 #include "sim/program/commands.hpp"
 #include "sim/program/scenario_files.hpp"
 
@@ -23,6 +24,7 @@ int become_viewer(const CommandContext& context, std::string_view command, std::
   if (context.program_folder.empty() || !std::filesystem::exists(viewer, error))
     return refuse(console, command, fmt::format("this needs the viewer (lockstep-viz), which is not built. Without it: {}", instead));
   arguments.insert(arguments.begin(), viewer.string());
+  if (!lock_command().empty()) arguments.push_back("--lock-command=" + lock_command());
   console.out.flush();
   std::vector<char*> argv;
   for (std::string& argument : arguments) argv.push_back(argument.data());

@@ -319,7 +319,8 @@ std::string Narrator::phrase(std::size_t index) const {
       if (fact.extra != 0)
         return fmt::format("{} {}'s {}{}", fact.outcome == Outcome::none ? "defers" : "rejects", peer,
                            name_of(fact.operation), of);
-      const std::string result = fact.value != 0 ? fmt::format(" ({})", fact.value) : std::string();
+      const bool has_number = fact.value != 0 && !words_of(fact.operation).has_payload;
+      const std::string result = has_number ? fmt::format(" ({})", fact.value) : std::string();
       return fmt::format("executes {}'s {}{}: {}{}", peer, name_of(fact.operation), of, name_of(fact.outcome),
                          result);
     }

@@ -249,6 +249,7 @@ ReadValues read_values_of_file(const std::string& path) {
   Problems problems;
   std::optional<Json> json = parse_json(file.text, problems);
   if (json) use_lock_command(*json);
+  if (json) embed_lua_files(*json, directory_of(path));
   if (problems.empty() && json) return {std::move(json), {}};
   return {std::nullopt, problems.take()};
 }

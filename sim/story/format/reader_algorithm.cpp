@@ -4,8 +4,6 @@
 #include <string>
 
 #include "algorithms/registry.hpp"
-#include "algorithms/user/user_locks.hpp"
-#include "sim/child/lock_command.hpp"
 #include "sim/story/format/algorithm_options.hpp"
 #include "sim/story/format/reader_parts.hpp"
 #include "sim/service/list/services.hpp"
@@ -26,8 +24,6 @@ void read_place(ObjectCursor& object, Reading& reading) {
 constexpr const char* a_name_of_one = "the name of an algorithm";
 
 const Algorithm* read_name(const JsonCursor& at) {
-  if (at.value() == command_algorithm && lock_command().empty())
-    at.complain("needs the option --lock-command, such as --lock-command 'node my-lock.js'; a file cannot name a program");
   if (const Algorithm* known = at.is_text() ? find_algorithm(at.value().get<std::string>()) : nullptr) return known;
   const auto name = one_of(at, a_name_of_one, algorithm_names());
   return name ? find_algorithm(*name) : nullptr;

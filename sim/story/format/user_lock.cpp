@@ -21,6 +21,19 @@ bool names_lua_file(const Json& lua) {
 
 bool has_lua(const Json& algorithm) { return algorithm.is_object() && algorithm.contains("lua"); }
 
+std::optional<std::string> text_of_lua_file(const Json& lua, const std::string& base_directory) {
+  if (!names_lua_file(lua)) return std::nullopt;
+  const std::filesystem::path path = std::filesystem::path(base_directory) / lua.get<std::string>();
+  std::error_code error;
+  if (!std::filesystem::is_regular_file(path, error)) return std::nullopt;
+  std::ifstream input(path, std::ios::binary);
+  if (!input) return std::nullopt;
+  std::string bytes(2 * LuaSource::bytes_max + 4, '\0');  // enough to see that it is too long, also in UTF-16
+  input.read(bytes.data(), static_cast<std::streamsize>(bytes.size()));
+  bytes.resize(static_cast<std::size_t>(input.gcount()));
+  return measuring::plain_text(bytes);
+}
+
 std::optional<LuaSource> read_lua_source(const Json& algorithm, const std::string& pointer,
                                          const std::string& base_directory, Problems& problems) {
   const Json& lua = algorithm.at("lua");
@@ -72,57 +85,68 @@ Json shared_options(const Json& scenario, const Algorithm& row) {
   return options;
 }
 
-}  // namespace
-
-std::optional<std::string> text_of_lua_file(const Json& lua, const std::string& base_directory) {
-  if (!names_lua_file(lua)) return std::nullopt;
-  const std::filesystem::path path = std::filesystem::path(base_directory) / lua.get<std::string>();
-  std::error_code error;
-  if (!std::filesystem::is_regular_file(path, error)) return std::nullopt;
-  std::ifstream input(path, std::ios::binary);
-  if (!input) return std::nullopt;
-  std::string bytes(2 * LuaSource::bytes_max + 4, '\0');  // enough to see that it is too long, also in UTF-16
-  input.read(bytes.data(), static_cast<std::streamsize>(bytes.size()));
-  bytes.resize(static_cast<std::size_t>(input.gcount()));
-  return measuring::plain_text(bytes);
-}
-
-std::optional<Json> with_lua_loaded(const Json& scenario, const std::string& base_directory, Problems& problems) {
-  std::optional<Json> loaded;
-  const auto load_in = [&](const Json& owner, const std::string& owner_pointer) {
-    if (!owner.is_object() || !owner.contains("algorithm") || !has_lua(owner.at("algorithm"))) return;
-    if (!loaded) loaded = scenario;
-    const std::string pointer = owner_pointer + "/algorithm";
-    load_lua(loaded->at(Json::json_pointer(pointer)), pointer, base_directory, problems);
+std::vector<std::string> pointers_to_lua_locks(const Json& scenario) {
+  std::vector<std::string> pointers;
+  const auto has_lua_lock = [](const Json& owner) {
+    return owner.contains("algorithm") && has_lua(owner["algorithm"]);
   };
-  load_in(scenario, "");
+  if (has_lua_lock(scenario)) pointers.emplace_back("/algorithm");
   for (const char* group : {"clients", "populations"})
-    if (scenario.is_object() && scenario.contains(group) && scenario.at(group).is_structured())
-      for (const auto& [key, client] : scenario.at(group).items())
-        load_in(client, pointer_to(pointer_to("", group), key));
-  return loaded;
+    if (scenario.contains(group) && scenario[group].is_structured())
+      for (const auto& member : scenario[group].items())
+        if (has_lua_lock(member.value()))
+          pointers.push_back(pointer_to(pointer_to("", group), member.key()) + "/algorithm");
+  return pointers;
 }
 
-void write_lua_as_lines(Json& algorithm) {
-  if (!has_lua(algorithm) || !algorithm["lua"].is_string()) return;
-  const std::string text = algorithm["lua"].get<std::string>();
+Json lines_of_script(const std::string& text) {
   Json lines = Json::array();
   for (std::size_t at = 0; at < text.size();) {
     const std::size_t end = std::min(text.find('\n', at), text.size());
     lines.push_back(text.substr(at, end - at));
     at = end + 1;
   }
+  return lines;
+}
+
+/// Nothing: it stays as it is, and the reader says what is wrong.
+std::optional<LuaSource> embed_lua_file(Json& algorithm, const std::string& base_directory) {
+  Problems unreported;
+  std::optional<LuaSource> source = read_lua_source(algorithm, "", base_directory, unreported);
+  if (source && names_lua_file(algorithm["lua"])) {
+    algorithm["lua_name"] = source->name;
+    algorithm["lua"] = lines_of_script(source->text);
+  }
+  return source;
+}
+
+}  // namespace
+
+std::optional<Json> with_lua_loaded(const Json& scenario, const std::string& base_directory, Problems& problems) {
+  std::optional<Json> loaded;
+  for (const std::string& pointer : pointers_to_lua_locks(scenario)) {
+    if (!loaded) loaded = scenario;
+    load_lua(loaded->at(Json::json_pointer(pointer)), pointer, base_directory, problems);
+  }
+  return loaded;
+}
+
+void embed_lua_files(Json& scenario, const std::string& base_directory) {
+  for (const std::string& pointer : pointers_to_lua_locks(scenario))
+    embed_lua_file(scenario.at(Json::json_pointer(pointer)), base_directory);
+}
+
+void write_lua_as_lines(Json& algorithm) {
+  if (!has_lua(algorithm)) return;
   algorithm.erase("name");
-  algorithm["lua"] = std::move(lines);
+  algorithm["lua"] = lines_of_script(algorithm["lua"].get<std::string>());
 }
 
 void use_lua(Json& scenario, Json lua) {
-  std::error_code error;
-  if (text_of_lua_file(lua, "")) lua = std::filesystem::absolute(lua.get<std::string>(), error).string();
-  Problems reported_by_the_reader;
-  const std::optional<LuaSource> source = read_lua_source({{"lua", lua}}, "", "", reported_by_the_reader);
+  Json lock = {{"lua", std::move(lua)}};
+  const std::optional<LuaSource> source = embed_lua_file(lock, "");
   Json options = shared_options(scenario, *find_algorithm(source ? describe_lua(*source).algorithm : "lua"));
-  options["lua"] = std::move(lua);
+  options.update(lock);
   scenario["algorithm"] = std::move(options);
 }
 

@@ -16,16 +16,18 @@ std::optional<Json> with_lua_loaded(const Json& scenario, const std::string& bas
 /// The reverse, for a written algorithm: no name, and the text as an array of lines.
 void write_lua_as_lines(Json& algorithm);
 
-/// The text of the file that a value of "lua" names; nothing if it names none, or that cannot be read.
-std::optional<std::string> text_of_lua_file(const Json& lua, const std::string& base_directory);
+/// Puts the text of each Lua file that can be read in the place of its name, so that journals and views do not need it.
+void embed_lua_files(Json& scenario, const std::string& base_directory);
 
-/// Makes {"lua": `lua`} the scenario's lock. Of the options it keeps those that the script's row has too.
+/// Makes {"lua": `lua`} the scenario's lock; a file is first looked for in the working directory.
+/// Of the options it keeps those that the script's row has too.
 void use_lua(Json& scenario, Json lua);
 
 /// If there is a lock command, makes it the scenario's lock, in the same way.
 void use_lock_command(Json& scenario);
 
 /// A row for tables of locks, named after the file. Nothing: see `problems`.
+/// Needs: `path` outlives it.
 std::optional<Algorithm> row_of_lua_file(const std::string& path, Problems& problems);
 
 }  // namespace lockstep

@@ -140,9 +140,9 @@ std::string Report::text(const Console& console) const {
   if (result.violations() == 0) return page.take();
   write_scope(page, search);
   page.raw("");
-  page.raw(folder.empty()
-               ? "To save these as scenarios for run, view, shrink and explain, add --out DIR."
-               : "Thresholds and remedies: ./lockstep explain " + plain(shell_word(file_of(result.findings.front()))));
+  page.raw(folder.empty() ? "To save these as scenarios for run, view, shrink and explain, add --out DIR."
+                          : "Thresholds and remedies: ./lockstep explain " +
+                                plain(shell_word(file_of(result.findings.front())) + lock_command_flag()));
   return page.take();
 }
 
@@ -190,7 +190,7 @@ std::string Report::junit_xml() const {
       add(fmt::format("{}: {}", name_of(one.failure.check), name_of(one.failure.mechanism)), "failure",
           titles_of(one.failure) + ": " + one.failure.cause,
           folder.empty() ? compact_text(changes_of(one.scenario, search.scenario))
-                         : "./lockstep run " + shell_word(file_of(one)));
+                         : "./lockstep run " + shell_word(file_of(one)) + lock_command_flag());
   for (const Incident& one : result.incidents)
     add(fmt::format("no verdict {}", tests - result.violations() + 1), "error", one.what,
         compact_text(changes_of(one.scenario, search.scenario)));

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <stdexcept>
 
+#include "algorithms/user/user_locks.hpp"
 #include "sim/service/list/services.hpp"
 #include "sim/story/format/reader.hpp"
 #include "sim/story/format/write.hpp"
@@ -18,6 +19,10 @@ constexpr const char* worker = "worker";
 Scenario fault_free_scenario(const Algorithm& lock, const Setup& setup, const MatrixOptions& options) {
   Json algorithm = {{"name", lock.name}, {"retry_count", "forever"}, {"retry_delay", {{"uniform", {"1s", "2s"}}}}};
   if (lock.uses("ttl")) algorithm["ttl"] = lock.stays_alive ? "15s" : "40s";
+  if (const LuaSource* script = lua_source_of(lock.defaults)) {
+    algorithm.erase("name");
+    algorithm.update({{"lua_name", script->name}, {"lua", script->text}});
+  }
   if (lock.uses("permits")) algorithm["permits"] = 1;
   const bool writes = lock.others_max == nullptr;
   const bool has_tokens = options.fenced && (lock.has_tokens || lock.uses("fencing"));

@@ -44,11 +44,13 @@ std::optional<std::vector<Cell>> run_all(const std::vector<const Algorithm*>& lo
   std::vector<Cell> cells;
   for (const Algorithm* lock : locks)
     for (const TroubleWords& row : rows) cells.push_back({std::string(lock->name), row.trouble});
-  const std::vector<Cell> tasks = cells;
+  std::vector<Algorithm> copies;  // an interrupted batch may outlive this call
+  for (const Algorithm* lock : locks) copies.push_back(*lock);
   const BatchEnd end = run_batch<Cell>(
       cells.size(), options.jobs,
-      [tasks, fenced = options.fenced, watches = options.watches](std::size_t i) {
-        return search_cell(*find_algorithm(tasks[i].lock), tasks[i].trouble, {.fenced = fenced, .watches = watches}, false).cell;
+      [copies, fenced = options.fenced, watches = options.watches](std::size_t i) {
+        return search_cell(copies[i / std::size(rows)], rows[i % std::size(rows)].trouble,
+                           {.fenced = fenced, .watches = watches}, false).cell;
       },
       [&cells](std::size_t i, Cell&& cell) { cells[i] = std::move(cell); },
       {.progress = [&](std::size_t done) { options.progress(done, cells.size()); }, .is_interrupted = options.is_interrupted});
