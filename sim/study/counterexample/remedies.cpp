@@ -144,8 +144,8 @@ class RemedyList {
   void add_defaults() {
     // These say what the lock is for, or have remedies of their own.
     static const std::set<std::string_view> general = {
-        "name",    "permits",   "place",   "node_timeout", "retry_count", "retry_delay",   "ttl",
-        "fencing", "extension", "renewal", "wait",         "clock",       "check_elapsed", "validity_from"};
+        "name",    "permits",   "count",   "place", "node_timeout", "retry_count",   "retry_delay",  "ttl",
+        "fencing", "extension", "renewal", "wait",  "clock",        "check_elapsed", "validity_from"};
     if (!source_.contains("algorithm") || !source_.at("algorithm").is_object()) return;
     for (const auto& option : source_.at("algorithm").items()) {
       if (general.contains(option.key())) continue;
