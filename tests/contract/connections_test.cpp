@@ -55,6 +55,14 @@ TEST_CASE("a Redisson waiter repeats a subscription that got no reply", "[connec
   CHECK(acquisitions_of(done, "bob").at(0).granted);
 }
 
+TEST_CASE("a Redisson waiter is still notified after a delayed attempt of its own has arrived", "[connections]") {
+  const Run done = contended_run(
+      R"({"algorithm": {"name": "redisson-semaphore", "permits": 1, "retry_count": "forever", "retry_delay": "1s"},
+    "faults": [{"when": {"process": "bob", "sends": "Redisson take"}, "partition": [["bob"], ["n1"]], "for": "3.5s"}]})");
+  CHECK(violations_of(done).empty());
+  CHECK(acquisitions_of(done, "bob").at(0).granted);
+}
+
 TEST_CASE("a client whose read has timed out does not write a value that it never read", "[connections]") {
   const Run done = contended_run(R"({"algorithm": {"name": "set-token", "ttl": "100s", "retry_delay": "1s"},
     "faults": [{"when": {"process": "bob", "acquired": "job"}, "partition": [["bob"], ["data"]], "for": "31s"}]})");

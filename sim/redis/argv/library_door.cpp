@@ -87,7 +87,8 @@ Reply CommandSender::execute(const Request& request, ProcessId client, MessageId
   SIM_ASSERT(command != nullptr, "a Redis node does not know this operation");
   write_arguments(*command, request);
   Connection& connection = argv_.front() == "SUBSCRIBE" ? *from.subscriptions : *from.commands;
-  if (takes_something(command->answer)) from.waits = {};  // its time for the message was over
+  // Its time for the message was over, unless this is an earlier request that was delayed.
+  if (takes_something(command->answer) && from.waits < message) from.waits = {};
   connection.acquisition = request.acquisition;
   connection.owner = request.token;
   const Reply reply = typed(node_->execute(connection, argv_, started), command->answer);

@@ -242,9 +242,10 @@ class StuckCause {
     if (const Hold* granted = run_.last_grant(owner, lock_, span_.begin);
         granted != nullptr && granted->token == key.token && granted->believed_until >= set)
       hold = granted;
-    if (const Condition* crash = run_.condition(
-            owner, Condition::Trouble::crashed,
-            {hold != nullptr ? std::min(hold->asked, set) + 1ns : set, span_.begin + span_.length() / 10}))
+    // A crash that ended just as the acquire began is to blame only if the key may be that of an attempt before it.
+    const TrueTime since = hold == nullptr ? set : std::min(hold->asked, set) + (hold->granted ? 1ns : 0ns);
+    if (const Condition* crash =
+            run_.condition(owner, Condition::Trouble::crashed, {since, span_.begin + span_.length() / 10}))
       return because(Mechanism::crashed_holder, "{who} crashed at {at}", crash->span.begin);
     if (hold == nullptr) return because(Mechanism::orphaned_key, "{who} last wrote the lock at {at}", set);
     if (const Disturbance pause = run_.pause_of(owner, span_); dominates(pause))
