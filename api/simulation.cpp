@@ -97,7 +97,8 @@ const Scenario& Simulation::scenario() const { return source_->scenario; }
 RunResult Simulation::run(std::optional<std::uint64_t> seed) const {
   Run done = lockstep::run(scenario(), {.seed = seed});
   const Summary summary = summarise_with_cause(scenario(), done);
-  return {.passed = done.violations.empty(),
+  const bool passed = done.violations.empty();
+  return {.passed = passed,
           .meets_expectations = summary.ok(),
           .report = full_report(api::plain_console(), summary, {.is_changed = !source_->changes.empty()}),
           .run = std::move(done)};

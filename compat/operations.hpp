@@ -3,7 +3,7 @@
 // Deprecated: use redis::op and store::op.
 #pragma once
 
-enum class Operation : std::uint8_t {
+enum class Operation : unsigned char {
   none,
   set_nx_px,
   set_nx,
