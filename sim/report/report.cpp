@@ -173,7 +173,7 @@ void write_cause(TextPage& page, const Summary& summary) {
         padded(seconds_of(violation.at), 11, Align::right) + "  " + padded(std::string(name_of(violation.check)) + " ", 18),
         violation.text);
   std::int64_t untold = 0;
-  for (const std::int64_t count : summary.violation_counts) untold += count;
+  for (const std::size_t i : check_numbers()) untold += summary.violation_counts[i];
   for (const ReportedViolation& violation : summary.violations) untold -= violation.times;
   if (untold > 0) page.line(fmt::format("... and {} more", untold));
 }

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/check/check_table.hpp"
 #include "sim/check/conclusion.hpp"
 #include "sim/report/exercise.hpp"
 #include "sim/report/expectations.hpp"
@@ -43,7 +44,7 @@ struct Summary {
   RunCounters counters;
   std::vector<ServerLoad> servers;
   std::vector<Metric> numbers;
-  std::array<std::int64_t, check_slots> violation_counts{};
+  CheckTable<std::int64_t, check_count> violation_counts{};
   Harm harm{};
   std::string conclusion;                     ///< one sentence, with what became of the data
   std::vector<ReportedViolation> violations;  ///< the first ones, in order of time

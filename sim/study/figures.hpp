@@ -31,7 +31,7 @@ struct NumberFigures {
 
 struct PointFigures {
   std::uint64_t runs = 0;
-  std::array<CheckFigures, check_slots> checks;  ///< and those of any_check and data_check
+  CheckTable<CheckFigures, hit_count> checks;  ///< and those of any_check and data_check
   std::vector<NumberFigures> numbers;  ///< in the order of the point's questions
   std::uint64_t acquisitions = 0, refusals = 0, jobs = 0;
   std::optional<double> latency_mean_ns;

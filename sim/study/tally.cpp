@@ -91,7 +91,7 @@ void Tally::add(const Run& run, std::uint64_t replication, const std::vector<Num
     ++hits[any_check];
   }
   hits[data_check] = times_data_suffered(run);
-  for (std::size_t i = 0; i < hits.size(); ++i) count(checks[i], hits[i], measures.acquisitions, replication);
+  for (std::size_t i = 0; i < hits_in_use(); ++i) count(checks[i], hits[i], measures.acquisitions, replication);
 
   acquisitions += measures.acquisitions;
   acquisitions_squared += Wide{measures.acquisitions} * measures.acquisitions;
@@ -136,7 +136,7 @@ void Tally::add(const Run& run, std::uint64_t replication, const std::vector<Num
 
 void Tally::merge(const Tally& other) {
   runs += other.runs;
-  for (std::size_t i = 0; i < checks.size(); ++i) {
+  for (std::size_t i = 0; i < hits_in_use(); ++i) {
     checks[i].runs += other.checks[i].runs;
     checks[i].violations += other.checks[i].violations;
     checks[i].squares += other.checks[i].squares;

@@ -10,6 +10,7 @@
 #include <optional>
 #include <vector>
 
+#include "sim/check/check_table.hpp"
 #include "sim/story/format/json_text.hpp"
 #include "sim/story/run.hpp"
 #include "sim/study/histogram.hpp"
@@ -63,7 +64,7 @@ inline std::size_t hits_in_use() { return hit_count + check_numbers().size() - c
 
 struct Tally {
   std::uint64_t runs = 0;
-  std::array<CheckTally, check_slots> checks;
+  CheckTable<CheckTally, hit_count> checks;
 
   std::uint64_t acquisitions = 0;  ///< grants
   Wide acquisitions_squared = 0;   ///< of each run

@@ -30,6 +30,13 @@ int main(int, char** argv) {
 }
 CPP
 
+cat >project/83a18df/sim/program/tables.cpp <<'CPP'
+#include "sim/report/summary.hpp"
+#include "sim/study/tally.hpp"
+std::array<std::int64_t, lockstep::check_count> counts_of(const lockstep::Summary& one) { return one.violation_counts; }
+std::array<lockstep::CheckTally, lockstep::hit_count> hits_of(const lockstep::Tally& one) { return one.checks; }
+CPP
+
 # The command line of 83a18df stands for a large program on top of that release's libraries.
 cat >project/CMakeLists.txt <<'CMAKE'
 cmake_minimum_required(VERSION 3.25)

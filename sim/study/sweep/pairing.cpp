@@ -65,7 +65,7 @@ void PairedNumbers::add(double a, double b) {
 }
 
 void Pairing::add(std::uint64_t replication, const SideRun& a, const SideRun& b) {
-  for (std::size_t i = 0; i < hits.size(); ++i) {
+  for (std::size_t i = 0; i < hits_in_use(); ++i) {
     PairedHits& check = hits[i];
     if (a.hit[i] && b.hit[i]) {
       ++check.both;

@@ -18,7 +18,7 @@ namespace lockstep {
 
 /// What is kept of one run of one side.
 struct SideRun {
-  std::array<bool, check_slots> hit{};  ///< by each check, by any, and in its data
+  CheckTable<bool, hit_count> hit{};  ///< by each check, by any, and in its data
   std::uint64_t acquisitions = 0;
   std::optional<double> wait_ns;  ///< mean from the wish to the grant
   std::uint64_t jobs = 0;         ///< that were due
@@ -47,7 +47,7 @@ struct PairedNumbers {
 };
 
 struct Pairing {
-  std::array<PairedHits, check_slots> hits;
+  CheckTable<PairedHits, hit_count> hits;
   PairedNumbers wait_ns;
   PairedNumbers acquisitions;
   PairedNumbers wanted;

@@ -74,7 +74,7 @@ void read_latency(const Json& json, Histogram& latency, Fields& fields) {
 
 Json json_of(const Tally& tally) {
   Json checks = Json::array();  // only those that found something, by number
-  for (std::size_t i = 0; i < tally.checks.size(); ++i)
+  for (std::size_t i = 0; i < hits_in_use(); ++i)
     if (tally.checks[i].runs > 0) checks.push_back(Json::array({i, json_of(tally.checks[i])}));
   Json latency = Json::array(
       {static_cast<std::uint64_t>(tally.latency.smallest()), static_cast<std::uint64_t>(tally.latency.largest())});
@@ -125,7 +125,7 @@ std::optional<Tally> tally_from(const Json& json) {
     for (const Json& entry : *checks) {
       if (!entry.is_array() || entry.size() != 2) return std::nullopt;
       const std::uint64_t i = fields.whole(entry[0]);
-      if (i >= tally.checks.size()) return std::nullopt;
+      if (i >= hits_in_use()) return std::nullopt;
       read_check(entry[1], tally.checks[static_cast<std::size_t>(i)], fields);
     }
   }
