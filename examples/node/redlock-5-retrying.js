@@ -1,4 +1,4 @@
-// redlock 5 with its own retries: by default ten, about 200 ms apart. Set "retry_count": 0 in the scenario.
+// redlock 5 on ioredis with its own retries: by default ten, about 200 ms apart.
 const { serve } = require("lockstep-adapter");
 const Redis = require("ioredis");
 const { default: Redlock, ExecutionError } = require("redlock");

@@ -51,3 +51,8 @@ lockstep_script_test(released_programs)
 # They all write the build's install manifest.
 set_tests_properties("program: install" "program: library" "program: package" "program: released_programs"
                      PROPERTIES RESOURCE_LOCK installation)
+lockstep_script_test(node_adapter)
+lockstep_script_test(python_adapter)
+lockstep_script_test(node_redlock_port)
+lockstep_script_test(redis_py_port)
+lockstep_script_test(reported_defects)

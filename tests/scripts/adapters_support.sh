@@ -1,0 +1,82 @@
+# Included by the tests of --lock-command with real libraries, after support.sh. .ci/adapters installs what they need.
+# shellcheck disable=SC2034
+node_examples=$source_folder/examples/node
+python_examples=$source_folder/examples/python
+python=/usr/bin/python3
+export PYTHONPATH="$source_folder/adapters/python" PYTHONDONTWRITEBYTECODE=1
+
+needs_node() { command -v node >/dev/null && [ -d "$node_examples/node_modules/ioredis" ] || exit 77; }
+needs_python() { "$python" -c 'import greenlet, redis' 2>/dev/null || exit 77; }
+not_under_sanitizers() { case "${CXXFLAGS:-}" in *sanitize*) exit 77 ;; esac; }
+
+# two_workers NODES ALGORITHM: prints a scenario without faults.
+two_workers() {
+  program='[{"acquire": "job"}, {"read": "counter"}, {"work": "200ms"}, {"write": "counter"}, {"release": "job"}]'
+  cat <<SCENARIO
+{
+  "duration": "10s",
+  "nodes": {"count": $1},
+  "network": {"one_way_delay": "1ms"},
+  "algorithm": $2,
+  "storage": {"name": "counter"},
+  "clients": {"alice": {"does": $program}, "bob": {"starts": "100ms", "does": $program}}
+}
+SCENARIO
+}
+
+# search EXPECTED_STATUS SCENARIO ARGUMENT...: all single faults, as JSON.
+search() {
+  wanted=$1
+  shift
+  status "$wanted" "$lockstep" explore "$@" --max-faults 1 --budget 10min --jobs 1 --json
+}
+
+# renews_and_releases COMMAND [itself]: both workers hold the lock in turn, for longer than its TTL.
+renews_and_releases() {
+  extension=', "extension": {"every": "400ms"}'
+  [ "${2:-}" != itself ] || extension=
+  two_workers 3 '{"name": "redlock", "ttl": "1s", "retry_delay": "300ms"'"$extension}" | sed 's/200ms/1500ms/g' >renewing.json
+  runs_cleanly renewing.json "$1"
+}
+
+# runs_cleanly SCENARIO COMMAND
+runs_cleanly() {
+  status 0 "$lockstep" run "$1" --json --lock-command "$2"
+  says out '"acquisitions":2,"refusals":0,"releases":2,"conclusion":"No violation."'
+}
+
+# one_digest COMMAND RUNS: in two processes, with a pause and a restart.
+one_digest() {
+  rm -rf copies
+  mkdir copies
+  two_workers 3 '{"name": "redlock", "ttl": "1s", "retry_delay": "300ms"}' | sed '1a\
+  "faults": [{"at": "50ms", "pause": "alice", "for": "2s"}, {"at": "150ms", "crash": "n1", "for": "300ms"}],' >faulty.json
+  for copy in $(seq "$2"); do cp faulty.json "copies/$copy.json"; done
+  status 0 "$lockstep" run copies --jobs 2 --json --lock-command "$1"
+  [ "$(grep -c '"digest":' out)" -eq "$2" ] || fail "expected $2 runs of $1"
+  [ "$(grep -o '"digest":"[^"]*' out | sort -u | wc -l)" -eq 1 ] || fail "the runs of $1 differ"
+}
+
+# is_refused COMMAND MESSAGE
+is_refused() {
+  status 2 "$lockstep" run "$source_folder/docs/examples/two-workers.json" --lock-command "$1"
+  tr -s ' \n' ' ' <err >one-line.txt
+  says one-line.txt "$2"
+}
+
+# same_causes SCENARIO MENU AT_LEAST COMMAND [ARGUMENT...]: the scenario's port and the real library fail alike.
+same_causes() {
+  scenario=$1 menu=$2 at_least=$3
+  shift 3
+  search 1 "$scenario" --faults "$menu"
+  causes >port.txt
+  search 1 "$scenario" --faults "$menu" --lock-command "$@"
+  causes >real.txt
+  diff port.txt real.txt >&2 || fail "the port of $scenario and $1 differ"
+  [ "$(wc -l <real.txt)" -ge "$at_least" ] || fail "expected at least $at_least causes in $scenario"
+}
+
+causes() {
+  says err "Single faults from this menu: complete"
+  sed 's/^{"checks":\([^]]*]\).*"mechanism":\("[^"]*"\).*/\2 \1/' out | sort
+}

@@ -1,0 +1,32 @@
+# The examples for Node.js run on the simulator, deterministically, and what would escape it is refused.
+. "$(dirname "$0")/support.sh"
+. "$here/adapters_support.sh"
+needs_node
+ln -sfn "$node_examples/node_modules" node_modules
+
+for example in redlock-4 redlock-5; do
+  renews_and_releases "node '$node_examples/$example.js'"
+done
+renews_and_releases "node '$node_examples/redis-semaphore.js'" itself
+one_digest "node '$node_examples/redlock-5-retrying.js'" 100
+one_digest "node '$node_examples/redlock-4.js'" 50
+
+two_workers 1 '{"name": "set-token", "ttl": "1s", "retry_delay": "300ms"}' >calm.json
+runs_cleanly calm.json "node '$node_examples/redlock-5-retrying.js'"
+runs_cleanly calm.json "node '$node_examples/plain-del.js'"
+search 1 calm.json --faults pause --check foreign_release --first --lock-command "node '$node_examples/plain-del.js'"
+cat >fix.sed <<'FIX'
+s/({ name }) => redis.del(name)/({ name, token }) => redis.eval(\
+"return redis.call('get', KEYS[1]) == ARGV[1] and redis.call('del', KEYS[1])", 1, name, token)/
+FIX
+sed -f fix.sed "$node_examples/plain-del.js" >fixed.js
+search 0 calm.json --faults pause --check foreign_release --lock-command "node fixed.js"
+
+refuses() {
+  printf 'require("lockstep-adapter").serve(() => ({ release() {},\n  acquire: () => %s }));\n' "$1" >bad.js
+  is_refused "node bad.js" "bad.js:2: $2"
+}
+refuses 'new (require("worker_threads").Worker)("", { eval: true })' "a thread is not allowed"
+refuses 'require("child_process").execSync("true")' "a child process is not allowed"
+refuses 'require("net").connect({ path: "own.sock" })' "a real socket to own.sock is not allowed"
+refuses 'null.key' "TypeError"

@@ -1,0 +1,28 @@
+# The examples for Python run on the simulator, deterministically, and what would escape it is refused.
+. "$(dirname "$0")/support.sh"
+. "$here/adapters_support.sh"
+needs_python
+
+renews_and_releases "$python '$python_examples/redis_py_lock.py'"
+one_digest "$python '$python_examples/redis_py_lock.py'" 100
+
+two_workers 1 '{"name": "set-token", "ttl": "1s", "retry_delay": "5s"}' >calm.json
+runs_cleanly calm.json "$python '$python_examples/setnx_expire.py'"
+search 1 calm.json --faults 'crash<=1s' --check stuck_lock --first --lock-command "$python '$python_examples/setnx_expire.py'"
+sed '/redis.pexpire/d; s/setnx(lease.name, token)/set(lease.name, token, nx=True, px=self.ttl_ms)/' \
+  "$python_examples/setnx_expire.py" >fixed.py
+search 0 calm.json --faults 'crash<=1s' --check stuck_lock --lock-command "$python fixed.py"
+
+refuses() {
+  cat >bad.py <<LOCK
+import lockstep_adapter, socket, subprocess, threading
+class Lock:
+    def __init__(self, client): $1
+lockstep_adapter.serve(Lock)
+LOCK
+  is_refused "$python bad.py" "bad.py:3: $2"
+}
+refuses 'threading.Thread().start()' "a thread is not allowed"
+refuses 'subprocess.run("true")' "a child process is not allowed"
+refuses 'socket.socket(socket.AF_UNIX).connect("own.sock")' "a real socket to own.sock is not allowed"
+refuses 'None.key' "AttributeError"

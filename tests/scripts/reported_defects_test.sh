@@ -1,0 +1,24 @@
+# The search finds the defects of docs/real-libraries.md in the real code, from scenarios without faults, and not in the fix.
+. "$(dirname "$0")/support.sh"
+. "$here/adapters_support.sh"
+needs_node
+not_under_sanitizers
+
+# found_until_fixed SCENARIO DEFECTIVE FIXED TEXT ARGUMENT...
+found_until_fixed() {
+  scenario=$node_examples/$1 defective="node '$node_examples'/$2" fixed="node '$node_examples'/$3" text=$4
+  shift 4
+  status 0 "$lockstep" run "$scenario" --json --lock-command "$defective"
+  says out '"conclusion":"No violation."'
+  search 1 "$scenario" "$@" --first --lock-command "$defective"
+  says out "$text"
+  search 0 "$scenario" "$@" --lock-command "$fixed"
+  says err "No violation with one fault from this menu: complete"
+}
+
+found_until_fixed long-wait.json redlock-5-retrying.js redlock-5.js \
+  "bob's lease had already expired when its acquire returned" --faults "crash<=100ms"
+found_until_fixed short-job.json redlock-5.js redlock-4.js \
+  "alice's lease had already expired when its acquire returned" --faults stall
+found_until_fixed watchful-holder.json "redis-semaphore.js redis-semaphore-5.3.0" "redis-semaphore.js redis-semaphore-5.3.1" \
+  '"lost_update"' --faults pause --check lost_update
