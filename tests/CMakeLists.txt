@@ -46,6 +46,7 @@ lockstep_tests(api LINKS lockstep::lockstep)
 # For the linter. scripts/library_test.sh builds these against an installation.
 add_library(cpp_examples OBJECT EXCLUDE_FROM_ALL ../examples/cpp/lock_test.cpp ../examples/cpp/main.cpp)
 target_link_libraries(cpp_examples PRIVATE lockstep::lockstep Catch2::Catch2)
+lockstep_tests(user_locks LINKS lockstep::explore)
 lockstep_tests(tidy)
 lockstep_tests(steady_state LINKS lockstep::story)
 lockstep_tests(examples LINKS lockstep::algorithms lockstep::redis)

@@ -3,7 +3,6 @@
 
 #include "algorithms/lua/lua_lock.hpp"
 #include "sim/child/child_process.hpp"
-#include "sim/kernel/combinators.hpp"
 #include "sim/kernel/lock_error.hpp"
 
 namespace lockstep::lua_lock {
@@ -91,10 +90,6 @@ int lua_print(lua_State* lua) {
   return 0;
 }
 
-Task<Reply> ask_without_timeout(Client& client, NodeId node, Request request) {
-  co_return co_await client.ask(node, request, Client::no_timeout);
-}
-
 }  // namespace
 
 void register_client_functions(lua_State* lua) {
@@ -148,13 +143,6 @@ void fail_call(const Call& call, std::string_view what) {
 
 int push_no_reply(const Call& call, const Reply& reply) {
   return push_unknown(call.lua, reply.error == ReplyError::closed ? "connection closed" : "timeout");
-}
-
-Task<Reply> ask_and_keep_connection(Client& client, NodeId node, Request request, Duration timeout) {
-  Task<Reply> asking = ask_without_timeout(client, node, request);
-  if (timeout == Client::no_timeout) co_return co_await std::move(asking);
-  const std::optional<Reply> reply = co_await with_timeout(client.strand(), timeout, std::move(asking));
-  co_return reply.value_or(Reply{.outcome = Outcome::unknown});
 }
 
 }  // namespace lockstep::lua_lock

@@ -1,6 +1,7 @@
 // The table `etcd` of a script: transactions, leases and watches.
 #include "algorithms/etcd/session.hpp"
 #include "algorithms/lua/etcd_tables.hpp"
+#include "algorithms/lua/long_poll.hpp"
 #include "algorithms/lua/service_api.hpp"
 #include "sim/etcd/payloads.hpp"
 #include "sim/etcd/requests.hpp"
@@ -84,7 +85,10 @@ class EtcdApi final : public ServiceApi {
   Task<int> watch(Call& call, std::shared_ptr<etcd::WatchPayload> payload, Duration timeout) {
     const Request request{
         .operation = etcd::op::watch, .resource = call.lock, .argument = call.client->add_payload(payload)};
-    const Reply reply = co_await ask_and_keep_connection(*call.client, member_, request, timeout);
+    LongPoll poll;
+    poll.open(ask_without_timeout(*call.client, member_, request));
+    const std::optional<Reply> events = co_await poll.wait(*call.client, timeout);
+    const Reply reply = events.value_or(Reply{});
     if (!reply.yes()) co_return push_no_reply(call, reply);
     push_events(call.lua, static_cast<const etcd::EventsPayload&>(call.client->payload(reply.value)).events);
     co_return 1;

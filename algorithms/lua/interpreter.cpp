@@ -75,7 +75,7 @@ int deterministic_pairs(lua_State* lua) {
 Interpreter::Interpreter(const LuaSource& source, LuaLock* lock)
     : source_(&source),
       lock_(lock),
-      state_(*this, source.name + '\n' + source.text, [this](lua_State* lua) { prepare(lua); }) {}
+      state_(*this, '@' + source.name + '\n' + source.text, [this](lua_State* lua) { prepare(lua); }) {}
 
 void Interpreter::prepare(lua_State* lua) const {
   for (const lua_CFunction open : {luaopen_base, luaopen_table, luaopen_string, luaopen_math}) {

@@ -1,6 +1,7 @@
 // The table `redis` of a script: any command, to one node or to all, and pub/sub.
 #include <deque>
 
+#include "algorithms/lua/long_poll.hpp"
 #include "algorithms/lua/service_api.hpp"
 #include "sim/lua/state.hpp"
 #include "sim/redis/command_payloads.hpp"
@@ -106,10 +107,13 @@ class RedisApi final : public ServiceApi {
   Task<int> next_message(Call& call, Duration timeout) {
     if (subscriber_ == 0 && messages_.empty()) co_return push_unknown(call.lua, "not subscribed");
     if (messages_.empty()) {
-      const Request request = redis_connection_request(*call.client, redis::op::receive, subscriber_);
-      const Reply reply = co_await ask_and_keep_connection(*call.client, nodes_.front(), request, timeout);
-      if (reply.error == ReplyError::closed || has_output(reply)) keep_messages(call, reply);
-      if (messages_.empty()) co_return push_no_reply(call, reply);
+      Client& client = *call.client;
+      if (!receiving_.is_open())
+        receiving_.open(ask_without_timeout(client, nodes_.front(),
+                                            redis_connection_request(client, redis::op::receive, subscriber_)));
+      const std::optional<Reply> reply = co_await receiving_.wait(client, timeout);
+      if (reply) keep_messages(call, *reply);
+      if (messages_.empty()) co_return push_no_reply(call, reply.value_or(Reply{}));
     }
     push_resp(call.lua, messages_.front().items[2]);
     push_resp(call.lua, messages_.front().items[1]);
@@ -138,6 +142,7 @@ class RedisApi final : public ServiceApi {
   bool keep_messages(const Call& call, const Reply& reply) {
     if (!has_output(reply)) {
       subscriber_ = 0;
+      receiving_.close();
       return false;
     }
     for (const RespReply& value : output_of(*call.client, reply))
@@ -149,6 +154,7 @@ class RedisApi final : public ServiceApi {
   std::uint64_t connection_ = 0, subscriber_ = 0;  // 0: none
   bool is_in_transaction_ = false;
   std::deque<RespReply> messages_;
+  LongPoll receiving_;
 };
 
 RedisApi& redis_of(lua_State* lua) { return static_cast<RedisApi&>(api_of(lua, "redis")); }

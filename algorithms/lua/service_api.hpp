@@ -56,7 +56,5 @@ int wait_for(lua_State* lua, Task<int> task);
 [[noreturn]] void fail_call(const Call& call, std::string_view what);
 /// For the tasks: pushes the results for a reply that is missing.
 int push_no_reply(const Call& call, const Reply& reply);
-/// For the tasks: as Client::ask, but the connection stays open when the time is over.
-Task<Reply> ask_and_keep_connection(Client& client, NodeId node, Request request, Duration timeout);
 
 }  // namespace lockstep::lua_lock

@@ -1,7 +1,7 @@
 // The table `zookeeper` of a script: znodes and watches, in a session that the client keeps alive.
+#include "algorithms/lua/long_poll.hpp"
 #include "algorithms/lua/service_api.hpp"
 #include "algorithms/zookeeper/session.hpp"
-#include "sim/kernel/combinators.hpp"
 #include "sim/zookeeper/operations.hpp"
 #include "sim/zookeeper/payloads.hpp"
 
@@ -80,10 +80,12 @@ class ZooKeeperApi final : public ServiceApi {
                           .token = call.owner = session_.id().value,
                           .argument = client.add_payload(payload)};
     std::optional<Reply> reply;
-    if (timeout == Client::no_timeout)
+    if (is_event) {
+      if (!next_event_.is_open()) next_event_.open(session_.ask(client, request));
+      reply = co_await next_event_.wait(client, timeout);
+    } else {
       reply = co_await session_.ask(client, request);
-    else
-      reply = co_await with_timeout(client.strand(), timeout, session_.ask(client, request));
+    }
     if (!reply) co_return push_unknown(call.lua, "timeout");
     if (reply->unknown()) {
       co_await client.sleep_for(1ms);  // the session has not always noticed yet
@@ -100,6 +102,7 @@ class ZooKeeperApi final : public ServiceApi {
 
  private:
   ZooKeeperSession session_;
+  LongPoll next_event_;
 };
 
 ZooKeeperApi& zookeeper_of(lua_State* lua) { return static_cast<ZooKeeperApi&>(api_of(lua, "zookeeper")); }

@@ -85,7 +85,7 @@ std::vector<Algorithm> user::locks() {
                     .defaults = {.retry_delay = Distribution::constant(100ms)},
                     .make = make_on_redis<make<CommandLock>>,
                     .loss_signal_name = "a refused renewal or the library's report",
-                    .if_server_dies = ServerDeath::fails};
+                    .if_server_dies = ServerDeath::fails_after_reboot};
   return {single, majority, on_etcd, on_zookeeper, command};
 }
 

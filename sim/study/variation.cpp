@@ -79,6 +79,8 @@ std::optional<Halves> halves_of(std::string_view text) {
 std::optional<Problem> make_change(const Change& change, Json& json) {
   const auto steps = steps_of(change.pointer);
   if (!steps) return Problem{change.pointer, "a JSON pointer", quote(change.pointer), ""};
+  if (!lock_command().empty() && (change.pointer == "/algorithm/lua" || change.pointer == "/algorithm/name"))
+    return Problem{change.pointer, "", "contradicts --lock-command, which is the lock", ""};
   if (change.pointer == "/algorithm/lua" && json.is_object() && !change.value.is_null()) {
     use_lua(json, change.value);
     return std::nullopt;
@@ -107,6 +109,7 @@ std::optional<Problem> make_change(const Change& change, Json& json) {
     here = pointer_to(here, step);
   }
   *at = change.value;
+  if (change.pointer == "/algorithm") use_lock_command(json);
   return std::nullopt;
 }
 

@@ -8,6 +8,7 @@
 #include <nlohmann/json.hpp>
 
 #include "tests/bench/explore.hpp"
+#include "tests/bench/lua_twins.hpp"
 #include "tests/bench/plain_loop.hpp"
 #include "tests/bench/redis_doors.hpp"
 #include "tests/bench/scale.hpp"
@@ -168,9 +169,9 @@ int main(int argc, char** argv) {
   std::uint64_t events = 0, seed = 1;
   std::size_t queue = 1024, clients = 100'000;
   bool json = false, trace = false;
-  app.add_option("workload", workload, "hold, setnx, redlock, redis, setup, services, scale, waiters, explore or viz")
+  app.add_option("workload", workload, "hold, setnx, redlock, redis, setup, services, scale, waiters, explore, lua or viz")
       ->required()
-      ->check(CLI::IsMember({"hold", "setnx", "redlock", "redis", "setup", "services", "scale", "waiters", "explore", "viz"}));
+      ->check(CLI::IsMember({"hold", "setnx", "redlock", "redis", "setup", "services", "scale", "waiters", "explore", "lua", "viz"}));
   auto* by_time = app.add_option("--seconds", seconds, "simulated seconds to run; explore: CPU seconds for each search")
                       ->check(CLI::Range(0.001, 1e6));
   app.add_option("--events", events, "events (redis: commands, setup: worlds) to execute")
@@ -216,6 +217,10 @@ int main(int argc, char** argv) {
   }
   if (workload == "explore") {
     bench::print_explore(scenario, seconds > 0 ? seconds : 30, json);
+    return 0;
+  }
+  if (workload == "lua") {
+    bench::print_lua_twins(seconds > 0 ? seconds : 2, json);
     return 0;
   }
   if (workload == "scale") {

@@ -69,7 +69,8 @@ class ScriptEngine : public Data::Observer, public LuaHost {
     bool no_writes = false;
   };
 
-  void open();
+  /// False: it has pushed the error instead. The first call opens Lua.
+  bool push_compiled(std::string_view code);
   void changed(Resource key, const Record& record) override;
   std::uint64_t steps_of_copy(const CommandSpec& spec, const RespReply& reply) const;
   void overrun(lua_State* lua);

@@ -159,6 +159,14 @@ const Condition* CauseIndex::condition(ProcessId process, Condition::Trouble kin
   return found;
 }
 
+bool CauseIndex::has_session(const Hold& hold) const {
+  const auto is_users_request = [&hold](const Fact& fact) {
+    return fact.kind == FactKind::message_sent && fact.process == hold.client && words_of(fact.operation).has_payload;
+  };
+  return hold.valid_until == TrueTime::max() &&
+         std::none_of(trace.facts().begin(), trace.facts().end(), is_users_request);
+}
+
 bool CauseIndex::idled_out(ProcessId client, TrueTime at) const {
   const std::span<const Fact> facts = trace.facts();
   auto fact = std::partition_point(facts.begin(), facts.end(), [at](const Fact& one) { return one.at < at; });

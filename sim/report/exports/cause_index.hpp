@@ -86,6 +86,8 @@ class CauseIndex {
   bool is_down(ProcessId process, TrueTime at) const {
     return condition(process, Condition::Trouble::crashed, {at, at}) != nullptr;
   }
+  /// Whether the lease lasts as long as a session. A user's lock that claims no expiry may still have a TTL.
+  bool has_session(const Hold& hold) const;
   /// Whether a server ended this client's session at that instant for being idle.
   bool idled_out(ProcessId client, TrueTime at) const;
   Disturbance pause_of(ProcessId process, TimeSpan window) const;

@@ -142,16 +142,16 @@ class LateHolder {
             .detail = lease_word()};
   }
 
-  const char* lease_word() const { return hold_.valid_until == TrueTime::max() ? "session" : "lease"; }
+  const char* lease_word() const { return run_.has_session(hold_) ? "session" : "lease"; }
 
   Cause paused(const Disturbance& pause) const {
-    return {Mechanism::paused_past_expiry,
-            {pause.evidence,
-             {.pattern = hold_.valid_until == TrueTime::max()
-                             ? "its session expired at {at}, unnoticed"
-                             : "its lease expired at {at}, while it was still in the critical section",
-              .who = who_,
-              .at = expired_}}};
+    return {
+        Mechanism::paused_past_expiry,
+        {pause.evidence,
+         {.pattern = run_.has_session(hold_) ? "its session expired at {at}, unnoticed"
+                                             : "its lease expired at {at}, while it was still in the critical section",
+          .who = who_,
+          .at = expired_}}};
   }
 
   Cause not_renewed(Mechanism mechanism, const Disturbance& fault) const {
@@ -265,7 +265,7 @@ std::optional<Cause> unnoticed_loss(const CauseIndex& run, const Hold& first, co
   }
   Evidence end{.pattern = "{who}'s key expired on {group} at {at}, while {who} still considered its lease valid",
                .who = first.client};
-  bool is_session = first.valid_until == TrueTime::max();
+  bool is_session = run.has_session(first);
   for (const KeyLease* key : run.keys_of(first, at)) {
     const bool is_revoked = key->end == KeyLease::End::deleted && !key->ended_by;
     if (key->life.end > at || (key->end != KeyLease::End::expired && !is_revoked)) continue;

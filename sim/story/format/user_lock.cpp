@@ -157,6 +157,11 @@ void use_lock_command(Json& scenario) {
   scenario["algorithm"] = std::move(options);
 }
 
+std::string title_of_lock(const LockOptions& lock) {
+  if (const LuaSource* script = lua_source_of(lock)) return script->name;
+  return lock.name == command_algorithm ? "the library's lock" : lock.name;
+}
+
 std::optional<Algorithm> row_of_lua_file(const std::string& path, Problems& problems) {
   const std::optional<LuaSource> source = read_lua_source({{"lua", path}}, "", "", problems);
   if (!source) return std::nullopt;

@@ -26,6 +26,9 @@ void use_lua(Json& scenario, Json lua);
 /// If there is a lock command, makes it the scenario's lock, in the same way.
 void use_lock_command(Json& scenario);
 
+/// What headlines call a lock: its name, or that of its script.
+std::string title_of_lock(const LockOptions& lock);
+
 /// A row for tables of locks, named after the file. Nothing: see `problems`.
 /// Needs: `path` outlives it.
 std::optional<Algorithm> row_of_lua_file(const std::string& path, Problems& problems);

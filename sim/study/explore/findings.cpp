@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "sim/kernel/defect.hpp"
+#include "sim/story/format/user_lock.hpp"
 #include "sim/study/counterexample/shrink.hpp"
 #include "sim/study/explore/explore.hpp"
 
@@ -117,7 +118,7 @@ void finish(Result& result, const Scenario& scenario, const Options& options) {
     finding.size.front() = static_cast<std::int64_t>(small.faults.size() - scenario.faults.size() +
                                                      small.choices.size() - scenario.choices.size());
     finding.scenario = with_expectations(std::move(small));
-    finding.scenario.title = "Counterexample for " + scenario.algorithm.name + ": " +
+    finding.scenario.title = "Counterexample for " + title_of_lock(scenario.algorithm) + ": " +
                              std::string(title_of(finding.failure.check, finding.failure.mechanism));
     finding.scenario.question.clear();
     finding.scenario.source.clear();

@@ -11,6 +11,7 @@
 #include "sim/report/text_page.hpp"
 #include "sim/story/format/settings.hpp"
 #include "sim/story/format/units.hpp"
+#include "sim/story/format/user_lock.hpp"
 #include "sim/story/format/warnings.hpp"
 #include "sim/story/format/write.hpp"
 #include "sim/study/chart_text.hpp"
@@ -59,7 +60,7 @@ std::string headline_of(const Exploration& search) {
     return result.incidents.empty() ? "No violation found." : "No violation found, but some runs have no verdict.";
   const Finding& first = result.findings.front();
   const auto faults = static_cast<std::uint64_t>(first.size.front());
-  return fmt::format("{} {}: {}. {} found.", search.scenario.algorithm.name,
+  return fmt::format("{} {}: {}. {} found.", title_of_lock(search.scenario.algorithm),
                      faults > 0
                          ? "fails with " + count_of(faults, search.scenario.faults.empty() ? "fault" : "further fault")
                          : "already fails in this scenario",

@@ -1,0 +1,86 @@
+#!/bin/sh
+# --lock-command with children in shell: one that works, and those that misbehave. No process is left behind.
+# shellcheck source=tests/scripts/support.sh
+. "$(dirname "$0")/support.sh"
+scenario=$source_folder/docs/examples/two-workers.json
+rm -rf found pids marker
+
+# SET NX PX and a plain DEL, with a new socket for each call. Its number is the call's, twice, and one more for a release.
+cat >lock.sh <<'LOCK'
+echo '{"protocol":1}'
+number() { value=${line#*\""$1"\":}; value=${value%%[,\}]*}; }
+act() { printf '{"actions":[%s]}\n' "$1"; }
+while read -r line; do
+  case $line in
+    *'"acquire"'*) number call; act '{"do":"connect","host":"n1","socket":'$((2 * value))'}' ;;
+    *'"release"'*) number call; act '{"do":"connect","host":"n1","socket":'$((2 * value + 1))'}' ;;
+    *'"connected"'*)
+      number socket
+      bytes='*6\r\n$3\r\nSET\r\n$3\r\njob\r\n$1\r\n1\r\n$2\r\nNX\r\n$2\r\nPX\r\n$5\r\n10000\r\n'
+      [ $((value % 2)) = 0 ] || bytes='*2\r\n$3\r\nDEL\r\n$3\r\njob\r\n'
+      act '{"do":"write","socket":'$value',"bytes":"'$bytes'"}' ;;
+    *'"data"'* | *'"closed"'*)
+      number socket
+      case $line in *+OK* | *'":1\r'*) outcome=yes ;; *'"data"'*) outcome=no ;; *) outcome=unknown ;; esac
+      act '{"do":"close","socket":'$value'},{"do":"return","outcome":"'$outcome'","call":'$((value / 2))'}' ;;
+    *) act '' ;;
+  esac
+done
+LOCK
+status 0 "$lockstep" run "$scenario" --lock-command 'sh lock.sh'
+says out "2 acquisitions, 0 refusals, 2 releases"
+status 0 "$lockstep" run "$scenario" --lock-command 'sh lock.sh' --with '/faults=[{"at":"0s","crash":"n1","for":"5s"}]'
+says out "2 acquisitions, 0 refusals, 2 releases"
+status 0 "$lockstep" run "$scenario" --lock-command 'sh lock.sh' --with '/faults=[{"at":"0s","power_loss":"n1","for":"5s"}]'
+says out "2 acquisitions, 0 refusals, 2 releases"
+# A change of the lock does not undo the option.
+status 2 "$lockstep" run "$scenario" --lock-command false --with '/algorithm={"name":"set-token"}'
+status 2 "$lockstep" run "$scenario" --lock-command 'sh lock.sh' --with /algorithm/name=set-token
+says err "contradicts --lock-command"
+status 1 "$lockstep" explore "$scenario" --lock-command 'sh lock.sh' --faults pause --max-faults 1 \
+  --check foreign_release --jobs 2 --out found
+says out "--lock-command 'sh lock.sh'"
+
+# A file names no program, and runs none.
+set -- found/*.json
+status 0 "$lockstep" run "$1" --lock-command 'sh lock.sh'
+! grep -q 'lock\.sh' "$1" || fail "the counterexample has the command in it"
+status 2 "$lockstep" run "$1"
+says err "--lock-command"
+status 2 "$lockstep" run "$1" --with '/algorithm/command="touch marker"'
+[ ! -e marker ] || fail "a scenario has started a program"
+status 2 "$lockstep" run etcd-waiter --lock-command 'touch marker' --with /nodes/service=etcd
+
+# fails MESSAGE COMMAND: the command also starts a process of its own.
+fails() {
+  status 2 "$lockstep" run "$scenario" --lock-command "sleep 600 >/dev/null & echo \$\$ \$! >>pids; $2"
+  says err "$1"
+}
+greets='echo "{\"protocol\":1}"; read -r _; echo "{}"; read -r _'
+fails "exited with status 127" 'no-such-program'
+says err "not found"
+fails "killed by signal 11" "$greets; kill -SEGV \$\$"
+fails 'wrote "hello" to its standard output' 'echo hello; cat'
+fails "several lines" yes
+fails "over 4 MB" 'cat /dev/zero'
+fails "failed: no threads" "$greets; echo '{\"error\":\"no threads\"}'; cat"
+fails "not among the nodes" "$greets; echo '{\"actions\":[{\"do\":\"connect\",\"socket\":1,\"host\":\"n9\"}]}'; cat"
+fails "not under way" "$greets; echo '{\"actions\":[{\"do\":\"return\",\"call\":9,\"outcome\":\"no\"}]}'; cat"
+fails "without any time passing" "$greets; while echo '{\"wake_us\":0}'; do read -r _; done"
+fails "not deterministic" "$greets; n=0; while echo \"{\\\"n\\\":\$((n += 1))}\"; do read -r _; done"
+export LOCKSTEP_LOCK_TIMEOUT=1
+fails "did not answer within 1 s" "$greets; sleep 600"
+unset LOCKSTEP_LOCK_TIMEOUT
+
+# Nor when Lockstep itself is killed.
+"$lockstep" run "$scenario" --lock-command 'echo $$ >>pids; touch marker; exec sleep 600' >out 2>err &
+until [ -e marker ]; do sleep 0.1; done
+kill -KILL $!
+is_running() { grep -qs '^State:[[:space:]]*[^Z[:space:]]' "/proc/$1/status"; }
+tr ' ' '\n' <pids | while read -r pid; do
+  tries=100
+  while is_running "$pid"; do
+    [ $((tries -= 1)) -gt 0 ] || fail "process $pid was left behind"
+    sleep 0.1
+  done
+done

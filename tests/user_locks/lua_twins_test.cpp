@@ -1,0 +1,69 @@
+// The examples in Lua against the built-in locks that they copy.
+#include <catch2/generators/catch_generators.hpp>
+#include <set>
+
+#include "sim/story/format/catalogue.hpp"
+#include "sim/study/explore/explore.hpp"
+#include "tests/user_locks/support.hpp"
+
+using namespace lockstep;
+using namespace lockstep::test;
+
+namespace {
+
+Json with_twin(Json json, const std::string& file) {
+  json["algorithm"].erase("name");
+  json["algorithm"]["lua"] = file;
+  return json;
+}
+
+std::set<std::string> causes_found_in(const Json& json) {
+  const explore::Result result = explore::search(scenario_of(json), {.max_faults = 1, .finishes = false});
+  CHECK(result.incidents.empty());
+  std::set<std::string> causes;
+  for (const explore::Finding& finding : result.findings)
+    causes.insert(finding.failure.checks.to_string() + " " + std::string(name_of(finding.failure.mechanism)));
+  return causes;
+}
+
+}  // namespace
+
+TEST_CASE("a search finds the same causes in a Lua example and in its twin") {
+  const auto [file, twin] = GENERATE(table<std::string, std::string>(
+      {{"set-nx-px.lua", "set-token"}, {"redlock.lua", "redlock"}, {"zookeeper-queue.lua", "zookeeper-queue"}}));
+  CAPTURE(file);
+  Json json = *read_values_of_file(LOCKSTEP_SOURCE_DIR "/docs/examples/two-workers.json").json;
+  json["algorithm"]["name"] = twin;
+  const std::set<std::string> causes = causes_found_in(json);
+  CHECK(causes.size() >= 4);
+  CHECK(causes_found_in(with_twin(json, file)) == causes);
+}
+
+TEST_CASE("the catalogue's scenarios violate the same checks with a Lua example as with its twin") {
+  const std::map<std::string, std::string> files = {{"set-token", "set-nx-px.lua"},
+                                                    {"redlock", "redlock.lua"},
+                                                    {"zookeeper-queue", "zookeeper-queue.lua"},
+                                                    {"etcd-mutex", "etcd-mutex.lua"}};
+  std::map<std::string, int> compared;
+  for (const std::string& path : scenarios_below(LOCKSTEP_SOURCE_DIR "/scenarios").files) {
+    const Json json = *read_values_of_file(path).json;
+    const ReadResult original = read_scenario_file(path);
+    const auto file = files.find(original.scenario->algorithm.name);
+    if (file == files.end() || !json["algorithm"].is_object()) continue;
+    const auto waits_for_an_operation = [](const FaultSpec& fault) {
+      return fault.when && fault.when->operation != no_operation;  // a script's operations have other names
+    };
+    const std::vector<FaultSpec>& faults = original.scenario->faults;
+    if (std::any_of(faults.begin(), faults.end(), waits_for_an_operation)) continue;
+    const ReadResult in_lua = read_scenario_json(with_twin(json, LOCKSTEP_SOURCE_DIR "/examples/lua/" + file->second),
+                                                 path, directory_of(path));
+    if (!in_lua.scenario) continue;  // it sets an option that only the C++ lock has
+    CAPTURE(path);
+    CHECK(violated_checks(run(*in_lua.scenario)) == violated_checks(run(*original.scenario)));
+    ++compared[file->first];
+  }
+  CHECK(compared["set-token"] >= 20);
+  CHECK(compared["redlock"] >= 10);
+  CHECK(compared["zookeeper-queue"] >= 1);
+  CHECK(compared["etcd-mutex"] >= 1);
+}
