@@ -12,6 +12,7 @@ lockstep_require(nlohmann_json nlohmann-json3-dev 3.11)
 lockstep_require(CLI11 libcli11-dev)
 lockstep_require(fmt libfmt-dev)
 lockstep_require(Libcsv libcsv-dev)
+lockstep_require(ZLIB zlib1g-dev)
 find_package(Threads REQUIRED)
 
 # Lua 5.1 built as C++: an error that leaves one of our functions unwinds it. The other builds of Lua jump over it.

@@ -18,7 +18,9 @@ list(TRANSFORM per_run PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
 lockstep_library(studies OPTIMISE -Og FOLDERS report study study/choose EXCEPT ${per_run}
                  LINKS lockstep::story lockstep::exports)
 target_compile_definitions(lockstep_studies PUBLIC LOCKSTEP_VERSION="${PROJECT_VERSION}")
-lockstep_library(commands OPTIMISE -Og PARTS program LINKS lockstep::studies $<BUILD_INTERFACE:CLI11::CLI11>)
+# An exercise's rules, and whether one run meets them.
+lockstep_library(exercise OPTIMISE -Og PARTS study/exercise LINKS lockstep::studies)
+lockstep_library(commands OPTIMISE -Og PARTS program LINKS lockstep::exercise $<BUILD_INTERFACE:CLI11::CLI11>)
 # Where the catalogue is: in the source tree that was built, or, once installed, beside the program.
 file(RELATIVE_PATH installed_catalogue "/${CMAKE_INSTALL_BINDIR}" "/${CMAKE_INSTALL_DATADIR}/lockstep/scenarios")
 target_compile_definitions(lockstep_commands
@@ -69,12 +71,17 @@ lockstep_library(counterexample OPTIMISE -Og PARTS study/counterexample LINKS lo
 # The search for faults that break a lock.
 lockstep_library(explore OPTIMISE -O1 PARTS study/explore LINKS lockstep::counterexample)
 
+# A view as the fragment of a URL, and homework judged by a search.
+lockstep_library(link OPTIMISE -Og PARTS study/link LINKS lockstep::format ZLIB::ZLIB)
+lockstep_library(grade OPTIMISE -Og PARTS study/grade LINKS lockstep::exercise lockstep::explore lockstep::link)
+
 # The reports and journals of sweeps, and the matrix.
 lockstep_library(sweeps OPTIMISE -Og FOLDERS study/sweep study/matrix study/ranks
                  LINKS lockstep::explore lockstep::picture)
 
 # All other commands.
-lockstep_library(later_commands OPTIMISE -Og PARTS program/later LINKS lockstep::commands lockstep::sweeps)
+lockstep_library(later_commands OPTIMISE -Og PARTS program/later LINKS lockstep::commands lockstep::sweeps
+                 lockstep::grade)
 add_executable(lockstep program/lockstep_main.cpp)
 target_link_libraries(lockstep PRIVATE lockstep::later_commands)
 lockstep_optimise(-Og lockstep lockstep-plain)

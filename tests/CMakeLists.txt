@@ -42,6 +42,7 @@ lockstep_tests(check LINKS lockstep::check)
 lockstep_tests(algorithms LINKS lockstep::report)
 lockstep_tests(contract LINKS lockstep::report)
 lockstep_tests(explore LINKS lockstep::explore)
+lockstep_tests(grade LINKS lockstep::grade)
 lockstep_tests(api LINKS lockstep::lockstep)
 # For the linter. scripts/library_test.sh builds these against an installation.
 add_library(cpp_examples OBJECT EXCLUDE_FROM_ALL ../examples/cpp/lock_test.cpp ../examples/cpp/main.cpp)

@@ -41,5 +41,6 @@ Action add_view(CLI::App& app, const CommandContext& context);
 Action add_explore(CLI::App& app, const CommandContext& context);
 Action add_shrink(CLI::App& app, const CommandContext& context);
 Action add_explain(CLI::App& app, const CommandContext& context);
+Action add_grade(CLI::App& app, const CommandContext& context);
 
 }  // namespace lockstep

@@ -20,6 +20,7 @@
 #include "sim/report/report.hpp"
 #include "sim/story/format/problem.hpp"
 #include "sim/study/batch.hpp"
+#include "sim/study/exercise/assessment.hpp"
 #include "sim/study/probability.hpp"
 
 namespace lockstep {
@@ -51,6 +52,7 @@ struct RunCommandOptions {
 struct FinishedRun {
   Summary summary;
   std::string exported;
+  std::optional<Judgement> by_exercise;  ///< what the report says instead of the summary's judgement
 };
 
 /// Everything the threads read. They may outlive an interrupted command, so they own it together.
@@ -62,12 +64,24 @@ struct Work {
   std::size_t jobs_each = 1;  ///< threads for the many runs that a "probability" takes
   std::function<bool()> is_interrupted;
   bool finds_cause = false;
+  std::optional<Json> values;  ///< of the one scenario of a full report, with the changes of --with
+
+  void apply_exercise(const Scenario& scenario, const Run& run, FinishedRun& finished) const {
+    const bool is_changed = !options.changes.empty();
+    if (!grading::states_rules(*values) && !(is_changed && grading::is_praise(finished.summary.judgement))) return;
+    const std::optional<grading::Exercise> exercise = grading::read_exercise(scenario.file).exercise;
+    if (is_changed)
+      finished.by_exercise = grading::feedback(exercise, *values, scenario, run, finished.summary.judgement);
+    else if (exercise)
+      finished.summary.exercise = (scenario.exercise.empty() ? "" : scenario.exercise + " ") + rules_text(*exercise);
+  }
 
   FinishedRun operator()(std::size_t i) const {
     const Scenario& scenario = scenarios[i];
     const Stopwatch stopwatch;
     const Run run = lockstep::run(scenario, options);
     FinishedRun finished{.summary = finds_cause ? summarise_with_cause(scenario, run) : summarise(scenario, run)};
+    if (values) apply_exercise(scenario, run, finished);
     if (format) finished.exported = export_run(scenario, run, *format, picture::Occasion::page);
     for (JudgedExpectation& judged : judge_probabilities(scenario, options, jobs_each, is_interrupted))
       finished.summary.expectations.push_back(std::move(judged));
@@ -112,7 +126,7 @@ class Printer {
     console.out << table_->heading() << "\n";
   }
 
-  void print(const Summary& summary) {
+  void print(Summary summary, const std::optional<Judgement>& by_exercise) {
     ++printed_;
     // Who mends a lock has done well, whatever the story expects. For a machine its expectations count.
     const bool is_for_people = full_page_ && !options_.json && !options_.quiet && options_.junit.empty() &&
@@ -120,6 +134,7 @@ class Printer {
     const bool is_mended =
         is_for_people && report_.is_changed && summary.judgement.result == Judgement::Result::mended;
     if (summary.ok() || is_mended) ++as_expected_;
+    if (by_exercise) summary.judgement = *by_exercise;
     for (std::string& sentence : failures_of(summary)) failures_.push_back(std::move(sentence));
     hint_.consider(summary);
     if (options_.json) {
@@ -226,6 +241,8 @@ int run_command(const RunCommandOptions& options, const CommandContext& context)
                          !std::filesystem::is_directory(options.paths.front(), error);
 
   work->finds_cause = full_page && !options.json && !options.quiet;
+  if (work->finds_cause && std::filesystem::is_regular_file(found.files.front(), error))  // a pipe is read only once
+    work->values = read_changed_values(found.files.front(), parsed.changes, console);
   Printer printer(options, console, *scenarios, full_page, parsed.options.changes);
   work->scenarios = std::move(*scenarios);
   const std::size_t count = work->scenarios.size();
@@ -238,7 +255,7 @@ int run_command(const RunCommandOptions& options, const CommandContext& context)
         progress.clear();
         if (const auto topic = topics.find(i); topic != topics.end())
           console.out << "\n" << styled(console, Style::strong, plain(topic->second)) << "\n";
-        printer.print(finished.summary);
+        printer.print(std::move(finished.summary), finished.by_exercise);
         exported = std::move(finished.exported);
       },
       {.progress = [&](std::size_t done) { progress.show(done); }, .is_interrupted = context.is_interrupted});

@@ -1,7 +1,7 @@
 # Included by the tests of the documentation, after support.sh.
 
 # Every page, relative to the source folder.
-pages() { (cd "$source_folder" && find README.md CONTRIBUTING.md docs -name '*.md' | sort); }
+pages() { (cd "$source_folder" && find README.md CONTRIBUTING.md assignments docs -name '*.md' | sort); }
 
 # settle PAGE FILE: the page equals the file. With LOCKSTEP_UPDATE_DOCS=1 it is made so.
 settle() {

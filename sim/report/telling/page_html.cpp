@@ -103,9 +103,11 @@ std::string page_html(const Recording& recording, Occasion occasion) {
   out += "<details><summary>Settings of this run</summary>\n<table>\n";
   for (const SettingLine& setting : settings_of(scenario))
     out += fmt::format("<tr><td>{}</td><td>{}</td></tr>\n", xml_text(setting.name), xml_text(setting.text));
+  Json for_students = to_json(scenario);
+  for_students.erase("answer");
   out += fmt::format(
       "</table>\n</details>\n<details><summary>The scenario file</summary>\n<pre><code>{}</code></pre>\n</details>\n",
-      xml_text(file_text(to_json(scenario))));
+      xml_text(file_text(for_students)));
   out += fmt::format(
       "<footer>Lockstep, seed {}, digest <code>{}</code>. The same file and seed give the same run.</footer>\n",
       recording.run.seed, to_hex(story.trace.digest()));

@@ -1,5 +1,7 @@
 // Bounds, and what a run is expected to show.
+#include <algorithm>
 #include <set>
+#include <utility>
 
 #include "sim/story/format/limits.hpp"
 #include "sim/story/format/number_bound.hpp"
@@ -89,15 +91,8 @@ void read_probabilities(ObjectCursor& object, Expectations& expect) {
   }
 }
 
-}  // namespace
-
-void read_expect(ObjectCursor& root, Reading& reading) {
-  if (const auto bounds_at = root.take("bounds"))
-    if (ObjectCursor bounds(*bounds_at, ObjectKind::bounds); bounds)
-      read_settings(bounds, bounds_settings, &reading.scenario.bounds, reading);
-  const auto at = root.take("expect");
-  if (!at) return;
-  ObjectCursor object(*at, ObjectKind::expect);
+void read_expectations(const JsonCursor& at, Reading& reading) {
+  ObjectCursor object(at, ObjectKind::expect);
   if (!object) return;
   Expectations& expect = reading.scenario.expect;
   const auto sometimes_at = object.take("sometimes");
@@ -120,6 +115,43 @@ void read_expect(ObjectCursor& root, Reading& reading) {
     const std::vector<std::string> metrics = metric_names(reading.scenario);
     for (const JsonCursor::Member& member : *members) read_number(member, metrics, reading);
   }
+}
+
+void check_pointer(const JsonCursor& at) {
+  constexpr const char* a_pointer = "a JSON pointer such as \"/algorithm/ttl\"";
+  const std::optional<std::string> text = at.text(a_pointer);
+  if (text && (!text->starts_with('/') || text->ends_with('/') || text->find_first_of(" ,;=") != std::string::npos))
+    at.expected(a_pointer);
+}
+
+/// These keys do not affect a run, so the scenario does not keep them. sim/study/exercise takes them from the file.
+void check_grading_keys(ObjectCursor& root, Reading& reading) {
+  if (const auto goal = root.take("goal")) {
+    read_expectations(*goal, reading);
+    const Expectations read = std::exchange(reading.scenario.expect, {});
+    if (!read.probabilities.empty()) goal->complain("cannot have \"probability\"; \"fault_model\" tests more than one run");
+    if (goal->is_object() && goal->value().empty()) goal->expected("\"never\", \"sometimes\" or \"numbers\"");
+  }
+  if (const auto places = root.take("may_change")) {
+    if (places->is_text())
+      check_pointer(*places);
+    else if (const auto pointers = places->elements("an array of JSON pointers"))
+      std::for_each(pointers->begin(), pointers->end(), check_pointer);
+  }
+  const auto model = root.take("fault_model");
+  if (model) model->text("kinds of faults such as \"pause<=5s,crash\"");
+  if (const auto count = root.take("max_faults"); count && count->natural(1, 2) && !model)
+    count->complain("has no effect without \"fault_model\"");
+}
+
+}  // namespace
+
+void read_expect(ObjectCursor& root, Reading& reading) {
+  if (const auto bounds_at = root.take("bounds"))
+    if (ObjectCursor bounds(*bounds_at, ObjectKind::bounds); bounds)
+      read_settings(bounds, bounds_settings, &reading.scenario.bounds, reading);
+  check_grading_keys(root, reading);
+  if (const auto at = root.take("expect")) read_expectations(*at, reading);
 }
 
 }  // namespace lockstep::reading

@@ -22,6 +22,13 @@ constexpr Setting scenario_keys[] = {
     {"exercise", Shape::lines, "", "what the reader should try next to reverse the outcome"},
     {"answer", Shape::text, "", "the exercise's solution, in --with syntax: \"/algorithm/ttl=20s\"; a report shows "
                                 "only its JSON pointers"},
+    {"goal", Shape::expect, "the reverse outcome",
+     "what a solution of the exercise must achieve, without \"probability\": a fix, or with \"sometimes\" a failure"},
+    {"may_change", Shape::lines, "those of \"answer\"",
+     "the JSON pointers of the settings that a solution may change: [\"/algorithm/ttl\"]"},
+    {"fault_model", Shape::text, "the scenario's faults",
+     "further faults that a fix must tolerate, as for explore --faults: \"pause<=5s,crash\""},
+    {"max_faults", Shape::natural, "1", "how many faults of \"fault_model\" strike in one run: 1 or 2"},
     {"seed", Shape::seed, "1",
      "the random seed; the same seed reproduces the run exactly"},
     {"duration", Shape::positive_duration, "60s", "length of the run, in simulated true time"},

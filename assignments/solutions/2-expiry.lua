@@ -1,0 +1,11 @@
+-- One command creates the key with its TTL. The validity counts from before the request.
+
+function acquire(name)
+  local lease = { valid_until = now() + ttl }
+  if not redis.call("SET", name, "locked", "NX", "PX", ttl) then return false end
+  return lease
+end
+
+function release(lease)
+  return redis.call("DEL", lease.name)
+end

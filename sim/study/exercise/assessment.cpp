@@ -1,0 +1,123 @@
+#include "sim/study/exercise/assessment.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "algorithms/user/user_locks.hpp"
+#include "sim/report/expectations.hpp"
+#include "sim/report/exports/cause_verdict.hpp"
+#include "sim/study/exercise/changes.hpp"
+#include "sim/study/variation.hpp"
+
+namespace lockstep::grading {
+namespace {
+
+template <class Predicate>
+bool has_lock(const Scenario& scenario, Predicate is_it) {
+  return is_it(scenario.algorithm) ||
+         std::any_of(scenario.clients.begin(), scenario.clients.end(),
+                     [&](const ClientSpec& client) { return is_it(scenario.algorithm_of(client)); });
+}
+
+const Violation* first_of(const std::vector<Check>& checks, const Run& run) {
+  const auto found = std::find_if(run.violations.begin(), run.violations.end(), [&checks](const Violation& one) {
+    return std::find(checks.begin(), checks.end(), one.check) != checks.end();
+  });
+  return found == run.violations.end() ? nullptr : &*found;
+}
+
+std::string missed_goal(const Exercise& exercise, const Scenario& scenario, const Run& run) {
+  if (const Violation* violation = first_of(exercise.goal.never, run)) return violation_text(*violation);
+  if (!exercise.any_of.empty() && first_of(exercise.any_of, run) == nullptr)
+    return run.violations.empty() ? "no check is violated" : "the data is not corrupted";
+  Scenario with_goal = scenario;
+  with_goal.expect = exercise.goal;
+  for (const JudgedExpectation& judged : judge(with_goal, run, Metrics(run, with_goal)))
+    if (!judged.held) return fmt::format("expected {}, but {}", judged.text, judged.found);
+  return "";
+}
+
+/// In a crowd, how many get their turn depends on chance.
+std::size_t needed_of(std::size_t reference) {
+  constexpr std::size_t few = 4;
+  return reference <= few ? reference : std::max(few, reference / 2);
+}
+
+std::string missing_activity(const Activity& found, const Activity& reference) {
+  if (found.clients == 0 && reference.clients > 0) return "no client acquires the lock";
+  if (found.clients < needed_of(reference.clients))
+    return fmt::format("only {} of {} clients acquire the lock", found.clients, reference.clients);
+  if (found.locks < needed_of(reference.locks))
+    return fmt::format("only {} of {} locks are acquired", found.locks, reference.locks);
+  return found.writes == 0 && reference.writes > 0 ? "no write reaches the store" : "";
+}
+
+/// A lease that claims to be over at once overlaps no other, and makes a careful client do nothing.
+bool understates_validity(const Exercise& exercise, const Scenario& scenario) {
+  if (!has_lock(scenario, [](const LockOptions& lock) { return lua_source_of(lock) != nullptr; })) return false;
+  const auto lapses_without_faults = [&exercise](Scenario calm) {
+    calm.faults.clear();
+    return activity_of(run(calm, {.events_max = exercise.events_max})).lapses;
+  };
+  const std::size_t lapses = lapses_without_faults(scenario);
+  return lapses > 0 && lapses > lapses_without_faults(exercise.scenario);
+}
+
+}  // namespace
+
+std::string objection_to_changes(const Exercise& exercise, const Json& values, const Scenario& scenario) {
+  if (has_lock(scenario, [](const LockOptions& lock) { return lock.name == command_algorithm; }))
+    return "a lock in another program is not graded";
+  if (const std::string pointer = forbidden_change(exercise, values, scenario); !pointer.empty())
+    return fmt::format("{} may not be changed, only {}", pointer, fmt::join(exercise.may_change, ", "));
+  if (!exercise.is_fix) return "";
+  if (scenario.duration < exercise.scenario.duration) return "the run is shorter than the exercise's";
+  return scenario.faults.size() < exercise.faults_min ? "a fault of the exercise was removed" : "";
+}
+
+std::string objection_to_run(const Exercise& exercise, const Scenario& scenario, const Run& run) {
+  if (run.counters.events > exercise.events_max)
+    return fmt::format("the run takes over {} events", exercise.events_max);
+  if (std::string missed = missed_goal(exercise, scenario, run); !missed.empty() || !exercise.is_fix) return missed;
+  if (run.trace.end().since_zero() < scenario.duration) return "the run was cut short";
+  if (std::string missing = missing_activity(activity_of(run), exercise.activity); !missing.empty()) return missing;
+  return understates_validity(exercise, scenario)
+             ? "without any fault, a lease ends during the critical section: valid_until is too early"
+             : "";
+}
+
+std::string violation_text(const Violation& violation) {
+  const std::string& text = violation.text;
+  return fmt::format("{}: {}", name_of(violation.check), text.substr(0, text.size() - (text.ends_with('.') ? 1 : 0)));
+}
+
+bool is_praise(const Judgement& judgement) {
+  return judgement.result == Judgement::Result::mended || judgement.result == Judgement::Result::broken;
+}
+
+Judgement feedback(const std::optional<Exercise>& exercise, Json values, Scenario scenario, const Run& run,
+                   const Judgement& by_outcome) {
+  using Result = Judgement::Result;
+  const std::string conclusion = conclusion_of(run.trace, run.history, run.violations);
+  const Result neutral = run.violations.empty() ? Result::holds : Result::same;
+  if (!exercise) return {neutral, conclusion};
+  if (!exercise->is_goal_stated && !is_praise(by_outcome)) return by_outcome;
+  if (run.seed != scenario.seed) values["seed"] = scenario.seed = run.seed;
+  std::string objection = objection_to_changes(*exercise, values, scenario);
+  try {
+    if (objection.empty()) objection = objection_to_run(*exercise, scenario, run);
+  } catch (const RunError& error) {
+    objection = error.what();
+  }
+  if (!objection.empty() && exercise->scenario.exercise.empty() && !states_rules(exercise->values))
+    return {neutral, conclusion};  // nobody set a task
+  if (!objection.empty()) return {Result::same, conclusion + " This does not solve the exercise: " + objection + "."};
+  if (!exercise->fault_model.empty())
+    return {neutral, fmt::format("{} This is one run. To test the exercise's fault model: ./lockstep grade {} FILE",
+                                 conclusion, shell_word(exercise->scenario.file))};
+  if (!exercise->is_goal_stated) return by_outcome;
+  return {exercise->is_fix ? Result::mended : Result::broken, "You have solved the exercise. " + conclusion};
+}
+
+}  // namespace lockstep::grading

@@ -1,0 +1,31 @@
+// One submission, judged by the lecturer's file. Work is bounded by runs and events, so a grade is the same everywhere.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/study/grade/submission.hpp"
+
+namespace lockstep::grading {
+
+struct Grade {
+  enum class Result : std::uint8_t {
+    pass,
+    fail,   ///< it misses the goal, or breaks the rules
+    error,  ///< it cannot be read or run to the end
+    defect  ///< of the simulator: no verdict on the student
+  };
+  Result result = Result::pass;
+  std::string reason;  ///< empty if it passes
+  std::uint64_t runs = 0;
+  std::optional<Json> counterexample;  ///< a scenario that shows the reason; nothing if none was run
+};
+
+/// What only the search can tell about the lecturer's file.
+std::vector<Problem> problems_of_fault_model(const Exercise& exercise);
+
+/// Throws nothing, whatever the file holds. Needs: a fault model without problems.
+Grade grade(const Exercise& exercise, const std::string& path);
+
+}  // namespace lockstep::grading

@@ -1,0 +1,22 @@
+// Grades for people, for spreadsheets and for CI. Names and reasons come from students, and stay text in each.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/study/grade/grade.hpp"
+
+namespace lockstep::grading {
+
+struct GradebookRow {
+  SubmissionFile file;
+  Grade grade;
+  std::string counterexample_file;  ///< empty: none was saved
+};
+
+/// The rules, a row per student, and the totals.
+std::string gradebook_table(const Exercise& exercise, const std::vector<GradebookRow>& rows);
+std::string gradebook_csv(const std::vector<GradebookRow>& rows);
+std::string gradebook_junit(const Exercise& exercise, const std::vector<GradebookRow>& rows);
+
+}  // namespace lockstep::grading

@@ -1,0 +1,2 @@
+function acquire(name) return false end
+function release(lease) return true end

@@ -1,0 +1,1 @@
+dofile("assignments/solutions/3-owner-token.lua")

@@ -1,0 +1,4 @@
+function acquire(name)
+  while true do end
+end
+function release(lease) return true end

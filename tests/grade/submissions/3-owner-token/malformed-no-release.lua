@@ -1,0 +1,1 @@
+function acquire(name) return true end

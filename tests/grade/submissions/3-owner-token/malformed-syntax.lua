@@ -1,0 +1,2 @@
+function acquire(name)
+  return true
