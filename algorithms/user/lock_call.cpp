@@ -42,7 +42,9 @@ Request LockCall::redis_command(Client& client, std::vector<std::string> argv, s
           .argument = client.add_payload(std::move(payload))};
 }
 
-std::uint64_t new_redis_connection(Client& client) { return static_cast<std::uint64_t>(client.add_payload(nullptr)); }
+std::uint64_t new_redis_connection(Client& client) {
+  return static_cast<std::uint64_t>(client.add_payload(std::make_shared<redis::CommandPayload>()));
+}
 
 Request redis_connection_request(Client& client, Operation operation, std::uint64_t connection) {
   auto payload = std::make_shared<redis::CommandPayload>();

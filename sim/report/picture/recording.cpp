@@ -6,8 +6,26 @@
 #include "sim/report/exports/cause_verdict.hpp"
 #include "sim/report/picture/excerpt.hpp"
 #include "sim/report/picture/reason.hpp"
+#include "sim/service/list/words.hpp"
 
 namespace lockstep::picture {
+namespace {
+
+/// Those that the events of `part` refer to, under the same numbers.
+void copy_payloads(const Trace& whole, Trace& part) {
+  struct PayloadText : Payload {
+    explicit PayloadText(std::string line) : kept(std::move(line)) {}
+    std::string text() const override { return kept; }
+    std::string kept;
+  };
+  PayloadId copied = 0;
+  for (const Fact& fact : part.facts())
+    if (fact.kind == FactKind::message_sent && words_of(fact.operation).has_payload &&
+        (fact.outcome == Outcome::none || fact.extra == 0))
+      while (copied < fact.value) copied = part.add_payload(std::make_shared<PayloadText>(whole.payload(copied + 1).text()));
+}
+
+}  // namespace
 
 Recording::Recording(Scenario of, Run recorded)
     : scenario(std::move(of)),
@@ -37,6 +55,7 @@ RecordingPtr beginning_of(const Recording& whole, std::size_t facts) {
     part.trace.declare_resource(std::string(trace.name_of(Resource(id))));
   for (const Fact& fact : trace.facts().first(std::min(facts, trace.facts().size())))
     if (fact.kind != FactKind::ended) part.trace.append(fact);
+  copy_payloads(trace, part.trace);
   part.trace.append({.at = part.trace.end(), .kind = FactKind::ended});
   part.history = History(part.trace);
   part.violations = check_all(part.trace, part.history, whole.scenario.bounds);
