@@ -59,7 +59,11 @@ target_sources(lockstep_story PRIVATE ${per_run})
 lockstep_library(exports OPTIMISE -Og PARTS report/exports LINKS lockstep::services nlohmann_json::nlohmann_json)
 # The viewer walks this graph, of up to millions of facts, at a click.
 set_source_files_properties(report/exports/causality.cpp PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O2>)
-lockstep_library(picture OPTIMISE -O2 FOLDERS report/picture report/telling LINKS lockstep::story lockstep::exports)
+lockstep_library(states OPTIMISE -O1
+                 PARTS service/state service/list/state redis/state raft/state etcd/state zookeeper/state sql/state
+                 LINKS lockstep::core)
+lockstep_library(picture OPTIMISE -O2 FOLDERS report/picture report/telling
+                 LINKS lockstep::story lockstep::exports lockstep::states)
 if(LOCKSTEP_SANITIZE)
   target_compile_options(lockstep_picture PRIVATE -O1)  # also in an unoptimised build: the tests paint thousands of frames
   set_target_properties(lockstep_picture PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)

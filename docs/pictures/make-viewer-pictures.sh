@@ -5,11 +5,12 @@ set -eu
 here=$(cd "$(dirname "$0")" && pwd)
 root=${here%/docs/pictures}
 viewer=${1:-$root/build/bin/lockstep-viz}
+size=1280x800
 shot() {
   name=$1
   story=$2
   shift 2
-  "$viewer" --screenshot "$here/viewer-$name.png" --size 1280x800 "$@" "$story"
+  "$viewer" --screenshot "$here/viewer-$name.png" --size "$size" "$@" "$story"
 }
 script=$(mktemp)
 trap 'rm -f "$script"' EXIT
@@ -22,3 +23,6 @@ printf 'do cursor.next-violation\ndo causes.toggle\ndo scale.set equal steps\n' 
 shot causes redlock-restart-without-persistence --gui-script "$script"
 shot crowd flash-sale-token --theme light
 shot failover failover-loses-the-lock
+printf 'do view.range 1s 4.5s\ndo cursor.set 2.6s\nclick tab/state\nwait\nframes 3\n' >"$script"
+size=1280x1060
+shot raft raft-split-vote --theme light --gui-script "$script"

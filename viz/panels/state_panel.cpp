@@ -4,6 +4,7 @@
 #include "sim/report/exports/wording.hpp"
 #include "viz/panels/controls.hpp"
 #include "viz/panels/lab_panels.hpp"
+#include "viz/panels/service_tables.hpp"
 
 namespace lockstep::viz {
 namespace {
@@ -31,6 +32,7 @@ class StatePanel final : public Panel {
     ui.mark("state/last");
     if (!seen->next.empty()) ui.quiet("next, " + seen->next);
     ui.mark("state/next");
+    service_.draw(model, ui);
     draw_clients(model, *seen, ui);
     draw_keys(trace, *seen, ui);
     draw_registers(trace, *seen, ui);
@@ -134,6 +136,7 @@ class StatePanel final : public Panel {
   }
 
   StoryDeskPtr desk_;
+  ServiceTables service_;
 };
 
 }  // namespace

@@ -133,7 +133,8 @@ void draw_headline(const Model& model, Ui& ui, const Area& area) {
   const float y = area.top + ui.em(2.05F);
   if (run.violations.empty()) {
     text(Face::strong, left, y, "\u2713", ui.look.good);
-    text(Face::text, left + ui.em(1.4F), y, model.recording->conclusion, ui.look.good);
+    const std::string words = model.recording->conclusion + " " + model.recording->scene.service_summary;
+    text(Face::text, left + ui.em(1.4F), y, cut(ui.metrics, Face::text, words, wide - ui.em(1.4F)), ui.look.good);
     text(Face::text, left + ui.em(1.4F), y + ui.em(1.35F),
          cut(ui.metrics, Face::text, scenario.question, wide - ui.em(1.4F)), ui.look.quiet);
     return;

@@ -15,13 +15,12 @@ namespace {
 /// So many instants can be told apart; fewer, where only then a message can be seen at all.
 constexpr std::size_t beats_max = 240;
 constexpr double visible = 0.008;  // of the picture's width
-/// From so many servers on that are alike, one stands for all.
-constexpr std::size_t alike_min = 3;
 
 struct Room {
   std::size_t clients;       ///< so many of them have a lane
   std::size_t lanes_always;  ///< so many lanes are shown even where nothing happens to them
   std::size_t lanes;         ///< no more than these
+  std::size_t alike;         ///< from so many servers on that are alike, one stands for all
   std::size_t strips;        ///< so many locks have one
   double width;              ///< of the time axis, in pixels with letters of 16
 };
@@ -31,34 +30,65 @@ Room room_for(Occasion occasion) {
     case Occasion::page:
       break;
     case Occasion::slide:
-      return {.clients = 3, .lanes_always = 0, .lanes = 5, .strips = 2, .width = 600};
+      return {.clients = 3, .lanes_always = 0, .lanes = 5, .alike = 2, .strips = 2, .width = 600};
     case Occasion::handout:
-      return {.clients = 4, .lanes_always = 6, .lanes = 8, .strips = 3, .width = 1000};
+      return {.clients = 4, .lanes_always = 6, .lanes = 8, .alike = 3, .strips = 3, .width = 1000};
   }
-  return {.clients = 6, .lanes_always = 8, .lanes = 1000, .strips = strips_max, .width = 1100};
+  return {.clients = 6, .lanes_always = 8, .lanes = 1000, .alike = 3, .strips = strips_max, .width = 1100};
 }
 
 struct Stretch {
   std::int64_t begin, end;
 };
 
+/// Of a busy queue: how it passes through its first holders.
+std::optional<Stretch> stretch_of_first_holders(const Recording& recording) {
+  constexpr std::size_t holders = 4;
+  if (!recording.scene.states_replace_keys || recording.scene.beats.size() <= beats_max) return std::nullopt;
+  std::vector<std::int64_t> ends;
+  for (const exports::Hold& hold : recording.story.holds)
+    if (hold.granted) ends.push_back(hold.believed_until.ns());
+  if (ends.size() <= holders || !recording.story.conditions.empty() || !recording.story.cuts.empty()) return std::nullopt;
+  std::sort(ends.begin(), ends.end());
+  return Stretch{0, std::max<std::int64_t>(ends[holders - 1], 1)};
+}
+
 /// What of a long run a slide tells: who broke the lock, from the grant until the last of them has left.
 std::optional<Stretch> stretch_of_headline(const Recording& recording) {
   constexpr std::size_t beats_of_a_slide = 60;
-  if (!recording.headline || recording.scene.beats.size() <= beats_of_a_slide) return std::nullopt;
+  if (!recording.headline) return stretch_of_first_holders(recording);
   const Violation& told = recording.run.violations[*recording.headline];
+  if (told.check == Check::deadlock && told.lasted < Duration(recording.scene.end / 4))
+    return Stretch{0, std::min(recording.scene.end, (told.at + told.lasted).ns() / 2 * 3 + 1)};
+  if (recording.scene.beats.size() <= beats_of_a_slide) return std::nullopt;
   if (told.check != Check::mutual_exclusion && told.check != Check::lease_overlap) return std::nullopt;
   std::optional<Stretch> stretch;
   for (const exports::Hold& hold : recording.story.holds) {
     const bool is_involved = std::find(told.clients.begin(), told.clients.end(), hold.client) != told.clients.end();
     if (!is_involved || !hold.granted || *hold.granted > told.at + told.lasted || hold.believed_until < told.at) continue;
-    const std::int64_t begin = hold.granted->ns(), end = std::min(hold.believed_until, recording.story.end).ns();
+    std::int64_t begin = hold.granted->ns();
+    for (const exports::Condition& fault : recording.story.conditions)  // one during its wait may be the cause
+      if (fault.process == hold.client && hold.asked <= fault.span.begin && fault.span.begin.ns() < begin)
+        begin = hold.asked.ns();
+    const std::int64_t end = std::min(hold.believed_until, recording.story.end).ns();
     if (!stretch) stretch = {begin, end};
     stretch = {std::min(stretch->begin, begin), std::max(stretch->end, end)};
   }
   if (!stretch || stretch->end <= stretch->begin) return std::nullopt;
   const std::int64_t margin = (stretch->end - stretch->begin) / 10;
   return Stretch{std::max<std::int64_t>(0, stretch->begin - margin), std::min(recording.scene.end, stretch->end + margin)};
+}
+
+/// Around the changes of the servers' roles.
+Stretch stretch_of_election(const Recording& recording) {
+  std::int64_t first = recording.scene.end, last = 0;
+  for (const Lane& lane : recording.scene.lanes)
+    for (const Item& item : lane.states[static_cast<std::size_t>(StateRow::role)].items()) {
+      if (item.end < recording.scene.end) first = std::min(first, item.end);
+      last = std::max(last, item.begin);
+    }
+  const std::int64_t margin = std::max<std::int64_t>((last - first) / 2, 500'000'000);
+  return {std::max<std::int64_t>(0, first - margin), std::min(recording.scene.end, last + margin)};
 }
 
 Axis axis_of(const Scene& scene, Stretch stretch) {
@@ -113,19 +143,25 @@ class Folder {
     choose_strips();
     folding_.has_network = std::any_of(scene_.faults.begin(), scene_.faults.end(),
                                        [this](const Track& row) { return is_active(row); });
+    if (scene_.is_about_election && room_.lanes_always == 0) return only_nodes();
     hide_clients();
     for (std::size_t i = 0; i < scene_.lanes.size(); ++i) {
       if (folding_.is_hidden[i] != 0 || scene_.lanes[i].role == Role::client) continue;
       std::vector<std::size_t> same;
       for (std::size_t j = i + 1; j < scene_.lanes.size(); ++j)
         if (folding_.is_hidden[j] == 0 && are_alike(i, j)) same.push_back(j);
-      if (same.size() + 1 < alike_min) continue;
+      if (same.size() + 1 < room_.alike) continue;
       for (const std::size_t j : same) folding_.is_hidden[j] = 1;
       folding_.stands_for[i] = same.size() + 1;
+      if (same.size() == 1) folding_.pairs[i] = same.front();
     }
     if (shown() > room_.lanes_always)
       for (std::size_t i = 0; i < scene_.lanes.size(); ++i)
         if (scene_.lanes[i].role != Role::client && is_idle(i)) folding_.is_hidden[i] = 1;
+    // Then a store, if that keeps all nodes: a majority can be counted only then.
+    for (std::size_t i = 0; i < scene_.lanes.size(); ++i)
+      if (scene_.lanes[i].role == Role::store && shown() == room_.lanes + 1 && !scene_.shows_tokens)
+        folding_.is_hidden[i] = 1;
     // Then those to which nothing happens but that they keep a key.
     for (const bool only_calm : {true, false})
       for (std::size_t i = scene_.lanes.size(); i-- > 0 && shown() > room_.lanes;)
@@ -135,6 +171,16 @@ class Folder {
   }
 
  private:
+  Folding only_nodes() {
+    folding_.strips.clear();
+    for (std::size_t i = 0; i < scene_.lanes.size(); ++i)
+      folding_.is_hidden[i] = scene_.lanes[i].role != Role::node || shown_before(i) >= room_.lanes ? 1 : 0;
+    return std::move(folding_);
+  }
+  std::size_t shown_before(std::size_t lane) const {
+    return static_cast<std::size_t>(
+        std::count(folding_.is_hidden.begin(), folding_.is_hidden.begin() + static_cast<std::ptrdiff_t>(lane), 0));
+  }
   std::size_t shown() const {
     return static_cast<std::size_t>(std::count(folding_.is_hidden.begin(), folding_.is_hidden.end(), 0));
   }
@@ -237,8 +283,12 @@ class Folder {
     const auto same_look = [](const Item& x, const Item& y) { return x.look == y.look; };
     for (std::size_t r = 0; r < one.keys.size(); ++r)
       if (!are_same(one.keys[r], other.keys[r], same_key)) return false;
+    const auto same_bar = [&](const Item& x, const Item& y) { return scene_.state_bars[x.ref] == scene_.state_bars[y.ref]; };
+    for (const StateRow row : {StateRow::role, StateRow::locks})
+      if (const auto at = static_cast<std::size_t>(row); !are_same(one.states[at], other.states[at], same_bar)) return false;
     return are_same(one.conditions, other.conditions, same_condition) && are_same(one.news, other.news, same_news) &&
-           are_same(one.roles, other.roles, same_look) && astray(a) == 0 && astray(b) == 0;
+           are_same(one.roles, other.roles, same_look) &&
+           (room_.lanes_always == 0 || (astray(a) == 0 && astray(b) == 0));
   }
 
   template <class Same>
@@ -302,6 +352,8 @@ Axis axis_from_afar(const Recording& recording, const Folding& folding, Stretch 
       }
     for (std::size_t row = 0; row < lane.lock_rows; ++row)
       for (const Item& item : lane.keys[row].items()) span(item.begin, item.end, false);
+    for (const StateRow row : {StateRow::role, StateRow::locks})
+      for (const Item& item : lane.states[static_cast<std::size_t>(row)].items()) span(item.begin, item.end, false);
     for (const Item& item : lane.news.items())
       if (static_cast<MarkLook>(item.look) != MarkLook::read) span(item.begin, item.end, false);
   }
@@ -327,7 +379,9 @@ Excerpt::Excerpt(const Recording& recording, Occasion occasion) {
   const Scene& scene = recording.scene;
   const bool is_slide = occasion == Occasion::slide;
   const Room room = room_for(occasion);
-  const std::optional<Stretch> short_one = is_slide ? stretch_of_headline(recording) : std::nullopt;
+  const std::optional<Stretch> short_one = !is_slide                ? std::nullopt
+                                           : scene.is_about_election ? stretch_of_election(recording)
+                                                                     : stretch_of_headline(recording);
   const Stretch stretch = short_one ? *short_one : choose_stretch(recording);
   folding = Folder(recording, stretch, room).fold();
   axis = is_slide ? axis_from_afar(recording, folding, stretch, room.width) : axis_of(scene, stretch);
@@ -336,19 +390,22 @@ Excerpt::Excerpt(const Recording& recording, Occasion occasion) {
   const bool is_part = (stretch.end - stretch.begin) < scene.end / 10 * 8;
   if ((scene.beats.size() > beats_max || short_one) && is_part)
     left_out.push_back(fmt::format("{} of {}, {}", length(stretch.end - stretch.begin), length(scene.end),
-                                   recording.headline                ? "around the violation"
+                                   short_one && scene.is_about_election ? "around the election"
+                                   : recording.headline           ? "around the violation"
                                    : first_fault(recording.story) ? "around the first fault"
                                                                   : "from the start"));
   else if (scene.folded > 0 && !is_slide)
     left_out.push_back(scene.folded == 1 ? std::string("1 repeated request omitted")
                                          : fmt::format("{} repeated requests omitted", scene.folded));
-  std::size_t clients = 0, hidden = 0;
-  for (std::size_t i = 0; i < scene.lanes.size(); ++i) {
-    if (scene.lanes[i].role != Role::client) continue;
-    ++clients;
-    hidden += folding.is_hidden[i] != 0 ? 1u : 0u;
+  for (const auto& [role, plural] : {std::pair{Role::client, "clients"}, {Role::node, "nodes"}, {Role::store, "stores"}}) {
+    std::size_t all = 0, shown = 0;
+    for (std::size_t i = 0; i < scene.lanes.size(); ++i) {
+      if (scene.lanes[i].role != role) continue;
+      ++all;
+      shown += folding.is_hidden[i] != 0 ? 0 : folding.stands_for[i];
+    }
+    if (shown < all) left_out.push_back(shown == 0 ? fmt::format("{} omitted", plural) : fmt::format("{} of {} {}", shown, all, plural));
   }
-  if (hidden > 0) left_out.push_back(fmt::format("{} of {} clients", clients - hidden, clients));
 }
 
 }  // namespace lockstep::picture

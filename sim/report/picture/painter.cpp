@@ -45,6 +45,7 @@ float Painter::column_for(float most) const {
       count(row);
       count(row);  // with its name
     }
+    for (const Track& row : lane.states) count(row);
     count(lane.conditions);
     if (in_.details)
       for (const Track& row : lane.timers) count(row);

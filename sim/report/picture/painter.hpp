@@ -50,6 +50,9 @@ class Painter {
   void paint_disk(const Lane& lane, const LaneBox& box);
   void paint_key(const Item& item, float x0, float x1, const Area& row);
   void paint_store(const Lane& lane, const LaneBox& box);
+  // states.cpp
+  void paint_states(const Lane& lane, const LaneBox& box);
+  void paint_state(const Lane& lane, const Item& item, const Area& bar);
   // marks.cpp
   void paint_marks(const Lane& lane, const LaneBox& box, float y);
   /// ", too late": what an accepted write did to the data; empty when it did no harm.

@@ -148,8 +148,13 @@ void Painter::paint_hold(const Item& item, float x0, float x1, const Area& row) 
       sheet_.frame(allowance, colour.faded(0.5), em(0.05F));
     }
   }
-  label_bar({bar.left, row.top, wrong ? wrong->left : bar.right, row.bottom},
-            {"believes it holds " + lock, "holds " + lock, lock}, Face::small, look_.ink.faded(seen),
+  std::vector<std::string> wordings = {"believes it holds " + lock, "holds " + lock, lock};
+  if (scene_.shows_tokens && hold.fencing_token != 0) {
+    const std::string token = fmt::format("token {}", hold.fencing_token);
+    wordings = {wordings[0] + ", " + token, wordings[1] + ", " + token, token, std::to_string(hold.fencing_token)};
+  }
+  label_bar({bar.left, row.top, wrong ? wrong->left : bar.right, row.bottom}, wordings, Face::small,
+            look_.ink.faded(seen),
             mixed(look_.ground, look_.fill(colour_of(hold.client)), 0.8));
   if (wrong) label_bar(*wrong, wrong_words, Face::small, look_.danger_text.faded(seen), look_.ground.faded(0.9));
   hit(bar, Hit::Target::fact, static_cast<std::uint32_t>(hold.grant_fact));

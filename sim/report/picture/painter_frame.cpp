@@ -178,6 +178,10 @@ void Painter::paint_faults() {
 std::string Painter::lane_name(std::size_t lane) const {
   const Lane& of = scene_.lanes[lane];
   const std::size_t count = in_.folding == nullptr ? 1 : in_.folding->stands_for[lane];
+  if (count == 2) {
+    std::string both = fmt::format("{}, {}", name(of.process), name(scene_.lanes[in_.folding->pairs.at(lane)].process));
+    if (width(Face::strong, both) < layout_.names.width() - em(1.2F)) return both;
+  }
   return count == 1 ? std::string(name(of.process)) : fmt::format("{} {}s", count, lockstep::name_of(of.role));
 }
 

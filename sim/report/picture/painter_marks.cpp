@@ -86,10 +86,17 @@ std::string Painter::mark_words(const Lane& lane, const Item& item) const {
       if (fact.kind == FactKind::key_evicted) return fmt::format("evicts {}", name(fact.resource));
       return lane.role == Role::node ? "restarted empty" : "";
     case MarkLook::written:
+      if (scene_.shows_tokens && fact.token != 0)
+        return fmt::format("{} writes {}, token {}{}", peer, fact.value, fact.token,
+                           item.weight == Weight::danger ? harm_words(item.fact) : "");
       return fmt::format("{} writes {}{}", peer, fact.value, item.weight == Weight::danger ? harm_words(item.fact) : "");
     case MarkLook::fence_raised:
       return fmt::format("fence {}", fact.token);
     case MarkLook::rejected:
+      if (const auto highest = scene_.highest_tokens.find(item.fact);
+          scene_.shows_tokens && highest != scene_.highest_tokens.end() && fact.token < highest->second)
+        return fmt::format(fmt::runtime(in_.from_afar ? "token {1} < {2}" : "{0} rejected: token {1} < {2}"), peer, fact.token,
+                           highest->second);
       return fmt::format("{} rejected", peer);
     case MarkLook::read:
       return fmt::format("{} reads {}", peer, fact.value);
@@ -115,7 +122,8 @@ void Painter::paint_marks(const Lane& lane, const LaneBox& box, float y) {
     hit({at - reach, y - em(0.45F), at + reach, y + em(0.45F)}, Hit::Target::fact, item.fact);
     if (is_client && look != MarkLook::clock_set) return;
     const std::string words = mark_words(lane, item);
-    if (words.empty()) return;
+    const bool is_in_role_bar = (look == MarkLook::promoted || look == MarkLook::candidate) && in_.shows_state(lane, StateRow::role);
+    if (words.empty() || is_in_role_bar) return;
     taken_.push_back({at - em(0.35F), y - em(0.35F), at + em(0.35F), y + em(0.35F)});
     labels.push_back({{at + em(0.6F), y - in_.metrics.half_label()}, words, is_bad ? look_.danger_text : look_.quiet,
                       item.weight});
@@ -280,9 +288,8 @@ void paint_mark(Sheet& sheet, const Look& look, float em_size, MarkLook mark, fl
         sheet.line({at - s * 1.4F, y + side}, {at + s * 1.4F, y + side}, colour, thin);
       break;
     case MarkLook::rejected:
-      sheet.fill({at - s * 0.8F, y - s * 0.8F, at + s * 0.8F, y + s * 0.8F}, ground);
-      sheet.frame({at - s * 0.8F, y - s * 0.8F, at + s * 0.8F, y + s * 0.8F}, colour, thin);
-      cross(s * 0.5F, colour);
+      sheet.disc({at, y}, s * 1.2F, ground);
+      cross(s * 1.2F, colour);
       break;
   }
 }

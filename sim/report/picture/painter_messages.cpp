@@ -23,6 +23,8 @@ constexpr std::size_t dashed_max = 100;
 constexpr std::size_t rounds_max = 80;
 /// Among more than that on the screen none can be seen.
 constexpr std::size_t rounds_read_max = 2000;
+/// A slide draws each of so many messages.
+constexpr std::size_t series_min = 16;
 /// So many get a label.
 constexpr std::size_t labelled_max = 60;
 
@@ -150,7 +152,7 @@ void Painter::paint_messages() {
     const auto count = static_cast<std::size_t>(to_arrow - from_arrow);
     const bool is_crowd = count > notable_max;
     std::size_t drawn = 0;
-    std::map<std::pair<std::uint16_t, std::uint16_t>, float> lost;  // from afar, where the last one between two lanes was
+    std::map<std::pair<std::uint16_t, std::uint16_t>, float> lost, delivered;  // from afar, where the last one between two lanes was
     for (auto at = from_arrow; at != to_arrow && drawn < notable_max; ++at) {
       const Arrow& arrow = scene_.arrows[*at];
       if ((is_crowd && arrow.weight != Weight::danger) || !is_on_screen(arrow)) continue;
@@ -161,6 +163,11 @@ void Painter::paint_messages() {
           if (!is_first && x(arrow.sent) - before->second < em(6)) continue;  // that one stands for it
           before->second = x(arrow.sent);
         }
+      }
+      if (in_.from_afar && !arrow.is_lost) {  // of a series between two lanes, one now and then
+        const auto [before, is_first] = delivered.try_emplace({arrow.from, arrow.to}, x(arrow.sent));
+        if (!is_first && count > series_min && x(arrow.sent) - before->second < em(8)) continue;
+        before->second = x(arrow.sent);
       }
       const exports::Trip& trip = in_.recording.story.trips[arrow.trip];
       if (in_.pointed_at && trip.message == in_.pointed_at) continue;  // drawn below, with its answer

@@ -16,8 +16,10 @@ void Painter::paint_node(const Lane& lane, const LaneBox& box) {
   if (right > left && lane.roles.empty())
     sheet_.line({left, box.life}, {right, box.life}, look_.faint.faded(0.8), em(0.07F));
   paint_roles(lane, box);
-  for (std::size_t r = 0; r < std::min(in_.rows_of(lane), lane.keys.size()); ++r) {
-    const float top = box.tracks + static_cast<float>(r) * box.row;
+  paint_states(lane, box);
+  const std::size_t key_rows = in_.key_rows_of(lane);
+  for (std::size_t r = 0; r < key_rows; ++r) {
+    const float top = box.tracks + static_cast<float>(in_.rows_of(lane) - key_rows + r) * box.row;
     const Area row{0, top + em(0.05F), 0, top + box.row - em(0.1F)};
     each_visible(
         lane.keys[r], clock, [&](const Item& item, float x0, float x1) { paint_key(item, x0, x1, row); },
@@ -51,7 +53,7 @@ void Painter::paint_node(const Lane& lane, const LaneBox& box) {
           const std::vector<Resource>& locks = in_.recording.story.locks;
           const bool is_only_lock = locks.size() == 1 && locks.front() == key.resource;
           std::vector<std::string> wordings = {what + " of " + who, who};
-          if (is_only_lock && !in_.details) wordings = {who + "'s key", who};
+          if (is_only_lock && !in_.details) wordings = {fmt::format("{}'s {}", who, scene_.record_name), who};
           if (in_.details)
             wordings.insert(wordings.begin(), what + " = " + in_.recording.narrator.tokens()(key.token) + " of " + who);
           // What befell the node is told in front of it.

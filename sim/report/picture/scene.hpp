@@ -3,7 +3,9 @@
 #pragma once
 
 #include <algorithm>
+#include <array>
 #include <cstdint>
+#include <map>
 #include <span>
 #include <string>
 #include <utility>
@@ -13,6 +15,7 @@
 #include "sim/report/exports/story.hpp"
 #include "sim/report/picture/axis.hpp"
 #include "sim/report/picture/track.hpp"
+#include "sim/service/state/reader.hpp"
 #include "sim/story/format/scenario.hpp"
 
 namespace lockstep::picture {
@@ -72,6 +75,7 @@ struct Lane {
   Track disk;                 ///< nodes: what is safe on disk from here on; look DiskLook
   Track marks;                ///< look MarkLook
   Track news;                 ///< those of them that a calm picture has
+  std::array<Track, state_rows> states;  ///< nodes, by StateRow: ref into Scene::state_bars
 };
 
 /// Who is inside one lock.
@@ -122,6 +126,7 @@ struct Folding {
   std::vector<char> is_hidden;
   std::vector<std::size_t> stands_for;  ///< so many lanes, itself included
   std::vector<std::size_t> strips;      ///< those that are shown
+  std::map<std::size_t, std::size_t> pairs;  ///< of a lane that stands for two: the other one
   bool has_network = true;              ///< something befell it
 };
 
@@ -153,6 +158,17 @@ class Scene {
   std::vector<std::int64_t> beats;       ///< those of them that matter: no heartbeats, no repeated tries
   Duration drift_allowance{0};           ///< what a lock keeps back of its leases in case clocks drift
   std::int64_t typical_flight = 0;       ///< ns; the median time that a message was under way
+
+  // What the service describes: sim/service/state/reader.hpp.
+  std::vector<StateBar> state_bars;
+  std::string service_summary;
+  std::string_view record_name = "key";
+  bool has_service_state = false;  ///< bars or tables
+  bool states_replace_keys = false;
+  bool is_about_election = false;  ///< nothing is violated, and the servers have held an election
+
+  bool shows_tokens = false;                              ///< a store checks fencing tokens
+  std::map<std::uint32_t, std::uint64_t> highest_tokens;  ///< by the fact of a rejected write: what the store had seen
 
   const Lane* lane(ProcessId process) const;
   Axis axis(Scale scale) const;

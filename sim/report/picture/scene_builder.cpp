@@ -172,6 +172,7 @@ void SceneBuilder::build() {
   add_keys();
   add_roles();
   add_disk_marks();
+  add_states();
   add_conditions();
   add_faults();
   add_arrows();

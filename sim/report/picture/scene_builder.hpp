@@ -40,6 +40,7 @@ class SceneBuilder {
   void add_doubts();
   std::int64_t last_of(const exports::KeyLease& key) const;
   std::vector<ProcessId> servers_in_order() const;
+  void add_states();  // scene_states.cpp
   void add_conditions();
   void add_faults();
   void add_arrows();

@@ -11,6 +11,7 @@
 #include "sim/report/picture/excerpt.hpp"
 #include "sim/report/picture/sheet_svg.hpp"
 #include "sim/report/picture/timeline.hpp"
+#include "sim/story/format/user_lock.hpp"
 
 namespace lockstep::picture {
 namespace {
@@ -81,10 +82,11 @@ class StillPainter {
     y_ += em(is_slide() ? 0 : 0.35F);
     const float left = margin() + em(1.4F), x = margin() + em(0.45F), y = y_ + em(0.52F), s = em(0.42F);
     const bool is_broken = harm_of(recording_.run.violations) != Harm::none;
+    const std::string& summary = recording_.scene.service_summary;
     if (!is_broken) {
       sheet_.line({x - s, y}, {x - s * 0.2F, y + s * 0.8F}, look_.good, em(0.14F));
       sheet_.line({x - s * 0.2F, y + s * 0.8F}, {x + s, y - s * 0.8F}, look_.good, em(0.14F));
-      tell(recording_.conclusion, look_.good, left);
+      tell(recording_.conclusion + (is_slide() && !summary.empty() ? " " + summary : ""), look_.good, left);
     } else {
       const Point sign[3] = {{x, y - s}, {x + s * 1.1F, y + s * 0.85F}, {x - s * 1.1F, y + s * 0.85F}};
       sheet_.polygon(sign, look_.danger);
@@ -94,7 +96,15 @@ class StillPainter {
       if (recording_.headline) tell(recording_.run.violations[*recording_.headline].text, look_.ink, left);
       if (!recording_.reason.empty()) tell("How: " + recording_.reason + ".", look_.ink, left);
     }
+    if (!summary.empty() && (is_broken || !is_slide())) tell(summary, look_.ink, left);
+    if (summary.empty() && is_slide()) tell_root_cause(left);
     y_ += em(is_slide() ? 0.2F : 0.6F);
+  }
+  /// The cause's first clause, if a line holds it.
+  void tell_root_cause(float left) {
+    const std::string& cause = recording_.reason;
+    const std::string clause = exports::with_short_times(cause.substr(0, cause.find(';')) + ".");
+    if (!cause.empty() && metrics_.width(Face::text, clause) <= right() - left) write(clause, Face::text, look_.ink, left);
   }
   void tell(std::string_view sentence, Colour colour, float left) {
     write(exports::with_short_times(sentence), Face::text, colour, left);
@@ -163,7 +173,7 @@ class StillPainter {
     }
     std::string words = options_.has_heading && !is_slide()
                             ? fmt::format("{}, seed {}, algorithm {}", scenario.name, recording_.run.seed,
-                                          scenario.algorithm.name)
+                                          title_of_lock(scenario.algorithm))
                             : "";
     for (const std::string& phrase : excerpt_.left_out) words += (words.empty() ? "" : " \u00b7 ") + phrase;
     write(words, Face::small, look_.quiet, margin());

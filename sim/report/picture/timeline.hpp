@@ -52,6 +52,9 @@ struct TimelineInput {
 
   /// So many of a lane's lines of bars are shown.
   std::size_t rows_of(const Lane& lane) const;
+  /// Of those, the service's own come first, and then so many of keys.
+  bool shows_state(const Lane& lane, StateRow row) const;
+  std::size_t key_rows_of(const Lane& lane) const;
   bool is_hidden(std::size_t lane) const { return folding != nullptr && folding->is_hidden[lane] != 0; }
 };
 

@@ -30,7 +30,24 @@ Wish wish_of(Role role, bool from_afar) {
 
 std::size_t TimelineInput::rows_of(const Lane& lane) const {
   if (lane.role == Role::client) return std::max<std::size_t>(1, lane.beliefs.size());
-  return std::max<std::size_t>(1, from_afar ? lane.lock_rows : lane.keys.size());
+  std::size_t rows = key_rows_of(lane);
+  for (std::size_t row = 0; row < state_rows; ++row) rows += shows_state(lane, static_cast<StateRow>(row)) ? 1U : 0U;
+  return std::max<std::size_t>(1, rows);
+}
+
+// A slide has room for one row of a server, or two of a single one.
+bool TimelineInput::shows_state(const Lane& lane, StateRow row) const {
+  const Scene& scene = recording.scene;
+  if (lane.states[static_cast<std::size_t>(row)].empty()) return false;
+  if (!from_afar) return true;
+  if (scene.is_about_election) return row == StateRow::role;
+  return row == StateRow::locks && (scene.states_replace_keys || recording.scenario.nodes.size() == 1);
+}
+
+std::size_t TimelineInput::key_rows_of(const Lane& lane) const {
+  if (!from_afar) return lane.keys.size();
+  const Scene& scene = recording.scene;
+  return scene.is_about_election || (scene.states_replace_keys && shows_state(lane, StateRow::locks)) ? 0 : lane.lock_rows;
 }
 
 Layout lay_out(const TimelineInput& input) {
@@ -70,7 +87,7 @@ Layout lay_out(const TimelineInput& input) {
   }
   for (const std::size_t i : layout.strips_shown)
     layout.strip_areas.push_back(band(layout.strip_row + (scene.strips[i].is_broken() ? 1.8F : 0.6F) * em));
-  if (scene.strips.size() > layout.strips_shown.size()) band(0.9F * em);  // how many more there are
+  if (!layout.strips_shown.empty() && scene.strips.size() > layout.strips_shown.size()) band(0.9F * em);  // how many more there are
   layout.strips = {names, strips_top, width, y};
   const float bottom = input.overview ? std::max(y + em, height - 2.6F * em) : height;
   layout.overview = {names, bottom, width, input.overview ? height : bottom};
@@ -118,6 +135,11 @@ Layout lay_out(const TimelineInput& input) {
     } else {
       box.life = top + std::min(0.4F * em, tall * 0.25F);
       box.tracks = box.life + 0.2F * em;
+      // A squeezed lane gives up its margins before the labels of its bars.
+      if (const float label_row = 1.15F * em; box.row < label_row && rows * label_row <= tall) {
+        box.row = label_row;
+        box.tracks = std::min(box.tracks, box.bottom - rows * label_row);
+      }
     }
     layout.boxes.push_back(box);
     top = box.bottom;

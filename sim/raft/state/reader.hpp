@@ -1,0 +1,12 @@
+// Raft's roles, terms, votes and logs, read back from a trace.
+#pragma once
+
+#include <memory>
+
+#include "sim/service/state/reader.hpp"
+
+namespace lockstep::raft {
+
+std::unique_ptr<StateReader> make_state_reader(const Trace& trace, StateReader::Sink* sink);
+
+}  // namespace lockstep::raft

@@ -1,0 +1,52 @@
+#include "sim/service/state/reader.hpp"
+
+#include <fmt/format.h>
+
+#include <utility>
+
+namespace lockstep {
+
+void StateReader::read(const Fact& event) {
+  if (event.kind == FactKind::crashed) down_.insert(event.process);
+  if (event.kind == FactKind::restarted) down_.erase(event.process);
+  if (event.kind == FactKind::crashed && event.process == shared_lane_) set_shared_bar(shared_bar_);
+  on_event(event);
+  const bool is_sent = event.kind == FactKind::message_sent;
+  if ((!is_sent && event.kind != FactKind::command_executed) || !event.process || !event.peer) return;
+  if (is_sent && trace_.role_of(event.process) == Role::client && trace_.role_of(event.peer) == Role::node)
+    requests_[event.message] = event;
+  if (trace_.role_of(event.peer) != Role::client) return;
+  const auto request = requests_.find(event.message);
+  if (request == requests_.end()) return;
+  if (!is_sent) return on_request(request->second);
+  on_reply(request->second, event);
+  requests_.erase(request);
+}
+
+void StateReader::set_shared_bar(StateBar bar) {
+  shared_bar_ = std::move(bar);
+  if (!shared_lane_ || is_down(shared_lane_)) {
+    if (shared_lane_) set_bar(std::exchange(shared_lane_, {}), StateRow::locks, {});
+    for (const ProcessId node : nodes())
+      if (!shared_lane_ && !is_down(node)) shared_lane_ = node;
+  }
+  if (shared_lane_) set_bar(shared_lane_, StateRow::locks, shared_bar_);
+}
+
+std::vector<ProcessId> StateReader::nodes() const {
+  std::vector<ProcessId> found;
+  for (std::uint32_t id = 1; id <= trace_.processes().size(); ++id)
+    if (trace_.role_of(ProcessId(id)) == Role::node) found.emplace_back(id);
+  return found;
+}
+
+std::string StateReader::length_text(Duration length) {
+  if (length < 1s) return fmt::format("{} ms", length / 1ms);
+  return fmt::format("{:g} s", static_cast<double>(length / 10ms) / 100);
+}
+
+std::string StateReader::counted(std::size_t count, std::string_view noun) {
+  return fmt::format("{} {}{}", count, noun, count == 1 ? "" : "s");
+}
+
+}  // namespace lockstep
