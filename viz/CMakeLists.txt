@@ -23,3 +23,6 @@ if(LOCKSTEP_HAS_IMGUI)
   target_link_libraries(lockstep-viz-bench PRIVATE lockstep::viz lockstep::later_commands)
   lockstep_optimise(-Og lockstep-viz lockstep-viz-bench)
 endif()
+
+# Feedback on exercises, and links.
+target_link_libraries(lockstep_viz_lab PUBLIC lockstep::exercise lockstep::link)

@@ -12,6 +12,7 @@
 #include "sim/program/commands.hpp"
 #include "sim/program/scenario_files.hpp"
 #include "sim/story/format/lessons.hpp"
+#include "sim/study/link/link.hpp"
 #include "viz/headless/screenshot.hpp"
 #include "viz/headless/still_png.hpp"
 #include "viz/lab/lessons.hpp"
@@ -88,7 +89,7 @@ int run_viewer(Options& options, const char* called_as) {
     if (!parse_time(options.at)) return refuse("--at: expected a time such as 4.2s, found \"" + options.at + "\"");
     shot.at = options.at;
   }
-  if (!shot.scenario.empty() && !std::filesystem::exists(shot.scenario)) {
+  if (!shot.scenario.empty() && !lockstep::has_link(shot.scenario) && !std::filesystem::exists(shot.scenario)) {
     const lockstep::FoundFiles found = lockstep::find_scenarios({shot.scenario}, folder_of_this_program(called_as));
     for (const std::string& problem : found.problems) std::cerr << "lockstep-viz: " << problem << "\n";
     if (!found.problems.empty() || found.files.empty()) return 2;

@@ -113,6 +113,21 @@ says out "You have broken it."
 status 0 "$lockstep" run "$exercise" --with "/algorithm/lua=$assignments/solutions/3-owner-token.lua"
 says out "./lockstep grade"
 
+# What the viewer hands in: a link that names a scenario of the catalogue, and one that carries its own.
+if [ -x "$lockstep-viz" ]; then
+  cp "$source_folder"/scenarios/*/overrun.json mine.json
+  for scenario in overrun mine.json; do
+    rm -f link.txt again.json
+    printf 'do lab.set /algorithm/ttl=20s\ndo view.link link.txt\n' >script
+    step "$lockstep-viz" "$scenario" --gui-script script
+    status 0 "$lockstep" grade overrun link.txt
+    echo 'do lab.save again.json' >script
+    step "$lockstep-viz" "https://example.org/$(cat link.txt)" --gui-script script
+    status 0 "$lockstep" grade overrun again.json
+    if [ "$scenario" = mine.json ] && grep answer again.json; then fail "the link has the answer"; fi
+  done
+fi
+
 # Nothing for students has the answer.
 for format in html svg mmd txt jsonl; do step "$lockstep" export overrun --out "found/page.$format"; done
 if grep -r 'ttl=20s' found; then fail "an export or a counterexample has the answer"; fi

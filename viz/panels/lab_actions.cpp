@@ -215,6 +215,12 @@ void add_editing(ActionList& list, const LabDeskPtr& lab) {
             "",
             [lab](Model& model, const std::string& argument) { lab->open_view(model, argument); },
             "JSON"});
+  list.add({"view.link",
+            "Copy a link to the view",
+            {},
+            "",
+            [lab](Model& model, const std::string& argument) { copy_link(model, *lab, argument); },
+            "[FILE]"});
   list.add({"page.save",
             "Save the run as a web page",
             {},

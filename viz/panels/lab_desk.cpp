@@ -7,6 +7,7 @@
 #include "sim/check/conclusion.hpp"
 #include "sim/story/format/reader.hpp"
 #include "sim/story/format/write.hpp"
+#include "sim/study/exercise/assessment.hpp"
 #include "sim/study/variation.hpp"
 #include "viz/lab/view_upgrade.hpp"
 #include "viz/panels/lab_panels.hpp"
@@ -60,6 +61,17 @@ void LabDesk::refresh(const Model& model) {
   changes_ = changes_between(branches_.root(), branches_.json());
   odds_.reset();
   if (wants_odds_) start_odds();
+  review_ = {};
+  if (changes_ > 0) start_review(model);
+}
+
+void LabDesk::start_review(const Model& model) {
+  reviewer_.order([shown = model.whole_run(), baseline = baseline_, file = file_](auto& desk) {
+    const Judgement by_outcome = judgement_of(baseline, shown->scenario, shown->run);
+    if (!grading::is_praise(by_outcome) && !grading::states_rules(read_values_of_file(file).json.value_or(Json()))) return;
+    desk.publish({shown, grading::feedback(grading::read_exercise(file).exercise, to_json(shown->scenario),
+                                           shown->scenario, shown->run, by_outcome)});
+  });
 }
 
 void LabDesk::pump(Model& model) {
@@ -91,6 +103,7 @@ void LabDesk::pump(Model& model) {
     search_ = *found;
     if (found->found) set_seed(*found->found);
   }
+  if (auto review = reviewer_.take()) review_ = std::move(*review);
   if (auto odds = odds_worker_.take()) odds_ = std::move(odds);
   model.odds = wants_odds_ && odds_ ? odds_->in_short() : "";
   if (std::optional<Json> found = diagnosis_.pump()) {
@@ -133,12 +146,17 @@ std::optional<Judgement> LabDesk::judgement(const Model& model) const {
   if (changes_ == 0) return std::nullopt;
   // Edits of a counterexample are measured against it, not against the file.
   const Recording& shown = *model.whole_run();
+  const auto without_praise = [&shown](Judgement judgement) {
+    if (grading::is_praise(judgement)) judgement.sentence = shown.conclusion;
+    return judgement;
+  };
   for (std::size_t branch = shown_branch_; branch != 0; branch = branches_.nodes()[branch].parent) {
     if (branches_.nodes()[branch].label != counterexample_label) continue;
-    if (branch != shown_branch_) return judgement_of(shown.scenario, shown.run);
+    if (branch != shown_branch_) return without_praise(judgement_of(shown.scenario, shown.run));
     return Judgement{Judgement::Result::same, "Found a failure. " + shown.conclusion};
   }
-  Judgement judgement = judgement_of(baseline_, model.whole_run()->scenario, model.whole_run()->run);
+  if (review_.recording != model.whole_run()) return without_praise(judgement_of(baseline_, shown.scenario, shown.run));
+  Judgement judgement = review_.judgement;
   if (judgement.result == Judgement::Result::mended)
     judgement.sentence += changes_ == 1 ? " This is one seed: \"Many runs\" estimates the probability."
                                       : fmt::format(" You changed {} settings: which one mattered?", changes_);

@@ -26,7 +26,8 @@ class LabDesk {
   /// Takes over what is finished; between two frames.
   void pump(Model& model);
   bool is_busy() const {
-    return runner_.is_busy() || seeds_.is_busy() || odds_worker_.is_busy() || diagnosis_.is_busy();
+    return runner_.is_busy() || seeds_.is_busy() || odds_worker_.is_busy() || diagnosis_.is_busy() ||
+           reviewer_.is_busy();
   }
   bool is_running() const { return runner_.is_busy(); }
 
@@ -76,6 +77,12 @@ class LabDesk {
     RecordingPtr recording;  ///< null: there were problems
     std::string problems;
   };
+  /// A run, judged by the exercise's rules.
+  struct Review {
+    RecordingPtr recording;
+    Judgement judgement;
+  };
+  void start_review(const Model& model);
   void begin(const Model& model);
   void run_current();
   void show_version(const Json& json);
@@ -96,6 +103,7 @@ class LabDesk {
   bool wants_odds_ = false;
   std::optional<Odds> odds_;
   std::optional<SeedSearch> search_;
+  Review review_;
   std::string notice_;
   std::optional<ViewFile> pending_view_;
   std::optional<Json> pending_version_;  // to be run once the one is run that stays behind it
@@ -105,6 +113,7 @@ class LabDesk {
   Latest<Ran> runner_;
   Latest<SeedSearch> seeds_;
   Latest<Odds> odds_worker_;
+  Latest<Review> reviewer_;
   Diagnosis diagnosis_;
 };
 

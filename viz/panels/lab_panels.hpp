@@ -32,6 +32,8 @@ void add_lab_actions(ActionList& list, const LabDeskPtr& lab);
 void save_scenario(Model& model, const LabDesk& lab, const std::string& file);
 void save_view(Model& model, const LabDesk& lab, const std::string& file);
 void save_page(Model& model, const std::string& file);
+/// To the clipboard, and to the file if one is named.
+void copy_link(Model& model, const LabDesk& lab, const std::string& file);
 
 /// The model stands where the view file says.
 void apply_view(Model& model, const ViewFile& view);

@@ -3,6 +3,9 @@
 #include "viz/lab/view_file.hpp"
 #include "viz/panels/lab_panels.hpp"
 #include "sim/report/telling/page_html.hpp"
+#include "viz/lab/view_link.hpp"
+
+#include <imgui.h>
 
 namespace lockstep::viz {
 namespace {
@@ -37,10 +40,10 @@ void save_scenario(Model& model, const LabDesk& lab, const std::string& file) {
                           file_text(lab.branches().json())});
 }
 
-void save_view(Model& model, const LabDesk& lab, const std::string& file) {
+static std::optional<ViewFile> view_of(Model& model, const LabDesk& lab) {
   if (!lab.has_scenario() || !model.has_run()) {
     model.notice = "nothing is open";
-    return;
+    return std::nullopt;
   }
   ViewFile view;
   view.scenario = model.path.empty() ? lab.file() : model.path;
@@ -68,8 +71,23 @@ void save_view(Model& model, const LabDesk& lab, const std::string& file) {
   for (std::size_t i = 0; i < view.bookmarks.size(); ++i)
     if (model.bookmarks[i])
       view.bookmarks[i] = place_of(model.bookmarks[i]->at, model.bookmarks[i]->view, model.bookmarks[i]->scale);
-  model.wishes.push_back(
-      {Wish::Action::save_text, file.empty() ? model.recording->scenario.name + ".view.json" : file, text_of(view)});
+  return view;
+}
+
+void save_view(Model& model, const LabDesk& lab, const std::string& file) {
+  if (const std::optional<ViewFile> view = view_of(model, lab))
+    model.wishes.push_back(
+        {Wish::Action::save_text, file.empty() ? model.recording->scenario.name + ".view.json" : file, text_of(*view)});
+}
+
+void copy_link(Model& model, const LabDesk& lab, const std::string& file) {
+  const std::optional<ViewFile> view = view_of(model, lab);
+  if (!view) return;
+  const EncodedLink link = link_of(*view, lab.branches().root(), lab.file(), model.catalogue);
+  model.notice = link.fragment ? "copied the link" : "no link: " + link.problem;
+  if (!link.fragment) return;
+  ImGui::SetClipboardText(link.fragment->c_str());
+  if (!file.empty()) model.wishes.push_back({Wish::Action::save_text, file, *link.fragment + '\n'});
 }
 
 void save_page(Model& model, const std::string& file) {

@@ -11,6 +11,7 @@
 #include "sim/story/format/catalogue.hpp"
 #include "sim/story/format/reader.hpp"
 #include "viz/lab/view_file.hpp"
+#include "viz/lab/view_link.hpp"
 
 namespace lockstep::viz {
 
@@ -28,6 +29,16 @@ std::string view_text(const std::string& path) {
 }  // namespace
 
 Errands::Opened Errands::read_and_run(const std::string& path, const std::string& catalogue, Meter& meter) {
+  if (const std::string text = link_in(path); !text.empty()) {
+    OpenedLink link = open_link(text, catalogue);
+    if (!link.scenario) return {"link", nullptr, link.problem + "\n", ""};
+    const std::string file = link.scenario->file;
+    try {
+      return {file, record_beside(std::move(*link.scenario), meter), "", link.view};
+    } catch (const RunError& stopped) {
+      return {file, nullptr, std::string(stopped.what()) + "\n", ""};
+    }
+  }
   if (const std::string text = view_text(path); !text.empty()) {
     const ReadView view = read_view(text);
     if (!view.view) return {path, nullptr, path + ": " + view.problem + "\n", ""};

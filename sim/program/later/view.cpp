@@ -13,6 +13,7 @@
 #include "sim/child/lock_command.hpp"
 #include "sim/program/commands.hpp"
 #include "sim/program/scenario_files.hpp"
+#include "sim/study/link/link.hpp"
 
 namespace lockstep {
 
@@ -38,7 +39,9 @@ namespace {
 int view_command(const std::string& path, const CommandContext& context) {
   const Console& console = context.console;
   std::vector<std::string> arguments;
-  if (!path.empty()) {
+  if (has_link(path)) {
+    arguments.push_back(path);
+  } else if (!path.empty()) {
     const FoundFiles found = find_scenarios({path}, context.program_folder);
     for (const std::string& problem : found.problems) console.err << "lockstep view: " << problem << "\n";
     if (!found.problems.empty()) return bad_input;
@@ -53,7 +56,7 @@ Action add_view(CLI::App& app, const CommandContext& context) {
   CLI::App* command = app.add_subcommand("view", "Open the viewer (lockstep-viz)");
   command->footer("Examples:\n  lockstep view\n  lockstep view redlock-pause-after-check");
   auto path = std::make_shared<std::string>();
-  command->add_option("FILE", *path, "A scenario file, or a name from the catalogue")->type_name("");
+  command->add_option("FILE", *path, "A scenario file, a link, or a name from the catalogue")->type_name("");
   return [path, context] { return view_command(*path, context); };
 }
 

@@ -1,0 +1,60 @@
+#include "viz/lab/view_link.hpp"
+
+#include <filesystem>
+#include <fstream>
+
+#include "sim/story/format/catalogue.hpp"
+#include "sim/story/format/measurements/plain_text.hpp"
+#include "sim/story/format/reader.hpp"
+#include "sim/story/format/write.hpp"
+#include "sim/study/link/untrusted.hpp"
+
+namespace lockstep::viz {
+
+EncodedLink link_of(const ViewFile& view, Json original, const std::string& file, const std::string& catalogue) {
+  Json json = Json::parse(text_of(view));
+  std::error_code error;
+  original.erase("answer");
+  if (std::filesystem::equivalent(story_named(stem_of(file), catalogue).value_or(""), file, error))
+    json["scenario"] = stem_of(file);
+  else
+    json["scenario"] = std::move(original);
+  return encode_link(json);
+}
+
+std::string link_in(const std::string& argument) {
+  std::error_code error;
+  if (!std::filesystem::is_regular_file(argument, error)) return has_link(argument) ? argument : "";
+  std::ifstream input(argument, std::ios::binary);
+  std::string text(2 * link_bytes_max, '\0');
+  input.read(text.data(), static_cast<std::streamsize>(text.size()));
+  text.resize(static_cast<std::size_t>(input.gcount()));
+  text = measuring::plain_text(text);
+  return has_link(text) && text[text.find_first_not_of(" \t\n")] != '{' ? text : "";
+}
+
+OpenedLink open_link(std::string_view text, const std::string& catalogue) {
+  const auto refused = [](std::string problem) { return OpenedLink{std::nullopt, "", std::move(problem)}; };
+  DecodedLink link = decode_link(text);
+  if (!link.view) return refused(link.problem);
+  Json& view = *link.view;
+  const Json own = view["scenario"];
+  const std::optional<std::string> file =
+      own.is_string() ? story_named(own.get<std::string>(), catalogue) : std::nullopt;
+  if (own.is_string() && !file) return refused("the catalogue has no scenario " + quote(own.get<std::string>()));
+  ReadResult read = file ? read_scenario_file(*file) : read_scenario_json(own, "link.json", "");
+  if (!read.scenario) return refused("the link's scenario: " + first_problem(read.problems));
+  const Json written = to_json(*read.scenario);
+  for (const char* key : {"overrides", "before"}) {
+    if (!view.contains(key)) continue;
+    const std::optional<Json> edited = apply_edits(file ? written : own, {{"overrides", view[key]}});
+    if (!edited) return refused("the link's edits do not fit its scenario");
+    if (const std::string named = named_file(*edited); !named.empty())
+      return refused(named + " names a file, which a link cannot have");
+    view[key] = Json::diff(written, *edited);
+  }
+  view["scenario"] = read.scenario->file;
+  return {std::move(read.scenario), compact_text(view), ""};
+}
+
+}  // namespace lockstep::viz

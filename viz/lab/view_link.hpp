@@ -1,0 +1,26 @@
+// A view as a link, which stands for itself: it names a scenario of the catalogue, or carries its own.
+#pragma once
+
+#include <optional>
+#include <string>
+
+#include "sim/study/link/link.hpp"
+#include "viz/lab/view_file.hpp"
+
+namespace lockstep::viz {
+
+/// `original`: the scenario that the view's edits apply to, as read from `file`. Its answer is left out.
+EncodedLink link_of(const ViewFile& view, Json original, const std::string& file, const std::string& catalogue);
+
+/// The argument if it is a link, or the text of the file that it names if that holds one; otherwise empty.
+std::string link_in(const std::string& argument);
+
+struct OpenedLink {
+  std::optional<Scenario> scenario;
+  std::string view;  ///< as a view file of that scenario
+  std::string problem;
+};
+/// Opens no file but a scenario of the catalogue.
+OpenedLink open_link(std::string_view text, const std::string& catalogue);
+
+}  // namespace lockstep::viz
