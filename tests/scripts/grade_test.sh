@@ -118,10 +118,10 @@ if [ -x "$lockstep-viz" ]; then
   cp "$source_folder"/scenarios/*/overrun.json mine.json
   for scenario in overrun mine.json; do
     rm -f link.txt again.json
-    printf 'do lab.set /algorithm/ttl=20s\ndo view.link link.txt\n' >script
+    printf 'do lab.set /algorithm/ttl=20s\nwait\ndo view.link link.txt\n' >script
     step "$lockstep-viz" "$scenario" --gui-script script
     status 0 "$lockstep" grade overrun link.txt
-    echo 'do lab.save again.json' >script
+    printf 'wait\ndo lab.save again.json\n' >script
     step "$lockstep-viz" "https://example.org/$(cat link.txt)" --gui-script script
     status 0 "$lockstep" grade overrun again.json
     if [ "$scenario" = mine.json ] && grep answer again.json; then fail "the link has the answer"; fi
