@@ -3,7 +3,7 @@
 # What a run says, read from its trace: state at a moment, questions, causes, search.
 lockstep_library(viz_story OPTIMISE -O2 PARTS story LINKS lockstep::telling)
 # Editing a story and running it again: parameters, faults by hand, branches, seeds, odds, view files, lessons.
-lockstep_library(viz_lab OPTIMISE -Og PARTS lab LINKS lockstep::explore lockstep::viz_story)
+lockstep_library(viz_lab OPTIMISE -Og PARTS lab editor LINKS lockstep::explore lockstep::viz_story)
 
 if(LOCKSTEP_HAS_IMGUI)
   lockstep_library(viz OPTIMISE -O1 PARTS shell panels headless LINKS lockstep::viz_lab imgui::imgui)

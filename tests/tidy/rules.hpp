@@ -109,6 +109,7 @@ inline const std::vector<Layer>& layers() {
       {"sim/", {"sim/", "algorithms/", "compat/command_line.hpp"}, "everything runs without a window"},
       {"viz/",
        {"viz/", "sim/story/", "sim/report/", "sim/study/", "sim/program/", "algorithms/registry.hpp", "sim/lock/page.hpp",
+        "algorithms/user/user_locks.hpp",
         "sim/child/lock_command.hpp", "sim/service/list/", "sim/check/", "sim/trace/", "sim/kernel/", "compat/command_line.hpp"},
        "drawing replays a trace; it does not simulate"},
   };

@@ -94,6 +94,14 @@ bool Robot::drag(const std::string& control, float x_part, float y_part, float d
   return true;
 }
 
+bool Robot::drag_to(const std::string& control, const std::string& target, float x_part, float y_part) {
+  const Control* from = app_.marks().find(control);
+  const Control* to = app_.marks().find(target);
+  if (from == nullptr || to == nullptr) return false;
+  return drag(control, 0.5F, 0.5F, to->area.left + to->area.width() * x_part - (from->area.left + from->area.right) / 2,
+              to->area.top + to->area.height() * y_part - (from->area.top + from->area.bottom) / 2);
+}
+
 bool Robot::wheel(const std::string& control, float x_part, float y_part, float notches) {
   if (!point_at(control, x_part, y_part)) return false;
   compat::turn_wheel(ImGui::GetIO(), 0, notches);

@@ -31,6 +31,8 @@ class Robot {
   bool hover(const std::string& control, float x_part = 0.5F, float y_part = 0.5F);
   /// From one place of a control by so many pixels.
   bool drag(const std::string& control, float x_part, float y_part, float dx, float dy);
+  /// From the middle of one control to a place in another.
+  bool drag_to(const std::string& control, const std::string& target, float x_part, float y_part);
   bool wheel(const std::string& control, float x_part, float y_part, float notches);
   /// "Ctrl+P", "Space", ".".
   bool press(const std::string& chord);

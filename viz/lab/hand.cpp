@@ -79,6 +79,7 @@ std::string describe_fault(const Json& fault) {
     const auto found = fault.find(std::string(word.name));
     if (found == fault.end()) continue;
     text = std::string(word.name);
+    if (word.kind == FaultKind::stop) text = "pause";
     for (char& c : text) c = c == '_' ? ' ' : c;
     text += ' ' + plain_words(*found);
     break;

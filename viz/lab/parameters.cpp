@@ -33,7 +33,7 @@ bool is_a_name(std::string_view key) {
                                                       "extend", "raise_fence", "lock",    "title", "site",     "source",
                                                       "file",   "unit",        "when",    "sites", "switches", "stop",
                                                       "pause",  "suspend",     "crash",   "names"};
-  return std::find(names.begin(), names.end(), key) != names.end();
+  return key.starts_with("lua") || std::find(names.begin(), names.end(), key) != names.end();
 }
 
 std::string_view help_of(ObjectKind kind, std::string_view key) {
@@ -252,6 +252,8 @@ std::vector<Parameter> parameters_of(const Json& json, const Scenario& scenario,
     for (const auto& [name, client] : json[key].get_ref<const Json::object_t&>()) {
       const std::string pointer = pointer_to(std::string("/") + key, name);
       if (!client.is_object()) continue;
+      if (!client.contains("starts") && !client.contains("interarrival"))
+        collector.walk("0s", pointer_to(pointer, "starts"), name, "starts", ObjectKind::client, "starts");
       for (const auto& [member, value] : client.get_ref<const Json::object_t&>()) {
         if (member == "does")
           collector.steps(value, pointer_to(pointer, "does"), name);
@@ -263,6 +265,8 @@ std::vector<Parameter> parameters_of(const Json& json, const Scenario& scenario,
   if (json.contains("nodes")) collector.walk(json["nodes"], "/nodes", "Nodes", "", ObjectKind::nodes, "");
   if (json.contains("storage"))
     collector.walk(completed(json, effective, "storage"), "/storage", "Store", "", ObjectKind::store, "");
+  if (json.contains("duration"))
+    collector.walk(json["duration"], "/duration", "Run", "duration", ObjectKind::scenario, "duration");
   return std::move(collector.list);
 }
 

@@ -9,6 +9,7 @@
 #include "sim/story/format/algorithm_options.hpp"
 #include "sim/story/format/reader.hpp"
 #include "sim/story/format/vocabulary.hpp"
+#include "viz/editor/lock_edits.hpp"
 #include "viz/panels/controls.hpp"
 #include "viz/panels/lab_panels.hpp"
 #include "viz/shell/draw_sheet.hpp"
@@ -48,7 +49,8 @@ class ComparePanel final : public Panel {
               {},
               "",
               [this](Model& model, const std::string& argument) { with_algorithm(model, argument); },
-              "NAME"});
+              "NAME",
+              [](const Model&) { return lock_offers("compare.algorithm"); }});
     list.add({"compare.seed",
               "Compare with another seed",
               {},
@@ -175,6 +177,13 @@ class ComparePanel final : public Panel {
       return;
     }
     Json json = lab_->branches().json();
+    if (const Algorithm* row = find_algorithm(algorithm);
+        row != nullptr && model.has_run() && row->service != model.recording->scenario.service) {
+      Edit other = with_lock(std::move(json), algorithm);
+      model.notice = other.note;
+      if (other.scenario) order(std::move(*other.scenario), algorithm, algorithm);
+      return;
+    }
     // What both algorithms know is kept; the reader says which options the other one has not.
     const std::vector<std::string> known = options_of_algorithm(algorithm);
     Json other{{"name", algorithm}};
@@ -216,8 +225,12 @@ class ComparePanel final : public Panel {
             return;
           }
           Meter meter;
-          RecordingPtr made = record_beside(std::move(*read.scenario), meter, [&desk] { return desk.is_outdated(); });
-          if (made != nullptr) desk.publish({std::move(made), kind, label, ""});
+          try {
+            RecordingPtr made = record_beside(std::move(*read.scenario), meter, [&desk] { return desk.is_outdated(); });
+            if (made != nullptr) desk.publish({std::move(made), kind, label, ""});
+          } catch (const RunError& stopped) {
+            desk.publish({nullptr, kind, label, stopped.what()});
+          }
         });
   }
 

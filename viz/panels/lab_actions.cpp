@@ -7,6 +7,7 @@
 #include "sim/story/format/units.hpp"
 #include "viz/lab/hand.hpp"
 #include "viz/panels/lab_panels.hpp"
+#include "viz/shell/palette.hpp"
 
 namespace lockstep::viz {
 namespace {
@@ -208,7 +209,8 @@ void add_editing(ActionList& list, const LabDeskPtr& lab) {
             [](Model& model, const std::string& argument) {
               if (!argument.empty()) model.wishes.push_back({Wish::Action::open, argument, ""});
             },
-            "FILE"});
+            "FILE",
+            file_offers});
   list.add({"view.apply",
             "Apply a view given as JSON",
             {},

@@ -23,6 +23,8 @@ void LabDesk::begin(const Model& model) {
   root["seed"] = shown_->run.seed;
   branches_ = Branches(std::move(root));
   branches_.note(0, to_hex(shown_->trace().digest()), shown_->run.violations.size());
+  shows_current_ = true;
+  note_saved("");
   baseline_.clear();
   for (const Violation& violation : shown_->run.violations) baseline_.push_back(violation.check);
   difference_ = {};
@@ -86,6 +88,7 @@ void LabDesk::pump(Model& model) {
       branches_.note(ran->branch, to_hex(ran->recording->trace().digest()), ran->recording->run.violations.size());
       shown_ = ran->recording;
       shown_branch_ = ran->branch;
+      shows_current_ = true;
       model.replace(std::move(ran->recording));
       difference_ = model.ghost ? compare(told(*model.ghost), told(*model.recording)) : Difference{};
       refresh(model);
@@ -112,17 +115,33 @@ void LabDesk::pump(Model& model) {
   }
   if (model.rerunning.empty() && diagnosis_.is_busy()) model.rerunning = diagnosis_.status();
   if (!notice_.empty()) model.notice = std::exchange(notice_, "");
+  if (has_scenario()) tell_editing(model);
+}
+
+void LabDesk::tell_editing(Model& model) const {
+  model.fault_bars = fault_bars(branches_.json(), *shown_);
+  model.new_fault_length = new_fault_length(branches_.json());
+  model.has_unsaved_edits = branches_.current() != 0 && branches_.json() != saved_;
+  // A list of problems begins with a line that counts them.
+  const std::size_t listed = problems_.find("\n  /");
+  const std::size_t begin = listed == std::string::npos ? 0 : listed + 3;
+  model.edit_problem = problems_.substr(begin, problems_.find('\n', begin) - begin);
 }
 
 void LabDesk::run_current() {
   diagnosis_.cancel();  // it was about another version
+  shows_current_ = false;
   meter_ = std::make_shared<Meter>();
   runner_.order([json = branches_.json(), branch = branches_.current(), file = file_, meter = meter_](auto& desk) {
     ReadResult read = read_scenario_json(json, file, directory_of(file));
     if (!read.scenario) return desk.publish({branch, nullptr, format_problems(file, read.problems)});
     if (desk.is_outdated()) return;
-    RecordingPtr recording = record_beside(std::move(*read.scenario), *meter, [&desk] { return desk.is_outdated(); });
-    if (recording != nullptr) desk.publish({branch, std::move(recording), ""});
+    try {
+      RecordingPtr recording = record_beside(std::move(*read.scenario), *meter, [&desk] { return desk.is_outdated(); });
+      if (recording != nullptr) desk.publish({branch, std::move(recording), ""});
+    } catch (const RunError& stopped) {
+      desk.publish({branch, nullptr, stopped.what()});
+    }
   });
 }
 
@@ -168,6 +187,18 @@ void LabDesk::edit(Json json, std::string label, std::string gesture) {
   pending_version_.reset();
   branches_.push(std::move(json), std::move(label), std::move(gesture));
   run_current();
+}
+
+void LabDesk::apply(Model& model, const std::function<Edit(const Json&)>& operation, std::string gesture) {
+  Edit result = refused_edit("nothing is open");
+  try {
+    if (has_scenario()) result = operation(branches_.json());
+  } catch (const Json::exception&) {  // lab.set can put any value anywhere
+    result = refused_edit("this version is invalid: undo it first");
+  }
+  model.notice = result.note;
+  if (!result.scenario || *result.scenario == branches_.json()) return;
+  edit(std::move(*result.scenario), result.note.substr(0, result.note.find(';')), std::move(gesture));
 }
 
 bool LabDesk::set(const std::string& change, const std::string& gesture, std::string& notice) {

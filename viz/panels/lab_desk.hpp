@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "sim/report/exercise.hpp"
+#include "viz/editor/edit.hpp"
 #include "viz/lab/branches.hpp"
 #include "viz/lab/diagnosis.hpp"
 #include "viz/lab/latest.hpp"
@@ -48,9 +49,19 @@ class LabDesk {
   const std::optional<SeedSearch>& seed_search() const { return search_; }
   const Diagnosis& diagnosis() const { return diagnosis_; }
   const std::string& file() const { return file_; }
+  /// The run of the current version; nullptr: it is not there yet, or there is none.
+  const Recording* current_run() const { return shows_current_ ? shown_.get() : nullptr; }
+  /// Where the scenario was last saved; empty: nowhere.
+  const std::string& saved_path() const { return saved_path_; }
+  void note_saved(std::string path) {
+    saved_path_ = std::move(path);
+    saved_ = branches_.json();
+  }
 
   // What the actions do.
   void edit(Json json, std::string label, std::string gesture = "");
+  /// Applies an editing operation to the current version, and says in the model's notice what came of it.
+  void apply(Model& model, const std::function<Edit(const Json&)>& operation, std::string gesture = "");
   /// "/algorithm/ttl=30s"; says what is wrong in `notice`.
   bool set(const std::string& change, const std::string& gesture, std::string& notice);
   void end_gesture() { branches_.end_gesture(); }
@@ -87,12 +98,16 @@ class LabDesk {
   void run_current();
   void show_version(const Json& json);
   void refresh(const Model& model);
+  void tell_editing(Model& model) const;
   void start_odds();
   void stop(Model& model);
 
   RecordingPtr shown_;  // the model's, as far as this desk knows
   std::string file_;
   Branches branches_;
+  bool shows_current_ = true;
+  std::string saved_path_;
+  Json saved_;
   std::vector<Check> baseline_;  // what breaks in the story as it is in the file
   std::vector<Parameter> parameters_;
   std::string problems_;

@@ -11,25 +11,14 @@
 #include "viz/lab/hand.hpp"
 #include "viz/panels/controls.hpp"
 #include "viz/panels/lab_panels.hpp"
+#include "viz/panels/parameter_controls.hpp"
 
 namespace lockstep::viz {
 namespace {
 
-double position_of(const Parameter& parameter, double value) {
-  if (parameter.high <= parameter.low) return 0;
-  if (parameter.is_logarithmic)
-    return std::log(std::max(value, parameter.low) / parameter.low) / std::log(parameter.high / parameter.low);
-  return (value - parameter.low) / (parameter.high - parameter.low);
-}
-
-double value_at(const Parameter& parameter, double position) {
-  if (parameter.is_logarithmic) return parameter.low * std::pow(parameter.high / parameter.low, position);
-  return parameter.low + position * (parameter.high - parameter.low);
-}
-
 class LabPanel final : public Panel {
  public:
-  explicit LabPanel(LabDeskPtr lab) : lab_(std::move(lab)) {}
+  explicit LabPanel(LabDeskPtr lab) : lab_(std::move(lab)), controls_(lab_, "lab/") {}
   std::string_view name() const override { return "lab"; }
   std::string_view title() const override { return "Lab"; }
   Dock dock() const override { return Dock::lower_right; }
@@ -41,6 +30,8 @@ class LabPanel final : public Panel {
   void draw(const Model& model, Ui& ui) override {
     if (!model.has_run() || !lab_->has_scenario()) return ui.quiet("Open a scenario to change its settings.");
     draw_verdict(model, ui);
+    on_top_.clear();
+    if (!lab_->diagnosis().explanation()) draw_exercise(model.recording->scenario.answer, ui);
     draw_odds(model, ui);
     draw_thresholds(ui);
     draw_diagnosis(lab_->diagnosis(), ui);
@@ -76,6 +67,27 @@ class LabPanel final : public Panel {
     const float high = ImGui::GetCursorPosY() - top;
     verdict_high_ = std::max({verdict_high_, high, ui.em(6.5F)});
     ImGui::Dummy({1, verdict_high_ - high + ui.em(0.2F)});
+  }
+
+  /// The controls that the exercise's answer changes, then the TTL.
+  void draw_exercise(const std::string& answer, Ui& ui) {
+    constexpr std::size_t most = 3;
+    const auto is_changed = [&](const std::string& pointer) { return answer.find(pointer + '=') != std::string::npos; };
+    bool follows_flag = false;
+    for (const Parameter& parameter : lab_->parameters()) {
+      if (!is_changed(parameter.pointer) || on_top_.size() == most) continue;
+      Parameter named = parameter;
+      const bool is_flag = parameter.kind == ParameterKind::flag;
+      if (parameter.group != "Algorithm" && !is_flag) named.label = parameter.group + ": " + parameter.label;
+      if (follows_flag && is_flag) beside(ui, "\u2713 \u2713 " + named.label);
+      controls_.draw(named, ui);
+      follows_flag = is_flag;
+      on_top_.insert(parameter.pointer);
+    }
+    if (on_top_.empty() && !answer.empty() && button(ui, "lab/edit", "Edit the lock, clients and faults", true, "E"))
+      ui.ask("editor.toggle");
+    for (const Parameter& parameter : lab_->parameters())
+      if (parameter.pointer == "/algorithm/ttl" && on_top_.insert(parameter.pointer).second) controls_.draw(parameter, ui);
   }
 
   void draw_buttons(Ui& ui) {
@@ -170,7 +182,6 @@ class LabPanel final : public Panel {
 
   /// The sliders that have a threshold move to the top, next to the remedies.
   void draw_thresholds(Ui& ui) {
-    on_top_.clear();
     if (!lab_->diagnosis().explanation()) return;
     for (const Threshold& threshold : lab_->diagnosis().explanation()->thresholds) {
       const auto& all = lab_->parameters();
@@ -183,7 +194,7 @@ class LabPanel final : public Panel {
       Parameter parameter = *found;
       parameter.label = threshold.subject;
       parameter.help = text;
-      draw_number(parameter, ui);
+      controls_.draw(parameter, ui);
       on_top_.insert(parameter.pointer);
     }
   }
@@ -196,48 +207,7 @@ class LabPanel final : public Panel {
         group = parameter.group;
         ui.heading(group);
       }
-      draw_number(parameter, ui);
-    }
-  }
-
-  void draw_number(const Parameter& parameter, Ui& ui) {
-    const std::string name = "lab/" + parameter.name;
-    const bool edited = lab_->is_edited(parameter);
-    const auto change = [&](double value) { return text_of(Change{parameter.pointer, json_value(parameter, value)}); };
-    if (parameter.kind == ParameterKind::flag) {
-      if (chip(ui, name, parameter.label, parameter.value >= 0.5, parameter.help))
-        ui.ask("lab.set", change(parameter.value >= 0.5 ? 0 : 1));
-      return;
-    }
-    if (parameter.kind == ParameterKind::word) {
-      const auto now = static_cast<std::size_t>(std::max(parameter.value, 0.0));
-      ui.quiet(parameter.label);
-      for (std::size_t i = 0; i < parameter.words.size(); ++i) {
-        if (i > 0) beside(ui, "\u2713 " + parameter.words[i]);
-        if (chip(ui, fmt::format("{}/{}", name, parameter.words[i]), parameter.words[i], i == now, parameter.help) &&
-            i != now)
-          ui.ask("lab.set", change(static_cast<double>(i)));
-      }
-      return;
-    }
-    // While a slider is held it shows what the hand says, although the run may still be on its way.
-    const bool is_held = held_ == parameter.name;
-    const double shown = is_held ? held_value_ : parameter.value;
-    const Slid slid = slider(ui, name, parameter.label, value_text(parameter, shown), position_of(parameter, shown),
-                             edited || is_held, parameter.help);
-    if (const Threshold* threshold = lab_->diagnosis().threshold(parameter.pointer, lab_->branches().json()))
-      mark_threshold(ui, name + "/threshold", position_of(parameter, number_of(threshold->quantity, threshold->passes)),
-                     threshold->passes > threshold->fails, amount_text(threshold->quantity, threshold->passes));
-    if (slid.changed) {
-      const double value = value_at(parameter, slid.position);
-      const std::string next = change(value), before = change(shown);
-      held_ = parameter.name;
-      held_value_ = value;
-      if (next != before) ui.ask("lab.drag", next);
-    }
-    if (slid.released && is_held) {
-      held_.clear();
-      ui.ask("lab.end-drag");
+      controls_.draw(parameter, ui);
     }
   }
 
@@ -259,9 +229,8 @@ class LabPanel final : public Panel {
   }
 
   LabDeskPtr lab_;
-  std::set<std::string> on_top_;  // the pointers of the sliders that have a threshold
-  std::string held_;  // the slider in the hand
-  double held_value_ = 0;
+  ParameterControls controls_;
+  std::set<std::string> on_top_;  // the pointers of the controls that stand at the top
   float verdict_high_ = 0, odds_high_ = 0;  // the most that these have needed so far
 };
 

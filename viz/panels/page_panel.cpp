@@ -1,6 +1,7 @@
 // The lock's own page: its published steps, with the one marked at which the selected client is.
 #include <fmt/format.h>
 
+#include "sim/story/format/user_lock.hpp"
 #include "viz/panels/controls.hpp"
 #include "viz/panels/lab_panels.hpp"
 #include "viz/story/pages.hpp"
@@ -19,7 +20,7 @@ class PagePanel final : public Panel {
     if (!model.has_run()) return ui.quiet("Nothing has been run yet.");
     const Scenario& scenario = model.recording->scenario;
     const Page page = page_for(scenario);
-    if (page.steps.empty()) return ui.quiet(fmt::format("No steps are documented for {}.", scenario.algorithm.name));
+    if (page.steps.empty()) return ui.quiet(fmt::format("No steps are documented for {}.", title_of_lock(scenario.algorithm)));
     ui.words(page.title, Face::strong, ui.look.ink);
     ui.quiet(fmt::format("Source: {}", page.reference));
     const WorldState* state = desk_->state(model);

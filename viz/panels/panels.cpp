@@ -21,6 +21,9 @@ std::vector<std::unique_ptr<Panel>> make_panels() {
   panels.push_back(make_branches_panel(lab));
   panels.push_back(make_compare_panel(lab));
   panels.push_back(make_hand_panel(lab));
+  panels.push_back(make_editor_panel(lab));
+  panels.push_back(make_lua_panel(lab));
+  panels.push_back(make_partition_panel(lab));
   panels.push_back(make_tour_panel());
   return panels;
 }

@@ -1,5 +1,7 @@
 // What the lab saves: the edited scenario, the view, the story as a page. Text only; whoever may touch files writes it.
 #include "sim/story/format/write.hpp"
+#include "viz/editor/process_edits.hpp"
+#include "viz/editor/saved_forms.hpp"
 #include "viz/lab/view_file.hpp"
 #include "viz/panels/lab_panels.hpp"
 #include "sim/report/telling/page_html.hpp"
@@ -27,7 +29,12 @@ ViewFile::Position place_of(TrueTime at, const View& view, Scale scale) {
 
 }  // namespace
 
-void save_scenario(Model& model, const LabDesk& lab, const std::string& file) {
+std::string default_save_path(const Model& model, const LabDesk& lab) {
+  if (!lab.saved_path().empty()) return lab.saved_path();
+  return model.recording->scenario.name + (model.path == new_scenario_path ? ".json" : "-edited.json");
+}
+
+void save_scenario(Model& model, LabDesk& lab, const std::string& file) {
   if (!lab.has_scenario() || !model.has_run()) {
     model.notice = "nothing is open";
     return;
@@ -36,8 +43,16 @@ void save_scenario(Model& model, const LabDesk& lab, const std::string& file) {
     model.notice = "not saved: this version is invalid; undo it, or fix the errors shown in the Lab";
     return;
   }
-  model.wishes.push_back({Wish::Action::save_text, file.empty() ? model.recording->scenario.name + "-edited.json" : file,
-                          file_text(lab.branches().json())});
+  if (file.empty() && model.path == new_scenario_path && lab.saved_path().empty())
+    return model.open_palette("lab.save", default_save_path(model, lab));
+  Json json = lab.branches().json();
+  if (json != lab.branches().root()) {
+    const Recording* run = lab.current_run();
+    json = with_renewed_expectations(std::move(json), run != nullptr && !is_cut_short(*run) ? &run->run : nullptr);
+  }
+  const std::string path = file.empty() ? default_save_path(model, lab) : file;
+  model.wishes.push_back({Wish::Action::save_text, path, file_text(json)});
+  lab.note_saved(path);
 }
 
 static std::optional<ViewFile> view_of(Model& model, const LabDesk& lab) {
@@ -47,11 +62,12 @@ static std::optional<ViewFile> view_of(Model& model, const LabDesk& lab) {
   }
   ViewFile view;
   view.scenario = model.path.empty() ? lab.file() : model.path;
-  view.overrides = Json::diff(lab.branches().root(), lab.branches().json());
+  const Json* original = model.path == new_scenario_path ? nullptr : &lab.branches().root();
+  view.overrides = view_patch(original, lab.branches().json());
   if (model.ghost) {
     Json before = to_json(model.ghost->scenario);
     before["seed"] = model.ghost->run.seed;
-    view.before = Json::diff(lab.branches().root(), before);
+    view.before = view_patch(original, before);
   }
   if (!lab.is_running()) view.digest = to_hex(model.whole_run()->trace().digest());  // else that of another version
   view.place = place_of(model.cursor.at, model.view, model.scale);

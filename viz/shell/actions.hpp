@@ -12,6 +12,13 @@
 
 namespace lockstep::viz {
 
+/// A row of the palette: choosing it performs the action with this argument.
+struct Offer {
+  std::string action, argument;
+  std::string label, detail;
+  std::string keywords = {};  ///< searched too, but not shown
+};
+
 struct Action {
   std::string name;               ///< "cursor.next", for scripts; never changes
   std::string title;              ///< "Next event", for the palette
@@ -19,7 +26,9 @@ struct Action {
   std::string gesture;            ///< what the pointer does instead, for the table; empty: nothing
   /// `argument`: what a script or a control gave, such as "4.2s"; empty when a key was pressed.
   std::function<void(Model&, const std::string& argument)> run;
-  std::string argument_hint;  ///< "TIME"; empty: takes none
+  std::string argument_hint;  ///< "TIME"; empty: takes none; in brackets: optional
+  /// The arguments to choose from when the palette asks for one.
+  std::function<std::vector<Offer>(const Model&)> offers = {};
 };
 
 /// What drawing and scripts ask for; done between two frames.

@@ -7,6 +7,7 @@
 
 #include "viz/panels/panels.hpp"
 #include "viz/shell/overlays.hpp"
+#include "viz/shell/palette.hpp"
 
 namespace lockstep::viz {
 
@@ -76,8 +77,10 @@ void App::take_keys() {
   const ImGuiIO& io = ImGui::GetIO();
   // While somebody types, only what no letter can mean.
   const bool types = compat::wants_letters(io);
-  const auto is_meant = [types](const Chord& chord) {
-    return chord.key != Key::none && (!types || chord.modifiers.ctrl || chord.key == Key::escape);
+  const auto is_meant = [&](const Chord& chord) {
+    const bool edits_text = chord.key == letter('Z') || chord.key == letter('Y');
+    if (chord.key == Key::none || (types && edits_text)) return false;
+    return !(types || model.palette_is_open) || chord.modifiers.ctrl || chord.key == Key::escape;
   };
   if (keys_are_told_) {
     // In the order in which they came: a slow frame may have several, and one of them twice.
@@ -227,6 +230,10 @@ void App::draw_window(Ui& ui, float width, float height) {
       if (both)
         splitter(ui, "splitter/upper", {side.left, cut - gap, side.right, cut}, false, upper_part_, side.height());
       if (cut < side.bottom) draw_tabs(ui, Dock::lower_right, {side.left, cut, side.right, side.bottom});
+    }
+    if (model.shows_panels && width > ui.em(50) && has_place(Dock::left)) {
+      draw_tabs(ui, Dock::left, {0, middle.top, ui.em(16.5F), middle.bottom});
+      middle.left = ui.em(16.5F) + gap;
     }
     const bool has_below = model.shows_panels && has_place(Dock::below);
     const Area all = middle;

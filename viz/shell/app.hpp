@@ -60,8 +60,8 @@ class App {
   bool keys_are_told_ = false;
   TimelineView timeline_;
   std::vector<std::unique_ptr<Panel>> panels_;
-  std::string open_tab_[4];     // by place: the panel on top
-  bool tab_is_wanted_[4] = {};  // chosen by an action, not by a click
+  std::string open_tab_[5];     // by place: the panel on top
+  bool tab_is_wanted_[5] = {};  // chosen by an action, not by a click
   float side_part_ = 0.25F;     // of the width
   float upper_part_ = 0.5F;     // of the side's height
   float below_part_ = 0.45F;    // of the height

@@ -10,6 +10,9 @@
 #include "sim/report/picture/sheet_svg.hpp"
 #include "sim/story/format/catalogue.hpp"
 #include "sim/story/format/reader.hpp"
+#include "sim/story/format/user_lock.hpp"
+#include "viz/editor/lock_edits.hpp"
+#include "viz/editor/process_edits.hpp"
 #include "viz/lab/view_file.hpp"
 #include "viz/lab/view_link.hpp"
 
@@ -25,6 +28,14 @@ std::string view_text(const std::string& path) {
   text.resize(static_cast<std::size_t>(std::max<std::streamsize>(in.gcount(), 0)));
   return text.find("\"lockstep_view\"") == std::string::npos ? "" : text;
 }
+
+ReadResult read_new_scenario() {
+  Json json = new_scenario();
+  use_lock_command(json);
+  return read_scenario_json(json, "untitled", "");
+}
+
+bool can_be_opened(const std::string& path) { return path == new_scenario_path || std::filesystem::exists(path); }
 
 }  // namespace
 
@@ -44,19 +55,19 @@ Errands::Opened Errands::read_and_run(const std::string& path, const std::string
     if (!view.view) return {path, nullptr, path + ": " + view.problem + "\n", ""};
     // Relative to where the program was started, as it was when the view was saved, or to the view file.
     std::string scenario = view.view->scenario;
-    if (!std::filesystem::exists(scenario) && std::filesystem::path(scenario).is_relative())
+    if (!can_be_opened(scenario) && std::filesystem::path(scenario).is_relative())
       scenario = (std::filesystem::path(path).parent_path() / scenario).string();
     // Somebody else's view of a story of the catalogue: the reader has his own.
-    if (!std::filesystem::exists(scenario))
+    if (!can_be_opened(scenario))
       scenario = story_named(stem_of(scenario), catalogue).value_or(scenario);
-    if (!std::filesystem::exists(scenario))
+    if (!can_be_opened(scenario))
       return {path, nullptr, fmt::format("{}: its scenario {} was not found\n", path, view.view->scenario), ""};
     if (!view_text(scenario).empty()) return {path, nullptr, path + ": names another view file\n", ""};
     Opened opened = read_and_run(scenario, catalogue, meter);
     opened.view = text;
     return opened;
   }
-  ReadResult read = read_scenario_file(path);
+  ReadResult read = path == new_scenario_path ? read_new_scenario() : read_scenario_file(path);
   if (!read.scenario) return {path, nullptr, format_problems(path, read.problems), ""};
   try {
     return {path, record_beside(std::move(*read.scenario), meter), "", ""};
@@ -66,6 +77,7 @@ Errands::Opened Errands::read_and_run(const std::string& path, const std::string
 }
 
 void Errands::open(const std::string& path) {
+  if (path.ends_with(".lua") && app_.model.has_run()) return open_lua(path);
   if (opening_) {
     next_ = path;
     meter_->give_up();
@@ -132,6 +144,9 @@ void Errands::work() {
       case Wish::Action::list_lessons:
         list_lessons();
         break;
+      case Wish::Action::list_folder:
+        list_folder(wish.argument);
+        break;
       case Wish::Action::quit:
         wants_to_quit_ = true;
         break;
@@ -144,6 +159,38 @@ void Errands::write_text(const std::string& path, const std::string& text) {
   out << text;
   out.flush();
   app_.model.notice = out ? "saved " + path : "cannot write " + path;
+}
+
+void Errands::open_lua(const std::string& path) {
+  Json holder = Json::object();
+  use_lua(holder, path);
+  if (const std::optional<LuaLock> lock = lua_lock_of(holder))
+    app_.perform("lua.load", lock->name + '\n' + lock->text);
+  else
+    app_.model.notice = "cannot read " + path + " as a script of at most 128 kB";
+}
+
+void Errands::list_folder(const std::string& path) {
+  namespace fs = std::filesystem;
+  std::error_code error;
+  const fs::path folder = fs::weakly_canonical(fs::absolute(path.empty() ? "." : path, error), error);
+  std::vector<FolderEntry> entries;
+  constexpr std::size_t entries_max = 2000;
+  for (fs::directory_iterator file(folder, error); !error && file != fs::directory_iterator(); file.increment(error)) {
+    const std::string name = file->path().filename().string();
+    std::error_code unreadable;
+    const bool is_folder = file->is_directory(unreadable);
+    if (!name.starts_with('.') && (is_folder || name.ends_with(".json") || name.ends_with(".lua")))
+      entries.push_back({name, file->path().string(), is_folder});
+    if (entries.size() == entries_max) break;
+  }
+  if (error) app_.model.notice = "cannot list " + folder.string();
+  std::sort(entries.begin(), entries.end(), [](const FolderEntry& a, const FolderEntry& b) {
+    return a.is_folder != b.is_folder ? b.is_folder : a.name < b.name;
+  });
+  if (folder != folder.root_path()) entries.push_back({"..", folder.parent_path().string(), true});
+  app_.model.folder = folder.string();
+  app_.model.folder_entries = std::move(entries);
 }
 
 void Errands::list_lessons() {

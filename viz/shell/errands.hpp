@@ -17,7 +17,8 @@ class Errands {
   /// `save_png`: writes the window as it is, gives false when it cannot.
   Errands(App& app, std::function<bool(const std::string&)> save_png) : app_(app), save_png_(std::move(save_png)) {}
 
-  /// Begins to read and run the scenario; what is shown stays until that is done.
+  /// Begins to read and run the scenario; what is shown stays until that is done. A Lua file becomes the lock
+  /// of the scenario that is open.
   void open(const std::string& path);
   /// Takes over what is finished, and does what the model wishes.
   void work();
@@ -38,6 +39,8 @@ class Errands {
   };
   static Opened read_and_run(const std::string& path, const std::string& catalogue, Meter& meter);
   void write_text(const std::string& path, const std::string& text);
+  void open_lua(const std::string& path);
+  void list_folder(const std::string& path);
   void list_lessons();
 
   App& app_;

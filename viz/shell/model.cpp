@@ -75,6 +75,7 @@ void Model::show(RecordingPtr next) {
   scale = best_scale(*recording);
   rebuild_axis();
   view.fit_story(axis, axis.position(static_cast<double>(recording->scene.last_act)));
+  if (is_editing) begin_editing();
   scroll = 0;
   lane.reset();
   range.reset();
@@ -94,12 +95,13 @@ void Model::replace(RecordingPtr next) {
   show_end();
   const double begin = axis.time(view.begin), end = axis.time(view.end);
   const bool was_all = view.begin <= axis.first() && view.end >= axis.last();
+  const bool has_other_length = next->scenario.duration != recording->scenario.duration;
   ghost = std::exchange(recording, std::move(next));
   status = Status::showing;
   problems.clear();
   ++version;
   rebuild_axis();
-  if (was_all) {
+  if (was_all || (is_editing && has_other_length)) {
     view.fit_all(axis);
   } else {
     view.begin = axis.position(begin);
@@ -119,6 +121,23 @@ void Model::replace(RecordingPtr next) {
 void Model::drop_ghost() {
   ghost = nullptr;
   first_difference.reset();
+}
+
+void Model::open_palette(std::string action, std::string text) {
+  palette_is_open = true;
+  palette_action = std::move(action);
+  palette_text = std::move(text);
+  palette_row = 0;
+  ++palette_uses;
+  if (lessons.empty() && !catalogue.empty()) wishes.push_back({Wish::Action::list_lessons, "", ""});
+}
+
+void Model::begin_editing() {
+  is_editing = shows_panels = shows_all_lanes = true;
+  own_time = false;
+  if (!recording) return;
+  set_scale(Scale::linear);
+  view.fit_all(axis);
 }
 
 void Model::fail(std::string text) {

@@ -13,6 +13,7 @@
 #include "sim/report/picture/recording.hpp"
 #include "sim/report/picture/timeline.hpp"
 #include "sim/report/picture/view.hpp"
+#include "viz/editor/fault_edits.hpp"
 #include "viz/lab/lessons.hpp"
 #include "viz/shell/picture_names.hpp"
 
@@ -33,10 +34,15 @@ struct Bookmark {
 
 /// What is asked of whoever may touch files and windows; done after the frame.
 struct Wish {
-  enum class Action : std::uint8_t { open, save_png, save_svg, save_text, list_lessons, quit };
+  enum class Action : std::uint8_t { open, save_png, save_svg, save_text, list_lessons, quit, list_folder };
   Action kind{};
   std::string argument;  ///< a path
   std::string text;      ///< save_text: what is written there
+};
+
+struct FolderEntry {
+  std::string name, path;
+  bool is_folder = false;
 };
 
 enum class Status : std::uint8_t { empty, loading, showing, failed };
@@ -75,6 +81,13 @@ struct Model {
   std::shared_ptr<const Matches> matches;  ///< null: no filter
   std::size_t match_count = 0;  ///< events; of a pattern: times that it happens
 
+  // Editing.
+  bool is_editing = false;           ///< the editor is open
+  std::vector<FaultBar> fault_bars;  ///< of the version being edited, which may not have run yet
+  Duration new_fault_length{0};
+  std::string edit_problem;  ///< why that version cannot be run; the timeline shows an earlier one
+  bool has_unsaved_edits = false;
+
   // Moving by itself.
   bool is_playing = false;
   double speed = 1;  ///< 1: a screen in twenty seconds
@@ -82,6 +95,9 @@ struct Model {
   // What lies over it.
   bool palette_is_open = false;
   std::string palette_text;
+  std::string palette_action;       ///< the palette asks for its argument; empty: for an action
+  std::uint32_t palette_uses = 0;   ///< counts the questions, so that each gets a fresh text field
+  std::size_t palette_row = 0;      ///< what Enter chooses
   bool help_is_open = false;
   std::string odds;    ///< how often other seeds break something, in words; empty: nobody asked
   std::string notice;  ///< one line at the bottom: what the last action did
@@ -94,6 +110,8 @@ struct Model {
 
   std::string catalogue;        ///< the folder of the stories
   std::vector<Lesson> lessons;  ///< those in it; empty until somebody wished for them
+  std::string folder;           ///< the one that the file chooser shows
+  std::vector<FolderEntry> folder_entries;
 
   std::deque<Wish> wishes;
   std::uint64_t version = 0;  ///< counts what `show` and `fail` did; a panel compares it to see a new recording
@@ -102,6 +120,10 @@ struct Model {
   void show(RecordingPtr next);     ///< from its beginning
   void replace(RecordingPtr next);  ///< the same story run again: stays where it is, the one before becomes the ghost
   void drop_ghost();
+  /// Opens the palette; with an action, to ask for its argument.
+  void open_palette(std::string action = "", std::string text = "");
+  /// Opens the editor, with every lane and the whole run on a linear scale.
+  void begin_editing();
   /// Nothing tells any more what comes after this fact, until show_end().
   void hide_after(std::size_t fact);
   void show_end();

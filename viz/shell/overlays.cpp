@@ -6,8 +6,8 @@
 #include <cctype>
 
 #include "sim/check/conclusion.hpp"
-#include "sim/kernel/ascii.hpp"
 #include "sim/report/exports/wording.hpp"
+#include "sim/story/format/user_lock.hpp"
 #include "viz/shell/meter.hpp"
 #include "viz/shell/stepping.hpp"
 
@@ -90,7 +90,15 @@ void draw_top_bar(const Model& model, Ui& ui, const Area& area) {
   const ImGuiStyle& style = ImGui::GetStyle();
   const float wide = ui.metrics.width(Face::text, theme) + ui.metrics.width(Face::text, "actions") +
                      ui.metrics.width(Face::text, "?") + 6 * style.FramePadding.x + ui.em(0.7F);
-  ImGui::SetCursorScreenPos({right - wide, area.top + ui.em(0.35F)});
+  const float files_wide = ui.metrics.width(Face::text, "NewOpenEdit") + 6 * style.FramePadding.x + ui.em(1.6F);
+  const bool has_room = area.width() > ui.em(78);
+  ImGui::SetCursorScreenPos({right - wide - (has_room ? files_wide : 0), area.top + ui.em(0.35F)});
+  if (has_room) {
+    button(ui, "New", "new", "scenario.new", "Build a scenario from nothing (Ctrl+N)");
+    button(ui, "Open", "open", "file.choose", "Open a file, or search the catalogue (Ctrl+O)");
+    button(ui, "Edit", "edit", "editor.toggle", "Change the lock, clients, nodes and faults (E)", model.is_editing);
+    ImGui::SameLine(0, ui.em(1));
+  }
   button(ui, "actions", "palette", "palette.toggle", "Search all actions (Ctrl+P)");
   button(ui, theme, "theme", "theme.toggle", "Dark or light theme (L)");
   button(ui, "?", "help", "help.toggle", "Keys and gestures (?)", model.help_is_open);
@@ -108,11 +116,11 @@ void draw_headline(const Model& model, Ui& ui, const Area& area) {
                             : scenario.title.empty() ? scenario.name
                                                      : scenario.title;
   const std::string side =
-      model.hides_end() ? fmt::format("{}, seed {}", scenario.algorithm.name, run.seed)
+      model.hides_end() ? fmt::format("{}, seed {}", title_of_lock(scenario.algorithm), run.seed)
       : is_cut_short(*model.recording)
           ? fmt::format("truncated at {} s of {} s: too many events",
                         exports::seconds(model.trace().end().ns(), 3), exports::seconds(scenario.duration.count(), 1))
-          : fmt::format("{}, {}, seed {}{}", scenario.name, scenario.algorithm.name, run.seed,
+          : fmt::format("{}, {}, seed {}{}", scenario.name, title_of_lock(scenario.algorithm), run.seed,
                         model.odds.empty() ? "" : "; " + model.odds);
   const float side_wide = ui.metrics.width(Face::small, side);
   const auto text = [&](Face face, float x, float y, const std::string& words, Colour colour) {
@@ -131,6 +139,12 @@ void draw_headline(const Model& model, Ui& ui, const Area& area) {
   }
   // What became of the data, and then how it began.
   const float y = area.top + ui.em(2.05F);
+  if (!model.edit_problem.empty()) {
+    text(Face::text, left, y, cut(ui.metrics, Face::text, "This version cannot be run: " + model.edit_problem, wide),
+         ui.look.danger_text);
+    text(Face::text, left, y + ui.em(1.35F), "The timeline shows the last version that ran.", ui.look.quiet);
+    return;
+  }
   if (run.violations.empty()) {
     text(Face::strong, left, y, "\u2713", ui.look.good);
     const std::string words = model.recording->conclusion + " " + model.recording->scene.service_summary;
@@ -197,59 +211,6 @@ void draw_bottom_line(const Model& model, Ui& ui, const Area& area) {
        model.notice.empty() && running.empty() ? ui.look.quiet : ui.look.ink);
 }
 
-void draw_palette(Model& model, Ui& ui, const ActionList& actions, const Area& window) {
-  if (!model.palette_is_open) return;
-  const float wide = std::min(ui.em(34), window.width() - ui.em(2));
-  ImGui::SetNextWindowPos({window.left + (window.width() - wide) / 2, window.top + ui.em(4)});
-  ImGui::SetNextWindowSize({wide, std::min(ui.em(26), window.height() - ui.em(6))});
-  ImGui::Begin("##palette", nullptr,
-               ImGuiWindowFlags_NoTitleBar | ImGuiWindowFlags_NoResize | ImGuiWindowFlags_NoMove |
-                   ImGuiWindowFlags_NoSavedSettings);
-  char text[128] = {};
-  model.palette_text.copy(text, sizeof text - 1);
-  ImGui::SetNextItemWidth(-1);
-  if (ImGui::IsWindowAppearing()) ImGui::SetKeyboardFocusHere();
-  const bool is_entered = ImGui::InputTextWithHint("##text", "search actions", text, sizeof text,
-                                                   ImGuiInputTextFlags_EnterReturnsTrue);
-  model.palette_text = text;
-  ui.mark("palette/text");
-  // "cursor.set 4.2s" and "set cursor" both work: words that are in the title or name, then an argument.
-  std::string words = lower(model.palette_text), argument;
-  const Action* exact = nullptr;
-  if (const std::size_t space = words.find(' '); space != std::string::npos) {
-    exact = actions.find(model.palette_text.substr(0, space));
-    if (exact != nullptr) argument = model.palette_text.substr(space + 1);
-  }
-  ImGui::BeginChild("##list");
-  bool is_first = true;
-  for (const Action& action : actions.all()) {
-    const std::string all = lower(action.title + " " + action.name);
-    bool fits = exact == nullptr || exact == &action;
-    if (exact == nullptr)
-      for (std::size_t begin = 0; begin < words.size() && fits;) {
-        const std::size_t end = std::min(words.find(' ', begin), words.size());
-        fits = all.find(words.substr(begin, end - begin)) != std::string::npos;
-        begin = end + 1;
-      }
-    if (!fits) continue;
-    const bool is_chosen = ImGui::Selectable(fmt::format("{}##{}", action.title, action.name).c_str(), is_first);
-    ui.mark("palette/" + action.name);
-    std::string keys;
-    for (const std::string& key : action.keys) keys += (keys.empty() ? "" : ", ") + key;
-    const float at = wide - ui.metrics.width(Face::small, keys) - ui.em(1.6F);
-    ImGui::SameLine(at);
-    ui.quiet(keys);
-    if (is_chosen || (is_entered && is_first)) {
-      ui.ask(action.name, argument);
-      model.palette_is_open = false;
-    }
-    is_first = false;
-  }
-  if (is_first) ui.quiet("No matching action.");
-  ImGui::EndChild();
-  ImGui::End();
-}
-
 void draw_help(const Model& model, Ui& ui, const ActionList& actions, const Area& window) {
   if (!model.help_is_open) return;
   const float wide = std::min(ui.em(52), window.width() - ui.em(2)),
@@ -305,7 +266,7 @@ void draw_no_run(const Model& model, Ui& ui, const Area& area) {
     case Status::empty:
     case Status::showing:
       ui.words("Open a scenario", Face::title, ui.look.ink);
-      ui.words("Drop a scenario file on this window, or start with one:");
+      ui.words("Ctrl+N builds a new one, and Ctrl+O opens one. Or drop a file on this window, or start with one:");
       ui.words("lockstep view redlock-pause-after-check", Face::mono, ui.look.past);
       break;
   }

@@ -45,6 +45,7 @@ enum class Dock : unsigned char {
   upper_right,  ///< beside the timeline
   lower_right,
   below,  ///< under the timeline, as wide as it
+  left,   ///< the editor's column
   over    ///< a window of its own, drawn after everything else
 };
 

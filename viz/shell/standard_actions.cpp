@@ -7,6 +7,7 @@
 
 #include "sim/report/exports/wording.hpp"
 #include "viz/shell/actions.hpp"
+#include "viz/shell/palette.hpp"
 #include "viz/shell/stepping.hpp"
 
 namespace lockstep::viz {
@@ -384,8 +385,10 @@ void add_looks(ActionList& list) {
             {"Ctrl+P"},
             "",
             [](Model& m, const std::string&) {
-              m.palette_is_open = !m.palette_is_open;
-              m.palette_text.clear();
+              if (m.palette_is_open)
+                m.palette_is_open = false;
+              else
+                m.open_palette();
             },
             ""});
   list.add({"help.toggle",
@@ -431,7 +434,8 @@ void add_files(ActionList& list) {
   const auto wish = [](Wish::Action kind) {
     return [kind](Model& m, const std::string& a) { m.wishes.push_back({kind, a}); };
   };
-  list.add({"file.open", "Open a scenario", {}, "drop a file on the window", wish(Wish::Action::open), "FILE"});
+  list.add({"file.open", "Open a scenario", {}, "drop a file on the window", wish(Wish::Action::open), "FILE", file_offers});
+  list.add({"file.choose", "Choose a file, or search the catalogue", {"Ctrl+O"}, "", choose_file, "[FOLDER]"});
   list.add({"file.reload",
             "Reload the file and rerun",
             {"F5"},

@@ -55,7 +55,10 @@ void TimelineView::draw(const Model& model, Ui& ui, const Area& area) {
     ui.marks.mark(fmt::format("lane/{}", model.trace().name_of(model.recording->scene.lanes[i].process)),
                   shifted({0, box.top, picture_.layout.names.right, box.bottom}));
   }
-  take_pointer(model, ui);
+  if (fault_handles_.draw(model, ui, picture_.layout, picture_.hits, {area.left, area.top}))
+    drag_ = Drag::none;
+  else
+    take_pointer(model, ui);
 }
 
 void TimelineView::take_pointer(const Model& model, Ui& ui) {

@@ -4,6 +4,7 @@
 #include <optional>
 
 #include "sim/report/picture/timeline.hpp"
+#include "viz/shell/fault_handles.hpp"
 #include "viz/shell/panel.hpp"
 #include "viz/shell/picture_names.hpp"
 
@@ -27,6 +28,7 @@ class TimelineView {
   enum class Drag : unsigned char { none, pan, cursor, range, overview, overview_left, overview_right };
 
   TimelinePicture picture_;
+  FaultHandles fault_handles_;
   Area area_;
   std::size_t primitives_ = 0;
   Drag drag_ = Drag::none;

@@ -1,0 +1,191 @@
+#include "viz/editor/lock_edits.hpp"
+
+#include <algorithm>
+#include <charconv>
+#include <utility>
+#include <vector>
+
+#include "algorithms/registry.hpp"
+#include "algorithms/user/user_locks.hpp"
+#include "sim/service/list/services.hpp"
+#include "sim/story/format/units.hpp"
+#include "sim/story/format/user_lock.hpp"
+#include "viz/editor/process_edits.hpp"
+
+namespace lockstep::viz {
+namespace {
+
+const Algorithm* row_of_script(const LuaLock& lock) {
+  const LuaDescription description = describe_lua({.name = lock.name, .text = lock.text});
+  return description.problem.empty() ? find_algorithm(description.algorithm) : nullptr;
+}
+
+/// nullptr: a script with an error.
+const Algorithm* row_of_lock(const Json& scenario) {
+  if (const std::optional<LuaLock> script = lua_lock_of(scenario)) return row_of_script(*script);
+  return find_algorithm(scenario.at("algorithm").value("name", ""));
+}
+
+std::string service_in(const Json& scenario) {
+  return scenario.at("nodes").value("service", std::string(lock_services().front()->name));
+}
+
+std::vector<Json::json_pointer> stores_in(const Json& scenario) {
+  std::vector<Json::json_pointer> stores;
+  if (scenario.contains("storage")) stores.emplace_back("/storage");
+  if (scenario.contains("stores"))
+    for (std::size_t i = 0; i < scenario["stores"].size(); ++i) stores.emplace_back(pointer_to("/stores", i));
+  return stores;
+}
+
+bool checks_tokens(const Json& scenario) {
+  const std::vector<Json::json_pointer> stores = stores_in(scenario);
+  return std::any_of(stores.begin(), stores.end(),
+                     [&](const auto& store) { return scenario.at(store).value("checks_fencing_token", false); });
+}
+
+void renumber_nodes(Json& value, const std::vector<std::string>& old_names) {
+  if (value.is_structured()) {
+    for (Json& member : value) renumber_nodes(member, old_names);
+  } else if (value.is_string()) {
+    const auto found = std::find(old_names.begin(), old_names.end(), value.get_ref<const std::string&>());
+    if (found != old_names.end()) value = "n" + std::to_string(found - old_names.begin() + 1);
+  }
+}
+
+bool fits_nodes(const Json& scenario, const Algorithm& row) {
+  return service_in(scenario) == row.service && (!row.majority || node_names(scenario).size() >= 3);
+}
+
+/// `options` is the new /algorithm, without what follows from the rest of the scenario.
+Edit switched_to(Json scenario, const Algorithm& row, Json options, std::string note) {
+  const Algorithm* before = row_of_lock(scenario);
+  if (!fits_nodes(scenario, row) || (before != nullptr && before->majority != row.majority)) {
+    const int count = row.majority ? 5 : 1;
+    if (scenario.contains("faults")) renumber_nodes(scenario["faults"], node_names(scenario));
+    scenario["nodes"] = {{"service", row.service}, {"count", count}};
+    note += " on " + std::to_string(count) + " " + std::string(row.service) + (count == 1 ? " node" : " nodes");
+  } else if (scenario["algorithm"].contains("place")) {
+    options["place"] = scenario["algorithm"]["place"];
+  }
+  if (checks_tokens(scenario) && row.uses("fencing")) options["fencing"] = true;
+  scenario["algorithm"] = std::move(options);
+  scenario.erase("choices");
+  if (before != nullptr && before->is_election != row.is_election) scenario.erase("bounds");
+  for (const char* group : {"clients", "populations"})
+    if (scenario.contains(group))
+      for (Json& client : scenario[group]) client.erase("algorithm");
+  // Long enough to see a lease expire, unless that takes hours.
+  const Duration ttl = row.defaults.ttl;
+  if (row.uses("ttl") && ttl <= std::chrono::minutes(2) && run_length(scenario) < 3 * ttl) {
+    scenario["duration"] = format_duration(3 * ttl);
+    note += ", for " + format_duration(3 * ttl);
+  }
+  return pruned_edit(std::move(scenario), std::move(note));
+}
+
+}  // namespace
+
+Edit with_lock(Json scenario, const std::string& name) {
+  const Algorithm* row = find_algorithm(name);
+  if (row == nullptr) return refused_edit("there is no lock \"" + name + "\"");
+  return switched_to(std::move(scenario), *row, {{"name", name}}, name);
+}
+
+LuaLock starter_lua_lock() {
+  return {.name = "my-lock.lua", .text = R"(-- One attempt: return a lease, false if refused, or nil if unknown.
+function acquire(name)
+  local lease = { token = random_token(), valid_until = now() + ttl }
+  local reply = redis.call("SET", name, lease.token, "NX", "PX", ttl)
+  return reply and lease
+end
+
+-- Deletes the key only if it still has this client's token.
+function release(lease)
+  return redis.call("EVAL", [[
+    if redis.call("GET", KEYS[1]) == ARGV[1] then return redis.call("DEL", KEYS[1]) end
+    return 0]], 1, lease.name, lease.token)
+end
+)"};
+}
+
+std::optional<LuaLock> lua_lock_of(const Json& scenario) {
+  if (!scenario.contains("algorithm")) return std::nullopt;
+  const Json& algorithm = scenario["algorithm"];
+  if (!algorithm.contains("lua") || !algorithm["lua"].is_array()) return std::nullopt;
+  LuaLock lock{.name = "script", .text = ""};
+  if (algorithm.contains("lua_name") && algorithm["lua_name"].is_string()) lock.name = algorithm["lua_name"];
+  for (const Json& line : algorithm["lua"])
+    if (line.is_string()) lock.text += line.get<std::string>() + '\n';
+  return lock;
+}
+
+Edit with_lua_lock(Json scenario, const LuaLock& lock) {
+  Json options = {{"lua", lock.text}, {"lua_name", lock.name}};
+  write_lua_as_lines(options);
+  const Algorithm* row = row_of_script(lock);
+  const std::optional<LuaLock> before = lua_lock_of(scenario);
+  const bool is_same_lock = before && before->name == lock.name;
+  if (row != nullptr && !(is_same_lock && fits_nodes(scenario, *row)))
+    return switched_to(std::move(scenario), *row, std::move(options), lock.name);
+  if (is_same_lock)
+    scenario["algorithm"].update(options);
+  else
+    scenario["algorithm"] = std::move(options);
+  return {.scenario = std::move(scenario), .note = "edit " + lock.name};
+}
+
+std::optional<std::size_t> error_line(std::string_view message, const LuaLock& lock) {
+  const std::string prefix = lock.name + ':';
+  for (std::size_t at = message.find(prefix); at != std::string_view::npos; at = message.find(prefix, at + 1)) {
+    const std::string_view rest = message.substr(at + prefix.size());
+    std::size_t line = 0;
+    if (std::from_chars(rest.data(), rest.data() + rest.size(), line).ec == std::errc()) return line;
+  }
+  return std::nullopt;
+}
+
+bool has_fencing(const Json& scenario) {
+  if (!checks_tokens(scenario)) return false;
+  const Algorithm* row = row_of_lock(scenario);
+  if (row == nullptr) return true;
+  return row->has_tokens || scenario.at("algorithm").value("fencing", row->defaults.fencing);
+}
+
+Edit with_fencing(Json scenario, bool is_on) {
+  const Algorithm* row = row_of_lock(scenario);
+  if (row == nullptr) return refused_edit("correct the script first");
+  if (is_on && !row->has_tokens && !row->uses("fencing"))
+    return refused_edit(std::string(row->name) + " has no fencing tokens");
+  if (stores_in(scenario).empty()) return refused_edit("no store could check the tokens: add a write step first");
+  if (row->uses("fencing")) scenario["algorithm"]["fencing"] = is_on;
+  for (const Json::json_pointer& store : stores_in(scenario)) scenario.at(store)["checks_fencing_token"] = is_on;
+  return is_on ? checked_edit(std::move(scenario), "fencing on") : pruned_edit(std::move(scenario), "fencing off");
+}
+
+bool has_renewal(const Json& scenario) {
+  if (scenario.at("algorithm").contains("extension")) return true;
+  const Algorithm* row = find_algorithm(scenario["algorithm"].value("name", ""));
+  return row != nullptr && (row->stays_alive || row->defaults.extension);
+}
+
+Edit with_renewal(Json scenario, bool is_on) {
+  const Algorithm* row = row_of_lock(scenario);
+  Json& algorithm = scenario["algorithm"];
+  if (row == nullptr) return refused_edit("correct the script first");
+  if (!row->uses("extension"))
+    return refused_edit(std::string(row->name) + (row->stays_alive ? " renews by itself" : " has no such option"));
+  if (!is_on) {
+    if (row->defaults.extension) return refused_edit(std::string(row->name) + " always renews");
+    algorithm.erase("extension");
+    algorithm.erase("renewal");
+    return pruned_edit(std::move(scenario), "renewal off");
+  }
+  const std::optional<Duration> ttl = algorithm.contains("ttl") ? duration_at(algorithm, "ttl") : row->defaults.ttl;
+  if (!ttl || *ttl == LockOptions::no_ttl) return refused_edit("a lock without a TTL needs no renewal");
+  const std::string every = format_duration(std::chrono::ceil<std::chrono::milliseconds>(*ttl / 3));
+  algorithm["extension"] = {{"every", every}};
+  return checked_edit(std::move(scenario), "renew every " + every);
+}
+
+}  // namespace lockstep::viz

@@ -1,0 +1,34 @@
+// Changes of a scenario's lock. Like all editing operations, they take a scenario as to_json() writes it.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <string_view>
+
+#include "viz/editor/edit.hpp"
+
+namespace lockstep::viz {
+
+/// A built-in lock with its own defaults, on its service. Fencing stays on if the lock supports it.
+Edit with_lock(Json scenario, const std::string& name);
+
+struct LuaLock {
+  std::string name, text;
+};
+/// A correct lock on one Redis node, to start from.
+LuaLock starter_lua_lock();
+std::optional<LuaLock> lua_lock_of(const Json& scenario);
+/// The nodes follow the script's service. A script with an error is accepted, so that it can be corrected.
+Edit with_lua_lock(Json scenario, const LuaLock& lock);
+/// The line that a message such as "my-lock.lua:12: ..." names, from 1.
+std::optional<std::size_t> error_line(std::string_view message, const LuaLock& lock);
+
+/// The lock hands out fencing tokens and a store checks them.
+bool has_fencing(const Json& scenario);
+Edit with_fencing(Json scenario, bool is_on);
+
+bool has_renewal(const Json& scenario);
+/// The option "extension", every third of the TTL.
+Edit with_renewal(Json scenario, bool is_on);
+
+}  // namespace lockstep::viz

@@ -1,0 +1,195 @@
+// The editor's actions: each parses its argument and hands the result of one editing operation to the lab.
+#include <sstream>
+
+#include "algorithms/registry.hpp"
+#include "viz/editor/fault_edits.hpp"
+#include "viz/editor/lock_edits.hpp"
+#include "viz/editor/process_edits.hpp"
+#include "viz/panels/lab_panels.hpp"
+
+namespace lockstep::viz {
+namespace {
+
+using EditOperation = std::function<Edit(const Json& scenario, const std::string& argument)>;
+
+struct EditAction {
+  std::string name, title, gesture, argument_hint;
+  EditOperation operation;
+  std::function<std::vector<Offer>(const Model&)> offers = {};
+  bool is_dragged = false;  ///< successive ones are one step of undo, until lab.end-drag
+};
+
+void add_edit(ActionList& list, const LabDeskPtr& lab, const EditAction& edit) {
+  const auto run = [lab, edit](Model& model, const std::string& argument) {
+    lab->apply(
+        model, [&](const Json& scenario) { return edit.operation(scenario, argument); },
+        edit.is_dragged ? "fault " + argument.substr(0, argument.find(' ')) : "");
+  };
+  list.add({.name = edit.name,
+            .title = edit.title,
+            .gesture = edit.gesture,
+            .run = run,
+            .argument_hint = edit.argument_hint,
+            .offers = edit.offers});
+}
+
+Edit place_fault(const Json& scenario, const std::string& argument) {
+  std::string tool, process, time;
+  std::istringstream(argument) >> tool >> process >> time;
+  const std::optional<Duration> at = parse_time(time);
+  return at ? with_fault_placed(scenario, tool, process, *at)
+            : refused_edit("expected a fault, a process and a time, such as pause alice 1s");
+}
+
+Edit move_fault(const Json& scenario, const std::string& argument) {
+  std::size_t index = 0;
+  std::string time, process;
+  std::istringstream(argument) >> index >> time >> process;
+  const std::optional<Duration> at = parse_time(time);
+  return at ? with_fault_moved(scenario, index, *at, process) : refused_edit("expected a fault index and a time");
+}
+
+Edit stretch_fault(const Json& scenario, const std::string& argument) {
+  std::size_t index = 0;
+  std::string time;
+  std::istringstream(argument) >> index >> time;
+  const std::optional<Duration> length = parse_time(time);
+  return length ? with_fault_length(scenario, index, *length) : refused_edit("expected a fault index and a duration");
+}
+
+Edit add_step(const Json& scenario, const std::string& argument) {
+  std::string pointer, kind;
+  std::istringstream(argument) >> pointer >> kind;
+  return with_step(scenario, pointer, kind);
+}
+
+void begin_new_scenario(Model& model, const std::string& argument) {
+  if (model.has_unsaved_edits && argument != "discard") return model.open_palette("scenario.new");
+  model.is_editing = true;
+  model.wishes.push_back({.kind = Wish::Action::open, .argument = std::string(new_scenario_path)});
+}
+
+void add_scenario_actions(ActionList& list, const LabDeskPtr& lab) {
+  list.add({.name = "scenario.new",
+            .title = "New scenario",
+            .keys = {"Ctrl+N"},
+            .run = begin_new_scenario,
+            .argument_hint = "[discard]",
+            .offers = [](const Model&) -> std::vector<Offer> {
+              return {{.action = "scenario.save-as", .label = "Save my edits first"},
+                      {.action = "scenario.new", .argument = "discard", .label = "Discard my edits"}};
+            }});
+  list.add(
+      {.name = "scenario.save-as", .title = "Save the scenario under a name", .run = [lab](Model& model, const auto&) {
+         if (lab->has_scenario() && model.has_run()) model.open_palette("lab.save", default_save_path(model, *lab));
+       }});
+  list.add({.name = "editor.toggle",
+            .title = "Open or close the editor",
+            .keys = {"E"},
+            .run = [](Model& model, const auto&) {
+              if (model.is_editing)
+                model.is_editing = model.shows_all_lanes = false;
+              else
+                model.begin_editing();
+            }});
+  list.add({.name = "lock.choose", .title = "List the locks", .run = [](Model& model, const auto&) {
+              model.open_palette("lock.set");
+            }});
+}
+
+void add_lock_actions(ActionList& list, const LabDeskPtr& lab) {
+  const auto locks = [](const Model&) {
+    std::vector<Offer> offers = lock_offers("lock.set");
+    offers.insert(offers.begin(), {.action = "lua.edit", .label = "Your own lock", .detail = "write it in Lua"});
+    return offers;
+  };
+  add_edit(list, lab,
+           {.name = "lock.set",
+            .title = "Change the lock",
+            .argument_hint = "NAME",
+            .operation = with_lock,
+            .offers = locks});
+  add_edit(
+      list, lab,
+      {.name = "lock.fencing", .title = "Turn fencing on or off", .operation = [](const Json& scenario, const auto&) {
+         return with_fencing(scenario, !has_fencing(scenario));
+       }});
+  add_edit(
+      list, lab,
+      {.name = "lock.renewal",
+       .title = "Turn lease renewal on or off",
+       .operation = [](const Json& scenario, const auto&) { return with_renewal(scenario, !has_renewal(scenario)); }});
+}
+
+void add_process_actions(ActionList& list, const LabDeskPtr& lab) {
+  const auto plain = [](Edit (*operation)(Json)) {
+    return [operation](const Json& scenario, const std::string&) { return operation(scenario); };
+  };
+  const auto clients = [lab](const Model&) {
+    std::vector<Offer> offers;
+    if (lab->has_scenario())
+      for (const ClientEntry& client : clients_in(lab->branches().json()))
+        offers.push_back({.action = "client.remove", .argument = client.name, .label = client.name});
+    return offers;
+  };
+  add_edit(list, lab, {.name = "node.add", .title = "Add a node", .operation = plain(with_node)});
+  add_edit(list, lab, {.name = "node.remove", .title = "Remove the last node", .operation = plain(without_node)});
+  add_edit(list, lab, {.name = "client.add", .title = "Add a client", .operation = plain(with_client)});
+  add_edit(list, lab,
+           {.name = "client.remove",
+            .title = "Remove a client",
+            .argument_hint = "NAME",
+            .operation = without_client,
+            .offers = clients});
+  add_edit(list, lab,
+           {.name = "step.add", .title = "Insert a step", .argument_hint = "POINTER KIND", .operation = add_step});
+  add_edit(list, lab,
+           {.name = "step.remove", .title = "Remove a step", .argument_hint = "POINTER", .operation = without_step});
+  add_edit(list, lab,
+           {.name = "step.up", .title = "Move a step up", .argument_hint = "POINTER", .operation = with_step_earlier});
+}
+
+void add_fault_bar_actions(ActionList& list, const LabDeskPtr& lab) {
+  add_edit(list, lab,
+           {.name = "fault.place",
+            .title = "Place a pause, crash, clock step or isolation",
+            .gesture = "drag it from the editor onto a lane",
+            .argument_hint = "KIND WHO TIME",
+            .operation = place_fault});
+  add_edit(list, lab,
+           {.name = "fault.move",
+            .title = "Move a fault",
+            .gesture = "drag its bar",
+            .argument_hint = "NUMBER TIME [WHO]",
+            .operation = move_fault,
+            .is_dragged = true});
+  add_edit(list, lab,
+           {.name = "fault.stretch",
+            .title = "Change a fault's duration",
+            .gesture = "drag an end of its bar",
+            .argument_hint = "NUMBER DURATION",
+            .operation = stretch_fault,
+            .is_dragged = true});
+}
+
+}  // namespace
+
+std::vector<Offer> lock_offers(const std::string& action) {
+  std::vector<Offer> offers;
+  for (const Algorithm& lock : algorithms())
+    offers.push_back({.action = action,
+                      .argument = std::string(lock.name),
+                      .label = std::string(lock.name),
+                      .detail = std::string(lock.service) + ": " + std::string(lock.summary),
+                      .keywords = std::string(lock.source)});
+  return offers;
+}
+
+void add_editor_actions(ActionList& list, const LabDeskPtr& lab) {
+  add_scenario_actions(list, lab);
+  add_lock_actions(list, lab);
+  add_process_actions(list, lab);
+  add_fault_bar_actions(list, lab);
+}
+
+}  // namespace lockstep::viz

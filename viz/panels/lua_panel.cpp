@@ -1,0 +1,139 @@
+// The script of a Lua lock: every change reruns the scenario, and an error is shown at its line.
+#include <algorithm>
+
+#include "viz/editor/lock_edits.hpp"
+#include "viz/panels/controls.hpp"
+#include "viz/panels/lab_panels.hpp"
+
+namespace lockstep::viz {
+namespace {
+
+class LuaPanel final : public Panel {
+ public:
+  explicit LuaPanel(LabDeskPtr lab) : lab_(std::move(lab)) {}
+  [[nodiscard]] std::string_view name() const override { return "lua"; }
+  [[nodiscard]] std::string_view title() const override { return "Lua"; }
+  [[nodiscard]] Dock dock() const override { return Dock::below; }
+  [[nodiscard]] bool tells_end() const override { return true; }
+  [[nodiscard]] bool is_visible(const Model& /*model*/) const override { return is_open_ && has_script_; }
+
+  void add_actions(ActionList& list) override {
+    list.add({.name = "lua.edit", .title = "Edit the Lua lock, or start one", .run = [this](Model& model, const auto&) {
+                is_open_ = true;
+                if (!has_script_) use(model, starter_lua_lock(), "");
+              }});
+    list.add({.name = "lua.set",
+              .title = "Replace the Lua lock's script",
+              .gesture = "type in the Lua panel",
+              .run = [this](Model& model,
+                            const std::string& text) { use(model, {.name = lock_.name, .text = text}, "lua"); },
+              .argument_hint = "SCRIPT"});
+    list.add({.name = "lua.load",
+              .title = "Use a Lua lock, given as its name and, from the next line, its script",
+              .gesture = "drop a .lua file on the window",
+              .run =
+                  [this](Model& model, const std::string& text) {
+                    const std::size_t end = std::min(text.find('\n'), text.size());
+                    is_open_ = true;
+                    use(model, {.name = text.substr(0, end), .text = text.substr(std::min(end + 1, text.size()))}, "");
+                  },
+              .argument_hint = "TEXT"});
+  }
+
+  void pump(Model& /*model*/) override {
+    const std::optional<LuaLock> lock = lab_->has_scenario() ? lua_lock_of(lab_->branches().json()) : std::nullopt;
+    has_script_ = lock.has_value();
+    if (lock && !std::exchange(is_typing_, false)) lock_ = *lock;
+  }
+
+  void draw(const Model& model, Ui& ui) override {
+    if (button(ui, "lua/close", "Close")) is_open_ = false;
+    ImGui::SameLine();
+    // Two lines' room in any case, so that the text does not move while it is typed.
+    const float text_top = ImGui::GetCursorPosY() + ui.em(2.3F);
+    if (model.edit_problem.empty()) {
+      ui.quiet(lock_.name + ": every change reruns the scenario. The API is in docs/reference/lua.md.");
+    } else {
+      ui.words(model.edit_problem, Face::small, ui.look.danger_text);
+      ui.mark("lua/error");
+    }
+    ImGui::SetCursorPosY(std::max(text_top, ImGui::GetCursorPosY()));
+    ImGui::BeginChild("script");
+    draw_script(error_line(model.edit_problem, lock_), ui);
+    ImGui::EndChild();
+    ui.mark("lua/script");
+  }
+
+ private:
+  void use(Model& model, const LuaLock& lock, const std::string& gesture) {
+    lab_->apply(
+        model, [&](const Json& scenario) { return with_lua_lock(scenario, lock); }, gesture);
+  }
+
+  static int on_input(ImGuiInputTextCallbackData* data) {
+    auto& panel = *static_cast<LuaPanel*>(data->UserData);
+    if (data->EventFlag == ImGuiInputTextFlags_CallbackResize) {
+      panel.buffer_.resize(static_cast<std::size_t>(data->BufTextLen));
+      data->Buf = panel.buffer_.data();
+    } else {
+      panel.cursor_line_ = 1 + static_cast<std::size_t>(std::count(data->Buf, data->Buf + data->CursorPos, '\n'));
+    }
+    return 0;
+  }
+
+  /// The text field is as tall as its text and the panel scrolls, so that line numbers can stand beside it.
+  void draw_script(std::optional<std::size_t> wrong_line, Ui& ui) {
+    const WithFace mono(ui.fonts, Face::mono);
+    const float line = ImGui::GetTextLineHeight(), gutter = ui.em(2.2F), pad = ImGui::GetStyle().FramePadding.y;
+    const auto lines = 1 + static_cast<std::size_t>(std::count(lock_.text.begin(), lock_.text.end(), '\n'));
+    const ImVec2 start = ImGui::GetCursorScreenPos(), room = ImGui::GetContentRegionAvail();
+    const auto top_of = [&](std::size_t number) { return pad + static_cast<float>(number - 1) * line; };
+    ImDrawList& list = *ImGui::GetWindowDrawList();
+    for (std::size_t number = 1; number <= lines; ++number) {
+      const float y = start.y + top_of(number);
+      if (!ImGui::IsRectVisible({start.x, y}, {start.x + gutter, y + line})) continue;
+      if (number == wrong_line) {
+        list.AddRectFilled({start.x, y}, {start.x + room.x, y + line}, packed(ui.look.danger.faded(0.3)));
+        ui.marks.mark("lua/error-line/" + std::to_string(number),
+                      {.left = start.x, .top = y, .right = start.x + room.x, .bottom = y + line});
+      }
+      list.AddText({start.x, y}, packed(number == wrong_line ? ui.look.ink : ui.look.faint),
+                   std::to_string(number).c_str());
+    }
+    const std::size_t line_before = cursor_line_;
+    buffer_ = lock_.text;
+    ImGui::SetCursorScreenPos({start.x + gutter, start.y});
+    ImGui::PushStyleColor(ImGuiCol_FrameBg, vec(ui.look.ink.faded(0.05)));
+    const bool is_changed = ImGui::InputTextMultiline(
+        "##script", buffer_.data(), buffer_.capacity() + 1, {-1, std::max(room.y, top_of(lines + 2) + pad)},
+        ImGuiInputTextFlags_AllowTabInput | ImGuiInputTextFlags_CallbackResize | ImGuiInputTextFlags_CallbackAlways,
+        on_input, this);
+    ImGui::PopStyleColor();
+    is_typing_ = ImGui::IsItemActive();
+    if (is_changed && !compat::is_pressed(Key::escape, false)) {  // Esc would take back all that was typed
+      lock_.text = buffer_;
+      ui.ask("lua.set", lock_.text);
+    }
+    if (ImGui::IsItemDeactivated()) ui.ask("lab.end-drag");
+    if (is_typing_ && cursor_line_ != line_before) reveal(top_of(cursor_line_), line + pad);
+    if (!is_typing_ && wrong_line && wrong_line != revealed_error_) reveal(top_of(*wrong_line), line + pad);
+    revealed_error_ = wrong_line;
+  }
+
+  static void reveal(float top, float high) {
+    ImGui::SetScrollY(std::min(top, std::max(ImGui::GetScrollY(), top + high - ImGui::GetWindowHeight())));
+  }
+
+  LabDeskPtr lab_;
+  LuaLock lock_ = starter_lua_lock();
+  std::string buffer_;
+  bool is_open_ = false, has_script_ = false, is_typing_ = false;
+  std::size_t cursor_line_ = 1;
+  std::optional<std::size_t> revealed_error_;
+};
+
+}  // namespace
+
+std::unique_ptr<Panel> make_lua_panel(LabDeskPtr lab) { return std::make_unique<LuaPanel>(std::move(lab)); }
+
+}  // namespace lockstep::viz

@@ -1,0 +1,100 @@
+// A partition, by choosing two groups.
+#include <algorithm>
+#include <array>
+#include <sstream>
+
+#include "viz/editor/fault_edits.hpp"
+#include "viz/panels/controls.hpp"
+#include "viz/panels/lab_panels.hpp"
+
+namespace lockstep::viz {
+namespace {
+
+class PartitionPanel final : public Panel {
+ public:
+  explicit PartitionPanel(LabDeskPtr lab) : lab_(std::move(lab)) {}
+  [[nodiscard]] std::string_view name() const override { return "partition"; }
+  [[nodiscard]] std::string_view title() const override { return "Partition"; }
+  [[nodiscard]] Dock dock() const override { return Dock::over; }
+  [[nodiscard]] bool tells_end() const override { return true; }
+  [[nodiscard]] bool is_visible(const Model& model) const override { return is_open_ && model.has_run(); }
+
+  void add_actions(ActionList& list) override {
+    list.add(
+        {.name = "partition.choose", .title = "Choose two groups to partition", .run = [this](Model&, const auto&) {
+           is_open_ = true;
+           groups_ = {};
+         }});
+    list.add({.name = "partition.add",
+              .title = "Partition two groups at the cursor",
+              .run = [this](Model& model, const std::string& argument) { add(model, argument); },
+              .argument_hint = "NAMES / NAMES"});
+  }
+
+  void draw(const Model& model, Ui& ui) override {
+    ImGui::SetNextWindowPos({ui.em(17), ui.em(12)});
+    ImGui::SetNextWindowSizeConstraints({ui.em(22), 0}, {ui.em(22), ui.em(30)});
+    ImGui::PushStyleVar(ImGuiStyleVar_WindowBorderSize, 1);
+    ImGui::PushStyleColor(ImGuiCol_Border, vec(ui.look.quiet));
+    ImGui::Begin("##partition", nullptr,
+                 ImGuiWindowFlags_NoTitleBar | ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoSavedSettings |
+                     ImGuiWindowFlags_AlwaysAutoResize | ImGuiWindowFlags_NoNav);
+    ImGui::PopStyleColor();
+    ImGui::PopStyleVar();
+    ui.words("No message passes between A and B", Face::strong, ui.look.ink);
+    draw_group(model, 0, ui);
+    draw_group(model, 1, ui);
+    ui.quiet("An empty B stands for everybody else. The partition begins at the cursor; drag its bar to move it.");
+    if (button(ui, "partition/add", "Add the partition", !groups_[0].empty())) {
+      std::string names;
+      for (const std::string& name : groups_[0]) names += name + ' ';
+      names += '/';
+      for (const std::string& name : groups_[1]) names += ' ' + name;
+      ui.ask("partition.add", names);
+      is_open_ = false;
+    }
+    ImGui::SameLine();
+    if (button(ui, "partition/cancel", "Cancel") || compat::is_pressed(Key::escape, false)) is_open_ = false;
+    ImGui::End();
+  }
+
+ private:
+  void draw_group(const Model& model, std::size_t side, Ui& ui) {
+    const std::string letter = side == 0 ? "A" : "B";
+    ui.heading("Group " + letter);
+    bool is_first = true;
+    for (const ProcessInfo& process : model.trace().processes()) {
+      if (!std::exchange(is_first, false)) beside(ui, "\u2713 " + process.name);
+      std::vector<std::string>& group = groups_.at(side);
+      const bool is_member = std::find(group.begin(), group.end(), process.name) != group.end();
+      if (!chip(ui, "partition/" + letter + '/' + process.name, process.name, is_member)) continue;
+      for (std::vector<std::string>& any : groups_) std::erase(any, process.name);
+      if (!is_member) group.push_back(process.name);
+    }
+  }
+
+  void add(Model& model, const std::string& argument) {
+    std::array<std::vector<std::string>, 2> groups;
+    std::istringstream in(argument);
+    std::size_t side = 0;
+    for (std::string word; in >> word;) {
+      if (word == "/")
+        side = 1;
+      else
+        groups.at(side).push_back(word);
+    }
+    lab_->apply(model, [&](const Json& scenario) {
+      return with_partition(scenario, groups[0], groups[1], model.cursor.at.since_zero());
+    });
+  }
+
+  LabDeskPtr lab_;
+  bool is_open_ = false;
+  std::array<std::vector<std::string>, 2> groups_;
+};
+
+}  // namespace
+
+std::unique_ptr<Panel> make_partition_panel(LabDeskPtr lab) { return std::make_unique<PartitionPanel>(std::move(lab)); }
+
+}  // namespace lockstep::viz

@@ -1,0 +1,177 @@
+#include "viz/shell/palette.hpp"
+
+#include <algorithm>
+#include <array>
+#include <optional>
+#include <sstream>
+
+#include "sim/kernel/ascii.hpp"
+
+namespace lockstep::viz {
+namespace {
+
+bool has_all_words(const std::string& text, const std::string& words) {
+  const std::string all = lower(text);
+  std::istringstream in(lower(words));
+  for (std::string word; in >> word;)
+    if (all.find(word) == std::string::npos) return false;
+  return true;
+}
+
+std::vector<Offer> catalogue_offers(const Model& model) {
+  std::vector<Offer> offers;
+  offers.reserve(model.lessons.size());
+  for (const Lesson& lesson : model.lessons)
+    offers.push_back({.action = "file.open",
+                      .argument = lesson.file,
+                      .label = lesson.title,
+                      .detail = lesson.name,
+                      .keywords = lesson.chapter + ' ' + lesson.question + ' ' + lesson.lesson});
+  return offers;
+}
+
+Offer offer_of(const Action& action, std::string argument) {
+  std::string keys;
+  for (const std::string& key : action.keys) keys += (keys.empty() ? "" : ", ") + key;
+  return {.action = action.name,
+          .argument = std::move(argument),
+          .label = action.title,
+          .detail = std::move(keys),
+          .keywords = action.name};
+}
+
+/// Those with all the words; first those that show them.
+std::vector<Offer> matching(std::vector<Offer> offers, const std::string& words) {
+  std::erase_if(offers, [&](const Offer& offer) {
+    return !has_all_words(offer.label + ' ' + offer.detail + ' ' + offer.keywords, words);
+  });
+  std::stable_partition(offers.begin(), offers.end(),
+                        [&](const Offer& offer) { return has_all_words(offer.label + ' ' + offer.detail, words); });
+  std::stable_partition(offers.begin(), offers.end(), [&](const Offer& offer) { return offer.label == words; });
+  return offers;
+}
+
+std::vector<Offer> palette_rows(const Model& model, const ActionList& actions, const Action* asking) {
+  const std::string& text = model.palette_text;
+  if (asking != nullptr) return asking->offers ? matching(asking->offers(model), text) : std::vector<Offer>();
+  // "cursor.set 4.2s" and "set cursor" both work.
+  const std::size_t space = text.find(' ');
+  if (const Action* named = actions.find(text.substr(0, space)); named != nullptr && !text.empty())
+    return {offer_of(*named, space == std::string::npos ? "" : text.substr(space + 1))};
+  std::vector<Offer> offers;
+  for (const Action& action : actions.all()) offers.push_back(offer_of(action, ""));
+  offers = matching(std::move(offers), text);
+  if (!text.empty())
+    for (Offer& offer : matching(catalogue_offers(model), text)) offers.push_back(std::move(offer));
+  return offers;
+}
+
+/// Returns the row that was clicked.
+std::optional<std::size_t> draw_palette_rows(Model& model, Ui& ui, const std::vector<Offer>& rows) {
+  const std::size_t before = model.palette_row;
+  if (compat::is_pressed(Key::down, true)) ++model.palette_row;
+  if (compat::is_pressed(Key::up, true) && model.palette_row > 0) --model.palette_row;
+  model.palette_row = std::min(model.palette_row, std::max<std::size_t>(rows.size(), 1) - 1);
+  std::optional<std::size_t> clicked;
+  ImDrawList& list = *ImGui::GetWindowDrawList();
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    const Offer& offer = rows[i];
+    const ImVec2 at = ImGui::GetCursorScreenPos();
+    const float right = at.x + ImGui::GetContentRegionAvail().x - ui.em(0.3F);
+    ImGui::PushID(static_cast<int>(i));
+    if (ImGui::Selectable("##row", i == model.palette_row)) clicked = i;
+    ImGui::PopID();
+    if (i == model.palette_row && i != before) ImGui::SetScrollHereY();
+    if (!ImGui::IsItemVisible()) continue;
+    ui.mark("palette/" + (offer.argument.empty() ? offer.action : offer.label));
+    list.AddText(at, packed(ui.look.ink), offer.label.c_str());
+    const float detail_left = std::max(at.x + ui.metrics.width(Face::text, offer.label) + ui.em(),
+                                       right - ui.metrics.width(Face::small, offer.detail));
+    list.AddText(ui.fonts.of(Face::small), ui.fonts.size(Face::small), {detail_left, at.y + ui.em(0.1F)},
+                 packed(ui.look.quiet), offer.detail.c_str());
+  }
+  return clicked;
+}
+
+void take_offer(Model& model, Ui& ui, const ActionList& actions, const Offer& offer) {
+  const Action* action = actions.find(offer.action);
+  model.palette_is_open = false;
+  if (action == nullptr) return;
+  const bool lacks_argument =
+      offer.argument.empty() && !action->argument_hint.empty() && !action->argument_hint.starts_with('[');
+  if (!lacks_argument)
+    ui.ask(offer.action, offer.argument);
+  else if (offer.action == "file.open" || offer.action == "view.open")
+    choose_file(model, "");
+  else
+    model.open_palette(offer.action);
+}
+
+}  // namespace
+
+std::vector<Offer> file_offers(const Model& model) {
+  std::vector<Offer> offers;
+  offers.reserve(model.folder_entries.size() + model.lessons.size());
+  for (const FolderEntry& entry : model.folder_entries)
+    offers.push_back({.action = entry.is_folder ? "file.choose" : "file.open",
+                      .argument = entry.path,
+                      .label = entry.name + (entry.is_folder ? "/" : ""),
+                      .detail = entry.name.ends_with(".lua") ? "use as the lock" : ""});
+  for (Offer& offer : catalogue_offers(model)) offers.push_back(std::move(offer));
+  return offers;
+}
+
+void choose_file(Model& model, const std::string& folder) {
+  model.wishes.push_back({.kind = Wish::Action::list_folder, .argument = folder.empty() ? model.folder : folder});
+  model.open_palette("file.open");
+}
+
+void draw_palette(Model& model, Ui& ui, const ActionList& actions, const Area& window) {
+  if (!model.palette_is_open) return;
+  const Action* asking = actions.find(model.palette_action);
+  const bool has_list = asking == nullptr || asking->offers;
+  const float wide = std::min(ui.em(46), window.width() - ui.em(2));
+  ImGui::SetNextWindowPos({window.left + (window.width() - wide) / 2, window.top + ui.em(4)});
+  ImGui::SetNextWindowSize({wide, std::min(ui.em(has_list ? 28 : 6), window.height() - ui.em(6))});
+  ImGui::PushStyleVar(ImGuiStyleVar_WindowBorderSize, 1);
+  ImGui::PushStyleColor(ImGuiCol_Border, vec(ui.look.quiet));
+  ImGui::Begin("##palette", nullptr,
+               ImGuiWindowFlags_NoTitleBar | ImGuiWindowFlags_NoResize | ImGuiWindowFlags_NoMove |
+                   ImGuiWindowFlags_NoSavedSettings);
+  ImGui::PopStyleColor();
+  ImGui::PopStyleVar();
+  if (asking != nullptr) ui.words(asking->title, Face::strong, ui.look.ink);
+  if (model.palette_action == "file.open") {
+    ui.quiet("Files in " + model.folder + ", and the catalogue");
+    if (model.has_unsaved_edits) ui.words("Your unsaved edits will be lost.", Face::small, ui.look.danger_text);
+  }
+  std::array<char, 1024> text{};
+  model.palette_text.copy(text.data(), text.size() - 1);
+  const auto use = static_cast<int>(model.palette_uses);
+  int& focused_use = *ImGui::GetStateStorage()->GetIntRef(ImGui::GetID("focused"), -1);
+  if (std::exchange(focused_use, use) != use) ImGui::SetKeyboardFocusHere();
+  const std::string hint = asking == nullptr ? "search actions and scenarios"
+                           : has_list        ? "search"
+                                             : asking->argument_hint;
+  ImGui::SetNextItemWidth(-1);
+  const bool is_entered = ImGui::InputTextWithHint(("##text" + std::to_string(use)).c_str(), hint.c_str(), text.data(),
+                                                   text.size(), ImGuiInputTextFlags_EnterReturnsTrue);
+  ui.mark("palette/text");
+  const bool is_changed = model.palette_text != text.data();
+  if (is_changed) model.palette_row = 0;
+  model.palette_text = text.data();
+
+  const std::vector<Offer> rows = palette_rows(model, actions, asking);
+  ImGui::BeginChild("##list");
+  if (is_changed || ImGui::IsWindowAppearing()) ImGui::SetScrollY(0);
+  const std::optional<std::size_t> clicked = draw_palette_rows(model, ui, rows);
+  if (rows.empty()) ui.quiet(asking == nullptr ? "No matching action or scenario." : "Enter confirms, Esc cancels.");
+  ImGui::EndChild();
+  ImGui::End();
+  if (clicked || (is_entered && !rows.empty()))
+    take_offer(model, ui, actions, rows[clicked.value_or(model.palette_row)]);
+  else if (is_entered && asking != nullptr)
+    take_offer(model, ui, actions, {.action = asking->name, .argument = model.palette_text});
+}
+
+}  // namespace lockstep::viz

@@ -1,0 +1,18 @@
+// The palette: searches actions and the catalogue, and asks for an action's argument.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "viz/shell/panel.hpp"
+
+namespace lockstep::viz {
+
+void draw_palette(Model& model, Ui& ui, const ActionList& actions, const Area& window);
+
+/// The files and folders of the chooser's folder, then the catalogue.
+std::vector<Offer> file_offers(const Model& model);
+/// Opens the file chooser; without a folder, where it was last.
+void choose_file(Model& model, const std::string& folder);
+
+}  // namespace lockstep::viz
