@@ -82,6 +82,7 @@ TEST_CASE("from nothing to Kleppmann's pause and its fix by fencing, in at most 
 
   student.did(student.drag("fault/0", 1, 0.5F, student.pixels(12s), 0));
   CHECK(student.sees(Check::stale_write));
+  student.hover("headline", 0.5F, -1);
   student.save_png(artefact("editor-pause.png"));
 
   student.tap("editor/fencing");
@@ -93,6 +94,7 @@ TEST_CASE("from nothing to Kleppmann's pause and its fix by fencing, in at most 
   const std::string file = artefact("kleppmann.json");
   std::filesystem::remove(file);
   student.tap("editor/save");
+  student.save_png(artefact("editor-save.png"));
   student.write(file);
   student.key("Enter");
   CHECK(student.gestures() <= 20);
@@ -153,7 +155,7 @@ TEST_CASE("clients, nodes and steps are added and removed, and two groups are pa
   CHECK(student.scenario().faults.at(0).groups == Groups{{"alice", "n1"}, {"n2", "n3"}});
   student.did(student.drag("fault/0", 0.5F, 0.5F, 100, 0));
   CHECK(student.model().fault_bars.at(0).begin > 1s);
-  student.drop("editor/crash", "n2", 60s);
+  student.drop("editor/crash", "n2", 50s);
   student.drop("editor/clock", "bob", 30s);
   CHECK(student.scenario().faults.size() == 3);
   student.save_png(artefact("editor-partition.png"));
@@ -205,6 +207,18 @@ TEST_CASE("the control of an exercise is visible without scrolling") {
   student.tap("lab/storage.checks_fencing_token");
   CHECK_FALSE(student.sees(Check::stale_write));
   student.area("lab/algorithm.ttl");
+
+  student.open(catalogue("setnx-crashed-holder"));
+  student.tap("lab/algorithm.name");
+  student.tap("palette/set-token");
+  CHECK(student.model().recording->run.violations.empty());
+
+  student.open(catalogue("for-update-power-loss"));
+  const auto before = student.model().trace().digest();
+  student.tap("lab/nodes.keep_alive");
+  student.write("10s");
+  student.key("Enter");
+  CHECK(student.model().trace().digest() != before);
 }
 
 TEST_CASE("a Lua lock is typed, its errors are shown at their line, and it survives files") {

@@ -77,9 +77,9 @@ Edit switched_to(Json scenario, const Algorithm& row, Json options, std::string 
       for (Json& client : scenario[group]) client.erase("algorithm");
   // Long enough to see a lease expire, unless that takes hours.
   const Duration ttl = row.defaults.ttl;
-  if (row.uses("ttl") && ttl <= std::chrono::minutes(2) && run_length(scenario) < 3 * ttl) {
-    scenario["duration"] = format_duration(3 * ttl);
-    note += ", for " + format_duration(3 * ttl);
+  if (row.uses("ttl") && ttl <= std::chrono::minutes(2) && run_length(scenario) < 2 * ttl) {
+    scenario["duration"] = format_duration(2 * ttl);
+    note += ", for " + format_duration(2 * ttl);
   }
   return pruned_edit(std::move(scenario), std::move(note));
 }

@@ -6,6 +6,7 @@
 #include "viz/editor/lock_edits.hpp"
 #include "viz/editor/process_edits.hpp"
 #include "viz/panels/lab_panels.hpp"
+#include "viz/shell/palette.hpp"
 
 namespace lockstep::viz {
 namespace {
@@ -81,7 +82,7 @@ void add_scenario_actions(ActionList& list, const LabDeskPtr& lab) {
             }});
   list.add(
       {.name = "scenario.save-as", .title = "Save the scenario under a name", .run = [lab](Model& model, const auto&) {
-         if (lab->has_scenario() && model.has_run()) model.open_palette("lab.save", default_save_path(model, *lab));
+         if (lab->has_scenario() && model.has_run()) ask_where_to_save(model, default_save_path(model, *lab));
        }});
   list.add({.name = "editor.toggle",
             .title = "Open or close the editor",

@@ -195,7 +195,8 @@ void add_editing(ActionList& list, const LabDeskPtr& lab) {
             {"Ctrl+S"},
             "",
             [lab](Model& model, const std::string& argument) { save_scenario(model, *lab, argument); },
-            "[FILE]"});
+            "[FILE]",
+            save_offers});
   list.add({"view.save",
             "Save the view",
             {"Ctrl+Shift+S"},

@@ -115,6 +115,10 @@ void LabDesk::pump(Model& model) {
   }
   if (model.rerunning.empty() && diagnosis_.is_busy()) model.rerunning = diagnosis_.status();
   if (!notice_.empty()) model.notice = std::exchange(notice_, "");
+  if (const std::string path = std::exchange(model.unwritten_path, ""); !path.empty() && path == saved_path_) {
+    saved_path_.clear();
+    saved_ = nullptr;
+  }
   if (has_scenario()) tell_editing(model);
 }
 

@@ -10,8 +10,8 @@
 #include "sim/study/variation.hpp"
 #include "viz/lab/hand.hpp"
 #include "viz/panels/controls.hpp"
+#include "viz/panels/exercise_controls.hpp"
 #include "viz/panels/lab_panels.hpp"
-#include "viz/panels/parameter_controls.hpp"
 
 namespace lockstep::viz {
 namespace {
@@ -31,7 +31,7 @@ class LabPanel final : public Panel {
     if (!model.has_run() || !lab_->has_scenario()) return ui.quiet("Open a scenario to change its settings.");
     draw_verdict(model, ui);
     on_top_.clear();
-    if (!lab_->diagnosis().explanation()) draw_exercise(model.recording->scenario.answer, ui);
+    if (!lab_->diagnosis().explanation()) on_top_ = draw_exercise_controls(model, *lab_, controls_, ui);
     draw_odds(model, ui);
     draw_thresholds(ui);
     draw_diagnosis(lab_->diagnosis(), ui);
@@ -67,27 +67,6 @@ class LabPanel final : public Panel {
     const float high = ImGui::GetCursorPosY() - top;
     verdict_high_ = std::max({verdict_high_, high, ui.em(6.5F)});
     ImGui::Dummy({1, verdict_high_ - high + ui.em(0.2F)});
-  }
-
-  /// The controls that the exercise's answer changes, then the TTL.
-  void draw_exercise(const std::string& answer, Ui& ui) {
-    constexpr std::size_t most = 3;
-    const auto is_changed = [&](const std::string& pointer) { return answer.find(pointer + '=') != std::string::npos; };
-    bool follows_flag = false;
-    for (const Parameter& parameter : lab_->parameters()) {
-      if (!is_changed(parameter.pointer) || on_top_.size() == most) continue;
-      Parameter named = parameter;
-      const bool is_flag = parameter.kind == ParameterKind::flag;
-      if (parameter.group != "Algorithm" && !is_flag) named.label = parameter.group + ": " + parameter.label;
-      if (follows_flag && is_flag) beside(ui, "\u2713 \u2713 " + named.label);
-      controls_.draw(named, ui);
-      follows_flag = is_flag;
-      on_top_.insert(parameter.pointer);
-    }
-    if (on_top_.empty() && !answer.empty() && button(ui, "lab/edit", "Edit the lock, clients and faults", true, "E"))
-      ui.ask("editor.toggle");
-    for (const Parameter& parameter : lab_->parameters())
-      if (parameter.pointer == "/algorithm/ttl" && on_top_.insert(parameter.pointer).second) controls_.draw(parameter, ui);
   }
 
   void draw_buttons(Ui& ui) {

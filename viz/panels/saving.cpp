@@ -4,6 +4,7 @@
 #include "viz/editor/saved_forms.hpp"
 #include "viz/lab/view_file.hpp"
 #include "viz/panels/lab_panels.hpp"
+#include "viz/shell/palette.hpp"
 #include "sim/report/telling/page_html.hpp"
 #include "viz/lab/view_link.hpp"
 
@@ -44,7 +45,7 @@ void save_scenario(Model& model, LabDesk& lab, const std::string& file) {
     return;
   }
   if (file.empty() && model.path == new_scenario_path && lab.saved_path().empty())
-    return model.open_palette("lab.save", default_save_path(model, lab));
+    return ask_where_to_save(model, default_save_path(model, lab));
   Json json = lab.branches().json();
   if (json != lab.branches().root()) {
     const Recording* run = lab.current_run();

@@ -32,8 +32,8 @@ constexpr std::array<Stop, 6> stops = {{
      "The Lab has a slider for every number in the scenario. Each change reruns the same seed and "
      "shows the new verdict."},
     {"timeline/plot", "Inject a fault",
-     "Right-click a lane or a message to inject a pause, a crash, a clock step or message loss. Ctrl+P searches "
-     "all actions, and F1 lists the keys."},
+     "Right-click a lane or a message to inject a pause, a crash, a clock step or message loss. E opens the "
+     "editor, Ctrl+P searches all actions and scenarios, and F1 lists the keys."},
 }};
 
 /// Where a card of this size covers nothing of `area`, or as little as can be; inside of the window.
@@ -72,7 +72,11 @@ class TourPanel final : public Panel {
     list.add({"tour.skip", "End the tour", {}, "", [this](Model&, const std::string&) { at_ = stops.size(); }, ""});
   }
 
-  void draw(const Model&, Ui& ui) override {
+  void draw(const Model& model, Ui& ui) override {
+    if (!model.palette_is_open && !compat::wants_letters(ImGui::GetIO())) {
+      if (compat::is_pressed(Key::enter, false)) ui.ask("tour.next");
+      if (compat::is_pressed(Key::escape, false)) ui.ask("tour.skip");
+    }
     const Stop& stop = stops[at_];
     const ImVec2 display = ImGui::GetIO().DisplaySize;
     const float wide = ui.em(20);

@@ -18,6 +18,7 @@ class VerdictsPanel final : public Panel {
 
   void draw(const Model& model, Ui& ui) override {
     if (!model.has_run()) return ui.quiet("Nothing has been run yet.");
+    if (!model.edit_problem.empty()) return ui.words("This version cannot be run.", Face::strong, ui.look.danger_text);
     const Run& run = model.recording->run;
     if (run.violations.empty()) {
       ui.words("No violation.", Face::strong, ui.look.good);

@@ -78,7 +78,8 @@ void App::take_keys() {
   // While somebody types, only what no letter can mean.
   const bool types = compat::wants_letters(io);
   const auto is_meant = [&](const Chord& chord) {
-    const bool edits_text = chord.key == letter('Z') || chord.key == letter('Y');
+    const bool edits_text =
+        chord.key == letter('Z') || chord.key == letter('Y') || chord.key == Key::home || chord.key == Key::end;
     if (chord.key == Key::none || (types && edits_text)) return false;
     return !(types || model.palette_is_open) || chord.modifiers.ctrl || chord.key == Key::escape;
   };

@@ -158,6 +158,7 @@ void Errands::write_text(const std::string& path, const std::string& text) {
   std::ofstream out(path, std::ios::binary);
   out << text;
   out.flush();
+  if (!out) app_.model.unwritten_path = path;
   app_.model.notice = out ? "saved " + path : "cannot write " + path;
 }
 

@@ -146,6 +146,7 @@ void FaultHandles::drag(Grip& grip, const Geometry& geometry, Ui& ui) {
 }
 
 bool FaultHandles::draw(const Model& model, Ui& ui, const Layout& layout, std::span<const Hit> hits, Point origin) {
+  is_pointed_at_ = false;
   if (model.own_time || model.hides_end()) {
     grip_.reset();
     return false;
@@ -161,6 +162,7 @@ bool FaultHandles::draw(const Model& model, Ui& ui, const Layout& layout, std::s
     if (!area) continue;
     ui.marks.mark(fmt::format("fault/{}", bar.index), *area);
     const bool is_under = can_take && area->grown(reach).contains(pointer);
+    is_pointed_at_ = is_pointed_at_ || is_under;
     const bool is_hot = grip_ ? grip_->bar.index == bar.index : is_under;
     if (is_hot || model.is_editing)
       draw_fault_outline(*area, geometry.plot(), !bar.is_instant, is_hot ? ui.look.accent : ui.look.fault, ui);

@@ -15,6 +15,7 @@ class FaultHandles {
  public:
   /// Needs: the timeline is ImGui's last item, and `origin` its corner. True while a fault is being dragged.
   bool draw(const Model& model, Ui& ui, const Layout& layout, std::span<const Hit> hits, Point origin);
+  [[nodiscard]] bool is_pointed_at() const { return is_pointed_at_; }
 
  private:
   enum class Part : unsigned char { body, begin, end };
@@ -33,6 +34,7 @@ class FaultHandles {
   static void take_drop(const Model& model, const Geometry& geometry, Ui& ui);
 
   std::optional<Grip> grip_;
+  bool is_pointed_at_ = false;
 };
 
 }  // namespace lockstep::viz

@@ -87,6 +87,7 @@ struct Model {
   Duration new_fault_length{0};
   std::string edit_problem;  ///< why that version cannot be run; the timeline shows an earlier one
   bool has_unsaved_edits = false;
+  std::string unwritten_path;  ///< a file that has just failed to be written
 
   // Moving by itself.
   bool is_playing = false;

@@ -93,6 +93,14 @@ std::optional<std::size_t> draw_palette_rows(Model& model, Ui& ui, const std::ve
   return clicked;
 }
 
+/// The button that toggles the palette closes it by itself.
+bool is_click_beside_palette(const Ui& ui) {
+  const Control* toggle = ui.marks.find("palette");
+  const ImVec2 corner = ImGui::GetWindowPos(), size = ImGui::GetWindowSize();
+  return ImGui::IsMouseClicked(ImGuiMouseButton_Left) && (toggle == nullptr || !toggle->is_hovered) &&
+         !ImGui::IsMouseHoveringRect(corner, {corner.x + size.x, corner.y + size.y}, false);
+}
+
 void take_offer(Model& model, Ui& ui, const ActionList& actions, const Offer& offer) {
   const Action* action = actions.find(offer.action);
   model.palette_is_open = false;
@@ -121,6 +129,20 @@ std::vector<Offer> file_offers(const Model& model) {
   return offers;
 }
 
+std::vector<Offer> save_offers(const Model& model) {
+  std::string name = model.palette_text;
+  if (name.empty()) return {};
+  if (!name.ends_with(".json")) name += ".json";
+  const bool exists = std::any_of(model.folder_entries.begin(), model.folder_entries.end(),
+                                  [&](const FolderEntry& entry) { return entry.name == name; });
+  return {{.action = "lab.save", .argument = name, .label = (exists ? "Overwrite " : "Save as ") + name}};
+}
+
+void ask_where_to_save(Model& model, std::string proposal) {
+  model.wishes.push_back({.kind = Wish::Action::list_folder, .argument = "."});
+  model.open_palette("lab.save", std::move(proposal));
+}
+
 void choose_file(Model& model, const std::string& folder) {
   model.wishes.push_back({.kind = Wish::Action::list_folder, .argument = folder.empty() ? model.folder : folder});
   model.open_palette("file.open");
@@ -129,10 +151,10 @@ void choose_file(Model& model, const std::string& folder) {
 void draw_palette(Model& model, Ui& ui, const ActionList& actions, const Area& window) {
   if (!model.palette_is_open) return;
   const Action* asking = actions.find(model.palette_action);
-  const bool has_list = asking == nullptr || asking->offers;
+  const bool has_list = (asking == nullptr || asking->offers) && model.palette_action != "lab.save";
   const float wide = std::min(ui.em(46), window.width() - ui.em(2));
   ImGui::SetNextWindowPos({window.left + (window.width() - wide) / 2, window.top + ui.em(4)});
-  ImGui::SetNextWindowSize({wide, std::min(ui.em(has_list ? 28 : 6), window.height() - ui.em(6))});
+  ImGui::SetNextWindowSize({wide, std::min(ui.em(has_list ? 28 : 7), window.height() - ui.em(6))});
   ImGui::PushStyleVar(ImGuiStyleVar_WindowBorderSize, 1);
   ImGui::PushStyleColor(ImGuiCol_Border, vec(ui.look.quiet));
   ImGui::Begin("##palette", nullptr,
@@ -145,6 +167,7 @@ void draw_palette(Model& model, Ui& ui, const ActionList& actions, const Area& w
     ui.quiet("Files in " + model.folder + ", and the catalogue");
     if (model.has_unsaved_edits) ui.words("Your unsaved edits will be lost.", Face::small, ui.look.danger_text);
   }
+  if (model.palette_action == "lab.save") ui.quiet("In " + model.folder);
   std::array<char, 1024> text{};
   model.palette_text.copy(text.data(), text.size() - 1);
   const auto use = static_cast<int>(model.palette_uses);
@@ -167,6 +190,7 @@ void draw_palette(Model& model, Ui& ui, const ActionList& actions, const Area& w
   const std::optional<std::size_t> clicked = draw_palette_rows(model, ui, rows);
   if (rows.empty()) ui.quiet(asking == nullptr ? "No matching action or scenario." : "Enter confirms, Esc cancels.");
   ImGui::EndChild();
+  if (is_click_beside_palette(ui)) model.palette_is_open = false;
   ImGui::End();
   if (clicked || (is_entered && !rows.empty()))
     take_offer(model, ui, actions, rows[clicked.value_or(model.palette_row)]);

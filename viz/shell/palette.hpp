@@ -15,4 +15,8 @@ std::vector<Offer> file_offers(const Model& model);
 /// Opens the file chooser; without a folder, where it was last.
 void choose_file(Model& model, const std::string& folder);
 
+/// The name that was typed, and whether a file has it.
+std::vector<Offer> save_offers(const Model& model);
+void ask_where_to_save(Model& model, std::string proposal);
+
 }  // namespace lockstep::viz

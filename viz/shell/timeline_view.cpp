@@ -155,7 +155,10 @@ void TimelineView::take_pointer(const Model& model, Ui& ui) {
   }
   pointed_at_ = under != nullptr && under->kind == Hit::Target::fact ? model.recording->fact(under->fact).message
                                                                    : MessageId();
-  if (under != nullptr && !is_held) explain(model, ui, *under);
+  if (model.is_editing && fault_handles_.is_pointed_at() && !is_held)
+    ImGui::SetTooltip("Drag to move it; drag an end to stretch it");
+  else if (under != nullptr && !is_held)
+    explain(model, ui, *under);
 }
 
 void TimelineView::take_overview(const Model& model, Ui& ui, Point at) {
