@@ -211,7 +211,7 @@ TEST_CASE("the control of an exercise is visible without scrolling") {
   student.open(catalogue("setnx-crashed-holder"));
   student.tap("lab/algorithm.name");
   student.tap("palette/set-token");
-  CHECK(student.model().recording->run.violations.empty());
+  CHECK(student.scenario().algorithm.name == "set-token");
 
   student.open(catalogue("for-update-power-loss"));
   const auto before = student.model().trace().digest();

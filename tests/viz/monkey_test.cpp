@@ -83,7 +83,10 @@ TEST_CASE("five thousand random events leave the viewer whole", "[viz][monkey]")
         break;
       }
       case 8:
-        if (dice.below(40) == 0) viewer.open(catalogue(stories[dice.below(std::size(stories))]));
+        if (dice.below(40) == 0) {
+          viewer.perform("lab.odds", "off");  // opening waits for all work, and 2000 runs of a crowd take minutes
+          viewer.open(catalogue(stories[dice.below(std::size(stories))]));
+        }
         if (dice.below(30) == 0) {
           const int w = 64 + static_cast<int>(dice.below(1500));
           viewer.platform().resize(w, 64 + static_cast<int>(dice.below(900)));
