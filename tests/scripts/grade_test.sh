@@ -130,4 +130,5 @@ fi
 
 # Nothing for students has the answer.
 for format in html svg mmd txt jsonl; do step "$lockstep" export overrun --out "found/page.$format"; done
+step "$lockstep" sweep overrun --runs 2 --out found/sweep.html
 if grep -r 'ttl=20s' found; then fail "an export or a counterexample has the answer"; fi

@@ -61,8 +61,10 @@ class SweepHtml {
     if (several)
       for (std::size_t i = 1; i < checks_.size(); ++i) one_check(checks_[i]);
     work();
-    html_ += html_details("The scenario, " + plan.file, fmt::format("<pre>{}</pre>", escaped(plan.scenario.dump(
-                                                            2, ' ', false, Json::error_handler_t::replace))));
+    Json shown = plan.scenario;
+    if (shown.is_object()) shown.erase("answer");  // the page may be for students
+    const std::string text = shown.dump(2, ' ', false, Json::error_handler_t::replace);
+    html_ += html_details("The scenario, " + plan.file, fmt::format("<pre>{}</pre>", escaped(text)));
     return std::move(html_) + html_closing();
   }
 
