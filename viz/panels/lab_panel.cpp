@@ -43,7 +43,12 @@ class LabPanel final : public Panel {
 
  private:
   void draw_verdict(const Model& model, Ui& ui) {
+    // The words change with every run. While a slider is held they get no more room, so that it stays in the hand.
     const float top = ImGui::GetCursorPosY();
+    const ImVec2 corner = ImGui::GetCursorScreenPos();
+    const bool keeps_height = ImGui::IsAnyItemActive() && verdict_high_ > 0;
+    if (keeps_height)
+      ImGui::PushClipRect(corner, {corner.x + ImGui::GetWindowWidth(), corner.y + verdict_high_}, true);
     if (const auto judgement = lab_->judgement(model))
       ui.words(judgement->sentence, Face::strong, judgement->is_good() ? ui.look.good : ui.look.danger_text);
     else
@@ -63,10 +68,12 @@ class LabPanel final : public Panel {
         ui.words(difference.first + " The outcome is the same.", Face::small, ui.look.quiet);
       ui.mark("lab/difference");
     }
-    // The words change with every run; what stands below stays, so that a slider does not slip from the hand.
-    const float high = ImGui::GetCursorPosY() - top;
-    verdict_high_ = std::max({verdict_high_, high, ui.em(6.5F)});
-    ImGui::Dummy({1, verdict_high_ - high + ui.em(0.2F)});
+    if (keeps_height)
+      ImGui::PopClipRect();
+    else
+      verdict_high_ = std::max({verdict_high_, ImGui::GetCursorPosY() - top, ui.em(7)});
+    ImGui::SetCursorPosY(top + verdict_high_);
+    ImGui::Dummy({1, ui.em(0.1F)});
   }
 
   void draw_buttons(Ui& ui) {
