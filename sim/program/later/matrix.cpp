@@ -15,6 +15,7 @@
 #include "sim/program/output_file.hpp"
 #include "sim/report/progress.hpp"
 #include "sim/report/report.hpp"
+#include "sim/story/format/lua_file_name.hpp"
 #include "sim/story/format/user_lock.hpp"
 #include "sim/story/format/write.hpp"
 #include "sim/story/run.hpp"
@@ -51,7 +52,7 @@ class LockFinder {
   /// nullptr: there is none. A latch is no lock, since nobody ever has it.
   /// Errors: RunError, for a Lua file with problems.
   const Algorithm* operator()(std::string_view name) {
-    if (name.ends_with(".lua")) {
+    if (is_lua_file_name(name)) {
       Problems problems;
       std::optional<Algorithm> row = row_of_lua_file(paths_.emplace_back(name), problems);
       if (!row) throw RunError(std::string(name) + ": " + message_of(problems.take().front()));

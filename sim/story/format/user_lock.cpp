@@ -7,17 +7,14 @@
 #include "algorithms/user/user_locks.hpp"
 #include "sim/child/lock_command.hpp"
 #include "sim/story/format/json_cursor.hpp"
+#include "sim/story/format/lua_file_name.hpp"
 #include "sim/story/format/measurements/plain_text.hpp"
 #include "sim/trace/abbreviated.hpp"
 
 namespace lockstep {
 namespace {
 
-bool names_lua_file(const Json& lua) {
-  if (!lua.is_string()) return false;
-  const auto& text = lua.get_ref<const std::string&>();
-  return text.ends_with(".lua") && text.find('\n') == std::string::npos;
-}
+bool names_lua_file(const Json& lua) { return lua.is_string() && is_lua_file_name(lua.get_ref<const std::string&>()); }
 
 bool has_lua(const Json& algorithm) { return algorithm.is_object() && algorithm.contains("lua"); }
 

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "sim/story/format/limits.hpp"
+#include "sim/story/format/lua_file_name.hpp"
 #include "sim/story/format/measurements/plain_text.hpp"
 #include "sim/story/format/reader.hpp"
 #include "sim/story/format/user_lock.hpp"
@@ -74,7 +75,7 @@ Submission from_text(const Exercise& exercise, const std::string& text, const st
   const std::size_t begin = text.find_first_not_of(" \t\n");
   if (begin == std::string::npos) return unreadable("the file is empty");
   const std::string extension = fs::path(path).extension().string();
-  if (extension == ".lua" || extension == ".LUA" || path.ends_with(".lua.txt")) return from_lua(exercise, text, path);
+  if (is_lua_file_name(extension) || path.ends_with(".lua.txt")) return from_lua(exercise, text, path);
   if (text[begin] != '{' && has_link(text)) {
     DecodedLink link = decode_link(text);
     return link.view ? from_view(exercise, *link.view, path) : unreadable(std::move(link.problem));

@@ -4,6 +4,7 @@
 
 #include "sim/story/format/json_cursor.hpp"
 #include "sim/story/format/limits.hpp"
+#include "sim/story/format/lua_file_name.hpp"
 
 namespace lockstep {
 namespace {
@@ -21,7 +22,7 @@ bool is_edit(const Json& step) {
 bool is_file_name(const std::string& key, const Json& value) {
   if (!value.is_string()) return false;
   const auto& text = value.get_ref<const std::string&>();
-  return key == "file" || (key == "lua" && text.ends_with(".lua") && text.find('\n') == std::string::npos);
+  return key == "file" || (key == "lua" && is_lua_file_name(text));
 }
 
 /// The pointer is put together on the way out.
