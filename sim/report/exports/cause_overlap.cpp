@@ -243,10 +243,22 @@ std::optional<Cause> mistaken_renewal(const CauseIndex& run, const Hold& one, co
   return std::nullopt;
 }
 
+/// A lease without an end cannot expire, unless it is a session.
+bool can_expire(const CauseIndex& run, const Hold& hold) {
+  return hold.valid_until != TrueTime::max() || run.has_session(hold);
+}
+
+/// Whether the key was old enough at `at` for another client to take it for expired. A younger one lost a race.
+bool may_look_expired(const CauseIndex& run, const Hold& hold, TrueTime at) {
+  if (hold.valid_until == TrueTime::max()) return run.has_session(hold);
+  const TrueTime confirmed = hold.extended.empty() ? *hold.granted : hold.extended.back();
+  return (at - run.taken_at(hold)) * 2 >= hold.valid_until - confirmed;
+}
+
 /// The holder considers its lease valid, but the service does not. Nothing: its keys are all there.
 std::optional<Cause> unnoticed_loss(const CauseIndex& run, const Hold& first, const Hold& second, TrueTime at) {
   if (std::optional<Cause> loss = cause_of_key_loss(run, first, second, at)) {
-    if (loss->mechanism != Mechanism::foreign_overwrite) return loss;
+    if (loss->mechanism != Mechanism::foreign_overwrite || !can_expire(run, first)) return loss;
     // Some locks expire by being overwritten. Then the cause is whatever made the lease look expired.
     const Evidence& act = *std::find_if(loss->evidence.begin(), loss->evidence.end(),
                                         [&](const Evidence& evidence) { return evidence.whom == first.client; });
@@ -260,6 +272,7 @@ std::optional<Cause> unnoticed_loss(const CauseIndex& run, const Hold& first, co
                      .group = act.group,
                      .length = ahead},
                     act}};
+    if (!may_look_expired(run, first, act.at)) return loss;
     const bool is_unexplained = loss->evidence.size() == 2 && (holder.renews() || *first.granted >= act.at);
     return is_unexplained ? holder.own_fault().value_or(*loss) : *loss;
   }
@@ -311,7 +324,7 @@ Cause granted_anyway(const CauseIndex& run, const Hold& first, const Hold& secon
                   .who = loss->process,
                   .whom = first.client,
                   .at = loss->at}}};
-    if (*first.granted < at)
+    if (*first.granted < at && can_expire(run, first))
       if (std::optional<Cause> cause = LateHolder(run, first, at, at).own_fault()) return *cause;
     return {Mechanism::granted_while_held,
             {{.pattern = "{who}'s acquire succeeded at {at}, but locked nothing that excluded {whom}",
