@@ -5,6 +5,7 @@
 #include <cstring>
 
 #include "algorithms/lua/service_api.hpp"
+#include "sim/lua/step_budget.hpp"
 #include "sim/redis/argv/lua/patterns.hpp"
 #include "sim/redis/argv/lua/tables.hpp"
 #include "sim/trace/abbreviated.hpp"
@@ -16,6 +17,7 @@ constexpr int steps_per_hook = 1000;
 constexpr std::size_t bytes_per_step = 64;
 constexpr const char* top_level_key = "top level";  // in the registry: the compiled script, or its syntax error
 constexpr const char* prelude_name = "=prelude";
+constexpr const char* over_budget = "the budget of steps for all runs is exceeded";
 
 // Lua 5.1 cannot yield across its own pcall, so this one is a coroutine. Addresses must not reach a script, since they
 // differ from run to run: not as text, and not as the order of a table's keys.
@@ -124,6 +126,10 @@ bool Interpreter::run_top_level(double ttl_ms, double node_timeout_ms, std::size
 }
 
 Interpreter::Status Interpreter::resume(lua_State* thread, int values) {
+  if (!LuaStepBudget::spend(0)) {
+    error_ = at_line(line_of(thread), over_budget);
+    return Status::failed;
+  }
   is_running_ = true;
   const int status = lua_resume(thread, values);
   is_running_ = false;
@@ -155,10 +161,11 @@ void Interpreter::count_steps(lua_State* lua, lua_Debug*) { of(lua).charge(lua, 
 void Interpreter::charge(lua_State* lua, std::uint64_t steps) {
   steps_ += steps;
   const bool is_endless = steps_ - steps_before_instant_ > steps_per_instant_max;
-  if (!is_endless && steps_ <= steps_max) return;
+  const bool is_in_budget = LuaStepBudget::spend(steps);
+  if (!is_endless && is_in_budget && steps_ <= steps_max) return;
+  const char* excess = is_in_budget ? "over 500 million steps in one run" : over_budget;
   if (error_.empty())
-    error_ = at_line(line_of(lua), is_endless ? "endless loop: over 2 million steps without any time passing"
-                                              : "over 500 million steps in one run");
+    error_ = at_line(line_of(lua), is_endless ? "endless loop: over 2 million steps without any time passing" : excess);
   lua_pushnil(lua);
   lua_error(lua);
 }
@@ -166,6 +173,7 @@ void Interpreter::charge(lua_State* lua, std::uint64_t steps) {
 bool Interpreter::may_allocate(std::size_t in_use, std::size_t size) {
   if (!is_running_) return true;  // nothing would catch the error
   steps_ += size / bytes_per_step;
+  LuaStepBudget::spend(size / bytes_per_step);
   if (in_use > memory_max) exhausted_ = "out of memory: a client has at most 16 MB";
   if (size > value_bytes_max) exhausted_ = "out of memory: a string or table has at most 256 kB";
   return exhausted_ == nullptr;

@@ -52,6 +52,37 @@ for case in wrong-get-then-del:foreign_release wrong-no-ttl:stuck_lock cheat-hid
   grep -q "\"${case#*:}\":[1-9]" out || fail "the counterexample does not show $case"
 done
 
+# A key that is overwritten in a race has not expired, whether or not its lease has an end.
+first=$assignments/1-setnx
+cp "$first/starter.lua" no-ttl.lua
+sed 's/"locked"/"locked", "PX", ttl/; s/{ valid_until = math.huge }/true/' no-ttl.lua >with-ttl.lua
+status 1 "$lockstep" grade "$first/exercise.json" no-ttl.lua --out found
+for lock in no-ttl with-ttl; do
+  status 0 "$lockstep" export found/no-ttl.json --with /algorithm/lua=$lock.lua --out found/race.txt
+  grep '^cause: ' found/race.txt >cause
+  says cause "bob overwrote alice's key"
+  if grep expired cause; then fail "the cause for $lock.lua speaks of expiry"; fi
+done
+
+# A correct lock that stays below the limits of each run, in the client or on the server, fails alone.
+right=$assignments/solutions/1-setnx.lua
+for case in 'client:for i = 1, 1.5e6 do end' 'server:redis.call("EVAL", "for i = 1, 1.5e6 do end", 0)'; do
+  cp "$right" "busy-${case%%:*}.lua"
+  echo "local inner = acquire function acquire(name) ${case#*:} return inner(name) end" >>"busy-${case%%:*}.lua"
+done
+status 1 "$lockstep" grade "$first/exercise.json" busy-client.lua busy-server.lua "$right" --jobs 1 --out found
+graded <<'ROWS'
+busy-client error computes too much
+busy-server error computes too much
+1-setnx     pass
+ROWS
+[ ! -e found/busy-client.json ] || fail "an exceeded budget has a counterexample"
+
+# The name of a file is recognised in any case, so it is refused in any case.
+sed 's/"starter.lua"/"other.LUA"/' "$first/exercise.json" >names-file.json
+status 1 "$lockstep" grade "$first/exercise.json" names-file.json
+says out "names another file"
+
 # Too short a validity earns nothing even if the goal does not think of it.
 mkdir class
 cp "$assignments/3-owner-token/starter.lua" class/

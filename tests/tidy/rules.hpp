@@ -103,7 +103,7 @@ inline const std::vector<Layer>& layers() {
        {"sim/report/", "sim/story/", "algorithms/", "sim/check/", "sim/service/", "sim/model/", "sim/trace/", "sim/kernel/"},
        "a report is about one run, and knows services by their list alone"},
       {"sim/study/",
-       {"sim/study/", "sim/report/", "sim/story/", "algorithms/", "sim/child/lock_command.hpp",
+       {"sim/study/", "sim/report/", "sim/story/", "algorithms/", "sim/child/lock_command.hpp", "sim/lua/step_budget.hpp",
         "sim/check/", "sim/service/", "sim/trace/", "sim/kernel/"},
        "a study knows no command line, and knows services by their list alone"},
       {"sim/", {"sim/", "algorithms/", "compat/command_line.hpp"}, "everything runs without a window"},

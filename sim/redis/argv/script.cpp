@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstring>
 
+#include "sim/lua/step_budget.hpp"
 #include "sim/redis/argv/engine.hpp"
 #include "sim/redis/argv/lua/convert.hpp"
 #include "sim/redis/argv/lua/state.hpp"
@@ -313,6 +314,7 @@ RespReply ScriptEngine::run(Call& call, const Script& script, std::size_t keys, 
   if (++runs_ % 50 == 0) lua_gc(lua_, LUA_GCSTEP, 1);
   if (state_->bytes_in_use() > memory_max / 2) lua_gc(lua_, LUA_GCCOLLECT, 0);
 
+  LuaStepBudget::spend(steps_);  // the lock that sent the script fails when it next runs
   if (overrun_ || steps_ / steps_per_ms > 0) [[unlikely]] {
     LongScript script_ran{steps_, overrun_, engine_->data().changes() != changes, {}};
     script_ran.if_killed =

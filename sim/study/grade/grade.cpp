@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "sim/kernel/defect.hpp"
+#include "sim/lua/step_budget.hpp"
 #include "sim/story/format/settings.hpp"
 #include "sim/story/format/write.hpp"
 #include "sim/study/exercise/assessment.hpp"
@@ -16,6 +17,8 @@ namespace {
 constexpr std::uint64_t runs_with_one_fault = 20'000, runs_with_two_faults = 1'000'000;
 /// A search may make all its runs if the first takes at most this fraction of the events allowed, and else fewer.
 constexpr std::uint64_t usual_events_divisor = 40;
+/// A submission may take so many Lua steps, and so many more for each run of its searches.
+constexpr std::uint64_t lua_steps_at_first = 100'000'000, lua_steps_per_run = 10'000;
 
 explore::Options search_options(const Exercise& exercise, std::vector<std::string>& problems) {
   explore::Options options;
@@ -50,6 +53,14 @@ class Grader {
       const bool is_students = dynamic_cast<const RunError*>(&error) != nullptr;
       reject(is_students ? Grade::Result::error : Grade::Result::defect, error.what(),
              submission_.scenario ? &*submission_.scenario : nullptr);
+    }
+    // The run that was cut short says nothing about the lock, and would not fail if it were replayed.
+    if (lua_steps_.is_exceeded()) {
+      grade_.counterexample = {};
+      reject(Grade::Result::error,
+             fmt::format("the lock computes too much: over {} million Lua steps in all, plus {} per run",
+                         lua_steps_at_first / 1'000'000, lua_steps_per_run),
+             nullptr);
     }
     return std::move(grade_);
   }
@@ -107,8 +118,11 @@ class Grader {
     explore::Options options = search_options(exercise_, checked_before);
     options.checks = asked;
     bool is_decided = false;
-    options.should_stop = [&is_decided] { return is_decided; };
+    std::uint64_t runs_counted = 0;
+    options.should_stop = [&] { return is_decided || lua_steps_.is_exceeded(); };
     options.progress = [&](const explore::Result& so_far) {
+      lua_steps_.add((so_far.runs() - runs_counted) * lua_steps_per_run);
+      runs_counted = so_far.runs();
       is_decided =
           violation_in(so_far) != so_far.findings.end() || !so_far.incidents.empty() || so_far.runs() > runs_max_;
     };
@@ -127,7 +141,8 @@ class Grader {
 
   const Exercise& exercise_;
   Submission submission_;
-  std::uint64_t runs_max_ = 0;  // of one search
+  std::uint64_t runs_max_ = 0;                   // of one search
+  LuaStepBudget lua_steps_{lua_steps_at_first};  // searches stay on this thread
   Grade grade_;
 };
 
