@@ -133,9 +133,9 @@ std::vector<ClientEntry> clients_in(const Json& scenario) {
 }
 
 Edit with_client(Json scenario) {
-  constexpr std::array usual = {"alice", "bob", "carol", "dave", "erin", "frank"};
-  const auto* const free =
-      std::find_if(usual.begin(), usual.end(), [&](auto name) { return !mentions(scenario, name); });
+  const std::vector<std::string> usual = {"alice", "bob", "carol", "dave", "erin", "frank"};
+  const auto free =
+      std::find_if(usual.begin(), usual.end(), [&](const std::string& name) { return !mentions(scenario, name); });
   const std::string name = free != usual.end() ? *free : unused_name(scenario, "client", usual.size() + 1);
   const std::vector<ClientEntry> others = clients_in(scenario);
   const Json last = others.empty()

@@ -13,6 +13,8 @@
 #include <thread>
 #include <utility>
 
+#include "viz/lab/background.hpp"
+
 namespace lockstep::viz {
 
 template <class Result>
@@ -23,6 +25,7 @@ class Latest {
    public:
     /// A newer order waits, or the program ends: whatever comes out of this one is of no use.
     bool is_outdated() const {
+      yield_to_frames();
       const std::lock_guard lock(owner_->mutex_);
       return owner_->stop_ || owner_->ordered_ != number_;
     }
@@ -65,8 +68,12 @@ class Latest {
       waiting_ = std::move(what);
       result_.reset();
     }
-    // The thread begins with the first order: who only looks at a picture has none.
-    if (!thread_.joinable()) thread_ = std::thread([this] { work(); });
+    if constexpr (has_threads) {
+      // The thread begins with the first order: who only looks at a picture has none.
+      if (!thread_.joinable()) thread_ = std::thread([this] { work(); });
+    } else if (!std::exchange(working_, true)) {
+      start_task([this] { work(); });  // a page never destroys its panels, so nobody has to wait for it
+    }
     changed_.notify_all();
   }
   /// Nothing is wanted any more.
@@ -96,6 +103,10 @@ class Latest {
   void work() {
     std::unique_lock lock(mutex_);
     for (;;) {
+      if (!has_threads && waiting_ == nullptr) {
+        working_ = false;
+        return;
+      }
       changed_.wait(lock, [this] { return stop_ || waiting_ != nullptr; });
       if (stop_) return;
       const Order what = std::exchange(waiting_, nullptr);

@@ -13,6 +13,7 @@
 #include "sim/story/format/user_lock.hpp"
 #include "viz/editor/lock_edits.hpp"
 #include "viz/editor/process_edits.hpp"
+#include "viz/lab/background.hpp"
 #include "viz/lab/view_file.hpp"
 #include "viz/lab/view_link.hpp"
 
@@ -87,7 +88,7 @@ void Errands::open(const std::string& path) {
   path_before_ = app_.model.path;
   app_.model.path = path;
   meter_ = std::make_shared<Meter>();
-  opening_ = std::async(std::launch::async, [path, catalogue = app_.model.catalogue, meter = meter_] {
+  opening_ = run_in_background([path, catalogue = app_.model.catalogue, meter = meter_] {
     return read_and_run(path, catalogue, *meter);
   });
 }
@@ -126,7 +127,7 @@ void Errands::work() {
         break;
       case Wish::Action::save_png: {
         const std::string path = wish.argument.empty() ? name + ".png" : wish.argument;
-        model.notice = save_png_ && save_png_(path) ? "saved " + path : "cannot write " + path;
+        report_saving(path, save_png_ && save_png_(path));
         break;
       }
       case Wish::Action::save_svg: {
@@ -135,7 +136,7 @@ void Errands::work() {
         out << svg_of(app_.timeline().picture().sheet, app_.timeline().area().width(), app_.timeline().area().height(),
                       app_.metrics());
         out.flush();
-        model.notice = out ? "saved " + path : "cannot write " + path;
+        report_saving(path, out.good());
         break;
       }
       case Wish::Action::save_text:
@@ -159,7 +160,12 @@ void Errands::write_text(const std::string& path, const std::string& text) {
   out << text;
   out.flush();
   if (!out) app_.model.unwritten_path = path;
-  app_.model.notice = out ? "saved " + path : "cannot write " + path;
+  report_saving(path, out.good());
+}
+
+void Errands::report_saving(const std::string& path, bool is_saved) {
+  app_.model.notice = (is_saved ? "saved " : "cannot write ") + path;
+  if (is_saved && on_saved) on_saved(path);
 }
 
 void Errands::open_lua(const std::string& path) {

@@ -30,6 +30,9 @@ class Errands {
   bool is_busy() const { return opening_.has_value() || app_.is_busy(); }
   bool wants_to_quit() const { return wants_to_quit_; }
 
+  /// Called with the path of each file that has been written; may be empty.
+  std::function<void(const std::string&)> on_saved;
+
  private:
   struct Opened {
     std::string path;
@@ -39,6 +42,7 @@ class Errands {
   };
   static Opened read_and_run(const std::string& path, const std::string& catalogue, Meter& meter);
   void write_text(const std::string& path, const std::string& text);
+  void report_saving(const std::string& path, bool is_saved);
   void open_lua(const std::string& path);
   void list_folder(const std::string& path);
   void list_lessons();

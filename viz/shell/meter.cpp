@@ -4,6 +4,7 @@
 
 #include "sim/report/exports/wording.hpp"
 #include "sim/story/run.hpp"
+#include "viz/lab/background.hpp"
 
 namespace lockstep::viz {
 namespace {
@@ -28,6 +29,7 @@ RecordingPtr record_beside(Scenario scenario, Meter& meter, const std::function<
   options.observers = {[&](const RunProgress& progress) {
     meter.at_ = progress.at.ns();
     meter.events_ = progress.events;
+    yield_to_frames();
     if (meter.gives_up_ || (is_outdated && is_outdated())) return WatchWord::give_up;
     return progress.trace.facts().size() < facts_shown ? WatchWord::go_on : WatchWord::stop_here;
   }};

@@ -17,6 +17,7 @@
 
 #include "viz/headless/image.hpp"
 #include "viz/shell/errands.hpp"
+#include "viz/shell/redraw.hpp"
 
 namespace lockstep::viz {
 namespace {
@@ -50,31 +51,6 @@ bool is_first_visit() {
   std::ofstream(folder / "viewer-tour-seen");
   return true;
 }
-
-/// Everything that decides the pixels of a frame, as bytes to compare. The one texture, of the fonts, never changes.
-std::string bytes_of(const ImDrawData& frame, Colour ground, int width, int height) {
-  std::string bytes;
-  const auto append = [&](const auto* values, int count = 1) {
-    if (count > 0) bytes.append(reinterpret_cast<const char*>(values), sizeof *values * static_cast<std::size_t>(count));
-  };
-  append(&ground);
-  append(&width);
-  append(&height);
-  append(&frame.DisplaySize);
-  for (int i = 0; i < frame.CmdListsCount; ++i) {
-    const ImDrawList& list = *frame.CmdLists[i];
-    append(list.VtxBuffer.Data, list.VtxBuffer.Size);
-    append(list.IdxBuffer.Data, list.IdxBuffer.Size);
-    for (const ImDrawCmd& command : list.CmdBuffer) {
-      append(&command.ClipRect);
-      append(&command.ElemCount);
-    }
-  }
-  return bytes;
-}
-
-/// Frames in a row that are drawn after something happened: ImGui needs a few to come to rest.
-constexpr int frames_after_event = 3;
 
 class Window {
  public:
@@ -189,17 +165,9 @@ class Window {
       const double now = glfwGetTime();
       draw(app, std::clamp(now - last, 1e-4, 0.1));
       last = now;
-      if (has_events()) frames_left = frames_after_event;
+      if (has_pending_input()) frames_left = frames_after_event;
       if (frames_left > 0) --frames_left;
     }
-  }
-
-  /// Something is held or typed, so that the next frame may differ.
-  static bool has_events() {
-    const ImGuiIO& io = ImGui::GetIO();
-    const bool let_go = io.MouseReleased[0] || io.MouseReleased[1] || io.MouseReleased[2];
-    return let_go || io.MouseWheel != 0 || io.MouseDelta.x != 0 || io.MouseDelta.y != 0 || ImGui::IsAnyMouseDown() ||
-           ImGui::IsAnyItemActive();
   }
 
   void draw(App& app, double seconds) {
@@ -213,7 +181,7 @@ class Window {
     ImGui::Render();
     ground_ = Look(app.model.theme).ground;
     // Without a graphics card a frame is costly to draw, so one that is on the screen already is left out.
-    std::string frame = bytes_of(*ImGui::GetDrawData(), ground_, pixels_wide, pixels_high);
+    std::string frame = frame_bytes(*ImGui::GetDrawData(), ground_, pixels_wide, pixels_high);
     if (frame == on_screen_) {
       std::this_thread::sleep_for(std::chrono::milliseconds(16));  // as swapping the buffers would wait for the screen
       return;
@@ -236,7 +204,7 @@ class Window {
   App* app_ = nullptr;
   Errands* session_ = nullptr;
   Colour ground_;
-  std::string on_screen_;  ///< bytes_of() the frame that is shown; empty when the window has lost it
+  std::string on_screen_;  ///< frame_bytes() the frame that is shown; empty when the window has lost it
 };
 
 }  // namespace

@@ -106,7 +106,7 @@ std::int64_t apply(const Trim& trim, StreamValue& stream) {
   if (trim.about) {
     const std::int64_t limit = trim.limit.value_or(100 * node_entries);
     removed =
-        whole_nodes(static_cast<std::int64_t>(stream.entries.size()), limit == 0 ? removed : std::min(removed, limit));
+        whole_nodes(static_cast<std::int64_t>(stream.entries.size()), limit == 0 ? removed : std::min<std::int64_t>(removed, limit));
     end = stream.entries.begin() + removed;
   }
   stream.entries.erase(stream.entries.begin(), end);

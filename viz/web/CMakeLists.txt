@@ -1,0 +1,25 @@
+# The viewer for a browser: lockstep.js, lockstep.wasm, and lockstep.data with the catalogue and the fonts.
+add_executable(lockstep-web exports.cpp page.cpp tasks.cpp)
+target_link_libraries(lockstep-web PRIVATE lockstep::viz)
+lockstep_optimise(-O2 lockstep-web)
+
+file(STRINGS exports.cpp exports REGEX "^[a-z].* page_[a-z_]+\\(")
+list(TRANSFORM exports REPLACE "^[^(]* (page_[a-z_]+)\\(.*" "_\\1")
+list(FILTER exports INCLUDE REGEX "^_page_")
+list(JOIN exports "," exports)
+
+set(imports ${PROJECT_SOURCE_DIR}/web/imports.js)
+file(GLOB_RECURSE catalogue CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/scenarios/*)
+set_target_properties(lockstep-web PROPERTIES OUTPUT_NAME lockstep RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/page
+                                              LINK_DEPENDS "${imports};${catalogue}")
+target_link_options(lockstep-web PRIVATE
+  -O2 --no-entry --js-library=${imports}
+  -sEXPORT_ES6 -sENVIRONMENT=web -sDYNAMIC_EXECUTION=0
+  -sEXPORTED_FUNCTIONS=${exports} -sEXPORTED_RUNTIME_METHODS=ccall,FS
+  -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2 -sALLOW_MEMORY_GROWTH -sSTACK_SIZE=8MB
+  --preload-file=${PROJECT_SOURCE_DIR}/scenarios@/scenarios)
+# Where viz/shell/fonts.cpp looks for them.
+foreach(font opentype/inter/Inter-Regular.otf opentype/inter/Inter-SemiBold.otf
+             truetype/jetbrains-mono/JetBrainsMono-Regular.ttf truetype/dejavu/DejaVuSans.ttf)
+  target_link_options(lockstep-web PRIVATE --preload-file=/usr/share/fonts/${font}@/usr/share/fonts/${font})
+endforeach()

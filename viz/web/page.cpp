@@ -1,0 +1,90 @@
+#include "viz/web/page.hpp"
+
+#include <backends/imgui_impl_opengl3.h>
+
+#include <algorithm>
+
+#include "sim/story/format/catalogue.hpp"
+#include "sim/story/format/lessons.hpp"
+#include "sim/study/link/link.hpp"
+#include "viz/headless/rasteriser.hpp"
+#include "viz/shell/redraw.hpp"
+#include "viz/web/browser.hpp"
+
+namespace lockstep::viz {
+
+BrowserPage::BrowserPage(float scale, Theme theme)
+    : fonts_(ImGui::GetIO(), find_fonts(""), letters_for(std::clamp(scale, 0.5F, 4.0F))),
+      app_(fonts_),
+      errands_(app_, [this](const std::string& path) {
+        const ImDrawData* const drawn = ImGui::GetDrawData();
+        return drawn != nullptr &&
+               write_png(rasterise(*drawn, *ImGui::GetIO().Fonts, Look(app_.model.theme).ground), path);
+      }) {
+  ImGuiIO& io = ImGui::GetIO();
+  io.IniFilename = nullptr;
+  io.ClipboardUserData = &clipboard_;
+  io.GetClipboardTextFn = [](void* text) { return static_cast<std::string*>(text)->c_str(); };
+  io.SetClipboardTextFn = [](void*, const char* text) { browser_copy(text); };
+  compat::map_keys(io);
+  ImGui_ImplOpenGL3_Init("#version 300 es");
+  app_.model.theme = theme;
+  app_.model.catalogue = catalogue;
+  errands_.on_saved = [](const std::string& path) { browser_download(path.c_str()); };
+}
+
+bool BrowserPage::frame(int width, int height, double seconds) {
+  const bool was_busy = errands_.is_busy();
+  errands_.work();
+  ImGuiIO& io = ImGui::GetIO();
+  io.DisplaySize = {static_cast<float>(width), static_cast<float>(height)};
+  seconds = std::clamp(seconds, 1e-4, 0.1);
+  io.DeltaTime = static_cast<float>(seconds);
+  ImGui_ImplOpenGL3_NewFrame();
+  ImGui::NewFrame();
+  app_.frame(io.DisplaySize.x, io.DisplaySize.y, seconds);
+  ImGui::Render();
+  const Colour ground = Look(app_.model.theme).ground;
+  if (std::string drawn = frame_bytes(*ImGui::GetDrawData(), ground, width, height); drawn != on_screen_) {
+    on_screen_ = std::move(drawn);
+    browser_clear_canvas(ground.red, ground.green, ground.blue);
+    ImGui_ImplOpenGL3_RenderDrawData(ImGui::GetDrawData());
+  }
+  return was_busy || errands_.is_busy() || app_.is_moving() || has_pending_input() || !app_.model.wishes.empty();
+}
+
+void BrowserPage::key(Key key, Modifiers held, bool is_down) {
+  compat::set_modifiers(ImGui::GetIO(), held);
+  if (key == Key::none) return;
+  compat::set_key(ImGui::GetIO(), key, is_down);
+  if (is_down) app_.tell_key({key, held});
+}
+
+void BrowserPage::open_fragment(const std::string& fragment) {
+  const std::string name = fragment.substr(std::min<std::size_t>(1, fragment.size()));
+  if (has_link(fragment)) return errands_.open(fragment);
+  if (name == "new") {
+    app_.perform("scenario.new");
+    return;
+  }
+  if (name.empty()) return errands_.open(topics_of(catalogue).front().files.front());
+  if (const std::optional<std::string> file = story_named(name, catalogue)) return errands_.open(*file);
+  app_.model.fail("The address names no scenario of the catalogue, and is no link.\n");
+}
+
+std::string BrowserPage::status() const {
+  const Model& model = app_.model;
+  Json status = {{"busy", errands_.is_busy()}, {"notice", model.notice}, {"typing", ImGui::GetIO().WantTextInput}};
+  if (model.status == Status::failed) status["problems"] = model.problems;
+  if (model.status == Status::showing) {
+    status["name"] = model.recording->scenario.name;
+    status["title"] = model.recording->scenario.title;
+    status["verdict"] = model.hides_end() ? "" : model.recording->conclusion;
+    status["digest"] = to_hex(model.whole_run()->trace().digest());
+    status["cursor"] = model.cursor.at.ns();
+    status["unsaved"] = model.has_unsaved_edits;
+  }
+  return status.dump(-1, ' ', false, Json::error_handler_t::replace);
+}
+
+}  // namespace lockstep::viz

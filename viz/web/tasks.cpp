@@ -1,0 +1,62 @@
+// Cooperative tasks, on the browser's stack switching (JavaScript Promise Integration).
+#include <array>
+#include <chrono>
+#include <cstddef>
+#include <memory>
+#include <utility>
+
+#include "viz/lab/background.hpp"
+#include "viz/web/browser.hpp"
+
+namespace lockstep::viz {
+namespace {
+
+using SliceClock = std::chrono::steady_clock;
+constexpr auto time_slice = std::chrono::milliseconds(8);
+/// Reading the clock costs as much as an event of a run.
+constexpr unsigned calls_per_clock_reading = 16;
+
+struct BackgroundTask {
+  std::function<void()> work;
+  /// The browser switches its own stack; variables whose address is taken live on this one.
+  struct alignas(16) Stack {
+    std::array<std::byte, std::size_t{8} << 20> bytes;
+  };
+  std::unique_ptr<Stack> stack = std::make_unique_for_overwrite<Stack>();
+};
+
+struct Slice {
+  SliceClock::time_point end = SliceClock::time_point::max();  // outside a task: never
+  unsigned calls = 0;
+  std::unique_ptr<BackgroundTask> finished;  // kept until another one ends: it returns on its own stack
+};
+
+Slice& current_slice() {
+  static Slice slice;
+  return slice;
+}
+
+void run_task(void* pointer) {
+  std::unique_ptr<BackgroundTask> task(static_cast<BackgroundTask*>(pointer));
+  current_slice().end = SliceClock::now() + time_slice;
+  std::exchange(task->work, nullptr)();
+  current_slice() = {.finished = std::move(task)};
+}
+
+}  // namespace
+
+void start_task(std::function<void()> task) {
+  BackgroundTask* const started = std::make_unique<BackgroundTask>().release();
+  started->work = std::move(task);
+  browser_start_task(run_task, started, started->stack.get() + 1);
+}
+
+void yield_task() {
+  Slice& slice = current_slice();
+  if (++slice.calls % calls_per_clock_reading != 0 || SliceClock::now() < slice.end) return;
+  slice.end = SliceClock::time_point::max();
+  browser_suspend_task();
+  slice.end = SliceClock::now() + time_slice;
+}
+
+}  // namespace lockstep::viz

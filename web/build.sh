@@ -1,0 +1,51 @@
+#!/bin/sh
+# Usage: web/build.sh LOCKSTEP [FOLDER]
+#
+# Builds the viewer for browsers as a static site in FOLDER (build/web/site). LOCKSTEP is the native program, which draws
+# the lessons' pictures. `./lockstep web` installs the Debian packages and calls this.
+set -eu
+root=$(dirname "$(dirname "$(readlink -f -- "$0")")")
+work=$root/build/web
+lockstep=$1
+site=${2:-$work/site}
+
+say() { printf 'lockstep: %s\n' "$*" >&2; }
+stop() {
+  say "$*"
+  exit 2
+}
+
+[ ! -e "$site" ] || [ -f "$site/lockstep.wasm" ] || [ -z "$(ls -A "$site")" ] ||
+  stop "$site holds other files; name a new folder, or that of an earlier build"
+
+# The conda-forge package of Emscripten pins a Binaryen that is too old for it, hence the second prefix.
+if ! emcc -dumpversion 2>/dev/null | grep -q '^[4-9]\.'; then
+  toolchain=${LOCKSTEP_WEB_TOOLCHAIN:-$work/toolchain}
+  if [ ! -x "$toolchain/emscripten/bin/emcc" ] || [ ! -x "$toolchain/binaryen/bin/wasm-opt" ]; then
+    command -v micromamba >/dev/null ||
+      stop "the web build needs Emscripten 4 (emcc) on PATH, or micromamba to install it from conda-forge"
+    say "installing Emscripten from conda-forge in $toolchain (a download of 0.5 GB)"
+    micromamba create -q -y -p "$toolchain/emscripten" --override-channels -c conda-forge emscripten=4.0.9 >&2
+    micromamba create -q -y -p "$toolchain/binaryen" --override-channels -c conda-forge binaryen=121 >&2
+  fi
+  export PATH="$toolchain/emscripten/bin:$PATH" EM_BINARYEN_ROOT="$toolchain/binaryen"
+fi
+
+"$root/web/fetch-sources.sh" "$work/sources" || stop "could not fetch the libraries' Debian source packages"
+
+say "compiling for WebAssembly; the first time takes several minutes"
+[ -f "$work/cmake/build.ninja" ] ||
+  emcmake cmake -S "$root" -B "$work/cmake" -G Ninja -DCMAKE_BUILD_TYPE=Release -DCMAKE_UNITY_BUILD=ON \
+    -DLOCKSTEP_TESTS=OFF -DLOCKSTEP_MPI=OFF -DLOCKSTEP_WEB_SOURCES="$work/sources" >&2 || stop "cmake failed"
+cmake --build "$work/cmake" --target lockstep-web >&2 || stop "the build failed"
+
+mkdir -p "$site"
+for kind in wasm js data; do cp "$work/cmake/page/lockstep.$kind" "$site"; done
+cp "$root"/web/site/*.html "$root"/web/site/*.css "$root"/web/site/*.js "$site"
+node "$root/web/start-page.js" "$lockstep" "$site"
+for package in libimgui-dev libstb-dev liblua5.1-0-dev libcsv-dev zlib1g-dev libfmt-dev nlohmann-json3-dev \
+  fonts-inter fonts-jetbrains-mono fonts-dejavu-core; do
+  printf '======== %s\n\n' "$package"
+  cat "/usr/share/doc/$package/copyright" 2>/dev/null || echo "See Debian's package of this name."
+done >"$site/licences.txt"
+echo "The site is in $site. To try it: python3 -m http.server --bind 127.0.0.1 --directory $site"

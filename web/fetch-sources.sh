@@ -1,0 +1,42 @@
+#!/bin/sh
+# Usage: web/fetch-sources.sh FOLDER
+#
+# Unpacks Debian's source packages of the libraries that are not header-only into FOLDER/NAME, since their binary
+# packages cannot be linked into WebAssembly. It uses the system's apt mirrors with lists of its own, and needs no root.
+set -eu
+mkdir -p "$1"
+cd "$1"
+packages='imgui lua5.1 libcsv zlib'
+
+missing=
+for package in $packages; do [ -d "$package" ] || missing="$missing $package"; done
+[ -n "$missing" ] || exit 0
+
+mkdir -p apt/parts apt/lists/partial
+for file in /etc/apt/sources.list /etc/apt/sources.list.d/*.list /etc/apt/sources.list.d/*.sources; do
+  if [ -f "$file" ] && grep -qE 'debian|ubuntu' "$file"; then
+    sed -e 's/^deb /deb-src /' -e 's/^Types:.*/Types: deb-src/' "$file" >"apt/parts/${file##*/}"
+  fi
+done
+own_apt_get() {
+  apt-get -qq -o Dir::Etc::SourceList=/dev/null -o Dir::Etc::SourceParts="$PWD/apt/parts" \
+    -o Dir::State::Lists="$PWD/apt/lists" -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache= \
+    -o APT::Sandbox::User="$(id -un)" -o Acquire::Languages=none "$@"
+}
+own_apt_get update || echo "lockstep: apt-get update had problems; going on with what is there" >&2
+
+# The installed version's own source, so that both builds have the same library.
+for package in $missing; do
+  case $package in
+    imgui) binary=libimgui-dev ;;
+    lua5.1) binary=liblua5.1-0-dev ;;
+    libcsv) binary=libcsv-dev ;;
+    zlib) binary=zlib1g-dev ;;
+  esac
+  rm -f ./*.dsc
+  own_apt_get source --download-only "$package=$(dpkg-query -W -f='${source:Version}' "$binary")" ||
+    own_apt_get source --download-only "$package"
+  rm -rf unpacked
+  dpkg-source --no-check --no-copy -q -x ./*.dsc unpacked
+  mv unpacked "$package"
+done

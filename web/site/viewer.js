@@ -1,0 +1,179 @@
+// The viewer's page: starts the program, asks for its frames, and connects the address, uploads and downloads.
+import { connectInput } from "./input.js";
+
+const FRAMES_AFTER_INPUT = 3;
+const UPLOAD_BYTES_MAX = 64 << 20;
+const UPLOADS = "/files";
+
+/** @param {string} id */
+const element = (id) => /** @type {HTMLElement} */ (document.getElementById(id));
+const canvas = /** @type {HTMLCanvasElement} */ (element("canvas"));
+const settings = new URLSearchParams(location.search);
+// The fonts are rasterised once, so the canvas keeps this many pixels per CSS pixel.
+const scale = Math.min(Math.max(devicePixelRatio, 1), 4);
+
+/** @type {import("./program").Program} */
+let program;
+let hasStopped = false;
+/** Of the run that the address opens. @type {string | undefined} */
+let sharedDigest;
+
+/** @param {string} text */
+function stop(text) {
+  if (hasStopped) return;
+  hasStopped = true;
+  element("message").textContent = text;
+  element("message").hidden = false;
+}
+
+/** @returns {import("./program").Status} */
+const status = () => JSON.parse(program.ccall("page_status", "string", [], []));
+
+let framesLeft = 0;
+let isFrameRequested = false;
+let lastFrameTime = performance.now();
+
+function drawFrame() {
+  if (hasStopped) return;
+  const width = Math.max(1, Math.round(canvas.clientWidth * scale));
+  const height = Math.max(1, Math.round(canvas.clientHeight * scale));
+  if (canvas.width !== width || canvas.height !== height) Object.assign(canvas, { width, height });
+  const now = performance.now();
+  if (program._page_frame(width, height, (now - lastFrameTime) / 1000)) requestFrames();
+  lastFrameTime = now;
+
+  const { title, verdict, problems, digest } = status();
+  const description = problems ?? (title === undefined ? "Timeline" : `${title}. ${verdict}`);
+  if (description !== canvas.ariaLabel) {
+    canvas.ariaLabel = description;
+    document.title = title ? `${title} · Lockstep` : "Lockstep";
+  }
+  if (digest && performance.getEntriesByName("first-frame").length === 0) performance.mark("first-frame");
+}
+
+function requestFrames(count = FRAMES_AFTER_INPUT) {
+  framesLeft = count;
+  if (isFrameRequested) return;
+  isFrameRequested = true;
+  requestAnimationFrame(() => {
+    isFrameRequested = false;
+    if (framesLeft > 1) requestFrames(framesLeft - 1);
+    drawFrame();
+  });
+}
+
+/** @param {string} action */
+function perform(action, argument = "") {
+  program.ccall("page_perform", null, ["string", "string"], [action, argument]);
+  requestFrames();
+}
+
+/** @param {string} fragment */
+function openFragment(fragment) {
+  element("notice").textContent = "";
+  program.ccall("page_open_fragment", null, ["string"], [fragment.slice(0, 1 << 20)]);
+  requestFrames();
+}
+
+/** The program copies a link as its bare fragment. @param {string} text */
+async function copy(text) {
+  program.ccall("page_clipboard", null, ["string"], [text]);
+  const isLink = /^#v\d+\.[\w-]+$/.test(text);
+  if (isLink) {
+    history.replaceState(null, "", text);
+    sharedDigest = status().digest;
+  }
+  try {
+    await navigator.clipboard.writeText(isLink ? location.origin + location.pathname + text : text);
+    if (isLink) element("notice").textContent = "Copied the link. It is also in the address bar.";
+  } catch {
+    if (isLink) element("notice").textContent = "The link is in the address bar.";
+  }
+}
+
+/** @param {string} path */
+function download(path) {
+  const link = document.createElement("a");
+  link.href = URL.createObjectURL(new Blob([program.FS.readFile(path)]));
+  link.download = path.slice(path.lastIndexOf("/") + 1);
+  link.click();
+  setTimeout(() => URL.revokeObjectURL(link.href), 60_000);
+}
+
+/** Opens one of them; the others are there for it to name: its Lua lock, its measurements. @param {File[]} files */
+async function upload(files) {
+  const tooLarge = files.filter((file) => file.size > UPLOAD_BYTES_MAX).map((file) => file.name);
+  element("notice").textContent = tooLarge.length > 0 ? `Not opened, larger than 64 MiB: ${tooLarge.join(", ")}` : "";
+  if (files.length === 0 || tooLarge.length > 0) return;
+  for (const file of files) {
+    try {
+      program.FS.writeFile(`${UPLOADS}/${file.name}`, new Uint8Array(await file.arrayBuffer()));
+    } catch {
+      element("notice").textContent = `Cannot read ${file.name}.`;
+      return;
+    }
+  }
+  const named = (/** @type {string} */ ending) => files.find((file) => file.name.endsWith(ending));
+  program.ccall("page_open_file", null, ["string"], [(named(".view.json") ?? named(".json") ?? files[0]).name]);
+  requestFrames();
+}
+
+function connectPage() {
+  const chooser = /** @type {HTMLInputElement} */ (element("files"));
+  const buttons = {
+    open: () => chooser.click(),
+    save: () => perform("lab.save", `${status().name}.json`),
+    share: () => perform("view.link"),
+  };
+  for (const [id, act] of Object.entries(buttons)) {
+    element(id).removeAttribute("disabled");
+    element(id).addEventListener("click", () => {
+      act();
+      canvas.focus();
+    });
+  }
+  chooser.addEventListener("change", async () => {
+    await upload([...(chooser.files ?? [])]);
+    chooser.value = "";
+  });
+  addEventListener("dragover", (event) => event.preventDefault());
+  addEventListener("drop", (event) => {
+    event.preventDefault();
+    upload([...(event.dataTransfer?.files ?? [])]);
+  });
+  addEventListener("hashchange", () => openFragment(location.hash));
+  addEventListener("beforeunload", (event) => {
+    if (!hasStopped && status().unsaved && status().digest !== sharedDigest) event.preventDefault();
+  });
+  new ResizeObserver(() => requestFrames()).observe(canvas);
+  canvas.addEventListener("webglcontextlost", () => stop("The browser took the canvas away. Reload the page."));
+}
+
+async function start() {
+  document.body.classList.toggle("embedded", settings.has("embed"));
+  const compiled = new URL("lockstep.js", import.meta.url).href;
+  /** @type {{default: (options: import("./program").ProgramOptions) => Promise<import("./program").Program>}} */
+  const { default: createProgram } = await import(compiled);
+  program = await createProgram({ canvas, onCopy: copy, onSaved: download });
+  const theme = settings.get("theme") ?? (matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light");
+  if (!program._page_start(scale, theme === "dark")) return stop("The viewer needs WebGL 2, which this browser does not offer.");
+  program.FS.mkdir(UPLOADS);
+  program.FS.chdir(UPLOADS);
+  element("message").hidden = true;
+  const now = () => {
+    drawFrame();
+    requestFrames();
+  };
+  connectInput(canvas, program, { now, soon: requestFrames, isTyping: () => status().typing });
+  connectPage();
+  if (!settings.has("embed")) canvas.focus();
+  openFragment(location.hash);
+  // For tests and benchmarks.
+  Object.assign(globalThis, { lockstep: { program, status, perform } });
+}
+
+/** @param {unknown} error */
+const stopFor = (error) => stop(`Lockstep has stopped: ${error instanceof Error ? error.message : error}. Reload the page.`);
+addEventListener("error", (event) => stopFor(event.error ?? event.message));
+addEventListener("unhandledrejection", (event) => stopFor(event.reason));
+start();
