@@ -9,6 +9,7 @@
 
 #include "sim/report/picture/sheet_svg.hpp"
 #include "sim/story/format/catalogue.hpp"
+#include "sim/story/format/lua_file_name.hpp"
 #include "sim/story/format/reader.hpp"
 #include "sim/story/format/user_lock.hpp"
 #include "viz/editor/lock_edits.hpp"
@@ -78,7 +79,7 @@ Errands::Opened Errands::read_and_run(const std::string& path, const std::string
 }
 
 void Errands::open(const std::string& path) {
-  if (path.ends_with(".lua") && app_.model.has_run()) return open_lua(path);
+  if (is_lua_file_name(path) && app_.model.has_run()) return open_lua(path);
   if (opening_) {
     next_ = path;
     meter_->give_up();
@@ -187,7 +188,7 @@ void Errands::list_folder(const std::string& path) {
     const std::string name = file->path().filename().string();
     std::error_code unreadable;
     const bool is_folder = file->is_directory(unreadable);
-    if (!name.starts_with('.') && (is_folder || name.ends_with(".json") || name.ends_with(".lua")))
+    if (!name.starts_with('.') && (is_folder || name.ends_with(".json") || is_lua_file_name(name)))
       entries.push_back({name, file->path().string(), is_folder});
     if (entries.size() == entries_max) break;
   }

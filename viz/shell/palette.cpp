@@ -6,6 +6,7 @@
 #include <sstream>
 
 #include "sim/kernel/ascii.hpp"
+#include "sim/story/format/lua_file_name.hpp"
 
 namespace lockstep::viz {
 namespace {
@@ -124,7 +125,7 @@ std::vector<Offer> file_offers(const Model& model) {
     offers.push_back({.action = entry.is_folder ? "file.choose" : "file.open",
                       .argument = entry.path,
                       .label = entry.name + (entry.is_folder ? "/" : ""),
-                      .detail = entry.name.ends_with(".lua") ? "use as the lock" : ""});
+                      .detail = is_lua_file_name(entry.name) ? "use as the lock" : ""});
   for (Offer& offer : catalogue_offers(model)) offers.push_back(std::move(offer));
   return offers;
 }
