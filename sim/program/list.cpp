@@ -42,7 +42,7 @@ std::vector<Entry> list_algorithms(const CommandContext&) {
     entry.more["source"] = algorithm.source;
     entry.more["options"] = Json::array();
     for (const std::string_view option : algorithm.options) entry.more["options"].push_back(option);
-    constexpr const char* deaths[] = {"unnoticed", "fails", "resends"};
+    constexpr const char* deaths[] = {"unnoticed", "fails", "resends", "by_lock", "fails"};
     entry.more["version"] = algorithm.version.empty() ? Json() : Json(algorithm.version);
     entry.more["loss_signal"] = name_of(algorithm.loss_signal);
     entry.more["reentrant"] = algorithm.is_reentrant;

@@ -58,7 +58,7 @@ std::vector<Algorithm> locks() {
      .page = page_of_redis_py,
      .may_last = true,
      .version = "redis-py 5.2",
-     .if_server_dies = ServerDeath::fails},
+     .if_server_dies = ServerDeath::fails_after_reboot},
     {.name = "spring-lock",
      .summary = "one owner token for all locks of a process; the owning thread is tracked in memory",
      .source = "Spring Integration, RedisLockRegistry",
