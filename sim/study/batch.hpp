@@ -36,6 +36,7 @@ struct BatchWatcher {
 ///
 /// When the watcher says so, no further work begins, what is finished is delivered (still in order, with gaps
 /// for what is not), and the call returns without waiting: the threads finish what they have in hand and end.
+/// The calling thread waits for them at its own end.
 /// Errors:  an exception in `work` is thrown again here, once all threads have ended.
 /// Needs:   `work` can be called from several threads at once, and owns or outlives what it uses.
 template <class Result>
@@ -78,6 +79,14 @@ struct Threads {
   std::atomic<bool>& stop;
   std::vector<std::thread> list;
 };
+
+/// Keeps the threads of an interrupted batch until the calling thread ends. For the main thread that is before any
+/// static object is destroyed, which they may still be using.
+inline void join_at_thread_end(std::vector<std::thread>& threads) {
+  thread_local std::atomic<bool> unused_stop;
+  thread_local Threads kept(unused_stop);
+  for (std::thread& thread : threads) kept.list.push_back(std::move(thread));
+}
 
 template <class Result>
 void work_through(Shared<Result>& shared) {
@@ -150,7 +159,7 @@ BatchEnd run_batch(std::size_t count, std::size_t jobs, std::function<Result(std
       deliver(i, std::move(result));
       lock.lock();
     }
-    for (std::thread& thread : threads.list) thread.detach();
+    batch_detail::join_at_thread_end(threads.list);
     return BatchEnd::interrupted;
   }
 
