@@ -12,7 +12,7 @@ export default [
   { files: ["*.js"], languageOptions: { globals: globals.node } },
   // The functions that are passed to a page run in the browser.
   {
-    files: ["test/*.js", "bench.js"],
+    files: ["test/*.js"],
     languageOptions: { globals: { ...globals.node, ...globals.browser, lockstep: "readonly" } },
   },
   {

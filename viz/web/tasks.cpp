@@ -13,8 +13,9 @@ namespace {
 
 using SliceClock = std::chrono::steady_clock;
 constexpr auto time_slice = std::chrono::milliseconds(8);
-/// Reading the clock costs as much as an event of a run.
-constexpr unsigned calls_per_clock_reading = 16;
+/// Some callers yield once a run, others at every event, which costs no more than reading the clock. So after this many
+/// calls in one slice, only every so many read it.
+constexpr unsigned frequent_calls = 64;
 
 struct BackgroundTask {
   std::function<void()> work;
@@ -29,6 +30,11 @@ struct Slice {
   SliceClock::time_point end = SliceClock::time_point::max();  // outside a task: never
   unsigned calls = 0;
   std::unique_ptr<BackgroundTask> finished;  // kept until another one ends: it returns on its own stack
+
+  void begin() {
+    end = SliceClock::now() + time_slice;
+    calls = 0;
+  }
 };
 
 Slice& current_slice() {
@@ -38,7 +44,7 @@ Slice& current_slice() {
 
 void run_task(void* pointer) {
   std::unique_ptr<BackgroundTask> task(static_cast<BackgroundTask*>(pointer));
-  current_slice().end = SliceClock::now() + time_slice;
+  current_slice().begin();
   std::exchange(task->work, nullptr)();
   current_slice() = {.finished = std::move(task)};
 }
@@ -53,10 +59,11 @@ void start_task(std::function<void()> task) {
 
 void yield_task() {
   Slice& slice = current_slice();
-  if (++slice.calls % calls_per_clock_reading != 0 || SliceClock::now() < slice.end) return;
+  ++slice.calls;
+  if ((slice.calls > frequent_calls && slice.calls % frequent_calls != 0) || SliceClock::now() < slice.end) return;
   slice.end = SliceClock::time_point::max();
   browser_suspend_task();
-  slice.end = SliceClock::now() + time_slice;
+  slice.begin();
 }
 
 }  // namespace lockstep::viz

@@ -2,7 +2,7 @@
 import { readFileSync, readdirSync } from "node:fs";
 import { join } from "node:path";
 import { gzipSync } from "node:zlib";
-import { Viewer, native, site, startBrowser } from "./test/browser.js";
+import { Viewer, native, site, startBrowser } from "./browser.js";
 
 /** @param {() => number | Promise<number>} measure The median of five. */
 async function median(measure) {
@@ -43,14 +43,17 @@ for (const [name, runs] of Object.entries({ fencing: 10_000, "redlock-calm": 200
   console.log(`${name}, ${runs} runs: ${web.toFixed(0)} ms, native sweep ${here.toFixed(0)} ms: ${(here / web).toFixed(2)} of its speed`);
 }
 
-const gap = await page.evaluate(async () => {
-  lockstep.perform("lab.find-failure");
-  let longest = 0;
-  for (let last = performance.now(), end = last + 5000; last < end; last = performance.now()) {
-    await new Promise(requestAnimationFrame);
-    longest = Math.max(longest, performance.now() - last);
-  }
-  return longest;
-});
-console.log(`longest gap between frames in 5 s of "Find a failure": ${gap.toFixed(0)} ms`);
+const longestGap = () =>
+  page.evaluate(async () => {
+    let longest = 0;
+    for (let last = performance.now(), end = last + 5000; last < end; last = performance.now()) {
+      await new Promise(requestAnimationFrame);
+      longest = Math.max(longest, performance.now() - last);
+    }
+    return longest.toFixed(0);
+  });
+await page.evaluate(() => lockstep.perform("lab.find-failure"));
+console.log(`longest gap between frames in 5 s of "Find a failure": ${await longestGap()} ms`);
+await page.evaluate(() => void setTimeout(() => (location.hash = "flash-sale-token"), 500));
+console.log(`the same while the catalogue's longest run opens: ${await longestGap()} ms`);
 await browser.close();
