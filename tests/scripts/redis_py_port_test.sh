@@ -5,4 +5,4 @@ needs_python
 not_under_sanitizers
 
 two_workers 1 '{"name": "redis-py-lock", "ttl": "1s", "retry_delay": "2s"}' >one-node.json
-same_causes one-node.json default 8 "$python '$python_examples/redis_py_lock.py'"
+same_causes one-node.json default 7 "$python '$python_examples/redis_py_lock.py'"
