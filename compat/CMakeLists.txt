@@ -1,4 +1,4 @@
-# What 2f03d8b documented and 83a18df removed, as deprecated forwards. docs/upgrading.md lists them.
+# What a release had and a later one moved or removed, as deprecated forwards. docs/upgrading.md lists them.
 
 set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS headers.txt)
 file(STRINGS headers.txt rows REGEX "^[a-z]")
@@ -12,6 +12,13 @@ foreach(row ${rows})
     set(include "#pragma push_macro(\"Lock\")\n#undef Lock\n#include \"${new}\"\n#pragma pop_macro(\"Lock\")")
   endif()
   configure_file(forward.hpp.in include/${old} @ONLY)
+endforeach()
+set_property(DIRECTORY APPEND PROPERTY CMAKE_CONFIGURE_DEPENDS moved.txt)
+file(STRINGS moved.txt rows REGEX "^[a-z]")
+foreach(row ${rows})
+  string(REPLACE " " ";" row ${row})
+  list(POP_FRONT row old new)
+  configure_file(moved.hpp.in include/${old} @ONLY)
 endforeach()
 install(DIRECTORY ${CMAKE_CURRENT_BINARY_DIR}/include/ DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/lockstep)
 install(FILES clock_line.hpp lock.hpp operations.hpp DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/lockstep/compat)

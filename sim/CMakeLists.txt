@@ -11,12 +11,18 @@ endif()
 
 # A sweep runs these after every run, so they need -O2. They are compiled with `story`: a unit of their own would parse
 # the same headers again.
-set(per_run report/metrics.cpp study/histogram.cpp study/question.cpp study/run_measures.cpp study/tally.cpp)
+set(per_run analysis/metrics.cpp study/sweep_engine/histogram.cpp study/sweep_engine/question.cpp
+            study/sweep_engine/run_measures.cpp study/sweep_engine/tally.cpp)
 list(TRANSFORM per_run PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
 
 # What a newcomer asks first: run, choose, check, list.
-lockstep_library(studies OPTIMISE -Og FOLDERS report study study/choose EXCEPT ${per_run}
-                 LINKS lockstep::story lockstep::exports)
+lockstep_library(studies OPTIMISE -Og FOLDERS report study study/choose PARTS study/sweep_engine EXCEPT ${per_run}
+                 LINKS lockstep::analysis)
+# Its users get the exports too. The first build does not need them.
+target_link_libraries(lockstep_studies INTERFACE $<INSTALL_INTERFACE:lockstep::exports>)
+if(NOT PROJECT_IS_TOP_LEVEL)
+  target_link_libraries(lockstep_studies INTERFACE $<BUILD_INTERFACE:lockstep::exports>)
+endif()
 target_compile_definitions(lockstep_studies PUBLIC LOCKSTEP_VERSION="${PROJECT_VERSION}")
 # An exercise's rules, and whether one run meets them.
 lockstep_library(exercise OPTIMISE -Og PARTS study/exercise LINKS lockstep::studies)
@@ -55,10 +61,16 @@ lockstep_library(measurements OPTIMISE -O1 PARTS story/format/measurements LINKS
 lockstep_library(story OPTIMISE -O2 PARTS story LINKS lockstep::format Threads::Threads)
 target_sources(lockstep_story PRIVATE ${per_run})
 
+# What a run comes to: its index, the causes of its violations, and the verdict.
+set(causality ${CMAKE_CURRENT_SOURCE_DIR}/analysis/index/causality.cpp)
+lockstep_library(analysis OPTIMISE -Og PARTS analysis analysis/index analysis/cause EXCEPT ${per_run} ${causality}
+                 LINKS lockstep::story)
+
 # One run as files for other tools, as a picture, and in sentences. No window, no Dear ImGui.
-lockstep_library(exports OPTIMISE -Og PARTS report/exports LINKS lockstep::services nlohmann_json::nlohmann_json)
-# The viewer walks this graph, of up to millions of facts, at a click.
-set_source_files_properties(report/exports/causality.cpp PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O2>)
+lockstep_library(exports OPTIMISE -Og PARTS report/exports LINKS lockstep::analysis nlohmann_json::nlohmann_json)
+# The viewer walks this graph, of up to millions of facts, at a click. The first build does not need it.
+target_sources(lockstep_exports PRIVATE ${causality})
+set_source_files_properties(${causality} PROPERTIES COMPILE_OPTIONS $<$<CONFIG:Release>:-O2>)
 lockstep_library(states OPTIMISE -O1
                  PARTS service/state service/list/state redis/state raft/state etcd/state zookeeper/state sql/state
                  LINKS lockstep::core)

@@ -18,7 +18,7 @@
 #include "sim/lock/options.hpp"
 #include "sim/redis/requests.hpp"
 #include "sim/story/run.hpp"
-#include "sim/study/interval.hpp"
+#include "sim/study/sweep_engine/interval.hpp"
 
 // The CMake package defines it.
 #ifndef LOCKSTEP_CATALOGUE_FOLDER

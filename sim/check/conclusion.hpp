@@ -24,7 +24,7 @@ Harm harm_of(std::span<const Violation> violations);
 
 /// One sentence: "Mutual exclusion violated, but the data is intact: the store rejected alice's stale write."
 std::string conclusion_of(const Trace& trace, std::span<const Violation> violations);
-/// The same with a more specific term for stuck_lock, which sim/report/exports/cause_verdict.hpp derives from the cause.
+/// The same with a more specific term for stuck_lock, which sim/analysis/cause/cause_verdict.hpp derives from the cause.
 std::string conclusion_of(const Trace& trace, std::span<const Violation> violations, std::string_view stuck_title);
 
 /// What an accepted write did, when a check objects to the fact in which it happened: "stale write", "lost update",

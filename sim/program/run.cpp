@@ -11,17 +11,17 @@
 
 #include "sim/program/annotations.hpp"
 #include "sim/program/commands.hpp"
+#include "sim/program/export_run.hpp"
 #include "sim/program/junit.hpp"
+#include "sim/program/output_file.hpp"
 #include "sim/program/run_options.hpp"
 #include "sim/program/scenario_files.hpp"
-#include "sim/program/export_run.hpp"
-#include "sim/program/output_file.hpp"
 #include "sim/report/progress.hpp"
 #include "sim/report/report.hpp"
 #include "sim/story/format/problem.hpp"
 #include "sim/study/batch.hpp"
 #include "sim/study/exercise/assessment.hpp"
-#include "sim/study/probability.hpp"
+#include "sim/study/sweep_engine/probability.hpp"
 
 namespace lockstep {
 namespace {

@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <set>
 
+#include "sim/analysis/cause/cause_verdict.hpp"
 #include "sim/check/conclusion.hpp"
-#include "sim/report/exports/cause_verdict.hpp"
 
 namespace lockstep {
 namespace {

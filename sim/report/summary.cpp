@@ -4,10 +4,10 @@
 #include <map>
 #include <utility>
 
+#include "sim/analysis/applicable_checks.hpp"
+#include "sim/analysis/cause/cause.hpp"
+#include "sim/analysis/cause/cause_verdict.hpp"
 #include "sim/check/words.hpp"
-#include "sim/report/applicable_checks.hpp"
-#include "sim/report/exports/cause.hpp"
-#include "sim/report/exports/cause_verdict.hpp"
 #include "sim/report/programs.hpp"
 #include "sim/story/format/vocabulary.hpp"
 #include "sim/story/format/warnings.hpp"

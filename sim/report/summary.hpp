@@ -7,10 +7,10 @@
 #include <string>
 #include <vector>
 
+#include "sim/analysis/expectations.hpp"
 #include "sim/check/check_table.hpp"
 #include "sim/check/conclusion.hpp"
 #include "sim/report/exercise.hpp"
-#include "sim/report/expectations.hpp"
 #include "sim/story/format/settings.hpp"
 #include "sim/story/run.hpp"
 

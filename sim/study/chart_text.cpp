@@ -6,7 +6,7 @@
 
 #include "sim/report/table.hpp"
 #include "sim/study/chart_scale.hpp"
-#include "sim/study/value_list.hpp"
+#include "sim/study/sweep_engine/value_list.hpp"
 
 namespace lockstep {
 namespace {

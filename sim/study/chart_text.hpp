@@ -5,7 +5,7 @@
 #include <string_view>
 #include <vector>
 
-#include "sim/study/figures.hpp"
+#include "sim/study/sweep_engine/figures.hpp"
 
 namespace lockstep {
 

@@ -6,7 +6,7 @@
 #include <string_view>
 
 #include "sim/story/format/vocabulary.hpp"
-#include "sim/study/interval.hpp"
+#include "sim/study/sweep_engine/interval.hpp"
 
 namespace lockstep {
 

@@ -10,7 +10,7 @@
 #include "sim/story/format/units.hpp"
 #include "sim/story/format/user_lock.hpp"
 #include "sim/story/format/vocabulary.hpp"
-#include "sim/study/value_list.hpp"
+#include "sim/study/sweep_engine/value_list.hpp"
 
 namespace lockstep {
 namespace {

@@ -1,8 +1,8 @@
 // Scenarios for the tests of causes, shrinking and explanations.
 #pragma once
 
+#include "sim/analysis/failure.hpp"
 #include "sim/story/format/write.hpp"
-#include "sim/study/counterexample/failure.hpp"
 #include "tests/story/catalogue_story.hpp"
 
 namespace lockstep::testing {

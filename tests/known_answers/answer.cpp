@@ -3,9 +3,9 @@
 #include <cmath>
 #include <stdexcept>
 
-#include "sim/report/metrics.hpp"
+#include "sim/analysis/metrics.hpp"
 #include "sim/story/format/reader.hpp"
-#include "sim/study/seeds.hpp"
+#include "sim/study/sweep_engine/seeds.hpp"
 #include "sim/study/variation.hpp"
 
 namespace lockstep::known {

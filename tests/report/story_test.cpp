@@ -1,4 +1,4 @@
-#include "sim/report/exports/story.hpp"
+#include "sim/analysis/index/story.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 

@@ -1,4 +1,4 @@
-#include "sim/report/exports/wording.hpp"
+#include "sim/analysis/index/wording.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 

@@ -2,7 +2,7 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "scenario_text.hpp"
-#include "sim/report/metrics.hpp"
+#include "sim/analysis/metrics.hpp"
 #include "sim/story/format/warnings.hpp"
 #include "sim/story/run.hpp"
 

@@ -2,10 +2,10 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "algorithms/registry.hpp"
+#include "sim/analysis/expectations.hpp"
+#include "sim/analysis/metrics.hpp"
 #include "sim/redis/operations.hpp"
 #include "sim/redis/settings.hpp"
-#include "sim/report/expectations.hpp"
-#include "sim/report/metrics.hpp"
 #include "sim/story/format/vocabulary.hpp"
 #include "sim/story/run.hpp"
 #include "tests/story/scenario_text.hpp"

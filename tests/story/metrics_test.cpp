@@ -1,5 +1,5 @@
 // The numbers of a run, on hand-written histories.
-#include "sim/report/metrics.hpp"
+#include "sim/analysis/metrics.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 

@@ -5,8 +5,8 @@
 #include <set>
 
 #include "scenario_text.hpp"
+#include "sim/analysis/metrics.hpp"
 #include "sim/redis/operations.hpp"
-#include "sim/report/metrics.hpp"
 #include "sim/story/run.hpp"
 
 namespace lockstep {

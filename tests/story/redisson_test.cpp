@@ -2,8 +2,8 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "catalogue_story.hpp"
+#include "sim/analysis/metrics.hpp"
 #include "sim/redis/operations.hpp"
-#include "sim/report/metrics.hpp"
 
 namespace lockstep {
 using testing::broke, testing::catalogue_story;

@@ -4,8 +4,8 @@
 #include "algorithms/redis/redlock.hpp"
 #include "algorithms/registry.hpp"
 #include "catalogue_story.hpp"
+#include "sim/analysis/metrics.hpp"
 #include "sim/redis/operations.hpp"
-#include "sim/report/metrics.hpp"
 
 namespace lockstep {
 namespace {

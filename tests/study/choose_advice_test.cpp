@@ -6,7 +6,7 @@
 #include "sim/story/format/write.hpp"
 #include "sim/study/choose/advice_page.hpp"
 #include "sim/study/choose/changes.hpp"
-#include "sim/study/seeds.hpp"
+#include "sim/study/sweep_engine/seeds.hpp"
 #include "tests/study/choose_support.hpp"
 
 namespace lockstep::choose::testing {

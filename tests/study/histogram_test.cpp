@@ -1,4 +1,4 @@
-#include "sim/study/histogram.hpp"
+#include "sim/study/sweep_engine/histogram.hpp"
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>

@@ -1,13 +1,13 @@
 // Intervals and the decision rule: against published numbers, and against runs of the simulator with a known answer.
-#include "sim/study/interval.hpp"
+#include "sim/study/sweep_engine/interval.hpp"
 
 #include <catch2/catch_approx.hpp>
 #include <catch2/catch_test_macros.hpp>
 
-#include "sim/study/decision.hpp"
-#include "sim/study/figures.hpp"
-#include "sim/study/seeds.hpp"
 #include "sim/study/sweep/pairing.hpp"
+#include "sim/study/sweep_engine/decision.hpp"
+#include "sim/study/sweep_engine/figures.hpp"
+#include "sim/study/sweep_engine/seeds.hpp"
 #include "tests/study/stories.hpp"
 
 using namespace lockstep;

@@ -3,7 +3,7 @@
 #include <catch2/catch_test_macros.hpp>
 #include <cmath>
 
-#include "sim/report/metrics.hpp"
+#include "sim/analysis/metrics.hpp"
 #include "tests/study/stories.hpp"
 
 using namespace lockstep;

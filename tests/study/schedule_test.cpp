@@ -1,14 +1,14 @@
 // The outcome of a sweep depends on its plan alone: not on threads, batches, shards or what a journal holds already.
-#include "sim/study/schedule.hpp"
+#include "sim/study/sweep_engine/schedule.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 #include <cmath>
 #include <set>
 
-#include "sim/study/crew.hpp"
-#include "sim/study/figures.hpp"
-#include "sim/study/seeds.hpp"
+#include "sim/study/sweep_engine/crew.hpp"
+#include "sim/study/sweep_engine/figures.hpp"
+#include "sim/study/sweep_engine/seeds.hpp"
 #include "tests/study/stories.hpp"
 
 using namespace lockstep;

@@ -6,7 +6,7 @@
 #include <vector>
 
 #include "sim/story/format/reader.hpp"
-#include "sim/study/crew.hpp"
+#include "sim/study/sweep_engine/crew.hpp"
 
 namespace lockstep::testing {
 

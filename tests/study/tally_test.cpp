@@ -1,5 +1,5 @@
 // What a sweep counts of a run, where that is not just the number of violations.
-#include "sim/study/tally.hpp"
+#include "sim/study/sweep_engine/tally.hpp"
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>

@@ -1,4 +1,4 @@
-#include "sim/study/value_list.hpp"
+#include "sim/study/sweep_engine/value_list.hpp"
 
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>

@@ -1,10 +1,10 @@
 // What sweeps and comparisons say: numbers, places of a file, answers and warnings.
 #include <catch2/catch_test_macros.hpp>
 
-#include "sim/study/answer.hpp"
-#include "sim/study/assumptions.hpp"
-#include "sim/study/place_words.hpp"
 #include "sim/study/sweep/warnings.hpp"
+#include "sim/study/sweep_engine/answer.hpp"
+#include "sim/study/sweep_engine/assumptions.hpp"
+#include "sim/study/sweep_engine/place_words.hpp"
 #include "tests/study/stories.hpp"
 
 using namespace lockstep;

@@ -1,7 +1,7 @@
 // Finding, explaining and shrinking a failure in the Lab, by the names of the controls.
 #include <catch2/catch_test_macros.hpp>
 
-#include "sim/study/counterexample/failure.hpp"
+#include "sim/analysis/failure.hpp"
 #include "support.hpp"
 
 namespace lockstep::viz {

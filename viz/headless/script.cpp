@@ -9,7 +9,7 @@
 #include <sstream>
 #include <vector>
 
-#include "sim/report/exports/wording.hpp"
+#include "sim/analysis/index/wording.hpp"
 
 namespace lockstep::viz {
 namespace {

@@ -5,9 +5,9 @@
 #include <algorithm>
 
 #include "sim/story/run.hpp"
-#include "sim/study/crew.hpp"
-#include "sim/study/figures.hpp"
-#include "sim/study/seeds.hpp"
+#include "sim/study/sweep_engine/crew.hpp"
+#include "sim/study/sweep_engine/figures.hpp"
+#include "sim/study/sweep_engine/seeds.hpp"
 
 namespace lockstep::viz {
 

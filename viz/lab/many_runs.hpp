@@ -9,9 +9,9 @@
 #include <vector>
 
 #include "sim/story/format/scenario.hpp"
-#include "sim/study/histogram.hpp"
-#include "sim/study/interval.hpp"
-#include "sim/study/tally.hpp"
+#include "sim/study/sweep_engine/histogram.hpp"
+#include "sim/study/sweep_engine/interval.hpp"
+#include "sim/study/sweep_engine/tally.hpp"
 
 namespace lockstep::viz {
 

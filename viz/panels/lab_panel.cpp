@@ -5,7 +5,7 @@
 #include <cmath>
 #include <set>
 
-#include "sim/report/exports/wording.hpp"
+#include "sim/analysis/index/wording.hpp"
 #include "sim/study/plain_numbers.hpp"
 #include "sim/study/variation.hpp"
 #include "viz/lab/hand.hpp"

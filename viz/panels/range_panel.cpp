@@ -1,7 +1,7 @@
 // Numbers of the stretch that was marked with Shift and drag.
 #include <fmt/format.h>
 
-#include "sim/report/exports/wording.hpp"
+#include "sim/analysis/index/wording.hpp"
 #include "sim/report/picture/range_stats.hpp"
 #include "viz/panels/panels.hpp"
 

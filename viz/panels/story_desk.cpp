@@ -1,6 +1,6 @@
 #include "viz/panels/story_desk.hpp"
 
-#include "sim/report/exports/cause.hpp"
+#include "sim/analysis/cause/cause.hpp"
 
 namespace lockstep::viz {
 

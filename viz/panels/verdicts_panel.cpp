@@ -1,7 +1,7 @@
 // What the checks say about the run, worst first; a click leads to the evidence.
 #include <fmt/format.h>
 
-#include "sim/report/exports/wording.hpp"
+#include "sim/analysis/index/wording.hpp"
 #include "viz/panels/panels.hpp"
 
 namespace lockstep::viz {

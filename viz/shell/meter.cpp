@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/report/exports/wording.hpp"
+#include "sim/analysis/index/wording.hpp"
 #include "sim/story/run.hpp"
 #include "viz/lab/background.hpp"
 

@@ -5,7 +5,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/report/exports/wording.hpp"
+#include "sim/analysis/index/wording.hpp"
 #include "viz/story/filter.hpp"
 #include "viz/story/pattern.hpp"
 

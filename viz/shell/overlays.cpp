@@ -5,8 +5,8 @@
 #include <algorithm>
 #include <cctype>
 
+#include "sim/analysis/index/wording.hpp"
 #include "sim/check/conclusion.hpp"
-#include "sim/report/exports/wording.hpp"
 #include "sim/story/format/user_lock.hpp"
 #include "viz/shell/meter.hpp"
 #include "viz/shell/stepping.hpp"

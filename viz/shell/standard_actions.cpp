@@ -5,7 +5,7 @@
 #include <cmath>
 #include <cstdlib>
 
-#include "sim/report/exports/wording.hpp"
+#include "sim/analysis/index/wording.hpp"
 #include "viz/shell/actions.hpp"
 #include "viz/shell/palette.hpp"
 #include "viz/shell/stepping.hpp"

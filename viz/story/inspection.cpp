@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "sim/report/exports/wording.hpp"
+#include "sim/analysis/index/wording.hpp"
 #include "sim/service/list/words.hpp"
 
 namespace lockstep::viz {

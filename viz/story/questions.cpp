@@ -4,8 +4,8 @@
 
 #include <algorithm>
 
+#include "sim/analysis/index/wording.hpp"
 #include "sim/check/words.hpp"
-#include "sim/report/exports/wording.hpp"
 #include "sim/trace/store_operations.hpp"
 
 namespace lockstep::viz {

@@ -6,7 +6,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/report/exports/causality.hpp"
+#include "sim/analysis/index/causality.hpp"
 #include "sim/report/telling/told.hpp"
 #include "viz/shell/picture_names.hpp"
 

@@ -12,8 +12,8 @@
 #include "sim/story/format/problem.hpp"
 #include "sim/story/format/units.hpp"
 #include "sim/study/batch.hpp"
-#include "sim/study/seeds.hpp"
 #include "sim/study/sweep/comparison.hpp"
+#include "sim/study/sweep_engine/seeds.hpp"
 
 namespace lockstep {
 namespace {

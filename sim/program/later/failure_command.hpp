@@ -1,8 +1,8 @@
 // What `lockstep shrink` and `lockstep explain` share: their options, and the choice of one failure of one run.
 #pragma once
 
+#include "sim/analysis/failure.hpp"
 #include "sim/program/commands.hpp"
-#include "sim/study/counterexample/failure.hpp"
 #include "sim/study/variation.hpp"
 
 namespace lockstep {

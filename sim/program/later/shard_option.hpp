@@ -5,7 +5,7 @@
 #include <string>
 
 #include "sim/program/run_options.hpp"
-#include "sim/study/schedule.hpp"
+#include "sim/study/sweep_engine/schedule.hpp"
 
 namespace lockstep {
 

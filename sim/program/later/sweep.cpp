@@ -18,12 +18,12 @@
 #include "sim/story/format/units.hpp"
 #include "sim/story/format/vocabulary.hpp"
 #include "sim/study/batch.hpp"
-#include "sim/study/crew.hpp"
 #include "sim/study/ranks/ranks.hpp"
 #include "sim/study/sweep/journal.hpp"
 #include "sim/study/sweep/program_version.hpp"
 #include "sim/study/sweep/stored_sweep.hpp"
 #include "sim/study/sweep/table.hpp"
+#include "sim/study/sweep_engine/crew.hpp"
 
 namespace lockstep {
 namespace {

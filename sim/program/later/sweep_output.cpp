@@ -10,8 +10,8 @@
 #include "sim/program/export_run.hpp"
 #include "sim/program/output_file.hpp"
 #include "sim/story/format/problem.hpp"
-#include "sim/study/seeds.hpp"
 #include "sim/study/sweep/table.hpp"
+#include "sim/study/sweep_engine/seeds.hpp"
 
 namespace lockstep {
 namespace {

@@ -8,7 +8,7 @@
 #include <vector>
 
 #include "sim/program/commands.hpp"
-#include "sim/study/figures.hpp"
+#include "sim/study/sweep_engine/figures.hpp"
 
 namespace lockstep {
 

@@ -8,9 +8,9 @@
 #include <optional>
 #include <vector>
 
-#include "sim/report/exports/causality.hpp"
+#include "sim/analysis/index/causality.hpp"
+#include "sim/analysis/index/narrator.hpp"
 #include "sim/report/exports/formats.hpp"
-#include "sim/report/exports/narrator.hpp"
 
 namespace lockstep {
 namespace {

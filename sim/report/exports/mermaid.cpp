@@ -14,12 +14,12 @@
 #include <utility>
 #include <vector>
 
+#include "sim/analysis/cause/cause.hpp"
+#include "sim/analysis/cause/cause_verdict.hpp"
+#include "sim/analysis/index/narrator.hpp"
+#include "sim/analysis/index/story.hpp"
 #include "sim/check/words.hpp"
-#include "sim/report/exports/cause.hpp"
-#include "sim/report/exports/cause_verdict.hpp"
 #include "sim/report/exports/formats.hpp"
-#include "sim/report/exports/narrator.hpp"
-#include "sim/report/exports/story.hpp"
 #include "sim/service/list/words.hpp"
 
 namespace lockstep {

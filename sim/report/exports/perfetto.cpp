@@ -15,9 +15,9 @@
 #include <nlohmann/json.hpp>
 #include <vector>
 
+#include "sim/analysis/index/narrator.hpp"
+#include "sim/analysis/index/story.hpp"
 #include "sim/report/exports/formats.hpp"
-#include "sim/report/exports/narrator.hpp"
-#include "sim/report/exports/story.hpp"
 #include "sim/service/list/words.hpp"
 
 namespace lockstep {

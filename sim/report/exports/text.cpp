@@ -3,11 +3,11 @@
 
 #include <algorithm>
 
+#include "sim/analysis/cause/cause.hpp"
+#include "sim/analysis/cause/cause_verdict.hpp"
+#include "sim/analysis/index/narrator.hpp"
 #include "sim/check/conclusion.hpp"
-#include "sim/report/exports/cause.hpp"
-#include "sim/report/exports/cause_verdict.hpp"
 #include "sim/report/exports/formats.hpp"
-#include "sim/report/exports/narrator.hpp"
 
 namespace lockstep {
 

@@ -7,7 +7,7 @@
 #include <set>
 #include <utility>
 
-#include "sim/report/exports/wording.hpp"
+#include "sim/analysis/index/wording.hpp"
 
 namespace lockstep::picture {
 namespace {

@@ -2,7 +2,7 @@
 
 #include <utility>
 
-#include "sim/report/exports/wording.hpp"
+#include "sim/analysis/index/wording.hpp"
 
 namespace lockstep::picture {
 namespace {

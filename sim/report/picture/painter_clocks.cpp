@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <cmath>
 
-#include "sim/report/exports/wording.hpp"
+#include "sim/analysis/index/wording.hpp"
 #include "sim/report/picture/painter.hpp"
 
 namespace lockstep::picture {

@@ -3,7 +3,7 @@
 
 #include <cmath>
 
-#include "sim/report/exports/wording.hpp"
+#include "sim/analysis/index/wording.hpp"
 #include "sim/report/picture/painter.hpp"
 #include "sim/service/list/services.hpp"
 #include "sim/service/list/words.hpp"

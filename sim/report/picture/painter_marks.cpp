@@ -1,8 +1,8 @@
 // The small signs on lanes. Each has a shape of its own; colour only says whose it is.
 #include <fmt/format.h>
 
+#include "sim/analysis/index/wording.hpp"
 #include "sim/check/conclusion.hpp"
-#include "sim/report/exports/wording.hpp"
 #include "sim/report/picture/painter.hpp"
 #include "sim/service/list/words.hpp"
 

@@ -4,7 +4,7 @@
 #include <cmath>
 #include <map>
 
-#include "sim/report/exports/wording.hpp"
+#include "sim/analysis/index/wording.hpp"
 #include "sim/report/picture/painter.hpp"
 #include "sim/service/list/words.hpp"
 

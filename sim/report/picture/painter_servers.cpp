@@ -3,7 +3,7 @@
 
 #include <algorithm>
 
-#include "sim/report/exports/wording.hpp"
+#include "sim/analysis/index/wording.hpp"
 #include "sim/report/picture/painter.hpp"
 
 namespace lockstep::picture {

@@ -1,7 +1,7 @@
 // The strip of a lock: who is inside it, and where that is more than one.
 #include <fmt/format.h>
 
-#include "sim/report/exports/wording.hpp"
+#include "sim/analysis/index/wording.hpp"
 #include "sim/report/picture/painter.hpp"
 
 namespace lockstep::picture {

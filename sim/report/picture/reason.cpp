@@ -1,7 +1,7 @@
-// The released names of what sim/report/exports/cause.hpp does.
+// The released names of what sim/analysis/cause/cause.hpp does.
 #include "sim/report/picture/reason.hpp"
 
-#include "sim/report/exports/cause.hpp"
+#include "sim/analysis/cause/cause.hpp"
 #include "sim/report/picture/reason_words.hpp"
 
 namespace lockstep::picture {

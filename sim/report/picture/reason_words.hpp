@@ -1,4 +1,4 @@
-// Kept for programs written against a release. Use sim/report/exports/cause.hpp.
+// Kept for programs written against a release. Use sim/analysis/cause/cause.hpp.
 #pragma once
 
 #include <fmt/format.h>
@@ -6,9 +6,9 @@
 #include <algorithm>
 #include <string>
 
+#include "sim/analysis/index/story.hpp"
+#include "sim/analysis/index/wording.hpp"
 #include "sim/check/words.hpp"
-#include "sim/report/exports/story.hpp"
-#include "sim/report/exports/wording.hpp"
 
 namespace lockstep::picture {
 

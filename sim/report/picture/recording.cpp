@@ -3,7 +3,7 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/report/exports/cause_verdict.hpp"
+#include "sim/analysis/cause/cause_verdict.hpp"
 #include "sim/report/picture/excerpt.hpp"
 #include "sim/report/picture/reason.hpp"
 #include "sim/service/list/words.hpp"

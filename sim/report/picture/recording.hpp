@@ -5,9 +5,9 @@
 #include <optional>
 #include <string>
 
-#include "sim/report/exports/causality.hpp"
-#include "sim/report/exports/narrator.hpp"
-#include "sim/report/exports/story.hpp"
+#include "sim/analysis/index/causality.hpp"
+#include "sim/analysis/index/narrator.hpp"
+#include "sim/analysis/index/story.hpp"
 #include "sim/report/picture/scene.hpp"
 #include "sim/story/run.hpp"
 

@@ -11,8 +11,8 @@
 #include <utility>
 #include <vector>
 
+#include "sim/analysis/index/story.hpp"
 #include "sim/check/verdict.hpp"
-#include "sim/report/exports/story.hpp"
 #include "sim/report/picture/axis.hpp"
 #include "sim/report/picture/track.hpp"
 #include "sim/service/state/reader.hpp"

@@ -5,7 +5,7 @@
 #include <map>
 #include <utility>
 
-#include "sim/report/exports/wording.hpp"
+#include "sim/analysis/index/wording.hpp"
 #include "sim/service/list/words.hpp"
 #include "sim/trace/store_operations.hpp"
 

@@ -4,7 +4,7 @@
 #include <algorithm>
 #include <map>
 
-#include "sim/report/exports/wording.hpp"
+#include "sim/analysis/index/wording.hpp"
 #include "sim/report/picture/scene_builder.hpp"
 
 namespace lockstep::picture {

@@ -6,8 +6,8 @@
 #include <utility>
 #include <vector>
 
+#include "sim/analysis/index/wording.hpp"
 #include "sim/check/conclusion.hpp"
-#include "sim/report/exports/wording.hpp"
 #include "sim/report/picture/excerpt.hpp"
 #include "sim/report/picture/sheet_svg.hpp"
 #include "sim/report/picture/timeline.hpp"

@@ -2,10 +2,10 @@
 
 #include <algorithm>
 
+#include "sim/analysis/index/wording.hpp"
 #include "sim/check/words.hpp"
-#include "sim/report/exports/wording.hpp"
-#include "sim/service/list/words.hpp"
 #include "sim/report/telling/narration_writer.hpp"
+#include "sim/service/list/words.hpp"
 
 namespace lockstep::picture {
 

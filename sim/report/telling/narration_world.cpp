@@ -8,9 +8,9 @@
 #include <utility>
 #include <vector>
 
+#include "sim/analysis/index/wording.hpp"
 #include "sim/check/words.hpp"
 #include "sim/model/process.hpp"
-#include "sim/report/exports/wording.hpp"
 #include "sim/report/telling/narration_writer.hpp"
 #include "sim/service/list/words.hpp"
 #include "sim/trace/store_operations.hpp"

@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/report/exports/cause.hpp"
+#include "sim/analysis/cause/cause.hpp"
 #include "sim/report/telling/narration.hpp"
 
 namespace lockstep::picture {

@@ -3,9 +3,9 @@
 
 #include <span>
 
+#include "sim/analysis/index/narrator.hpp"
+#include "sim/analysis/index/story.hpp"
 #include "sim/check/verdict.hpp"
-#include "sim/report/exports/narrator.hpp"
-#include "sim/report/exports/story.hpp"
 #include "sim/report/picture/recording.hpp"
 #include "sim/trace/trace.hpp"
 

@@ -5,9 +5,9 @@
 
 #include <algorithm>
 
-#include "sim/study/answer.hpp"
 #include "sim/study/choose/quantities.hpp"
 #include "sim/study/plain_numbers.hpp"
+#include "sim/study/sweep_engine/answer.hpp"
 
 namespace lockstep::choose {
 namespace {

@@ -7,7 +7,7 @@
 #include "sim/kernel/math.hpp"
 #include "sim/story/run.hpp"
 #include "sim/study/choose/quantities.hpp"
-#include "sim/study/seeds.hpp"
+#include "sim/study/sweep_engine/seeds.hpp"
 
 namespace lockstep::choose {
 namespace {

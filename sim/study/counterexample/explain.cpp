@@ -6,7 +6,7 @@
 #include <cmath>
 
 #include "algorithms/registry.hpp"
-#include "sim/report/exports/cause_verdict.hpp"
+#include "sim/analysis/cause/cause_verdict.hpp"
 #include "sim/story/format/settings.hpp"
 #include "sim/story/format/units.hpp"
 #include "sim/study/counterexample/experiment.hpp"

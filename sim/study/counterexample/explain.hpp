@@ -7,7 +7,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/study/counterexample/failure.hpp"
+#include "sim/analysis/failure.hpp"
 #include "sim/study/variation.hpp"
 
 namespace lockstep {

@@ -1,7 +1,7 @@
 // An explanation as sentences, commands and JSON.
 #include <fmt/format.h>
 
-#include "sim/report/exports/wording.hpp"
+#include "sim/analysis/index/wording.hpp"
 #include "sim/study/counterexample/explain.hpp"
 
 namespace lockstep {

@@ -7,7 +7,7 @@
 
 #include "algorithms/library_terms.hpp"
 #include "algorithms/registry.hpp"
-#include "sim/report/exports/wording.hpp"
+#include "sim/analysis/index/wording.hpp"
 #include "sim/service/list/services.hpp"
 #include "sim/story/format/units.hpp"
 

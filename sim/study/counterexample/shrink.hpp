@@ -5,7 +5,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/study/counterexample/failure.hpp"
+#include "sim/analysis/failure.hpp"
 
 namespace lockstep {
 

@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "algorithms/user/user_locks.hpp"
-#include "sim/report/expectations.hpp"
-#include "sim/report/exports/cause_verdict.hpp"
+#include "sim/analysis/cause/cause_verdict.hpp"
+#include "sim/analysis/expectations.hpp"
 #include "sim/study/exercise/changes.hpp"
 #include "sim/study/variation.hpp"
 

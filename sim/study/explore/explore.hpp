@@ -6,7 +6,7 @@
 
 #include "sim/study/explore/placements.hpp"
 #include "sim/study/explore/result.hpp"
-#include "sim/study/schedule.hpp"
+#include "sim/study/sweep_engine/schedule.hpp"
 
 namespace lockstep::explore {
 

@@ -6,7 +6,7 @@
 #include <filesystem>
 
 #include "algorithms/registry.hpp"
-#include "sim/report/applicable_checks.hpp"
+#include "sim/analysis/applicable_checks.hpp"
 #include "sim/report/table.hpp"
 #include "sim/report/text_page.hpp"
 #include "sim/story/format/settings.hpp"

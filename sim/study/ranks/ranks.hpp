@@ -10,7 +10,7 @@
 #include <memory>
 #include <vector>
 
-#include "sim/study/crew.hpp"
+#include "sim/study/sweep_engine/crew.hpp"
 
 namespace lockstep {
 

@@ -8,13 +8,13 @@
 #include "sim/report/table.hpp"
 #include "sim/report/text_page.hpp"
 #include "sim/story/format/units.hpp"
-#include "sim/study/answer.hpp"
-#include "sim/study/assumptions.hpp"
 #include "sim/study/chart_text.hpp"
-#include "sim/study/place_words.hpp"
 #include "sim/study/plain_numbers.hpp"
-#include "sim/study/seeds.hpp"
 #include "sim/study/sweep/warnings.hpp"
+#include "sim/study/sweep_engine/answer.hpp"
+#include "sim/study/sweep_engine/assumptions.hpp"
+#include "sim/study/sweep_engine/place_words.hpp"
+#include "sim/study/sweep_engine/seeds.hpp"
 
 namespace lockstep {
 namespace {

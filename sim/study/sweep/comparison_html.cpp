@@ -1,12 +1,12 @@
 // The page of a comparison for a browser.
 #include <fmt/format.h>
 
-#include "sim/study/answer.hpp"
-#include "sim/study/assumptions.hpp"
 #include "sim/study/chart_text.hpp"
 #include "sim/study/sweep/chart.hpp"
 #include "sim/study/sweep/comparison.hpp"
 #include "sim/study/sweep/html_page.hpp"
+#include "sim/study/sweep_engine/answer.hpp"
+#include "sim/study/sweep_engine/assumptions.hpp"
 
 namespace lockstep {
 

@@ -1,10 +1,10 @@
 // A sweep's numbers for programs: CSV and JSON lines.
 #include <fmt/format.h>
 
-#include "sim/study/answer.hpp"
-#include "sim/study/seeds.hpp"
 #include "sim/study/sweep/table.hpp"
-#include "sim/study/value_list.hpp"
+#include "sim/study/sweep_engine/answer.hpp"
+#include "sim/study/sweep_engine/seeds.hpp"
+#include "sim/study/sweep_engine/value_list.hpp"
 
 namespace lockstep {
 namespace {

@@ -6,10 +6,10 @@
 #include <cmath>
 
 #include "sim/report/table.hpp"
-#include "sim/study/answer.hpp"
 #include "sim/study/chart_text.hpp"
-#include "sim/study/place_words.hpp"
 #include "sim/study/sweep/chart.hpp"
+#include "sim/study/sweep_engine/answer.hpp"
+#include "sim/study/sweep_engine/place_words.hpp"
 
 namespace lockstep {
 namespace {

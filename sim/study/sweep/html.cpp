@@ -3,14 +3,14 @@
 
 #include <algorithm>
 
-#include "sim/study/answer.hpp"
-#include "sim/study/assumptions.hpp"
 #include "sim/study/chart_text.hpp"
-#include "sim/study/place_words.hpp"
 #include "sim/study/sweep/chart.hpp"
 #include "sim/study/sweep/html_page.hpp"
 #include "sim/study/sweep/table.hpp"
 #include "sim/study/sweep/warnings.hpp"
+#include "sim/study/sweep_engine/answer.hpp"
+#include "sim/study/sweep_engine/assumptions.hpp"
+#include "sim/study/sweep_engine/place_words.hpp"
 
 namespace lockstep {
 namespace {

@@ -20,8 +20,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/study/plan.hpp"
-#include "sim/study/schedule.hpp"
+#include "sim/study/sweep_engine/plan.hpp"
+#include "sim/study/sweep_engine/schedule.hpp"
 
 namespace lockstep {
 

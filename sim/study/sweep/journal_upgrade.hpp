@@ -6,7 +6,7 @@
 #include <optional>
 #include <vector>
 
-#include "sim/study/tally.hpp"
+#include "sim/study/sweep_engine/tally.hpp"
 
 namespace lockstep {
 

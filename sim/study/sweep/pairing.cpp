@@ -6,7 +6,7 @@
 #include <cmath>
 
 #include "sim/check/conclusion.hpp"
-#include "sim/study/run_measures.hpp"
+#include "sim/study/sweep_engine/run_measures.hpp"
 
 namespace lockstep {
 namespace {

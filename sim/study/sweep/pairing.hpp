@@ -11,8 +11,8 @@
 #include <vector>
 
 #include "sim/story/run.hpp"
-#include "sim/study/interval.hpp"
-#include "sim/study/tally.hpp"
+#include "sim/study/sweep_engine/interval.hpp"
+#include "sim/study/sweep_engine/tally.hpp"
 
 namespace lockstep {
 

@@ -4,8 +4,8 @@
 #include <string>
 #include <vector>
 
-#include "sim/study/figures.hpp"
 #include "sim/study/sweep/journal.hpp"
+#include "sim/study/sweep_engine/figures.hpp"
 
 namespace lockstep {
 

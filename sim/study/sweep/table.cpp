@@ -5,14 +5,14 @@
 
 #include <algorithm>
 
-#include "sim/report/applicable_checks.hpp"
+#include "sim/analysis/applicable_checks.hpp"
 #include "sim/report/table.hpp"
 #include "sim/report/text_page.hpp"
-#include "sim/study/answer.hpp"
-#include "sim/study/assumptions.hpp"
 #include "sim/study/chart_text.hpp"
-#include "sim/study/place_words.hpp"
 #include "sim/study/sweep/warnings.hpp"
+#include "sim/study/sweep_engine/answer.hpp"
+#include "sim/study/sweep_engine/assumptions.hpp"
+#include "sim/study/sweep_engine/place_words.hpp"
 
 namespace lockstep {
 namespace {

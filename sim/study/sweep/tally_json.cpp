@@ -1,5 +1,5 @@
 // A tally as JSON and back: what a journal keeps and what ranks send each other.
-#include "sim/study/tally.hpp"
+#include "sim/study/sweep_engine/tally.hpp"
 
 namespace lockstep {
 namespace {

@@ -6,8 +6,8 @@
 
 #include "sim/story/format/vocabulary.hpp"
 #include "sim/story/format/warnings.hpp"
-#include "sim/study/answer.hpp"
-#include "sim/study/place_words.hpp"
+#include "sim/study/sweep_engine/answer.hpp"
+#include "sim/study/sweep_engine/place_words.hpp"
 
 namespace lockstep {
 namespace {

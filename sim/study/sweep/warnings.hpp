@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/study/figures.hpp"
+#include "sim/study/sweep_engine/figures.hpp"
 
 namespace lockstep {
 

@@ -1,0 +1,112 @@
+// The cause of a violation, as a value derived from the trace. Reports word it; the shrinker and the search compare it.
+#pragma once
+
+#include <cstdint>
+#include <optional>
+#include <span>
+#include <string>
+#include <string_view>
+#include <vector>
+
+#include "sim/analysis/index/story.hpp"
+#include "sim/check/verdict.hpp"
+
+namespace lockstep {
+
+/// How a violation came about. docs/counterexamples.md describes each.
+enum class Mechanism : std::uint8_t {
+  unknown,
+  // The holder outlived its lease or session.
+  paused_past_expiry,
+  slowed_past_expiry,
+  work_outlasted_lease,
+  expired_when_granted,
+  slow_store,
+  renewal_cut_off,
+  renewal_unanswered,
+  // The service dropped or ignored a lock that its holder considered valid.
+  client_clock,
+  server_clock,
+  lease_overestimated,
+  session_ended,
+  lost_in_restart,
+  evicted,
+  failover,
+  foreign_delete,
+  foreign_overwrite,
+  foreign_renewal,
+  late_release,
+  disjoint_quorums,
+  granted_while_held,
+  // Data and fencing tokens.
+  without_lock,
+  delayed_write,
+  unprotected_access,
+  unordered_tokens,
+  // Progress.
+  crashed_holder,
+  paused_client,
+  lost_reply,
+  lost_release,
+  late_request,
+  key_restored,
+  orphaned_key,
+  servers_unavailable,
+  waiter_cut_off,
+  requests_refused,
+  no_retry,
+  held_too_long,
+  overtaken,
+  lock_order,
+  not_reentrant,
+  // Jobs.
+  rerun_after_release,
+  job_skipped,
+  job_unfinished,
+  job_not_started,
+  // Raft.
+  raft_state_lost,
+  raft_double_vote,
+  raft_minority_leader,
+  raft_stale_leader,
+  raft_log_conflict,
+  count
+};
+inline constexpr std::size_t mechanism_count = static_cast<std::size_t>(Mechanism::count);
+
+/// The enumerator's name: "paused_past_expiry".
+std::string_view name_of(Mechanism mechanism);
+/// The check's title, or a more specific one that the mechanism justifies: "orphaned lock".
+std::string_view title_of(Check check, Mechanism mechanism);
+
+/// One observation that supports a cause.
+struct Evidence {
+  /// A literal with gaps named after the members below. One that begins with a comma or a space continues the previous.
+  std::string_view pattern;
+  ProcessId who{}, whom{};
+  std::vector<ProcessId> group{};
+  TrueTime at{}, until{};
+  Duration length{0};
+  std::int64_t count = 0, total = 0;
+  Resource resource{};
+  std::string detail{};
+  std::optional<Fact> fact{};  ///< if present, `pattern` is a service's own and has gaps for the fields of this event
+};
+
+struct Cause {
+  Mechanism mechanism = Mechanism::unknown;
+  std::vector<Evidence> evidence;  ///< the root cause first; never empty
+};
+
+/// Linear in the trace.
+Cause cause_of(const Trace& trace, const exports::Story& story, const Violation& violation);
+/// The same for each of them; the trace is indexed only once.
+std::vector<Cause> causes_of(const Trace& trace, const exports::Story& story, std::span<const Violation> violations);
+
+/// One sentence without a final full stop: "alice was paused from 0.050 s to 15.000 s; its lease expired at ...".
+std::string describe(const Trace& trace, const Cause& cause);
+
+/// The violation whose cause a report states: the first of mutual exclusion, or else the first of all.
+std::optional<std::size_t> headline_violation(std::span<const Violation> violations);
+
+}  // namespace lockstep

@@ -1,0 +1,289 @@
+// What took a holder's keys away before their time: a restart, an eviction, a clock, a failover or another client.
+#include <set>
+
+#include "sim/analysis/cause/cause_index.hpp"
+
+namespace lockstep::exports {
+namespace {
+
+class KeyLoss {
+ public:
+  KeyLoss(const CauseIndex& run, const Hold& first, const Hold& second, TrueTime at)
+      : run_(run),
+        first_(first),
+        second_(second),
+        at_(at),
+        keys_(run.keys_of(first, at)),
+        successors_(run.keys_of(second, at)) {
+    // An attempt on an old master that was undone before the client turned to the new one is no part of its lock.
+    if (keys_.empty() || promotion_of(keys_.back()->node, at) == nullptr) return;
+    std::erase_if(keys_, [&first, last = keys_.back()](const KeyLease* key) {
+      return key->ended_by == first.client && key->life.end < last->life.begin;
+    });
+  }
+
+  std::optional<Cause> find() const {
+    std::vector<Cause> losses;
+    std::int64_t left = 0;
+    bool has_expired = false, is_served = false;
+    for (const KeyLease* key : keys_) {
+      if (key->life.end > at_) {
+        ++left;
+        is_served = is_served || !run_.is_down(key->node, at_);
+      } else if (std::optional<Cause> loss = loss_of(*key)) {
+        // A loss on a node that then granted the lock again is the one that mattered.
+        const bool comes_first =
+            key_on(successors_, key->node) != nullptr && !losses.empty() && losses.front().mechanism != loss->mechanism;
+        losses.insert(comes_first ? losses.begin() : losses.end(), std::move(*loss));
+      } else if (key->end == KeyLease::End::expired && key_on(successors_, key->node) != nullptr) {
+        has_expired = true;
+      }
+    }
+    // Followers expire a key because their leader's clock says so. Any other loss is moot once the key has expired.
+    const auto is_clock = [](const Cause& loss) { return loss.mechanism == Mechanism::server_clock; };
+    if (has_expired) std::erase_if(losses, [&](const Cause& loss) { return !is_clock(loss); });
+    if (!has_expired && std::none_of(losses.begin(), losses.end(), is_clock) &&
+        (is_served || losses.empty() || !was_replaced_in_place()))
+      if (std::optional<Cause> cause = failover()) return cause;
+    if (losses.empty()) return has_expired ? lost_renewal() : disjoint_quorums();
+
+    Cause cause = losses.front();
+    if (losses.size() > 1)
+      cause.evidence.insert(cause.evidence.end(), losses[1].evidence.begin(), losses[1].evidence.end());
+    if (losses.size() > 2) cause.evidence.push_back({.pattern = "and {count} more", .count = std::ssize(losses) - 2});
+    if (const std::int64_t asked = nodes_asked(first_);
+        asked > 2 && !has_expired && run_.events(FactKind::role_changed, {TrueTime(), at_}).empty())
+      cause.evidence.push_back({.pattern = "{who} was left with {count} of {total} nodes",
+                                .who = first_.client,
+                                .count = left,
+                                .total = asked});
+    return cause;
+  }
+
+ private:
+  static const KeyLease* key_on(const std::vector<const KeyLease*>& keys, ProcessId node) {
+    const auto found = std::find_if(keys.begin(), keys.end(), [&](const KeyLease* each) { return each->node == node; });
+    return found == keys.end() ? nullptr : *found;
+  }
+
+  /// Whether the node that granted the lock again once had the first key.
+  bool was_replaced_in_place() const {
+    return !successors_.empty() && key_on(keys_, successors_.front()->node) != nullptr;
+  }
+
+  std::int64_t nodes_asked(const Hold& hold) const {
+    std::set<ProcessId> nodes;
+    for (const Fact* request : run_.sent_by(hold.client, {hold.asked, *hold.granted}))
+      if (request->acquisition == hold.acquisition && request->extra != 0) nodes.insert(request->peer);
+    return std::ssize(nodes);
+  }
+
+  std::optional<Cause> disjoint_quorums() const {
+    const std::int64_t one = nodes_asked(first_), other = nodes_asked(second_);
+    if (one == other || one < 2 || other < 2) return std::nullopt;
+    return Cause{
+        Mechanism::disjoint_quorums,
+        {{.pattern = "{who} used {count} nodes and {whom} used {total}, so their majorities need not intersect",
+          .who = first_.client,
+          .whom = second_.client,
+          .count = one,
+          .total = other}}};
+  }
+
+  Evidence end_of(const KeyLease& key, std::string_view pattern) const {
+    return {.pattern = pattern,
+            .who = key.ended_by,
+            .whom = first_.client,
+            .group = {key.node},
+            .at = key.life.end,
+            .resource = key.resource};
+  }
+
+  std::optional<Cause> loss_of(const KeyLease& key) const {
+    const bool by_client = run_.has_role(key.ended_by, Role::client);
+    switch (key.end) {
+      case KeyLease::End::deleted:
+        if (!key.ended_by) return restart(key);
+        if (!by_client) return std::nullopt;
+        if (key.ended_by == first_.client) return own_delete(key);
+        return cause_of_foreign_act(run_, Mechanism::foreign_delete,
+                                    end_of(key, " deleted {whom}'s key on {group} at {at}"));
+      case KeyLease::End::overwritten:
+        if (!by_client) return std::nullopt;
+        return cause_of_foreign_act(run_, Mechanism::foreign_overwrite,
+                                    end_of(key, " overwrote {whom}'s key on {group} at {at}"));
+      case KeyLease::End::expired:
+        return fast_clock(key);
+      case KeyLease::End::lost:
+        for (const Fact* eviction : run_.events(FactKind::key_evicted, {key.life.end, key.life.end}))
+          if (eviction->process == key.node && eviction->resource == key.resource)
+            return Cause{Mechanism::evicted,
+                         {end_of(key, "{group} reached its memory limit and evicted {whom}'s key at {at}")}};
+        return restart(key);
+      default:
+        return std::nullopt;
+    }
+  }
+
+  std::optional<Cause> restart(const KeyLease& key) const {
+    const Condition* crash = run_.condition(key.node, Condition::Trouble::crashed, {key.life.end, key.life.end});
+    if (crash == nullptr) return std::nullopt;
+    return Cause{Mechanism::lost_in_restart,
+                 {{.pattern = crash->span.end <= at_ ? "{who} crashed at {at} and restarted without {whom}'s key"
+                                                     : "{who} crashed at {at} and lost {whom}'s key",
+                   .who = key.node,
+                   .whom = first_.client,
+                   .at = crash->span.begin}}};
+  }
+
+  Cause own_delete(const KeyLease& key) const {
+    const Fact* release = run_.last(FactKind::release_started, key.life.end, [&](const Fact& fact) {
+      return fact.process == first_.client && fact.resource == key.resource;
+    });
+    if (release == nullptr)
+      return {
+          Mechanism::late_release,
+          {end_of(key,
+                  "{who}'s own request deleted its key on {group} at {at}, although it had not released the lock")}};
+    return {Mechanism::late_release,
+            {{.pattern = "{who} sent a release at {at}, but {whom} did not delete its key until {until}",
+              .who = first_.client,
+              .whom = key.node,
+              .at = release->at,
+              .until = key.life.end}}};
+  }
+
+  std::optional<Cause> fast_clock(const KeyLease& key) const {
+    // A renewal sets the deadline anew, so what the clock gained before it does not count.
+    const TimeSpan unrenewed{key.retimed.empty() ? key.life.begin : key.retimed.back(), key.life.end};
+    const Duration gain = std::max(run_.clock_gain(key.node, ClockKind::wall, unrenewed),
+                                   run_.clock_gain(key.node, ClockKind::monotonic, unrenewed));
+    // A constant offset matters only for a deadline that another clock has set: the first node's, or the client's.
+    const ProcessId origin = keys_.front()->node == key.node ? first_.client : keys_.front()->node;
+    const TrueTime set = origin == first_.client ? key.life.begin : unrenewed.begin;
+    const Duration ahead = run_.clock_offset(key.node, set) - run_.clock_offset(origin, set);
+    const Duration paused = run_.pause_of(first_.client, key.life).overlap;
+    const Duration holder_lost = -run_.clock_gain(first_.client, ClockKind::monotonic, unrenewed);
+    if (std::max(gain, ahead) <= std::max<Duration>({paused, holder_lost, 10us})) return std::nullopt;
+    if (ahead > gain && origin == first_.client && run_.clock_offset(key.node, key.life.begin) < 1ms)
+      return std::nullopt;
+
+    // The error must account for most of what the lease has lost.
+    if (first_.valid_until != TrueTime::max() && std::max(gain, ahead) * 2 < first_.valid_until - key.life.end &&
+        first_.valid_until > at_)
+      return std::nullopt;
+    // Some locks compare deadlines with the clients' clocks.
+    if (const Duration early = first_.valid_until - key.life.end;
+        std::max(gain, ahead) < early && run_.clock_offset(second_.client, key.life.end) >= early)
+      return std::nullopt;
+
+    Evidence clock{.pattern = "{who}'s clock was {length} ahead", .who = key.node, .length = ahead};
+    if (gain >= ahead) {
+      clock = {.pattern = "{who}'s clock ran fast and gained {length}", .who = key.node, .length = gain};
+      for (const ClockStep& step : run_.story.clock_steps)
+        if (step.process == key.node && step.by > gain / 2 && unrenewed.begin <= step.at && step.at <= key.life.end)
+          clock = {.pattern = "{who}'s clock jumped {length} ahead", .who = key.node, .at = step.at, .length = step.by};
+    }
+    return Cause{Mechanism::server_clock, {clock, end_of(key, ", so {whom}'s key expired there at {at}")}};
+  }
+
+  const Fact* promotion_of(ProcessId node, TrueTime at) const {
+    return run_.last(FactKind::role_changed, at,
+                     [node](const Fact& fact) { return fact.process == node && fact.value == 1; });
+  }
+
+  /// The second grant came from a new master that lacked the key, or from an old one that had been replaced.
+  std::optional<Cause> failover() const {
+    if (keys_.empty()) return std::nullopt;
+    for (const KeyLease* successor : successors_) {
+      const Fact* promotion = promotion_of(successor->node, successor->life.begin);
+      const Fact* rival = promotion_of(keys_.front()->node, at_);
+      const KeyLease* copy = key_on(keys_, successor->node);
+      if (rival != nullptr && copy == nullptr && (promotion == nullptr || promotion->at < rival->at))
+        return Cause{
+            Mechanism::failover,
+            {{.pattern =
+                  "split brain: {who} granted the lock to {whom}, unaware that {group} had become master at {at}",
+              .who = successor->node,
+              .whom = second_.client,
+              .group = {rival->process},
+              .at = rival->at}}};
+      if (promotion != nullptr && (copy == nullptr || copy->life.end <= promotion->at))
+        return promoted_without_key(*promotion);
+    }
+    return std::nullopt;
+  }
+
+  /// The key expired on a new master, which had not received a renewal that the old one had confirmed.
+  std::optional<Cause> lost_renewal() const {
+    const KeyLease& original = *keys_.front();
+    const bool has_expired = original.end == KeyLease::End::expired && original.life.end <= at_;
+    if (original.retimed.empty() || has_expired || first_.valid_until <= at_) return std::nullopt;
+    for (const KeyLease* copy : keys_) {
+      const Fact* promotion = promotion_of(copy->node, at_);
+      if (promotion == nullptr || copy->life.end > at_ || copy->retimed.size() >= original.retimed.size()) continue;
+      return Cause{Mechanism::failover,
+                   {{.pattern = "{who} became master at {at} and missed {whom}'s renewals on {group}",
+                     .who = copy->node,
+                     .whom = first_.client,
+                     .group = {original.node},
+                     .at = promotion->at},
+                    end_of(*copy, ", so the key expired on {group} at {at}")}};
+    }
+    return std::nullopt;
+  }
+
+  Cause promoted_without_key(const Fact& promotion) const {
+    for (const KeyLease* key : keys_)
+      if (key->end == KeyLease::End::moved)
+        return {Mechanism::failover,
+                {end_of(*key, "{whom}'s key had migrated to {who} at {at}"),
+                 {.pattern = "{who}, master since {at}, missed the migration",
+                  .who = promotion.process,
+                  .at = promotion.at}}};
+    Cause cause{Mechanism::failover,
+                {{.pattern = "{who} became master at {at} without {whom}'s key",
+                  .who = promotion.process,
+                  .whom = first_.client,
+                  .at = promotion.at}}};
+    Evidence old = end_of(*keys_.front(), "{whom}'s lock was on {group}, which still acted as master (split brain)");
+    for (const Condition* condition : run_.conditions({promotion.at, promotion.at})) {
+      if (condition->process != keys_.front()->node) continue;
+      old.pattern = condition->kind == Condition::Trouble::crashed ? "{whom}'s lock was on {group}, down since {at}"
+                                                                   : "{whom}'s lock was on {group}, paused since {at}";
+      old.at = condition->span.begin;
+    }
+    if (keys_.front()->node != promotion.process) cause.evidence.push_back(std::move(old));
+    return cause;
+  }
+
+  const CauseIndex& run_;
+  const Hold& first_;
+  const Hold& second_;
+  TrueTime at_;
+  std::vector<const KeyLease*> keys_, successors_;
+};
+
+}  // namespace
+
+std::optional<Cause> cause_of_key_loss(const CauseIndex& run, const Hold& first, const Hold& second, TrueTime at) {
+  return KeyLoss(run, first, second, at).find();
+}
+
+Cause cause_of_foreign_act(const CauseIndex& run, Mechanism mechanism, Evidence act) {
+  Cause cause{mechanism, {{.pattern = "{who}", .who = act.who, .at = act.at}}};
+  if (!run.add_clock_offset(act.who, act.at, cause)) {
+    const Condition* pause = run.condition(act.who, Condition::Trouble::stopped, {act.at - 1s, act.at});
+    const Hold* own = run.last_attempt(act.who, act.resource, act.at);
+    if (pause != nullptr && pause->span.end <= act.at && pause->span.length() > 100ms)
+      cause.evidence.push_back({.pattern = ", after a pause of {length},", .length = pause->span.length()});
+    else if (own == nullptr || !own->granted)
+      cause.evidence.push_back({.pattern = ", which had not acquired the lock,"});
+    else if (*own->granted <= act.at && own->valid_until <= act.at)
+      cause.evidence.push_back({.pattern = ", whose own lease had expired,"});
+  }
+  cause.evidence.push_back(std::move(act));
+  return cause;
+}
+
+}  // namespace lockstep::exports

@@ -1,0 +1,94 @@
+// The names of mechanisms, and a cause as a sentence.
+#include <fmt/format.h>
+
+#include <iterator>
+
+#include "sim/analysis/cause/cause.hpp"
+#include "sim/analysis/index/narrator.hpp"
+#include "sim/analysis/index/wording.hpp"
+#include "sim/check/words.hpp"
+
+namespace lockstep {
+
+std::string_view name_of(Mechanism mechanism) {
+  static constexpr std::string_view names[] = {
+      "unknown",
+      "paused_past_expiry",
+      "slowed_past_expiry",
+      "work_outlasted_lease",
+      "expired_when_granted",
+      "slow_store",
+      "renewal_cut_off",
+      "renewal_unanswered",
+      "client_clock",
+      "server_clock",
+      "lease_overestimated",
+      "session_ended",
+      "lost_in_restart",
+      "evicted",
+      "failover",
+      "foreign_delete",
+      "foreign_overwrite",
+      "foreign_renewal",
+      "late_release",
+      "disjoint_quorums",
+      "granted_while_held",
+      "without_lock",
+      "delayed_write",
+      "unprotected_access",
+      "unordered_tokens",
+      "crashed_holder",
+      "paused_client",
+      "lost_reply",
+      "lost_release",
+      "late_request",
+      "key_restored",
+      "orphaned_key",
+      "servers_unavailable",
+      "waiter_cut_off",
+      "requests_refused",
+      "no_retry",
+      "held_too_long",
+      "overtaken",
+      "lock_order",
+      "not_reentrant",
+      "rerun_after_release",
+      "job_skipped",
+      "job_unfinished",
+      "job_not_started",
+      "raft_state_lost",
+      "raft_double_vote",
+      "raft_minority_leader",
+      "raft_stale_leader",
+      "raft_log_conflict",
+  };
+  static_assert(std::size(names) == mechanism_count);
+  return names[static_cast<std::size_t>(mechanism)];
+}
+
+std::string_view title_of(Check check, Mechanism mechanism) {
+  const bool is_orphaned = mechanism == Mechanism::crashed_holder || mechanism == Mechanism::lost_reply ||
+                           mechanism == Mechanism::lost_release || mechanism == Mechanism::late_request ||
+                           mechanism == Mechanism::key_restored || mechanism == Mechanism::orphaned_key;
+  return check == Check::stuck_lock && is_orphaned ? "orphaned lock" : title_of(check);
+}
+
+std::string describe(const Trace& trace, const Cause& cause) {
+  std::string text;
+  for (const Evidence& one : cause.evidence) {
+    if (!text.empty() && !one.pattern.starts_with(',') && !one.pattern.starts_with(' ')) text += "; ";
+    if (one.fact) {
+      text += exports::Narrator(trace).fill(one.pattern, *one.fact);
+      continue;
+    }
+    text += fmt::format(fmt::runtime(one.pattern), fmt::arg("who", trace.name_of(one.who)),
+                        fmt::arg("whom", trace.name_of(one.whom)), fmt::arg("group", names_of(trace, one.group)),
+                        fmt::arg("was", one.group.size() > 1 ? "were" : "was"), fmt::arg("at", words_of(one.at)),
+                        fmt::arg("until", words_of(one.until)), fmt::arg("length", exports::short_length(one.length)),
+                        fmt::arg("count", one.count), fmt::arg("total", one.total),
+                        fmt::arg("resource", quoted(trace, one.resource)), fmt::arg("detail", one.detail));
+  }
+  return text;
+}
+
+}  // namespace lockstep

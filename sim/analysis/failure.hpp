@@ -1,0 +1,38 @@
+// The violations of a run, grouped by root cause.
+#pragma once
+
+#include <bitset>
+#include <string>
+#include <vector>
+
+#include "sim/analysis/cause/cause.hpp"
+#include "sim/story/run.hpp"
+
+namespace lockstep {
+
+/// Indexed by Check.
+using CheckSet = std::bitset<check_slots>;
+
+/// A root cause with its consequences: a pause past expiry that also loses an update is one failure.
+struct Failure {
+  Check check{};  ///< with `mechanism`, identifies the failure
+  Mechanism mechanism{};
+  CheckSet checks;            ///< `check` and its consequences
+  std::size_t violation = 0;  ///< index into Run::violations of the first violation of `check`
+  std::string cause;          ///< one sentence without a final full stop; never empty
+};
+
+/// Each (check, mechanism) once, worst first: data corruption, then other safety violations, then liveness.
+std::vector<Failure> failures_in(const Run& run);
+
+CheckSet violated_checks(const Run& run);
+std::vector<std::string> check_names(const CheckSet& checks);
+bool corrupts_data(const CheckSet& checks);
+/// Whether the check is about something that fails to happen.
+bool is_liveness(Check check);
+
+/// Runs the scenario, replaces its expectations by the checks that it violates, and drops lesson, exercise and answer.
+/// Errors: TooMuchWork.
+Scenario with_expectations(Scenario scenario);
+
+}  // namespace lockstep
