@@ -1,13 +1,28 @@
 #!/bin/sh
-# record.sh RELEASE BIN: writes the journals and the view file of RELEASE/ with that release's programs in BIN.
+# record.sh RELEASE PREFIX: writes the files of RELEASE/ from git and with that release's installation in PREFIX.
 set -eu
 here=$(dirname "$(readlink -f "$0")")
-out=$here/$1
-bin=$(readlink -f "$2")
+release=$1
+out=$here/$release
+prefix=$(readlink -f "$2")
+bin=$prefix/bin
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
+mkdir -p "$out"
 cd "$work"
-tar -xzf "$out/scenarios.tar.gz"
+
+# archive NAME PATH...: these sources of the release, also unpacked here.
+archive() {
+  name=$1
+  shift
+  git -C "$here/../.." archive --format=tar.gz "$release" "$@" >"$out/$name.tar.gz"
+  tar -xzf "$out/$name.tar.gz"
+}
+
+# pack FOLDER: without owners and times, so that recording again gives the same bytes.
+pack() { tar -c --sort=name --mtime=@0 --owner=0 --group=0 --numeric-owner "$1" | gzip -9n >"$out/$1.tar.gz"; }
+
+archive scenarios scenarios
 cp scenarios/*/gc-pause.json scenarios/*/gc-pauses.json "$here"/inputs/* .
 
 set -f
@@ -21,10 +36,50 @@ for shard in 1 2; do
   "$bin/lockstep" sweep $(sed -n 's/^grid //p' sweeps.txt) --jobs 1 --quiet --shard $shard/2 --journal shard-$shard.jsonl
   cp shard-$shard.jsonl "$out"
 done
+set +f
 
-if [ "$1" = 2f03d8b ]; then
-  sed -i s/details.toggle/messages.toggle/ view.script
-  "$bin/lockstep-viz" defaults.json --gui-script defaults.script
-fi
+case $release in
+  2f03d8b)
+    sed -i s/details.toggle/messages.toggle/ view.script
+    "$bin/lockstep-viz" defaults.json --gui-script defaults.script
+    ;;
+  83a18df) ;;
+  *) sed -i 's/server-1/alice/; s/server-2/bob/' view.script ;;
+esac
 "$bin/lockstep-viz" gc-pause.json --gui-script view.script
-find . -name '*.view.json' -exec cp {} "$out" \;
+cp ./*.view.json "$out"
+
+# The first two releases have nothing of what follows.
+case $release in 2f03d8b | 83a18df) exit 0 ;; esac
+
+archive assignments assignments
+archive programs examples/cpp examples/lua
+archive adapters adapters/node/package.json adapters/node/src adapters/python/lockstep_adapter \
+  examples/node/redlock-5.js examples/node/plain-del.js examples/python
+(cd "$prefix/include/lockstep" && find . -type f | cut -c 3- | LC_ALL=C sort) >"$out/headers.txt"
+find "$prefix" -name lockstepTargets.cmake -exec sed -n 's/^add_library(lockstep::\([a-z_]*\) .*/\1/p' {} + |
+  LC_ALL=C sort >"$out/targets.txt"
+
+mkdir searches counterexamples
+cp scenarios/*/*-calm.json scenarios/*/fencing.json .
+set -f
+while read -r name options; do
+  for shard in 1 2; do
+    # shellcheck disable=SC2086 # a list of words
+    "$bin/lockstep" explore $options --jobs 1 --budget 1h --shard $shard/2 --journal "searches/$name-$shard.jsonl"
+  done
+  "$bin/lockstep" explore --merge "searches/$name-1.jsonl" "searches/$name-2.jsonl" --out "counterexamples/$name" \
+    --json >"searches/$name.causes" 2>"searches/$name.coverage" || [ $? -eq 1 ]
+done <searches.txt
+set +f
+pack searches
+pack counterexamples
+
+# What a student hands in: for a scenario of the catalogue, and for a file, which a link then carries.
+mkdir answers
+cp scenarios/*/overrun.json own.json
+for scenario in overrun own.json; do
+  LOCKSTEP_CATALOGUE=scenarios "$bin/lockstep-viz" "$scenario" --gui-script answer.script
+  for kind in link view.json json; do mv "answer.$kind" "answers/${scenario%.json}.$kind"; done
+done
+pack answers

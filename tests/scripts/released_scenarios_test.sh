@@ -1,4 +1,5 @@
-# Every released scenario meets its expectations, except those in tests/released/exceptions.txt, which must not.
+# Every released scenario and counterexample meets its expectations, except those in tests/released/exceptions.txt,
+# which must not.
 . "$(dirname "$0")/released_support.sh"
 
 awk '!/^#/ && NF > 0 && NF < 3 {exit 1}' "$released/exceptions.txt" || fail "an exception has no reason"
@@ -6,12 +7,17 @@ awk '!/^#/ && NF > 0 {print $1, $2}' "$released/exceptions.txt" | sort >listed
 : >failing
 for release in $releases; do
   enter "$release"
-  for file in scenarios/*/*.json; do
+  for file in scenarios/*/*.json counterexamples/*/*.json; do
+    case $file in
+      scenarios/*) name=$(basename "$file" .json) ;;
+      *'*'*) continue ;; # the release had no search
+      *) name=${file%.json} ;;
+    esac
     found=0
     "$lockstep" run "$file" >"$file.txt" 2>&1 || found=$?
     case $found in
       0) ;;
-      1) echo "$release $(basename "$file" .json)" >>"$work/failing" ;;
+      1) echo "$release $name" >>"$work/failing" ;;
       *) fail "$release: $file ends with status $found: $(cat "$file.txt")" ;;
     esac
   done

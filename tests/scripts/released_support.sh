@@ -2,7 +2,10 @@
 . "$(dirname "$0")/support.sh"
 released=$source_folder/tests/released
 work=$PWD
-releases=$(cd "$released" && dirname -- */scenarios.tar.gz)
+
+# releases_with ARCHIVE: the releases that have ARCHIVE.tar.gz.
+releases_with() { (cd "$released" && dirname -- */"$1".tar.gz); }
+releases=$(releases_with scenarios)
 
 # enter RELEASE: changes to a fresh folder with the files that a user of that release has.
 enter() {
@@ -10,6 +13,6 @@ enter() {
   mkdir "$work/$1"
   cd "$work/$1"
   cp "$released/$1"/* "$released"/inputs/* .
-  tar -xzf scenarios.tar.gz
+  for archive in ./*.tar.gz; do tar -xzf "$archive"; done
   cp scenarios/*/gc-pause.json scenarios/*/gc-pauses.json .
 }

@@ -25,3 +25,21 @@ enter 2f03d8b
 printf 'wait\ndo lab.save edited.json\nwait\n' >edited.script
 status 0 "$viewer" --view defaults.view.json --gui-script edited.script
 for edit in '"service_time": "77us"' '"changes": 77' '"exponential": "77s"'; do says edited.json "$edit"; done
+
+# A link and a view file of the same state give the same run as the scenario that was saved with them.
+digest_of() { "$lockstep" run "$1" --json | grep -o '"digest":"[0-9a-f]*"'; }
+for release in $(releases_with answers); do
+  enter "$release"
+  cp scenarios/*/overrun.json own.json
+  printf 'wait\ndo lab.save again.json\ndo view.save again.view.json\nwait\n' >again.script
+  for name in overrun own; do
+    cp "answers/$name.view.json" view.json
+    saved=$(digest_of "answers/$name.json")
+    for argument in "https://example.org/$(cat "answers/$name.link")" --view=view.json; do
+      rm -f again.json again.view.json
+      status 0 "$viewer" "$argument" --gui-script again.script
+      says again.view.json '"cursor": 10000000000'
+      [ "$(digest_of again.json)" = "$saved" ] || fail "$release: $name opens as another run from $argument"
+    done
+  done
+done

@@ -1,0 +1,31 @@
+# An installation of today has every header and CMake target of the releases, and the C++ example of 2506326, which
+# asks for version 0.3, builds against it and works.
+. "$(dirname "$0")/released_support.sh"
+case "${CXXFLAGS:-}" in *sanitize*) exit 77 ;; esac # it is about compiling
+rm -rf prefix
+step "$LOCKSTEP_CMAKE" --install "$LOCKSTEP_BUILD" --prefix "$work/prefix"
+
+for release in $releases; do
+  while read -r header; do
+    [ -f "prefix/include/lockstep/$header" ] || echo "$header of $release is not installed"
+  done <"$released/$release/headers.txt"
+done >missing
+is_empty missing
+
+enter 2506326
+sort -u "$released"/*/targets.txt >examples/cpp/targets.txt
+[ -x "$work/prefix/bin/lockstep-viz" ] || sed -i '/^viz$/d; /^viewer$/d' examples/cpp/targets.txt
+cat >>examples/cpp/CMakeLists.txt <<'CMAKE'
+file(STRINGS targets.txt targets)
+foreach(target ${targets})
+  if(NOT TARGET lockstep::${target})
+    message(SEND_ERROR "lockstep::${target} is gone")
+  endif()
+endforeach()
+CMAKE
+step "$LOCKSTEP_CMAKE" -S examples/cpp -B built -DCMAKE_PREFIX_PATH="$work/prefix"
+step "$LOCKSTEP_CMAKE" --build built
+status 0 built/lock-test
+sed 's/"redlock"/"my-lock"/; s/"count": 3/"count": 1/; s/"2s"/"6s"/' two-workers.json >slow.json
+status 0 built/my-lockstep run slow.json --json
+says out '"long_hold":2'
