@@ -57,6 +57,7 @@ if(LOCKSTEP_TESTS)
   enable_testing()
   add_subdirectory(tests)
   add_subdirectory(tests/scripts)
+  include(LockstepQuickTests)
 endif()
 
 include(LockstepInstall)

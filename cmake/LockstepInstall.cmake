@@ -3,11 +3,14 @@ include(CMakePackageConfigHelpers)
 
 set(package_folder ${CMAKE_INSTALL_LIBDIR}/cmake/lockstep)
 
-foreach(program lockstep lockstep-bench lockstep-viz conformance redis-conformance)
+foreach(program lockstep lockstep-viz conformance redis-conformance)
   if(TARGET ${program})
     install(TARGETS ${program} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
   endif()
 endforeach()
+if(TARGET lockstep-bench)
+  install(TARGETS lockstep-bench RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} OPTIONAL)  # quick-tests does not build it
+endif()
 
 get_property(libraries GLOBAL PROPERTY LOCKSTEP_LIBRARIES)
 install(TARGETS ${libraries} EXPORT lockstepTargets ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR})

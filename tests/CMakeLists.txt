@@ -1,4 +1,5 @@
-# One test program per folder here, named after the layer it tests.
+# One test program per folder here, named after the layer it tests. A case with the tag [long] gets the label
+# `long`, which ./lockstep test leaves out unless it is given --all.
 lockstep_require(Catch2 "libcatch2-dev (on Debian 12 from bookworm-backports)" 3)
 list(APPEND CMAKE_MODULE_PATH ${Catch2_DIR})
 if(CMAKE_UNITY_BUILD)
@@ -23,7 +24,9 @@ function(lockstep_tests folder)
   target_link_libraries(test-${folder} PRIVATE ${TESTS_LINKS} lockstep::core Catch2::Catch2WithMain)
   target_precompile_headers(test-${folder} REUSE_FROM test_headers)
   target_compile_definitions(test-${folder} PRIVATE LOCKSTEP_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
-  catch_discover_tests(test-${folder} TEST_PREFIX "${folder}: " DISCOVERY_MODE PRE_TEST)
+  catch_discover_tests(test-${folder} TEST_PREFIX "${folder}: " DISCOVERY_MODE PRE_TEST TEST_SPEC "~[long]")
+  catch_discover_tests(test-${folder} TEST_PREFIX "${folder}: " DISCOVERY_MODE PRE_TEST TEST_SPEC "[long]"
+                       PROPERTIES LABELS long)
 endfunction()
 
 lockstep_tests(kernel LINKS lockstep::kernel)
@@ -86,7 +89,7 @@ if(LOCKSTEP_HAS_IMGUI)
                        $<TARGET_FILE:lockstep>
                        ${PROJECT_SOURCE_DIR}/scenarios/6-redlock/redlock-pause-after-check.json ${scale}
                        ${CMAKE_BINARY_DIR}/pictures)
-      set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900 PROCESSORS 2 COST 500)
+      set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 900 PROCESSORS 2 COST 500 LABELS long)
     endforeach()
   endif()
 endif()
@@ -100,7 +103,7 @@ target_link_libraries(known-answers PRIVATE lockstep::study)
 add_test(NAME "known answers: the simulator agrees with the closed forms, and the document with the simulator"
          COMMAND known-answers ${PROJECT_SOURCE_DIR})
 set_tests_properties("known answers: the simulator agrees with the closed forms, and the document with the simulator"
-                     PROPERTIES TIMEOUT 900 COST 100)
+                     PROPERTIES TIMEOUT 900 COST 100 LABELS long)
 
 # What a real Redis answered: see redis-corpus/README.md.
 file(GLOB corpus CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/redis-corpus/*.jsonl)

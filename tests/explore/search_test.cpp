@@ -65,7 +65,7 @@ TEST_CASE("no reduction of single faults loses a cause that brute force finds", 
   check_against_brute_force(two_workers(R"({"algorithm": {"ttl": "4s"}})"), with_menu("pause,crash"), none);
 }
 
-TEST_CASE("pairs in the order of time find what pairs in any order find", "[explore]") {
+TEST_CASE("pairs in the order of time find what pairs in any order find", "[explore][long]") {
   check_against_brute_force(two_workers(), with_menu("restart", 2),
                             {.repeats = false, .unrelated = false, .time_order = false});
   check_against_brute_force(on_one_node("set-token"), with_menu("pause<=1500ms", 2), {.time_order = false});

@@ -12,3 +12,23 @@ settle() {
   fi
   cat "$2" >"$source_folder/$1"
 }
+
+# paragraph PAGE PATTERN: from its first line that matches to the next empty one, the page has the text of ./out.
+paragraph() {
+  awk -v pattern="$2" '
+    !found && $0 ~ pattern { found = skip = 1; while ((getline line <"out") > 0) print line }
+    $0 == "" { skip = 0 }
+    !skip
+    END { exit !found }' "$source_folder/$1" >rendered || fail "expected in $1: $2"
+  settle "$1" rendered
+}
+
+# table PAGE MARK COMMAND...
+table() {
+  page=$1
+  mark="<!-- $2 -->"
+  shift 2
+  echo "$mark" >out
+  "$@" >>out
+  paragraph "$page" "$mark"
+}

@@ -133,7 +133,20 @@ says err "Catch2 3"
 called "apt-get -q install -y --no-install-recommends libcatch2-dev"
 called "cmake --preset release -DLOCKSTEP_TESTS=ON"
 called "ctest --test-dir"
-called "--output-on-failure -R redlock"
+called "--target quick-tests lockstep"
+called '--no-tests=error --output-on-failure -LE ^long$ -R redlock'
+says err "--all adds the long ones"
+
+# --all, wherever it stands, builds everything and leaves nothing out.
+forget
+status 0 entry test -R "two words" --all -V
+called "--target all lockstep"
+called "--output-on-failure -R two words -V"
+
+# Excluding another label does not bring the long tests back.
+forget
+status 0 entry test -LE other
+called '--output-on-failure -LE ^long$|other'
 
 # And here it is installed already.
 forget

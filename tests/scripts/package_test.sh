@@ -14,7 +14,8 @@ status 0 root/usr/bin/lockstep --version
 says out "lockstep $(dpkg-deb --field package/lockstep_*.deb Version)"
 status 0 root/usr/bin/lockstep run overrun --json
 says out root/usr/share/lockstep/scenarios/
-for path in include/lockstep/lockstep.hpp share/doc/lockstep/manual/library.md share/lockstep/examples/cpp/main.cpp; do
+for path in bin/lockstep-bench include/lockstep/lockstep.hpp share/doc/lockstep/manual/library.md \
+  share/lockstep/examples/cpp/main.cpp; do
   [ -f "root/usr/$path" ] || fail "the package lacks $path"
 done
 [ ! -d "$source_folder/adapters" ] || [ -d root/usr/share/lockstep/adapters ] || fail "the package lacks the adapters"

@@ -28,7 +28,7 @@ std::set<std::string> causes_found_in(const Json& json) {
 
 }  // namespace
 
-TEST_CASE("a search finds the same causes in a Lua example and in its twin") {
+TEST_CASE("a search finds the same causes in a Lua example and in its twin", "[long]") {
   const auto [file, twin] = GENERATE(table<std::string, std::string>(
       {{"set-nx-px.lua", "set-token"}, {"redlock.lua", "redlock"}, {"zookeeper-queue.lua", "zookeeper-queue"}}));
   CAPTURE(file);

@@ -1,0 +1,20 @@
+# The target quick-tests, which ./lockstep test builds: `all` without the programs that only long tests need.
+set(only_for_long_tests digests known-answers lockstep-bench lockstep-viz-bench)
+
+function(lockstep_add_to_quick_tests folder)
+  get_directory_property(targets DIRECTORY ${folder} BUILDSYSTEM_TARGETS)
+  list(REMOVE_ITEM targets quick-tests ${only_for_long_tests})
+  foreach(target ${targets})
+    get_target_property(is_excluded ${target} EXCLUDE_FROM_ALL)
+    if(NOT is_excluded)
+      add_dependencies(quick-tests ${target})
+    endif()
+  endforeach()
+  get_directory_property(folders DIRECTORY ${folder} SUBDIRECTORIES)
+  foreach(below ${folders})
+    lockstep_add_to_quick_tests(${below})
+  endforeach()
+endfunction()
+
+add_custom_target(quick-tests)
+lockstep_add_to_quick_tests(${PROJECT_SOURCE_DIR})
