@@ -5,10 +5,8 @@
 #include <fstream>
 
 #include "api/source.hpp"
-#include "sim/check/conclusion.hpp"
 #include "sim/report/progress.hpp"
 #include "sim/report/text_page.hpp"
-#include "sim/story/format/vocabulary.hpp"
 #include "sim/story/format/write.hpp"
 #include "sim/study/counterexample/explain.hpp"
 #include "sim/study/explore/report.hpp"
@@ -16,28 +14,13 @@
 namespace lockstep {
 namespace {
 
-CheckSet checks_named(const std::vector<std::string>& names, std::vector<std::string>& problems) {
-  CheckSet checks;
-  for (const std::string& name : names) {
-    CheckSet named;
-    for (const std::size_t i : check_numbers()) {
-      const auto check = static_cast<Check>(i);
-      named[i] = name == name_of(check) || name == "any" || (name == "data" && is_about_data(check));
-    }
-    if (named.none())
-      problems.push_back(fmt::format("checks: expected data, any or one of {}; found {}",
-                                     fmt::join(check_names(), ", "), quote(name)));
-    checks |= named;
-  }
-  return checks;
-}
-
-explore::Options search_options(const ExploreSettings& settings) {
+explore::Options search_options(const ExploreSettings& settings, const Scenario& scenario) {
   std::vector<std::string> problems;
   explore::Options options;
   if (!settings.faults.empty()) options.menu = explore::parse_menu(settings.faults, problems);
   for (std::string& problem : problems) problem.insert(0, "faults: ");
-  options.checks = checks_named(settings.checks, problems);
+  for (const std::string& problem : explore::choose_properties(settings.checks, scenario, options))
+    problems.push_back("checks: " + problem);
   options.max_faults = settings.max_faults;
   if (settings.max_faults > explore::faults_max)
     problems.push_back(
@@ -65,12 +48,11 @@ void save_scenario(const Scenario& scenario, const std::string& path) {
   if (!file.flush()) throw InputError("out: cannot write " + quote(path));
 }
 
-/// The command's page, with the explanations in place of its last line, which says how to get them.
 std::string report_text(const explore::Report& report, const ExploreResult& result) {
   const Console console = api::plain_console();
-  std::string text = report.text(console);
+  std::string text = report.findings_text(console);
   if (!result.counterexamples.empty()) {
-    text.erase(text.rfind('\n', text.size() - 2) + 1);
+    text += '\n';
     TextPage page(console, page_width_of(console));
     page.heading("Explanation");
     for (std::size_t i = 0; i < result.counterexamples.size(); ++i)
@@ -83,21 +65,25 @@ std::string report_text(const explore::Report& report, const ExploreResult& resu
 }  // namespace
 
 ExploreResult Simulation::explore(const ExploreSettings& settings) const {
-  explore::Exploration search{.scenario = scenario(), .options = search_options(settings)};
+  explore::Exploration search{.scenario = scenario(), .options = search_options(settings, scenario())};
   search.result = explore::search(search.scenario, search.options);
   const explore::Result& found = search.result;
   if (found.menu.empty())
     throw InputError("faults: none of these fits the scenario: " + explore::menu_text(search.options.menu));
 
   const explore::Report report{.search = search, .folder = settings.out};
-  ExploreResult result{.passed = found.violations() == 0 && found.incidents.empty(),
-                       .complete = found.is_complete(settings.max_faults)};
+  const analysis::Verdict verdict = report.verdict();
+  ExploreResult result{.passed = verdict.passed(),
+                       .complete = found.is_complete(settings.max_faults),
+                       .not_exercised = api::not_exercised(verdict)};
   for (const explore::Finding& finding : found.findings) {
     if (finding.only_blocks) continue;
     save_scenario(finding.scenario, report.file_of(finding));
     result.counterexamples.push_back({.checks = check_names(finding.failure.checks),
                                       .cause = finding.failure.cause,
-                                      .explanation = summary_of(explain(finding.scenario, finding.failure)),
+                                      .explanation = finding.is_violation
+                                                         ? summary_of(explain(finding.scenario, finding.failure))
+                                                         : finding.failure.cause + ".",
                                       .scenario = finding.scenario,
                                       .file = report.file_of(finding)});
   }

@@ -7,6 +7,7 @@
 
 #include "algorithms/registry.hpp"
 #include "api/source.hpp"
+#include "sim/analysis/progress.hpp"
 #include "sim/kernel/defect.hpp"
 #include "sim/report/report.hpp"
 #include "sim/story/format/catalogue.hpp"
@@ -45,6 +46,18 @@ std::size_t api::threads_for(std::size_t jobs, std::vector<std::string>& problem
   constexpr std::size_t jobs_max = 1024;
   if (jobs > jobs_max) problems.push_back(fmt::format("jobs: expected at most {}, found {}", jobs_max, jobs));
   return jobs == 0 ? default_jobs() : jobs;
+}
+
+std::map<std::string, std::string> api::not_exercised(const analysis::Verdict& verdict) {
+  std::map<std::string, std::string> reasons;
+  for (const analysis::CheckVerdict& one : verdict.checks)
+    if (one.status == analysis::CheckStatus::not_exercised) reasons.emplace(name_of(one.check), one.reason);
+  return reasons;
+}
+
+std::string api::no_progress_text(const Scenario& scenario) {
+  const std::optional<analysis::NoProgress> blocked = analysis::find_blocking_lock(scenario);
+  return blocked ? fmt::format("The lock makes no progress: {}.\n\n", blocked->what) : "";
 }
 
 void api::reject(const std::vector<std::string>& problems) {
@@ -97,11 +110,12 @@ const Scenario& Simulation::scenario() const { return source_->scenario; }
 RunResult Simulation::run(std::optional<std::uint64_t> seed) const {
   Run done = lockstep::run(scenario(), {.seed = seed});
   const Summary summary = summarise_with_cause(scenario(), done);
-  const bool passed = done.violations.empty();
-  return {.passed = passed,
+  const std::string blocked = summary.verdict.passed() ? api::no_progress_text(scenario()) : "";
+  return {.passed = summary.verdict.passed() && blocked.empty(),
           .meets_expectations = summary.ok(),
-          .report = full_report(api::plain_console(), summary, {.is_changed = !source_->changes.empty()}),
-          .run = std::move(done)};
+          .report = blocked + full_report(api::plain_console(), summary, {.is_changed = !source_->changes.empty()}),
+          .run = std::move(done),
+          .not_exercised = api::not_exercised(summary.verdict)};
 }
 
 }  // namespace lockstep

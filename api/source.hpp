@@ -3,6 +3,7 @@
 
 #include <lockstep/lockstep.hpp>
 
+#include "sim/analysis/verdict.hpp"
 #include "sim/report/console.hpp"
 #include "sim/study/variation.hpp"
 
@@ -23,6 +24,12 @@ Console plain_console();
 
 /// The number of threads for a setting `jobs`. Adds a problem if there are too many.
 std::size_t threads_for(std::size_t jobs, std::vector<std::string>& problems);
+
+/// The reason for each such check, by its name.
+std::map<std::string, std::string> not_exercised(const analysis::Verdict& verdict);
+
+/// A line for a report if the lock blocks its clients without a fault; otherwise empty.
+std::string no_progress_text(const Scenario& scenario);
 
 /// Errors: InputError, with a line for each problem, if there is any.
 void reject(const std::vector<std::string>& problems);

@@ -50,7 +50,13 @@ SweepResult Simulation::sweep(const SweepSettings& settings) const {
   Schedule schedule(plan, std::vector<std::vector<Batch>>(made.points.size()));
   work_off(plan, made.points, schedule, jobs, {});
   const SweepReport report = report_of(plan, made.points, schedule, LOCKSTEP_VERSION);
-  SweepResult result{.passed = !report.seen(any_check), .report = sweep_page(api::plain_console(), report)};
+  const analysis::Verdict verdict = report.verdict();
+  std::string blocked;
+  for (const SweepPoint& point : made.points)
+    if (verdict.passed() && blocked.empty()) blocked = api::no_progress_text(point.scenario);
+  SweepResult result{.passed = verdict.passed() && blocked.empty(),
+                     .report = blocked + sweep_page(api::plain_console(), report),
+                     .not_exercised = api::not_exercised(verdict)};
   for (std::size_t i = 0; i < made.points.size(); ++i)
     result.points.push_back(result_at(plan, made.points[i], report.figures[i]));
   return result;

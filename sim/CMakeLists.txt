@@ -11,7 +11,8 @@ endif()
 
 # A sweep runs these after every run, so they need -O2. They are compiled with `story`: a unit of their own would parse
 # the same headers again.
-set(per_run analysis/metrics.cpp study/sweep_engine/histogram.cpp study/sweep_engine/question.cpp
+set(per_run analysis/metrics.cpp analysis/observations.cpp
+            study/sweep_engine/histogram.cpp study/sweep_engine/question.cpp
             study/sweep_engine/run_measures.cpp study/sweep_engine/tally.cpp)
 list(TRANSFORM per_run PREPEND ${CMAKE_CURRENT_SOURCE_DIR}/)
 

@@ -3,18 +3,13 @@
 #include "sim/consul/requests.hpp"
 
 namespace lockstep {
-namespace {
-
-constexpr Duration usual_lock_delay = 15s;
-
-}  // namespace
 
 Task<Outcome> ConsulSession::open(Client& client) {
   if (id_) co_return Outcome::yes;
   const LocalTime sent = client.now(options_.clock);
   // The Go client leaves a lock-delay of 0 out of its request, and Consul takes the usual one.
   const bool says_delay = options_.lock_delay > Duration(0);
-  const Request create = consul::create_session(options_.ttl, says_delay ? options_.lock_delay : usual_lock_delay);
+  const Request create = consul::create_session(options_.ttl, says_delay ? options_.lock_delay : consul::default_lock_delay);
   const Reply reply = co_await client.ask(server_, create, options_.node_timeout);
   if (!reply.yes()) co_return reply.outcome;
   id_ = OwnerToken(reply.token);

@@ -17,11 +17,20 @@ bool only_reads(const etcd::Txn& txn) {
   return true;
 }
 
+/// The lock's key, or the prefix of its queue, if this put can create it; otherwise empty.
+std::string lock_key_of(const Call& call, const etcd::Put& put) {
+  if (put.key == call.key || put.key.starts_with(call.key + '/')) return call.key;
+  const std::size_t name = put.key.rfind(call.key);
+  if (call.has_key_prefix() || !call.acquires || name == std::string::npos) return "";
+  if (put.lease == etcd::no_lease && !put.key.ends_with(call.key)) return "";
+  return put.key.substr(0, put.key.find('/', name + call.key.size()));
+}
+
 /// The acquire's owner token and fencing token are those of the key that it has put.
 void note_puts(Call& call, const etcd::Txn& txn, const etcd::TxnReply& reply) {
   for (const etcd::RequestOp& operation : reply.succeeded ? txn.success : txn.failure) {
     const auto* put = std::get_if<etcd::Put>(&operation.request);
-    if (put == nullptr || !put->key.starts_with(call.key)) continue;
+    if (put == nullptr || (!put->key.starts_with(call.key) && lock_key_of(call, *put).empty())) continue;
     if (put->lease != etcd::no_lease) call.owner = static_cast<std::uint64_t>(put->lease);
     call.created = FencingToken(static_cast<std::uint64_t>(reply.revision));
   }
@@ -65,7 +74,10 @@ class EtcdApi final : public ServiceApi {
 
   /// `is_single`: the script gets the response of the only operation.
   Task<int> transact(Call& call, std::shared_ptr<etcd::TxnPayload> payload, Duration timeout, bool is_single) {
-    payload->lock_key = call.key;
+    for (const auto* operations : {&payload->txn.success, &payload->txn.failure})
+      for (const etcd::RequestOp& operation : *operations)
+        if (const auto* put = std::get_if<etcd::Put>(&operation.request); put != nullptr && payload->lock_key.empty())
+          payload->lock_key = lock_key_of(call, *put);
     const Request request{.operation = only_reads(payload->txn) ? etcd::op::range : etcd::op::transaction,
                           .resource = call.lock,
                           .argument = call.client->add_payload(payload)};

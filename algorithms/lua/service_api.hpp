@@ -21,6 +21,8 @@ struct Call : LockCall {
   lua_State* lua = nullptr;
   Task<int> wait;
   int line = 0;  ///< of that wait
+
+  bool has_key_prefix() const { return key != client->name_of(lock); }
 };
 
 /// One client's connections and session.

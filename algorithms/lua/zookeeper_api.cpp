@@ -51,6 +51,14 @@ int push_znode_result(lua_State* lua, ZnodeCall::Kind kind, const zookeeper::Res
   return 2;
 }
 
+/// The lock's znode, or the parent of its queue; empty: this call does not tell.
+std::string lock_path_of(const Call& call, const ZnodeCall& znode) {
+  if (call.has_key_prefix()) return call.key.starts_with('/') ? call.key : '/' + call.key;
+  if (znode.kind != ZnodeCall::Kind::create || !znode.ephemeral) return "";
+  const std::string path = znode.sequential ? znode.path.substr(0, znode.path.rfind('/')) : znode.path;
+  return path.find(call.key) == std::string::npos ? "" : path;
+}
+
 class ZooKeeperApi final : public ServiceApi {
  public:
   ZooKeeperApi(const LockOptions& options, const LockPlace& place)
@@ -71,7 +79,7 @@ class ZooKeeperApi final : public ServiceApi {
     Client& client = *call.client;
     const bool is_event = payload->kind == ZnodeCall::Kind::next_event;
     if (!is_event) co_await session_.connected(client);
-    payload->lock_path = call.key.starts_with('/') ? call.key : '/' + call.key;
+    payload->lock_path = lock_path_of(call, *payload);
     const Operation operation = is_event            ? zookeeper::op::next_event
                                 : payload->writes() ? zookeeper::op::write
                                                     : zookeeper::op::read;

@@ -4,6 +4,7 @@
 #include "algorithms/lists.hpp"
 #include "algorithms/lua/lua_lock.hpp"
 #include "algorithms/redis/fencing.hpp"
+#include "sim/redis/command_payloads.hpp"
 
 namespace lockstep {
 namespace {
@@ -40,6 +41,11 @@ Algorithm lua_row(std::string_view name, std::string_view service) {
 
 const LuaSource* lua_source_of(const LockOptions& options) {
   return options.own.settings() == &lua_settings ? &options.own.as<LuaSource>() : nullptr;
+}
+
+bool declares_key(const Payload& payload, std::string_view lock) {
+  const auto* command = dynamic_cast<const redis::CommandPayload*>(&payload);
+  return command != nullptr && !command->lock_key.empty() && command->lock_key != lock;
 }
 
 LuaDescription describe_lua(const LuaSource& source) {

@@ -29,6 +29,9 @@ LuaDescription describe_lua(const LuaSource& source);
 /// nullptr: these are not the options of a Lua lock.
 const LuaSource* lua_source_of(const LockOptions& options);
 
+/// Whether the request with this payload is from a lock that has declared a prefix for its Redis key.
+bool declares_key(const Payload& payload, std::string_view lock);
+
 /// The row of the lock of --lock-command.
 inline constexpr std::string_view command_algorithm = "command";
 

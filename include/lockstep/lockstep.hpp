@@ -76,12 +76,19 @@ void register_check(const std::string& name, const std::string& description, Che
 void unregister_checks();
 
 // --- Running ---
+//
+// `passed` also needs progress: it is false if, without any fault, waiting clients cannot get a lock that has no
+// holder.
+
+/// The checks that no run could have violated, by name, each with the reason: "no two clients competed".
+using NotExercised = std::map<std::string, std::string>;
 
 struct RunResult {
   bool passed = false;              ///< no check was violated
   bool meets_expectations = false;  ///< the scenario's "expect" holds
   std::string report;               ///< as `lockstep run` prints it
   Run run;                          ///< trace, history and violations
+  NotExercised not_exercised{};
 };
 
 struct SweepSettings {
@@ -104,6 +111,7 @@ struct SweepResult {
   bool passed = false;        ///< no run violated a check
   std::string report;         ///< as `lockstep sweep` prints it
   std::vector<Point> points;  ///< the last of `vary` varies fastest
+  NotExercised not_exercised{};
 };
 
 struct ExploreSettings {
@@ -124,11 +132,12 @@ struct ExploreResult {
     std::string file;  ///< empty unless `out` was given
   };
 
-  bool passed = false;    ///< no counterexample and no error
+  bool passed = false;    ///< no counterexample and no error, in a search that began and exercised its checks
   bool complete = false;  ///< every run with up to `max_faults` faults has a verdict
   std::string report;
   std::vector<Counterexample> counterexamples;  ///< one for each cause, the smallest first
   std::vector<std::string> errors;              ///< of the first runs with a fault that have no verdict
+  NotExercised not_exercised{};
 };
 
 /// A validated scenario. Immutable, cheap to copy, and usable from several threads.

@@ -1,6 +1,7 @@
 #include "sim/analysis/failure.hpp"
 
 #include <algorithm>
+#include <numeric>
 
 #include "sim/check/conclusion.hpp"
 
@@ -26,11 +27,19 @@ std::vector<Check> listed_checks(const CheckSet& checks) {
 }  // namespace
 
 std::vector<Failure> failures_in(const Run& run) {
-  if (run.violations.empty()) return {};
-  const std::vector<Cause> causes = causes_of(run.trace, exports::Story(run.trace, run.history), run.violations);
+  std::vector<std::size_t> all(run.violations.size());
+  std::iota(all.begin(), all.end(), 0);
+  return failures_in(run, all);
+}
+
+std::vector<Failure> failures_in(const Run& run, std::span<const std::size_t> violations) {
+  if (violations.empty()) return {};
+  std::vector<Violation> chosen;
+  for (const std::size_t i : violations) chosen.push_back(run.violations[i]);
+  const std::vector<Cause> causes = causes_of(run.trace, exports::Story(run.trace, run.history), chosen);
   std::vector<Failure> failures;
   for (std::size_t i = 0; i < causes.size(); ++i) {
-    const Check check = run.violations[i].check;
+    const Check check = chosen[i].check;
     auto failure = std::find_if(failures.begin(), failures.end(), [&](const Failure& each) {
       if (is_user_check(check) || is_user_check(each.check)) return each.check == check;
       return each.mechanism == causes[i].mechanism;
@@ -41,7 +50,10 @@ std::vector<Failure> failures_in(const Run& run) {
     failure->check = check;
     failure->violation = i;
   }
-  for (Failure& failure : failures) failure.cause = describe(run.trace, causes[failure.violation]);
+  for (Failure& failure : failures) {
+    failure.cause = describe(run.trace, causes[failure.violation]);
+    failure.violation = violations[failure.violation];
+  }
   const auto rank = [](const Failure& one) {
     return std::tuple(!corrupts_data(one.checks), root_rank(one.check), one.violation);
   };

@@ -24,6 +24,8 @@ struct Failure {
 
 /// Each (check, mechanism) once, worst first: data corruption, then other safety violations, then liveness.
 std::vector<Failure> failures_in(const Run& run);
+/// The same of some of its violations, given by index in ascending order.
+std::vector<Failure> failures_in(const Run& run, std::span<const std::size_t> violations);
 
 CheckSet violated_checks(const Run& run);
 std::vector<std::string> check_names(const CheckSet& checks);

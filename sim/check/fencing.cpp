@@ -2,6 +2,8 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
+
 #include "sim/check/words.hpp"
 #include "sim/trace/store_operations.hpp"
 
@@ -106,10 +108,16 @@ void check_stale_write(const Trace& trace, const History& history, std::vector<V
 }
 
 void check_token_order(const Trace& trace, const History& history, std::vector<Violation>& violations) {
+  std::vector<const Acquisition*> grants;
+  for (const Holding& belief : history.beliefs())
+    if (const Acquisition& one = history.acquisitions()[belief.acquisition]; one.fencing) grants.push_back(&one);
+  if (grants.size() < 2) return;
+  const auto by_service = [](const Acquisition* a, const Acquisition* b) { return a->counts_from < b->counts_from; };
+  if (!std::is_sorted(grants.begin(), grants.end(), by_service)) std::stable_sort(grants.begin(), grants.end(), by_service);
+
   std::vector<const Acquisition*> largest(trace.resource_count() + 1, nullptr);
-  for (const Holding& belief : history.beliefs()) {
-    const Acquisition& acquisition = history.acquisitions()[belief.acquisition];
-    if (!acquisition.fencing) continue;
+  for (const Acquisition* grant : grants) {
+    const Acquisition& acquisition = *grant;
     const Acquisition*& before = largest[acquisition.resource.value];
     if (!before || before->fencing < acquisition.fencing) {
       before = &acquisition;
@@ -124,11 +132,11 @@ void check_token_order(const Trace& trace, const History& history, std::vector<V
          .clients = {acquisition.client, before->client},
          .resource = acquisition.resource,
          .text =
-             fmt::format("{} acquired {} with fencing token {} at {}, which is not larger than token {} that {} had "
-                         "received at {}.",
+             fmt::format("{} was granted {} at {} with fencing token {}, which is not larger than token {} of {}'s "
+                         "grant at {}.",
                          trace.name_of(acquisition.client), quoted(trace, acquisition.resource),
-                         acquisition.fencing.value, words_of(acquisition.granted.at), before->fencing.value,
-                         trace.name_of(before->client), words_of(before->granted.at)),
+                         words_of(acquisition.counts_from), acquisition.fencing.value, before->fencing.value,
+                         trace.name_of(before->client), words_of(before->counts_from)),
          .fact = acquisition.granted.fact});
   }
 }

@@ -16,6 +16,7 @@ namespace lockstep {
 void check_stale_write(const Trace& trace, const History& history, std::vector<Violation>& violations);
 
 /// Appends one violation per grant whose fencing token is not larger than one granted before for the same lock.
+/// Grants are in the order in which the service made them, however late their clients read the replies.
 void check_token_order(const Trace& trace, const History& history, std::vector<Violation>& violations);
 
 }  // namespace lockstep

@@ -15,30 +15,33 @@ struct Gap {
   Resource lock;
   TrueTime begin, end;
   std::size_t grant;  ///< the fact that ended it; SIZE_MAX: the run ended first
+  TrueTime taken;     ///< when the service made that grant, unless its reply was late
 
   friend bool operator<(const Gap& a, const Gap& b) { return std::tie(a.lock, a.begin) < std::tie(b.lock, b.begin); }
 };
 
-/// Until its release is answered the lock may still be taken on the servers.
-TrueTime given_back(const History& history, const Acquisition& acquisition) {
+/// Until its release is answered the lock may still be taken on the servers. A release that hangs is no excuse.
+TrueTime given_back(const History& history, const Acquisition& acquisition, Duration bound) {
   if (!acquisition.release_started || acquisition.why_ended != BeliefEnd::released) return acquisition.belief_ended.at;
-  return std::min({acquisition.released, acquisition.crashed, history.end()}).at;
+  const TrueTime answered = std::min({acquisition.released, acquisition.crashed, history.end()}).at;
+  return bound > Duration(0) && answered - acquisition.belief_ended.at > bound ? acquisition.belief_ended.at : answered;
 }
 
 /// Those longer than `bound`. Most runs have none, and then there is nothing more to do.
 std::vector<Gap> gaps_in(const History& history, Duration bound) {
   std::vector<Gap> gaps;
   std::vector<TrueTime> taken_until(history.resource_count() + 1);
-  const auto look = [&](std::uint32_t lock, TrueTime until, std::size_t grant) {
-    if (until - taken_until[lock] > bound) gaps.push_back({Resource(lock), taken_until[lock], until, grant});
+  const auto look = [&](std::uint32_t lock, TrueTime until, std::size_t grant, TrueTime taken) {
+    if (until - taken_until[lock] > bound) gaps.push_back({Resource(lock), taken_until[lock], until, grant, taken});
   };
   for (const Holding& belief : history.beliefs()) {
     TrueTime& until = taken_until[belief.resource.value];
-    look(belief.resource.value, belief.begin, belief.fact);
-    until = std::max(until, given_back(history, history.acquisitions()[belief.acquisition]));
+    look(belief.resource.value, belief.begin, belief.fact,
+         std::max(history.acquisitions()[belief.acquisition].counts_from, belief.begin - 1s));
+    until = std::max(until, given_back(history, history.acquisitions()[belief.acquisition], bound));
   }
   for (std::uint32_t lock = 1; lock < taken_until.size(); ++lock)
-    if (history.is_lock(Resource(lock))) look(lock, history.end().at, SIZE_MAX);
+    if (history.is_lock(Resource(lock))) look(lock, history.end().at, SIZE_MAX, TrueTime::max());
   std::sort(gaps.begin(), gaps.end());
   return gaps;
 }
@@ -55,8 +58,8 @@ std::vector<StuckLock> stuck_locks(const History& history, Duration bound) {
     if (gap != gaps.begin() && std::prev(gap)->lock == attempt.resource && std::prev(gap)->end > attempt.started.at) --gap;
     for (; gap != gaps.end() && gap->lock == attempt.resource && gap->begin < attempt.wait_ended.at; ++gap) {
       const TrueTime begin = std::max(attempt.started.at, gap->begin), end = std::min(attempt.wait_ended.at, gap->end);
-      // Who took a free lock soon, or crashed soon, was not turned away.
-      const bool took_it = attempt.granted && attempt.granted.at == gap->end;
+      // Who took a free lock soon, lost the race for it, or crashed soon, was not turned away.
+      const bool took_it = (attempt.granted && attempt.granted.at == gap->end) || attempt.wait_ended.at >= gap->taken;
       const bool crashed_waiting = attempt.crashed && attempt.crashed.at == attempt.wait_ended.at;
       if ((took_it || crashed_waiting) && end - begin <= bound) continue;
       if (crashed_waiting && bound == Duration(0)) continue;  // asked for any length, only those count who still want it

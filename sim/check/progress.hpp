@@ -23,7 +23,7 @@ struct StuckLock {
 ///
 /// One refusal proves nothing: the lock may have been free again a moment later, with nobody there to take it. So a
 /// client that comes back after an hour and is granted the lock at once has found no stuck lock. A lock counts as held
-/// until its release has been answered.
+/// until its release has been answered, unless that takes longer than the bound.
 std::vector<StuckLock> stuck_locks(const History& history, Duration bound);
 
 /// Appends one violation per such stretch, from the first refusal to the next grant.

@@ -51,6 +51,10 @@ double events_per_second(const Deployment& deployment) {
   return raft::events_per_second(deployment.nodes.size(), elections.heartbeat_interval);
 }
 
+ValueInForce lock_delay_in_force(const NodeSpec&, Duration asked) {
+  return {std::min(asked, ChubbyServer::lock_delay_max), "Chubby caps the lock-delay"};
+}
+
 constexpr Setup setups[] = {{.servers = Servers::one,
                              .text = "single-node Chubby",
                              .scenario = R"({"nodes": {"service": "chubby", "names": ["chubby"]}})",
@@ -72,7 +76,8 @@ const LockService& lock_service() {
                                        .install = install,
                                        .setups = setups,
                                        .check = check,
-                                       .events_per_second = events_per_second};
+                                       .events_per_second = events_per_second,
+                                       .lock_delay_in_force = lock_delay_in_force};
   return service;
 }
 

@@ -46,6 +46,11 @@ double events_per_second(const Deployment& deployment) {
   return raft::events_per_second(deployment.nodes.size(), base_of(deployment.nodes.front()) / 10);
 }
 
+ValueInForce lock_delay_in_force(const NodeSpec&, Duration asked) {
+  if (asked == Duration(0)) return {default_lock_delay, "Consul's client omits a lock-delay of 0, so the default applies; 1ms is sent"};
+  return {std::min(asked, ConsulServer::lock_delay_max), "Consul caps the lock-delay"};
+}
+
 constexpr Setup setups[] = {{.servers = Servers::one,
                              .text = "single-node Consul",
                              .scenario = R"({"nodes": {"service": "consul", "names": ["consul"]}})",
@@ -66,7 +71,8 @@ const LockService& lock_service() {
                                        .node = &server_settings,
                                        .install = install,
                                        .setups = setups,
-                                       .events_per_second = events_per_second};
+                                       .events_per_second = events_per_second,
+                                       .lock_delay_in_force = lock_delay_in_force};
   return service;
 }
 

@@ -11,6 +11,8 @@
 
 namespace lockstep::consul {
 
+inline constexpr Duration default_lock_delay = 15s;
+
 /// Consul rejects a session whose TTL is outside this range (session_ttl_min, SessionTTLMax).
 inline constexpr Duration session_ttl_min = 10s, session_ttl_max = 24h;
 

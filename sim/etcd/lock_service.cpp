@@ -54,6 +54,12 @@ double events_per_second(const Deployment& deployment) {
                                  deployment.nodes.front().own.as<MemberSettings>().heartbeat_interval);
 }
 
+ValueInForce ttl_in_force(const NodeSpec& node, Duration asked) {
+  const LeaseTimes times{.election_timeout = node.own.as<MemberSettings>().election_timeout};
+  return {std::max<std::int64_t>(asked / 1s, times.ttl_min()) * 1s,
+          "etcd grants leases in whole seconds, and of at least 1.5 times /nodes/election_timeout"};
+}
+
 constexpr Setup setups[] = {{.servers = Servers::one,
                              .text = "etcd",
                              .scenario = R"({"nodes": {"service": "etcd", "names": ["etcd"]}})",
@@ -78,7 +84,8 @@ const LockService& lock_service() {
                                        .install = install,
                                        .setups = setups,
                                        .check = check,
-                                       .events_per_second = events_per_second};
+                                       .events_per_second = events_per_second,
+                                       .ttl_in_force = ttl_in_force};
   return service;
 }
 

@@ -155,8 +155,10 @@ Reply Member::perform(const Command& command) {
   const Reply reply = change(command);
   if (recorder().on()) {
     const Cause cause = cause_of(command);
-    if (command.request.operation == op::transaction && command.request.resource)
-      lock_keys_[command.request.resource] = recorder().trace().payload<TxnPayload>(command.request.argument).lock_key;
+    if (const Resource lock = command.request.resource; command.request.operation == op::transaction && lock) {
+      const std::string& key = recorder().trace().payload<TxnPayload>(command.request.argument).lock_key;
+      if (!key.empty() && records_[lock].created == 0) lock_keys_[lock] = key;  // not while the lock is held
+    }
     if (command.request.operation == op::create_key || lock_keys_.count(command.request.resource) != 0) {
       records_.try_emplace(command.request.resource);
       if (state_->revision() != before) creators_[state_->revision()] = cause;

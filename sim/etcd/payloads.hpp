@@ -10,6 +10,7 @@ namespace lockstep::etcd {
 struct TxnPayload : Payload {
   Txn txn;
   /// Who has this key, or the oldest one under it and a slash, holds the lock that is the request's resource.
+  /// Empty: this request does not tell.
   std::string lock_key;
   bool serializable = false;  ///< it only reads, and the member that is asked answers from its own state
 

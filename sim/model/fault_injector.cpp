@@ -115,6 +115,7 @@ void FaultInjector::begin(const Action& action) {
   const Fault fault = armed.fault;  // what begins below may add facts, and facts may trigger faults
   std::optional<Duration> lasts;
   if (happens) {
+    armed.first_begin = std::min(armed.first_begin, simulator_->now());
     if (fault.lasts) lasts = armed.lengths.duration(*fault.lasts);
     if (fault.kind == FaultKind::slew_clock)
       lasts = Duration(static_cast<std::int64_t>(static_cast<double>(fault.by.count()) /

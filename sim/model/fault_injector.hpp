@@ -30,6 +30,8 @@ class FaultInjector : public Recorder::Watcher {
 
   /// What its streams are named after.
   std::string name_of(std::size_t index) const;
+  /// When it first began; TrueTime::max(): it has not.
+  TrueTime first_begin(std::size_t index) const { return faults_[index].first_begin; }
 
   void saw(const Fact& fact) override;
 
@@ -39,6 +41,7 @@ class FaultInjector : public Recorder::Watcher {
     Stream intervals, delays, lengths, chances, picks;
     std::uint64_t matched = 0;
     std::size_t links_in_force = 0;  // begun and not ended
+    TrueTime first_begin = TrueTime::max();
   };
   /// One occurrence, scheduled to begin or to end.
   struct Action {

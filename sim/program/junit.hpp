@@ -1,7 +1,4 @@
 // Runs as test cases, in the XML that CI servers read: a suite for each scenario, a case for each expectation.
-//
-// The format has no owner; this follows the schema that Jenkins publishes (xunit-plugin, junit-10.xsd), of which the
-// others read a part.
 #pragma once
 
 #include <string>

@@ -3,7 +3,8 @@
 #include <algorithm>
 #include <set>
 
-#include "sim/analysis/cause/cause_verdict.hpp"
+#include "sim/analysis/progress.hpp"
+#include "sim/analysis/verdict.hpp"
 #include "sim/check/conclusion.hpp"
 
 namespace lockstep {
@@ -28,14 +29,19 @@ std::string places_of(const std::string& answer) {
   return places.find(';') == std::string::npos ? places : "'" + places + "'";
 }
 
-/// A lock that somebody wanted and nobody got; empty: there is none.
-std::string never_granted(const Run& run) {
-  std::set<Resource> wanted, granted;
-  for (const Acquisition& acquisition : run.history.acquisitions())
-    (acquisition.granted ? granted : wanted).insert(acquisition.resource);
-  for (const Resource lock : wanted)
-    if (granted.count(lock) == 0) return std::string(run.trace.name_of(lock));
-  return "";
+/// A phrase; empty: each client gets its turn.
+std::string lack_of_progress(const Scenario& scenario, const Run& run) {
+  std::set<Resource> granted;
+  for (const Holding& hold : run.history.beliefs()) granted.insert(hold.resource);
+  for (const Acquisition& one : run.history.acquisitions())
+    if (!granted.contains(one.resource))
+      return "only because no client acquires the lock \"" + std::string(run.trace.name_of(one.resource)) + '"';
+  try {
+    const std::optional<analysis::NoProgress> found = analysis::find_no_progress(scenario);
+    return found ? found->what : "";
+  } catch (const RunError& error) {
+    return error.what();
+  }
 }
 
 }  // namespace
@@ -53,23 +59,26 @@ Judgement judgement_of(const Scenario& scenario, const Run& run) {
 Judgement judgement_of(std::span<const Check> expected, const Scenario& scenario, const Run& run) {
   using Result = Judgement::Result;
   const Harm before = harm_of(expected), now = harm_of(run.violations);
-  const std::string conclusion = conclusion_of(run.trace, run.history, run.violations);
+  const analysis::Verdict verdict = analysis::verdict_of(scenario, run);
+  const std::string& conclusion = verdict.conclusion;
   const auto happened = [&run](Check check) {
     return std::any_of(run.violations.begin(), run.violations.end(),
                        [check](const Violation& violation) { return violation.check == check; });
   };
   if (now > before) return {Result::broken, "You have broken it. " + conclusion};
-  if (before == Harm::none) return {Result::holds, "It still holds. " + conclusion};
+  if (before == Harm::none) return {Result::holds, (verdict.is_clean() ? "It still holds. " : "") + conclusion};
   if (now == before) {
     const bool is_other = std::none_of(expected.begin(), expected.end(), happened);
     return {Result::same, (is_other ? "It now fails in another way. " : "It still fails. ") + conclusion};
   }
   const bool is_whole = run.trace.end().since_zero() >= scenario.duration;
   if (!is_whole) return {Result::same, "No violation so far, but the run was cut short."};
-  if (const std::string lock = never_granted(run); !lock.empty())
-    return {Result::same, "No violation, but only because no client acquires the lock \"" + lock + "\"."};
+  if (const std::string lack = lack_of_progress(scenario, run); !lack.empty())
+    return {Result::same, (now == Harm::none ? "No violation, but " : "The data is intact, but ") + lack + "."};
   if (now == Harm::blemish) return {Result::mended, "You have fixed the data corruption. " + conclusion};
-  return {Result::mended, "You have fixed it: no violation remains."};
+  const bool missed_fault = std::count(run.fault_begins.begin(), run.fault_begins.end(), TrueTime::max()) > 0;
+  if (missed_fault) return {Result::mended, conclusion};
+  return {Result::mended, verdict.is_clean() ? "You have fixed it: no violation remains." : "You have fixed it. " + conclusion};
 }
 
 }  // namespace lockstep

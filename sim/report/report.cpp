@@ -151,6 +151,8 @@ void write_counts(TextPage& page, const Summary& summary) {
 void write_verdict(TextPage& page, const Summary& summary) {
   page.heading("Verdict");
   page.paragraph(summary.conclusion);
+  if (!summary.verdict.passed() && !summary.verdict.caveats.empty())
+    page.hanging("Also: ", fmt::format("{}.", fmt::join(summary.verdict.caveats, "; ")));
   for (const std::string& warning : summary.warnings) page.hanging("Warning: ", warning);
   std::vector<std::string_view> passed;
   for (const Check check : summary.passed)
@@ -158,6 +160,7 @@ void write_verdict(TextPage& page, const Summary& summary) {
                      : check == Check::stale_write                                ? "accepted stale write"
                                                                                   : title_of(check));
   if (!passed.empty()) page.hanging("Not observed: ", fmt::format("{}.", fmt::join(passed, ", ")));
+  if (const std::string idle = summary.verdict.not_exercised_text(); !idle.empty()) page.hanging("Not exercised: ", idle + ".");
   if (summary.number("acquisitions") > 0) page.hanging("On lock loss: ", summary.lock_loss + ".");
 }
 
@@ -289,6 +292,11 @@ std::string json_line(const Summary& summary, const ReportOptions& options) {
   for (const std::size_t i : check_numbers())
     violations[std::string(name_of(static_cast<Check>(i)))] = summary.violation_counts[i];
 
+  Json checks = Json::object();
+  for (const analysis::CheckVerdict& one : summary.verdict.checks)
+    checks[std::string(name_of(one.check))] = {{"status", name_of(one.status)},
+                                               {"reason", one.reason.empty() ? Json() : Json(one.reason)}};
+
   Json first = nullptr;
   if (!summary.violations.empty()) {
     const ReportedViolation& violation = summary.violations.front();
@@ -352,7 +360,9 @@ std::string json_line(const Summary& summary, const ReportOptions& options) {
                {"title", summary.title},
                {"servers", servers},
                {"numbers", numbers},
-               {"lock_loss", summary.lock_loss}};
+               {"lock_loss", summary.lock_loss},
+               {"checks", checks},
+               {"caveats", summary.verdict.caveats}};
   if (options.timing) line["wall_s"] = summary.wall_s;
   // Names come from files; a byte that is no UTF-8 must not end the program.
   return compact_text(line);

@@ -1,15 +1,13 @@
 #include "sim/report/summary.hpp"
 
 #include <algorithm>
-#include <map>
 #include <utility>
 
-#include "sim/analysis/applicable_checks.hpp"
 #include "sim/analysis/cause/cause.hpp"
 #include "sim/analysis/cause/cause_verdict.hpp"
+#include "sim/analysis/progress.hpp"
 #include "sim/check/words.hpp"
 #include "sim/report/programs.hpp"
-#include "sim/story/format/vocabulary.hpp"
 #include "sim/story/format/warnings.hpp"
 #include "sim/story/unused_choices.hpp"
 
@@ -24,11 +22,6 @@ ReportedViolation reported(const Trace& trace, const Violation& violation) {
   return result;
 }
 
-/// A worker that is refused a job's lock wants no more than that somebody does the job.
-bool is_worker(const Scenario& scenario, std::string_view client) {
-  return scenario.jobs && client.substr(0, job_workers.size() + 1) == std::string(job_workers) + '-';
-}
-
 std::string first_abandoned(const Run& run) {
   const std::span<const Acquisition> all = run.history.acquisitions();
   const auto first = std::min_element(all.begin(), all.end(),
@@ -38,21 +31,13 @@ std::string first_abandoned(const Run& run) {
          words_of(first->abandoned.at - first->granted.at) + " after acquiring " + quoted(run.trace, first->resource);
 }
 
-std::vector<UnmetWish> unmet_wishes(const Scenario& scenario, const Trace& trace, const History& history) {
-  std::map<std::pair<ProcessId, Resource>, const Acquisition*> last;
-  for (const Acquisition& acquisition : history.acquisitions())
-    if (trace.facts()[acquisition.started.fact].kind == FactKind::acquire_started)
-      last[{acquisition.client, acquisition.resource}] = &acquisition;
+std::vector<UnmetWish> unmet_wishes(const Scenario& scenario, const Run& run) {
   std::vector<UnmetWish> unmet;
-  for (const auto& [key, acquisition] : last) {
-    if (acquisition->granted || acquisition->crashed || is_worker(scenario, trace.name_of(key.first))) continue;
-    unmet.push_back({.client = std::string(trace.name_of(key.first)),
-                     .lock = std::string(trace.name_of(key.second)),
-                     .waited = acquisition->wait_ended.at - acquisition->started.at,
-                     .is_waiting = !acquisition->refused});
-  }
-  std::stable_sort(unmet.begin(), unmet.end(),
-                   [](const UnmetWish& a, const UnmetWish& b) { return a.waited > b.waited; });
+  for (const Acquisition* attempt : analysis::unserved_attempts(scenario, run))
+    unmet.push_back({.client = std::string(run.trace.name_of(attempt->client)),
+                     .lock = std::string(run.trace.name_of(attempt->resource)),
+                     .waited = attempt->wait_ended.at - attempt->started.at,
+                     .is_waiting = !attempt->refused});
   return unmet;
 }
 
@@ -96,10 +81,12 @@ Summary summarise(const Scenario& scenario, const Run& run) {
   }
   summary.harm = harm_of(run.violations);
   summary.stuck_title = stuck_lock_title(run.trace, run.history, run.violations);
-  summary.conclusion = conclusion_of(run.trace, run.violations, summary.stuck_title);
+  summary.verdict = analysis::verdict_of(scenario, run);
+  summary.conclusion = summary.verdict.conclusion;
+  summary.passed = summary.verdict.with(analysis::CheckStatus::held);
   const auto is_shared = [](const Acquisition& acquisition) { return acquisition.others_max > 0; };
   summary.has_shared_locks = std::any_of(run.history.acquisitions().begin(), run.history.acquisitions().end(), is_shared);
-  summary.unmet = unmet_wishes(scenario, run.trace, run.history);
+  summary.unmet = unmet_wishes(scenario, run);
   // The settings are those of this run, which may have been given another seed.
   Scenario as_run = scenario;
   as_run.seed = run.seed;
@@ -109,9 +96,6 @@ Summary summarise(const Scenario& scenario, const Run& run) {
   summary.first_abandoned = first_abandoned(run);
   if (auto unused = unused_choices_warning(scenario, run)) summary.warnings.push_back(std::move(*unused));
   summary.programs = programs_of(scenario);
-  for (const std::size_t i : check_numbers())
-    if (summary.violation_counts[i] == 0 && is_applicable(static_cast<Check>(i), scenario))
-      summary.passed.push_back(static_cast<Check>(i));
   return summary;
 }
 

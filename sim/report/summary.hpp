@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "sim/analysis/expectations.hpp"
+#include "sim/analysis/verdict.hpp"
 #include "sim/check/check_table.hpp"
 #include "sim/check/conclusion.hpp"
 #include "sim/report/exercise.hpp"
@@ -57,9 +58,10 @@ struct Summary {
   std::string lock_loss;        ///< what the clients do when they lose a lock
   std::string first_abandoned;  ///< who abandoned its work first, and when; empty: nobody did
   std::vector<SettingLine> programs;
-  std::vector<Check> passed;  ///< the checks that apply to the scenario and found nothing
+  std::vector<Check> passed;  ///< the checks that the run exercised and that held
   std::string cause;          ///< of the worst violation; only summarise_with_cause looks for it
   std::string stuck_title{title_of(Check::stuck_lock)};  ///< or a more specific term, by the cause
+  analysis::Verdict verdict{};
 
   bool ok() const;
   /// The number of that name, or zero when the run has none.

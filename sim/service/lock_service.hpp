@@ -107,6 +107,12 @@ class Installation {
   World* world_;
 };
 
+/// What a service makes of a value that a client asks for.
+struct ValueInForce {
+  Duration value{0};
+  std::string_view rule = {};  ///< why it may differ: a sentence without a full stop
+};
+
 struct LockService {
   std::string_view name;  ///< as scenarios write it in {"nodes": {"service": ..}}
   std::string_view text;  ///< what it is, in one line
@@ -137,6 +143,9 @@ struct LockService {
   double (*events_per_second)(const Deployment& deployment) = nullptr;
   /// The node that this one copies at the start; empty: it stands for itself.
   std::string_view (*original)(const NodeSpec& node) = nullptr;
+  /// For the lock options "ttl" and "lock_delay"; nullptr: the value is taken as it is.
+  ValueInForce (*ttl_in_force)(const NodeSpec& node, Duration asked) = nullptr;
+  ValueInForce (*lock_delay_in_force)(const NodeSpec& node, Duration asked) = nullptr;
 };
 
 }  // namespace lockstep

@@ -384,4 +384,13 @@ void BuiltWorld::Parts::add_faults() {
   world.add_faults(std::move(faults));
 }
 
+std::vector<TrueTime> BuiltWorld::fault_begins() const {
+  const std::vector<FaultSpec>& specs = parts_->scenario.faults;
+  std::vector<TrueTime> begins(specs.size(), TrueTime::max());
+  for (std::size_t i = 0, added = 0; i < specs.size(); ++i)
+    for (std::size_t copies = specs[i].rate ? std::max<std::size_t>(specs[i].processes.size(), 1) : 1; copies > 0; --copies)
+      begins[i] = std::min(begins[i], parts_->world.faults().first_begin(added++));
+  return begins;
+}
+
 }  // namespace lockstep

@@ -17,6 +17,8 @@ class BuiltWorld {
   ~BuiltWorld();
 
   World& world();
+  /// When each of the scenario's faults first began; TrueTime::max(): it has not.
+  std::vector<TrueTime> fault_begins() const;
 
  private:
   struct Parts;

@@ -13,6 +13,7 @@
 #include "sim/kernel/defect.hpp"
 #include "sim/story/build.hpp"
 #include "sim/story/format/units.hpp"
+#include "sim/story/lock_keys.hpp"
 
 namespace lockstep {
 namespace {
@@ -75,7 +76,7 @@ class Audience : public Recorder::Watcher {
   std::uint64_t asked_at_ = 0;
 };
 
-Run simulate(const Scenario& scenario, const RunOptions& options) {
+Run simulate(const Scenario& scenario, const RunOptions& options, bool has_user_lock = false) {
   Run result;
   result.seed = options.seed.value_or(scenario.seed);
   set_replay_hint("./lockstep run " + scenario.file + options.changes + " --seed " + std::to_string(result.seed));
@@ -112,6 +113,9 @@ Run simulate(const Scenario& scenario, const RunOptions& options) {
   result.choices = world.choices().recorded();
   result.trace = std::move(world.trace());
   result.history = History(result.trace);
+  if (has_user_lock && attribute_keys_to_locks(result.trace, result.history)) result.history = History(result.trace);
+  result.bounds = scenario.bounds;
+  result.fault_begins = built.fault_begins();
   if (!result.given_up) result.violations = check_all(result.trace, result.history, scenario.bounds);
   return result;
 }
@@ -137,7 +141,7 @@ Run run(const Scenario& scenario, const RunOptions& options) {
   try {
     if (user_lock->name == command_algorithm && is_first_use_of_lock_command())
       simulate(scenario, {.seed = options.seed, .until = options.until, .events_max = options.events_max});
-    return simulate(scenario, options);
+    return simulate(scenario, options, true);
   } catch (const RunError&) {
     throw;
   } catch (const std::exception& error) {

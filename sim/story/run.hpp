@@ -81,6 +81,8 @@ struct Run {
   std::vector<ServerLoad> servers;
   bool given_up = false;        ///< by an observer: there are no violations, whatever happened
   std::vector<Choice> choices;  ///< with an oracle: the answers that were not the usual ones
+  Bounds bounds{};              ///< by which it was checked
+  std::vector<TrueTime> fault_begins{};  ///< when each of the scenario's faults first fired; TrueTime::max(): never
 };
 
 /// Runs a validated scenario once.

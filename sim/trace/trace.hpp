@@ -66,6 +66,16 @@ class Trace {
     facts_.push_back(fact);
   }
 
+  /// Changes each fact with `edit(Fact&)`. The digest follows.
+  template <class Edit>
+  void rewrite(Edit edit) {
+    digest_ = {};
+    for (Fact& fact : facts_) {
+      edit(fact);
+      digest_.add(fact);
+    }
+  }
+
   PayloadId add_payload(std::shared_ptr<const Payload> payload);
   /// Needs: an id from add_payload(), of a payload of that type.
   template <class Type = Payload>

@@ -49,6 +49,11 @@ double events_per_second(const Deployment& deployment) {
   return ticks * (1 + 10 * static_cast<double>(deployment.nodes.size() - 1));
 }
 
+ValueInForce ttl_in_force(const NodeSpec& node, Duration asked) {
+  const Duration tick = node.own.as<ServerSettings>().tick;
+  return {std::clamp(asked, 2 * tick, 20 * tick), "ZooKeeper keeps a session timeout between 2 and 20 times /nodes/tick"};
+}
+
 constexpr Setup setups[] = {{.servers = Servers::one,
                              .text = "single-node ZooKeeper",
                              .scenario = R"({"nodes": {"service": "zookeeper", "names": ["zookeeper"]}})",
@@ -73,7 +78,8 @@ const LockService& lock_service() {
                                        .install = install,
                                        .setups = setups,
                                        .check = check,
-                                       .events_per_second = events_per_second};
+                                       .events_per_second = events_per_second,
+                                       .ttl_in_force = ttl_in_force};
   return service;
 }
 

@@ -114,8 +114,10 @@ Reply Member::apply(const Transaction& write) {
     const bool is_call = request.operation == op::write;
     reply = is_call ? calls_.write(request, write.zxid) : nodes_.write(request, write.zxid);
     if (recorder_->on()) {
-      if (is_call && request.resource)
-        state_.lock_paths[request.resource] = recorder_->trace().payload<CallPayload>(request.argument).lock_path;
+      if (is_call && request.resource) {
+        const std::string& path = recorder_->trace().payload<CallPayload>(request.argument).lock_path;
+        if (!path.empty() && records_[request.resource].created == 0) state_.lock_paths[request.resource] = path;
+      }
       const bool is_named = request.operation == op::create_numbered;
       const std::uint64_t token = is_named ? static_cast<std::uint64_t>(request.argument) : request.token;
       if (reply.yes() && request.operation != op::delete_node) state_.creators[write.zxid] = {token, request.acquisition};

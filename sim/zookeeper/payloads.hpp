@@ -19,6 +19,7 @@ struct CallPayload : Payload {
   bool watch = false;  ///< a read leaves a watch, whose event waits at the server for an op::next_event
   std::int32_t version = any_version;
   /// This ephemeral znode, or its first sequential child, holds the lock that is the request's resource.
+  /// Empty: this request does not tell.
   std::string lock_path;
 
   bool writes() const { return kind <= Kind::set_data; }

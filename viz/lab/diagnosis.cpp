@@ -8,7 +8,7 @@
 #include "sim/story/format/reader.hpp"
 #include "sim/story/format/settings.hpp"
 #include "sim/story/format/write.hpp"
-#include "sim/study/explore/explore.hpp"
+#include "sim/study/explore/report.hpp"
 #include "sim/study/plain_numbers.hpp"
 
 namespace lockstep::viz {
@@ -39,7 +39,13 @@ void Diagnosis::find_failure(const Json& json, const std::string& file) {
       desk.publish({.status = fmt::format("searching: {} runs", grouped(so_far.runs())), .is_final = false});
     };
     const explore::Result result = explore::search(scenario, options);
-    if (result.violations() == 0) return {.status = explore::coverage_text(result)};
+    if (result.violations() == 0) {
+      const explore::Exploration search{scenario, options, result};
+      return {.status = fmt::format("{}", fmt::join(explore::Report{search}.summary(), " "))};
+    }
+    if (!result.no_progress.empty())
+      return {.status = "The lock makes no progress: " + result.no_progress + ".",
+              .found = to_json(result.findings.front().scenario)};
     // The first hit is often a fault without an end. A little more search finds a shorter one that harms the data.
     const Scenario& first = result.findings.front().scenario;
     options.stops_at_first = false;

@@ -20,12 +20,11 @@ class VerdictsPanel final : public Panel {
     if (!model.has_run()) return ui.quiet("Nothing has been run yet.");
     if (!model.edit_problem.empty()) return ui.words("This version cannot be run.", Face::strong, ui.look.danger_text);
     const Run& run = model.recording->run;
-    if (run.violations.empty()) {
-      ui.words("No violation.", Face::strong, ui.look.good);
-      ui.quiet(fmt::format("All checks passed on this run's {} events.", run.trace.facts().size()));
-    }
+    const analysis::Verdict& verdict = model.recording->verdict;
+    if (verdict.passed()) ui.words(verdict.conclusion, Face::strong, verdict.is_clean() ? ui.look.good : ui.look.ink);
     for (std::size_t i = 0; i < std::min(run.violations.size(), shown_max); ++i) draw_one(model, i, ui);
     if (run.violations.size() > shown_max) ui.quiet(fmt::format("and {} more", run.violations.size() - shown_max));
+    if (const std::string idle = verdict.not_exercised_text(); !idle.empty()) ui.quiet("Not exercised: " + idle + ".");
     ui.heading("This run");
     ui.quiet(fmt::format("seed {}, digest {}", run.seed, to_hex(run.trace.digest())));
     ui.quiet(fmt::format("{} events, {} messages, {} s", run.trace.facts().size(), run.counters.messages,

@@ -145,10 +145,11 @@ void draw_headline(const Model& model, Ui& ui, const Area& area) {
     text(Face::text, left, y + ui.em(1.35F), "The timeline shows the last version that ran.", ui.look.quiet);
     return;
   }
-  if (run.violations.empty()) {
-    text(Face::strong, left, y, "\u2713", ui.look.good);
+  if (const analysis::Verdict& verdict = model.recording->verdict; verdict.passed()) {
+    if (verdict.is_clean()) text(Face::strong, left, y, "\u2713", ui.look.good);
     const std::string words = model.recording->conclusion + " " + model.recording->scene.service_summary;
-    text(Face::text, left + ui.em(1.4F), y, cut(ui.metrics, Face::text, words, wide - ui.em(1.4F)), ui.look.good);
+    text(Face::text, left + ui.em(1.4F), y, cut(ui.metrics, Face::text, words, wide - ui.em(1.4F)),
+         verdict.is_clean() ? ui.look.good : ui.look.ink);
     text(Face::text, left + ui.em(1.4F), y + ui.em(1.35F),
          cut(ui.metrics, Face::text, scenario.question, wide - ui.em(1.4F)), ui.look.quiet);
     return;

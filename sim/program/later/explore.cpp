@@ -8,13 +8,13 @@
 #include <fstream>
 #include <iterator>
 
-#include "sim/check/conclusion.hpp"
 #include "sim/program/commands.hpp"
 #include "sim/program/later/shard_option.hpp"
 #include "sim/program/output_file.hpp"
 #include "sim/program/run_options.hpp"
 #include "sim/program/scenario_files.hpp"
 #include "sim/report/progress.hpp"
+#include "sim/report/table.hpp"
 #include "sim/story/format/typed_values.hpp"
 #include "sim/story/format/units.hpp"
 #include "sim/story/format/write.hpp"
@@ -30,13 +30,14 @@ constexpr const char* explore_examples =
     "Examples:\n"
     "  lockstep explore mine.json --out found/                     search, and save the counterexamples\n"
     "  lockstep explore mine.json --faults 'pause<=5s,crash'       only the faults that you expect\n"
-    "  lockstep explore mine.json --max-faults 1 --junit out.xml   as a test in CI\n"
+    "  lockstep explore mine.json --require-complete 1             as a test in CI\n"
     "  lockstep explore gc-pause --with '/faults=[]' --first       rediscover a scenario's fault\n"
     "\n"
-    "Exit status: 0 nothing found, 1 a violation, 2 bad input or a run over a limit, 3 a defect of the simulator.";
+    "Exit status: 0 nothing found, 1 a violation or less than --require-complete, 2 bad input or no verdict,\n"
+    "3 a defect of the simulator.";
 
 struct ExploreArguments {
-  std::string path, max_faults = "3", budget = "30s", jobs, shard, journal, out, junit;
+  std::string path, max_faults = "3", budget = "30s", jobs, shard, journal, out, junit, required = "0";
   std::vector<std::string> faults, checks, merge;
   std::shared_ptr<RunOptionTexts> run;
   bool json = false, first = false;
@@ -93,21 +94,12 @@ class ExploreCommand {
     if (!arguments_.faults.empty())
       options_.menu = explore::parse_menu(fmt::format("{}", fmt::join(arguments_.faults, ",")), wrong);
     for (const std::string& problem : wrong) problems_.push_back("--faults: " + problem);
-    for (const std::string& name : arguments_.checks) {
-      CheckSet named;
-      for (const std::size_t i : check_numbers())
-        named[i] = name == name_of(static_cast<Check>(i)) || (name == "data" && is_about_data(static_cast<Check>(i))) ||
-                   name == "any";
-      if (named.none())
-        problems_.push_back("--check: expected \"data\", \"any\" or a name from `lockstep list checks`, found " +
-                            quote(name));
-      options_.checks |= named;
-    }
     const Typed<Duration> budget = parse_typed_duration(arguments_.budget);
     if (budget.value.value_or(0s) <= 0s)
       problems_.push_back("--budget: " + (budget.value ? "expected more than zero" : budget.error));
     budget_s_ = std::chrono::duration<double>(budget.value.value_or(0s)).count();
     options_.max_faults = whole_number("--max-faults", arguments_.max_faults, 0, explore::faults_max);
+    options_.required_faults = whole_number("--require-complete", arguments_.required, 0, options_.max_faults);
     options_.jobs = !arguments_.jobs.empty() ? whole_number("--jobs", arguments_.jobs, 1, 1024)
                     : ranks != nullptr       ? 1
                                              : default_jobs();
@@ -165,7 +157,11 @@ class ExploreCommand {
     std::vector<Change> changes = run_.changes;
     if (options_.horizon) changes.push_back({"/duration", format_duration(*options_.horizon)});
     std::optional<Scenario> scenario = read_one_scenario(arguments_.path, context_, run_.changes);
-    if (!scenario || !problems_.empty() || (options_.horizon && !read_one_scenario(arguments_.path, context_, changes)))
+    const bool has_length = options_.horizon.has_value();
+    for (const std::string& problem :
+         explore::choose_properties(arguments_.checks, scenario.value_or(Scenario()), options_))
+      problems_.push_back("--check: " + problem);
+    if (!scenario || !problems_.empty() || (has_length && !read_one_scenario(arguments_.path, context_, changes)))
       return std::nullopt;
     scenario->seed = run_.options.seed.value_or(scenario->seed);
     if (is_first && !arguments_.out.empty()) replays_ = explore::replay_saved(arguments_.out, *scenario, options_);
@@ -200,6 +196,7 @@ class ExploreCommand {
     explore::Result& result = search.result;
     for (const explore::Replay& replay : replays_)
       for (const explore::Finding& finding : replay.findings) result.add(finding);
+    search.options.required_faults = options_.required_faults;
     explore::finish(result, search.scenario, search.options);
     const explore::Report report{search, replays_, arguments_.out};
     for (const explore::Finding& finding : result.findings)
@@ -208,11 +205,13 @@ class ExploreCommand {
       write(report.file_of_incident(i), file_text(to_json(result.incidents[i].scenario)));
     write(arguments_.junit, report.junit_xml());
     console_.out << (arguments_.json ? report.json_lines() : report.text(console_));
-    if (arguments_.json) console_.err << explore::coverage_text(result) << "\n";
+    if (arguments_.json) console_.err << plain(fmt::format("{}", fmt::join(report.summary(), " "))) << "\n";
     console_.err << report.incidents_text();
     if (!result.incidents.empty() && result.incidents.front().is_defect) return defect;
-    if (result.violations() > 0) return expectation_failed;
-    return result.incidents.empty() ? as_expected : bad_input;
+    const analysis::Verdict verdict = report.verdict();
+    if (verdict.passed()) return as_expected;
+    const bool falls_short = result.incidents.empty() && !result.is_complete(options_.required_faults);
+    return verdict.result == analysis::Verdict::Result::fail || falls_short ? expectation_failed : bad_input;
   }
 
   const ExploreArguments& arguments_;
@@ -240,12 +239,15 @@ Action add_explore(CLI::App& app, const CommandContext& context) {
   command->add_option("--max-faults", arguments->max_faults, "Inject at most so many faults into a run (default: 3)")
       ->type_name("N")
       ->needs(path);
-  command->add_option("--check", arguments->checks, "Report only violations of this check, or \"data\"")
+  command
+      ->add_option("--check", arguments->checks, "Search only for this check, \"data\", or the scenario's \"expect\"")
       ->type_name("NAME")
       ->delimiter(',')
       ->allow_extra_args(false)
       ->needs(path);
   command->add_option("--budget", arguments->budget, "Stop after this much real time (default: 30s)")->type_name("T");
+  command->add_option("--require-complete", arguments->required, "Fail unless the search with N faults is complete")
+      ->type_name("N");
   command->add_flag("--first", arguments->first, "Stop at the first violation");
   CLI::Option* out =
       command->add_option("--out", arguments->out, "Save the counterexamples there; replay saved ones first")

@@ -112,6 +112,8 @@ ExitStatus status_of(const SweepReport& report) {
   if (!report.plan.rules.claim) return as_expected;
   const bool all_yes = std::all_of(report.figures.begin(), report.figures.end(),
                                    [](const PointFigures& point) { return point.decision == Decision::yes; });
+  for (std::size_t i = 0; i < report.figures.size(); ++i)
+    if (report.verdict(i).result == analysis::Verdict::Result::inconclusive) return expectation_failed;
   return all_yes ? as_expected : expectation_failed;
 }
 

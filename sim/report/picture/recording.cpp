@@ -3,7 +3,6 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/analysis/cause/cause_verdict.hpp"
 #include "sim/report/picture/excerpt.hpp"
 #include "sim/report/picture/reason.hpp"
 #include "sim/service/list/words.hpp"
@@ -34,7 +33,8 @@ Recording::Recording(Scenario of, Run recorded)
       narrator(run.trace),
       causality(run.trace),
       scene(run.trace, story, run.violations, scenario),
-      conclusion(conclusion_of(run.trace, run.history, run.violations)),
+      verdict(analysis::verdict_of(scenario, run)),
+      conclusion(verdict.conclusion),
       headline(headline_of(run.violations)),
       reason(headline ? reason_of(run.trace, story, run.violations[*headline]) : ""),
       folding(folded_lanes(*this)) {}
@@ -49,6 +49,7 @@ std::size_t Recording::fact_at(TrueTime at) const {
 RecordingPtr beginning_of(const Recording& whole, std::size_t facts) {
   Run part;
   part.seed = whole.run.seed;
+  part.bounds = whole.run.bounds;
   const Trace& trace = whole.trace();
   for (const ProcessInfo& process : trace.processes()) part.trace.declare_process(process.name, process.role);
   for (std::uint32_t id = 1; id <= trace.resource_count(); ++id)

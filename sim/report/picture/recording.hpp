@@ -8,6 +8,7 @@
 #include "sim/analysis/index/causality.hpp"
 #include "sim/analysis/index/narrator.hpp"
 #include "sim/analysis/index/story.hpp"
+#include "sim/analysis/verdict.hpp"
 #include "sim/report/picture/scene.hpp"
 #include "sim/story/run.hpp"
 
@@ -24,6 +25,7 @@ struct Recording {
   const exports::Narrator narrator;
   const Causality causality;
   const Scene scene;
+  const analysis::Verdict verdict;
   const std::string conclusion;               ///< one sentence, with what became of the data
   const std::optional<std::size_t> headline;  ///< the violation to tell first
   const std::string reason;                   ///< why it could happen; may be empty

@@ -81,9 +81,10 @@ class StillPainter {
     if (!scenario.question.empty() && !is_slide()) write(scenario.question, Face::text, look_.quiet, margin());
     y_ += em(is_slide() ? 0 : 0.35F);
     const float left = margin() + em(1.4F), x = margin() + em(0.45F), y = y_ + em(0.52F), s = em(0.42F);
-    const bool is_broken = harm_of(recording_.run.violations) != Harm::none;
     const std::string& summary = recording_.scene.service_summary;
-    if (!is_broken) {
+    if (recording_.verdict.passed() && !recording_.verdict.is_clean()) {
+      tell(recording_.conclusion + (is_slide() && !summary.empty() ? " " + summary : ""), look_.ink, left);
+    } else if (recording_.verdict.passed()) {
       sheet_.line({x - s, y}, {x - s * 0.2F, y + s * 0.8F}, look_.good, em(0.14F));
       sheet_.line({x - s * 0.2F, y + s * 0.8F}, {x + s, y - s * 0.8F}, look_.good, em(0.14F));
       tell(recording_.conclusion + (is_slide() && !summary.empty() ? " " + summary : ""), look_.good, left);
@@ -96,7 +97,7 @@ class StillPainter {
       if (recording_.headline) tell(recording_.run.violations[*recording_.headline].text, look_.ink, left);
       if (!recording_.reason.empty()) tell("How: " + recording_.reason + ".", look_.ink, left);
     }
-    if (!summary.empty() && (is_broken || !is_slide())) tell(summary, look_.ink, left);
+    if (!summary.empty() && (!recording_.verdict.passed() || !is_slide())) tell(summary, look_.ink, left);
     if (summary.empty() && is_slide()) tell_root_cause(left);
     y_ += em(is_slide() ? 0.2F : 0.6F);
   }

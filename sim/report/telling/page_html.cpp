@@ -77,7 +77,10 @@ std::string page_html(const Recording& recording, Occasion occasion) {
   if (!recording.reason.empty()) out += fmt::format("<p class=\"how\">How: {}.</p>\n", xml_text(recording.reason));
 
   out += "<h2>Verdicts</h2>\n";
-  if (story.violations.empty()) out += "<p class=\"verdict\">\u2713 No violation: all checks passed.</p>\n";
+  if (recording.verdict.passed())
+    out += fmt::format("<p class=\"verdict\">{}{}</p>\n", recording.verdict.is_clean() ? "\u2713 " : "", xml_text(recording.conclusion));
+  if (const std::string idle = recording.verdict.not_exercised_text(); !idle.empty())
+    out += fmt::format("<p class=\"source\">Not exercised: {}.</p>\n", xml_text(idle));
   constexpr std::size_t verdicts_max = 50;
   for (std::size_t i = 0; i < story.violations.size() && i < verdicts_max; ++i) {
     std::string check(name_of(story.violations[i].check));

@@ -9,6 +9,7 @@
 #include "sim/story/format/client_defaults.hpp"
 #include "sim/story/format/units.hpp"
 #include "sim/story/format/vocabulary.hpp"
+#include "sim/story/format/warnings.hpp"
 #include "sim/story/format/write.hpp"
 
 namespace lockstep {
@@ -218,6 +219,9 @@ std::vector<SettingLine> settings_of(const Scenario& scenario) {
     return client.algorithm ? words_of_difference(scenario.algorithm, *client.algorithm) : "";
   });
   if (!different.empty()) settings.push_back({"but", different});
+  for (const ReplacedOption& option : replaced_options(scenario))
+    settings.push_back({"in force", fmt::format("{} {} instead of {}", option.name, format_duration(option.in_force),
+                                                format_duration(option.asked))});
   settings.push_back({"nodes", grouped(scenario.nodes, node_settings)});
   if (const Values& whole = scenario.whole; whole.object() != nullptr)
     for (const Setting& row : whole.settings()->rows)
@@ -242,6 +246,12 @@ std::vector<SettingLine> settings_of(const Scenario& scenario) {
   settings.push_back({"bounds", told(bounds_settings, &scenario.bounds)});
   if (!scenario.choices.empty()) settings.push_back({"choices", fmt::format("{} recorded", scenario.choices.size())});
   return settings;
+}
+
+std::vector<std::string> fault_texts(const Scenario& scenario) {
+  std::vector<std::string> texts;
+  for (const FaultSpec& fault : scenario.faults) texts.push_back(words_of(fault));
+  return texts;
 }
 
 }  // namespace lockstep

@@ -16,6 +16,8 @@ struct SettingLine {
 };
 
 std::vector<SettingLine> settings_of(const Scenario& scenario);
+/// The lines of its faults, in their order.
+std::vector<std::string> fault_texts(const Scenario& scenario);
 
 /// What its clients do when they lose a lock. Every result is printed with this assumption.
 std::string describe_lock_loss(const Scenario& scenario);

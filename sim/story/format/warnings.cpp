@@ -5,9 +5,31 @@
 #include <fmt/format.h>
 
 #include "algorithms/registry.hpp"
+#include "sim/service/list/services.hpp"
 #include "sim/story/format/units.hpp"
 
 namespace lockstep {
+
+std::vector<ReplacedOption> replaced_options(const Scenario& scenario) {
+  std::vector<ReplacedOption> replaced;
+  const LockService& service = service_of(scenario);
+  for (const ClientSpec& client : scenario.clients) {
+    const LockOptions& lock = scenario.algorithm_of(client);
+    const auto add = [&](std::string_view name, Duration asked, auto in_force) {
+      const Algorithm* algorithm = in_force == nullptr ? nullptr : find_algorithm(lock.name);
+      // An election keeps its lease duration in its own record.
+      if (algorithm == nullptr || !algorithm->uses(name) || algorithm->is_election) return;
+      for (const NodeSpec& node : scenario.nodes) {
+        const auto [value, rule] = in_force(node, asked);
+        const ReplacedOption option{name, asked, value, rule};
+        if (value != asked && std::count(replaced.begin(), replaced.end(), option) == 0) replaced.push_back(option);
+      }
+    };
+    add("ttl", lock.ttl, service.ttl_in_force);
+    add("lock_delay", lock.lock_delay, service.lock_delay_in_force);
+  }
+  return replaced;
+}
 
 std::vector<std::string> warnings_of(const Scenario& scenario) {
   std::vector<std::string> warnings = scenario.notes.sentences;
@@ -26,6 +48,9 @@ std::vector<std::string> warnings_of(const Scenario& scenario) {
                     format_duration(algorithm->ttl_max));
     if (std::find(warnings.begin(), warnings.end(), warning) == warnings.end()) warnings.push_back(warning);
   }
+  for (const ReplacedOption& option : replaced_options(scenario))
+    warnings.push_back(fmt::format("The {} in force is {}, not {}: {}.", option.name, format_duration(option.in_force),
+                                   format_duration(option.asked), option.rule));
   return warnings;
 }
 

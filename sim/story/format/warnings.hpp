@@ -11,6 +11,17 @@
 
 namespace lockstep {
 
+/// A lock option that the servers cap or replace.
+struct ReplacedOption {
+  std::string_view name;
+  Duration asked{0}, in_force{0};
+  std::string_view rule;
+
+  friend bool operator==(const ReplacedOption&, const ReplacedOption&) = default;
+};
+/// Of all clients, each once.
+std::vector<ReplacedOption> replaced_options(const Scenario& scenario);
+
 /// One sentence each; empty when there is nothing to say.
 std::vector<std::string> warnings_of(const Scenario& scenario);
 

@@ -16,21 +16,6 @@ std::set<std::string_view> acquired_locks(const Run& run) {
   return locks;
 }
 
-/// When the fault begins; nothing if its trigger never fires, or if the time is random.
-std::optional<TrueTime> strike_time(const FaultSpec& fault, const Trace& trace) {
-  if (!fault.when)
-    return fault.at && fault.at->is_constant() ? std::optional(TrueTime(fault.at->base())) : std::nullopt;
-  const TriggerSpec& when = *fault.when;
-  const auto matches = [&](const std::string& name, auto id) { return name.empty() || name == trace.name_of(id); };
-  std::uint64_t seen = 0;
-  for (const Fact& fact : trace.facts())
-    if (fact.kind == when.fact && matches(when.process, fact.process) && matches(when.peer, fact.peer) &&
-        matches(when.resource, fact.resource) && (when.operation == no_operation || when.operation == fact.operation) &&
-        ++seen == when.nth)
-      return fact.at + fault.after.smallest();
-  return std::nullopt;
-}
-
 /// A holder that has abandoned its work before the fault counts: it has dealt with it.
 bool strikes_holder(const FaultSpec& fault, TrueTime at, const Run& run) {
   return std::any_of(run.history.beliefs().begin(), run.history.beliefs().end(), [&](const Holding& holding) {
@@ -103,19 +88,21 @@ Effect Experimenter::effect_in(const Run& run) const {
 }
 
 bool Experimenter::misses_a_fault(const Scenario& scenario, const Run& run) const {
-  return std::any_of(scenario.faults.begin(), scenario.faults.end(), [&](const FaultSpec& fault) {
-    const std::optional<TrueTime> before = strike_time(fault, baseline_.trace), now = strike_time(fault, run.trace);
-    if (!before || !now) return before.has_value();
-    const auto was_acquired = [](const Run& one, TrueTime at) {
-      return !one.history.beliefs().empty() && one.history.beliefs().front().begin <= at;
-    };
+  const auto was_acquired = [](const Run& one, TrueTime at) {
+    return !one.history.beliefs().empty() && one.history.beliefs().front().begin <= at;
+  };
+  const std::vector<TrueTime>& begins = baseline_.fault_begins;
+  for (std::size_t i = 0; i < std::min(begins.size(), scenario.faults.size()); ++i) {
+    const FaultSpec& fault = scenario.faults[i];
+    const TrueTime before = begins[i], now = run.fault_begins[i];
+    if (before == TrueTime::max() || !(fault.when || (fault.at && fault.at->is_constant()))) continue;
     // Refusing the lock is a fair remedy once an earlier fault has struck, but not before the first.
-    const bool is_first = std::none_of(scenario.faults.begin(), scenario.faults.end(), [&](const FaultSpec& other) {
-      return strike_time(other, baseline_.trace).value_or(*before) < *before;
-    });
-    return (is_first && was_acquired(baseline_, *before) && !was_acquired(run, *now)) ||
-           (strikes_holder(fault, *before, baseline_) && !strikes_holder(fault, *now, run));
-  });
+    const bool is_first = before == *std::min_element(begins.begin(), begins.end());
+    if (now == TrueTime::max() || (is_first && was_acquired(baseline_, before) && !was_acquired(run, now)) ||
+        (strikes_holder(fault, before, baseline_) && !strikes_holder(fault, now, run)))
+      return true;
+  }
+  return false;
 }
 
 /// Neither more nodes nor fencing tokens can keep a second client out. If they seem to, the faults have missed.

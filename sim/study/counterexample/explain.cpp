@@ -6,7 +6,7 @@
 #include <cmath>
 
 #include "algorithms/registry.hpp"
-#include "sim/analysis/cause/cause_verdict.hpp"
+#include "sim/analysis/verdict.hpp"
 #include "sim/story/format/settings.hpp"
 #include "sim/story/format/units.hpp"
 #include "sim/study/counterexample/experiment.hpp"
@@ -73,7 +73,7 @@ class FailureExplainer {
 
   Explanation explain() {
     result_.failure = failure_;
-    result_.verdict = conclusion_of(lab_.baseline().trace, lab_.baseline().history, lab_.baseline().violations);
+    result_.verdict = analysis::verdict_of(scenario_, lab_.baseline()).conclusion;
     examine_faults();
     examine_settings();
     for (const std::vector<Experiment>& variants : candidate_remedies(scenario_, lab_.source(), failure_))
@@ -85,14 +85,13 @@ class FailureExplainer {
 
  private:
   void examine_faults() {
-    std::vector<SettingLine> lines = settings_of(scenario_);
-    std::erase_if(lines, [](const SettingLine& line) { return line.name != "fault"; });
+    const std::vector<std::string> lines = fault_texts(scenario_);
     for (std::size_t i = 0; i < scenario_.faults.size(); ++i) {
       const FaultSpec& fault = scenario_.faults[i];
       const std::string pointer = pointer_to("/faults", i);
       // Unlike removing it, this leaves the other faults their names, and so their random draws.
-      const std::optional<Experiment> without = lab_.observe(
-          {fmt::format("without fault {} ({})", i + 1, lines.at(i).text), {{pointer + "/probability", 0}}});
+      const std::optional<Experiment> without =
+          lab_.observe({fmt::format("without fault {} ({})", i + 1, lines.at(i)), {{pointer + "/probability", 0}}});
       if (!without) continue;
       result_.without_fault.push_back(*without);
       if (without->effect != Effect::still_fails) examine_fault(fault, i);

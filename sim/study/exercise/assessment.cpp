@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "algorithms/user/user_locks.hpp"
-#include "sim/analysis/cause/cause_verdict.hpp"
 #include "sim/analysis/expectations.hpp"
+#include "sim/analysis/verdict.hpp"
 #include "sim/study/exercise/changes.hpp"
 #include "sim/study/variation.hpp"
 
@@ -38,21 +38,6 @@ std::string missed_goal(const Exercise& exercise, const Scenario& scenario, cons
   return "";
 }
 
-/// In a crowd, how many get their turn depends on chance.
-std::size_t needed_of(std::size_t reference) {
-  constexpr std::size_t few = 4;
-  return reference <= few ? reference : std::max(few, reference / 2);
-}
-
-std::string missing_activity(const Activity& found, const Activity& reference) {
-  if (found.clients == 0 && reference.clients > 0) return "no client acquires the lock";
-  if (found.clients < needed_of(reference.clients))
-    return fmt::format("only {} of {} clients acquire the lock", found.clients, reference.clients);
-  if (found.locks < needed_of(reference.locks))
-    return fmt::format("only {} of {} locks are acquired", found.locks, reference.locks);
-  return found.writes == 0 && reference.writes > 0 ? "no write reaches the store" : "";
-}
-
 /// A lease that claims to be over at once overlaps no other, and makes a careful client do nothing.
 bool understates_validity(const Exercise& exercise, const Scenario& scenario) {
   if (!has_lock(scenario, [](const LockOptions& lock) { return lua_source_of(lock) != nullptr; })) return false;
@@ -82,6 +67,12 @@ std::string objection_to_run(const Exercise& exercise, const Scenario& scenario,
   if (std::string missed = missed_goal(exercise, scenario, run); !missed.empty() || !exercise.is_fix) return missed;
   if (run.trace.end().since_zero() < scenario.duration) return "the run was cut short";
   if (std::string missing = missing_activity(activity_of(run), exercise.activity); !missing.empty()) return missing;
+  if (const std::optional<analysis::NoProgress> found = analysis::find_no_progress(scenario)) return found->what;
+  const bool checks_tokens = std::any_of(scenario.stores.begin(), scenario.stores.end(),
+                                         [](const StoreSpec& store) { return store.checks_fencing_token; });
+  if (exercise.is_goal_stated && checks_tokens && !analysis::Observations(run).has(analysis::Observation::token) &&
+      std::count(exercise.goal.never.begin(), exercise.goal.never.end(), Check::token_order) > 0)
+    return "no fencing token was issued";
   return understates_validity(exercise, scenario)
              ? "without any fault, a lease ends during the critical section: valid_until is too early"
              : "";
@@ -99,8 +90,9 @@ bool is_praise(const Judgement& judgement) {
 Judgement feedback(const std::optional<Exercise>& exercise, Json values, Scenario scenario, const Run& run,
                    const Judgement& by_outcome) {
   using Result = Judgement::Result;
-  const std::string conclusion = conclusion_of(run.trace, run.history, run.violations);
-  const Result neutral = run.violations.empty() ? Result::holds : Result::same;
+  const analysis::Verdict verdict = analysis::verdict_of(scenario, run);
+  const std::string& conclusion = verdict.conclusion;
+  const Result neutral = verdict.passed() ? Result::holds : Result::same;
   if (!exercise) return {neutral, conclusion};
   if (!exercise->is_goal_stated && !is_praise(by_outcome)) return by_outcome;
   if (run.seed != scenario.seed) values["seed"] = scenario.seed = run.seed;

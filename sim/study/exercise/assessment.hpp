@@ -14,7 +14,7 @@ namespace lockstep::grading {
 /// Needs no run.
 std::string objection_to_changes(const Exercise& exercise, const Json& values, const Scenario& scenario);
 
-/// Errors: RunError, since a Lua lock is run again without faults.
+/// Errors: RunError, since the lock is run again without faults.
 std::string objection_to_run(const Exercise& exercise, const Scenario& scenario, const Run& run);
 
 /// "lost_update: alice overwrote ..."

@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <set>
 
 #include "sim/check/conclusion.hpp"
 #include "sim/story/format/reader.hpp"
@@ -42,11 +41,6 @@ std::optional<Solved> solved_by(const std::vector<Change>& changes, Json values,
   return Solved{*read.scenario, run(*read.scenario)};
 }
 
-bool violates(const Run& run, Check check) {
-  return std::any_of(run.violations.begin(), run.violations.end(),
-                     [check](const Violation& one) { return one.check == check; });
-}
-
 /// The reverse of the scenario's outcome, as far as the answer gets.
 void derive_goal(Exercise& exercise, const Run& unsolved, const std::optional<Solved>& solved) {
   const Harm before = harm_of(unsolved.violations);
@@ -55,7 +49,7 @@ void derive_goal(Exercise& exercise, const Run& unsolved, const std::optional<So
   for (const std::size_t number : check_numbers()) {
     const auto check = static_cast<Check>(number);
     const bool may_remain = after == Harm::blemish && before == Harm::data && !is_about_data(check) &&
-                            (violates(unsolved, check) || violates(solved->run, check));
+                            (violated_checks(unsolved) | violated_checks(solved->run))[number];
     if (exercise.is_fix && !may_remain) exercise.goal.never.push_back(check);
     if (!exercise.is_fix && (before == Harm::none || is_about_data(check))) exercise.any_of.push_back(check);
   }
@@ -116,22 +110,6 @@ std::string never_text(const std::vector<Check>& never) {
 }
 
 }  // namespace
-
-Activity activity_of(const Run& run) {
-  Activity activity;
-  std::set<ProcessId> clients;
-  std::set<Resource> locks;
-  for (const Acquisition& one : run.history.acquisitions()) {
-    if (!one.granted) continue;
-    clients.insert(one.client);
-    locks.insert(one.resource);
-    if (one.abandoned || !run.history.lapses(one).empty()) ++activity.lapses;
-  }
-  for (const Fact& fact : run.trace.facts()) activity.writes += fact.kind == FactKind::store_written ? 1 : 0;
-  activity.clients = clients.size();
-  activity.locks = locks.size();
-  return activity;
-}
 
 ReadExercise read_exercise(const std::string& path) {
   ReadValues values = read_values_of_file(path);

@@ -5,19 +5,14 @@
 #include <string>
 #include <vector>
 
+#include "sim/analysis/progress.hpp"
 #include "sim/story/format/json_text.hpp"
 #include "sim/story/run.hpp"
 
 namespace lockstep::grading {
 
-/// The work that a run gets done. A fix must not buy safety with it.
-struct Activity {
-  std::size_t clients = 0;  ///< that acquired a lock
-  std::size_t locks = 0;    ///< that were acquired
-  std::size_t writes = 0;   ///< that a store accepted
-  std::size_t lapses = 0;   ///< critical sections that outlasted the validity that the lock claimed
-};
-Activity activity_of(const Run& run);
+using analysis::Activity;
+using analysis::activity_of;
 
 struct Exercise {
   Json values;  ///< of the file, with its Lua scripts

@@ -4,6 +4,8 @@
 #include <functional>
 #include <optional>
 
+#include "sim/analysis/progress.hpp"
+#include "sim/analysis/verdict.hpp"
 #include "sim/study/explore/placements.hpp"
 #include "sim/study/explore/result.hpp"
 #include "sim/study/sweep_engine/schedule.hpp"
@@ -36,16 +38,33 @@ struct Options {
   std::function<bool(const Placement&, const Trace&)> allows;
   std::function<bool()> should_stop;  ///< called before each run, on any of the threads
   std::function<void(const Result&)> progress;
+
+  std::vector<NumberExpectation> expectations{};  ///< a run that breaks one of these is a finding
+  bool only_expectations = false;                 ///< no check counts, whatever `checks` says
+  std::size_t required_faults = 0;                ///< no pass unless the search is complete for so many faults
 };
+
+/// Sets `checks` and `expectations` from the names of --check: a check, "data", "any" or "expect". Without a name, the
+/// counts that the scenario expects to be zero are searched beside all checks. Returns what is wrong.
+std::vector<std::string> choose_properties(const std::vector<std::string>& names, const Scenario& scenario,
+                                           Options& options);
 
 /// The scenario's own faults stay in every run. A search that is not stopped gives the same result for any `jobs`.
 /// Errors: TooMuchWork, if the scenario exceeds a limit as it is.
 Result search(const Scenario& scenario, const Options& options);
 
-/// Rounds the faults of each finding, and gives its scenario a title and the violations as expectations.
+/// Whether the lock passes the search.
+analysis::Verdict verdict_of(const Scenario& scenario, const Options& options, const Result& result);
+
+/// Reduces the findings, rounds the faults of each, and gives its scenario a title and the violations as expectations.
 void finish(Result& result, const Scenario& scenario, const Options& options);
 
-/// The failures of one run that `checks` asks for. `scenario` is the one that was run.
+/// The failures of one run that `checks` asks for. `scenario` is the one that was run. If it ends too soon
+/// to tell whether a wait outlasts its fault, it is run for longer. Errors: RunError.
 std::vector<Finding> findings_in(const Scenario& scenario, const Run& run, const CheckSet& checks);
+/// The same, and the expectations that it breaks.
+std::vector<Finding> findings_in(const Scenario& scenario, const Run& run, const Options& options);
+/// A lock that blocks its clients without a fault, as a finding of size zero.
+Finding finding_of(analysis::NoProgress proof);
 
 }  // namespace lockstep::explore

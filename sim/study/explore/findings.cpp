@@ -1,7 +1,13 @@
 // From a run to findings, and from a finding to a counterexample that people read.
+#include <fmt/format.h>
+
 #include <algorithm>
 
+#include "sim/analysis/metrics.hpp"
+#include "sim/analysis/waits.hpp"
+#include "sim/check/words.hpp"
 #include "sim/kernel/defect.hpp"
+#include "sim/story/format/number_bound.hpp"
 #include "sim/story/format/user_lock.hpp"
 #include "sim/study/counterexample/shrink.hpp"
 #include "sim/study/explore/explore.hpp"
@@ -9,69 +15,14 @@
 namespace lockstep::explore {
 namespace {
 
-TrueTime begin_of(const FaultSpec& fault, const Trace& trace) {
-  if (!fault.when) return fault.at ? TrueTime(fault.at->base()) : TrueTime::max();
-  const TriggerSpec& when = *fault.when;
-  std::uint64_t seen = 0;
-  for (const Fact& fact : trace.facts())
-    if (fact.kind == when.fact && fact.process &&
-        (when.operation == no_operation || fact.operation == when.operation) &&
-        trace.name_of(fact.process) == when.process &&
-        (when.resource.empty() || (fact.resource && trace.name_of(fact.resource) == when.resource)) &&
-        ++seen == when.nth)
-      return fact.at + fault.after.base();
-  return TrueTime::max();
-}
-
-/// A lock has to recover from a dead client by itself, and from a fault that is over at once.
-bool excuses_waiting(const FaultSpec& fault, const Scenario& scenario) {
-  const bool kills =
-      fault.kind == FaultKind::crash || fault.kind == FaultKind::power_loss || fault.kind == FaultKind::shutdown;
-  if (kills)
-    return std::none_of(scenario.clients.begin(), scenario.clients.end(),
-                        [&fault](const ClientSpec& client) { return client.name == fault.processes.front(); });
-  return fault.kind != FaultKind::restart && fault.kind != FaultKind::step_clock;
-}
-
-/// Whether the wait is over within its bound after the end of an injected fault.
-bool only_blocks(const Violation& violation, const Scenario& scenario, const Trace& trace) {
-  if (violation.check != Check::stuck_lock && violation.check != Check::starvation &&
-      violation.check != Check::never_ran)
-    return false;
-  return std::any_of(scenario.faults.begin(), scenario.faults.end(), [&](const FaultSpec& fault) {
-    if (!is_injected(fault) || !excuses_waiting(fault, scenario)) return false;
-    const TrueTime begin = begin_of(fault, trace);
-    if (begin > violation.at + violation.lasted) return false;
-    TrueTime end = fault.lasts ? begin + fault.lasts->base() : trace.end();
-    if (fault.kind == FaultKind::slow_link)
-      end = end + scenario.network.one_way_delay.expected() * static_cast<std::int64_t>(fault.factor);
-    if (violation.check == Check::never_ran) return violation.at <= end && violation.which != ViolationCase::unfinished;
-    const Duration bound =
-        violation.check == Check::stuck_lock ? scenario.bounds.stuck_lock : scenario.bounds.starvation;
-    return violation.at + violation.lasted - end <= bound && begin - violation.at <= bound;
-  });
-}
-
-/// A paused or partitioned client that waits by itself blocks nobody.
-bool only_victims_wait(const Violation& violation, const Scenario& scenario, const Trace& trace) {
-  if (violation.check == Check::never_ran) return false;
-  const auto end = violation.check == Check::starvation ? violation.clients.begin() + 1 : violation.clients.end();
-  return std::all_of(violation.clients.begin(), end, [&](ProcessId client) {
-    const std::vector<std::string> alone = {std::string(trace.name_of(client))};
-    return std::any_of(scenario.faults.begin(), scenario.faults.end(), [&alone](const FaultSpec& fault) {
-      return fault.processes == alone ||
-             std::find(fault.groups.begin(), fault.groups.end(), alone) != fault.groups.end();
-    });
-  });
-}
-
 /// The same finding in a run of this scenario.
 std::optional<Failure> reproduce(const Finding& finding, const Scenario& scenario, const CheckSet& checks) {
   const DefectsThrow defects_throw;
   try {
     for (const Finding& again : findings_in(scenario, run(scenario), checks))
       if (again.failure.check == finding.failure.check && again.failure.mechanism == finding.failure.mechanism &&
-          again.only_blocks == finding.only_blocks && (finding.failure.checks & ~again.failure.checks).none())
+          again.only_blocks == finding.only_blocks && (finding.failure.checks & ~again.failure.checks).none() &&
+          again.scenario.duration == scenario.duration)
         return again.failure;
   } catch (const std::exception&) {
     return std::nullopt;  // a variant without a verdict replaces nothing
@@ -79,51 +30,119 @@ std::optional<Failure> reproduce(const Finding& finding, const Scenario& scenari
   return std::nullopt;
 }
 
+void round_faults(Finding& finding, const Scenario& scenario, const Options& options) {
+  const auto allows = [&](const Scenario& candidate) {
+    const auto is_allowed = [&](const FaultSpec& fault) { return is_on_menu(fault, options.menu, scenario.network); };
+    const auto [own, injected] =
+        std::mismatch(scenario.faults.begin(), scenario.faults.end(), candidate.faults.begin(), candidate.faults.end());
+    return own == scenario.faults.end() && std::all_of(injected, candidate.faults.end(), is_allowed) &&
+           std::mismatch(scenario.choices.begin(), scenario.choices.end(), candidate.choices.begin(),
+                         candidate.choices.end())
+                   .first == scenario.choices.end() &&
+           reproduce(finding, candidate, options.checks);
+  };
+  Scenario small = finding.scenario;
+  small.duration = std::min(small.duration, scenario.duration);
+  if (!allows(small)) small.duration = finding.scenario.duration;
+  if (finding.size.front() > 0) {
+    small = shrink(small, finding.failure, {.faults_only = true, .allows = allows}).scenario;
+    finding.size.front() = static_cast<std::int64_t>(small.faults.size() - scenario.faults.size() +
+                                                     small.choices.size() - scenario.choices.size());
+  }
+  finding.failure = reproduce(finding, small, options.checks).value_or(finding.failure);
+  finding.scenario = std::move(small);
+}
+
+/// "abandoned is 1, where the scenario expects abandoned == 0; leader abandoned its work at 32.000 s"
+std::string cause_of(const NumberExpectation& expected, std::int64_t found, const Scenario& scenario, const Run& run) {
+  std::string text = fmt::format("{} is {}, where the scenario expects {}", expected.metric,
+                                 words_of_metric(scenario, expected.metric, found), expected.text);
+  for (const Acquisition& one : run.history.acquisitions())
+    if (expected.metric == "abandoned" && one.abandoned)
+      return fmt::format("{}; {} gave up {} at {}", text, run.trace.name_of(one.client),
+                         quoted(run.trace, one.resource), words_of(one.abandoned.at));
+  return text;
+}
+
+/// As a counterexample expects it.
+NumberExpectation opposite_of(NumberExpectation expected) {
+  using enum NumberExpectation::Comparison;
+  constexpr std::pair<NumberExpectation::Comparison, std::string_view> opposites[] = {
+      {not_equal, "!="}, {equal, "=="}, {greater_equal, ">="}, {greater, ">"}, {less_equal, "<="}, {less, "<"}};
+  const auto [comparison, sign] = opposites[static_cast<std::size_t>(expected.comparison)];
+  const std::size_t value = expected.text.find_first_not_of("<>=! ", expected.metric.size());
+  expected.comparison = comparison;
+  expected.text = fmt::format("{} {} {}", expected.metric, sign, expected.text.substr(value));
+  return expected;
+}
+
 }  // namespace
 
 std::vector<Finding> findings_in(const Scenario& scenario, const Run& run, const CheckSet& checks) {
-  const auto is_wanted = [&checks](const Violation& one) {
-    return checks.none() || checks[static_cast<std::size_t>(one.check)];
-  };
+  using Kind = analysis::WaitVerdict::Kind;
+  if (checks.any() && (violated_checks(run) & checks).none()) return {};
+  std::vector<std::size_t> counted, excused;
+  for (std::size_t i = 0; i < run.violations.size(); ++i) {
+    const analysis::WaitVerdict wait = analysis::judge_wait(run.violations[i], scenario, run, is_injected);
+    const bool is_named = checks[static_cast<std::size_t>(run.violations[i].check)];
+    if (wait.kind == Kind::undecided && checks.none()) {
+      Scenario longer = scenario;
+      longer.duration = std::chrono::ceil<std::chrono::seconds>(wait.length_needed);
+      return findings_in(longer, lockstep::run(longer, {.events_max = 2'000'000 + 20 * run.counters.events}), checks);
+    }
+    if (wait.kind == Kind::only_victims || (wait.kind == Kind::standby && !is_named)) continue;
+    (wait.kind == Kind::ends_with_fault && checks.none() ? excused : counted).push_back(i);
+  }
   std::vector<Finding> findings;
-  if (std::none_of(run.violations.begin(), run.violations.end(), is_wanted)) return findings;
-  for (Failure& failure : failures_in(run)) {
-    if (checks.any() && (failure.checks & checks).none()) continue;
-    const Violation& violation = run.violations[failure.violation];
-    const bool blocks = only_blocks(violation, scenario, run.trace);
-    if (blocks && only_victims_wait(violation, scenario, run.trace)) continue;
-    findings.push_back({.failure = std::move(failure), .only_blocks = blocks && checks.none(), .scenario = scenario});
+  for (const bool only_blocks : {false, true})
+    for (Failure& failure : failures_in(run, only_blocks ? excused : counted))
+      if (checks.none() || (failure.checks & checks).any())
+        findings.push_back({.failure = std::move(failure), .only_blocks = only_blocks, .scenario = scenario});
+  return findings;
+}
+
+std::vector<Finding> findings_in(const Scenario& scenario, const Run& run, const Options& options) {
+  std::vector<Finding> findings;
+  if (!options.only_expectations) findings = findings_in(scenario, run, options.checks);
+  for (const NumberExpectation& expected : options.expectations) {
+    const std::optional<std::int64_t> found = Metrics(run, scenario, {expected.metric}).value(expected.metric);
+    if (found && holds(expected, static_cast<double>(*found))) continue;
+    const std::string cause =
+        found ? cause_of(expected, *found, scenario, run)
+              : fmt::format("the run has no {}, where the scenario expects {}", expected.metric, expected.text);
+    findings.push_back(
+        {.failure = {.cause = cause}, .scenario = scenario, .expectation = expected, .is_violation = false});
   }
   return findings;
 }
 
+Finding finding_of(analysis::NoProgress proof) {
+  return {.failure = std::move(proof.failure),
+          .scenario = std::move(proof.scenario),
+          .size = {0},
+          .is_violation = proof.is_violation};
+}
+
 void finish(Result& result, const Scenario& scenario, const Options& options) {
+  result.reduce();
   for (Finding& finding : result.findings) {
-    const auto allows = [&](const Scenario& candidate) {
-      const auto is_allowed = [&](const FaultSpec& fault) { return is_on_menu(fault, options.menu, scenario.network); };
-      const auto [own, injected] = std::mismatch(scenario.faults.begin(), scenario.faults.end(),
-                                                 candidate.faults.begin(), candidate.faults.end());
-      return own == scenario.faults.end() && std::all_of(injected, candidate.faults.end(), is_allowed) &&
-             std::mismatch(scenario.choices.begin(), scenario.choices.end(), candidate.choices.begin(),
-                           candidate.choices.end())
-                     .first == scenario.choices.end() &&
-             reproduce(finding, candidate, options.checks);
-    };
-    Scenario small = finding.scenario;
-    small.duration = std::min(small.duration, scenario.duration);
-    if (!allows(small)) small.duration = finding.scenario.duration;
-    if (finding.size.front() > 0)
-      small = shrink(small, finding.failure, {.faults_only = true, .allows = allows}).scenario;
-    finding.failure = reproduce(finding, small, options.checks).value_or(finding.failure);
-    finding.size.front() = static_cast<std::int64_t>(small.faults.size() - scenario.faults.size() +
-                                                     small.choices.size() - scenario.choices.size());
-    finding.scenario = with_expectations(std::move(small));
-    finding.scenario.title = "Counterexample for " + title_of_lock(scenario.algorithm) + ": " +
-                             std::string(title_of(finding.failure.check, finding.failure.mechanism));
+    if (finding.is_violation) round_faults(finding, scenario, options);
+    finding.scenario = with_expectations(std::move(finding.scenario));
+    if (finding.expectation && metric(run(finding.scenario), finding.scenario, finding.expectation->metric))
+      finding.scenario.expect.numbers = {opposite_of(*finding.expectation)};
+    finding.scenario.title = fmt::format(
+        "Counterexample for {}: {}", title_of_lock(scenario.algorithm),
+        finding.expectation ? finding.expectation->text : title_of(finding.failure.check, finding.failure.mechanism));
     finding.scenario.question.clear();
     finding.scenario.source.clear();
   }
   result.sort();
+  // Two findings of one cause differ in a check, after which the later one is named.
+  for (auto later = result.findings.begin(); later != result.findings.end(); ++later)
+    for (auto earlier = result.findings.begin(); earlier != later; ++earlier)
+      if (!later->only_blocks && earlier->name() == later->name())
+        for (const std::size_t i : check_numbers())
+          if (later->failure.checks[i] && !earlier->failure.checks[i]) later->named_after = static_cast<Check>(i);
 }
 
 }  // namespace lockstep::explore

@@ -8,6 +8,7 @@
 #include "sim/kernel/defect.hpp"
 #include "sim/story/format/catalogue.hpp"
 #include "sim/story/format/reader.hpp"
+#include "sim/story/format/vocabulary.hpp"
 #include "sim/story/format/write.hpp"
 
 namespace lockstep::explore {
@@ -37,7 +38,9 @@ Replay replay(const std::string& file, const Scenario& scenario, const Options& 
     return {file, "its faults do not fit the scenario any more"};
   const DefectsThrow defects_throw;
   try {
-    Replay replayed{file, "", findings_in(now, run(now), options.checks)};
+    Replay replayed{file, "", findings_in(now, run(now), options)};
+    if (count == 0 && replayed.findings.empty())
+      if (auto blocked = analysis::find_blocking_lock(scenario)) replayed.findings = {finding_of(std::move(*blocked))};
     std::erase_if(replayed.findings, [](const Finding& finding) { return finding.only_blocks; });
     for (Finding& finding : replayed.findings) {
       finding.size = {static_cast<std::int64_t>(count), 1};  // behind what the search itself finds with as many faults
@@ -52,15 +55,16 @@ Replay replay(const std::string& file, const Scenario& scenario, const Options& 
 }  // namespace
 
 std::string file_name_of(const Finding& finding, const Scenario& scenario) {
-  return fmt::format("{}.{}.{}.json", scenario.name, name_of(finding.failure.check),
-                     name_of(finding.failure.mechanism));
+  return fmt::format("{}.{}.json", scenario.name, finding.name());
 }
 
 std::vector<Replay> replay_saved(const std::string& folder, const Scenario& scenario, const Options& options) {
   std::vector<Replay> replays;
+  std::vector<std::string> kinds = check_names();
+  kinds.emplace_back("expect");
   for (const std::string& file : scenarios_below(folder).files)
-    for (const std::size_t check : check_numbers())
-      if (stem_of(file).starts_with(fmt::format("{}.{}.", scenario.name, name_of(static_cast<Check>(check)))))
+    for (const std::string& kind : kinds)
+      if (stem_of(file).starts_with(fmt::format("{}.{}.", scenario.name, kind)))
         replays.push_back(replay(file, scenario, options));
   return replays;
 }

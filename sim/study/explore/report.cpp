@@ -4,9 +4,9 @@
 
 #include <algorithm>
 #include <filesystem>
+#include <set>
 
 #include "algorithms/registry.hpp"
-#include "sim/analysis/applicable_checks.hpp"
 #include "sim/report/table.hpp"
 #include "sim/report/text_page.hpp"
 #include "sim/story/format/settings.hpp"
@@ -14,7 +14,7 @@
 #include "sim/story/format/user_lock.hpp"
 #include "sim/story/format/warnings.hpp"
 #include "sim/story/format/write.hpp"
-#include "sim/study/chart_text.hpp"
+#include "sim/study/junit_writer.hpp"
 #include "sim/study/variation.hpp"
 
 namespace lockstep::explore {
@@ -31,7 +31,10 @@ std::string titles_of(const CheckSet& checks, Mechanism mechanism = Mechanism::u
   return fmt::format("{}", fmt::join(titles, ", "));
 }
 
-std::string titles_of(const Failure& failure) { return titles_of(failure.checks, failure.mechanism); }
+std::string titles_of(const Finding& finding) {
+  return finding.expectation ? "expectation " + finding.expectation->text
+                             : titles_of(finding.failure.checks, finding.failure.mechanism);
+}
 
 /// The keys in which a counterexample differs from its scenario; always "faults".
 Json changes_of(const Scenario& found, const Scenario& scenario) {
@@ -39,55 +42,63 @@ Json changes_of(const Scenario& found, const Scenario& scenario) {
   Json changes = {{"faults", json.value("faults", Json::array())}};
   if (found.choices != scenario.choices) changes["choices"] = json.value("choices", Json::array());
   if (found.duration != scenario.duration) changes["duration"] = json.at("duration");
+  if (found.clients != scenario.clients) changes["clients"] = json.at("clients");
+  if (found.bounds != scenario.bounds) changes["bounds"] = json.value("bounds", Json::object());
   return changes;
 }
 
 std::vector<std::string> injected_text(const Scenario& found, const Scenario& scenario) {
-  std::vector<std::string> lines;
-  std::size_t seen = 0;
-  for (const SettingLine& line : settings_of(found))
-    if (line.name == "fault" && ++seen > scenario.faults.size()) lines.push_back(line.text);
+  std::vector<std::string> lines = fault_texts(found);
+  lines.erase(lines.begin(), lines.begin() + std::min(std::ssize(lines), std::ssize(scenario.faults)));
   for (std::size_t i = scenario.choices.size(); i < found.choices.size(); ++i)
     lines.push_back(fmt::format("event {} of {} goes last among simultaneous ones", found.choices[i].ordinal,
                                 found.choices[i].stream));
-  if (lines.empty()) lines.emplace_back(scenario.faults.empty() ? "none" : "only the scenario's own");
+  if (lines.empty()) lines.emplace_back(found.faults.empty() ? "none" : "only the scenario's own");
   return lines;
 }
 
-std::string headline_of(const Exploration& search) {
+std::string headline_of(const Exploration& search, const analysis::Verdict& verdict) {
   const Result& result = search.result;
-  if (result.violations() == 0)
-    return result.incidents.empty() ? "No violation found." : "No violation found, but some runs have no verdict.";
+  if (verdict.result == analysis::Verdict::Result::inconclusive)
+    return result.incidents.empty() ? fmt::format("No verdict: {}.", verdict.reason)
+                                    : "No violation found, but some runs have no verdict.";
+  if (verdict.passed())
+    return fmt::format("No violation found{}{}.", verdict.is_clean() ? "" : ", but ",
+                       fmt::join(verdict.caveats, ", and "));
+  if (!result.no_progress.empty())
+    return fmt::format("{} makes no progress: {}. {} found.", title_of_lock(search.scenario.algorithm),
+                       result.no_progress, count_of(result.violations(), "cause"));
   const Finding& first = result.findings.front();
   const auto faults = static_cast<std::uint64_t>(first.size.front());
   return fmt::format("{} {}: {}. {} found.", title_of_lock(search.scenario.algorithm),
                      faults > 0
                          ? "fails with " + count_of(faults, search.scenario.faults.empty() ? "fault" : "further fault")
                          : "already fails in this scenario",
-                     titles_of(first.failure), count_of(result.violations(), "cause"));
+                     titles_of(first), count_of(result.violations(), "cause"));
 }
 
-void write_scope(TextPage& page, const Exploration& search) {
+void write_scope(TextPage& page, const Exploration& search, const analysis::Verdict& verdict) {
   const Result& result = search.result;
   Scenario as_run = search.scenario;
   as_run.duration = result.horizon;
-  CheckSet checked = search.options.checks;
-  for (const std::size_t i : check_numbers()) {
-    const bool applies = is_applicable(static_cast<Check>(i), as_run);
-    if (search.options.checks.none()) checked[i] = applies;
-    if (search.options.checks[i] && !applies && static_cast<Check>(i) != Check::raft_safety && result.violations() == 0)
-      page.hanging("Warning: ", fmt::format("no run of this scenario can violate {}.", name_of(static_cast<Check>(i))));
-  }
+  std::vector<std::string> checked, left_out;
+  for (const analysis::CheckVerdict& one : verdict.checks)
+    if (one.is_relevant && one.status != analysis::CheckStatus::not_exercised)
+      checked.emplace_back(title_of(one.check));
+  for (const NumberExpectation& one : as_run.expect.numbers)
+    (std::count(search.options.expectations.begin(), search.options.expectations.end(), one) > 0 ? checked : left_out)
+        .push_back(one.text);
   for (const std::string& warning : warnings_of(as_run)) page.hanging("Warning: ", warning);
-  if (!is_applicable(Check::mutual_exclusion, as_run))
-    page.hanging("Warning: ", "fewer than two clients acquire a lock, so mutual exclusion is not tested.");
   const LockOptions& lock = as_run.algorithm;
   if (find_algorithm(lock.name)->uses("ttl") && lock.ttl != LockOptions::no_ttl &&
       lock.ttl + lock.lock_delay >= result.horizon)
     page.hanging("Warning: ", "the runs are too short for the lock to expire; lengthen them with --until.");
   page.heading("Searched");
   page.hanging("menu       ", result.menu.empty() ? "no kind of fault fits" : result.menu);
-  page.hanging("checks     ", checked.none() ? "none applies" : titles_of(checked));
+  page.hanging("checks     ", checked.empty() ? "none was exercised" : fmt::format("{}", fmt::join(checked, ", ")));
+  if (!left_out.empty())
+    page.hanging("left out   ", fmt::format("the expectation{} {}; add --check expect", left_out.size() == 1 ? "" : "s",
+                                            fmt::join(left_out, ", ")));
   page.hanging(
       "runs       ",
       fmt::format("{} each, with this scenario's programs{} and seed {}{}", format_duration(result.horizon),
@@ -111,40 +122,54 @@ std::string Report::file_of_incident(std::size_t index) const {
                    .string();
 }
 
-std::string Report::text(const Console& console) const {
+std::vector<std::string> Report::summary() const {
+  const analysis::Verdict found = verdict();
+  std::vector<std::string> lines = {headline_of(search, found)};
+  if (search.result.no_progress.empty() || search.result.runs() > 0) lines.push_back(coverage_text(search.result));
+  if (const std::string idle = found.not_exercised_text(); !idle.empty())
+    lines.push_back("Not exercised: " + idle + ".");
+  return lines;
+}
+
+std::string Report::findings_text(const Console& console) const {
   const Result& result = search.result;
   TextPage page(console, page_width_of(console));
   page.heading("Verdict");
-  page.paragraph(headline_of(search));
-  page.paragraph(coverage_text(result));
-  if (result.violations() == 0) write_scope(page, search);
+  for (const std::string& line : summary()) page.paragraph(line);
+  if (result.violations() == 0) write_scope(page, search, verdict());
   if (!replays.empty()) page.heading("Saved counterexamples, replayed");
   for (const Replay& one : replays)
     page.hanging(!one.skipped.empty()   ? "skipped      "
                  : one.findings.empty() ? "passes now   "
                                         : "still fails  ",
                  one.file + (one.skipped.empty() ? "" : ": " + one.skipped));
+  std::set<std::vector<std::string>> listed_as_blocking;
   for (std::size_t i = 0; i < result.findings.size(); ++i) {
     const Finding& finding = result.findings[i];
     const std::vector<std::string> faults = injected_text(finding.scenario, search.scenario);
     if (finding.only_blocks) {
       if (i == result.violations()) page.heading("Clients block while these faults last (not counted as violations)");
-      page.hanging("- ", fmt::format("{}", fmt::join(faults, "; ")));
+      if (listed_as_blocking.insert(faults).second) page.hanging("- ", fmt::format("{}", fmt::join(faults, "; ")));
       continue;
     }
-    page.heading(fmt::format("{}. {} ({})", i + 1, titles_of(finding.failure),
+    page.heading(fmt::format("{}. {} ({})", i + 1, titles_of(finding),
                              finding.runs == 0 ? "replayed" : count_of(finding.runs, "run")));
     page.hanging("cause  ", finding.failure.cause);
     for (const std::string& fault : faults) page.hanging("fault  ", fault);
     if (!folder.empty()) page.line("file   " + plain(file_of(finding)));
   }
-  if (result.violations() == 0) return page.take();
-  write_scope(page, search);
-  page.raw("");
-  page.raw(folder.empty() ? "To save these as scenarios for run, view, shrink and explain, add --out DIR."
-                          : "Thresholds and remedies: ./lockstep explain " +
-                                plain(shell_word(file_of(result.findings.front())) + lock_command_flag()));
+  if (result.violations() > 0) write_scope(page, search, verdict());
   return page.take();
+}
+
+std::string Report::text(const Console& console) const {
+  const std::string page = findings_text(console);
+  if (search.result.violations() == 0) return page;
+  if (folder.empty()) return page + "\nTo save these as scenarios for run, view, shrink and explain, add --out DIR.\n";
+  const Finding& first = search.result.findings.front();
+  return fmt::format("{}\n{} {}\n", page,
+                     first.is_violation ? "Thresholds and remedies: ./lockstep explain" : "The run: ./lockstep run",
+                     plain(shell_word(file_of(first)) + lock_command_flag()));
 }
 
 std::string Report::json_lines() const {
@@ -157,6 +182,7 @@ std::string Report::json_lines() const {
                  {"file", folder.empty() ? Json() : Json(file_of(finding))},
                  {"mechanism", name_of(finding.failure.mechanism)},
                  {"cause", finding.failure.cause}});
+    if (finding.expectation) line["expectation"] = finding.expectation->text;
     lines += compact_text(line) + "\n";
   }
   return lines;
@@ -174,38 +200,33 @@ std::string Report::incidents_text() const {
 }
 
 std::string Report::junit_xml() const {
+  using Outcome = junit::Case::Outcome;
   const Result& result = search.result;
-  const std::string suite = escaped(search.scenario.name);
-  std::string cases;
-  std::size_t tests = 0, skipped = 0;
-  const auto add = [&](const std::string& name, std::string_view element, const std::string& message,
-                       const std::string& body) {
-    ++tests;
-    cases += fmt::format(R"(    <testcase name="{}" classname="{}" time="0.000">)", name, suite);
-    if (!element.empty())
-      cases += fmt::format(R"(<{0} message="{1}">{2}</{0}>)", element, escaped(message), escaped(body));
-    cases += "</testcase>\n";
-  };
-  for (const Finding& one : result.findings)
-    if (!one.only_blocks)
-      add(fmt::format("{}: {}", name_of(one.failure.check), name_of(one.failure.mechanism)), "failure",
-          titles_of(one.failure) + ": " + one.failure.cause,
-          folder.empty() ? compact_text(changes_of(one.scenario, search.scenario))
-                         : "./lockstep run " + shell_word(file_of(one)) + lock_command_flag());
-  for (const Incident& one : result.incidents)
-    add(fmt::format("no verdict {}", tests - result.violations() + 1), "error", one.what,
-        compact_text(changes_of(one.scenario, search.scenario)));
-  for (std::size_t faults = 1; faults <= result.coverage.size(); ++faults) {
-    skipped += result.is_complete(faults) ? 0 : 1;
-    add("the search with " + count_of(faults, "fault") + " is complete", result.is_complete(faults) ? "" : "skipped",
-        coverage_text(result), "");
+  junit::Suite suite{.name = search.scenario.name};
+  for (const Finding& one : result.findings) {
+    if (one.only_blocks) continue;
+    std::string name = one.name();
+    name.replace(name.find('.'), 1, ": ");
+    suite.cases.push_back({name, Outcome::failure, titles_of(one) + ": " + one.failure.cause,
+                           folder.empty() ? compact_text(changes_of(one.scenario, search.scenario))
+                                          : "./lockstep run " + shell_word(file_of(one)) + lock_command_flag()});
   }
-  const std::string counts =
-      fmt::format(R"(tests="{}" failures="{}" errors="{}")", tests, result.violations(), result.incidents.size());
-  return fmt::format(
-      "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"lockstep explore\" {0}>\n"
-      "  <testsuite name=\"{1}\" {0} skipped=\"{2}\" time=\"0.000\">\n{3}  </testsuite>\n</testsuites>\n",
-      counts, suite, skipped, cases);
+  for (std::size_t i = 0; i < result.incidents.size(); ++i)
+    suite.cases.push_back({fmt::format("no verdict {}", i + 1), Outcome::error, result.incidents[i].what,
+                           compact_text(changes_of(result.incidents[i].scenario, search.scenario))});
+  for (std::size_t faults = 1; faults <= result.coverage.size(); ++faults)
+    suite.cases.push_back({"the search with " + count_of(faults, "fault") + " is complete",
+                           result.is_complete(faults)                 ? Outcome::pass
+                           : faults <= search.options.required_faults ? Outcome::failure
+                                                                      : Outcome::skipped,
+                           coverage_text(result)});
+  const analysis::Verdict found = verdict();
+  if (!found.reason.empty() && result.incidents.empty() && result.is_complete(search.options.required_faults))
+    suite.cases.push_back({"the search has a verdict", Outcome::error, found.reason});
+  for (const analysis::CheckVerdict& one : found.checks)
+    if (one.is_relevant && one.status == analysis::CheckStatus::not_exercised)
+      suite.cases.push_back({std::string(name_of(one.check)) + " is exercised", Outcome::skipped, one.reason});
+  return junit::xml_of("lockstep explore", {suite});
 }
 
 }  // namespace lockstep::explore

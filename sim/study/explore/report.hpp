@@ -19,7 +19,13 @@ struct Report {
   std::string file_of(const Finding& finding) const;
   std::string file_of_incident(std::size_t index) const;
 
+  analysis::Verdict verdict() const { return verdict_of(search.scenario, search.options, search.result); }
+
+  /// The answer, the coverage, and the checks that no run exercised.
+  std::vector<std::string> summary() const;
+  /// The page, and the same without its last line, which says how to go on from a counterexample.
   std::string text(const Console& console) const;
+  std::string findings_text(const Console& console) const;
   /// One line for each cause of a violation.
   std::string json_lines() const;
   /// The runs without a verdict, with their input; empty: there are none.

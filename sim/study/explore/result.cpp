@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <tuple>
+#include <utility>
 
 namespace lockstep::explore {
 namespace {
@@ -31,12 +32,25 @@ std::string level_text(const Result& result, std::size_t faults) {
                      level.incidents == 0 ? "" : fmt::format(", {} of them without a verdict", level.incidents));
 }
 
+bool has_same_cause(const Finding& a, const Finding& b) {
+  if (a.expectation || b.expectation) return a.name() == b.name();
+  return is_liveness(a.failure.check) == is_liveness(b.failure.check) && a.failure.mechanism == b.failure.mechanism &&
+         a.only_blocks == b.only_blocks;
+}
+
 }  // namespace
+
+std::string Finding::name() const {
+  if (!expectation)
+    return fmt::format("{}.{}", name_of(named_after.value_or(failure.check)), name_of(failure.mechanism));
+  std::string metric = expectation->metric;
+  std::replace(metric.begin(), metric.end(), '/', '-');
+  return "expect." + metric;
+}
 
 void Result::add(Finding finding) {
   const auto same = std::find_if(findings.begin(), findings.end(), [&finding](const Finding& other) {
-    return is_liveness(other.failure.check) == is_liveness(finding.failure.check) &&
-           other.failure.mechanism == finding.failure.mechanism && other.only_blocks == finding.only_blocks;
+    return has_same_cause(other, finding) && other.failure.checks == finding.failure.checks;
   });
   if (same == findings.end()) return findings.push_back(std::move(finding));
   finding.runs = same->runs += finding.runs;
@@ -53,6 +67,7 @@ void Result::add(Incident incident) {
 }
 
 void Result::merge(Result other) {
+  observed.merge(other.observed);
   for (Finding& finding : other.findings) add(std::move(finding));
   for (Incident& incident : other.incidents) add(std::move(incident));
   coverage.resize(std::max(coverage.size(), other.coverage.size()));
@@ -66,14 +81,38 @@ void Result::merge(Result other) {
 
 void Result::sort() {
   const auto key = [](const Finding& one) {
-    return std::tie(one.only_blocks, one.size, one.failure.check, one.failure.mechanism);
+    return std::tuple(one.only_blocks, one.size, one.failure.check, one.failure.mechanism, one.name());
   };
   std::sort(findings.begin(), findings.end(), [&key](const Finding& a, const Finding& b) { return key(a) < key(b); });
+}
+
+void Result::reduce() {
+  sort();
+  std::vector<Finding> all = std::exchange(findings, {}), others;
+  const auto with_cause_of = [this](const Finding& one) {
+    return std::find_if(findings.begin(), findings.end(),
+                        [&one](const Finding& kept) { return has_same_cause(kept, one); });
+  };
+  for (Finding& one : all) (with_cause_of(one) == findings.end() ? findings : others).push_back(std::move(one));
+  for (Finding& one : others) {
+    if (one.only_blocks || (one.failure.checks & ~violated()).none())
+      with_cause_of(one)->runs += one.runs;
+    else
+      findings.push_back(std::move(one));
+  }
+  sort();
 }
 
 std::size_t Result::violations() const {
   return static_cast<std::size_t>(
       std::count_if(findings.begin(), findings.end(), [](const Finding& one) { return !one.only_blocks; }));
+}
+
+CheckSet Result::violated() const {
+  CheckSet checks;
+  for (const Finding& one : findings)
+    if (!one.only_blocks) checks |= one.failure.checks;
+  return checks;
 }
 
 std::uint64_t Result::runs() const {

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "sim/analysis/failure.hpp"
+#include "sim/analysis/observations.hpp"
 #include "sim/study/explore/menu.hpp"
 
 namespace lockstep::explore {
@@ -19,6 +20,14 @@ struct Finding {
   /// Compared lexicographically; it begins with the number of injected faults, and no two runs have the same.
   std::vector<std::int64_t> size;
   std::uint64_t runs = 1;  ///< that showed this cause
+  /// The `expect` number that it breaks, as written. Then `failure` has only its `cause`.
+  std::optional<NumberExpectation> expectation{};
+  /// The run of `scenario` has `failure` as a violation, so that it can be shrunk and explained.
+  bool is_violation = true;
+  std::optional<Check> named_after{};  ///< instead of `failure.check`
+
+  /// "mutual_exclusion.paused_past_expiry", "expect.abandoned"; unique among a search's finished findings.
+  std::string name() const;
 };
 
 /// A run that has no verdict.
@@ -40,19 +49,25 @@ struct Coverage {
 };
 
 struct Result {
-  std::vector<Finding> findings;    ///< smallest first, those that only block last
-  std::vector<Incident> incidents;  ///< the smallest few, defects first
-  std::vector<Coverage> coverage;   ///< for one fault, for two, ...
-  std::string menu;                 ///< the kinds that fit the scenario
-  Duration horizon{0};              ///< the length of each run
-  bool is_shuffled = false;         ///< there are so many program points that they are taken in a seeded random order
+  std::vector<Finding> findings;      ///< smallest first, those that only block last
+  std::vector<Incident> incidents;    ///< the smallest few, defects first
+  std::vector<Coverage> coverage;     ///< for one fault, for two, ...
+  std::string menu;                   ///< the kinds that fit the scenario
+  Duration horizon{0};                ///< the length of each run
+  bool is_shuffled = false;           ///< there are so many program points that they are taken in a seeded random order
+  analysis::Observations observed{};  ///< in all runs together
+  std::string no_progress{};          ///< analysis::NoProgress::what; empty: the lock works without faults
 
   void add(Finding finding);
   void add(Incident incident);
   void merge(Result other);
   void sort();
+  /// Keeps the smallest finding of each cause, and the smallest of each check that those do not show.
+  void reduce();
 
   std::size_t violations() const;
+  /// By the findings that are violations.
+  CheckSet violated() const;
   std::uint64_t runs() const;
   /// Every run with at most so many faults has a verdict.
   bool is_complete(std::size_t faults) const;

@@ -7,6 +7,8 @@
 #include <map>
 #include <tuple>
 
+#include "algorithms/registry.hpp"
+#include "sim/analysis/programs.hpp"
 #include "sim/study/batch.hpp"
 #include "sim/study/explore/trial.hpp"
 
@@ -26,6 +28,19 @@ bool is_endless(const std::vector<Step>& steps) {
   });
 }
 
+/// Such a holder stays in its critical section for ever, so a longer run would only show its lease expire.
+bool outlasts_its_lease(const Acquisition& one, const Scenario& scenario, const Run& run) {
+  const std::string_view name = run.trace.name_of(one.client);
+  const auto renews = [&](const ClientSpec& client) {
+    const LockOptions& lock = scenario.algorithm_of(client);
+    return client.name == name && (lock.extension || find_algorithm(lock.name)->stays_alive);
+  };
+  return one.granted && one.why_ended == BeliefEnd::still_inside && one.valid_to != TrueTime::max() &&
+         one.extensions == 0 &&
+         analysis::planned_hold(scenario, name, run.trace.name_of(one.resource)) == Duration::max() &&
+         std::none_of(scenario.clients.begin(), scenario.clients.end(), renews);
+}
+
 /// Long enough for a lease to expire after the last step, and for an orphaned lock to exceed its bound.
 Duration horizon_of(const Scenario& scenario, const Options& options) {
   if (options.horizon) return *options.horizon;
@@ -41,21 +56,20 @@ Duration horizon_of(const Scenario& scenario, const Options& options) {
     wait = std::max(wait, scenario.bounds.stuck_lock);
   const Run plain = run(scenario);
   Duration last{0};
-  for (const Acquisition& one : plain.history.acquisitions())
+  for (const Acquisition& one : plain.history.acquisitions()) {
+    if (outlasts_its_lease(one, scenario, plain)) return scenario.duration;
     if (ends) last = std::max(last, (one.released ? one.released : one.started).at.since_zero());
+  }
   Scenario longer = scenario;
-  longer.duration =
-      std::min<Duration>((last + std::min<Duration>(wait, 2h)) / 10s * 10s + 20s, 100 * scenario.duration);
+  longer.duration = (last + std::min<Duration>(wait, 2h)) / 10s * 10s + 20s;
+  if (longer.duration <= scenario.duration) return scenario.duration;
   constexpr std::uint64_t events_max = 300'000;
   try {
-    // A program that relies on the end of the run, and never releases, would fail without any fault.
-    if (longer.duration > scenario.duration &&
-        run(longer, {.events_max = events_max}).violations.size() == plain.violations.size())
-      return longer.duration;
-  } catch (const RunError&) {
-    return scenario.duration;
+    run(longer, {.events_max = events_max});
+  } catch (const TooMuchWork&) {
+    return scenario.duration;  // the verdict names the checks that this leaves unexercised
   }
-  return scenario.duration;
+  return longer.duration;
 }
 
 Scenario with_horizon(Scenario scenario, const Options& options) {
@@ -71,21 +85,30 @@ class Search {
       : options_(options),
         base_(with_horizon(scenario, options)),
         base_run_(run(base_)),
-        known_(findings_in(base_, base_run_, options.checks)),
+        known_(findings_in(base_, base_run_, options)),
         targets_(base_, base_run_.trace, options.menu),
         waiting_(std::min(options.max_faults, faults_max)) {
     result_.coverage.resize(waiting_.size());
     result_.menu = menu_text(targets_.fitting());
     result_.horizon = base_.duration;
+    result_.observed = analysis::Observations(base_run_);
   }
 
-  Result run_all() {
+  Result run_all(std::optional<analysis::NoProgress> blocked) {
     for (Finding finding : known_) {
       finding.size = {0};
       finding.runs = options_.shard.k == 1 ? 1 : 0;
       result_.add(std::move(finding));
     }
-    has_enough_ = options_.stops_at_first && result_.violations() > 0;
+    const bool never_grants = blocked && !blocked->has_grant;  // no fault can show more
+    if (blocked) {
+      result_.no_progress = blocked->what;
+      Finding finding = finding_of(std::move(*blocked));
+      finding.runs = options_.shard.k == 1 ? 1 : 0;
+      if (!base_.faults.empty() || !result_.violated()[static_cast<std::size_t>(Check::stuck_lock)])
+        result_.add(std::move(finding));
+    }
+    has_enough_ = never_grants || (options_.stops_at_first && result_.violations() > 0);
     if (!waiting_.empty()) enqueue({});
     while (!should_stop()) {
       Queue* queue = next_queue();
@@ -216,7 +239,7 @@ class Search {
 }  // namespace
 
 Result search(const Scenario& scenario, const Options& options) {
-  Result result = Search(scenario, options).run_all();
+  Result result = Search(scenario, options).run_all(analysis::find_blocking_lock(scenario));
   if (options.finishes) finish(result, scenario, options);
   return result;
 }

@@ -48,6 +48,16 @@ Exploration read_shard(const Json& json) {
   shard.options.shard = {json.at("shard").get<std::uint64_t>(), search.at("shards").get<std::uint64_t>()};
   result.horizon = Duration(search.at("horizon_ns").get<std::int64_t>());
   result.is_shuffled = json.at("shuffled").get<bool>();
+  result.observed = analysis::Observations(json.value("observed", std::uint64_t{0}));
+  result.no_progress = json.value("no_progress", "");
+  shard.options.only_expectations = search.value("only_expectations", false);
+  const auto expectation_from = [&shard](const Json& text) {
+    for (const NumberExpectation& one : shard.scenario.expect.numbers)
+      if (one.text == text.get<std::string>()) return one;
+    throw std::invalid_argument("unknown expectation " + compact_text(text));
+  };
+  for (const Json& text : search.value("expectations", Json::array()))
+    shard.options.expectations.push_back(expectation_from(text));
   for (const Json& level : json.at("coverage"))
     result.coverage.push_back({level.at("runs"), level.at("parents"), level.at("done"), level.at("incidents")});
   for (const Json& one : json.at("findings")) {
@@ -58,9 +68,13 @@ Exploration read_shard(const Json& json) {
     failure.cause = one.at("cause").get<std::string>();
     result.findings.push_back(
         {failure, one.at("only_blocks"), scenario_from(one.at("scenario")), one.at("size"), one.at("runs")});
-    const Finding& finding = result.findings.back();
-    if (finding.size.empty() || finding.scenario.faults.size() < shard.scenario.faults.size() ||
-        finding.scenario.choices.size() < shard.scenario.choices.size())
+    Finding& finding = result.findings.back();
+    finding.is_violation = one.value("is_violation", true);
+    if (const Json text = one.value("expectation", Json()); !text.is_null())
+      finding.expectation = expectation_from(text);
+    if (finding.size.empty() ||
+        (finding.size.front() > 0 && (finding.scenario.faults.size() < shard.scenario.faults.size() ||
+                                      finding.scenario.choices.size() < shard.scenario.choices.size())))
       throw std::invalid_argument("a finding does not extend the scenario");
   }
   for (const Json& one : json.at("incidents"))
@@ -82,13 +96,18 @@ std::string shard_text(const Exploration& shard, const std::string& engine) {
                  {"max_faults", result.coverage.size()},
                  {"checks", check_names(shard.options.checks)},
                  {"horizon_ns", result.horizon.count()},
-                 {"shards", shard.options.shard.n}}},
+                 {"shards", shard.options.shard.n},
+                 {"expectations", Json::array()},
+                 {"only_expectations", shard.options.only_expectations}}},
                {"file", shard.scenario.file},
                {"shard", shard.options.shard.k},
                {"shuffled", result.is_shuffled},
+               {"observed", result.observed.bits()},
+               {"no_progress", result.no_progress},
                {"coverage", Json::array()},
                {"findings", Json::array()},
                {"incidents", Json::array()}};
+  for (const NumberExpectation& one : shard.options.expectations) json["search"]["expectations"].push_back(one.text);
   for (const Coverage& level : result.coverage)
     json["coverage"].push_back(
         {{"runs", level.runs}, {"parents", level.parents}, {"done", level.done}, {"incidents", level.incidents}});
@@ -100,6 +119,8 @@ std::string shard_text(const Exploration& shard, const std::string& engine) {
                                 {"only_blocks", one.only_blocks},
                                 {"size", one.size},
                                 {"runs", one.runs},
+                                {"is_violation", one.is_violation},
+                                {"expectation", one.expectation ? Json(one.expectation->text) : Json()},
                                 {"scenario", to_json(one.scenario)}});
   for (const Incident& one : result.incidents)
     json["incidents"].push_back(

@@ -157,10 +157,10 @@ class Trial {
 
   void judge(const Run& done) {
     bool survives = true;
-    for (Finding& finding : findings_in(scenario_, done, setup_.options.checks)) {
-      const bool is_known = std::any_of(setup_.known.begin(), setup_.known.end(), [&finding](const Finding& known) {
-        return known.failure.check == finding.failure.check && known.failure.mechanism == finding.failure.mechanism;
-      });
+    outcome_.result.observed.merge(analysis::Observations(done));
+    for (Finding& finding : findings_in(scenario_, done, setup_.options)) {
+      const bool is_known = std::any_of(setup_.known.begin(), setup_.known.end(),
+                                        [&finding](const Finding& known) { return known.name() == finding.name(); });
       survives = survives && (is_known || finding.only_blocks);
       finding.size = size_of(finding.failure.checks);
       outcome_.result.add(std::move(finding));

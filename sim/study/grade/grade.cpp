@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "sim/analysis/waits.hpp"
 #include "sim/kernel/defect.hpp"
 #include "sim/lua/step_budget.hpp"
 #include "sim/story/format/settings.hpp"
@@ -78,17 +79,19 @@ class Grader {
     grade_.runs = 1;
     const Run first = run(scenario, {.events_max = exercise_.events_max});
     objection = objection_to_run(exercise_, scenario, first);
-    if (!objection.empty()) return reject(Grade::Result::fail, objection, &scenario);
+    if (!objection.empty()) {
+      const std::optional<analysis::NoProgress> blocked = analysis::find_no_progress(scenario);
+      return reject(Grade::Result::fail, objection,
+                    blocked && blocked->what == objection ? &blocked->scenario : &scenario);
+    }
     if (exercise_.fault_model.empty()) return;
 
     const std::uint64_t usual_events = exercise_.events_max / usual_events_divisor;
     runs_max_ = (exercise_.max_faults == 1 ? runs_with_one_fault : runs_with_two_faults) * usual_events /
                 std::max(usual_events, first.counters.events);
     CheckSet safety, waits;
-    for (const Check check : exercise_.goal.never) {
-      const bool is_wait = check == Check::stuck_lock || check == Check::starvation || check == Check::never_ran;
-      (is_wait ? waits : safety).set(static_cast<std::size_t>(check));
-    }
+    for (const Check check : exercise_.goal.never)
+      (analysis::is_wait(check) ? waits : safety).set(static_cast<std::size_t>(check));
     if (safety.any()) search(scenario, safety, safety);
     // Asked for by name, a wait would count even while the only server is down.
     if (waits.any() && grade_.result == Grade::Result::pass) search(scenario, {}, waits);
@@ -102,9 +105,8 @@ class Grader {
       reason = violation_text(one);
       break;
     }
-    std::size_t seen = 0;
-    for (const SettingLine& line : settings_of(finding.scenario))
-      if (line.name == "fault" && ++seen > submitted.faults.size()) reason += " (fault " + line.text + ")";
+    const std::vector<std::string> faults = fault_texts(finding.scenario);
+    for (std::size_t i = submitted.faults.size(); i < faults.size(); ++i) reason += " (fault " + faults[i] + ")";
     return reason;
   }
 

@@ -7,7 +7,7 @@
 #include <boost/algorithm/string/replace.hpp>
 
 #include "sim/report/table.hpp"
-#include "sim/study/chart_text.hpp"
+#include "sim/study/junit_writer.hpp"
 #include "sim/study/variation.hpp"
 
 namespace lockstep::grading {
@@ -40,15 +40,16 @@ std::string text_cell(const std::string& text) {
   return (is_converted ? "\"'" : "\"") + cell + '"';
 }
 
-std::string junit_case(const GradebookRow& row, const std::string& suite) {
-  const std::string opening = fmt::format(R"(    <testcase name="{}" classname="{}" time="0.000")",
-                                          escaped(printable(row.file.student)), suite);
-  if (row.grade.result == GradeResult::pass) return opening + "/>\n";
-  const std::string replay =
-      row.counterexample_file.empty() ? "" : "./lockstep run " + shell_word(printable(row.counterexample_file));
-  return fmt::format("{0}>\n      <{1} type=\"{2}\" message=\"{3}\">{4}</{1}>\n    </testcase>\n", opening,
-                     row.grade.result == GradeResult::fail ? "failure" : "error", word_of(row.grade.result),
-                     escaped(printable(row.grade.reason)), escaped(replay));
+junit::Case junit_case(const GradebookRow& row) {
+  using Outcome = junit::Case::Outcome;
+  const GradeResult result = row.grade.result;
+  return {printable(row.file.student),
+          result == GradeResult::pass   ? Outcome::pass
+          : result == GradeResult::fail ? Outcome::failure
+                                        : Outcome::error,
+          printable(row.grade.reason),
+          row.counterexample_file.empty() ? "" : "./lockstep run " + shell_word(printable(row.counterexample_file)),
+          std::string(word_of(result))};
 }
 
 }  // namespace
@@ -80,15 +81,9 @@ std::string gradebook_csv(const std::vector<GradebookRow>& rows) {
 }
 
 std::string gradebook_junit(const Exercise& exercise, const std::vector<GradebookRow>& rows) {
-  const std::string suite = escaped(printable(exercise.scenario.title));
-  std::string cases;
-  for (const GradebookRow& row : rows) cases += junit_case(row, suite);
-  return fmt::format(
-      "<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n<testsuites name=\"lockstep\" {0} time=\"0.000\">\n"
-      "  <testsuite name=\"{1}\" {0} skipped=\"0\" time=\"0.000\">\n{2}  </testsuite>\n</testsuites>\n",
-      fmt::format(R"(tests="{}" failures="{}" errors="{}")", rows.size(), count_of(rows, GradeResult::fail),
-                  count_of(rows, GradeResult::error) + count_of(rows, GradeResult::defect)),
-      suite, cases);
+  junit::Suite suite{.name = printable(exercise.scenario.title)};
+  for (const GradebookRow& row : rows) suite.cases.push_back(junit_case(row));
+  return junit::xml_of("lockstep", {suite});
 }
 
 }  // namespace lockstep::grading

@@ -5,7 +5,7 @@
 
 namespace lockstep {
 
-/// "0.3.0+3f2a9c41d07b": the version, and a hash over the sources that decide what a run does and what is counted of
+/// "0.4.0+3f2a9c41d07b": the version, and a hash over the sources that decide what a run does and what is counted of
 /// it. The same for every compiler and machine.
 std::string program_version();
 

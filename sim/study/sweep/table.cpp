@@ -5,7 +5,6 @@
 
 #include <algorithm>
 
-#include "sim/analysis/applicable_checks.hpp"
 #include "sim/report/table.hpp"
 #include "sim/report/text_page.hpp"
 #include "sim/study/chart_text.hpp"
@@ -125,19 +124,22 @@ void write_questions(TextPage& page, const SweepReport& report) {
 }
 
 void write_never_seen(TextPage& page, const SweepReport& report, const std::vector<std::size_t>& checks) {
+  const analysis::Verdict verdict = report.verdict();
+  // Stored runs of earlier releases do not say what they exercised.
+  const bool is_known = report.figures.front().observed.has(analysis::Observation::run);
   std::string never;
-  for (const std::size_t check : check_numbers())
-    if (!report.unrecorded[check] && std::find(checks.begin(), checks.end(), check) == checks.end() &&
-        std::any_of(report.points.begin(), report.points.end(),
-                    [&](const SweepPoint& point) {
-                      return !report.settings_are_known || is_applicable(static_cast<Check>(check), point.scenario);
-                    }))
+  for (const analysis::CheckVerdict& one : verdict.checks)
+    if (const auto check = static_cast<std::size_t>(one.check);
+        !report.unrecorded[check] && std::find(checks.begin(), checks.end(), check) == checks.end() &&
+        ((one.is_relevant && one.status == analysis::CheckStatus::held) || (!is_known && !report.settings_are_known)))
       never += (never.empty() ? "" : ", ") + hit_title(check);
   std::uint64_t fewest = UINT64_MAX;
   for (const PointFigures& point : report.figures) fewest = std::min(fewest, point.runs);
-  if (never.empty() || fewest == 0) return;
-  page.paragraph(fmt::format("Not observed (each below {} of runs): {}.",
-                             percent(interval_of(report.plan, 0, fewest).high), never));
+  if (!never.empty() && fewest > 0)
+    page.paragraph(fmt::format("Not observed (each below {} of runs): {}.",
+                               percent(interval_of(report.plan, 0, fewest).high), never));
+  if (const std::string idle = verdict.not_exercised_text(); is_known && !idle.empty())
+    page.paragraph("Not exercised: " + idle + ".");
 }
 
 void write_work(TextPage& page, const SweepReport& report) {
@@ -214,8 +216,8 @@ std::string sweep_page(const Console& console, const SweepReport& report) {
     } else {
       write_checks_of_points(page, report, checks);
     }
-    write_never_seen(page, report, checks);
   }
+  write_never_seen(page, report, checks);
   write_questions(page, report);
   write_work(page, report);
   if (report.settings_are_known) write_assumptions(page, report);

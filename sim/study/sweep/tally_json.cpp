@@ -114,7 +114,8 @@ Json json_of(const Tally& tally) {
           {"digest", tally.digest},
           {"outcomes", tally.outcomes},
           {"lowest_outcome", tally.lowest_outcome},
-          {"highest_outcome", tally.highest_outcome}};
+          {"highest_outcome", tally.highest_outcome},
+          {"observed", tally.observed.bits()}};
 }
 
 std::optional<Tally> tally_from(const Json& json) {
@@ -170,6 +171,7 @@ std::optional<Tally> tally_from(const Json& json) {
   fields.read("outcomes", tally.outcomes);
   fields.read("lowest_outcome", tally.lowest_outcome);
   fields.read("highest_outcome", tally.highest_outcome);
+  if (json.contains("observed")) tally.observed = analysis::Observations(fields.whole(json.at("observed")));
   if (!fields.good()) return std::nullopt;
   return tally;
 }

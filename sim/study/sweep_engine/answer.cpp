@@ -213,6 +213,20 @@ std::string answers_to_questions(const SweepReport& report) {
   return text;
 }
 
+/// What stands before the answer if runs without a violation could not have had one; otherwise empty.
+std::string lack_of_evidence(const SweepReport& report) {
+  std::size_t count = 0;
+  std::string why;
+  for (std::size_t i = 0; i < report.figures.size(); ++i) {
+    const analysis::Verdict verdict = report.verdict(i);
+    if (verdict.result != analysis::Verdict::Result::inconclusive || count++ > 0) continue;
+    why = report.plan.hit == any_check ? verdict.reason : "the runs did not exercise " + verdict.not_exercised_text();
+  }
+  if (count == 0) return "";
+  return count == report.figures.size() ? fmt::format("No verdict: {}. ", why)
+                                        : fmt::format("No verdict at {} of {} settings: {}. ", count, report.figures.size(), why);
+}
+
 }  // namespace
 
 std::size_t subject_of(const SweepReport& report) {
@@ -226,8 +240,9 @@ std::size_t subject_of(const SweepReport& report) {
 }
 
 std::string answer_of(const SweepReport& report) {
-  if (report.plan.rules.claim) return answer_to_claim(report);
-  return answers_to_questions(report) + (report.figures.size() == 1 ? answer_at_one(report) : answer_over_points(report));
+  if (report.plan.rules.claim) return lack_of_evidence(report) + answer_to_claim(report);
+  return lack_of_evidence(report) + answers_to_questions(report) +
+         (report.figures.size() == 1 ? answer_at_one(report) : answer_over_points(report));
 }
 
 std::string capitalised(std::string text) {

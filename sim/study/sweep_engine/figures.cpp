@@ -60,6 +60,18 @@ NumberFigures figures_of(const SweepPlan& plan, const NumberQuestion& question, 
   return figures;
 }
 
+analysis::Basis basis_of(std::span<const PointFigures> points) {
+  analysis::Basis basis;
+  for (const PointFigures& point : points) {
+    basis.observed.merge(point.observed);
+    for (const std::size_t check : check_numbers())
+      if (point.checks[check].runs > 0) basis.violated.set(check);
+  }
+  basis.has_failure = basis.violated.any();
+  if (basis.observed.lacks_grant()) basis.gap = "no client acquired a lock";
+  return basis;
+}
+
 }  // namespace
 
 PointFigures figures_of(const SweepPlan& plan, const PointResult& result) {
@@ -75,6 +87,7 @@ PointFigures figures_of(const SweepPlan& plan, const PointResult& result) {
   figures.finished = result.finished;
   figures.decision = result.decision;
   figures.digest = tally.digest;
+  figures.observed = tally.observed;
   figures.outcomes = tally.outcomes;
   figures.all_alike = tally.runs > 1 && tally.lowest_outcome == tally.highest_outcome;
   const auto grants = static_cast<double>(tally.acquisitions);
@@ -107,6 +120,17 @@ PointFigures figures_of(const SweepPlan& plan, const PointResult& result) {
 bool SweepReport::seen(std::size_t check) const {
   return std::any_of(figures.begin(), figures.end(),
                      [check](const PointFigures& point) { return point.checks[check].runs > 0; });
+}
+
+analysis::Verdict SweepReport::verdict() const { return analysis::verdict_of(points.front().scenario, basis_of(figures)); }
+
+analysis::Verdict SweepReport::verdict(std::size_t point) const {
+  analysis::Basis basis = basis_of({&figures[point], 1});
+  if (plan.hit != any_check && basis.observed.has(analysis::Observation::run)) {
+    basis.asked = analysis::checks_named(hit_name(plan.hit));
+    basis.has_failure = figures[point].checks[plan.hit].runs > 0;
+  }
+  return analysis::verdict_of(points[point].scenario, basis);
 }
 
 SweepReport report_of(const SweepPlan& plan, const std::vector<SweepPoint>& points, const Schedule& schedule,

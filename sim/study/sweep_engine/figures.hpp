@@ -6,6 +6,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/analysis/verdict.hpp"
 #include "sim/study/plain_numbers.hpp"
 #include "sim/study/sweep_engine/schedule.hpp"
 
@@ -50,6 +51,7 @@ struct PointFigures {
   std::uint64_t digest = 0;
   std::uint64_t outcomes = 0;  ///< equal at points whose runs come out the same
   bool all_alike = false;  ///< several runs, and all came out the same
+  analysis::Observations observed{};
 };
 
 inline constexpr std::array<std::string_view, 4> latency_names = {"p50", "p90", "p99", "max"};
@@ -72,6 +74,10 @@ struct SweepReport {
 
   /// Whether the check found anything at any point.
   bool seen(std::size_t check) const;
+  /// Of all points together.
+  analysis::Verdict verdict() const;
+  /// Of one point, about the check that was asked for.
+  analysis::Verdict verdict(std::size_t point) const;
 };
 
 SweepReport report_of(const SweepPlan& plan, const std::vector<SweepPoint>& points, const Schedule& schedule,

@@ -84,6 +84,7 @@ void Tally::add(const Run& run, std::uint64_t replication, const std::vector<Num
                 const std::vector<FoundNumber>& found) {
   const RunMeasures measures(run);
   ++runs;
+  observed.merge(analysis::Observations(run));
 
   std::array<std::uint64_t, check_slots> hits{};
   for (const Violation& violation : run.violations) {
@@ -136,6 +137,7 @@ void Tally::add(const Run& run, std::uint64_t replication, const std::vector<Num
 
 void Tally::merge(const Tally& other) {
   runs += other.runs;
+  observed.merge(other.observed);
   for (std::size_t i = 0; i < hits_in_use(); ++i) {
     checks[i].runs += other.checks[i].runs;
     checks[i].violations += other.checks[i].violations;

@@ -10,6 +10,7 @@
 #include <optional>
 #include <vector>
 
+#include "sim/analysis/observations.hpp"
 #include "sim/check/check_table.hpp"
 #include "sim/story/format/json_text.hpp"
 #include "sim/story/run.hpp"
@@ -88,6 +89,7 @@ struct Tally {
   std::uint64_t outcomes = 0;
   /// The smallest and the largest hash over what is counted of a single run. Equal: all runs came out the same.
   std::uint64_t lowest_outcome = UINT64_MAX, highest_outcome = 0;
+  analysis::Observations observed{};
 
   void add(const Run& run, std::uint64_t replication, const std::vector<NumberQuestion>& questions = {},
            const std::vector<FoundNumber>& found = {});

@@ -1,0 +1,215 @@
+#include "sim/analysis/verdict.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+
+#include "sim/analysis/applicable_checks.hpp"
+#include "sim/analysis/cause/cause_verdict.hpp"
+#include "sim/analysis/programs.hpp"
+#include "sim/analysis/progress.hpp"
+#include "sim/check/conclusion.hpp"
+#include "sim/check/words.hpp"
+#include "sim/story/format/settings.hpp"
+
+namespace lockstep::analysis {
+namespace {
+
+constexpr std::string_view no_grant = "no client acquired a lock";
+
+/// Empty: a run could have violated it.
+std::string why_not_exercised(Check check, const Observations& observed, const Scenario& scenario) {
+  using enum Observation;
+  using Need = std::pair<Observation, std::string_view>;
+  const auto first_missing = [&observed](std::initializer_list<Need> needs) {
+    for (const auto& [observation, otherwise] : needs)
+      if (!observed.has(observation)) return std::string(observed.lacks_grant() ? no_grant : otherwise);
+    return std::string();
+  };
+  const auto too_short = [](Duration bound) {
+    return bound == Duration::max() ? "its bound is off" : "the run ends within the bound of " + words_of(bound);
+  };
+  constexpr std::string_view alone = "no two clients competed";
+  if (!observed.has(run)) return is_applicable(check, scenario) ? "" : "the scenario cannot violate it";
+  switch (check) {
+    case Check::lease_overlap:
+    case Check::mutual_exclusion:
+      return first_missing({{grant, no_grant}, {contention, alone}});
+    case Check::stale_write:
+      return first_missing({{write, "no holder wrote unconditionally"}, {contended_write, alone}});
+    case Check::lost_update:
+      return first_missing({{update, "no two clients updated a value"}, {contended_update, alone}});
+    case Check::oversold:
+      return first_missing({{decrement, "no counter was decremented"}});
+    case Check::foreign_release:
+      return first_missing({{grant, no_grant},
+                            {lock_key, "the lock's key is unknown"},
+                            {contention, alone},
+                            {late_release, "no client released or renewed while another held the lock"}});
+    case Check::token_order:
+      return first_missing({{token, "no token was issued"}, {second_token, "no lock issued two tokens"}});
+    case Check::stuck_lock:
+      if (!observed.has(attempt)) return "no client tried to acquire a lock";
+      if (!observed.has(time_to_be_stuck)) return too_short(scenario.bounds.stuck_lock);
+      if (observed.has(lasting_demand) || may_wait_longer_than(scenario.bounds.stuck_lock, scenario)) return "";
+      return "every client gives up within the bound of " + words_of(scenario.bounds.stuck_lock);
+    case Check::starvation:
+      return first_missing(
+          {{grant, no_grant}, {contention, alone}, {time_to_starve, too_short(scenario.bounds.starvation)}});
+    case Check::deadlock:
+      return first_missing({{nested_attempt, "no client acquired a lock while holding one"}});
+    case Check::ran_twice:
+      return observed.lacks_grant() ? std::string(no_grant) : first_missing({{job, "no job was due"}});
+    case Check::never_ran:
+      return observed.has(job) ? "" : "no job was due";
+    case Check::raft_safety:
+      return observed.has(raft) ? "" : "no servers ran Raft";
+    default:
+      return "";
+  }
+}
+
+bool is_relevant(Check check, CheckStatus status, const Scenario& scenario) {
+  const std::vector<Check>& never = scenario.expect.never;
+  if (std::find(never.begin(), never.end(), check) != never.end()) return true;
+  switch (check) {
+    case Check::raft_safety:
+      return status == CheckStatus::violated;
+    case Check::mutual_exclusion:
+    case Check::stuck_lock:
+      return true;
+    case Check::starvation:
+      return scenario.bounds.starvation != Duration::max() && is_applicable(Check::mutual_exclusion, scenario);
+    case Check::token_order:
+      if (std::any_of(scenario.stores.begin(), scenario.stores.end(),
+                      [](const StoreSpec& store) { return store.checks_fencing_token; }))
+        return true;
+      [[fallthrough]];
+    default:
+      return status != CheckStatus::not_exercised || is_applicable(check, scenario);
+  }
+}
+
+/// "bob and carol never acquired "job"", "bob is still waiting ...".
+void add_unserved_clients(const Scenario& scenario, const Run& run, std::vector<std::string>& caveats) {
+  const std::vector<const Acquisition*> unserved = unserved_attempts(scenario, run);
+  std::set<std::pair<ProcessId, Resource>> served;
+  for (const Holding& hold : run.history.beliefs()) served.emplace(hold.client, hold.resource);
+  for (const bool is_waiting : {true, false}) {
+    std::vector<ProcessId> clients;
+    const Acquisition* longest = nullptr;
+    bool is_one_lock = true;
+    for (const Acquisition* one : unserved) {
+      if (is_waiting == static_cast<bool>(one->refused) ||
+          (one->refused && served.contains({one->client, one->resource})))
+        continue;
+      if (longest == nullptr) longest = one;
+      is_one_lock &= one->resource == longest->resource;
+      clients.push_back(one->client);
+    }
+    if (longest == nullptr) continue;
+    std::sort(clients.begin(), clients.end());
+    clients.erase(std::unique(clients.begin(), clients.end()), clients.end());
+    const std::string names = names_of(run.trace, clients);
+    const std::string lock = is_one_lock ? quoted(run.trace, longest->resource) : "a lock";
+    const bool is_one = clients.size() == 1;
+    caveats.push_back(is_waiting ? fmt::format("{} {} still waiting for {} at the end, after {}{}", names,
+                                               is_one ? "is" : "are", lock, is_one ? "" : "up to ",
+                                               words_of(longest->wait_ended.at - longest->started.at))
+                                 : fmt::format("{} never acquired {}", names, lock));
+  }
+}
+
+void add_unfired_faults(const Scenario& scenario, const Run& run, std::vector<std::string>& caveats) {
+  const auto first = std::find(run.fault_begins.begin(), run.fault_begins.end(), TrueTime::max());
+  if (first == run.fault_begins.end() || run.fault_begins.size() != scenario.faults.size()) return;
+  const auto index = static_cast<std::size_t>(first - run.fault_begins.begin());
+  const auto others = std::count(first + 1, run.fault_begins.end(), TrueTime::max());
+  caveats.push_back(fmt::format("fault {} ({}){} never fired", index + 1, fault_texts(scenario).at(index),
+                                others == 0 ? "" : fmt::format(" and {} more", others)));
+}
+
+}  // namespace
+
+std::string_view name_of(CheckStatus status) {
+  return status == CheckStatus::violated ? "violated" : status == CheckStatus::held ? "held" : "not_exercised";
+}
+
+std::vector<Check> Verdict::with(CheckStatus status) const {
+  std::vector<Check> found;
+  for (const CheckVerdict& one : checks)
+    if (one.is_relevant && one.status == status) found.push_back(one.check);
+  return found;
+}
+
+std::string Verdict::not_exercised_text() const {
+  std::vector<std::pair<std::string_view, std::vector<std::string_view>>> groups;  // by reason
+  for (const CheckVerdict& one : checks) {
+    if (!one.is_relevant || one.status != CheckStatus::not_exercised) continue;
+    auto group = std::find_if(groups.begin(), groups.end(), [&](const auto& each) { return each.first == one.reason; });
+    if (group == groups.end()) group = groups.insert(group, {one.reason, {}});
+    group->second.push_back(title_of(one.check));
+  }
+  std::string text;
+  for (const auto& [why, titles] : groups)
+    text += fmt::format("{}{} ({})", text.empty() ? "" : "; ", fmt::join(titles, ", "), why);
+  return text;
+}
+
+Verdict verdict_of(const Scenario& scenario, const Basis& basis) {
+  Verdict verdict;
+  for (const std::size_t i : check_numbers()) {
+    if (basis.asked.any() && !basis.asked[i]) continue;
+    CheckVerdict& one = verdict.checks.emplace_back(CheckVerdict{static_cast<Check>(i), CheckStatus::violated});
+    if (!basis.violated[i]) {
+      one.reason = why_not_exercised(one.check, basis.observed, scenario);
+      one.status = one.reason.empty() ? CheckStatus::held : CheckStatus::not_exercised;
+    }
+    one.is_relevant = basis.asked[i] || is_relevant(one.check, one.status, scenario);
+  }
+  if (basis.has_failure) {
+    verdict.result = Verdict::Result::fail;
+    return verdict;
+  }
+  verdict.reason = basis.gap;
+  if (verdict.reason.empty() && basis.asked.any() && verdict.with(CheckStatus::held).empty())
+    verdict.reason = basis.asked.count() == 1 ? "no run exercised this check" : "no run exercised these checks";
+  if (!verdict.reason.empty()) verdict.result = Verdict::Result::inconclusive;
+  if (basis.observed.lacks_grant()) verdict.caveats.emplace_back(no_grant);
+  return verdict;
+}
+
+Verdict verdict_of(const Scenario& scenario, const Run& run) {
+  const Observations observed(run);
+  Verdict verdict = verdict_of(
+      scenario, Basis{.violated = violated_checks(run), .observed = observed, .has_failure = !run.violations.empty()});
+  if (observed.lacks_grant())
+    verdict.caveats = {std::string(no_grant)};
+  else
+    add_unserved_clients(scenario, run, verdict.caveats);
+  if (const Acquisition* hung = hanging_release(run, 1s))
+    verdict.caveats.push_back(fmt::format("{}'s release of {} has not returned after {}",
+                                          run.trace.name_of(hung->client), quoted(run.trace, hung->resource),
+                                          words_of(run.trace.end() - hung->release_started.at)));
+  add_unfired_faults(scenario, run, verdict.caveats);
+
+  verdict.conclusion = conclusion_of(run.trace, run.history, run.violations);
+  if (run.violations.empty() && !verdict.caveats.empty()) {
+    const bool is_bare = verdict.conclusion == "No violation.";
+    verdict.conclusion.pop_back();
+    verdict.conclusion += fmt::format("{}{}.", is_bare ? ", but " : "; ", fmt::join(verdict.caveats, ", and "));
+  }
+  return verdict;
+}
+
+CheckSet checks_named(std::string_view name) {
+  CheckSet named;
+  for (const std::size_t i : check_numbers()) {
+    const auto check = static_cast<Check>(i);
+    named[i] = name == name_of(check) || name == "any" || (name == "data" && is_about_data(check));
+  }
+  return named;
+}
+
+}  // namespace lockstep::analysis

@@ -1,0 +1,59 @@
+// The one place that says whether a run, a sweep or a search passes, and what that pass is worth.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/analysis/failure.hpp"
+#include "sim/analysis/observations.hpp"
+
+namespace lockstep::analysis {
+
+enum class CheckStatus : std::uint8_t { violated, held, not_exercised };
+std::string_view name_of(CheckStatus status);
+
+struct CheckVerdict {
+  Check check{};
+  CheckStatus status{};
+  std::string reason;  ///< why it was not exercised: "no two clients competed"
+  /// The scenario or the user gives grounds to expect it; a scenario without jobs gives none for `ran_twice`.
+  bool is_relevant = false;
+};
+
+/// What one run or many have shown.
+struct Basis {
+  CheckSet violated{};
+  Observations observed{};
+  CheckSet asked{};          ///< the checks that count; none: all
+  bool has_failure = false;  ///< of those checks, of an expectation, or of progress
+  std::string gap{};         ///< a phrase that says why the runs cannot vouch for a pass; empty: they can
+};
+
+struct Verdict {
+  enum class Result : std::uint8_t { pass, fail, inconclusive };
+
+  Result result = Result::pass;
+  std::string reason;                ///< why it is inconclusive, as a phrase
+  std::vector<CheckVerdict> checks;  ///< those that count, in their usual order
+  /// Phrases that limit a pass: "bob is still waiting for "job" at the end, after 29.5 s".
+  std::vector<std::string> caveats;
+  std::string conclusion;  ///< of one run: a sentence, with the caveats if nothing was violated
+
+  bool passed() const { return result == Result::pass; }
+  /// A pass without a caveat.
+  bool is_clean() const { return passed() && caveats.empty(); }
+  /// The relevant ones with this status.
+  std::vector<Check> with(CheckStatus status) const;
+  /// "two holders, lease overlap (no two clients competed); deadlock (...)", of the relevant ones; may be empty.
+  std::string not_exercised_text() const;
+};
+
+/// Of any number of runs. Inconclusive if they have a gap, or exercised none of the checks that were asked for.
+Verdict verdict_of(const Scenario& scenario, const Basis& basis);
+/// Of one run, from that run alone. See progress.hpp for what takes further runs.
+Verdict verdict_of(const Scenario& scenario, const Run& run);
+
+/// "data", "any" or the name of a check; none if it is neither.
+CheckSet checks_named(std::string_view name);
+
+}  // namespace lockstep::analysis
