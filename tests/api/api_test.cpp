@@ -24,7 +24,10 @@ enum class Mistake : std::uint8_t {
   throws_on_timeout,
   grants_without_lease,
   grants_another_lock,
-  asks_no_node
+  asks_no_node,
+  never_grants,
+  never_releases,
+  hangs_in_acquire
 };
 
 class TestLock : public Lock {
@@ -38,7 +41,9 @@ class TestLock : public Lock {
     throw_if(Mistake::throws_at_once);
     if (mistake_ == Mistake::throws_an_int) throw 7;
     const Lease lease{key, client.new_owner_token(), {}, client.now(ClockKind::monotonic) + ttl_};
-    const Request set = redis::set_nx_px(key, lease.owner, ttl_);
+    if (mistake_ == Mistake::never_grants) co_return Outcome::no;
+    while (mistake_ == Mistake::hangs_in_acquire) co_await client.sleep_for(1s);
+    const Request set = redis::set_nx_px(key, lease.owner, mistake_ == Mistake::never_releases ? 8760h : ttl_);
     const Reply reply = co_await client.ask(node_, set, 1s);
     throw_if(Mistake::throws_after_reply);
     if (reply.unknown()) throw_if(Mistake::throws_on_timeout);
@@ -48,6 +53,7 @@ class TestLock : public Lock {
   }
 
   Task<Outcome> release(Client& client, Lease lease) override {
+    if (mistake_ == Mistake::never_releases) co_return Outcome::yes;
     const Request request = mistake_ == Mistake::blind_release ? redis::del(lease.resource)
                                                                : redis::compare_and_delete(lease.resource, lease.owner);
     const Reply reply = co_await client.ask(node_, request, 1s);
@@ -101,6 +107,17 @@ CheckFunction holds_over(Duration limit) {
       if (held.end - held.begin > limit) found.push_back({.at = held.begin + limit});
     return found;
   };
+}
+
+TEST_CASE("a lock that blocks its clients without a fault passes nothing") {
+  const Mistake mistake =
+      GENERATE(Mistake::none, Mistake::never_grants, Mistake::never_releases, Mistake::hangs_in_acquire);
+  const Simulation simulation = two_workers(mistake);
+  const bool works = mistake == Mistake::none;
+  CHECK(simulation.run().passed == works);
+  CHECK(simulation.sweep({.runs = 2, .jobs = 1}).passed == works);
+  CHECK(simulation.explore({.checks = {"data"}, .faults = "pause<=1ms", .jobs = 1}).passed == works);
+  CHECK(simulation.run().not_exercised.contains("lost_update") == !works);
 }
 
 TEST_CASE("a registered lock runs as the built-in one that it copies") {

@@ -9,6 +9,14 @@ step "$LOCKSTEP_CMAKE" --build consumer
 status 0 consumer/consumer
 says out "lease_overlap"
 
+# Headers are private unless an installed one needs them.
+headers=$prefix/include/lockstep
+grep -rhoE '^#include "[^"]+"' "$headers" | cut -d'"' -f2 | sort -u >included.txt
+while read -r header; do
+  [ -f "$headers/$header" ] || fail "$header is included by an installed header; add it to cmake/installed-headers.txt"
+done <included.txt
+[ ! -e "$headers/sim/analysis/waits.hpp" ] || fail "a private header is installed"
+
 # The installed program reads its own catalogue, not the one in the source folder.
 status 0 "$prefix/bin/lockstep" list scenarios --json
 says out "prefix/share/lockstep/scenarios/"

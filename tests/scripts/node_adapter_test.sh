@@ -22,6 +22,16 @@ FIX
 sed -f fix.sed "$node_examples/plain-del.js" >fixed.js
 search 0 calm.json --faults pause --check foreign_release --lock-command "node fixed.js"
 
+# The key is learned, and a lock that blocks its clients does not pass.
+sed 's/set(name/set(name + ":lock"/; s/del(name/del(name + ":lock"/' "$node_examples/plain-del.js" >suffixed.js
+search 1 calm.json --faults pause --check foreign_release --first --lock-command "node suffixed.js"
+sed 's/return (await/(await/' "$node_examples/plain-del.js" >no-return.js
+sed 's/redis.del(name)/new Promise(() => {})/' "$node_examples/plain-del.js" >hangs.js
+for lock in no-return hangs; do
+  search 1 calm.json --faults 'pause<=1ms' --check data --first --lock-command "node $lock.js"
+  says err "makes no progress"
+done
+
 refuses() {
   printf 'require("lockstep-adapter").serve(() => ({ release() {},\n  acquire: () => %s }));\n' "$1" >bad.js
   is_refused "node bad.js" "bad.js:2: $2"

@@ -13,6 +13,14 @@ sed '/redis.pexpire/d; s/setnx(lease.name, token)/set(lease.name, token, nx=True
   "$python_examples/setnx_expire.py" >fixed.py
 search 0 calm.json --faults 'crash<=1s' --check stuck_lock --lock-command "$python fixed.py"
 
+# A lock that blocks its clients does not pass.
+sed 's/return lease.name, token/return None/' "$python_examples/setnx_expire.py" >never_grants.py
+sed '/redis.pexpire/d; s/return self.redis.eval.*/return True/' "$python_examples/setnx_expire.py" >never_frees.py
+for lock in never_grants never_frees; do
+  search 1 calm.json --faults 'pause<=1ms' --check data --first --lock-command "$python $lock.py"
+  says err "makes no progress"
+done
+
 refuses() {
   cat >bad.py <<LOCK
 import lockstep_adapter, socket, subprocess, threading
