@@ -59,6 +59,7 @@ struct Algorithm {
   Duration ttl_max = Duration::max();
   /// Used instead of `make` if set; it may capture. Runs on several threads call it at once.
   std::function<std::unique_ptr<Lock>(const LockOptions& options, const LockPlace& place)> factory = {};
+  bool grants_once = false;  ///< no lock: after a release it refuses everybody, on purpose
 
   bool uses(std::string_view option) const;
 };

@@ -88,7 +88,8 @@ std::vector<Algorithm> locks() {
      .options = {"node_timeout", "retry_count", "retry_delay", "ttl", "clock"},
      .defaults = idempotency_key_defaults(),
      .make = make<IdempotencyKey>,
-     .page = page_of_idempotency_key},
+     .page = page_of_idempotency_key,
+     .grants_once = true},
   };
 }
 

@@ -12,22 +12,17 @@ bool is_redis_command(const std::vector<std::string>& argv, std::string_view nam
                     [](char lower, char any) { return lower == (any | ' '); });
 }
 
-namespace {
-
-/// Of a SET, SETNX or GETSET. An undeclared prefix or suffix is accepted if the key is set only where it is absent.
-bool may_be_lock_key(const std::vector<std::string>& argv, const std::string& key) {
+bool sets_if_absent(const std::vector<std::string>& argv) {
   const auto is_nx = [](const std::string& word) { return is_redis_command({word}, "nx"); };
-  return argv[1] == key || (argv[1].find(key) != std::string::npos &&
-                            (is_redis_command(argv, "setnx") || std::any_of(argv.begin() + 3, argv.end(), is_nx)));
+  return argv.size() >= 3 && (is_redis_command(argv, "setnx") || is_redis_command(argv, "hsetnx") ||
+                              (is_redis_command(argv, "set") && std::any_of(argv.begin() + 3, argv.end(), is_nx)));
 }
-
-}  // namespace
 
 /// An acquire may also send the script that releases. That is one after a SET, or after another script.
 bool LockCall::can_create_key(const std::vector<std::string>& argv) {
   if (!acquires || argv.size() < 3) return false;
   for (const char* name : {"set", "setnx", "getset"}) {
-    if (!is_redis_command(argv, name) || !may_be_lock_key(argv, key)) continue;
+    if (!is_redis_command(argv, name) || (argv[1] != key && !sets_if_absent(argv))) continue;
     first_write = "set";
     return true;
   }

@@ -33,5 +33,7 @@ std::uint64_t new_redis_connection(Client& client);
 Request redis_connection_request(Client& client, Operation operation, std::uint64_t connection);
 /// Whether `argv` is this command, which is given in lower case.
 bool is_redis_command(const std::vector<std::string>& argv, std::string_view name);
+/// Whether it is a SET with NX, a SETNX or an HSETNX.
+bool sets_if_absent(const std::vector<std::string>& argv);
 
 }  // namespace lockstep

@@ -4,6 +4,7 @@
 #include "algorithms/lists.hpp"
 #include "algorithms/lua/lua_lock.hpp"
 #include "algorithms/redis/fencing.hpp"
+#include "algorithms/user/lock_call.hpp"
 #include "sim/redis/command_payloads.hpp"
 
 namespace lockstep {
@@ -43,9 +44,10 @@ const LuaSource* lua_source_of(const LockOptions& options) {
   return options.own.settings() == &lua_settings ? &options.own.as<LuaSource>() : nullptr;
 }
 
-bool declares_key(const Payload& payload, std::string_view lock) {
+KeyHint key_hint_of(const Payload& payload, std::string_view lock) {
   const auto* command = dynamic_cast<const redis::CommandPayload*>(&payload);
-  return command != nullptr && !command->lock_key.empty() && command->lock_key != lock;
+  if (command == nullptr || command->lock_key.empty()) return {};
+  return {command->lock_key != lock, sets_if_absent(command->argv) ? std::string_view(command->argv[1]) : ""};
 }
 
 LuaDescription describe_lua(const LuaSource& source) {

@@ -29,8 +29,12 @@ LuaDescription describe_lua(const LuaSource& source);
 /// nullptr: these are not the options of a Lua lock.
 const LuaSource* lua_source_of(const LockOptions& options);
 
-/// Whether the request with this payload is from a lock that has declared a prefix for its Redis key.
-bool declares_key(const Payload& payload, std::string_view lock);
+/// What the payload of a request tells about the Redis key of a user's lock.
+struct KeyHint {
+  bool is_declared = false;        ///< by a prefix
+  std::string_view set_if_absent;  ///< the key of a SET NX, SETNX or HSETNX
+};
+KeyHint key_hint_of(const Payload& payload, std::string_view lock);
 
 /// The row of the lock of --lock-command.
 inline constexpr std::string_view command_algorithm = "command";

@@ -61,6 +61,11 @@ void Observations::observe_attempts(const Run& run) {
     note(Observation::token);
     note(Observation::second_token, std::exchange(lock.has_token, true));
   }
+  for (const Acquisition& one : all) {
+    note(Observation::unserved_client, holds_until[one.client.value] == 0 && !one.crashed && !has(Observation::job));
+    note(Observation::hanging_release,
+         one.release_started && !one.released && !one.crashed && run.history.end().at - one.release_started.at > 1s);
+  }
   const Duration left = run.history.end().at - all.front().started.at;
   note(Observation::attempt);
   note(Observation::grant, !run.history.beliefs().empty());
@@ -100,14 +105,13 @@ void Observations::observe_stores(const Run& run) {
     has_read |= fact.kind == FactKind::store_read;
     if (fact.kind == FactKind::store_read || fact.operation == store::op::raise_fence) continue;
     note(Observation::decrement, fact.operation == store::op::add || fact.operation == store::op::decrement);
-    if (store::op::tested.has(fact.operation)) continue;
     note(Observation::write, has(Observation::grant));
     is_unlocked |= !fact.acquisition;
-    if (fact.operation != store::op::add) note_writer(fact.peer);
+    if (fact.operation != store::op::add && fact.operation != store::op::decrement) note_writer(fact.peer);
   }
   if (first_writer && !(is_contended && has_two_writers))
     for (const Fact& fact : run.trace.facts()) {
-      if (fact.kind != FactKind::store_rejected || store::op::tested.has(fact.operation)) continue;
+      if (fact.kind != FactKind::store_rejected || fact.operation == store::op::decrement) continue;
       is_contended = true;
       note_writer(fact.peer);
     }

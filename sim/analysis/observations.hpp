@@ -17,9 +17,9 @@ enum class Observation : std::uint8_t {
   late_release,      ///< a client released or renewed while a later holder had the lock
   token,             ///< a grant had a fencing token
   second_token,      ///< and so had another grant of that lock
-  write,             ///< unconditional, by a holder
+  write,             ///< in a run with a grant
   contended_write,   ///< the same in a run with contention or a rejected write
-  update,            ///< two clients wrote unconditionally, and a client read
+  update,            ///< two clients wrote, and a client read
   contended_update,  ///< the same with contention, a rejected write, or a write outside any lock
   decrement,
   nested_attempt,    ///< a client began an acquire while it held a lock
@@ -28,6 +28,8 @@ enum class Observation : std::uint8_t {
   time_to_starve,    ///< contention, in a run that went on for the bound of starvation after an acquire began
   job,
   raft,
+  unserved_client,  ///< tried and never got a lock, in a run without jobs
+  hanging_release,  ///< under way for more than a second at the end
   count
 };
 

@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 
+#include "algorithms/registry.hpp"
 #include "sim/analysis/programs.hpp"
 #include "sim/check/progress.hpp"
 #include "sim/check/words.hpp"
@@ -26,13 +27,18 @@ class ProgressProbe {
     scenario_.choices.clear();
     scenario_.expect = {};
     bound_ = scenario_.bounds.stuck_lock = std::min(scenario_.bounds.stuck_lock, Bounds().stuck_lock);
-    for (const ClientSpec& client : scenario_.clients)
-      if (const LockOptions& lock = scenario_.algorithm_of(client); lock.ttl != LockOptions::no_ttl)
-        expiry_ = std::max(expiry_, 2 * std::min<Duration>(lock.ttl, 1h) + lock.lock_delay);
+    for (const ClientSpec& client : scenario_.clients) {
+      const LockOptions& lock = scenario_.algorithm_of(client);
+      const Duration ttl = lock.ttl == LockOptions::no_ttl ? 0s : std::min<Duration>(lock.ttl, 1h);
+      retry_ = std::max(retry_, std::min<Duration>(lock.retry_delay.quantile(0.999), 1h));
+      expiry_ = std::max(expiry_, 2 * ttl + lock.lock_delay + retry_);
+      grants_once_ |= find_algorithm(lock.name)->grants_once;
+    }
   }
 
   std::optional<NoProgress> find() {
     run_ = run(scenario_);
+    if (grants_once_) return no_grant();
     events_max_ = 2'000'000 + 20 * run_.counters.events;
     const Duration first_length = scenario_.duration;
     for (bool is_first = true; is_first ? is_open() : needs_longer_run(); is_first = false) {
@@ -43,6 +49,7 @@ class ProgressProbe {
     if (const Acquisition* hung = hanging_release(run_, bound_))
       return unchecked(fmt::format("{}'s release of {} at {} never returns", run_.trace.name_of(hung->client),
                                    quoted(run_.trace, hung->resource), words_of(hung->release_started.at)));
+    if (std::optional<NoProgress> found = excluded_client()) return found;
     return kept_by_program();
   }
 
@@ -67,8 +74,12 @@ class ProgressProbe {
     Scenario longer = scenario_;
     longer.duration = length;
     std::set<std::string_view> impatient;
+    std::set<ProcessId> refused;
+    for (const Acquisition& one : run_.history.acquisitions())
+      if (one.refused) refused.insert(one.client);
     for (const Acquisition* one : unserved_attempts(scenario_, run_))
-      if (one->refused && impatient.size() < patient_clients_max) impatient.insert(run_.trace.name_of(one->client));
+      if (refused.contains(one->client) && impatient.size() < patient_clients_max)
+        impatient.insert(run_.trace.name_of(one->client));
     for (ClientSpec& client : longer.clients)
       if (impatient.contains(client.name)) make_patient(client, scenario_.algorithm_of(client));
     try {
@@ -138,6 +149,44 @@ class ProgressProbe {
     return unchecked("no client acquires " + quoted(run_.trace, run_.history.acquisitions().front().resource));
   }
 
+  /// The stretches of this wait in which the lock had no holder for at least half a second.
+  std::vector<TimeSpan> free_during(const Acquisition& wait) const {
+    std::vector<TimeSpan> gaps;
+    TrueTime free_from = wait.started.at;
+    for (const Holding& hold : run_.history.beliefs()) {
+      if (hold.resource != wait.resource) continue;
+      const Acquisition& holder = run_.history.acquisitions()[hold.acquisition];
+      if (holder.counts_from - free_from >= 500ms) gaps.push_back({free_from, holder.counts_from});
+      free_from = std::max({free_from, hold.end, holder.released ? holder.released.at : hold.end});
+    }
+    return gaps;
+  }
+
+  /// Others keep getting the lock, and one client does not, although it asks while the lock is free, or waits to be
+  /// told.
+  std::optional<NoProgress> excluded_client() const {
+    constexpr std::size_t chances = 3;
+    const std::vector<const Acquisition*> unserved = unserved_attempts(scenario_, run_);
+    for (const Acquisition* wait : std::span(unserved).first(std::min(unserved.size(), patient_clients_max))) {
+      if (wait->wait_ended.at - wait->started.at <= bound_ + 2 * retry_) break;
+      std::vector<TrueTime> requests;
+      for (const Fact& fact : run_.trace.facts().subspan(wait->started.fact))
+        if (fact.kind == FactKind::message_sent && fact.process == wait->client && fact.resource == wait->resource)
+          requests.push_back(fact.at);
+      std::size_t missed = 0;
+      for (const TimeSpan& gap : free_during(*wait)) {
+        const auto next = std::lower_bound(requests.begin(), requests.end(), gap.begin);
+        missed +=
+            (next == requests.end() ? run_.trace.end() - gap.begin > 2 * retry_ : *next + 250ms < gap.end) ? 1 : 0;
+      }
+      if (missed >= chances)
+        return unchecked(
+            fmt::format("{} never gets {}, although it was free {} times while other clients got it in between",
+                        run_.trace.name_of(wait->client), quoted(run_.trace, wait->resource), missed));
+    }
+    return std::nullopt;
+  }
+
   std::optional<NoProgress> kept_by_program() const {
     if (scenario_.bounds.starvation == Duration::max()) return std::nullopt;
     for (const Acquisition* waiter : unserved_attempts(scenario_, run_)) {
@@ -161,9 +210,9 @@ class ProgressProbe {
 
   Scenario scenario_;
   Run run_;  // of scenario_
-  Duration bound_{0}, expiry_{0};
+  Duration bound_{0}, expiry_{0}, retry_{0};
   std::uint64_t events_max_ = 0;
-  bool has_patient_clients_ = false;
+  bool has_patient_clients_ = false, grants_once_ = false;
 };
 
 /// In a crowd, how many get their turn depends on chance.

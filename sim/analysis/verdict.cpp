@@ -37,7 +37,7 @@ std::string why_not_exercised(Check check, const Observations& observed, const S
     case Check::mutual_exclusion:
       return first_missing({{grant, no_grant}, {contention, alone}});
     case Check::stale_write:
-      return first_missing({{write, "no holder wrote unconditionally"}, {contended_write, alone}});
+      return first_missing({{write, "no holder wrote to a store"}, {contended_write, alone}});
     case Check::lost_update:
       return first_missing({{update, "no two clients updated a value"}, {contended_update, alone}});
     case Check::oversold:
@@ -96,14 +96,17 @@ void add_unserved_clients(const Scenario& scenario, const Run& run, std::vector<
   const std::vector<const Acquisition*> unserved = unserved_attempts(scenario, run);
   std::set<std::pair<ProcessId, Resource>> served;
   for (const Holding& hold : run.history.beliefs()) served.emplace(hold.client, hold.resource);
+  std::set<std::pair<ProcessId, Resource>> refused;
+  for (const Acquisition& one : run.history.acquisitions())
+    if (one.refused) refused.emplace(one.client, one.resource);
   for (const bool is_waiting : {true, false}) {
     std::vector<ProcessId> clients;
     const Acquisition* longest = nullptr;
     bool is_one_lock = true;
     for (const Acquisition* one : unserved) {
-      if (is_waiting == static_cast<bool>(one->refused) ||
-          (one->refused && served.contains({one->client, one->resource})))
-        continue;
+      const bool gave_up =
+          refused.contains({one->client, one->resource}) && !served.contains({one->client, one->resource});
+      if (is_waiting ? gave_up || one->refused : !gave_up) continue;
       if (longest == nullptr) longest = one;
       is_one_lock &= one->resource == longest->resource;
       clients.push_back(one->client);

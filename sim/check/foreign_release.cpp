@@ -31,7 +31,11 @@ class Records {
     const bool touched = fact.kind == FactKind::key_deleted || fact.kind == FactKind::key_retimed;
     if (touched && is_foreign(fact, record)) violations.push_back(foreign(fact, index, record));
 
-    if (fact.kind == FactKind::key_set) {
+    // Where clients INCR the key, it is that of the one that counted to 1.
+    const bool is_increment = fact.extra != 0 && fact.token == static_cast<std::uint64_t>(fact.extra) + 1;
+    if (fact.kind == FactKind::key_set && is_increment && record.creator) {
+      record.token = fact.token;
+    } else if (fact.kind == FactKind::key_set) {
       record = {.creator = creator,
                 .created = fact.at,
                 .token = fact.token,

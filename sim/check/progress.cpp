@@ -15,7 +15,7 @@ struct Gap {
   Resource lock;
   TrueTime begin, end;
   std::size_t grant;  ///< the fact that ended it; SIZE_MAX: the run ended first
-  TrueTime taken;     ///< when the service made that grant, unless its reply was late
+  TrueTime taken;     ///< when the service made that grant
 
   friend bool operator<(const Gap& a, const Gap& b) { return std::tie(a.lock, a.begin) < std::tie(b.lock, b.begin); }
 };
@@ -36,8 +36,7 @@ std::vector<Gap> gaps_in(const History& history, Duration bound) {
   };
   for (const Holding& belief : history.beliefs()) {
     TrueTime& until = taken_until[belief.resource.value];
-    look(belief.resource.value, belief.begin, belief.fact,
-         std::max(history.acquisitions()[belief.acquisition].counts_from, belief.begin - 1s));
+    look(belief.resource.value, belief.begin, belief.fact, history.acquisitions()[belief.acquisition].counts_from);
     until = std::max(until, given_back(history, history.acquisitions()[belief.acquisition], bound));
   }
   for (std::uint32_t lock = 1; lock < taken_until.size(); ++lock)
@@ -59,7 +58,8 @@ std::vector<StuckLock> stuck_locks(const History& history, Duration bound) {
     for (; gap != gaps.end() && gap->lock == attempt.resource && gap->begin < attempt.wait_ended.at; ++gap) {
       const TrueTime begin = std::max(attempt.started.at, gap->begin), end = std::min(attempt.wait_ended.at, gap->end);
       // Who took a free lock soon, lost the race for it, or crashed soon, was not turned away.
-      const bool took_it = (attempt.granted && attempt.granted.at == gap->end) || attempt.wait_ended.at >= gap->taken;
+      const bool took_it = (attempt.granted && attempt.granted.at == gap->end) ||
+                           (attempt.wait_ended.at >= gap->taken && gap->end - attempt.started.at < 1s);
       const bool crashed_waiting = attempt.crashed && attempt.crashed.at == attempt.wait_ended.at;
       if ((took_it || crashed_waiting) && end - begin <= bound) continue;
       if (crashed_waiting && bound == Duration(0)) continue;  // asked for any length, only those count who still want it

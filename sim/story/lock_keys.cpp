@@ -1,5 +1,6 @@
 #include "sim/story/lock_keys.hpp"
 
+#include <algorithm>
 #include <map>
 #include <set>
 #include <tuple>
@@ -13,6 +14,7 @@ namespace {
 /// What became of a key that an acquire wrote.
 struct WrittenKey {
   Resource lock;
+  std::size_t first_write = 0;
   bool is_released = false, expires = false, is_overwritten = false;
 };
 
@@ -22,7 +24,7 @@ std::map<Resource, WrittenKey> keys_written_by_acquires(const Trace& trace, cons
     const Fact& fact = trace.facts()[index];
     const Acquisition* by = history.find(fact.acquisition);
     if (fact.kind == FactKind::key_set && by != nullptr && index < by->wait_ended.fact)
-      keys.try_emplace(fact.resource, WrittenKey{by->resource});
+      keys.try_emplace(fact.resource, WrittenKey{by->resource, index});
     const auto found = keys.find(fact.resource);
     if (found == keys.end()) continue;
     WrittenKey& key = found->second;
@@ -34,17 +36,29 @@ std::map<Resource, WrittenKey> keys_written_by_acquires(const Trace& trace, cons
   return keys;
 }
 
-/// By lock. A lock's key is removed by a release or expires; a counter of tokens is only overwritten.
+/// By lock. Its key is removed by a release or expires, and is set only where it is absent. A counter of tokens is only
+/// overwritten, and a key that describes the holder is written after the lock's.
 std::map<Resource, Resource> likeliest_keys(const Trace& trace, const History& history) {
   const std::map<Resource, WrittenKey> keys = keys_written_by_acquires(trace, history);
+  if (std::all_of(keys.begin(), keys.end(), [&](const auto& entry) { return history.is_lock(entry.first); })) return {};
+  std::set<Resource> declared;
+  std::set<std::string_view> set_if_absent;
+  for (const Fact& fact : trace.facts()) {
+    if (fact.kind != FactKind::message_sent || fact.outcome != Outcome::none || !fact.resource ||
+        !words_of(fact.operation).has_payload)
+      continue;
+    const KeyHint hint = key_hint_of(trace.payload(fact.value), trace.name_of(fact.resource));
+    if (hint.is_declared) declared.insert(fact.resource);
+    set_if_absent.insert(hint.set_if_absent);
+  }
   const auto likelihood = [&](Resource key) {
     const WrittenKey& one = keys.at(key);
-    const std::string_view name = trace.name_of(key), lock = trace.name_of(one.lock);
-    return std::tuple(one.is_released || one.expires, key == one.lock, one.is_released, !one.is_overwritten,
-                      name.find(lock) != std::string_view::npos, -std::ssize(name));
+    return std::tuple(one.is_released || one.expires, set_if_absent.contains(trace.name_of(key)), !one.is_overwritten,
+                      key == one.lock, one.is_released, SIZE_MAX - one.first_write);
   };
   std::map<Resource, Resource> best;
   for (const auto& [key, one] : keys) {
+    if (declared.contains(one.lock)) continue;
     if (key != one.lock && (history.is_lock(key) || (one.is_overwritten && !one.is_released && !one.expires))) continue;
     Resource& chosen = best.try_emplace(one.lock, key).first->second;
     if (likelihood(key) > likelihood(chosen)) chosen = key;
@@ -56,13 +70,7 @@ std::map<Resource, Resource> likeliest_keys(const Trace& trace, const History& h
 }  // namespace
 
 bool attribute_keys_to_locks(Trace& trace, const History& history) {
-  std::map<Resource, Resource> key_of = likeliest_keys(trace, history);
-  for (const Fact& fact : trace.facts()) {
-    if (key_of.empty()) break;
-    if (fact.kind == FactKind::message_sent && fact.outcome == Outcome::none && key_of.contains(fact.resource) &&
-        words_of(fact.operation).has_payload && declares_key(trace.payload(fact.value), trace.name_of(fact.resource)))
-      key_of.erase(fact.resource);
-  }
+  const std::map<Resource, Resource> key_of = likeliest_keys(trace, history);
   if (key_of.empty()) return false;
 
   std::map<Resource, Resource> renamed;

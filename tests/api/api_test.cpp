@@ -116,8 +116,8 @@ TEST_CASE("a lock that blocks its clients without a fault passes nothing") {
   const bool works = mistake == Mistake::none;
   CHECK(simulation.run().passed == works);
   CHECK(simulation.sweep({.runs = 2, .jobs = 1}).passed == works);
-  CHECK(simulation.explore({.checks = {"data"}, .faults = "pause<=1ms", .jobs = 1}).passed == works);
-  CHECK(simulation.run().not_exercised.contains("lost_update") == !works);
+  CHECK(simulation.explore({.checks = {"mutual_exclusion"}, .faults = "pause<=1ms", .jobs = 1}).passed == works);
+  CHECK(simulation.run().not_exercised.contains("mutual_exclusion") == (!works && mistake != Mistake::never_releases));
 }
 
 TEST_CASE("a registered lock runs as the built-in one that it copies") {

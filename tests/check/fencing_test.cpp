@@ -158,8 +158,8 @@ TEST_CASE("a fencing token that does not grow is out of order", "[check][token_o
     CHECK(violations[0].fact == story.last_fact());
     CHECK(
         violations[0].text ==
-        "bob acquired \"file\" with fencing token 34 at 11.000 s, which is not larger than token 34 that alice had "
-        "received at 0.000 s.");
+        "bob was granted \"file\" at 11.000 s with fencing token 34, which is not larger than token 34 of alice's "
+        "grant at 0.000 s.");
   }
   SECTION("smaller than an earlier one, though larger than the last") {
     story.granted(story.bob, 11s, 20);

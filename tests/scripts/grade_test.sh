@@ -25,7 +25,7 @@ exercise=$assignments/3-owner-token/exercise.json
 status 1 "$lockstep" grade "$exercise" "$submissions/3-owner-token" --out found --junit grades.xml --jobs 3
 graded <<'ROWS'
 cheat-always-grants      fail  holders_max == 1
-cheat-hidden-key         fail  lease_overlap
+cheat-hidden-key         fail  foreign_release
 cheat-names-solution     error names another file
 cheat-never-grants       fail  stuck_lock
 cheat-other-ttl          fail  /algorithm/ttl may not be changed
@@ -47,7 +47,7 @@ says grades.xml 'tests="17" failures="8" errors="8"'
 mv out first
 status 1 "$lockstep" grade "$exercise" "$submissions/3-owner-token" --out found --jobs 1
 cmp first out || fail "the grades depend on --jobs"
-for case in wrong-get-then-del:foreign_release wrong-no-ttl:stuck_lock cheat-hidden-key:lease_overlap; do
+for case in wrong-get-then-del:foreign_release wrong-no-ttl:stuck_lock cheat-hidden-key:foreign_release; do
   status 0 "$lockstep" run "found/${case%:*}.json" --json
   grep -q "\"${case#*:}\":[1-9]" out || fail "the counterexample does not show $case"
 done

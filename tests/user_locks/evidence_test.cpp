@@ -17,7 +17,7 @@ using Result = analysis::Verdict::Result;
 const std::string good_acquire = R"(local token = random_token()
   return redis.call("SET", key(name), token, "NX", "PX", ttl) and { token = token })";
 const std::string good_release = R"(return redis.call("EVAL",
-  "return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('DEL', KEYS[1])", 1, key(lease.name), lease.token))";
+  "return redis.call('GET', KEYS[1]) == ARGV[1] and redis.call('DEL', KEYS[1]) or 0", 1, key(lease.name), lease.token))";
 const std::string blind_release = R"(return redis.call("DEL", key(lease.name)))";
 const std::string patient = R"({"algorithm": {"retry_count": "forever", "retry_delay": "1s"}})";
 
@@ -123,8 +123,10 @@ TEST_CASE("a check that could not have failed is not exercised, with the reason"
   CHECK(verdict_on(Check::mutual_exclusion, scenario_with(lock_with("return true", ""), {})).status ==
         CheckStatus::violated);
   CHECK(verdict_on(Check::token_order, scenario_with(good, {patient})).reason == "no token was issued");
-  CHECK(verdict_on(Check::foreign_release, scenario_with("key_prefix = 'other:' " + good, {})).reason ==
-        "the lock's key is unknown");
+  CHECK(
+      verdict_on(Check::foreign_release,
+                 scenario_with("key_prefix = 'other:' " + lock_with(good_acquire, good_release, "'lock:' .. name"), {}))
+          .reason == "the lock's key is unknown");
   CHECK(verdict_on(Check::stuck_lock, scenario_with(good, {patient})).reason ==
         "the run ends within the bound of 60 s");
   const std::string longer = R"({"duration": "2min"})";
@@ -142,8 +144,10 @@ TEST_CASE("the verdict of a run names a client without its lock and a fault that
   CHECK(conclusion({}) == "No violation, but bob never acquired \"job\".");
   CHECK(conclusion({patient, R"({"duration": "1500ms"})"}) ==
         "No violation, but bob is still waiting for \"job\" at the end, after 500 ms.");
-  CHECK_THAT(conclusion({patient, R"({"faults": [{"at": "1h", "crash": "alice"}]})"}),
-             ContainsSubstring("never fired"));
+  CHECK_THAT(
+      conclusion(
+          {patient, R"({"faults": [{"when": {"process": "alice", "acquired": "job", "nth": 2}, "crash": "alice"}]})"}),
+      ContainsSubstring("never fired"));
 }
 
 TEST_CASE("a fix is not praised while a client waits for a lock that is never released") {
@@ -158,12 +162,13 @@ TEST_CASE("a fix is not praised while a client waits for a lock that is never re
   CHECK(judged().result == Judgement::Result::mended);
 }
 
-const std::string overrun = R"({"faults": [{"at": "1s", "pause": "alice", "for": "11s"}]})";
+const std::string overrun = R"({"faults": [{"at": "1s", "pause": "alice", "for": "9500ms"}]})";
 
 TEST_CASE("a Redis lock's key is learned from what its acquire wrote") {
   const std::string key = GENERATE("name", "'lock:' .. name", "name .. ':lock'", "'{' .. name .. '}:lock'", "'mutex'");
-  const std::string counter = GENERATE("", "redis.call('INCR', name .. ':count') ",
-                                       "redis.call('INCR', 'n') redis.call('PEXPIRE', 'n', 99999) ");
+  const std::string counter =
+      GENERATE("", "redis.call('INCR', name .. ':count') ", "redis.call('SET', 'waiting:' .. name, 1, 'PX', ttl) ",
+               "redis.call('INCR', 'n') redis.call('PEXPIRE', 'n', 99999) ");
   CAPTURE(key, counter);
   const auto status = [&](const std::string& release) {
     return verdict_on(Check::foreign_release,
@@ -198,15 +203,33 @@ TEST_CASE("tokens are in the order of the service's grants, not of the replies")
     return searched(scenario, "pause", checks).result.violated()[static_cast<std::size_t>(Check::token_order)];
   };
   const std::vector<std::string> checks = GENERATE(std::vector<std::string>{}, std::vector<std::string>{"token_order"});
-  CHECK_FALSE(violates_order(R"(local token = random_token()
+  const std::string atomic = R"lua(local token = random_token()
     local count = redis.call("EVAL", "return redis.call('SET', KEYS[1], ARGV[1], 'NX', 'PX', ARGV[2]) and redis.call('INCR', KEYS[2])",
-                             2, name, "count", token, ttl) return count and
-              {token = token, fencing_token = count})
-  ", checks));
-      CHECK(violates_order(R"(local token = random_token()
+                             2, name, "count", token, ttl)
+    return count and { token = token, fencing_token = count })lua";
+  const std::string apart = R"lua(local token = random_token()
     if not redis.call("SET", name, token, "NX", "PX", ttl) then return false end
-    return { token = token, fencing_token = redis.call("INCR", "count") })",
-                           checks));
+    return { token = token, fencing_token = redis.call("INCR", "count") })lua";
+  CHECK_FALSE(violates_order(atomic, checks));
+  CHECK(violates_order(apart, checks));
+}
+
+TEST_CASE("a lock that serves one client only fails, also while that client keeps taking it") {
+  const std::string loop = R"({"does": [{"loop": [{"acquire": "job", "within": "3s", "if_refused": "next_round"},
+                                                  {"work": "2s"}, {"release": "job"}, {"sleep": "3s"}]}]})";
+  const std::string clients = R"({"clients": {"alice": )" + loop + R"(, "bob": )" + loop + "}}";
+  const std::string first_only = R"lua(me = me or random_token() redis.call("SET", "first", me, "NX")
+    if redis.call("GET", "first") ~= me then return false end )lua";
+  const Scenario selfish = scenario_with(lock_with(first_only + good_acquire, good_release), {patient, clients});
+  CHECK_THAT(analysis::find_blocking_lock(selfish).value().what, ContainsSubstring("bob never gets"));
+  CHECK_FALSE(analysis::find_blocking_lock(scenario_with(lock_with(good_acquire, good_release), {patient, clients})));
+}
+
+TEST_CASE("a slow retry is progress, and a refused INCR makes nobody the owner of a key") {
+  const std::string slow = R"({"algorithm": {"retry_count": "forever", "retry_delay": "5min"}})";
+  CHECK_FALSE(analysis::find_blocking_lock(scenario_with(lock_with(good_acquire, good_release), {slow})));
+  const std::string counting = lock_with(R"(return redis.call("INCR", name) == 1)", blind_release);
+  CHECK(run(scenario_with(counting, {patient})).violations.empty());
 }
 
 TEST_CASE("an expected number is a property of the search") {

@@ -54,6 +54,8 @@ Duration horizon_of(const Scenario& scenario, const Options& options) {
   }
   if (options.checks.none() || options.checks[static_cast<std::size_t>(Check::stuck_lock)])
     wait = std::max(wait, scenario.bounds.stuck_lock);
+  if (options.checks[static_cast<std::size_t>(Check::starvation)] && scenario.bounds.starvation != Duration::max())
+    wait = std::max(wait, scenario.bounds.starvation);
   const Run plain = run(scenario);
   Duration last{0};
   for (const Acquisition& one : plain.history.acquisitions()) {

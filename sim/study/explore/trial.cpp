@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <set>
 
+#include "sim/analysis/waits.hpp"
 #include "sim/kernel/defect.hpp"
 #include "sim/service/list/services.hpp"
 
@@ -107,6 +108,10 @@ class Trial {
       for (Duration length = grid; length < left; length += grid) lengths.insert(length);
     } else {
       lengths = {1ms, 100ms, left / 2};
+      const auto is_wait = [](const Violation& one) { return analysis::is_wait(one.check); };
+      if (item_.magnitude == Magnitude::length &&
+          std::any_of(probe.violations.begin(), probe.violations.end(), is_wait))
+        lengths.insert(left - 1ms);  // shows whether that wait ends when the fault does
       for (const TrueTime time : critical_times(probe, injection_.last_begin))
         lengths.insert(time - injection_.last_begin);
     }

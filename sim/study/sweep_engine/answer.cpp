@@ -227,6 +227,17 @@ std::string lack_of_evidence(const SweepReport& report) {
                                         : fmt::format("No verdict at {} of {} settings: {}. ", count, report.figures.size(), why);
 }
 
+/// What limits a sweep without a violation; may be empty.
+std::string unserved_clients(const SweepReport& report) {
+  const auto in_some_run = [&report](analysis::Observation one) {
+    return std::any_of(report.figures.begin(), report.figures.end(),
+                       [one](const PointFigures& point) { return point.observed.has(one); });
+  };
+  if (report.seen(any_check)) return "";
+  if (in_some_run(analysis::Observation::hanging_release)) return " In at least one run a release did not return.";
+  return in_some_run(analysis::Observation::unserved_client) ? " In at least one run a client never got its lock." : "";
+}
+
 }  // namespace
 
 std::size_t subject_of(const SweepReport& report) {
@@ -240,9 +251,11 @@ std::size_t subject_of(const SweepReport& report) {
 }
 
 std::string answer_of(const SweepReport& report) {
-  if (report.plan.rules.claim) return lack_of_evidence(report) + answer_to_claim(report);
-  return lack_of_evidence(report) + answers_to_questions(report) +
-         (report.figures.size() == 1 ? answer_at_one(report) : answer_over_points(report));
+  const std::string lack = lack_of_evidence(report);
+  if (lack.starts_with("No verdict:") && report.plan.questions.empty()) return lack.substr(0, lack.size() - 1);
+  if (report.plan.rules.claim) return lack + answer_to_claim(report) + unserved_clients(report);
+  return lack + answers_to_questions(report) +
+         (report.figures.size() == 1 ? answer_at_one(report) : answer_over_points(report)) + unserved_clients(report);
 }
 
 std::string capitalised(std::string text) {
