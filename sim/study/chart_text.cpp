@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "sim/report/exports/markup.hpp"
 #include "sim/report/table.hpp"
 #include "sim/study/chart_scale.hpp"
 #include "sim/study/sweep_engine/value_list.hpp"
@@ -25,31 +26,7 @@ std::string rounded_label(const std::string& text) {
 
 }  // namespace
 
-std::string escaped(std::string_view text) {
-  std::string result;
-  for (const char c : text) {
-    switch (c) {
-      case '&':
-        result += "&amp;";
-        break;
-      case '<':
-        result += "&lt;";
-        break;
-      case '>':
-        result += "&gt;";
-        break;
-      case '"':
-        result += "&quot;";
-        break;
-      case '\'':
-        result += "&#39;";
-        break;
-      default:
-        result += static_cast<unsigned char>(c) < 0x20 && c != '\n' ? ' ' : c;
-    }
-  }
-  return result;
-}
+std::string escaped(std::string_view text) { return markup::xml_escaped(text); }
 
 std::string coordinate(double value) {
   std::string text = fmt::format("{:.1f}", value);

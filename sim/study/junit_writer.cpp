@@ -2,10 +2,9 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <array>
 
-#include "sim/study/chart_text.hpp"
+#include "sim/report/exports/markup.hpp"
 
 namespace lockstep::junit {
 namespace {
@@ -15,8 +14,7 @@ using Counts = std::array<std::size_t, 4>;
 
 /// Nothing for an empty value. XML 1.0 knows no control characters at all, and an attribute no line breaks.
 std::string attribute(std::string_view name, std::string_view value) {
-  std::string text = escaped(value);
-  std::replace(text.begin(), text.end(), '\n', ' ');
+  const std::string text = markup::xml_escaped(value, ' ');
   return text.empty() ? "" : fmt::format(R"( {}="{}")", name, text);
 }
 
@@ -32,7 +30,7 @@ std::string case_text(const Case& one, const Suite& suite) {
   if (one.outcome == Case::Outcome::pass) return opening + "/>\n";
   return fmt::format("{0}>\n      <{1}{2}{3}>{4}</{1}>\n    </testcase>\n", opening,
                      elements[static_cast<std::size_t>(one.outcome)], attribute("type", one.type),
-                     attribute("message", one.message), escaped(one.body));
+                     attribute("message", one.message), markup::xml_escaped(one.body));
 }
 
 }  // namespace

@@ -6,6 +6,8 @@
 #include <cmath>
 #include <set>
 
+#include "sim/report/exports/markup.hpp"
+
 namespace lockstep::picture {
 namespace {
 
@@ -123,30 +125,6 @@ std::string svg_of(const Sheet& sheet, float width, float height, const FontMetr
   return out + "</svg>\n";
 }
 
-std::string xml_text(std::string_view text) {
-  std::string out;
-  for (const char c : text) {
-    switch (c) {
-      case '&':
-        out += "&amp;";
-        break;
-      case '<':
-        out += "&lt;";
-        break;
-      case '>':
-        out += "&gt;";
-        break;
-      case '"':
-        out += "&quot;";
-        break;
-      case '\'':
-        out += "&#39;";
-        break;
-      default:
-        out += static_cast<unsigned char>(c) < 0x20 ? ' ' : c;
-    }
-  }
-  return out;
-}
+std::string xml_text(std::string_view text) { return markup::xml_escaped(text, ' '); }
 
 }  // namespace lockstep::picture

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "sim/check/words.hpp"
+#include "sim/report/exports/markup.hpp"
 #include "sim/report/picture/sheet_svg.hpp"
 #include "sim/report/picture/still.hpp"
 #include "sim/story/format/settings.hpp"
@@ -14,9 +15,8 @@ namespace lockstep::picture {
 namespace {
 
 constexpr std::string_view style = R"(
-:root { color-scheme: light; --ink: #222; --quiet: #666; --line: #ddd; --danger: #b84300; --good: #00704f; }
-body { font: 16px/1.5 Inter, "Segoe UI", Roboto, "Noto Sans", sans-serif; color: var(--ink); background: #fff;
-       max-width: 1240px; margin: 0 auto; padding: 24px 20px 64px; }
+:root { --danger: #b84300; --good: #00704f; }
+body { font-family: Inter, "Segoe UI", Roboto, "Noto Sans", sans-serif; max-width: 1240px; }
 h1 { font-size: 28px; margin: 0 0 4px; } h2 { font-size: 19px; margin: 32px 0 8px; }
 p.question, p.how { font-size: 18px; margin: 0 0 16px; } p.how { margin: 16px 0 0; } p.source, footer { color: var(--quiet); font-size: 14px; }
 figure { margin: 0; border: 1px solid var(--line); border-radius: 6px; overflow-x: auto; }
@@ -30,12 +30,17 @@ li.world { border-color: #999 !important; } li.turn { border-color: #e69f00 !imp
 li.good { border-color: #009e73 !important; color: var(--good); }
 .verdict { padding: 8px 12px; border-radius: 6px; margin: 8px 0; background: #e7f5f0; color: var(--good); }
 .verdict.broken { background: #fdf1ea; color: var(--danger); }
-table { border-collapse: collapse; font-size: 14px; } td { padding: 2px 16px 2px 0; vertical-align: top; }
+table { font-size: 14px; } td { padding: 2px 16px 2px 0; vertical-align: top; }
 code { font-family: "JetBrains Mono", "DejaVu Sans Mono", monospace; font-size: 14px; }
-details { margin-top: 16px; } summary { cursor: pointer; }
+details { margin-top: 16px; }
 @media print { figure { border: 0; } details { display: none; } }
 )";
 
+/// For a slide or a handout: the picture fills the sheet.
+constexpr std::string_view sheet_style = R"(
+@page { size: A4 landscape; margin: 0; } body { max-width: none; padding: 0; }
+svg { display: block; width: 100vw; height: 100vh; }
+)";
 
 std::string_view class_of(Tone tone) {
   switch (tone) {
@@ -61,15 +66,9 @@ std::string page_html(const Recording& recording, Occasion occasion) {
   const Told story = told(recording);
   const Scenario& scenario = recording.scenario;
   if (occasion != Occasion::page)
-    return fmt::format(
-        "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n<title>{}</title>\n<style>"
-        "@page {{ size: A4 landscape; margin: 0; }} body {{ margin: 0; background: #fff; }} "
-        "svg {{ display: block; width: 100vw; height: 100vh; }}</style>\n</head>\n<body>\n{}</body>\n</html>\n",
-        xml_text(scenario.title), still_svg(recording, {.occasion = occasion}));
-  std::string out =
-      "<!DOCTYPE html>\n<html lang=\"en\">\n<head>\n<meta charset=\"utf-8\">\n"
-      "<meta name=\"viewport\" content=\"width=device-width, initial-scale=1\">\n";
-  out += fmt::format("<title>{}</title>\n<style>{}</style>\n</head>\n<body>\n", xml_text(scenario.title), style);
+    return markup::html_head(scenario.title, sheet_style) + still_svg(recording, {.occasion = occasion}) +
+           markup::html_foot;
+  std::string out = markup::html_head(scenario.title, style);
   out += fmt::format("<h1>{}</h1>\n", xml_text(scenario.title));
   if (!scenario.question.empty()) out += fmt::format("<p class=\"question\">{}</p>\n", xml_text(scenario.question));
   out += fmt::format("<figure>\n{}\n</figure>\n", still_svg(recording, {.has_heading = false}));
@@ -114,7 +113,7 @@ std::string page_html(const Recording& recording, Occasion occasion) {
   out += fmt::format(
       "<footer>Lockstep, seed {}, digest <code>{}</code>. The same file and seed give the same run.</footer>\n",
       recording.run.seed, to_hex(story.trace.digest()));
-  return out + "</body>\n</html>\n";
+  return out + markup::html_foot;
 }
 
 }  // namespace lockstep::picture

@@ -1,6 +1,7 @@
 // A sweep's numbers for programs: CSV and JSON lines.
 #include <fmt/format.h>
 
+#include "sim/report/exports/markup.hpp"
 #include "sim/study/sweep/table.hpp"
 #include "sim/study/sweep_engine/answer.hpp"
 #include "sim/study/sweep_engine/seeds.hpp"
@@ -9,13 +10,7 @@
 namespace lockstep {
 namespace {
 
-/// RFC 4180.
-std::string csv_cell(const std::string& text) {
-  if (text.find_first_of(",\"\r\n") == std::string::npos) return text;
-  std::string cell = "\"";
-  for (const char c : text) cell += c == '"' ? std::string("\"\"") : std::string(1, c);
-  return cell + "\"";
-}
+using markup::csv_field;
 
 /// Enough digits for any further computation, few enough to be the same with every math library.
 std::string number(double value) { return fmt::format("{:.10g}", value); }
@@ -41,7 +36,7 @@ Json json_estimate(const std::optional<Estimate>& estimate) {
 
 std::string sweep_csv(const SweepReport& report) {
   std::string text = "scenario,point";
-  for (const Variation& variation : report.plan.vary) text += fmt::format(",{}", csv_cell(variation.pointer));
+  for (const Variation& variation : report.plan.vary) text += fmt::format(",{}", csv_field(variation.pointer));
   text +=
       ",runs,finished,decision,check,hits,violations,p,p_low,p_high,interval,confidence,per_grant,per_grant_low,"
       "per_grant_high,per_hour,per_hour_low,per_hour_high,grants,refusals,grants_per_s,wait_mean_ns,wait_p50_ns,"
@@ -49,8 +44,8 @@ std::string sweep_csv(const SweepReport& report) {
       "busiest_server,first_seed,digest,mean,mean_low,mean_high\n";
   for (std::size_t i = 0; i < report.points.size(); ++i) {
     const PointFigures& point = report.figures[i];
-    std::string front = csv_cell(report.points[i].scenario.name) + fmt::format(",{}", i + 1);
-    for (const Json& value : report.points[i].values) front += fmt::format(",{}", csv_cell(label_of(value)));
+    std::string front = csv_field(report.points[i].scenario.name) + fmt::format(",{}", i + 1);
+    for (const Json& value : report.points[i].values) front += fmt::format(",{}", csv_field(label_of(value)));
     front += fmt::format(",{},{},{}", point.runs, name_of(point.finished),
                          report.plan.rules.claim ? name_of(point.decision) : "");
     std::string back = fmt::format(",{},{},{},{}", point.acquisitions, point.refusals, csv_number(point.throughput),
@@ -73,7 +68,7 @@ std::string sweep_csv(const SweepReport& report) {
     }
     for (std::size_t q = 0; q < point.numbers.size(); ++q) {
       const NumberFigures& found = point.numbers[q];
-      text += front + fmt::format(",{},{},,", csv_cell(report.points[i].questions[q].text), found.holds) +
+      text += front + fmt::format(",{},{},,", csv_field(report.points[i].questions[q].text), found.holds) +
               csv_estimate(found.share) +
               fmt::format(",{},{},,,,,,", interval_name(report.plan), number(report.plan.confidence)) + back +
               fmt::format(",,{},", to_hex(point.digest)) + csv_estimate(found.mean) + "\n";
