@@ -10,9 +10,7 @@ namespace lockstep::viz {
 namespace {
 
 std::string sentence(const Told& told, std::size_t fact) {
-  if (fact >= told.facts().size()) return "the run ends";
-  const ProcessId who = told.facts()[fact].process;
-  return who ? fmt::format("{} {}", told.name(who), told.narrator.phrase(fact)) : told.narrator.phrase(fact);
+  return fact < told.facts().size() ? told.sentence(fact) : "the run ends";
 }
 
 /// Events that make a run this run, and not another with other numbers in it.

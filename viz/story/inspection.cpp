@@ -30,19 +30,16 @@ class Inspector {
       if (out.cuts.size() == rows_max) break;
       out.cuts.push_back(fmt::format("{} \u2192 {}", told_.name(from), told_.name(to)));
     }
-    if (last_ != nullptr) out.last = sentence(state_.applied - 1);
+    if (last_ != nullptr) out.last = told_.sentence(state_.applied - 1);
     if (state_.applied < told_.facts().size()) {
       const Fact& next = told_.facts()[state_.applied];
-      out.next = fmt::format("in {}: {}", short_length(std::max(next.at - at_, Duration(0))), sentence(state_.applied));
+      out.next = fmt::format("in {}: {}", short_length(std::max(next.at - at_, Duration(0))),
+                             told_.sentence(state_.applied));
     }
     return out;
   }
 
  private:
-  std::string sentence(std::size_t fact) const {
-    const ProcessId who = told_.facts()[fact].process;
-    return who ? fmt::format("{} {}", told_.name(who), told_.narrator.phrase(fact)) : told_.narrator.phrase(fact);
-  }
   Duration reading(ProcessId process, ClockKind clock) const { return told_.story.clocks.read(process, clock, at_); }
 
   bool touched(ProcessId process) const {

@@ -38,15 +38,6 @@ class Asker {
   }
 
  private:
-  std::size_t fact_of(TrueTime at, ProcessId who, FactKind kind) const {
-    const auto facts = told_.facts();
-    auto fact =
-        std::lower_bound(facts.begin(), facts.end(), at, [](const Fact& one, TrueTime time) { return one.at < time; });
-    for (; fact != facts.end() && fact->at == at; ++fact)
-      if (fact->kind == kind && fact->process == who) return static_cast<std::size_t>(fact - facts.begin());
-    return SIZE_MAX;
-  }
-
   const Hold* other_inside(const Hold& hold, TrueTime at) const {
     for (const Hold& other : told_.story.holds) {
       if (other.asked > at) break;
@@ -74,9 +65,9 @@ class Asker {
     const Hold* other = other_inside(hold, hold.asked);
     if (other == nullptr || (!hold.granted && !hold.refused)) return;
     Question question;
-    question.fact = fact_of(hold.asked, hold.client, FactKind::acquire_started);
+    question.fact = told_.find_fact(hold.asked, hold.client, FactKind::acquire_started);
     const TrueTime end = hold.granted ? *hold.granted : *hold.refused;
-    question.reveal = hold.granted ? hold.grant_fact : fact_of(end, hold.client, FactKind::refused);
+    question.reveal = hold.granted ? hold.grant_fact : told_.find_fact(end, hold.client, FactKind::refused);
     if (question.fact == SIZE_MAX || question.reveal == SIZE_MAX) return;
     const std::string_view who = told_.name(hold.client), holder = told_.name(other->client);
     question.text =
@@ -114,9 +105,9 @@ class Asker {
           hold.believed_until < condition.span.begin)
         continue;
       Question question;
-      question.fact = fact_of(condition.span.begin, hold.client,
-                              condition.kind == Condition::Trouble::stopped ? FactKind::stopped : FactKind::suspended);
-      question.reveal = fact_of(condition.span.end, hold.client, FactKind::resumed);
+      const FactKind began = condition.kind == Condition::Trouble::stopped ? FactKind::stopped : FactKind::suspended;
+      question.fact = told_.find_fact(condition.span.begin, hold.client, began);
+      question.reveal = told_.find_fact(condition.span.end, hold.client, FactKind::resumed);
       if (question.fact == SIZE_MAX || question.reveal == SIZE_MAX) return;
       const std::string_view who = told_.name(hold.client);
       question.text = fmt::format("{} is {} for {} while holding \"{}\". Is its lease still valid when it resumes?",
@@ -147,7 +138,7 @@ class Asker {
     const bool late = hold->valid_until < access.at;
     if (!late && other == nullptr && access.accepted) return;
     const std::size_t reveal =
-        fact_of(access.at, access.store, access.accepted ? FactKind::store_written : FactKind::store_rejected);
+        told_.find_fact(access.at, access.store, access.accepted ? FactKind::store_written : FactKind::store_rejected);
     if (reveal == SIZE_MAX) return;
     // Stops when the request is sent.
     std::size_t sent = SIZE_MAX;

@@ -1,7 +1,5 @@
 #include "viz/story/walk.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <map>
 
@@ -138,12 +136,10 @@ class Explainer {
     reasons_.emplace(end, true);
     std::vector<Reason> result;
     for (const auto& [fact, forced] : reasons_) {
-      const ProcessId who = told_.facts()[fact].process;
       Reason reason;
       reason.fact = fact;
       reason.is_causal = fact == end || (end - fact <= looked_at_max && !chain(causality_, fact, end).empty());
-      reason.text =
-          who ? fmt::format("{} {}", told_.name(who), told_.narrator.phrase(fact)) : told_.narrator.phrase(fact);
+      reason.text = told_.sentence(fact);
       result.push_back(std::move(reason));
       if (result.size() == reasons_max) break;
     }
@@ -162,15 +158,11 @@ class Explainer {
     std::size_t found = violation_.fact;
     for (const exports::Hold& hold : told_.story.holds) {
       if (!hold.granted || !is_involved(hold.client) || hold.grant_fact >= violation_.fact) continue;
-      if (violation_.resource && hold.resource != violation_.resource && is_lock(violation_.resource)) continue;
+      if (violation_.resource && hold.resource != violation_.resource && told_.is_lock(violation_.resource)) continue;
       if (hold.believed_until < violation_.at && hold.valid_until < violation_.at) continue;
       found = std::min(found, hold.grant_fact);
     }
     return found;
-  }
-
-  bool is_lock(Resource resource) const {
-    return std::find(told_.story.locks.begin(), told_.story.locks.end(), resource) != told_.story.locks.end();
   }
 
   void add_chain(const std::vector<std::size_t>& facts) {
@@ -199,8 +191,6 @@ class Explainer {
           break;
         case FactKind::restarted:
         case FactKind::memory_lost:
-          reasons_.emplace(i, false);
-          break;
         case FactKind::wall_clock_set:
           reasons_.emplace(i, false);
           break;

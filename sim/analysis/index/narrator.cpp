@@ -203,9 +203,7 @@ std::string Narrator::delivery_phrase(std::size_t index) const {
   const auto sent = sent_.find({fact.message, fact.peer});
   const Operation operation = sent == sent_.end() ? no_operation : trace_.facts()[sent->second].operation;
   const bool is_reply = sent != sent_.end() && trace_.facts()[sent->second].outcome != Outcome::none;
-  if (is_message(operation))
-    return fmt::format("{} {}'s {}", waits ? "queues" : "receives", trace_.name_of(fact.peer), name_of(operation));
-  if (is_reply)
+  if (is_reply && !is_message(operation))
     return fmt::format("{} {}, {}: {}", waits ? "queues a reply from" : "receives a reply from", trace_.name_of(fact.peer),
                        name_of(operation), name_of(trace_.facts()[sent->second].outcome));
   return fmt::format("{} {}'s {}", waits ? "queues" : "receives", trace_.name_of(fact.peer), name_of(operation));
@@ -270,13 +268,12 @@ std::string Narrator::phrase(std::size_t index) const {
       // Of a request, `extra` is the number of its round.
       if (fact.outcome != Outcome::none && fact.extra == static_cast<std::int64_t>(ReplyError::closed))
         return fmt::format("closes {}'s connection without replying to its {}", peer, name_of(fact.operation));
-      if (fact.outcome != Outcome::none && fact.extra != 0)
-        return fmt::format("replies to {}'s {}: {}", peer, name_of(fact.operation),
-                           name_of(static_cast<ReplyError>(fact.extra)));
-      if (fact.outcome != Outcome::none && words_of(fact.operation).has_payload && fact.value != 0)
-        return fmt::format("replies to {}'s {}: {}", peer, name_of(fact.operation), trace_.payload(fact.value).text());
-      if (fact.outcome != Outcome::none)
-        return fmt::format("replies to {}'s {}: {}", peer, name_of(fact.operation), name_of(fact.outcome));
+      if (fact.outcome != Outcome::none) {
+        std::string reply(fact.extra != 0 ? name_of(static_cast<ReplyError>(fact.extra)) : name_of(fact.outcome));
+        if (fact.extra == 0 && words_of(fact.operation).has_payload && fact.value != 0)
+          reply = trace_.payload(fact.value).text();
+        return fmt::format("replies to {}'s {}: {}", peer, name_of(fact.operation), reply);
+      }
       const std::string round = fact.extra != 0 ? fmt::format(" (round {})", fact.extra) : std::string();
       return fmt::format("asks {}: {}{}", peer, request(fact), round);
     }
@@ -286,12 +283,10 @@ std::string Narrator::phrase(std::size_t index) const {
       const auto sent = sent_.find({fact.message, fact.process});
       const bool is_reply = sent != sent_.end() && trace_.facts()[sent->second].outcome != Outcome::none;
       const Operation operation = sent == sent_.end() ? no_operation : trace_.facts()[sent->second].operation;
-      if (is_message(operation))
-        return fact.value == 0 ? fmt::format("loses its {} to {} in the network", name_of(operation), peer)
-                               : fmt::format("loses its {} to {} for the {} time; retransmitted at {} s",
-                                             name_of(operation), peer, ordinal(fact.value), seconds(fact.extra, 6));
-      const std::string what = fmt::format("its {} {} {}", is_reply ? "reply to" : "request to", peer,
-                                           fmt::format("({})", name_of(operation)));
+      const std::string what =
+          is_message(operation)
+              ? fmt::format("its {} to {}", name_of(operation), peer)
+              : fmt::format("its {} to {} ({})", is_reply ? "reply" : "request", peer, name_of(operation));
       if (fact.value == 0) return fmt::format("loses {} in the network", what);
       return fmt::format("loses {} for the {} time; retransmitted at {} s", what, ordinal(fact.value),
                          seconds(fact.extra, 6));

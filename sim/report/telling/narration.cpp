@@ -110,12 +110,8 @@ std::size_t NarrationWriter::fact_at(TrueTime at, ProcessId who) const {
 }
 
 std::size_t NarrationWriter::fact_of(TrueTime at, ProcessId who, FactKind kind) const {
-  const auto facts = told_.facts();
-  auto fact =
-      std::lower_bound(facts.begin(), facts.end(), at, [](const Fact& one, TrueTime time) { return one.at < time; });
-  for (; fact != facts.end() && fact->at == at; ++fact)
-    if (fact->kind == kind && fact->process == who) return static_cast<std::size_t>(fact - facts.begin());
-  return fact_at(at, who);
+  const std::size_t fact = told_.find_fact(at, who, kind);
+  return fact != SIZE_MAX ? fact : fact_at(at, who);
 }
 
 std::vector<ProcessId> NarrationWriter::others_inside(const Hold& hold, TrueTime at) const {

@@ -1,7 +1,6 @@
 // What befalls groups of nodes and their memory, in sentences: failovers, elections, lost and evicted keys.
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <set>
 #include <tuple>
 
@@ -10,9 +9,7 @@
 
 namespace lockstep::picture {
 
-bool NarrationWriter::is_lock(Resource resource) const {
-  return std::find(told_.story.locks.begin(), told_.story.locks.end(), resource) != told_.story.locks.end();
-}
+bool NarrationWriter::is_lock(Resource resource) const { return told_.is_lock(resource); }
 
 void NarrationWriter::tell_groups() {
   std::set<ProcessId> down;  // a node is declared down by one after another; once is enough
@@ -30,8 +27,7 @@ void NarrationWriter::tell_groups() {
         say(Tone::turn, told_.narrator.fill("{process} enters the critical section without holding \"{resource}\".", fact));
         break;
       case FactKind::declared_down:
-        if (down.insert(fact.peer).second)
-          say(Tone::world, fmt::format("{} declares {} down: a quorum agrees.", who(), peer()));
+        if (down.insert(fact.peer).second) say(Tone::world, told_.sentence(i) + '.');
         break;
       case FactKind::found_well:
         if (down.erase(fact.peer) > 0) say(Tone::world, fmt::format("{} hears from {} again.", who(), peer()));
@@ -42,8 +38,7 @@ void NarrationWriter::tell_groups() {
         break;
       case FactKind::role_changed:
         if (fact.at == TrueTime()) break;  // that is how it was set up
-        say(Tone::turn, fact.value == 1 ? fmt::format("{} becomes master.", who())
-                                        : fmt::format("{} becomes a replica of {}.", who(), peer()));
+        say(Tone::turn, told_.sentence(i) + '.');
         break;
       case FactKind::key_evicted:
         if (is_lock(fact.resource) && ++evictions <= 20)
