@@ -19,6 +19,20 @@ bool clean(std::string_view text) {
   return !text.empty() && !space(text.front()) && text.find('\0') == std::string_view::npos;
 }
 
+template <class Float, class Convert>
+bool parse_float(std::string_view text, Float& value, Convert convert) {
+  if (!clean(text)) return false;
+  const std::string copy(text);
+  char* end = nullptr;
+  errno = 0;
+  const Float parsed = convert(copy.c_str(), &end);
+  if (end != copy.c_str() + copy.size()) return false;
+  if (errno == ERANGE && (std::isinf(parsed) || std::fpclassify(parsed) == FP_ZERO)) return false;
+  if (std::isnan(parsed)) return false;
+  value = parsed;
+  return true;
+}
+
 }  // namespace
 
 bool parse_number(std::string_view text, std::uint64_t& value) {
@@ -59,32 +73,10 @@ bool parse_loosely(std::string_view text, std::uint64_t& value) {
   return true;
 }
 
-bool parse_double(std::string_view text, double& value) {
-  if (!clean(text)) return false;
-  const std::string copy(text);
-  char* end = nullptr;
-  errno = 0;
-  const double parsed = std::strtod(copy.c_str(), &end);
-  if (end != copy.c_str() + copy.size()) return false;
-  if (errno == ERANGE && (parsed == HUGE_VAL || parsed == -HUGE_VAL || std::fpclassify(parsed) == FP_ZERO))
-    return false;
-  if (std::isnan(parsed)) return false;
-  value = parsed;
-  return true;
-}
+bool parse_double(std::string_view text, double& value) { return parse_float(text, value, std::strtod); }
 
 bool parse_long_double(std::string_view text, LongDouble& value) {
-  if (!clean(text) || text.size() >= 5 * 1024) return false;
-  const std::string copy(text);
-  char* end = nullptr;
-  errno = 0;
-  const LongDouble parsed = std::strtold(copy.c_str(), &end);
-  if (end != copy.c_str() + copy.size()) return false;
-  if (errno == ERANGE && (parsed == HUGE_VALL || parsed == -HUGE_VALL || std::fpclassify(parsed) == FP_ZERO))
-    return false;
-  if (std::isnan(parsed)) return false;
-  value = parsed;
-  return true;
+  return text.size() < 5 * 1024 && parse_float(text, value, std::strtold);
 }
 
 std::string double_text(double value) {
@@ -114,18 +106,9 @@ bool add(std::int64_t a, std::int64_t b, std::int64_t& sum) {
   return true;
 }
 
-bool same_word(std::string_view a, std::string_view b) {
-  if (a.size() != b.size()) return false;
-  for (std::size_t i = 0; i < a.size(); ++i)
-    if (lower(a[i]) != lower(b[i])) return false;
-  return true;
-}
+bool same_word(std::string_view a, std::string_view b) { return equal_ignoring_case(a, b); }
 
-std::string lower_case(std::string_view text) {
-  std::string out(text);
-  for (char& c : out) c = lower(c);
-  return out;
-}
+std::string lower_case(std::string_view text) { return lower(text); }
 
 std::string upper_case(std::string_view text) {
   std::string out(text);

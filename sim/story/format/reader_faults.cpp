@@ -21,21 +21,13 @@ std::string quoted_list(const std::vector<std::string>& words) {
   return text;
 }
 
-bool same_word(std::string_view a, std::string_view b) {
-  if (a.size() != b.size()) return false;
-  for (std::size_t i = 0; i < a.size(); ++i) {
-    if (lower(a[i]) != lower(b[i])) return false;
-  }
-  return true;
-}
-
 /// Of a name that several services have, the scenario's own service is meant.
 std::optional<Operation> read_operation(const JsonCursor& at, const Reading& reading) {
   if (at.is_text()) {
     for (const OperationWords& own : service_of(reading.scenario).words->operations)
-      if (same_word(own.name, at.value().get_ref<const std::string&>())) return own.operation;
+      if (equal_ignoring_case(own.name, at.value().get_ref<const std::string&>())) return own.operation;
     for (const Operation operation : all_operations())
-      if (same_word(name_of(operation), at.value().get_ref<const std::string&>())) return operation;
+      if (equal_ignoring_case(name_of(operation), at.value().get_ref<const std::string&>())) return operation;
   }
   one_of(at, "an operation", operation_names());
   return std::nullopt;

@@ -10,6 +10,30 @@ inline constexpr std::string_view redis_version = "7.0.15";  ///< whose behaviou
 
 namespace commands {
 
+/// HLEN, LLEN, SCARD and ZCARD.
+template <class Collection>
+RespReply size_reply(Call& call) {
+  const Key key = call.key(call.argv[1]);
+  if (!key.exists()) return integer(0);
+  if (key.is_other_than<Collection>()) return wrong_type();
+  return integer(static_cast<std::int64_t>(key.as<Collection>().size()));
+}
+
+/// HDEL, SREM and ZREM.
+template <class Collection>
+RespReply remove_members(Call& call, bool (Collection::*remove)(std::string_view)) {
+  const Key key = call.key(call.argv[1]);
+  if (!key.exists()) return integer(0);
+  if (key.is_other_than<Collection>()) return wrong_type();
+  std::int64_t removed = 0;
+  for (std::size_t i = 2; i < call.count(); ++i) removed += (key.as<Collection>().*remove)(call.argv[i]);
+  if (removed > 0) {
+    call.changed(key);
+    call.remove_if_empty<Collection>(key);
+  }
+  return integer(removed);
+}
+
 /// "unknown subcommand or wrong number of arguments".
 RespReply subcommand_syntax_error(const Call& call);
 

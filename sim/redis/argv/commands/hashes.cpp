@@ -85,25 +85,9 @@ RespReply hstrlen(Call& call) {
   return integer(value == nullptr ? 0 : static_cast<std::int64_t>(value->size()));
 }
 
-RespReply hlen(Call& call) {
-  const Key key = call.key(call.argv[1]);
-  if (!key.exists()) return integer(0);
-  if (key.is_other_than<HashValue>()) return wrong_type();
-  return integer(static_cast<std::int64_t>(key.as<HashValue>().size()));
-}
+RespReply hlen(Call& call) { return size_reply<HashValue>(call); }
 
-RespReply hdel(Call& call) {
-  const Key key = call.key(call.argv[1]);
-  if (!key.exists()) return integer(0);
-  if (key.is_other_than<HashValue>()) return wrong_type();
-  std::int64_t removed = 0;
-  for (std::size_t i = 2; i < call.count(); ++i) removed += key.as<HashValue>().erase(call.argv[i]);
-  if (removed > 0) {
-    call.changed(key);
-    call.remove_if_empty<HashValue>(key);
-  }
-  return integer(removed);
-}
+RespReply hdel(Call& call) { return remove_members(call, &HashValue::erase); }
 
 RespReply hgetall(Call& call) { return list_all(call, true, true); }
 RespReply hkeys(Call& call) { return list_all(call, true, false); }

@@ -70,12 +70,7 @@ RespReply rpushx(Call& call) { return push_all(call, End::right, true); }
 RespReply lpop(Call& call) { return pop_some(call, End::left); }
 RespReply rpop(Call& call) { return pop_some(call, End::right); }
 
-RespReply llen(Call& call) {
-  const Key key = call.key(call.argv[1]);
-  if (!key.exists()) return integer(0);
-  if (key.is_other_than<ListValue>()) return wrong_type();
-  return integer(static_cast<std::int64_t>(key.as<ListValue>().size()));
-}
+RespReply llen(Call& call) { return size_reply<ListValue>(call); }
 
 RespReply lindex(Call& call) {
   const Key key = call.key(call.argv[1]);

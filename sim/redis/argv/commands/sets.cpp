@@ -79,18 +79,7 @@ RespReply sadd(Call& call) {
   return integer(added);
 }
 
-RespReply srem(Call& call) {
-  const Key key = call.key(call.argv[1]);
-  if (!key.exists()) return integer(0);
-  if (key.is_other_than<SetValue>()) return wrong_type();
-  std::int64_t removed = 0;
-  for (std::size_t i = 2; i < call.count(); ++i) removed += key.as<SetValue>().remove(call.argv[i]);
-  if (removed > 0) {
-    call.changed(key);
-    call.remove_if_empty<SetValue>(key);
-  }
-  return integer(removed);
-}
+RespReply srem(Call& call) { return remove_members(call, &SetValue::remove); }
 
 RespReply smove(Call& call) {
   const Key from = call.key(call.argv[1]);
@@ -121,12 +110,7 @@ RespReply smismember(Call& call) {
   return found;
 }
 
-RespReply scard(Call& call) {
-  const Key key = call.key(call.argv[1]);
-  if (!key.exists()) return integer(0);
-  if (key.is_other_than<SetValue>()) return wrong_type();
-  return integer(static_cast<std::int64_t>(key.as<SetValue>().size()));
-}
+RespReply scard(Call& call) { return size_reply<SetValue>(call); }
 
 RespReply smembers(Call& call) {
   const Key key = call.key(call.argv[1]);

@@ -158,25 +158,9 @@ RespReply zmscore(Call& call) {
 RespReply zrank(Call& call) { return rank_generic(call, false); }
 RespReply zrevrank(Call& call) { return rank_generic(call, true); }
 
-RespReply zcard(Call& call) {
-  const Key key = call.key(call.argv[1]);
-  if (!key.exists()) return integer(0);
-  if (key.is_other_than<ZsetValue>()) return wrong_type();
-  return integer(static_cast<std::int64_t>(key.as<ZsetValue>().size()));
-}
+RespReply zcard(Call& call) { return size_reply<ZsetValue>(call); }
 
-RespReply zrem(Call& call) {
-  const Key key = call.key(call.argv[1]);
-  if (!key.exists()) return integer(0);
-  if (key.is_other_than<ZsetValue>()) return wrong_type();
-  std::int64_t removed = 0;
-  for (std::size_t i = 2; i < call.count(); ++i) removed += key.as<ZsetValue>().remove(call.argv[i]);
-  if (removed > 0) {
-    call.changed(key);
-    call.remove_if_empty<ZsetValue>(key);
-  }
-  return integer(removed);
-}
+RespReply zrem(Call& call) { return remove_members(call, &ZsetValue::remove); }
 
 RespReply zpopmin(Call& call) { return pop_generic(call, End::left); }
 RespReply zpopmax(Call& call) { return pop_generic(call, End::right); }
