@@ -35,10 +35,6 @@ class ChubbyInstallation : public raft::RaftInstallation {
   }
 };
 
-std::unique_ptr<Installation> install(const Deployment& deployment, World& world) {
-  return std::make_unique<ChubbyInstallation>(deployment, world);
-}
-
 void check(Deployment& deployment, const Demands&, Complaints& complaints) {
   for (const NodeSpec& node : deployment.nodes) {
     if (node.own.as<ServerSettings>().session_lease > 2 * ChubbyServer::answers_before) continue;
@@ -73,7 +69,7 @@ const LockService& lock_service() {
                                        .text = "Chubby: a cell, usually of five servers, that elects a master",
                                        .words = &words,
                                        .node = &server_settings,
-                                       .install = install,
+                                       .install = make_installation<ChubbyInstallation>,
                                        .setups = setups,
                                        .check = check,
                                        .events_per_second = events_per_second,

@@ -38,10 +38,6 @@ class ConsulInstallation : public raft::RaftInstallation {
   }
 };
 
-std::unique_ptr<Installation> install(const Deployment& deployment, World& world) {
-  return std::make_unique<ConsulInstallation>(deployment, world);
-}
-
 double events_per_second(const Deployment& deployment) {
   return raft::events_per_second(deployment.nodes.size(), base_of(deployment.nodes.front()) / 10);
 }
@@ -69,7 +65,7 @@ const LockService& lock_service() {
                                        .text = "Consul: a single server or a Raft cluster",
                                        .words = &words,
                                        .node = &server_settings,
-                                       .install = install,
+                                       .install = make_installation<ConsulInstallation>,
                                        .setups = setups,
                                        .events_per_second = events_per_second,
                                        .lock_delay_in_force = lock_delay_in_force};

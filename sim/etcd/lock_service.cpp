@@ -36,10 +36,6 @@ class EtcdInstallation : public raft::RaftInstallation {
   }
 };
 
-std::unique_ptr<Installation> install(const Deployment& deployment, World& world) {
-  return std::make_unique<EtcdInstallation>(deployment, world);
-}
-
 void check(Deployment& deployment, const Demands&, Complaints& complaints) {
   for (std::size_t i = 0; i < deployment.nodes.size(); ++i) {
     const auto& own = deployment.nodes[i].own.as<MemberSettings>();
@@ -81,7 +77,7 @@ const LockService& lock_service() {
                                        .text = "etcd: a single member or a Raft cluster",
                                        .words = &words,
                                        .node = &member_settings,
-                                       .install = install,
+                                       .install = make_installation<EtcdInstallation>,
                                        .setups = setups,
                                        .check = check,
                                        .events_per_second = events_per_second,

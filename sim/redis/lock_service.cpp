@@ -148,10 +148,6 @@ class RedisInstallation : public Installation {
   std::vector<sentinel::SentinelService*> sentinel_services_;
 };
 
-std::unique_ptr<Installation> install(const Deployment& deployment, World& world) {
-  return std::make_unique<RedisInstallation>(deployment, world);
-}
-
 std::vector<FurtherServers> further(const Deployment& deployment) {
   const std::optional<SentinelsSettings>& sentinels = deployment.whole.as<GroupSettings>().sentinels;
   if (!sentinels) return {};
@@ -202,7 +198,7 @@ const LockService& lock_service() {
                                     .node = &node_settings,
                                     .whole = &group_settings,
                                     .access = &place_settings,
-                                    .install = install,
+                                    .install = make_installation<RedisInstallation>,
                                     .setups = setups,
                                     .faults = own_faults(),
                                     .check = check,

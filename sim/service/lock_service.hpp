@@ -107,6 +107,12 @@ class Installation {
   World* world_;
 };
 
+/// For LockService::install.
+template <class Derived>
+std::unique_ptr<Installation> make_installation(const Deployment& deployment, World& world) {
+  return std::make_unique<Derived>(deployment, world);
+}
+
 /// What a service makes of a value that a client asks for.
 struct ValueInForce {
   Duration value{0};

@@ -56,10 +56,6 @@ class SqlInstallation : public Installation {
   DatabaseServer* server_ = nullptr;  // there is one
 };
 
-std::unique_ptr<Installation> install(const Deployment& deployment, World& world) {
-  return std::make_unique<SqlInstallation>(deployment, world);
-}
-
 void check(Deployment& deployment, const Demands&, Complaints& complaints) {
   if (deployment.nodes.size() > 1)
     complaints.expected("/nodes", "one database (replicas are not simulated)", std::to_string(deployment.nodes.size()));
@@ -80,7 +76,7 @@ const LockService& lock_service() {
                                        .text = "a SQL database: PostgreSQL or MariaDB",
                                        .words = &words,
                                        .node = &database_settings,
-                                       .install = install,
+                                       .install = make_installation<SqlInstallation>,
                                        .setups = setups,
                                        .keeps_store = true,
                                        .check = check};

@@ -16,10 +16,6 @@ class WLockInstallation : public raft::RaftInstallation {
   }
 };
 
-std::unique_ptr<Installation> install(const Deployment& deployment, World& world) {
-  return std::make_unique<WLockInstallation>(deployment, world);
-}
-
 double events_per_second(const Deployment& deployment) {
   const std::size_t servers = deployment.nodes.size();
   const double checks = 5 * static_cast<double>(servers);
@@ -43,7 +39,7 @@ const LockService& lock_service() {
   static constexpr LockService service{.name = "wlock",
                                        .text = "WLock: a single server, or a cluster that elects a master",
                                        .words = &words,
-                                       .install = install,
+                                       .install = make_installation<WLockInstallation>,
                                        .setups = setups,
                                        .events_per_second = events_per_second};
   return service;

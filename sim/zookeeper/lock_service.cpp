@@ -34,10 +34,6 @@ class Ensemble : public Installation {
   }
 };
 
-std::unique_ptr<Installation> install(const Deployment& deployment, World& world) {
-  return std::make_unique<Ensemble>(deployment, world);
-}
-
 void check(Deployment& deployment, const Demands&, Complaints& complaints) {
   if (deployment.nodes.size() > servers_max)
     complaints.expected("/nodes", "an ensemble of 1 to 5 servers", std::to_string(deployment.nodes.size()));
@@ -75,7 +71,7 @@ const LockService& lock_service() {
                                        .text = "ZooKeeper: an ensemble of one to five servers",
                                        .words = &words,
                                        .node = &server_settings,
-                                       .install = install,
+                                       .install = make_installation<Ensemble>,
                                        .setups = setups,
                                        .check = check,
                                        .events_per_second = events_per_second,
