@@ -10,6 +10,7 @@
 #include "sim/child/lock_command.hpp"
 #include "sim/program/command_line.hpp"
 #include "sim/program/commands.hpp"
+#include "sim/program/run_program.hpp"
 #include "sim/program/scenario_files.hpp"
 #include "sim/story/format/lessons.hpp"
 #include "sim/study/link/link.hpp"
@@ -24,13 +25,6 @@
 #endif
 
 namespace {
-
-std::string folder_of_this_program(const char* called_as) {
-  std::error_code error;
-  std::filesystem::path self = std::filesystem::read_symlink("/proc/self/exe", error);
-  if (error) self = std::filesystem::absolute(called_as, error);
-  return self.parent_path().string();
-}
 
 struct Options {
   lockstep::viz::ScreenshotOptions shot;
@@ -51,7 +45,7 @@ int refuse(const std::string& sentence) {
 int run_export(const std::vector<std::string>& arguments, const char* called_as) {
   const lockstep::Console console = lockstep::standard_console();
   return lockstep::run_command_line(arguments, {.console = console,
-                                                .program_folder = folder_of_this_program(called_as),
+                                                .program_folder = lockstep::folder_of_this_program(called_as),
                                                 .commands = lockstep::all_commands(),
                                                 .export_run = lockstep::export_run,
                                                 .draw_png = lockstep::viz::still_png});
@@ -90,12 +84,13 @@ int run_viewer(Options& options, const char* called_as) {
     shot.at = options.at;
   }
   if (!shot.scenario.empty() && !lockstep::has_link(shot.scenario) && !std::filesystem::exists(shot.scenario)) {
-    const lockstep::FoundFiles found = lockstep::find_scenarios({shot.scenario}, folder_of_this_program(called_as));
+    const lockstep::FoundFiles found =
+        lockstep::find_scenarios({shot.scenario}, lockstep::folder_of_this_program(called_as));
     for (const std::string& problem : found.problems) std::cerr << "lockstep-viz: " << problem << "\n";
     if (!found.problems.empty() || found.files.empty()) return 2;
     shot.scenario = found.files.front();
   }
-  shot.catalogue = lockstep::catalogue_folder(folder_of_this_program(called_as));
+  shot.catalogue = lockstep::catalogue_folder(lockstep::folder_of_this_program(called_as));
   if (shot.scenario.empty() && shot.view.empty()) {
     const std::vector<lockstep::Topic> topics = lockstep::topics_of(shot.catalogue);
     if (!topics.empty()) shot.scenario = topics.front().files.front();

@@ -37,14 +37,14 @@ void listen_for_interrupts() {
   std::_Exit(lockstep::bad_input);
 }
 
-std::string folder_of_this_program(const char* called_as) {
+}  // namespace
+
+std::string lockstep::folder_of_this_program(const char* called_as) {
   std::error_code error;
   std::filesystem::path self = std::filesystem::read_symlink("/proc/self/exe", error);
   if (error) self = std::filesystem::absolute(called_as, error);
   return self.parent_path().string();
 }
-
-}  // namespace
 
 int lockstep::run_program(int argc, char** argv, std::vector<AddCommand> commands, ExportRun export_run,
                           decltype(CommandContext::draw_png) draw_png) {

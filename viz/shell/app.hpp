@@ -47,7 +47,6 @@ class App {
   void do_intents();
   void take_keys();
   void draw_window(Ui& ui, float width, float height);
-  void draw_side(Ui& ui, float height);
   void draw_tabs(Ui& ui, Dock place, const Area& area);
   void splitter(Ui& ui, const char* name, const Area& area, bool is_upright, float& part, float whole);
 

@@ -17,6 +17,12 @@ bool is_event(const Model& model, std::size_t index) {
 
 std::size_t from(const Model& model) { return model.selected.value_or(model.cursor.fact); }
 
+std::optional<std::size_t> prefer_other_lane(const Model& model, const std::vector<std::size_t>& neighbours) {
+  for (const std::size_t fact : neighbours)
+    if (model.recording->fact(fact).process != model.recording->fact(from(model)).process) return fact;
+  return neighbours.empty() ? std::nullopt : std::optional(neighbours.back());
+}
+
 }  // namespace
 
 std::optional<std::size_t> next_event(const Model& model) {
@@ -35,24 +41,12 @@ std::optional<std::size_t> previous_event(const Model& model) {
 
 std::optional<std::size_t> cause(const Model& model) {
   if (!model.has_run()) return std::nullopt;
-  const std::size_t here = from(model);
-  std::optional<std::size_t> same_lane;
-  for (const std::size_t before : model.recording->causality.predecessors(here)) {
-    if (model.recording->fact(before).process != model.recording->fact(here).process) return before;
-    same_lane = before;
-  }
-  return same_lane;
+  return prefer_other_lane(model, model.recording->causality.predecessors(from(model)));
 }
 
 std::optional<std::size_t> consequence(const Model& model) {
   if (!model.has_run()) return std::nullopt;
-  const std::size_t here = from(model);
-  std::optional<std::size_t> same_lane;
-  for (const std::size_t after : model.recording->causality.successors(here)) {
-    if (model.recording->fact(after).process != model.recording->fact(here).process) return after;
-    same_lane = after;
-  }
-  return same_lane;
+  return prefer_other_lane(model, model.recording->causality.successors(from(model)));
 }
 
 std::optional<std::size_t> next_violation(const Model& model) {

@@ -30,10 +30,7 @@ struct MergeOptions {
 
 int merge_command(const MergeOptions& options, const CommandContext& context) {
   const Console& console = context.console;
-  const auto refuse = [&](const std::string& sentence) {
-    console.err << "lockstep merge: " << sentence << "\n";
-    return bad_input;
-  };
+  const auto refuse = [&](const std::string& sentence) { return lockstep::refuse(console, "merge", sentence); };
   std::vector<std::string> inputs = options.journals;
   if (!options.into.empty()) {
     for (const std::string& journal : options.journals)

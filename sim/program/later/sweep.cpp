@@ -198,10 +198,7 @@ std::string changed_since(const SweepPlan& plan, const std::vector<SweepPoint>& 
 
 int sweep_command(const SweepOptions& options, const CommandContext& context) {
   Console console = context.console;
-  const auto refuse = [&](const std::string& sentence) {
-    console.err << "lockstep sweep: " << sentence << "\n";
-    return bad_input;
-  };
+  const auto refuse = [&](const std::string& sentence) { return lockstep::refuse(console, "sweep", sentence); };
   // Under mpirun every rank comes here. The first one does what a single process would do, and the others help it.
   const std::unique_ptr<Ranks> ranks = Ranks::join();
   const std::size_t jobs = ranks ? 1 : default_jobs();
