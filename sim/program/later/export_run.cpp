@@ -1,3 +1,4 @@
+#include "sim/analysis/verdict.hpp"
 #include "sim/program/export_run.hpp"
 
 #include <fmt/format.h>
@@ -17,7 +18,8 @@ std::string export_run(const Scenario& scenario, const Run& run, ExportFormat fo
       .violations = run.violations,
       .title = scenario.title.empty() ? scenario.name : scenario.title,
       .question = scenario.question,
-      .subtitle = fmt::format("{}, seed {}, algorithm {}", scenario.name, run.seed, scenario.algorithm.name)};
+      .subtitle = fmt::format("{}, seed {}, algorithm {}", scenario.name, run.seed, scenario.algorithm.name),
+      .conclusion = analysis::verdict_of(scenario, run).conclusion};
   switch (format) {
     case ExportFormat::text:
       return export_text(input);

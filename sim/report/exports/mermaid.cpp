@@ -433,7 +433,8 @@ class Diagram {
 
   /// What it came to, and the violation to tell first.
   std::vector<std::string> closing_notes() const {
-    std::vector<std::string> notes = {conclusion_of(trace_, input_.history, input_.violations)};
+    std::vector<std::string> notes = {
+        input_.conclusion.empty() ? conclusion_of(trace_, input_.history, input_.violations) : input_.conclusion};
     if (const std::optional<std::size_t> headline = headline_violation(input_.violations))
       notes.push_back(with_short_times(input_.violations[*headline].text));
     return notes;
