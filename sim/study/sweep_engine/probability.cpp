@@ -50,10 +50,7 @@ std::vector<JudgedExpectation> judge_probabilities(const Scenario& scenario, con
           fmt::format("{} {}", is_below ? "below" : "above", short_number(is_below ? bounds.high : bounds.low));
     }
     const SweepReport report = report_of(plan, points, schedule, "");
-    if (const analysis::Verdict verdict = report.verdict(0); verdict.result == analysis::Verdict::Result::inconclusive) {
-      one.held = false;
-      one.found += ", but " + verdict.reason;
-    }
+    if (const std::string gap = report.verdict(0).reason; !gap.empty()) one.found += ", but " + gap;
     if (!one.held && !check.examples.empty())
       one.found += fmt::format("; one of them: ./lockstep run {}{} --seed {}", shell_word(scenario.file) + lock_command_flag(),
                                options.changes, replication_seed(points.front().scenario.seed, check.examples.front()));
