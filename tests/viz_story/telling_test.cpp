@@ -157,20 +157,6 @@ TEST_CASE("why: from the grant over the pause to the violation") {
   CHECK(paused);
 }
 
-TEST_CASE("from a delivery to its sending and back, and along a lane") {
-  const ToldRun run("redlock-calm");
-  const Lanes lanes(run.one.trace);
-  const std::size_t delivered = run.first(FactKind::message_delivered);
-  const auto sent = lanes.cause(delivered);
-  REQUIRE(sent);
-  CHECK(run.one.trace.facts()[*sent].kind == FactKind::message_sent);
-  CHECK(lanes.consequence(*sent) == delivered);
-  const auto next = lanes.next(*sent);
-  REQUIRE(next);
-  CHECK(lanes.previous(*next) == *sent);
-  CHECK(run.one.trace.facts()[*next].process == run.one.trace.facts()[*sent].process);
-}
-
 std::size_t count(const ToldRun& run, std::string_view words) {
   const Filter filter = Filter::parse(words);
   INFO(words << ": " << filter.complaint());
@@ -197,7 +183,6 @@ TEST_CASE("the filter takes words and fields, all of which must hold") {
   CHECK_FALSE(Filter::parse("colour:red").complaint().empty());
   CHECK_FALSE(Filter::parse("at:soon").complaint().empty());
   CHECK(Filter::parse("client:").is_empty());  // still being typed
-  CHECK_FALSE(completions(run.told(), "fact:gran").empty());
 }
 
 TEST_CASE("a pattern of events is found with lengths and with the same client") {

@@ -186,35 +186,4 @@ std::vector<char> Filter::apply(const Told& told) const {
   return result;
 }
 
-std::vector<std::string> completions(const Told& told, std::string_view typed) {
-  constexpr std::size_t most = 8;
-  const std::size_t blank = typed.rfind(' ');
-  const std::string_view word = blank == std::string_view::npos ? typed : typed.substr(blank + 1);
-  std::vector<std::string> candidates;
-  const std::size_t colon = word.find(':');
-  if (colon == std::string_view::npos) {
-    for (const std::string_view field : fields) candidates.push_back(std::string(field) + ':');
-    for (const Everyday& everyday : everyday_words()) candidates.emplace_back(everyday.word);
-    for (const ProcessInfo& process : told.trace.processes()) candidates.push_back(process.name);
-  } else {
-    const std::string field(word.substr(0, colon + 1));
-    for (const ProcessInfo& process : told.trace.processes())
-      if (field == "process:" || field == std::string(name_of(process.role)) + ':')
-        candidates.push_back(field + process.name);
-    if (field == "key:" || field == "lock:")
-      for (std::uint32_t i = 1; i <= told.trace.resource_count(); ++i)
-        candidates.push_back(field + std::string(told.name(Resource(i))));
-    if (field == "outcome:") candidates.insert(candidates.end(), {"outcome:yes", "outcome:no", "outcome:unknown"});
-    if (field == "fact:" || field == "kind:")
-      for (const FactKind kind : all_fact_kinds()) candidates.push_back(field + std::string(name_of(kind)));
-  }
-  std::vector<std::string> result;
-  for (const std::string& candidate : candidates) {
-    if (candidate.size() <= word.size() || lower(candidate.substr(0, word.size())) != lower(word)) continue;
-    result.push_back(candidate);
-    if (result.size() == most) break;
-  }
-  return result;
-}
-
 }  // namespace lockstep::viz

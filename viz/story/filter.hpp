@@ -44,7 +44,4 @@ class Filter {
   std::string complaint_;
 };
 
-/// The words that the box suggests after what has been typed so far: fields, then names.
-std::vector<std::string> completions(const Told& told, std::string_view typed);
-
 }  // namespace lockstep::viz

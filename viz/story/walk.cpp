@@ -6,69 +6,6 @@
 namespace lockstep::viz {
 namespace {
 
-bool is_about_a_link(FactKind kind) {
-  return kind == FactKind::link_cut || kind == FactKind::link_healed || kind == FactKind::link_changed;
-}
-
-std::optional<std::size_t> known(std::uint32_t index) {
-  return index == UINT32_MAX ? std::nullopt : std::optional<std::size_t>(index);
-}
-
-}  // namespace
-
-Lanes::Lanes(const Trace& trace) {
-  const auto facts = trace.facts();
-  next_.assign(facts.size(), none);
-  previous_.assign(facts.size(), none);
-  cause_.assign(facts.size(), none);
-  consequence_.assign(facts.size(), none);
-  std::vector<std::uint32_t> last(trace.processes().size() + 1, none);
-  std::map<std::pair<MessageId, ProcessId>, std::uint32_t> sent;
-  for (std::uint32_t i = 0; i < facts.size(); ++i) {
-    const Fact& fact = facts[i];
-    if (fact.process && !is_about_a_link(fact.kind)) {
-      previous_[i] = last[fact.process.value];
-      if (previous_[i] != none) next_[previous_[i]] = i;
-      last[fact.process.value] = i;
-    }
-    if (fact.kind == FactKind::message_sent) sent[{fact.message, fact.process}] = i;
-    std::pair<MessageId, ProcessId> origin{};
-    switch (fact.kind) {
-      case FactKind::message_delivered:
-      case FactKind::message_ignored:
-      case FactKind::command_executed:
-        origin = {fact.message, fact.peer};
-        break;
-      case FactKind::message_lost:
-      case FactKind::request_timed_out:
-      case FactKind::connection_failed:
-        origin = {fact.message, fact.process};
-        break;
-      default:
-        continue;
-    }
-    const auto found = sent.find(origin);
-    if (found == sent.end()) continue;
-    cause_[i] = found->second;
-    if (consequence_[found->second] == none) consequence_[found->second] = i;
-    // What is over need not be looked up again; duplicates of datagrams lose their link, which is all.
-    if (fact.kind == FactKind::request_timed_out) sent.erase(found);
-  }
-}
-
-std::optional<std::size_t> Lanes::next(std::size_t fact) const { return known(next_[fact]); }
-std::optional<std::size_t> Lanes::previous(std::size_t fact) const { return known(previous_[fact]); }
-std::optional<std::size_t> Lanes::cause(std::size_t fact) const {
-  return known(cause_[fact] != none ? cause_[fact] : previous_[fact]);
-}
-std::optional<std::size_t> Lanes::consequence(std::size_t fact) const {
-  return known(consequence_[fact] != none ? consequence_[fact] : next_[fact]);
-}
-
-// --- why -------------------------------------------------------------------------------------------------------
-
-namespace {
-
 constexpr std::size_t looked_at_max = 200'000;  ///< facts before a violation that an explanation looks at
 
 /// The shortest chain from `from` to `to`, both included; empty when there is none.

@@ -1,8 +1,7 @@
-// From fact to fact: along a lane, to what caused it, to what it led to; and the shortest explanation of a violation.
+// The shortest explanation of a violation.
 #pragma once
 
 #include <cstddef>
-#include <optional>
 #include <string>
 #include <vector>
 
@@ -11,24 +10,6 @@
 #include "viz/shell/picture_names.hpp"
 
 namespace lockstep::viz {
-
-/// Where every fact stands on its lane.
-class Lanes {
- public:
-  explicit Lanes(const Trace& trace);
-
-  std::optional<std::size_t> next(std::size_t fact) const;
-  std::optional<std::size_t> previous(std::size_t fact) const;
-  /// What this fact follows from most directly: the sending of what was delivered, the request that was answered or
-  /// timed out, or else the one before it on its lane.
-  std::optional<std::size_t> cause(std::size_t fact) const;
-  /// What follows from it most directly: the delivery of what was sent, or else the next one on its lane.
-  std::optional<std::size_t> consequence(std::size_t fact) const;
-
- private:
-  static constexpr std::uint32_t none = UINT32_MAX;
-  std::vector<std::uint32_t> next_, previous_, cause_, consequence_;
-};
 
 /// One link of an explanation.
 struct Reason {
