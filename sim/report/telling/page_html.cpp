@@ -109,7 +109,7 @@ std::string page_html(const Recording& recording, Occasion occasion) {
   for_students.erase("answer");
   out += fmt::format(
       "</table>\n</details>\n<details><summary>The scenario file</summary>\n<pre><code>{}</code></pre>\n</details>\n",
-      xml_text(file_text(for_students)));
+      markup::xml_escaped(file_text(for_students)));
   out += fmt::format(
       "<footer>Lockstep, seed {}, digest <code>{}</code>. The same file and seed give the same run.</footer>\n",
       recording.run.seed, to_hex(story.trace.digest()));
