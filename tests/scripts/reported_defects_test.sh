@@ -9,7 +9,7 @@ found_until_fixed() {
   scenario=$node_examples/$1 defective="node '$node_examples'/$2" fixed="node '$node_examples'/$3" text=$4
   shift 4
   status 0 "$lockstep" run "$scenario" --json --lock-command "$defective"
-  says out '"conclusion":"No violation."'
+  says out '"first_violation":null'
   search 1 "$scenario" "$@" --first --lock-command "$defective"
   says out "$text"
   search 0 "$scenario" "$@" --lock-command "$fixed"
