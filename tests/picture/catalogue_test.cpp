@@ -206,8 +206,8 @@ TEST_CASE("the reason is what the story is about", "[picture][catalogue][reason]
   CHECK(reason_of_story("redlock-pause-after-check").find("alice was paused from") == 0);
   CHECK(reason_of_story("redlock-clock-jump").find("C's clock jumped 10 s ahead") != std::string::npos);
   CHECK(reason_of_story("failover-loses-the-lock").find("r1 became master at") != std::string::npos);
-  CHECK(reason_of_story("reshard-source-fails-over").find("alice's key had migrated to B at") == 0);
-  CHECK(reason_of_story("reshard-target-fails-over").find("the lock's slot was still migrating from A to B, which was down") ==
+  CHECK(reason_of_story("reshard-source-fails-over").find("A was down from 5.000 s on; alice's key had migrated to B at") == 0);
+  CHECK(reason_of_story("reshard-target-fails-over").find("B was down from 5.000 s on; the lock's slot was still migrating") ==
         0);
   CHECK(reason_of_story("evicted-lock").find("evicted alice's key") != std::string::npos);
   CHECK(reason_of_story("setnx-crashed-holder").find("alice crashed at") == 0);
@@ -218,14 +218,14 @@ TEST_CASE("the reason is what the story is about", "[picture][catalogue][reason]
   tells("redlock-clock-jump", "alice was left with 2 of 5 nodes");
   CHECK(reason_of_story("restart-before-detection").find(" of 3 nodes") == std::string::npos);
   tells("getset-clock-skew", "bob, whose clock was 12 s ahead, overwrote alice's key");
-  tells("getset-late-del", "alice, after a pause of 2.01 s, deleted bob's key");
+  tells("getset-late-del", "to 12.000005 s; alice, whose own lease had expired, deleted bob's key");
   tells("get-then-del", "alice, whose own lease had expired, deleted bob's key");
   tells("flash-sale-blind-del", "shop-7-2, which had not acquired the lock, deleted shop-3-18's key");
-  tells("losers-prolong-the-lock", "every attempt by bob reset the key's TTL");
-  tells("getset-late-loser", "remained on redis until carol overwrote it at 19.1");
+  tells("losers-prolong-the-lock", "attempts by bob reset the key's TTL");
+  tells("getset-late-loser", "carol's acquire took effect at 19.105015 s and was answered, but did not return the lock");
   tells("overrun", "past its 10 s lease without checking for expiry");
   tells("redisson-cut-off", "alice was partitioned from 11.000 s to 51.000 s, so alice could not renew");
-  tells("redisson-fair-clock", "bob and carol did not retry until 30.00");
+  tells("redisson-fair-clock", "bob waited for a notification from redis from 1.006015 s to 30.00");
   tells("redisson-latch", "loader-1 last wrote the lock at 9.1");
   tells("setnx-crashed-holder", "its key, which had no TTL, remained on redis until the end of the run");
   tells("promoted-replica-clock-behind",
@@ -238,10 +238,10 @@ TEST_CASE("the reason is what the story is about", "[picture][catalogue][reason]
   tells("snapshot-brings-back-a-released-lock",
         "redis restarted at 4.000 s and restored alice's key, which alice had released");
   tells("sentinels-in-tilt", "s1 and s2 started no failover while in TILT mode");
-  tells("redlock-majority-crash", "C, D and E were down until 11.000 s");
+  tells("redlock-majority-crash", "C, D and E were down from 1.000 s to 11.000 s");
   tells("etcd-late-unlock", "alice sent a release at 1.012010 s, but n2 did not delete its key until 11.903 s");
   tells("node-redlock-expired-grant", "bob's lease had already expired when its acquire returned");
-  tells("node-redlock-tie", "alice and bob did not retry after 0.00");
+  tells("node-redlock-tie", "alice and bob sent no request for the lock from 0.00");
   tells("redlock-py-frozen-server", "B was paused from 5.000 s to 25.000 s, and worker-");
   tells("spring-late-unlock", "alice sent a release at 1.0");
   tells("redisson-redlock-late-expire", "alice renewed bob's keys at 7.0");

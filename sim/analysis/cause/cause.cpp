@@ -33,7 +33,7 @@ class ViolationCause {
       case Check::foreign_release:
         return foreign_release();
       case Check::token_order:
-        return token_order();
+        return cause_of_token_order(run_, violation_).value_or(unknown());
       case Check::stuck_lock:
         return cause_of_stuck_lock(run_, violation_);
       case Check::starvation:
@@ -45,9 +45,9 @@ class ViolationCause {
             Mechanism::lock_order,
             "{group} acquired their locks in different orders, and each held one while waiting for the next");
       case Check::ran_twice:
-        return violation_.which == ViolationCase::sequential ? rerun() : two_holders();
+        return violation_.which == ViolationCase::sequential ? with_timers(rerun()) : two_holders();
       case Check::never_ran:
-        return never_ran();
+        return with_timers(never_ran());
       case Check::raft_safety:
         return raft();
       default:
@@ -74,11 +74,14 @@ class ViolationCause {
     if (entry == nullptr) return std::nullopt;
     for (const Fact* exit : run_.events(FactKind::left_without_lock, {entry->at, at - 1ns}))
       if (exit->acquisition == entry->acquisition) return std::nullopt;
-    return Cause{Mechanism::without_lock,
-                 {{.pattern = "{who} failed to acquire {resource} at {at} and entered the critical section anyway",
-                   .who = client,
-                   .at = entry->at,
-                   .resource = entry->resource}}};
+    Cause cause{Mechanism::without_lock,
+                {{.pattern = "{who} failed to acquire {resource} at {at} and entered the critical section anyway",
+                  .who = client,
+                  .at = entry->at,
+                  .resource = entry->resource}}};
+    if (const Hold* attempt = run_.hold(entry->acquisition))
+      add_faults(cause, run_.delays_of(client, {attempt->asked, entry->at}));
+    return cause;
   }
 
   Cause overlap(const Hold& one, const Hold& other) const {
@@ -115,13 +118,17 @@ class ViolationCause {
     const auto holders = run_.holders(hold->resource, {hold->believed_until, write.at});
     if (std::all_of(holders.begin(), holders.end(), [&](const Hold* next) { return next->client == write.peer; }))
       return std::nullopt;
-    for (const Fact* sent : run_.sent_by(write.peer, hold->belief()))
-      if (sent->message == write.message)
-        return Cause{Mechanism::delayed_write,
-                     {{.pattern = "{who} sent a write at {at}, and it was in flight for {length}",
-                       .who = write.peer,
-                       .at = sent->at,
-                       .length = write.at - sent->at}}};
+    for (const Exchange* request : run_.requests(write.peer, hold->belief())) {
+      if (request->message != write.message) continue;
+      Cause cause{Mechanism::delayed_write,
+                  {{.pattern = "{who} sent a write at {at}, and it was in flight for {length}",
+                    .who = write.peer,
+                    .at = request->life.begin,
+                    .length = write.at - request->life.begin}}};
+      add_faults(cause, run_.delays_of(*request));
+      add_unfenced_read(run_, *hold, *holders.back(), cause);
+      return cause;
+    }
     return std::nullopt;
   }
 
@@ -173,69 +180,70 @@ class ViolationCause {
     return cause_of_foreign_act(run_, deleted ? Mechanism::foreign_delete : Mechanism::foreign_renewal, act);
   }
 
-  Cause token_order() const {
-    const Hold* own = granted_hold(&event_);
-    const Hold* earlier = run_.last_grant(whom_, lock_, who_ == whom_ ? at_ - 1ns : at_);
-    if (own == nullptr || earlier == nullptr) return unknown();
-    if (run_.taken_at(*own) < run_.taken_at(*earlier)) return overlap(*own, *earlier);
-    Evidence token = evidence(", and {who} received fencing token {count}, no larger than {whom}'s earlier one");
-    token.count = own->fencing_token;
+  Cause starvation() const {
+    TimeSpan vacancy{};  // the longest
+    Duration vacant{0};
+    TrueTime since = at_;
+    const auto note_vacancy = [&](TrueTime until) {
+      vacant += std::max<Duration>(until - since, 0s);
+      if (until - since > vacancy.length()) vacancy = {since, until};
+    };
+    const Hold* keeper = nullptr;
+    bool is_overtaken = false;
+    for (const Hold* hold : run_.holders(lock_, span_)) {
+      if (hold->client == who_) continue;
+      note_vacancy(*hold->granted);
+      since = std::max(since, hold->believed_until);
+      is_overtaken = is_overtaken || *hold->granted >= at_;
+      if (keeper == nullptr || within(hold->belief()) > within(keeper->belief())) keeper = hold;
+    }
+    note_vacancy(span_.end);
 
-    const Fact* restart = run_.last(FactKind::restarted, at_, [this](const Fact& fact) {
-      return run_.has_role(fact.process, Role::node) && (fact.outcome == Outcome::no || fact.value == 1);
-    });
-    const Fact* promotion = run_.last(FactKind::role_changed, at_, [](const Fact& fact) { return fact.value == 1; });
-    if (restart != nullptr)
-      return {Mechanism::lost_in_restart,
-              {{.pattern = "{who} restarted at {at} without its latest token counter",
-                .who = restart->process,
-                .at = restart->at},
-               token}};
-    if (promotion != nullptr && promotion->at >= run_.story.holds.front().asked)
-      return {Mechanism::failover,
-              {{.pattern = "{who} became master at {at} without the latest token counter",
-                .who = promotion->process,
-                .at = promotion->at},
-               token}};
-    if (const Fact* eviction = run_.last(FactKind::key_evicted, at_, [](const Fact&) { return true; }))
-      return {Mechanism::evicted,
-              {{.pattern = "{who} evicted {resource} at {at}",
-                .who = eviction->process,
-                .at = eviction->at,
-                .resource = eviction->resource},
-               token}};
-    return {Mechanism::unordered_tokens, {evidence("the tokens do not come from one increasing counter"), token}};
+    Violation vacant_lock = violation_;
+    vacant_lock.clients = {who_};
+    if (vacancy.length() * 3 > span_.length()) {
+      vacant_lock.at = vacancy.begin;
+      vacant_lock.lasted = vacancy.length();
+    }
+    const Disturbance own = longest(run_.delays_of(who_, span_));
+    const bool is_kept = keeper != nullptr && (within(keeper->belief()) * 2 > span_.length() || !is_overtaken);
+    if (own.overlap * 2 > span_.length() && !is_kept) return cause_of_stuck_lock(run_, vacant_lock);
+    if (vacant * 2 > span_.length() && !is_kept)
+      if (Cause cause = cause_of_stuck_lock(run_, vacant_lock);
+          cause.mechanism != Mechanism::requests_refused || vacancy.length() * 3 > span_.length())
+        return cause;
+    if (!is_kept) return because(Mechanism::overtaken, "other clients, first {whom}, acquired the lock ahead of {who}");
+    Cause cause{Mechanism::held_too_long, {held(*keeper), evidence(", while {who} waited")}};
+    for (const Disturbance& fault : run_.delays_of(keeper->client, keeper->belief())) {
+      if (fault.overlap * 10 < span_.length() ||
+          (fault.request != nullptr && run_.has_role(fault.request->server, Role::node)))
+        continue;
+      if (fault.is_pause() && fault.overlap * 2 > span_.length()) cause.mechanism = Mechanism::paused_client;
+      add_fault(cause, fault.evidence);
+    }
+    for (const Evidence& clock :
+         run_.clock_faults(keeper->client, ClockKind::monotonic, keeper->belief(), -1, span_.length() / 10))
+      add_fault(cause, clock);
+    return cause;
   }
 
-  Cause starvation() const {
-    const auto dominates = [this](const Disturbance& fault) { return fault.overlap * 2 > span_.length(); };
-    if (const Disturbance pause = run_.pause_of(who_, span_); dominates(pause))
-      return {Mechanism::paused_client, {pause.evidence, evidence(", while acquiring the lock")}};
-    if (const Disturbance cut = run_.network_fault(who_, span_); dominates(cut))
-      return {Mechanism::waiter_cut_off, {cut.evidence, evidence(", while {whom} held the lock")}};
-    Duration held{0};
-    for (const Hold* hold : run_.holders(lock_, span_)) {
-      const Duration part = std::min(hold->believed_until, span_.end) - std::max(*hold->granted, at_);
-      held += part;
-      if (part * 2 <= span_.length()) continue;
-      if (const Disturbance pause = run_.pause_of(hold->client, span_); dominates(pause))
-        return {Mechanism::paused_client, {pause.evidence, evidence(", while holding the lock that {who} waited for")}};
-      return {Mechanism::held_too_long,
-              {{.pattern = "{who} held the lock from {at} to {until}, while {whom} waited",
-                .who = hold->client,
-                .whom = who_,
-                .at = *hold->granted,
-                .until = hold->believed_until}}};
-    }
-    if (held * 2 < span_.length()) {
-      Violation mostly_free = violation_;
-      mostly_free.clients = {who_};
-      if (Cause cause = cause_of_stuck_lock(run_, mostly_free); cause.mechanism == Mechanism::crashed_holder ||
-                                                                cause.mechanism == Mechanism::servers_unavailable ||
-                                                                cause.mechanism == Mechanism::no_retry)
-        return cause;
-    }
-    return because(Mechanism::overtaken, "other clients, first {whom}, acquired the lock ahead of {who}");
+  static Evidence held(const Hold& hold) {
+    return {.pattern = "{who} held the lock from {at} to {until}",
+            .who = hold.client,
+            .at = *hold.granted,
+            .until = hold.believed_until};
+  }
+  Duration within(TimeSpan part) const { return std::min(part.end, span_.end) - std::max(part.begin, at_); }
+
+  /// Workers start jobs by their wall clocks.
+  Cause with_timers(Cause cause) const {
+    if (names_fault(cause)) return cause;
+    for (std::uint32_t number = 1; number <= run_.trace.processes().size(); ++number)
+      if (const ProcessId worker(number);
+          run_.has_role(worker, Role::client) &&
+          std::chrono::abs(run_.clock_gain(worker, ClockKind::wall, {TrueTime(), at_})) > 1s)
+        add_fault(cause, run_.offset_as(worker, at_, "{who}'s clock was {length} {detail}"));
+    return cause;
   }
 
   Cause rerun() const {
@@ -243,39 +251,57 @@ class ViolationCause {
         because(Mechanism::rerun_after_release, "{who} had finished the job, and the lock was free again when {whom}");
     run_.add_clock_offset(whom_, at_, cause);
     cause.evidence.push_back(evidence(" acquired it for the same job at {at}"));
+    if (const Hold* again = run_.last_grant(whom_, lock_, at_))
+      add_faults(cause, run_.delays_of(whom_, {again->asked - 1ns, *again->granted}));
     return cause;
   }
 
   Cause never_ran() const {
-    if (violation_.which == ViolationCase::skipped)
-      return because(Mechanism::job_skipped, "an earlier job still held {resource} when the job was due at {at}");
+    if (violation_.which == ViolationCase::skipped) {
+      Cause cause =
+          because(Mechanism::job_skipped, "an earlier job still held {resource} when the job was due at {at}");
+      for (const Hold* hold : run_.holders(lock_, {at_, at_})) add_faults_of_holder(run_, *hold, at_, cause);
+      return cause;
+    }
     if (violation_.which == ViolationCase::unfinished) {
       const Condition* crash = run_.condition(who_, Condition::Trouble::crashed, span_);
-      Cause cause = because(Mechanism::job_unfinished, crash != nullptr ? "{who} crashed" : "{who} gave up its lock");
-      cause.evidence.push_back(evidence(" during the job due at {at}, and no worker ran it again"));
+      Cause cause{Mechanism::job_unfinished,
+                  {crash != nullptr ? run_.crash_as(*crash, "{who} crashed at {at}") : evidence("{who} stopped"),
+                   evidence(" during the job due at {at}, and no worker ran it again")}};
+      if (crash == nullptr) add_faults(cause, run_.delays_of(who_, span_));
       return cause;
     }
     const TimeSpan due{at_, at_ + 1s};
     const Evidence missed = evidence("no worker started the job due at {at}");
-    if (const Disturbance servers = run_.server_fault(due))
-      return {Mechanism::servers_unavailable, {servers.evidence, missed}};
-    for (const KeyLease* key : run_.keys(lock_, due)) {
-      const ProcessId owner = run_.owner_of(*key);
-      const Evidence remained{.pattern = "{who}'s key remained on {whom} from {at} to {until}",
-                              .who = owner,
-                              .whom = key->node,
-                              .at = key->life.begin,
-                              .until = key->life.end};
-      if (const Condition* crash = run_.condition(owner, Condition::Trouble::crashed, {key->life.begin, due.end}))
-        return {Mechanism::crashed_holder,
-                {{.pattern = "{who} crashed at {at}", .who = owner, .at = crash->span.begin}, remained, missed}};
-      if (key->life.end > due.end) return {Mechanism::orphaned_key, {remained, missed}};
+    Cause cause{Mechanism::job_not_started, {missed}};
+    for (const Fact* attempt : run_.events(FactKind::acquire_started, due))
+      for (const Disturbance& fault : run_.delays_of(attempt->process, {at_, attempt->at + 1s})) {
+        if (fault.request == nullptr) continue;
+        cause.mechanism = fault.evidence.who ? Mechanism::waiter_cut_off : Mechanism::servers_unavailable;
+        add_fault(cause, fault.evidence);
+      }
+    for (const Hold* hold : run_.holders(lock_, due))
+      if (hold->believed_until > due.end) {
+        cause = {Mechanism::job_skipped, {held(*hold), missed}};
+        add_faults_of_holder(run_, *hold, at_, cause);
+        return cause;
+      }
+    for (const KeyLease* key : run_.keys(lock_, due))
+      if (key->life.end > due.end && (cause.mechanism == Mechanism::job_not_started || key->life.begin >= at_)) {
+        cause = cause_of_orphan(run_, *key, {std::max(at_, key->life.begin), key->life.end});
+        cause.evidence.push_back(missed);
+        return cause;
+      }
+    for (const Condition* condition : run_.conditions(due)) {
+      if (!run_.has_role(condition->process, Role::client)) continue;
+      if (condition->kind == Condition::Trouble::crashed)
+        add_fault(cause, run_.crash_as(*condition, "{who} crashed at {at}"));
+      if (const Disturbance pause = run_.pause_of(condition->process, due)) {
+        cause.mechanism = Mechanism::paused_client;
+        add_fault(cause, pause.evidence);
+      }
     }
-    for (const Condition* condition : run_.conditions(due))
-      if (const Disturbance pause = run_.pause_of(condition->process, due);
-          pause && run_.has_role(condition->process, Role::client))
-        return {Mechanism::paused_client, {pause.evidence, missed}};
-    return {Mechanism::job_not_started, {missed}};
+    return cause;
   }
 
   /// The last commit of an entry that no majority had appended.
@@ -303,11 +329,15 @@ class ViolationCause {
   Cause raft() const {
     Evidence breach = unknown().evidence.front();
     if (breach.detail.starts_with('V')) breach.detail.front() = 'v';
-    if (const Fact* loss = run_.last(FactKind::memory_lost, at_,
-                                     [this](const Fact& fact) { return run_.has_role(fact.process, Role::node); }))
-      return {
-          Mechanism::raft_state_lost,
-          {{.pattern = "{who} lost its Raft log and its vote at {at}", .who = loss->process, .at = loss->at}, breach}};
+    Cause loss{Mechanism::raft_state_lost, {}};
+    for (const Condition* crash : run_.conditions({TrueTime(), at_}))
+      if (crash->lost_memory && run_.has_role(crash->process, Role::node) && loss.evidence.size() < 3)
+        loss.evidence.push_back(run_.crash_as(*crash, "{who} crashed at {at} and lost its Raft log and its vote"));
+    if (!loss.evidence.empty()) {
+      loss.evidence.push_back(breach);
+      add_faults(loss, run_.server_faults({at_, at_}));
+      return loss;
+    }
     std::map<std::pair<ProcessId, std::int64_t>, ProcessId> votes;
     for (const Fact* vote : run_.events(FactKind::vote_granted, {TrueTime(), at_}))
       if (const ProcessId first = votes.try_emplace({vote->process, vote->value}, vote->peer).first->second;
@@ -319,8 +349,7 @@ class ViolationCause {
                   .at = vote->at,
                   .count = vote->value},
                  breach}};
-    const std::int64_t nodes = std::count_if(run_.trace.processes().begin(), run_.trace.processes().end(),
-                                             [&](const ProcessInfo& each) { return each.role == Role::node; });
+    const std::int64_t nodes = run_.node_count();
     if (const Fact* election = run_.last(FactKind::elected, at_, [nodes](const Fact& fact) {
           return fact.at > TrueTime() && fact.extra * 2 <= nodes;
         }))
@@ -334,7 +363,9 @@ class ViolationCause {
     if (std::optional<Evidence> commit = minority_commit(nodes))
       return {Mechanism::raft_log_conflict, {*commit, breach}};
     if (event_.kind != FactKind::elected) return {Mechanism::raft_log_conflict, {breach}};
-    return {who_ == whom_ ? Mechanism::raft_stale_leader : Mechanism::raft_double_vote, {breach}};
+    Cause cause{who_ == whom_ ? Mechanism::raft_stale_leader : Mechanism::raft_double_vote, {breach}};
+    add_faults(cause, run_.server_faults({at_, at_}));
+    return cause;
   }
 
   const CauseIndex& run_;

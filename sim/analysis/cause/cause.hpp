@@ -70,6 +70,15 @@ enum class Mechanism : std::uint8_t {
   raft_minority_leader,
   raft_stale_leader,
   raft_log_conflict,
+  // Progress, continued: the numbers above are released.
+  lost_wakeup,
+  livelock,
+  hung_request,
+  hung_release,
+  discarded_grant,
+  self_blocked,
+  // Fencing tokens, continued.
+  non_atomic_token,
   count
 };
 inline constexpr std::size_t mechanism_count = static_cast<std::size_t>(Mechanism::count);
@@ -91,11 +100,12 @@ struct Evidence {
   Resource resource{};
   std::string detail{};
   std::optional<Fact> fact{};  ///< if present, `pattern` is a service's own and has gaps for the fields of this event
+  std::size_t fault = 0;       ///< if it names a fault of the run, a number that only this fault has
 };
 
 struct Cause {
   Mechanism mechanism = Mechanism::unknown;
-  std::vector<Evidence> evidence;  ///< the root cause first; never empty
+  std::vector<Evidence> evidence;  ///< in the order in which it is told; never empty
 };
 
 /// Linear in the trace.

@@ -1,5 +1,7 @@
 #include "sim/analysis/cause/cause_index.hpp"
 
+#include <set>
+
 #include "sim/service/list/words.hpp"
 
 namespace lockstep::exports {
@@ -11,47 +13,6 @@ CauseIndex::Events events_within(CauseIndex::Events all, TimeSpan window) {
   return {begin, std::partition_point(begin, all.end(), [&](const Fact* one) { return one->at <= window.end; })};
 }
 
-/// Adds up faults within a window, and keeps the longest as evidence.
-class DisturbanceSum {
- public:
-  explicit DisturbanceSum(TimeSpan window) : window_(window) {}
-
-  void add(TimeSpan span, Evidence evidence) {
-    const Duration overlap = std::min(span.end, window_.end) - std::max(span.begin, window_.begin);
-    if (overlap <= Duration(0)) return;
-    Evidence& kept = sum_.evidence;
-    if (kept.pattern == evidence.pattern && TimeSpan{kept.at, kept.until} == span) {
-      kept.group.insert(kept.group.end(), evidence.group.begin(), evidence.group.end());
-      return;
-    }
-    sum_.overlap += overlap;
-    if (overlap <= longest_) return;
-    longest_ = overlap;
-    kept = std::move(evidence);
-    kept.at = span.begin;
-    kept.until = span.end;
-  }
-  Disturbance take() { return std::move(sum_); }
-
- private:
-  TimeSpan window_;
-  Duration longest_{0};
-  Disturbance sum_;
-};
-
-std::string_view server_pattern(Condition::Trouble kind) {
-  switch (kind) {
-    case Condition::Trouble::crashed:
-      return "{group} {was} down from {at} to {until}";
-    case Condition::Trouble::occupied:
-      return "{group} {was} blocked by a slow command from {at} to {until}";
-    case Condition::Trouble::slowed:
-      return "{group} {was} slow from {at} to {until}";
-    default:
-      return "{group} {was} paused from {at} to {until}";
-  }
-}
-
 }  // namespace
 
 CauseIndex::CauseIndex(const Trace& of, const Story& told)
@@ -60,16 +21,21 @@ CauseIndex::CauseIndex(const Trace& of, const Story& told)
       by_kind_(fact_kinds_max),
       by_sender_(of.processes().size() + 1),
       holders_(of.resource_count() + 1),
-      keys_(of.resource_count() + 1) {
+      keys_(of.resource_count() + 1),
+      requests_(of.processes().size() + 1) {
   for (const Fact& fact : trace.facts()) {
     by_kind_[static_cast<std::size_t>(fact.kind)].push_back(&fact);
-    if (fact.kind == FactKind::message_sent)
+    if (fact.kind == FactKind::message_sent) {
       by_sender_[fact.process.value].push_back(&fact);
-    else if (words_of(fact.kind).hinders != Hindrance::none)
+      is_replicated_ = is_replicated_ || (has_role(fact.process, Role::node) && has_role(fact.peer, Role::node));
+    } else if (words_of(fact.kind).hinders != Hindrance::none) {
       hindrances_.push_back(&fact);
+    }
   }
   for (const Condition& one : story.conditions) conditions_.add(one.span, one);
-  for (const Cut& cut : story.cuts) cuts_.add(cut.span, cut);
+  for (const Exchange& request : story.exchanges) requests_[request.client.value].add(request.life, request);
+  for (const ProcessInfo& process : trace.processes()) node_count_ += process.role == Role::node ? 1 : 0;
+  index_faults();
   index_holds();
   index_keys();
 }
@@ -160,11 +126,9 @@ const Condition* CauseIndex::condition(ProcessId process, Condition::Trouble kin
 }
 
 bool CauseIndex::has_session(const Hold& hold) const {
-  const auto is_users_request = [&hold](const Fact& fact) {
-    return fact.kind == FactKind::message_sent && fact.process == hold.client && words_of(fact.operation).has_payload;
-  };
-  return hold.valid_until == TrueTime::max() &&
-         std::none_of(trace.facts().begin(), trace.facts().end(), is_users_request);
+  const auto is_users_request = [](const Fact* request) { return words_of(request->operation).has_payload; };
+  const Events sent = sent_by(hold.client, hold.wait(story.end));
+  return trace.facts()[hold.grant_fact].value == never_ends && std::none_of(sent.begin(), sent.end(), is_users_request);
 }
 
 bool CauseIndex::idled_out(ProcessId client, TrueTime at) const {
@@ -177,79 +141,17 @@ bool CauseIndex::idled_out(ProcessId client, TrueTime at) const {
   return false;
 }
 
-Disturbance CauseIndex::pause_of(ProcessId process, TimeSpan window) const {
-  DisturbanceSum sum(window);
-  for (const Condition* one : conditions(window)) {
-    if (one->process != process) continue;
-    if (one->kind == Condition::Trouble::stopped)
-      sum.add(one->span, {.pattern = "{who} was paused from {at} to {until}", .who = process});
-    if (one->kind == Condition::Trouble::suspended)
-      sum.add(one->span, {.pattern = "{who} was suspended from {at} to {until}, with its monotonic clock stopped",
-                          .who = process});
-  }
-  return sum.take();
+bool CauseIndex::is_answered(const Exchange& request) const {
+  if (request.end != Exchange::End::answered || !request.reply) return false;
+  const Trip& reply = story.trips[*request.reply];
+  return !reply.ignored && reply.outcome != Outcome::unknown && trace.facts()[reply.sent_fact].extra == 0;
 }
 
-Disturbance CauseIndex::network_fault(ProcessId client, TimeSpan window) const {
-  const auto is_near = [&](ProcessId end) { return client ? end == client : has_role(end, Role::node); };
-  const auto matters = [&](const Cut::Link& link) {
-    return (is_near(link.from) && has_role(link.to, Role::node)) ||
-           (is_near(link.to) && has_role(link.from, Role::node));
-  };
-  DisturbanceSum sum(window);
-  for (const Cut* cut : cuts_.during(window)) {
-    if (std::none_of(cut->links.begin(), cut->links.end(), matters)) continue;
-    if (!client)
-      sum.add(cut->span, {.pattern = "the servers were partitioned ({detail}) from {at} to {until}",
-                          .detail = describe_links(trace, cut->links)});
-    else if (cut->is_held)
-      sum.add(cut->span, {.pattern = "{who}'s messages were stalled from {at} to {until}", .who = client});
-    else
-      sum.add(cut->span, {.pattern = "{who} was partitioned from {at} to {until}", .who = client});
-  }
-  for (const LinkChange& change : story.link_changes)
-    if (change.span.begin < window.end && window.begin < change.span.end &&
-        std::any_of(change.links.begin(), change.links.end(), matters))
-      sum.add(change.span, {.pattern = "the network had {detail} from {at} to {until}",
-                            .who = client,
-                            .detail = describe_change(change)});
-  return sum.take();
-}
-
-Disturbance CauseIndex::server_fault(TimeSpan window) const {
-  DisturbanceSum sum(window);
-  for (const Condition* one : conditions(window))
-    if (has_role(one->process, Role::node))
-      sum.add(one->span, {.pattern = server_pattern(one->kind), .group = {one->process}});
-  const Disturbance nodes = sum.take(), links = network_fault(ProcessId(), window);
-  return links.overlap > nodes.overlap ? links : nodes;
-}
-
-Duration CauseIndex::clock_gain(ProcessId process, ClockKind clock, TimeSpan window) const {
-  // From just before, to include a step that the window's first event triggered.
-  const TrueTime from = std::max(TrueTime(), window.begin - 1ns);
-  return story.clocks.read(process, clock, window.end) - story.clocks.read(process, clock, from) - (window.end - from);
-}
-
-Duration CauseIndex::clock_offset(ProcessId process, TrueTime at) const {
-  Duration by = clock_gain(process, ClockKind::wall, {TrueTime(), at});
-  for (const ClockOffset& offset : story.clock_offsets)
-    if (offset.process == process) by += offset.by;
-  for (const ClockStep& step : story.clock_steps) {
-    if (step.at > TrueTime()) break;
-    if (step.process == process && step.clock == ClockKind::wall) by += step.by;
-  }
-  return by;
-}
-
-bool CauseIndex::add_clock_offset(ProcessId process, TrueTime at, Cause& cause) const {
-  const Duration by = clock_offset(process, at);
-  if (std::chrono::abs(by) < 1ms) return false;
-  cause.evidence.push_back(
-      {.pattern = by > 0s ? ", whose clock was {length} ahead," : ", whose clock was {length} behind,",
-       .who = process,
-       .length = std::chrono::abs(by)});
-  return true;
+std::int64_t CauseIndex::nodes_asked(const Hold& hold) const {
+  std::set<ProcessId> nodes;
+  for (const Fact* request : sent_by(hold.client, hold.wait(story.end)))
+    if (request->acquisition == hold.acquisition && request->extra != 0) nodes.insert(request->peer);
+  return std::ssize(nodes);
 }
 
 }  // namespace lockstep::exports

@@ -35,13 +35,40 @@ class SpanIndex {
   std::vector<Entry> entries_;
 };
 
-/// The longest fault of some kind within a window.
+/// A pause, slowdown, crash or fault of links. Processes that share one are listed together in its evidence.
+struct InjectedFault {
+  Evidence evidence;
+  TimeSpan span;
+  TrueTime recovered;                    ///< the end of the span, or of the election that the fault brought about
+  const Condition* condition = nullptr;  ///< none for links
+  std::span<const Cut::Link> links{};    ///< none for processes
+  bool is_of_servers = false;            ///< of nodes or their monitors, or of links between them
+
+  bool is(Condition::Trouble kind) const { return condition != nullptr && condition->kind == kind; }
+  bool hits(ProcessId process) const { return std::count(evidence.group.begin(), evidence.group.end(), process) > 0; }
+};
+
+/// A fault, and for how long it held up a client within some window.
 struct Disturbance {
   Evidence evidence;
-  Duration overlap{0};  ///< with the window, of all such faults together
+  Duration overlap{0};
+  TimeSpan effect{};
+  const InjectedFault* fault = nullptr;
+  const Exchange* request = nullptr;  ///< the longest of those that it delayed or broke, if any
 
-  explicit operator bool() const { return overlap > Duration(0); }
+  explicit operator bool() const { return fault != nullptr; }
+  bool is_pause() const {
+    return request == nullptr && (fault->is(Condition::Trouble::stopped) || fault->is(Condition::Trouble::suspended));
+  }
 };
+using Disturbances = std::vector<Disturbance>;
+
+/// The one with the largest overlap.
+Disturbance longest(const Disturbances& all);
+bool names_fault(const Cause& cause);
+/// Names a fault that the cause does not name yet. The first one goes to the front.
+void add_fault(Cause& cause, const Evidence& fault);
+void add_faults(Cause& cause, const Disturbances& faults);
 
 class CauseIndex {
  public:
@@ -90,11 +117,40 @@ class CauseIndex {
   bool has_session(const Hold& hold) const;
   /// Whether a server ended this client's session at that instant for being idle.
   bool idled_out(ProcessId client, TrueTime at) const;
+  /// Those that the client had outstanding within the window.
+  std::vector<const Exchange*> requests(ProcessId client, TimeSpan window) const {
+    return requests_[client.value].during(window);
+  }
+  const Trip& trip_of(const Exchange& request) const { return story.trips[request.trip]; }
+  /// Whether a reply with a result reached the client while it waited for one.
+  bool is_answered(const Exchange& request) const;
+  /// How many nodes the client asked at once for this acquisition; 0 unless the lock needs a quorum.
+  std::int64_t nodes_asked(const Hold& hold) const;
+  std::int64_t node_count() const { return node_count_; }
+  /// Whether the nodes replicate to each other.
+  bool is_replicated() const { return is_replicated_; }
+
+  // cause_faults.cpp
+  /// The client's pauses and slowdowns, and the faults that delayed or broke its requests.
+  Disturbances delays_of(ProcessId client, TimeSpan window) const;
+  /// The faults that delayed or broke this request.
+  Disturbances delays_of(const Exchange& request) const;
+  /// The longest pause.
   Disturbance pause_of(ProcessId process, TimeSpan window) const;
-  /// Between this client and the nodes; for no client, among the nodes.
+  /// The longest between this client and the nodes, whether or not it touched a request.
   Disturbance network_fault(ProcessId client, TimeSpan window) const;
-  /// Nodes that were down, paused, blocked, or cut off from each other.
-  Disturbance server_fault(TimeSpan window) const;
+  /// All faults of servers, or of links between them, from which the service had not recovered.
+  Disturbances server_faults(TimeSpan window) const;
+  Disturbance server_fault(TimeSpan window) const { return longest(server_faults(window)); }
+  /// The faults after which another node became master (`kind` role_changed) or leader (elected) within the window.
+  Disturbances failovers(FactKind kind, TimeSpan window) const;
+  /// A crash in the given words, which have gaps for {who}, {at} and {whom}.
+  Evidence crash_as(const Condition& crash, std::string_view pattern, ProcessId whom = {}) const;
+  /// The steps and the drift by which a clock gained (`sign` 1) or lost (-1) more than `noise`.
+  std::vector<Evidence> clock_faults(ProcessId process, ClockKind clock, TimeSpan window, int sign,
+                                     Duration noise) const;
+  /// How far the wall clock was off, in the given words, which have gaps for {who} and {length}.
+  Evidence offset_as(ProcessId process, TrueTime at, std::string_view pattern) const;
 
   /// By how much the clock advanced more than true time.
   Duration clock_gain(ProcessId process, ClockKind clock, TimeSpan window) const;
@@ -108,6 +164,12 @@ class CauseIndex {
 
   void index_holds();
   void index_keys();
+  void index_faults();
+  bool affects(const InjectedFault& fault, const Exchange& request) const;
+  bool is_of_monitors(const InjectedFault& fault) const {
+    return fault.condition != nullptr && has_role(fault.condition->process, Role::monitor);
+  }
+  std::size_t clock_number(ProcessId process) const { return faults_.size() + process.value; }
 
   std::vector<std::vector<const Fact*>> by_kind_, by_sender_;
   std::vector<const Fact*> hindrances_;
@@ -117,7 +179,11 @@ class CauseIndex {
   std::vector<SpanIndex<KeyLease>> keys_;  // by lock
   std::vector<ProcessId> owners_;          // as Story::keys
   SpanIndex<Condition> conditions_;
-  SpanIndex<Cut> cuts_;
+  std::vector<SpanIndex<Exchange>> requests_;  // by client
+  std::vector<InjectedFault> faults_;
+  SpanIndex<InjectedFault> faults_by_time_;
+  std::int64_t node_count_ = 0;
+  bool is_replicated_ = false;
 };
 
 /// cause_overlap.cpp: why both had the lock at `at`. Needs: both were granted.
@@ -126,6 +192,18 @@ Cause cause_of_overlap(const CauseIndex& run, const Hold& one, const Hold& other
 std::optional<Cause> cause_of_key_loss(const CauseIndex& run, const Hold& first, const Hold& second, TrueTime at);
 /// cause_key_loss.cpp: `act.who` deleted, overwrote or renewed the key of `act.whom`.
 Cause cause_of_foreign_act(const CauseIndex& run, Mechanism mechanism, Evidence act);
+/// cause_contributing.cpp: names the faults that made a holder lose its keys before `at`, or stay until then.
+void add_faults_of_holder(const CauseIndex& run, const Hold& hold, TrueTime at, Cause& cause);
+/// cause_contributing.cpp: names the faults that broke this acquisition's requests, keys or client up to `until`.
+void add_faults_of_attempt(const CauseIndex& run, const Hold& hold, TrueTime until, Cause& cause);
+/// cause_contributing.cpp: names the faults that let `holder` take the lock ahead of a rival that had asked first.
+void add_faults_of_rival(const CauseIndex& run, const Hold& holder, const Hold& rival, Cause& cause);
+/// cause_tokens.cpp: why a later grant got no larger fencing token.
+std::optional<Cause> cause_of_token_order(const CauseIndex& run, const Violation& violation);
+/// cause_tokens.cpp: says so if `next` overwrote a fenced write of `stale` because it had read without a fence.
+void add_unfenced_read(const CauseIndex& run, const Hold& stale, const Hold& next, Cause& cause);
+/// cause_orphan.cpp: why a key remained throughout most of `wait` without a holder.
+Cause cause_of_orphan(const CauseIndex& run, const KeyLease& key, TimeSpan wait);
 /// cause_stuck.cpp: why nobody acquired a lock that had no holder.
 Cause cause_of_stuck_lock(const CauseIndex& run, const Violation& violation);
 

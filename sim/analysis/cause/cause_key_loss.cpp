@@ -1,6 +1,4 @@
 // What took a holder's keys away before their time: a restart, an eviction, a clock, a failover or another client.
-#include <set>
-
 #include "sim/analysis/cause/cause_index.hpp"
 
 namespace lockstep::exports {
@@ -51,7 +49,7 @@ class KeyLoss {
     if (losses.size() > 1)
       cause.evidence.insert(cause.evidence.end(), losses[1].evidence.begin(), losses[1].evidence.end());
     if (losses.size() > 2) cause.evidence.push_back({.pattern = "and {count} more", .count = std::ssize(losses) - 2});
-    if (const std::int64_t asked = nodes_asked(first_);
+    if (const std::int64_t asked = run_.nodes_asked(first_);
         asked > 2 && !has_expired && run_.events(FactKind::role_changed, {TrueTime(), at_}).empty())
       cause.evidence.push_back({.pattern = "{who} was left with {count} of {total} nodes",
                                 .who = first_.client,
@@ -71,15 +69,8 @@ class KeyLoss {
     return !successors_.empty() && key_on(keys_, successors_.front()->node) != nullptr;
   }
 
-  std::int64_t nodes_asked(const Hold& hold) const {
-    std::set<ProcessId> nodes;
-    for (const Fact* request : run_.sent_by(hold.client, {hold.asked, *hold.granted}))
-      if (request->acquisition == hold.acquisition && request->extra != 0) nodes.insert(request->peer);
-    return std::ssize(nodes);
-  }
-
   std::optional<Cause> disjoint_quorums() const {
-    const std::int64_t one = nodes_asked(first_), other = nodes_asked(second_);
+    const std::int64_t one = run_.nodes_asked(first_), other = run_.nodes_asked(second_);
     if (one == other || one < 2 || other < 2) return std::nullopt;
     return Cause{
         Mechanism::disjoint_quorums,
@@ -129,28 +120,35 @@ class KeyLoss {
     const Condition* crash = run_.condition(key.node, Condition::Trouble::crashed, {key.life.end, key.life.end});
     if (crash == nullptr) return std::nullopt;
     return Cause{Mechanism::lost_in_restart,
-                 {{.pattern = crash->span.end <= at_ ? "{who} crashed at {at} and restarted without {whom}'s key"
-                                                     : "{who} crashed at {at} and lost {whom}'s key",
-                   .who = key.node,
-                   .whom = first_.client,
-                   .at = crash->span.begin}}};
+                 {run_.crash_as(*crash,
+                                crash->span.end <= at_ ? "{who} crashed at {at} and restarted without {whom}'s key"
+                                                       : "{who} crashed at {at} and lost {whom}'s key",
+                                first_.client)}};
   }
 
   Cause own_delete(const KeyLease& key) const {
     const Fact* release = run_.last(FactKind::release_started, key.life.end, [&](const Fact& fact) {
       return fact.process == first_.client && fact.resource == key.resource;
     });
-    if (release == nullptr)
-      return {
-          Mechanism::late_release,
-          {end_of(key,
-                  "{who}'s own request deleted its key on {group} at {at}, although it had not released the lock")}};
-    return {Mechanism::late_release,
-            {{.pattern = "{who} sent a release at {at}, but {whom} did not delete its key until {until}",
-              .who = first_.client,
-              .whom = key.node,
-              .at = release->at,
-              .until = key.life.end}}};
+    Cause cause{
+        Mechanism::late_release,
+        {end_of(key, "{who}'s own request deleted its key on {group} at {at}, although it had not released the lock")}};
+    if (release != nullptr)
+      cause.evidence = {{.pattern = "{who} sent a release at {at}, but {whom} did not delete its key until {until}",
+                         .who = first_.client,
+                         .whom = key.node,
+                         .at = release->at,
+                         .until = key.life.end}};
+    for (const Fact* done : run_.events(FactKind::command_executed, {key.life.begin, key.life.end})) {
+      if (done->peer != first_.client || !run_.has_role(done->process, Role::node)) continue;
+      const auto& all = run_.story.exchanges;  // in order of their messages
+      const auto request = std::partition_point(all.begin(), all.end(),
+                                                [done](const Exchange& one) { return one.message < done->message; });
+      if (request != all.end() && request->message == done->message) add_faults(cause, run_.delays_of(*request));
+    }
+    if (!names_fault(cause) && release != nullptr)
+      add_faults(cause, run_.delays_of(first_.client, {release->at, key.life.end}));
+    return cause;
   }
 
   std::optional<Cause> fast_clock(const KeyLease& key) const {
@@ -177,14 +175,16 @@ class KeyLoss {
         std::max(gain, ahead) < early && run_.clock_offset(second_.client, key.life.end) >= early)
       return std::nullopt;
 
-    Evidence clock{.pattern = "{who}'s clock was {length} ahead", .who = key.node, .length = ahead};
-    if (gain >= ahead) {
-      clock = {.pattern = "{who}'s clock ran fast and gained {length}", .who = key.node, .length = gain};
-      for (const ClockStep& step : run_.story.clock_steps)
-        if (step.process == key.node && step.by > gain / 2 && unrenewed.begin <= step.at && step.at <= key.life.end)
-          clock = {.pattern = "{who}'s clock jumped {length} ahead", .who = key.node, .at = step.at, .length = step.by};
+    Cause cause{Mechanism::server_clock, run_.clock_faults(key.node, ClockKind::wall, unrenewed, 1, gain / 10)};
+    if (gain >= ahead && cause.evidence.empty())
+      cause.evidence = run_.clock_faults(key.node, ClockKind::monotonic, unrenewed, 1, gain / 10);
+    if (gain < ahead || cause.evidence.empty()) {
+      const bool is_origin_wrong = -run_.clock_offset(origin, set) > run_.clock_offset(key.node, set);
+      cause.evidence = {
+          run_.offset_as(is_origin_wrong ? origin : key.node, set, "{who}'s clock was {length} {detail}")};
     }
-    return Cause{Mechanism::server_clock, {clock, end_of(key, ", so {whom}'s key expired there at {at}")}};
+    cause.evidence.push_back(end_of(key, ", so {whom}'s key expired on {group} at {at}"));
+    return cause;
   }
 
   const Fact* promotion_of(ProcessId node, TrueTime at) const {
@@ -246,14 +246,15 @@ class KeyLoss {
                   .who = promotion.process,
                   .whom = first_.client,
                   .at = promotion.at}}};
-    Evidence old = end_of(*keys_.front(), "{whom}'s lock was on {group}, which still acted as master (split brain)");
-    for (const Condition* condition : run_.conditions({promotion.at, promotion.at})) {
-      if (condition->process != keys_.front()->node) continue;
-      old.pattern = condition->kind == Condition::Trouble::crashed ? "{whom}'s lock was on {group}, down since {at}"
-                                                                   : "{whom}'s lock was on {group}, paused since {at}";
-      old.at = condition->span.begin;
+    if (const KeyLease& old = *keys_.front(); old.node != promotion.process) {
+      const bool is_serving = !run_.is_down(old.node, at_) && !run_.pause_of(old.node, {at_ - 1ns, at_});
+      const Fact* demotion =
+          run_.last(FactKind::role_changed, at_, [&](const Fact& fact) { return fact.process == old.node; });
+      cause.evidence.push_back(
+          end_of(old, is_serving && old.life.end > at_ && (demotion == nullptr || demotion->value == 1)
+                          ? "{whom}'s lock was on {group}, which still acted as master (split brain)"
+                          : "{whom}'s lock was on {group}"));
     }
-    if (keys_.front()->node != promotion.process) cause.evidence.push_back(std::move(old));
     return cause;
   }
 
@@ -272,17 +273,26 @@ std::optional<Cause> cause_of_key_loss(const CauseIndex& run, const Hold& first,
 
 Cause cause_of_foreign_act(const CauseIndex& run, Mechanism mechanism, Evidence act) {
   Cause cause{mechanism, {{.pattern = "{who}", .who = act.who, .at = act.at}}};
-  if (!run.add_clock_offset(act.who, act.at, cause)) {
-    const Condition* pause = run.condition(act.who, Condition::Trouble::stopped, {act.at - 1s, act.at});
-    const Hold* own = run.last_attempt(act.who, act.resource, act.at);
-    if (pause != nullptr && pause->span.end <= act.at && pause->span.length() > 100ms)
-      cause.evidence.push_back({.pattern = ", after a pause of {length},", .length = pause->span.length()});
-    else if (own == nullptr || !own->granted)
+  const Hold* own = run.last_attempt(act.who, act.resource, act.at);
+  const bool was_holder = own != nullptr && own->granted && *own->granted <= act.at;
+  // Only an overwrite can rest on a comparison with the client's own clock.
+  if (mechanism != Mechanism::foreign_overwrite || !run.add_clock_offset(act.who, act.at, cause)) {
+    if (own == nullptr || !own->granted)
       cause.evidence.push_back({.pattern = ", which had not acquired the lock,"});
-    else if (*own->granted <= act.at && own->valid_until <= act.at)
+    else if (was_holder && own->valid_until <= act.at)
       cause.evidence.push_back({.pattern = ", whose own lease had expired,"});
   }
-  cause.evidence.push_back(std::move(act));
+  cause.evidence.push_back(act);
+  // A client that renews whatever key it finds needs no fault for that.
+  if (own == nullptr || (mechanism == Mechanism::foreign_renewal && !own->granted && run.keys_of(*own, act.at).empty()))
+    return cause;
+  add_faults_of_attempt(run, *own, act.at, cause);
+  if (names_fault(cause)) return cause;
+  // Clients may race to take over the key of one that has crashed.
+  for (const KeyLease* key : run.keys(act.resource, {own->asked, act.at}))
+    if (const Condition* crash = run.condition(run.owner_of(*key), Condition::Trouble::crashed, key->life);
+        crash != nullptr && key->end == KeyLease::End::overwritten)
+      add_fault(cause, run.crash_as(*crash, "{who} crashed at {at}"));
   return cause;
 }
 

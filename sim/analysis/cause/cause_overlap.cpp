@@ -19,74 +19,64 @@ std::optional<TrueTime> lapse_before(const Hold& hold, TrueTime at) {
 class LateHolder {
  public:
   LateHolder(const CauseIndex& run, const Hold& hold, TrueTime expired, TrueTime at)
-      : run_(run),
-        hold_(hold),
-        who_(hold.client),
-        expired_(expired),
-        at_(at),
-        taken_(run.taken_at(hold)),
-        unrenewed_{taken_, expired} {
-    for (const TrueTime renewed : hold.extended)
-      if (renewed < expired) renewal_before_ = std::exchange(unrenewed_.begin, renewed);
+      : run_(run), hold_(hold), who_(hold.client), expired_(expired), at_(at), taken_(run.taken_at(hold)) {
+    // A lease counts from the request that began or last renewed it, however late the reply was read.
+    const auto renewal = std::lower_bound(hold.extended.begin(), hold.extended.end(), expired);
+    const TrueTime confirmed = renewal == hold.extended.begin() ? taken_ : *std::prev(renewal);
+    since_ = taken_;
+    for (const Exchange* request : run.requests(who_, {taken_, confirmed}))
+      if (run.has_role(request->server, Role::node) && request->life.begin < confirmed &&
+          (confirmed == taken_ || request->life.end <= confirmed))
+        since_ = request->life.begin;
   }
 
-  /// A fault of the holder or of its links.
-  std::optional<Cause> own_fault() const {
-    if (*hold_.granted >= expired_) return late_grant();
-    const Disturbance cut = renews() ? run_.network_fault(who_, unrenewed_) : Disturbance();
-    const Disturbance silent = run_.pause_of(who_, unrenewed_);
-    const Disturbance pause = run_.pause_of(who_, {taken_, hold_.believed_until});
-    const bool slept_through = pause && pause.evidence.at <= expired_ && at_ <= pause.evidence.until;
-    if (cut.overlap > silent.overlap && !is_negligible(cut)) return not_renewed(Mechanism::renewal_cut_off, cut);
-    if (renews() && silent.overlap * 4 >= unrenewed_.length() && silent) return paused(silent);
-    if (slept_through || (pause.evidence.at <= at_ && explains_delay(pause.overlap))) return paused(pause);
-    return std::nullopt;
-  }
-
+  /// The fault that kept the holder from renewing or finishing in time, if any did.
   std::optional<Cause> any_fault() const {
-    if (std::optional<Cause> cause = own_fault()) return cause;
-    if (renews())
-      if (const Disturbance servers = run_.server_fault(unrenewed_); !is_negligible(servers))
-        return not_renewed(Mechanism::renewal_unanswered, servers);
-    if (const Condition* slow = run_.condition(who_, Condition::Trouble::slowed, {taken_, at_}))
-      return paused_renewal().value_or(Cause{Mechanism::slowed_past_expiry,
-                                             {{.pattern = "{who} was slowed down from {at} to {until}",
-                                               .who = who_,
-                                               .at = slow->span.begin,
-                                               .until = slow->span.end},
-                                              expiry()}});
-    return store_wait();
+    if (*hold_.granted >= expired_) return late_grant();
+    const Disturbances faults = needed_faults();
+    if (faults.empty()) return store_wait();
+    Cause cause = because_of(longest(faults));
+    add_faults(cause, faults);
+    return cause;
   }
 
   /// The holder's clock lost time, so it misjudged its lease or its timers fired late.
   std::optional<Cause> slow_clock(Duration at_least) const {
     if (run_.condition(who_, Condition::Trouble::suspended, {taken_, at_}) != nullptr)
-      return *hold_.granted >= expired_ ? late_grant() : paused(run_.pause_of(who_, {taken_, at_}));
-    const Duration lost = -run_.clock_gain(who_, run_.trace.facts()[hold_.grant_fact].clock, {hold_.asked, at_});
-    if (lost < at_least) return std::nullopt;
-    Evidence clock{.pattern = "{who}'s clock ran slow and lost {length}", .who = who_, .length = lost};
-    for (const ClockStep& step : run_.story.clock_steps)
-      if (step.process == who_ && -step.by > lost / 2 && hold_.asked <= step.at && step.at <= at_)
-        clock = {.pattern = "{who}'s clock jumped back by {length}", .who = who_, .at = step.at, .length = -step.by};
-    return Cause{Mechanism::client_clock,
-                 {clock, {.pattern = ", so it overestimated its lease, which expired at {at}", .at = expired_}}};
+      if (const Disturbance pause = run_.pause_of(who_, {taken_, at_}))
+        return *hold_.granted >= expired_ ? late_grant() : because_of(pause);
+    Cause cause{Mechanism::client_clock, run_.clock_faults(who_, clock(), {hold_.asked, at_}, -1, at_least)};
+    if (cause.evidence.empty()) return std::nullopt;
+    cause.evidence.push_back({.pattern = ", so it overestimated its lease, which expired at {at}", .at = expired_});
+    return cause;
+  }
+
+  /// The holder's clock gained time, so it gave up a lease that it would have renewed.
+  std::optional<Cause> fast_clock() const {
+    Cause cause{Mechanism::client_clock,
+                run_.clock_faults(who_, clock(), {since_, expired_}, 1, (expired_ - since_) / 2)};
+    if (cause.evidence.empty()) return std::nullopt;
+    cause.evidence.push_back({.pattern = ", so by that clock "});
+    cause.evidence.push_back(expiry());
+    return cause;
   }
 
   Cause cause() const {
     if (std::optional<Cause> cause = any_fault()) return *cause;
-
-    if (std::optional<Cause> cause = paused_renewal()) return *cause;
-    const Disturbance pause = run_.pause_of(who_, {renewal_before_, expired_});
-    if (const Duration late = *hold_.granted - taken_; explains_delay(late) || late * 2 > expired_ - taken_) {
-      Cause cause{
-          Mechanism::expired_when_granted,
-          {{.pattern = "{who}'s acquire returned {length} into its lease", .who = who_, .length = late}, expiry()}};
-      if (pause) cause.evidence.insert(cause.evidence.begin(), pause.evidence);
-      return cause;
-    }
+    if (const Duration late = *hold_.granted - taken_; explains_delay(late) || late * 2 > expired_ - taken_)
+      return {Mechanism::expired_when_granted, {late_return(), expiry()}};
     if (!hold_.not_extended.empty() && hold_.not_extended.front() <= expired_)
       return {Mechanism::renewal_unanswered,
               {{.pattern = "{who}'s renewal failed at {at}", .who = who_, .at = hold_.not_extended.front()}, expiry()}};
+    for (const Exchange* request : run_.requests(who_, {std::max(since_, *hold_.granted) + 1ns, expired_}))
+      if (request->reply && run_.trip_of(*request).resource == hold_.resource &&
+          run_.story.trips[*request->reply].outcome == Outcome::no && request->life.begin > *hold_.granted)
+        return {Mechanism::renewal_unanswered,
+                {{.pattern = "{who}'s request at {at} was refused by {whom}, and it did not renew in time",
+                  .who = who_,
+                  .whom = request->server,
+                  .at = request->life.begin},
+                 expiry()}};
     for (const Fact* start : run_.events(FactKind::acquire_started, {*hold_.granted, expired_}))
       if (const Hold* next = run_.hold(start->acquisition);
           next != nullptr && next->client == who_ && next->wait(run_.story.end).end >= expired_)
@@ -102,7 +92,9 @@ class LateHolder {
               .who = who_,
               .at = expired_,
               .length = hold_.believed_until - expired_},
-             {.pattern = " past its {length} lease without checking for expiry", .length = expired_ - *hold_.granted}}};
+             {.pattern = hold_.end == Hold::End::abandoned ? " past its {length} lease"
+                                                           : " past its {length} lease without checking for expiry",
+              .length = expired_ - *hold_.granted}}};
   }
 
   /// Whether it depends on reaching the servers to keep the lock.
@@ -117,16 +109,62 @@ class LateHolder {
   }
 
  private:
-  /// The reply to the last renewal may itself have been read late.
-  std::optional<Cause> paused_renewal() const {
-    const Disturbance pause = run_.pause_of(who_, {renewal_before_, expired_});
-    if (renews() && pause.overlap * 4 > expired_ - renewal_before_) return paused(pause);
-    return std::nullopt;
+  ClockKind clock() const { return run_.trace.facts()[hold_.grant_fact].clock; }
+  bool is_at_store(const Disturbance& fault) const {
+    return fault.request != nullptr && run_.has_role(fault.request->server, Role::store);
   }
 
-  /// A brief fault can break a renewal, but is not blamed if a wait for the store explains the expiry.
-  bool is_negligible(const Disturbance& fault) const {
-    return !fault || (fault.overlap * 4 < unrenewed_.length() && store_wait());
+  Disturbances needed_faults() const {
+    Disturbances faults;
+    if (renews()) {
+      const TimeSpan lease{since_, expired_};
+      faults = run_.delays_of(who_, lease);
+      if (run_.has_session(hold_) && faults.empty())  // its heartbeats may not be in the trace
+        for (const Disturbance& fault : {run_.network_fault(who_, lease), run_.server_fault(lease)})
+          if (fault.overlap * 4 > lease.length()) faults.push_back(fault);
+      // A brief fault matters only if it breaks a request.
+      const Duration most = longest(faults).overlap;
+      std::erase_if(faults, [&](const Disturbance& one) {
+        if (is_at_store(one) || one.fault->is(Condition::Trouble::slowed)) return true;
+        if (one.request != nullptr && !run_.is_answered(*one.request)) return one.overlap * 20 < most;
+        return one.overlap * 8 < lease.length() && (one.overlap < most || one.effect.end < expired_);
+      });
+      if (!faults.empty()) return faults;
+    }
+    faults = run_.delays_of(who_, {since_, hold_.believed_until});
+    std::erase_if(faults, [&](const Disturbance& one) {
+      if (one.request != nullptr && !is_at_store(one) && one.effect.begin >= *hold_.granted) return true;
+      const bool covers_expiry = one.effect.begin <= expired_ && at_ <= one.effect.end;
+      return one.effect.begin > at_ || !(explains_delay(one.overlap) || (covers_expiry && one.is_pause()));
+    });
+    return faults;
+  }
+
+  Cause because_of(const Disturbance& fault) const {
+    if (fault.is_pause() && fault.fault->hits(who_))
+      return {Mechanism::paused_past_expiry,
+              {fault.evidence,
+               {.pattern = run_.has_session(hold_)
+                               ? "its session expired at {at}, unnoticed"
+                               : "its lease expired at {at}, while it was still in the critical section",
+                .who = who_,
+                .at = expired_}}};
+    if (fault.fault->hits(who_)) return {Mechanism::slowed_past_expiry, {fault.evidence, expiry()}};
+    if (is_at_store(fault)) return store_wait().value_or(Cause{Mechanism::slow_store, {fault.evidence, expiry()}});
+    if (fault.effect.end <= *hold_.granted)
+      return {Mechanism::expired_when_granted, {fault.evidence, late_return(), expiry()}};
+    Evidence effect{.pattern = ", so {who} could not renew", .who = who_};
+    // The fault need not have prevented the renewal: a reply was late, or the other nodes would have sufficed.
+    if (fault.request != nullptr &&
+        (run_.is_answered(*fault.request) ? fault.request->life.end <= expired_
+                                          : std::ssize(fault.evidence.group) == 1 && run_.nodes_asked(hold_) > 2))
+      effect = {.pattern = "{who} waited for {whom} from {at} to {until} and did not renew in time",
+                .who = who_,
+                .whom = fault.request->server,
+                .at = fault.request->life.begin,
+                .until = fault.request->life.end};
+    return {fault.evidence.who ? Mechanism::renewal_cut_off : Mechanism::renewal_unanswered,
+            {fault.evidence, effect, expiry()}};
   }
 
   /// Whether the holder would have finished in time without this delay. Ordinary latency is not blamed.
@@ -135,7 +173,7 @@ class LateHolder {
   }
 
   Evidence expiry() const {
-    return {.pattern = "its {detail} expired at {at}, and {who} kept working for another {length}",
+    return {.pattern = "{who}'s {detail} expired at {at}, and it kept working for another {length}",
             .who = who_,
             .at = expired_,
             .length = hold_.believed_until - expired_,
@@ -144,61 +182,48 @@ class LateHolder {
 
   const char* lease_word() const { return run_.has_session(hold_) ? "session" : "lease"; }
 
-  Cause paused(const Disturbance& pause) const {
+  Evidence late_return() const {
     return {
-        Mechanism::paused_past_expiry,
-        {pause.evidence,
-         {.pattern = run_.has_session(hold_) ? "its session expired at {at}, unnoticed"
-                                             : "its lease expired at {at}, while it was still in the critical section",
-          .who = who_,
-          .at = expired_}}};
-  }
-
-  Cause not_renewed(Mechanism mechanism, const Disturbance& fault) const {
-    return {mechanism, {fault.evidence, {.pattern = ", so {who} could not renew", .who = who_}, expiry()}};
+        .pattern = "{who}'s acquire returned {length} into its lease", .who = who_, .length = *hold_.granted - taken_};
   }
 
   Cause late_grant() const {
-    const TimeSpan wait{hold_.asked, *hold_.granted};
-    if (const Disturbance pause = run_.pause_of(who_, wait))
-      return {Mechanism::expired_when_granted,
-              {pause.evidence, {.pattern = ", and its lease expired before it read the replies"}}};
-    Cause cause{Mechanism::expired_when_granted, {}};
-    if (const Disturbance cut = run_.network_fault(who_, wait))
-      cause.evidence.push_back(cut.evidence);
-    else if (const Disturbance servers = run_.server_fault(wait))
-      cause.evidence.push_back(servers.evidence);
-    cause.evidence.push_back(
-        {.pattern = "{who}'s lease had already expired when its acquire returned", .who = who_, .at = expired_});
+    Cause cause{
+        Mechanism::expired_when_granted,
+        {{.pattern = "{who}'s lease had already expired when its acquire returned", .who = who_, .at = expired_}}};
+    Disturbances faults = run_.delays_of(who_, {hold_.asked, *hold_.granted});
+    const Disturbance most = longest(faults);
+    std::erase_if(faults, [&most](const Disturbance& one) { return one.overlap * 10 < most.overlap; });
+    if (const Disturbance pause = run_.pause_of(who_, {taken_, *hold_.granted}); pause.overlap * 2 > most.overlap)
+      add_fault(cause, pause.evidence);
+    if (most) add_fault(cause, most.evidence);
+    add_faults(cause, faults);
     return cause;
   }
 
   std::optional<Cause> store_wait() const {
-    const std::vector<Exchange>& all = run_.story.exchanges;
-    auto one = std::partition_point(all.begin(), all.end(),
-                                    [this](const Exchange& early) { return early.life.begin < *hold_.granted; });
     Duration waited{0};
-    const Exchange* longest = nullptr;
-    for (; one != all.end() && one->life.begin < hold_.believed_until; ++one) {
-      if (one->client != who_ || !run_.has_role(one->server, Role::store)) continue;
+    const Exchange* slowest = nullptr;
+    for (const Exchange* one : run_.requests(who_, hold_.belief())) {
+      if (one->life.begin < *hold_.granted || !run_.has_role(one->server, Role::store)) continue;
       waited += one->life.length();
-      if (one->life.begin <= at_ && (longest == nullptr || one->life.length() > longest->life.length()))
-        longest = &*one;
+      if (one->life.begin <= at_ && (slowest == nullptr || one->life.length() > slowest->life.length())) slowest = one;
     }
-    if (longest == nullptr || !explains_delay(waited)) return std::nullopt;
-    const TimeSpan wait = longest->life;
-    for (const Fact* write : run_.events(FactKind::store_written, {at_, longest->executed.value_or(run_.story.end)}))
-      if (write->message == longest->message)
-        return Cause{Mechanism::delayed_write,
-                     {{.pattern = "{who} sent a write at {at}, and it was in flight for {length}",
-                       .who = who_,
-                       .at = wait.begin,
-                       .length = write->at - wait.begin},
-                      {.pattern = "its {detail} expired at {at}", .at = expired_, .detail = lease_word()}}};
+    if (slowest == nullptr || !explains_delay(waited)) return std::nullopt;
+    const TimeSpan wait = slowest->life;
+    for (const Fact* write : run_.events(FactKind::store_written, {at_, slowest->executed.value_or(run_.story.end)}))
+      if (write->message == slowest->message)
+        return Cause{
+            Mechanism::delayed_write,
+            {{.pattern = "{who} sent a write at {at}, and it was in flight for {length}",
+              .who = who_,
+              .at = wait.begin,
+              .length = write->at - wait.begin},
+             {.pattern = "{who}'s {detail} expired at {at}", .who = who_, .at = expired_, .detail = lease_word()}}};
     return Cause{Mechanism::slow_store,
                  {{.pattern = "{who} waited for {whom} from {at} to {until}",
                    .who = who_,
-                   .whom = longest->server,
+                   .whom = slowest->server,
                    .at = wait.begin,
                    .until = wait.end},
                   expiry()}};
@@ -208,8 +233,7 @@ class LateHolder {
   const Hold& hold_;
   ProcessId who_;
   TrueTime expired_, at_, taken_;
-  TrueTime renewal_before_ = taken_;  // the last but one
-  TimeSpan unrenewed_;                // from the last successful renewal to the expiry
+  TrueTime since_;  // when it sent the request that began or last renewed the lease
 };
 
 /// The holder's own clock, or its library, says that the lease is over.
@@ -225,6 +249,8 @@ Cause lapsed_lease(const CauseIndex& run, const Hold& first, const Hold& second,
     }
     if (std::optional<Cause> clock = holder.slow_clock((expired - *first.granted) / 10 + 1ms)) return *clock;
   }
+  if (holder.renews() || *first.granted >= expired)
+    if (std::optional<Cause> clock = holder.fast_clock()) return *clock;
   return holder.cause();
 }
 
@@ -267,14 +293,12 @@ std::optional<Cause> unnoticed_loss(const CauseIndex& run, const Hold& first, co
     if (const Duration ahead = run.clock_offset(act.group.front(), act.at);
         ahead >= first.valid_until - at && run.clock_offset(act.who, act.at) < first.valid_until - at)
       return Cause{Mechanism::server_clock,
-                   {{.pattern = "{group}'s clock was {length} ahead, so {who}",
-                     .who = act.who,
-                     .group = act.group,
-                     .length = ahead},
+                   {run.offset_as(act.group.front(), act.at, "{who}'s clock was {length} {detail}"),
+                    {.pattern = ", so {who}", .who = act.who},
                     act}};
     if (!may_look_expired(run, first, act.at)) return loss;
     const bool is_unexplained = loss->evidence.size() == 2 && (holder.renews() || *first.granted >= act.at);
-    return is_unexplained ? holder.own_fault().value_or(*loss) : *loss;
+    return is_unexplained ? holder.any_fault().value_or(*loss) : *loss;
   }
   Evidence end{.pattern = "{who}'s key expired on {group} at {at}, while {who} still considered its lease valid",
                .who = first.client};
@@ -290,17 +314,17 @@ std::optional<Cause> unnoticed_loss(const CauseIndex& run, const Hold& first, co
   if (std::optional<Cause> cause = mistaken_renewal(run, first, second, at)) return cause;
 
   const LateHolder holder(run, first, end.at, at);
-  if (std::optional<Cause> cause = holder.slow_clock(is_session ? 100ms : 10us)) return cause;
-  if (const Duration behind = -run.clock_offset(first.client, run.taken_at(first)); behind >= first.valid_until - at)
+  const Duration delayed = longest(run.delays_of(first.client, {first.asked, end.at})).overlap;
+  if (std::optional<Cause> cause = holder.slow_clock(std::max<Duration>(is_session ? 100ms : 10us, delayed / 20)))
+    return cause;
+  const Duration early = std::max<Duration>(first.valid_until - at, 1ms);
+  if (const TrueTime taken = run.taken_at(first); - run.clock_offset(first.client, taken) >= early)
     return Cause{Mechanism::client_clock,
-                 {{.pattern = "{who}'s clock was {length} behind", .who = first.client, .length = behind}, end}};
-  if (const Duration ahead = run.clock_offset(second.client, at); ahead >= first.valid_until - at)
+                 {run.offset_as(first.client, taken, "{who}'s clock was {length} {detail}"), end}};
+  if (run.clock_offset(second.client, at) >= early)
     return Cause{Mechanism::client_clock,
-                 {{.pattern = "{who}'s clock was {length} ahead, so it considered {whom}'s lease expired at {at}",
-                   .who = second.client,
-                   .whom = first.client,
-                   .at = end.at,
-                   .length = ahead}}};
+                 {run.offset_as(second.client, at, "{who}'s clock was {length} {detail}"),
+                  {.pattern = ", so it considered {who}'s lease expired at {at}", .who = first.client, .at = end.at}}};
   if (std::optional<Cause> cause = holder.any_fault()) {
     const auto renewed = std::upper_bound(first.extended.begin(), first.extended.end(), end.at);
     if (!is_session && renewed != first.extended.end() && *renewed <= at)
@@ -317,27 +341,27 @@ std::optional<Cause> unnoticed_loss(const CauseIndex& run, const Hold& first, co
 Cause granted_anyway(const CauseIndex& run, const Hold& first, const Hold& second, TrueTime at) {
   const std::vector<const KeyLease*> keys = run.keys_of(first, at), others = run.keys_of(second, at);
   if (keys.empty()) {
-    for (const Fact* loss : run.events(FactKind::memory_lost, {first.asked, at}))
-      if (run.has_role(loss->process, Role::node))
-        return {Mechanism::lost_in_restart,
-                {{.pattern = "{who} lost its data at {at}, and with it {whom}'s lock",
-                  .who = loss->process,
-                  .whom = first.client,
-                  .at = loss->at}}};
-    if (*first.granted < at && can_expire(run, first))
-      if (std::optional<Cause> cause = LateHolder(run, first, at, at).own_fault()) return *cause;
+    for (const Condition* crash : run.conditions({first.asked, at}))
+      if (crash->lost_memory && crash->span.begin >= first.asked && crash->span.end <= at && run.node_count() == 1 &&
+          run.has_role(crash->process, Role::node))
+        return {
+            Mechanism::lost_in_restart,
+            {run.crash_as(*crash, "{who} crashed at {at} and lost its data while {whom} held the lock", first.client)}};
     return {Mechanism::granted_while_held,
-            {{.pattern = "{who}'s acquire succeeded at {at}, but locked nothing that excluded {whom}",
+            {{.pattern = "{who} acquired the lock at {at}, and {whom} at {until}; the trace shows no key of {who}",
               .who = first.client,
               .whom = second.client,
-              .at = *first.granted}}};
+              .at = *first.granted,
+              .until = *second.granted}}};
   }
   Evidence held{.pattern = "{who} held the lock on {group}", .who = first.client};
-  Evidence taken{.pattern = ", and {who} acquired it on {group} only", .who = second.client, .at = at};
+  Evidence taken{.pattern = ", and {who} acquired it on {group} only", .who = second.client, .at = *second.granted};
   for (const KeyLease* key : keys) held.group.push_back(key->node);
   for (const KeyLease* key : others) taken.group.push_back(key->node);
-  if (!others.empty() && std::find_first_of(held.group.begin(), held.group.end(), taken.group.begin(),
-                                            taken.group.end()) == held.group.end())
+  const bool are_independent = !run.is_replicated() || run.nodes_asked(first) > 1;
+  if (are_independent && !others.empty() &&
+      std::find_first_of(held.group.begin(), held.group.end(), taken.group.begin(), taken.group.end()) ==
+          held.group.end())
     return {Mechanism::disjoint_quorums, {held, taken}};
   taken.pattern = ", but {who}'s acquire succeeded anyway at {at}";
   return {Mechanism::granted_while_held, {held, taken}};
@@ -353,12 +377,22 @@ Cause cause_of_overlap(const CauseIndex& run, const Hold& one, const Hold& other
   if (first.others_max > 0 && second.others_max > 0)  // a semaphore: any holder may have lost its permit
     for (const Hold* holder : run.holders(first.resource, {at, at})) suspects.push_back(holder);
   const auto rival_of = [&](const Hold* suspect) -> const Hold& { return suspect == &second ? first : second; };
+  const auto completed = [&](Cause cause, const Hold* suspect) {
+    add_faults_of_holder(run, *suspect, at, cause);
+    add_faults_of_rival(run, first, second, cause);
+    add_unfenced_read(run, first, second, cause);
+    return cause;
+  };
   for (const Hold* suspect : suspects)
-    if (const std::optional<TrueTime> expired = lapse_before(*suspect, at))
-      return lapsed_lease(run, *suspect, rival_of(suspect), *expired, at);
+    // A later holder whose clock jumped ahead only takes its own lease for expired.
+    if (const std::optional<TrueTime> expired = lapse_before(*suspect, at);
+        expired && (suspect == &first || run.clock_gain(suspect->client, run.trace.facts()[suspect->grant_fact].clock,
+                                                        {suspect->asked, at}) < 1s))
+      return completed(lapsed_lease(run, *suspect, rival_of(suspect), *expired, at), suspect);
   for (const Hold* suspect : suspects)
-    if (std::optional<Cause> cause = unnoticed_loss(run, *suspect, rival_of(suspect), at)) return *cause;
-  return granted_anyway(run, first, second, at);
+    if (std::optional<Cause> cause = unnoticed_loss(run, *suspect, rival_of(suspect), at))
+      return completed(*cause, suspect);
+  return completed(granted_anyway(run, first, second, at), &first);
 }
 
 }  // namespace lockstep::exports

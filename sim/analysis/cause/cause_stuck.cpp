@@ -1,6 +1,11 @@
-// Why nobody acquired a lock that had no holder: an orphaned key, unavailable servers, or waiters that did not ask.
+// Why nobody acquired a lock that had no holder: a key, a fault or the waiters' own behaviour, whichever covers the
+// wait.
+#include <set>
+#include <utility>
+
 #include "sim/analysis/cause/cause_index.hpp"
 #include "sim/service/list/words.hpp"
+#include "sim/trace/raft_facts.hpp"
 
 namespace lockstep::exports {
 namespace {
@@ -11,54 +16,71 @@ class StuckCause {
       : run_(run),
         waiters_(violation.clients),
         lock_(violation.resource),
-        span_{violation.at, violation.at + violation.lasted} {}
+        span_{violation.at, violation.at + violation.lasted},
+        keys_(run.keys(lock_, span_)) {
+    for (const ProcessId waiter : waiters_) {
+      for (Disturbance& one : run.delays_of(waiter, span_))
+        if (one.request == nullptr || !run.has_role(one.request->server, Role::store))
+          delays_.push_back(std::move(one));
+      for (const Exchange* request : run.requests(waiter, span_))
+        if (run.has_role(request->server, Role::node) && run.trip_of(*request).resource) requests_.push_back(request);
+    }
+    std::sort(requests_.begin(), requests_.end());  // Story::exchanges is in order of time
+    std::set<ProcessId> asked;
+    if (run.events(raft::fact::entry_appended, {TrueTime(), span_.end}).empty())  // or else any member speaks for all
+      for (const Exchange* request : requests_) asked.insert(request->server);
+    for (const KeyLease* key : keys_)
+      if ((asked.empty() || asked.contains(key->node)) &&
+          blocked_by(*key) > (blocker_ == nullptr ? 0s : blocked_by(*blocker_) + 100ms))
+        blocker_ = key;
+    is_blocked_ = is_blocked();
+  }
 
   Cause find() const {
-    const KeyLease* orphan = nullptr;
-    for (const KeyLease* key : orphans())
-      if (orphan == nullptr || key->life.end > orphan->life.end + 100ms) orphan = key;
-    if (std::optional<Cause> refused = refusal()) {
-      if (orphan == nullptr) return *refused;
-      Cause cause = origin_of(*orphan);  // a lock-delay follows the end of a session
-      cause.evidence.push_back(refused->evidence.front());
-      return cause.mechanism == Mechanism::orphaned_key ? *refused : cause;
+    Cause cause = main_cause();
+    // What held up the waiters while no key did made the wait longer. With a quorum, it closed the other nodes.
+    const bool has_quorum = !requests_.empty() && run_.trip_of(*requests_.front()).round != 0;
+    for (const Disturbance& one : delays_) {
+      const bool is_hidden = is_blocked_ && one.effect.begin >= blocker_->life.begin &&
+                             one.effect.end <= blocker_->life.end && !(has_quorum && one.request != nullptr);
+      if (one.overlap * 10 > span_.length() && !is_hidden) add_fault(cause, one.evidence);
     }
-    const std::optional<Evidence> down = nodes_down();
-    if (orphan != nullptr && orphan->life.end + 1s >= span_.end && !is_unreachable(*orphan)) {
-      Cause cause = orphaned(*orphan);
-      // Where one server takes another's place, those that are down do not matter.
-      if (down && run_.events(FactKind::role_changed, {TrueTime(), span_.end}).empty()) cause.evidence.push_back(*down);
-      return cause;
-    }
-    if (std::optional<Cause> cause = waiter_fault()) return *cause;
-    if (down) return unavailable(*down);
-    const Disturbance servers = run_.server_fault(span_);
-    if (dominates(servers)) return unavailable(servers.evidence);
-    if (std::optional<Cause> cause = no_retry()) {
-      if (servers) cause->evidence.insert(cause->evidence.begin(), servers.evidence);
-      return *cause;
-    }
-    const Duration remained = orphan == nullptr ? Duration(0) : orphan->life.end - span_.begin;
-    if (remained * 2 < span_.length())
-      if (std::optional<Cause> cause = wrong_clock()) return *cause;
-    if (remained > std::max(servers.overlap, span_.length() / 20)) return orphaned(*orphan);
-    if (const Fact* crash =
-            run_.last(FactKind::crashed, span_.end,
-                      [this](const Fact& fact) { return run_.last_attempt(fact.process, lock_, fact.at) != nullptr; });
-        crash != nullptr && servers.overlap * 4 < span_.length())
-      return {Mechanism::crashed_holder,
-              {{.pattern = "{who} crashed at {at}", .who = crash->process, .at = crash->at}, failed_attempts()}};
-    if (servers.overlap * 20 > span_.length()) return unavailable(servers.evidence);
-    if (const Fact* loss = run_.last(FactKind::memory_lost, span_.end,
-                                     [this](const Fact& fact) { return run_.has_role(fact.process, Role::node); }))
-      return {Mechanism::lost_in_restart,
-              {{.pattern = "{who} lost its data at {at}", .who = loss->process, .at = loss->at}, failed_attempts()}};
-    if (servers) return {Mechanism::requests_refused, {servers.evidence, failed_attempts()}};
-    return {Mechanism::requests_refused, {failed_attempts()}};
+    if (!is_blocked_ && blocker_ != nullptr && blocked_by(*blocker_) * 10 > span_.length() &&
+        blocker_->life.begin < longest(delays_).effect.begin)
+      for (const Evidence& one : orphan().evidence) add_fault(cause, one);
+    return cause;
   }
 
  private:
-  bool dominates(const Disturbance& fault) const { return fault.overlap * 2 > span_.length(); }
+  bool dominates(Duration part) const { return part * 2 > span_.length(); }
+  Duration within(TimeSpan part) const { return std::min(part.end, span_.end) - std::max(part.begin, span_.begin); }
+
+  /// For how long in the wait the key was on a running node, and its owner did not hold the lock.
+  Duration blocked_by(const KeyLease& key) const {
+    TimeSpan unheld = key.life;
+    if (const Hold* hold = run_.last_grant(run_.owner_of(key), lock_, std::min(key.life.end, span_.end - 1ns)))
+      unheld.begin = std::max(unheld.begin, hold->believed_until);
+    const Duration part = within(unheld);
+    const TrueTime late = std::max(unheld.begin, span_.begin) + part * 3 / 4;
+    return part * 20 < span_.length() || run_.is_down(key.node, late) ? 0s : part;
+  }
+
+  /// A key blocks nobody unless a waiter's request gets through to the service that has it.
+  bool is_blocked() const {
+    if (blocker_ == nullptr || !dominates(blocked_by(*blocker_))) return false;
+    const TimeSpan life{std::max(span_.begin, blocker_->life.begin), std::min(span_.end, blocker_->life.end)};
+    return !dominates(longest(delays_).overlap) ||
+           std::any_of(requests_.begin(), requests_.end(), [&](const Exchange* request) {
+             return request->life.end > life.begin + life.length() / 4 &&
+                    request->life.begin < life.end - life.length() / 5 &&
+                    (request->server == blocker_->node || run_.is_replicated()) && run_.delays_of(*request).empty() &&
+                    !dominates(run_.pause_of(request->client, span_).overlap);
+           });
+  }
+
+  Cause orphan() const {
+    return cause_of_orphan(run_, *blocker_, {span_.begin, std::min(span_.end, blocker_->life.end)});
+  }
 
   Evidence failed_attempts() const {
     return {.pattern = "no attempt by {group} succeeded from {at} to {until}",
@@ -67,29 +89,45 @@ class StuckCause {
             .until = span_.end};
   }
 
-  /// A key is not what blocks the lock if its node answers nobody, or if no waiter can ask.
-  bool is_unreachable(const KeyLease& key) const {
-    return dominates(run_.pause_of(key.node, span_)) ||
-           std::all_of(waiters_.begin(), waiters_.end(), [&](ProcessId waiter) {
-             return dominates(run_.pause_of(waiter, span_)) ||
-                    (dominates(run_.network_fault(waiter, span_)) && !is_served(waiter, key.node));
-           });
+  Cause main_cause() const {
+    if (std::optional<Cause> cause = refusal()) return *cause;
+    if (is_blocked_) return orphan();
+    if (std::optional<Cause> cause = undone_attempts()) return *cause;
+    if (std::optional<Cause> cause = open_request()) return *cause;
+    if (const Disturbance fault = longest(delays_); dominates(fault.overlap)) return held_up(fault);
+    if (std::optional<Cause> cause = no_retry()) return *cause;
+    if (std::optional<Cause> cause = wrong_clock()) return *cause;
+    const Disturbance fault = longest(delays_);
+    if (blocker_ != nullptr && blocked_by(*blocker_) > std::max(fault.overlap, span_.length() / 5)) return orphan();
+    return fault.overlap * 5 > span_.length() ? held_up(fault) : refused();
   }
 
-  bool is_served(ProcessId waiter, ProcessId node) const {
-    const Duration margin = span_.length() / 4;
-    const auto replies = run_.events(FactKind::message_delivered, {span_.begin + margin, span_.end - margin});
-    return std::any_of(replies.begin(), replies.end(),
-                       [&](const Fact* reply) { return reply->process == waiter && reply->peer == node; });
-  }
-
+  /// The service says why it refuses.
   std::optional<Cause> refusal() const {
+    const Fact* grant = last_grant();
     for (const Fact* fact : run_.hindrances({TrueTime(), span_.end})) {
       const FactWords& words = words_of(fact->kind);
-      if ((words.hinders == Hindrance::requests && fact->at + span_.length() / 20 >= span_.begin) ||
-          (words.hinders == Hindrance::redirection && redirects_to_crashed_node(*fact)))
-        return Cause{Mechanism::requests_refused,
-                     {{.pattern = words.hindrance, .who = fact->process, .at = fact->at, .fact = *fact}}};
+      const bool is_recent = fact->at + span_.length() / 20 >= span_.begin ||
+                             (grant != nullptr && fact->at > run_.hold(grant->acquisition)->asked &&
+                              fact->resource == lock_ && keys_.size() <= static_cast<std::size_t>(run_.node_count()));
+      if (!(words.hinders == Hindrance::requests && is_recent) &&
+          !(words.hinders == Hindrance::redirection && redirects_to_crashed_node(*fact)))
+        continue;
+      Cause cause{Mechanism::requests_refused, {}};
+      const KeyLease* ended = nullptr;  // a lock-delay follows the end of its owner's session
+      for (const KeyLease* key : run_.keys(lock_, {TrueTime(), fact->at}))
+        if (fact->resource == lock_ && key->end != KeyLease::End::alive) ended = key;
+      if (blocker_ != nullptr && blocker_->life.begin <= fact->at) cause = orphan();
+      // A session lasts until its server ends it, which may be after its deadline.
+      if (const Fact* expiry =
+              run_.last(FactKind::key_expired, fact->at, [this](const Fact& one) { return one.resource == lock_; }))
+        for (Evidence& one : cause.evidence)
+          if (one.pattern == " until it expired at {at}") one.at = expiry->at;
+      cause.evidence.push_back({.pattern = words.hindrance, .who = fact->process, .at = fact->at, .fact = *fact});
+      if (const Hold* owner =
+              ended == nullptr ? nullptr : run_.last_attempt(run_.owner_of(*ended), lock_, ended->life.begin))
+        add_faults_of_attempt(run_, *owner, ended->life.end, cause);
+      return cause;
     }
     return std::nullopt;
   }
@@ -102,30 +140,10 @@ class StuckCause {
     });
   }
 
-  std::optional<Cause> waiter_fault() const {
-    std::optional<Cause> cause;
-    for (const ProcessId waiter : waiters_) {
-      if (const Disturbance pause = run_.pause_of(waiter, span_); dominates(pause))
-        cause = Cause{Mechanism::paused_client, {pause.evidence, {.pattern = ", while acquiring the lock"}}};
-      else if (const Disturbance cut = run_.network_fault(waiter, span_); dominates(cut))
-        cause = Cause{Mechanism::waiter_cut_off, {cut.evidence, failed_attempts()}};
-    }
-    return cause;
-  }
-
-  std::optional<Evidence> nodes_down() const {
-    Evidence down{.pattern = "{group} {was} down until {until}", .at = span_.begin};
-    const TrueTime middle = span_.begin + span_.length() / 2;
-    for (const Condition* crash : run_.conditions({middle, middle})) {
-      if (crash->kind != Condition::Trouble::crashed || !run_.has_role(crash->process, Role::node)) continue;
-      if (crash->lasts || (!down.group.empty() && down.until != crash->span.end)) down.pattern = "{group} {was} down";
-      down.group.push_back(crash->process);
-      down.until = crash->span.end;
-    }
-    return down.group.empty() ? std::nullopt : std::optional(down);
-  }
-
-  Cause unavailable(const Evidence& servers) const {
+  Cause held_up(const Disturbance& fault) const {
+    if (fault.request == nullptr)
+      return {Mechanism::paused_client, {fault.evidence, {.pattern = ", while acquiring the lock"}}};
+    if (fault.evidence.who) return {Mechanism::waiter_cut_off, {fault.evidence, failed_attempts()}};
     Evidence monitors{.pattern = ", and {group} {detail}"};
     for (const Fact* fact : run_.hindrances({TrueTime(), span_.end})) {
       const FactWords& words = words_of(fact->kind);
@@ -135,145 +153,223 @@ class StuckCause {
         monitors.group.push_back(fact->process);
     }
     if (monitors.group.empty()) monitors = {.pattern = ", and {group} could not acquire the lock", .group = waiters_};
-    return {Mechanism::servers_unavailable, {servers, monitors}};
+    Cause cause{Mechanism::servers_unavailable, {fault.evidence, monitors}};
+    // No server can take over while it has a fault of its own.
+    for (const Disturbance& other : run_.server_faults({fault.effect.begin, fault.effect.begin + 5s}))
+      if (run_.is_replicated() && other.fault->span.length() > 1s && other.fault->span.end > fault.fault->span.begin)
+        add_fault(cause, other.evidence);
+    return cause;
+  }
+
+  /// Waiters wrote keys again and again, either on different nodes at once or alone, and never returned the lock.
+  std::optional<Cause> undone_attempts() const {
+    std::map<ProcessId, const KeyLease*> latest;                             // by node
+    std::map<std::pair<ProcessId, ProcessId>, std::int64_t> written, whole;  // by waiter and node
+    std::int64_t splits = 0, all = 0;
+    TrueTime previous = span_.begin;
+    Duration gap{0};  // the longest without a write
+    for (const KeyLease* key : keys_) {
+      const ProcessId writer = run_.trace.facts()[key->fact].peer;
+      if (key->life.begin < span_.begin || (key->life.end > span_.end && span_.end < run_.story.end) ||
+          std::count(waiters_.begin(), waiters_.end(), writer) == 0)
+        continue;
+      latest[key->node] = key;
+      std::int64_t own = 0, others = 0;
+      for (const auto& [node, one] : latest)
+        if (one->life.end >= key->life.begin) ++(one->owner == key->owner ? own : others);
+      ++all;
+      ++written[{writer, key->node}];
+      splits += others > 0 ? 1 : 0;
+      if (run_.is_replicated() || own * 2 > run_.node_count()) ++whole[{writer, key->node}];
+      gap = std::max(gap, key->life.begin - std::exchange(previous, key->life.begin));
+    }
+    if (dominates(std::max(gap, span_.end - previous))) return std::nullopt;
+    const auto most =
+        std::max_element(whole.begin(), whole.end(), [](auto& a, auto& b) { return a.second < b.second; });
+    if (most != whole.end() && most->second > 1 && most->second * 2 > written[most->first]) {
+      Cause cause{Mechanism::discarded_grant,
+                  {{.pattern = "{who} wrote its key on {whom} {count} times from {at} to {until}, but none of these "
+                               "attempts returned the lock",
+                    .who = most->first.first,
+                    .whom = most->first.second,
+                    .at = span_.begin,
+                    .until = span_.end,
+                    .count = written[most->first]}}};
+      if (const Hold* wait = run_.last_attempt(most->first.first, lock_, span_.begin);
+          wait != nullptr && wait->asked < span_.begin) {
+        cause.evidence.push_back(
+            {.pattern = "{who} had been trying since {at}", .who = wait->client, .at = wait->asked});
+      }
+      // A write may be undone because too few replicas confirm it.
+      for (const Disturbance& fault : run_.server_faults(span_))
+        if (run_.is_replicated() && dominates(fault.overlap)) add_fault(cause, fault.evidence);
+      return cause;
+    }
+    if (splits < 3 || splits * 4 < all || std::ssize(latest) * 2 <= run_.node_count() || run_.is_replicated())
+      return std::nullopt;
+    return Cause{
+        Mechanism::livelock,
+        {{.pattern =
+              "{group} split the nodes between them again and again from {at} to {until}, and none won a majority",
+          .group = waiters_,
+          .at = span_.begin,
+          .until = span_.end}}};
+  }
+
+  /// A waiter spent the wait on its last request, and not because a fault lasted that long.
+  std::optional<Cause> open_request() const {
+    for (const ProcessId waiter : waiters_) {
+      const Exchange* last = nullptr;
+      for (const Exchange* one : run_.requests(waiter, {span_.begin, span_.end - span_.length() / 4}))
+        if (run_.has_role(one->server, Role::node) &&
+            (run_.trip_of(*one).resource || last == nullptr || run_.trip_of(*one).arrivals.empty()) &&
+            (last == nullptr || one->life.end >= last->life.end || one->life.begin > last->life.begin))
+          last = one;
+      if (last == nullptr || !dominates(within(last->life)) || dominates(run_.pause_of(waiter, span_).overlap))
+        continue;
+      const Disturbances faults = run_.delays_of(*last);
+      if (dominates(run_.pause_of(last->server, span_).overlap)) continue;
+      if (std::any_of(faults.begin(), faults.end(),
+                      [this](const Disturbance& one) { return dominates(within(one.fault->span)); }))
+        continue;
+      Cause cause{
+          Mechanism::hung_request,
+          {{.pattern = "{who}'s request to {whom} at {at} got no reply, and {who} waited for one without a timeout",
+            .who = waiter,
+            .whom = last->server,
+            .at = last->life.begin,
+            .until = std::min(last->life.end, span_.end)}}};
+      const bool is_waiting =
+          last->executed && !last->reply && words_of(run_.trip_of(*last).operation).use != Use::locking;
+      if (is_waiting && was_freed_during(*last) && run_.trip_of(*last).resource &&
+          (faults.empty() || last->end == Exchange::End::timed_out)) {
+        if (crashed_rival() != nullptr) continue;  // the service may keep that client's place
+        cause.mechanism = Mechanism::lost_wakeup;
+        cause.evidence.front().pattern =
+            "{who} waited for a notification from {whom} from {at} to {until}, and got none "
+            "when the lock became free";
+      } else if (faults.empty() || last->end != Exchange::End::cut_short) {
+        continue;
+      }
+      add_faults(cause, faults);
+      if (const Hold* attempt = run_.last_attempt(waiter, lock_, last->life.begin);
+          attempt != nullptr && !names_fault(cause))
+        add_faults_of_attempt(run_, *attempt, last->life.begin, cause);
+      return cause;
+    }
+    return std::nullopt;
+  }
+
+  /// Whether a key was removed between the client's last attempt and the end of this request.
+  bool was_freed_during(const Exchange& wait) const {
+    TrueTime since = wait.life.begin;
+    if (const Hold* attempt = run_.last_attempt(wait.client, lock_, since))
+      for (const Exchange* one : run_.requests(wait.client, {attempt->asked, since}))
+        if (words_of(run_.trip_of(*one).operation).use == Use::locking) since = one->life.begin;
+    const std::vector<const KeyLease*> keys = run_.keys(lock_, {since, wait.life.end});
+    return std::any_of(keys.begin(), keys.end(), [&](const KeyLease* key) {
+      return key->node == wait.server && key->life.end < wait.life.end &&
+             (key->end == KeyLease::End::deleted || key->end == KeyLease::End::expired);
+    });
+  }
+
+  /// For most of the wait no waiter sent a request.
+  std::optional<Cause> no_retry() const {
+    TimeSpan idle{span_.begin, span_.begin};
+    TrueTime previous = span_.begin;
+    for (std::size_t i = 0; i <= requests_.size(); ++i) {
+      const TrueTime next = i < requests_.size() ? requests_[i]->life.begin : span_.end;
+      if (next - previous > idle.length()) idle = {previous, next};
+      previous = std::max(previous, next);
+    }
+    if (!dominates(idle.length()) || crashed_rival() != nullptr) return std::nullopt;
+    Evidence silence{.pattern = "{group} sent no request for the lock from {at} to {until}",
+                     .group = waiters_,
+                     .at = idle.begin,
+                     .until = idle.end};
+    Cause cause{Mechanism::no_retry, {silence}};
+    for (const Exchange* request : requests_) {
+      if (request->life.begin > idle.begin) break;
+      if (dominates(within(request->life))) return std::nullopt;
+      if (request->life.end + idle.length() / 20 < idle.begin) continue;
+      for (const Disturbance& fault : run_.delays_of(*request)) {
+        add_fault(cause, fault.evidence);
+        if (const Hold* attempt = run_.hold(run_.trip_of(*request).acquisition); attempt != nullptr && attempt->refused)
+          cause.mechanism = fault.evidence.who ? Mechanism::waiter_cut_off : Mechanism::servers_unavailable;
+      }
+    }
+    return cause;
   }
 
   /// A deadline is too late if the clock that set it was ahead, or if the one that judges it is behind.
   std::optional<Cause> wrong_clock() const {
     const TrueTime middle = span_.begin + span_.length() / 2;
-    const auto blame = [&](Mechanism mechanism, ProcessId process, std::string_view pattern, Duration by) {
-      return Cause{mechanism, {{.pattern = pattern, .who = process, .length = by}, failed_attempts()}};
+    const auto blame = [&](ProcessId process, TrueTime at, std::string_view pattern) {
+      return Cause{run_.has_role(process, Role::node) ? Mechanism::server_clock : Mechanism::client_clock,
+                   {run_.offset_as(process, at, pattern), failed_attempts()}};
     };
-    const Duration enough = span_.length() / 2;
-    if (const Fact* grant =
-            run_.last(FactKind::granted, span_.begin, [this](const Fact& fact) { return fact.resource == lock_; }))
-      if (const Duration ahead = run_.clock_offset(grant->process, span_.begin); ahead > enough)
-        return blame(Mechanism::client_clock, grant->process, "{who} last held the lock, with its clock {length} ahead",
-                     ahead);
-    for (const ProcessId waiter : waiters_)
-      if (const Duration behind = -run_.clock_offset(waiter, middle); behind > enough)
-        return blame(Mechanism::client_clock, waiter, "{who}'s clock was {length} behind", behind);
-    for (const ClockStep& step : run_.story.clock_steps)
-      if (run_.has_role(step.process, Role::node) && -step.by > enough && span_.begin + step.by <= step.at &&
-          step.at <= span_.end)
-        return blame(Mechanism::server_clock, step.process, "{who}'s clock jumped back by {length}", -step.by);
+    if (const Fact* grant = last_grant(); grant != nullptr && dominates(run_.clock_offset(grant->process, span_.begin)))
+      return blame(grant->process, span_.begin, "{who} last held the lock, with its clock {length} {detail}");
+    for (const Exchange* request : requests_)
+      for (const ProcessId judge : {request->client, request->server})
+        if (request->life.end >= middle && dominates(-run_.clock_offset(judge, middle)))
+          return blame(judge, middle, "{who}'s clock was {length} {detail}");
     return std::nullopt;
   }
 
-  std::optional<Cause> no_retry() const {
-    const Duration margin = span_.length() / 10;
-    Evidence idle{.pattern = "{group} did not retry after {at}", .until = span_.end};
-    for (const ProcessId waiter : waiters_) {
-      const Hold* wait = run_.last_attempt(waiter, lock_, span_.begin + margin);
-      if (wait != nullptr && wait->wait(run_.story.end).end >= span_.end) idle.group.push_back(waiter);
-      for (const Fact* request : run_.sent_by(waiter, {wait != nullptr ? wait->asked : span_.begin, span_.end})) {
-        if (request->resource != lock_) continue;
-        if (request->at <= span_.begin + margin) {
-          idle.at = std::max(idle.at, request->at);
-        } else if (request->at >= span_.end - margin) {
-          idle.pattern = "{group} did not retry until {until}";
-          idle.until = std::min(idle.until, request->at);
-        } else {
-          return std::nullopt;
-        }
-      }
-    }
-    return idle.group.empty() ? std::nullopt : std::optional(Cause{Mechanism::no_retry, {idle}});
+  const Fact* last_grant() const {
+    return run_.last(FactKind::granted, span_.begin, [this](const Fact& fact) { return fact.resource == lock_; });
   }
 
-  /// Keys on running nodes that existed when the wait began, or in its first half if those did not last.
-  std::vector<const KeyLease*> orphans() const {
-    std::vector<const KeyLease*> keys = run_.keys(lock_, {span_.begin + 1ns, span_.begin + span_.length() / 5});
-    const TrueTime middle = span_.begin + span_.length() / 2;
-    if (std::all_of(keys.begin(), keys.end(), [middle](const KeyLease* key) {
-          return key->life.end < middle && key->end != KeyLease::End::overwritten;
-        }))
-      keys = run_.keys(lock_, {span_.begin + 1ns, middle});
-    std::erase_if(keys, [&](const KeyLease* key) { return run_.is_down(key->node, middle); });
-    return keys;
+  /// The last crash of a client that held the lock or waited for it, unless that client's key tells the rest.
+  const Condition* crashed_rival() const {
+    const Fact* crash = run_.last(FactKind::crashed, span_.begin + span_.length() / 10, [this](const Fact& fact) {
+      const Hold* hold = run_.last_attempt(fact.process, lock_, fact.at);
+      if (hold == nullptr || hold->release || hold->refused) return false;
+      const Fact* grant = last_grant();
+      return run_.keys_of(*hold, fact.at).empty() && (grant == nullptr || grant->at <= fact.at || !hold->granted);
+    });
+    return crash == nullptr ? nullptr
+                            : run_.condition(crash->process, Condition::Trouble::crashed, {crash->at, crash->at});
   }
 
-  Cause orphaned(const KeyLease& key) const {
-    Cause cause = origin_of(key);
-    const ProcessId owner = run_.owner_of(key);
-    if (cause.mechanism == Mechanism::lost_release || cause.mechanism == Mechanism::lost_reply) {
-      const TrueTime at = cause.evidence.front().at;
-      if (const Disturbance cut = run_.network_fault(owner, {at, at + 10ms}))
-        cause.evidence.insert(cause.evidence.begin(), cut.evidence);
-      else if (const Disturbance servers = run_.server_fault({at, at + 10ms}); servers && !nodes_down())
-        cause.evidence.insert(cause.evidence.begin(), servers.evidence);
+  /// No key and no fault covers the wait.
+  Cause refused() const {
+    Cause cause{Mechanism::requests_refused, {failed_attempts()}};
+    const Fact* grant = last_grant();
+    if (const Condition* crash = crashed_rival()) {
+      add_fault(cause, run_.crash_as(*crash, "{who} crashed at {at}"));
+    } else if (const Fact* loss =
+                   run_.last(FactKind::memory_lost, span_.begin + span_.length() / 2, [&](const Fact& fact) {
+                     return run_.has_role(fact.process, Role::node) && !run_.keys(lock_, {TrueTime(), fact.at}).empty();
+                   })) {
+      if (const Condition* restart = run_.condition(loss->process, Condition::Trouble::crashed, {loss->at, loss->at}))
+        cause = {Mechanism::lost_in_restart,
+                 {run_.crash_as(*restart, "{who} crashed at {at} and lost its data"), failed_attempts()}};
+    } else if (keys_.empty() && grant == nullptr) {
+      cause.evidence.push_back({.pattern = ", although nobody had acquired the lock or written its key"});
+    } else if (grant != nullptr && std::none_of(keys_.begin(), keys_.end(),
+                                                [this](const KeyLease* key) { return blocked_by(*key) > 0s; })) {
+      cause.evidence.push_back(
+          {.pattern = ", although the last holder, {who}, had left no key", .who = grant->process});
     }
-    for (const Fact* renewal : run_.events(FactKind::key_retimed, span_))
-      if (renewal->process == key.node && renewal->resource == lock_ && renewal->token == key.token &&
-          renewal->at < key.life.end && renewal->peer != owner && run_.has_role(renewal->peer, Role::client)) {
-        cause.evidence.push_back({.pattern = "every attempt by {who} reset the key's TTL", .who = renewal->peer});
-        return cause;
-      }
-    Evidence place{.pattern = "its key, which had no TTL, remained on {group}"};
-    for (const KeyLease* copy : orphans()) {
-      if (copy->token != key.token) continue;
-      if (copy->end == key.end && copy->life.end + 100ms > key.life.end) place.group.push_back(copy->node);
-      if (run_.trace.facts()[copy->fact].value != no_deadline || !copy->retimed.empty() ||
-          copy->end == KeyLease::End::expired)
-        place.pattern = "its key remained on {group}";
-    }
-    cause.evidence.push_back(place);
-    if (place.group.size() == 1) run_.add_clock_offset(key.node, key.life.end, cause);
-    Evidence end{.pattern = " until {at}", .who = key.ended_by, .at = key.life.end};
-    if (key.life.end >= run_.story.end)
-      end.pattern = " until the end of the run";
-    else if (key.end == KeyLease::End::overwritten && key.ended_by)
-      end.pattern = " until {who} overwrote it at {at}";
-    else if (key.end == KeyLease::End::expired)
-      end.pattern = " until it expired at {at}";
-    cause.evidence.push_back(end);
+    // A fault may have left a client or a server in a state that the trace does not show.
+    for (const ProcessId waiter : waiters_)
+      if (const Hold* attempt = run_.last_attempt(waiter, lock_, span_.begin);
+          attempt != nullptr && !names_fault(cause))
+        add_faults_of_attempt(run_, *attempt, span_.begin + span_.length() / 2, cause);
     return cause;
-  }
-
-  /// Why the key's owner did not remove it.
-  Cause origin_of(const KeyLease& key) const {
-    const ProcessId owner = run_.owner_of(key);
-    const auto because = [&](Mechanism mechanism, std::string_view pattern, TrueTime at) {
-      return Cause{mechanism, {{.pattern = pattern, .who = owner, .whom = key.node, .at = at}}};
-    };
-    const TrueTime set = key.life.begin;
-    if (!owner) return because(Mechanism::orphaned_key, "the lock had no known owner", set);
-    const Hold* hold = run_.last_attempt(owner, lock_, set);
-    if (const Hold* granted = run_.last_grant(owner, lock_, span_.begin);
-        granted != nullptr && granted->token == key.token && granted->believed_until >= set)
-      hold = granted;
-    // A crash that ended just as the acquire began is to blame only if the key may be that of an attempt before it.
-    const TrueTime since = hold == nullptr ? set : std::min(hold->asked, set) + (hold->granted ? 1ns : 0ns);
-    if (const Condition* crash =
-            run_.condition(owner, Condition::Trouble::crashed, {since, span_.begin + span_.length() / 10}))
-      return because(Mechanism::crashed_holder, "{who} crashed at {at}", crash->span.begin);
-    if (hold == nullptr) return because(Mechanism::orphaned_key, "{who} last wrote the lock at {at}", set);
-    if (const Disturbance pause = run_.pause_of(owner, span_); dominates(pause))
-      return {Mechanism::paused_client, {pause.evidence}};
-    if (hold->refused && *hold->refused < set)
-      return because(Mechanism::late_request,
-                     "{who}'s request did not reach {whom} until {at}, after {who} had given up", set);
-    if (!hold->granted || *hold->granted > span_.begin)
-      return because(Mechanism::lost_reply, "{who}'s acquire took effect at {at}, but did not return the lock", set);
-    for (const Fact* load : run_.events(FactKind::data_loaded, {hold->believed_until, set}))
-      if (load->process == key.node)
-        return because(Mechanism::key_restored,
-                       "{whom} restarted at {at} and restored {who}'s key, which {who} had released", load->at);
-    if (set > hold->believed_until)
-      return because(Mechanism::late_request,
-                     "{who}'s request did not reach {whom} until {at}, after {who} had finished", set);
-    if (!hold->release && hold->end == Hold::End::abandoned)
-      return because(Mechanism::orphaned_key, "{who} abandoned its work at {at} without a release",
-                     hold->believed_until);
-    if (hold->release != Outcome::yes)
-      return because(Mechanism::lost_release, "{who} finished at {at}, but its release failed", hold->believed_until);
-    return because(Mechanism::orphaned_key, "{who}'s release at {at} did not free the lock", hold->believed_until);
   }
 
   const CauseIndex& run_;
   const std::vector<ProcessId>& waiters_;
   Resource lock_;
   TimeSpan span_;
+  std::vector<const KeyLease*> keys_;
+  const KeyLease* blocker_ = nullptr;  // the key that was without a holder for longest
+  bool is_blocked_ = false;
+  Disturbances delays_;                    // of all waiters
+  std::vector<const Exchange*> requests_;  // of all waiters, for the lock
 };
 
 }  // namespace

@@ -61,6 +61,13 @@ std::string_view name_of(Mechanism mechanism) {
       "raft_minority_leader",
       "raft_stale_leader",
       "raft_log_conflict",
+      "lost_wakeup",
+      "livelock",
+      "hung_request",
+      "hung_release",
+      "discarded_grant",
+      "self_blocked",
+      "non_atomic_token",
   };
   static_assert(std::size(names) == mechanism_count);
   return names[static_cast<std::size_t>(mechanism)];
@@ -76,7 +83,8 @@ std::string_view title_of(Check check, Mechanism mechanism) {
 std::string describe(const Trace& trace, const Cause& cause) {
   std::string text;
   for (const Evidence& one : cause.evidence) {
-    if (!text.empty() && !one.pattern.starts_with(',') && !one.pattern.starts_with(' ')) text += "; ";
+    if (!text.empty() && !text.ends_with(' ') && !one.pattern.starts_with(',') && !one.pattern.starts_with(' '))
+      text += "; ";
     if (one.fact) {
       text += exports::Narrator(trace).fill(one.pattern, *one.fact);
       continue;

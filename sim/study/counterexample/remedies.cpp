@@ -186,6 +186,12 @@ class RemedyList {
       if (lock_.validity_from == ValidityFrom::reply) changes.push_back({"/algorithm/validity_from", "send"});
       add("with a validity check after the acquire", changes);
     }
+    if (is({Mechanism::discarded_grant}) && lock_.validity_from == ValidityFrom::first_attempt)
+      add("with the validity counted from each attempt", {{"/algorithm/validity_from", "send"}});
+    if (is({Mechanism::hung_request, Mechanism::hung_release}) && algorithm_.uses("node_timeout"))
+      add("with a request timeout of 1 s", {{"/algorithm/node_timeout", "1s"}});
+    if (is({Mechanism::livelock}))
+      add("with a random retry delay", {{"/algorithm/retry_delay", Json{{"uniform", {"100ms", "1s"}}}}});
     if (is({Mechanism::without_lock, Mechanism::no_retry}))
       add("with unlimited retries", {{"/algorithm/retry_count", "forever"}});
     if (is({Mechanism::rerun_after_release}) && scenario_.jobs && scenario_.jobs->every) {

@@ -1,0 +1,219 @@
+// Why a key that kept clients waiting had no holder: what became of the acquire that wrote it, or of its release.
+#include "sim/analysis/cause/cause_index.hpp"
+#include "sim/service/list/words.hpp"
+
+namespace lockstep::exports {
+namespace {
+
+class Orphan {
+ public:
+  Orphan(const CauseIndex& run, const KeyLease& key, TimeSpan wait)
+      : run_(run), key_(key), wait_(wait), owner_(run.owner_of(key)), set_(key.life.begin) {
+    for (const KeyLease* copy : run.keys(key.resource, key.life)) {
+      if (copy->token != key.token || run.owner_of(*copy) != owner_) continue;
+      const auto same =
+          std::find_if(copies_.begin(), copies_.end(), [copy](const KeyLease* one) { return one->node == copy->node; });
+      if (same == copies_.end())
+        copies_.push_back(copy);
+      else if (copy->life.begin <= key.life.begin)
+        *same = copy;
+    }
+    if (run.is_replicated())
+      for (const KeyLease* copy : copies_) set_ = std::min(set_, copy->life.begin);
+    if (!owner_) return;
+    hold_ = run.hold(run.trace.facts()[key.fact].acquisition);
+    if (hold_ == nullptr || hold_->client != owner_) hold_ = run.last_attempt(owner_, key.resource, set_);
+    if (const Hold* granted = run.last_grant(owner_, key.resource, wait.begin);
+        granted != nullptr && granted->token == key.token && granted->believed_until >= set_)
+      hold_ = granted;
+  }
+
+  Cause find() const {
+    Cause cause = origin();
+    if (cause.mechanism != Mechanism::lost_wakeup && cause.mechanism != Mechanism::self_blocked) add_lifetime(cause);
+    if (hold_ == nullptr || cause.mechanism == Mechanism::lost_wakeup) return cause;
+    const TrueTime until =
+        std::max(set_ + (hold_->granted ? 0s : 1s), wait_.begin);  // with the requests that follow the write
+    if (cause.mechanism != Mechanism::crashed_holder && cause.mechanism != Mechanism::paused_client) {
+      if (!names_fault(cause) && hold_->release != Outcome::yes) add_faults_of_attempt(run_, *hold_, until, cause);
+      // A new master may have a key that the old one had removed.
+      const bool has_moved = std::any_of(copies_.begin(), copies_.end(),
+                                         [&](const KeyLease* copy) { return copy->life.end < key_.life.end - 1s; });
+      if (has_moved || !names_fault(cause))
+        add_faults(cause, run_.failovers(FactKind::role_changed, {hold_->asked, wait_.begin + wait_.length() / 2}));
+    }
+    if (key_.end == KeyLease::End::expired)  // a new leader counts the TTL anew
+      add_faults(cause, run_.failovers(FactKind::elected, {until, key_.life.end}));
+    return cause;
+  }
+
+ private:
+  Cause because(Mechanism mechanism, std::string_view pattern, TrueTime at, TrueTime until = {}) const {
+    return {mechanism, {{.pattern = pattern, .who = owner_, .whom = key_.node, .at = at, .until = until}}};
+  }
+  Cause with_faults(Cause cause, TimeSpan window) const {
+    Disturbances faults = run_.delays_of(owner_, window);
+    std::erase_if(faults, [&](const Disturbance& one) {
+      return one.request == nullptr ? !one.is_pause() || cause.mechanism != Mechanism::discarded_grant
+                                    : run_.has_role(one.request->server, Role::store);
+    });
+    add_faults(cause, faults);
+    return cause;
+  }
+
+  Cause origin() const {
+    if (!owner_) return because(Mechanism::orphaned_key, "the lock had no known owner", set_);
+    const bool was_held = hold_ != nullptr && hold_->granted && *hold_->granted <= wait_.begin;
+    if (was_held && hold_->release == Outcome::yes)
+      for (const Fact* load : run_.events(FactKind::data_loaded, {hold_->believed_until, key_.life.begin}))
+        if (const Condition* crash = run_.condition(key_.node, Condition::Trouble::crashed, {load->at, load->at});
+            load->process == key_.node && crash != nullptr) {
+          Evidence restart = run_.crash_as(
+              *crash, "{who} restarted at {at} and restored {whom}'s key, which {whom} had released", owner_);
+          restart.at = load->at;
+          return {Mechanism::key_restored, {restart}};
+        }
+    if (was_held && hold_->end == Hold::End::released && !hold_->release && !key_.retimed.empty() &&
+        key_.retimed.back() > hold_->believed_until && run_.is_down(owner_, key_.retimed.back()))
+      return because(Mechanism::orphaned_key, "{who}'s release at {at} did not free the lock", hold_->believed_until);
+    const TrueTime since = hold_ == nullptr ? set_ : hold_->asked;
+    for (const Condition* crash : run_.conditions({since, wait_.begin + wait_.length() / 10}))
+      if (crash->process == owner_ && crash->kind == Condition::Trouble::crashed && crash->span.begin >= since &&
+          (hold_ == nullptr || (!hold_->release && !hold_->refused)))
+        return {Mechanism::crashed_holder, {run_.crash_as(*crash, "{who} crashed at {at}")}};
+    if (hold_ == nullptr) return because(Mechanism::orphaned_key, "{who} last wrote the lock at {at}", set_);
+    if (const Disturbance pause = run_.pause_of(owner_, wait_);
+        pause.overlap * 2 > wait_.length() && !hold_->refused && (!was_held || released_at() >= pause.effect.end))
+      return {Mechanism::paused_client, {pause.evidence}};
+    return was_held ? after_release() : without_grant();
+  }
+
+  TrueTime released_at() const {
+    for (const Fact* end : run_.events(FactKind::released, {hold_->believed_until, wait_.end}))
+      if (end->acquisition == hold_->acquisition) return end->at;
+    return wait_.end;
+  }
+
+  Cause after_release() const {
+    const TrueTime left = hold_->believed_until, released = released_at();
+    if (set_ > left)
+      return with_faults(because(Mechanism::late_request,
+                                 "{who}'s request did not reach {whom} until {at}, after {who} had finished", set_),
+                         {hold_->asked, set_});
+    if (!hold_->release && hold_->end == Hold::End::abandoned)
+      return with_faults(because(Mechanism::orphaned_key, "{who} abandoned its work at {at} without a release", left),
+                         {hold_->asked, left});
+    if (released > wait_.begin + wait_.length() / 2)
+      return with_faults(because(Mechanism::hung_release,
+                                 "{who} began its release at {at}, and was still in it at {until}", left, released),
+                         {left, released});
+    if (hold_->release != Outcome::yes)
+      return with_faults(because(Mechanism::lost_release, "{who} finished at {at}, but its release failed", left),
+                         {left, released});
+    return with_faults(because(Mechanism::orphaned_key, "{who}'s release at {at} did not free the lock", left),
+                       {hold_->asked, released});
+  }
+
+  /// The acquire wrote the key, or reached the head of a queue, but did not return the lock.
+  Cause without_grant() const {
+    const Exchange *write = nullptr, *unanswered = nullptr, *repeated = nullptr, *last = nullptr;
+    for (const Exchange* one : run_.requests(owner_, {hold_->asked, wait_.begin + wait_.length() / 2})) {
+      const Trip& trip = run_.trip_of(*one);
+      if (trip.resource != key_.resource || trip.sent < hold_->asked) continue;
+      last = one;
+      if (words_of(trip.operation).use != Use::locking || trip.arrivals.empty()) continue;
+      if (trip.arrivals.front() <= set_ && (!one->reply || run_.story.trips[*one->reply].sent >= set_) &&
+          (one->server == key_.node || run_.is_replicated()))
+        write = one;
+      if (!run_.is_answered(*one) && unanswered == nullptr) unanswered = one;
+      if (run_.is_answered(*one) && unanswered != nullptr) repeated = one;
+    }
+    const TimeSpan attempt{hold_->asked, std::max(set_, wait_.begin)};
+    if (last != nullptr && last != write && (last->life.end - wait_.begin) * 2 > wait_.length() &&
+        last->life.length() * 2 > wait_.length() && run_.delays_of(*last).empty()) {
+      if (repeated == nullptr && write != nullptr)
+        return because(Mechanism::self_blocked,
+                       "{who}'s acquire took effect at {at}, but {who} then waited behind its own key", set_);
+      if (repeated == nullptr)
+        return because(Mechanism::lost_wakeup,
+                       "the lock passed to {who} at {at}, but {who} was not woken and still waited at {until}", set_,
+                       std::min(last->life.end, wait_.end));
+      return with_faults(
+          because(Mechanism::self_blocked,
+                  "{who} got no result for its request at {at}, sent another at {until}, and then waited "
+                  "behind its own key",
+                  unanswered->life.begin, repeated->life.begin),
+          unanswered->life);
+    }
+    if (write == nullptr)
+      return with_faults(because(Mechanism::orphaned_key,
+                                 "{who}'s key appeared at {at}, but its acquire did not return the lock", set_),
+                         attempt);
+    if (write->end == Exchange::End::timed_out && write->life.end < run_.trip_of(*write).arrivals.front())
+      return with_faults(because(Mechanism::late_request,
+                                 "{who}'s request did not reach {whom} until {at}, after {who} had given up", set_),
+                         write->life);
+    if (!run_.is_answered(*write) || write->life.end >= wait_.end - wait_.length() / 2)
+      return with_faults(because(Mechanism::lost_reply,
+                                 "{who}'s acquire took effect at {at}, but no reply reached {who} in time", set_),
+                         write->life);
+    const bool is_complete = run_.is_replicated() || std::ssize(copies_) * 2 > run_.nodes_asked(*hold_);
+    return with_faults(
+        because(is_complete ? Mechanism::discarded_grant : Mechanism::orphaned_key,
+                "{who}'s acquire took effect at {at} and was answered, but did not return the lock", set_),
+        {write->life.begin, std::max(write->life.end, last == write ? set_ : wait_.begin)});
+  }
+
+  void add_lifetime(Cause& cause) const {
+    for (const Fact* renewal : run_.events(FactKind::key_retimed, {wait_.begin, std::min(wait_.end, key_.life.end)}))
+      if (renewal->process == key_.node && renewal->resource == key_.resource && renewal->token == key_.token &&
+          renewal->peer != owner_ && run_.has_role(renewal->peer, Role::client))
+        return cause.evidence.push_back({.pattern = "attempts by {who} reset the key's TTL", .who = renewal->peer});
+    Evidence place{.pattern = "its key, which had no TTL, remained on {group}"};
+    for (const KeyLease* copy : copies_) {
+      if (copy->end == key_.end && std::chrono::abs(copy->life.end - key_.life.end) < 100ms)
+        place.group.push_back(copy->node);
+      if (run_.trace.facts()[copy->fact].value != no_deadline || !copy->retimed.empty() ||
+          copy->end == KeyLease::End::expired)
+        place.pattern = "its key remained on {group}";
+    }
+    const bool has_ttl = place.pattern == "its key remained on {group}";
+    cause.evidence.push_back(place);
+    if (has_ttl && place.group.size() == 1 && run_.is_replicated() &&
+        run_.clock_offset(key_.node, key_.life.begin) < 0s)
+      run_.add_clock_offset(key_.node, key_.life.begin, cause);
+    Evidence end{.pattern = " until {at}", .who = key_.ended_by, .at = key_.life.end};
+    if (key_.life.end >= run_.story.end)
+      end.pattern = " until the end of the run";
+    else if (key_.end == KeyLease::End::overwritten && key_.ended_by)
+      end.pattern = " until {who} overwrote it at {at}";
+    else if (key_.end == KeyLease::End::expired)
+      end.pattern = " until it expired at {at}";
+    cause.evidence.push_back(end);
+    if (!has_ttl) return;
+    for (const Evidence& clock : run_.clock_faults(key_.node, ClockKind::wall, key_.life, -1, wait_.length() / 20))
+      add_fault(cause, clock);
+    // Some locks take the deadline from their client's clock.
+    const Duration ahead = run_.clock_offset(owner_, set_);
+    const Duration ttl =
+        Duration(run_.trace.facts()[key_.fact].value) - run_.story.clocks.read(key_.node, ClockKind::wall, set_);
+    if (ahead * 4 > wait_.length() && ttl > ahead)
+      add_fault(cause, run_.offset_as(owner_, set_, "{who}'s clock was {length} {detail}"));
+  }
+
+  const CauseIndex& run_;
+  const KeyLease& key_;
+  TimeSpan wait_;
+  ProcessId owner_;
+  TrueTime set_;  // on a replicated service, the time of the first copy
+  std::vector<const KeyLease*> copies_;
+  const Hold* hold_ = nullptr;
+};
+
+}  // namespace
+
+Cause cause_of_orphan(const CauseIndex& run, const KeyLease& key, TimeSpan wait) {
+  return Orphan(run, key, wait).find();
+}
+
+}  // namespace lockstep::exports

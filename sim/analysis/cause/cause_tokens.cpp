@@ -1,0 +1,149 @@
+// Why fencing tokens did not protect a store: they were out of order, or a read was not fenced.
+#include "sim/analysis/cause/cause_index.hpp"
+#include "sim/trace/store_operations.hpp"
+
+namespace lockstep::exports {
+namespace {
+
+/// The write to a counter from which the holder has its token, if the trace shows one.
+const Fact* token_draw(const CauseIndex& run, const Hold& hold) {
+  const Fact* draw = nullptr;
+  for (const Fact* write : run.events(FactKind::key_set, {hold.asked, *hold.granted}))
+    if (write->peer == hold.client && write->resource != hold.resource &&
+        write->token == static_cast<std::uint64_t>(hold.fencing_token))
+      draw = write;
+  return draw;
+}
+
+/// The counter increased, but not in the order of the grants.
+Cause drawn_apart(const CauseIndex& run, const Hold& earlier, const Hold& later) {
+  const bool is_late = token_draw(run, earlier)->at > run.taken_at(later);
+  const Hold& own = is_late ? earlier : later;
+  const Hold& other = is_late ? later : earlier;
+  const TrueTime taken = run.taken_at(own), drawn = token_draw(run, own)->at;
+  Cause cause{
+      Mechanism::non_atomic_token,
+      {{.pattern = "{who} took the lock at {at}, but drew its fencing token {count} in a separate step at {until}",
+        .who = own.client,
+        .at = taken,
+        .until = drawn,
+        .count = own.fencing_token},
+       {.pattern = "in between, {who} drew token {count}", .who = other.client, .count = other.fencing_token}}};
+  add_faults(cause, run.delays_of(own.client, {std::min(taken, drawn), std::max(taken, drawn)}));
+  return cause;
+}
+
+/// What set the counter back within the window. Without a write to it in the trace, the replicas keep it together.
+std::optional<Cause> counter_loss(const CauseIndex& run, const Fact* draw, TimeSpan window) {
+  if (draw != nullptr)
+    for (const Fact* eviction : run.events(FactKind::key_evicted, window))
+      if (eviction->resource == draw->resource)
+        return Cause{Mechanism::evicted,
+                     {{.pattern = "{who} evicted {resource} at {at}",
+                       .who = eviction->process,
+                       .at = eviction->at,
+                       .resource = eviction->resource}}};
+  for (const Fact* promotion : run.events(FactKind::role_changed, window))
+    if (promotion->value == 1 && draw != nullptr && draw->process == promotion->process) {
+      Cause cause{Mechanism::failover,
+                  {{.pattern = "{who} became master at {at} without the latest token counter",
+                    .who = promotion->process,
+                    .at = promotion->at}}};
+      add_faults(cause, run.server_faults({window.begin, promotion->at}));
+      return cause;
+    }
+  Cause cause{Mechanism::lost_in_restart, {}};
+  for (const Condition* crash : run.conditions(window)) {
+    const Fact* load = run.last(FactKind::data_loaded, crash->span.end,
+                                [crash](const Fact& fact) { return fact.process == crash->process; });
+    const bool has_lost = crash->lost_memory || (load != nullptr && load->at >= crash->span.begin && load->extra > 0);
+    if (crash->kind != Condition::Trouble::crashed || !has_lost || crash->span.begin < window.begin ||
+        !run.has_role(crash->process, Role::node))
+      continue;
+    if (draw == nullptr || draw->process == crash->process)
+      cause.evidence.push_back(
+          run.crash_as(*crash, "{who} crashed at {at} and restarted without its latest token counter"));
+  }
+  if (cause.evidence.empty() || (draw == nullptr && std::ssize(cause.evidence) * 2 <= run.node_count()))
+    return std::nullopt;
+  return cause;
+}
+
+/// Whether the token is a reading of the holder's wall clock, in any usual unit.
+bool is_timestamp(const CauseIndex& run, const Hold& hold) {
+  const Duration asked = run.story.clocks.read(hold.client, ClockKind::wall, hold.asked),
+                 granted = run.story.clocks.read(hold.client, ClockKind::wall, *hold.granted);
+  const std::initializer_list<Duration> scales = {1s, 1ms, 1us, 1ns};
+  return std::any_of(scales.begin(), scales.end(), [&](Duration unit) {
+    return std::min(asked, granted) / unit <= hold.fencing_token &&
+           hold.fencing_token <= std::max(asked, granted) / unit;
+  });
+}
+
+}  // namespace
+
+std::optional<Cause> cause_of_token_order(const CauseIndex& run, const Violation& violation) {
+  const Hold* later = run.hold(run.trace.facts()[violation.fact].acquisition);
+  if (later == nullptr || !later->granted) return std::nullopt;
+  const Hold* earlier = run.last_attempt(violation.clients.back(), later->resource, violation.at);
+  while (earlier != nullptr && (earlier == later || !earlier->granted || earlier->fencing_token < later->fencing_token))
+    earlier = run.last_attempt(earlier->client, later->resource, earlier->asked - 1ns);
+  if (earlier == nullptr) return std::nullopt;
+
+  const Fact *own = token_draw(run, *later), *other = token_draw(run, *earlier);
+  Cause cause{Mechanism::unordered_tokens, {}};
+  if (own != nullptr && other != nullptr && own->process == other->process && own->at < other->at &&
+      later->fencing_token < earlier->fencing_token) {
+    cause = drawn_apart(run, *earlier, *later);
+    add_faults_of_holder(run, *earlier, run.taken_at(*later), cause);
+    add_faults_of_rival(run, *earlier, *later, cause);
+    return cause;
+  }
+  if (is_timestamp(run, *later)) {
+    cause.evidence.push_back({.pattern = "the tokens are readings of the clients' clocks"});
+    for (const Hold* hold : {later, earlier})
+      if (std::chrono::abs(run.clock_offset(hold->client, *hold->granted)) >= 1ms)
+        cause.evidence.push_back(run.offset_as(hold->client, *hold->granted, "{who}'s clock was {length} {detail}"));
+  } else {
+    cause = counter_loss(run, own, {earlier->asked, *later->granted}).value_or(cause);
+    if (earlier->client == later->client && !earlier->release)
+      add_faults_of_attempt(run, *earlier, later->asked, cause);
+  }
+  cause.evidence.push_back({.pattern = "{who} received fencing token {count}, no larger than {whom}'s earlier one",
+                            .who = later->client,
+                            .whom = earlier->client,
+                            .count = later->fencing_token});
+  if (own == nullptr || other == nullptr || own->process == other->process) return cause;
+  cause.evidence.push_back(
+      {.pattern = "they came from the counters on {group}", .group = {own->process, other->process}});
+  for (const Hold* hold : {earlier, later}) add_faults_of_attempt(run, *hold, *hold->granted, cause);
+  return cause;
+}
+
+void add_unfenced_read(const CauseIndex& run, const Hold& stale, const Hold& next, Cause& cause) {
+  if (stale.fencing_token == 0 || stale.fencing_token >= next.fencing_token) return;
+  const auto is_like = [](const Fact* a, const Fact* b) {
+    return a->process == b->process && a->resource == b->resource;
+  };
+  for (const Fact* read : run.events(FactKind::store_read, next.belief())) {
+    if (read->acquisition != next.acquisition) continue;
+    const Fact* accepted = nullptr;
+    for (const Fact* write : run.events(FactKind::store_written, {*next.granted, next.believed_until})) {
+      if (!is_like(write, read)) continue;
+      if (write->acquisition == stale.acquisition && write > read && write->operation == store::op::write_fenced)
+        accepted = write;
+      if (write->acquisition != next.acquisition) continue;
+      if (accepted == nullptr || write->operation != store::op::write_fenced) break;
+      cause.evidence.push_back(
+          {.pattern = "checking fencing tokens on writes only does not prevent the lost update: {who} "
+                      "read at {at} without raising the fence, and {whom}'s stale write arrived at {until}",
+           .who = next.client,
+           .whom = stale.client,
+           .at = read->at,
+           .until = accepted->at});
+      return;
+    }
+  }
+}
+
+}  // namespace lockstep::exports
