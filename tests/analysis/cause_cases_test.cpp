@@ -1,0 +1,236 @@
+// Small failures, each with the mechanism and the words that its trace supports.
+#include "tests/analysis/cause_oracle.hpp"
+#include "tests/counterexample/scenarios.hpp"
+
+namespace lockstep::testing {
+namespace {
+
+/// Checks the failure of this mechanism, also against the oracle, and returns it.
+Failure check_cause(const Scenario& scenario, std::string_view mechanism,
+                    std::initializer_list<std::string_view> parts) {
+  const Run done = run(scenario);
+  std::string all;
+  for (const Failure& failure : failures_in(done)) {
+    all += std::string(name_of(failure.mechanism)) + ": " + failure.cause + '\n';
+    if (name_of(failure.mechanism) != mechanism) continue;
+    CAPTURE(mechanism, failure.cause);
+    for (const std::string_view part : parts) {
+      CAPTURE(part);
+      CHECK(failure.cause.find(part) != std::string::npos);
+    }
+    const CauseOracle oracle(scenario, done, done.violations[failure.violation]);
+    const CauseOracle::Objections objections = oracle.check_evidence(mechanism, failure.cause);
+    CAPTURE(objections);
+    CHECK(objections.empty());
+    CHECK(oracle.missing_faults(failure.cause).empty());
+    CHECK(oracle.needless_faults(failure.cause).empty());
+    return failure;
+  }
+  FAIL("no " << mechanism << " among:\n" << all);
+  return {};
+}
+
+Scenario with_work(Scenario scenario, Duration work) {
+  scenario.clients[0].does[2].duration = Distribution::constant(work);
+  return scenario;
+}
+
+Scenario with_script(const std::string& script, const std::string& patch = "{}", const std::string& faults = "") {
+  Json json = Json::parse(patch);
+  json["algorithm"].update({{"name", nullptr}, {"lua", script}, {"ttl", "10s"}, {"retry_delay", "1s"}});
+  return two_writers(json.dump(), faults);
+}
+
+/// A Redis lock from the bodies of its two functions.
+std::string redis_lock(const std::string& acquire,
+                       const std::string& release = "return redis.call('DEL', lease.name)") {
+  return "function acquire(name)\n" + acquire + "\nend\nfunction release(lease)\n" + release + "\nend\n";
+}
+const char* const take_for_ever = "return redis.call('SET', name, random_token(), 'NX') and {name = name}";
+
+TEST_CASE("a request without a timeout hangs, and is not a missing retry") {
+  check_cause(two_writers(R"({"algorithm": {"node_timeout": "forever"}, "clients": {"b": null}})",
+                          R"({"at": "500ms", "power_loss": "n1", "for": "1s"})"),
+              "hung_request", {"n1 was down from 0.500 s to 1.500 s", "a's request to n1 at 1.000 s got no reply"});
+}
+
+TEST_CASE("the fault that delayed or ended the renewals is named") {
+  check_cause(
+      with_work(
+          two_writers(R"({"algorithm": {"ttl": "15s", "node_timeout": "forever", "extension": {"every": "7.5s"}}})",
+                      R"({"at": "2s", "partition": [["n1"], ["a"]], "one_way": true, "for": "19s"})"),
+          50s),
+      "renewal_cut_off", {"a was partitioned from 2.000 s to 21.000 s", "a waited for n1 from 8.502005 s"});
+  check_cause(with_work(two_writers(R"({"nodes": {"service": "sql"}, "clients": {"b": {"starts": "70s"}},
+                                        "algorithm": {"name": "shedlock", "ttl": "60s", "extension": {"every": "20s"}}})",
+                                    R"({"at": "10s", "step_clock": "a", "by": "2min"})"),
+                        100s),
+              "client_clock", {"a's clock jumped 120 s ahead"});
+}
+
+TEST_CASE("a server that delays the acquire is not said to have prevented a renewal") {
+  const Failure failure = check_cause(
+      two_writers(R"({"algorithm": {"ttl": "2s", "node_timeout": "forever", "extension": {"every": "1.5s"}}})",
+                  R"({"when": {"process": "n1", "fact": "key_set"}, "pause": "n1", "for": "1.9s"})"),
+      "expired_when_granted", {"n1 was paused from 1.001005 s", "a's acquire returned 1.9 s into its lease"});
+  CHECK(failure.cause.find("renew") == std::string::npos);
+}
+
+TEST_CASE("a client that discards its grants has lost no reply and orphaned no lock") {
+  const Failure failure = check_cause(
+      with_work(
+          two_writers(
+              R"({"algorithm": {"validity_from": "first_attempt", "retry_delay": "1s", "extension": {"every": "3s"}}})",
+              ""),
+          15s),
+      "discarded_grant", {"b wrote its key on n1", "b had been trying since 3.000 s"});
+  CHECK(title_of(failure.check, failure.mechanism) == "lock unavailable");
+}
+
+TEST_CASE("a server that was down when a job was due is not said to have lost data") {
+  const Scenario scenario =
+      two_writers(R"({"duration": "20min", "clients": null, "storage": null, "algorithm": {"retry_count": 0},
+                                            "jobs": {"every": "5min", "takes": "1s", "workers": 2, "lock": "all"}})",
+                  R"({"at": "299s", "crash": "n1", "for": "2s"})");
+  check_cause(scenario, "servers_unavailable", {"n1 was down from 299.000 s to 301.000 s"});
+  CHECK(failures_in(run(scenario)).size() == 1);
+}
+
+TEST_CASE("a worker's clock that shifts its jobs is named") {
+  const auto with_step = [](const std::string& by) {
+    return two_writers(
+        R"({"duration": "4min", "clients": null, "storage": null, "algorithm": {"ttl": "70s", "retry_count": 0},
+                           "jobs": {"every": "1min", "takes": "5s", "workers": 2, "lock": "all"}})",
+        R"({"at": "61s", "step_clock": "worker-1", "by": ")" + by + R"("})");
+  };
+  check_cause(with_step("6s"), "rerun_after_release", {"worker-1's clock was 6 s ahead"});
+  check_cause(with_step("60.001s"), "job_skipped", {"worker-1's clock was 60 s ahead", "worker-1 held the lock"});
+}
+
+TEST_CASE("the wait for a crashed holder's key is named beside the lock-delay") {
+  check_cause(two_writers(R"({"nodes": {"service": "consul"}, "algorithm": {"name": "consul-lock", "ttl": "15s"},
+                              "bounds": {"stuck_lock": "35s"}})",
+                          R"({"at": "2s", "crash": "a"})"),
+              "crashed_holder", {"a crashed at 2.000 s", "until it expired at 31.001005 s", "lock-delay"});
+}
+
+/// A queue of znodes. It creates another after a lost reply, and waits for an event even if its predecessor is gone.
+const char* const careless_queue = R"(service = "zookeeper"
+function acquire(name)
+  local path, why
+  repeat
+    path, why = zookeeper.create("/" .. name .. "/lock-", "", {ephemeral = true, sequential = true})
+    if why == "NoNode" then zookeeper.create("/" .. name) end
+  until path
+  while true do
+    local children = zookeeper.get_children("/" .. name)
+    table.sort(children)
+    local first = "/" .. name .. "/" .. children[1]
+    if first == path then return {path = path} end
+    sleep(500)
+    zookeeper.exists(first, {watch = true})
+    zookeeper.next_event()
+  end
+end
+function release(lease) return zookeeper.delete(lease.path) end
+)";
+
+TEST_CASE("a waiter that misses its notification, and one that waits behind itself") {
+  check_cause(
+      with_script(careless_queue, R"({"nodes": {"service": "zookeeper"}, "clients": {"b": {"starts": "5.8s"}}})"),
+      "lost_wakeup", {"the lock passed to b at 6.0", "b was not woken"});
+  check_cause(
+      with_script(careless_queue, R"({"nodes": {"service": "zookeeper", "count": 3}})",
+                  R"({"at": "3006.5ms", "partition": [["n1", "n2", "n3"], ["b"]], "one_way": true, "for": "7s"})"),
+      "self_blocked", {"b was partitioned from 3.006500 s", "behind its own key"});
+}
+
+TEST_CASE("split votes without jitter are a livelock") {
+  const char* const script = R"(majority = true
+function acquire(name)
+  local lease = {name = name, token = random_token(), valid_until = now() + ttl}
+  if redis.call_all("SET", name, lease.token, "NX", "PX", ttl).yes > nodes / 2 then return lease end
+  release(lease)
+  return false
+end
+function release(lease)
+  redis.call_all("EVAL", "if redis.call('GET', KEYS[1]) == ARGV[1] then redis.call('DEL', KEYS[1]) end", 1, lease.name, lease.token)
+  return true
+end
+)";
+  check_cause(with_script(script, R"({"nodes": {"count": 2}, "clients": {"b": {"starts": "1s"}}, "network": {"links": [
+                {"between": ["a", "n2"], "one_way_delay": "3ms"}, {"between": ["b", "n1"], "one_way_delay": "3ms"}]}})"),
+              "livelock", {"a and b split the nodes between them"});
+}
+
+TEST_CASE("a lock that does nothing useful is described by what it does") {
+  check_cause(with_script(redis_lock("return false")), "no_retry",
+              {"a and b sent no request for the lock from 1.000 s"});
+  check_cause(with_script(redis_lock("sleep(1e7)")), "no_retry", {"a and b sent no request for the lock from 1.000 s"});
+  check_cause(with_script(redis_lock("redis.call('GET', name) return false")), "requests_refused",
+              {"nobody had acquired the lock or written its key"});
+  check_cause(with_script(redis_lock("redis.call('SET', name, random_token(), 'NX', 'PX', ttl) return false")),
+              "discarded_grant", {"wrote its key on n1", "none of these attempts returned the lock"});
+  for (const char* end : {"return false", "sleep(1e7)"})
+    check_cause(with_script(redis_lock(std::string("redis.call('SET', name, random_token(), 'NX') ") + end)),
+                "discarded_grant", {"a's acquire took effect at 1.001005 s and was answered", "which had no TTL"});
+  check_cause(
+      with_script(redis_lock(std::string("if redis.call('INCR', 'count') > 1 then return false end ") + take_for_ever)),
+      "requests_refused", {"no attempt by b succeeded", "the last holder, a, had left no key"});
+  check_cause(with_script(redis_lock(take_for_ever, "return true")), "orphaned_key",
+              {"a's release at 6.006015 s did not free the lock", "which had no TTL"});
+  check_cause(with_script(redis_lock(take_for_ever, "sleep(1e7)")), "hung_release",
+              {"a began its release at 6.006015 s"});
+}
+
+TEST_CASE("a token that is drawn apart from the grant is named as such") {
+  const std::string set = "if not redis.call('SET', name, random_token(), 'NX', 'PX', ttl) then return false end\n",
+                    draw = "local token = redis.call('INCR', 'tokens')\n",
+                    grant = "return {name = name, fencing_token = token}";
+  const char* const pause = R"({"at": "1001.5ms", "pause": "a", "for": "20s"})";
+  check_cause(
+      with_script(redis_lock(set + draw + grant), "{}", pause), "non_atomic_token",
+      {"a was paused", "a took the lock at 1.001005 s, but drew its fencing token 2 in a separate step at 21.0"});
+  check_cause(with_script(redis_lock(draw + set + grant), "{}", pause), "non_atomic_token",
+              {"a was paused", "drew its fencing token 1 in a separate step at 1.001005 s"});
+}
+
+TEST_CASE("a restart is not blamed for tokens that come from clocks") {
+  const std::string acquire =
+      "return redis.call('SET', name, 1, 'NX') and {name = name, fencing_token = math.floor(wall_time())}";
+  check_cause(with_script(redis_lock(acquire), "{}",
+                          R"({"at": "0s", "step_clock": "b", "by": "-20s"}, {"at": "500ms", "restart": "n1"})"),
+              "unordered_tokens", {"readings of the clients' clocks", "b's clock was 20 s behind"});
+}
+
+TEST_CASE("an update that is lost at a fenced store is explained by the unfenced read") {
+  const auto cause_after = [](const std::string& pause) {
+    return worst_failure(two_writers(R"({"algorithm": {"fencing": true}, "storage": {"checks_fencing_token": true}})",
+                                     R"({"at": "2s", "pause": "a", "for": ")" + pause + R"("})"))
+        .cause;
+  };
+  CHECK(cause_after("5.5s").find("on writes only does not prevent the lost update: b read at 11.0") !=
+        std::string::npos);
+  CHECK(cause_after("20s").find("writes only") == std::string::npos);
+}
+
+TEST_CASE("a suspended holder's TTL is no session, and a suspended server loses no wake-up") {
+  check_cause(two_writers("{}", R"({"at": "2s", "suspend": "a"})"), "paused_past_expiry",
+              {"its lease expired at 11.00"});
+  check_cause(two_writers(R"({"algorithm": {"name": "etcd-mutex"}, "nodes": {"service": "etcd"}})",
+                          R"({"at": "4s", "suspend": "n1"})"),
+              "servers_unavailable", {"n1 was suspended from 4.000 s"});
+}
+
+TEST_CASE("both of two needed faults are named") {
+  check_cause(
+      two_writers("{}",
+                  R"({"at": "1001ms", "pause": "a", "for": "3s"}, {"at": "9s", "stall": [["a"], ["d"]], "for": "3s"})"),
+      "paused_past_expiry", {"a was paused from 1.001 s", "a's messages were stalled from 9.000 s"});
+  check_cause(two_writers(R"({"nodes": {"count": 3}, "algorithm": {"name": "redlock", "retry_count": "forever"}})",
+                          R"({"at": "0s", "partition": [["a"], ["n3"]]}, {"at": "2s", "restart": "n2"})"),
+              "lost_in_restart", {"n2 crashed at 2.000 s", "a was partitioned from 0.000 s"});
+}
+
+}  // namespace
+}  // namespace lockstep::testing
