@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 
 #include "sim/check/words.hpp"
 #include "sim/trace/store_operations.hpp"
@@ -101,6 +102,25 @@ class StaleWrites {
   std::size_t next_ = 0;                   // of the beliefs
 };
 
+struct TokenGrant {
+  const Acquisition* acquisition = nullptr;
+  TrueTime at;
+};
+
+/// Where the service records a lock's holders, a client without a record has the lock only from when it says so.
+void date_unrecorded_grants(const Trace& trace, const History& history, std::vector<TokenGrant>& grants) {
+  std::set<Resource> locks;
+  std::set<AcquisitionId> recorded;
+  for (const std::size_t index : history.key_facts())
+    if (const Fact& fact = trace.facts()[index]; fact.kind == FactKind::key_set && history.is_lock(fact.resource)) {
+      locks.insert(fact.resource);
+      recorded.insert(fact.acquisition);
+    }
+  for (TokenGrant& grant : grants)
+    if (locks.contains(grant.acquisition->resource) && !recorded.contains(grant.acquisition->id))
+      grant.at = grant.acquisition->granted.at;
+}
+
 }  // namespace
 
 void check_stale_write(const Trace& trace, const History& history, std::vector<Violation>& violations) {
@@ -108,19 +128,23 @@ void check_stale_write(const Trace& trace, const History& history, std::vector<V
 }
 
 void check_token_order(const Trace& trace, const History& history, std::vector<Violation>& violations) {
-  std::vector<const Acquisition*> grants;
+  std::vector<TokenGrant> grants;
   for (const Holding& belief : history.beliefs())
-    if (const Acquisition& one = history.acquisitions()[belief.acquisition]; one.fencing) grants.push_back(&one);
+    if (const Acquisition& one = history.acquisitions()[belief.acquisition]; one.fencing) grants.push_back({&one, one.counts_from});
   if (grants.size() < 2) return;
-  const auto by_service = [](const Acquisition* a, const Acquisition* b) { return a->counts_from < b->counts_from; };
-  if (!std::is_sorted(grants.begin(), grants.end(), by_service)) std::stable_sort(grants.begin(), grants.end(), by_service);
+  const auto by_time = [](const TokenGrant& a, const TokenGrant& b) { return a.at < b.at; };
+  if (!std::is_sorted(grants.begin(), grants.end(), by_time)) {
+    date_unrecorded_grants(trace, history, grants);
+    std::stable_sort(grants.begin(), grants.end(), by_time);
+  }
 
-  std::vector<const Acquisition*> largest(trace.resource_count() + 1, nullptr);
-  for (const Acquisition* grant : grants) {
-    const Acquisition& acquisition = *grant;
-    const Acquisition*& before = largest[acquisition.resource.value];
+  std::vector<TokenGrant> largest(trace.resource_count() + 1);
+  for (const TokenGrant& grant : grants) {
+    const Acquisition& acquisition = *grant.acquisition;
+    TokenGrant& earlier = largest[acquisition.resource.value];
+    const Acquisition* before = earlier.acquisition;
     if (!before || before->fencing < acquisition.fencing) {
-      before = &acquisition;
+      earlier = grant;
       continue;
     }
     if (may_share(acquisition, *before)) continue;  // two readers may be let in in any order
@@ -135,8 +159,8 @@ void check_token_order(const Trace& trace, const History& history, std::vector<V
              fmt::format("{} was granted {} at {} with fencing token {}, which is not larger than token {} of {}'s "
                          "grant at {}.",
                          trace.name_of(acquisition.client), quoted(trace, acquisition.resource),
-                         words_of(acquisition.counts_from), acquisition.fencing.value, before->fencing.value,
-                         trace.name_of(before->client), words_of(before->counts_from)),
+                         words_of(grant.at), acquisition.fencing.value, before->fencing.value,
+                         trace.name_of(before->client), words_of(earlier.at)),
          .fact = acquisition.granted.fact});
   }
 }

@@ -172,6 +172,26 @@ TEST_CASE("a fencing token that does not grow is out of order", "[check][token_o
   }
 }
 
+TEST_CASE("a grant that is read late keeps its place, unless the service never made it", "[check][token_order]") {
+  for (const bool is_recorded : {true, false}) {
+    test::HistoryBuilder story;
+    const ProcessId alice = story.client("alice"), bob = story.client("bob"), node = story.node("n1");
+    const Resource file = story.resource("file");
+    const auto set_key = [&](ProcessId client, AcquisitionId id) {
+      story.record({.kind = FactKind::key_set, .process = node, .peer = client, .resource = file, .acquisition = id});
+    };
+    const AcquisitionId a = story.at(1s).acquire(alice, file), b = story.acquire(bob, file);
+    if (is_recorded) set_key(alice, a);
+    story.at(12s);
+    set_key(bob, b);
+    story.record({.kind = FactKind::granted, .process = bob, .resource = file, .acquisition = b, .value = never_ends, .extra = 2});
+    story.at(15s).record({.kind = FactKind::granted, .process = alice, .resource = file, .acquisition = a,
+                          .value = Duration(10s).count(), .extra = 1});
+    story.at(20s).end();
+    CHECK(story.violations(Check::token_order).size() == (is_recorded ? 0 : 1));
+  }
+}
+
 TEST_CASE("who finds its own record again has the same fencing token, and that is in order", "[check][token_order]") {
   Writers story;
   story.grant(story.at(0s).acquire(story.alice, story.file), {.fencing = 34, .owner = 7});
