@@ -174,7 +174,7 @@ TEST_CASE("a fencing token that does not grow is out of order", "[check][token_o
 
 TEST_CASE("a grant that is read late keeps its place, unless the service never made it", "[check][token_order]") {
   for (const bool is_recorded : {true, false}) {
-    test::HistoryBuilder story;
+    HistoryBuilder story;
     const ProcessId alice = story.client("alice"), bob = story.client("bob"), node = story.node("n1");
     const Resource file = story.resource("file");
     const auto set_key = [&](ProcessId client, AcquisitionId id) {
