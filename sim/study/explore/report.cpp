@@ -163,7 +163,7 @@ std::string Report::findings_text(const Console& console) const {
 }
 
 std::string Report::text(const Console& console) const {
-  const std::string page = findings_text(console);
+  std::string page = findings_text(console);
   if (search.result.violations() == 0) return page;
   if (folder.empty()) return page + "\nTo save these as scenarios for run, view, shrink and explain, add --out DIR.\n";
   const Finding& first = search.result.findings.front();
