@@ -3,8 +3,8 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/analysis/cause/cause.hpp"
 #include "sim/analysis/cause/cause_verdict.hpp"
+#include "sim/analysis/needed_faults.hpp"
 #include "sim/analysis/progress.hpp"
 #include "sim/check/words.hpp"
 #include "sim/report/programs.hpp"
@@ -102,7 +102,7 @@ Summary summarise(const Scenario& scenario, const Run& run) {
 Summary summarise_with_cause(const Scenario& scenario, const Run& run) {
   Summary summary = summarise(scenario, run);
   if (const std::optional<std::size_t> worst = headline_violation(run.violations))
-    summary.cause = describe(run.trace, cause_of(run.trace, exports::Story(run.trace, run.history), run.violations[*worst]));
+    summary.cause = describe(run.trace, tested_cause_of(scenario, run, run.violations[*worst]));
   return summary;
 }
 

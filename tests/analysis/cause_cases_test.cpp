@@ -1,4 +1,6 @@
 // Small failures, each with the mechanism and the words that its trace supports.
+#include "sim/analysis/needed_faults.hpp"
+#include "sim/report/summary.hpp"
 #include "tests/analysis/cause_oracle.hpp"
 #include "tests/counterexample/scenarios.hpp"
 
@@ -230,6 +232,33 @@ TEST_CASE("both of two needed faults are named") {
   check_cause(two_writers(R"({"nodes": {"count": 3}, "algorithm": {"name": "redlock", "retry_count": "forever"}})",
                           R"({"at": "0s", "partition": [["a"], ["n3"]]}, {"at": "2s", "restart": "n2"})"),
               "lost_in_restart", {"n2 crashed at 2.000 s", "a was partitioned from 0.000 s"});
+}
+
+std::string reported_cause(const Scenario& scenario) { return summarise_with_cause(scenario, run(scenario)).cause; }
+
+TEST_CASE("a report names a needed fault that the trace does not point to") {
+  const Scenario scenario = two_writers("{}", R"({"at": "0s", "pause": "a", "for": "4s"},
+                                                 {"at": "3.5s", "pause": "b", "for": "20s"})");
+  CHECK(worst_failure(scenario).cause.find("a was paused") == std::string::npos);
+  CHECK(reported_cause(scenario).ends_with("; in addition, a was paused from 0.000 s to 4.000 s"));
+}
+
+TEST_CASE("a report blames only one of two faults that would each suffice") {
+  const Scenario scenario =
+      two_writers("{}", R"({"at": "2s", "crash": "n1"}, {"at": "2s", "partition": [["b"], ["n1"]]})");
+  const std::string cause = reported_cause(scenario);
+  CAPTURE(cause);
+  CHECK((cause.find("n1 was down") == std::string::npos) != (cause.find("b was partitioned") == std::string::npos));
+}
+
+TEST_CASE("beyond the limit of faults a cause comes from the trace alone") {
+  Scenario scenario =
+      two_writers("{}", R"({"at": "0s", "pause": "a", "for": "4s"}, {"at": "3.5s", "pause": "b", "for": "20s"},
+                                           {"at": "0s", "pause": "d", "for": "1ms"})");
+  scenario.faults.resize(tested_faults_max, scenario.faults.back());
+  CHECK(reported_cause(scenario) != worst_failure(scenario).cause);
+  scenario.faults.push_back(scenario.faults.back());
+  CHECK(reported_cause(scenario) == worst_failure(scenario).cause);
 }
 
 }  // namespace

@@ -1,47 +1,32 @@
 // The causes of the counterexamples that the search finds for every lock satisfy an independent oracle.
+#include "sim/analysis/needed_faults.hpp"
 #include "tests/analysis/cause_oracle.hpp"
 #include "tests/analysis/counterexamples.hpp"
 
 namespace lockstep::testing {
 namespace {
 
-struct CauseTally {
-  int causes = 0;
-  int inexact = 0;  ///< a needed fault is missing, or a needless one is named
-};
-
-/// Evidence and numbers must always hold. Which of two faults a failure needs is not always in its trace, so a small
-/// share of those causes may be inexact.
 void check_causes(std::uint64_t rounds, std::size_t single_searches, std::size_t mechanisms_min) {
-  CauseTally singles, with_bystander, pairs;
   std::set<std::string> locks;
   std::set<Mechanism> mechanisms;
   const auto judge = [&](const std::string& lock, const Scenario& scenario) {
     const Run done = run(scenario);
-    CauseTally& tally = scenario.faults.size() == 1              ? singles
-                        : scenario.faults[1].name == "bystander" ? with_bystander
-                                                                 : pairs;
-    for (const Failure& failure : failures_in(done)) {
-      const CauseOracle oracle(scenario, done, done.violations[failure.violation]);
-      const std::string mechanism(name_of(failure.mechanism));
-      CAPTURE(lock, mechanism, failure.cause, to_json(scenario).dump());
-      const CauseOracle::Objections objections = oracle.check_evidence(mechanism, failure.cause);
-      CAPTURE(objections);
-      CHECK(objections.empty());
-      const bool is_exact =
-          oracle.missing_faults(failure.cause).empty() && oracle.needless_faults(failure.cause).empty();
-      if (&tally == &singles) CHECK(is_exact);
-      ++tally.causes;
-      tally.inexact += is_exact ? 0 : 1;
+    for (const Failure& traced : failures_in(done)) {
+      const CauseOracle oracle(scenario, done, done.violations[traced.violation]);
+      const Failure tested = with_needed_faults(scenario, done, traced);
+      CAPTURE(lock, traced.cause, tested.cause, to_json(scenario).dump());
+      CHECK(oracle.check_evidence(name_of(traced.mechanism), traced.cause) == CauseOracle::Objections());
+      if (tested.cause != traced.cause)
+        CHECK(oracle.check_evidence(name_of(tested.mechanism), tested.cause) == CauseOracle::Objections());
+      CHECK(oracle.missing_faults(tested.cause).empty());
+      CHECK(oracle.needless_faults(tested.cause).empty());
+      if (scenario.faults.size() == 1) CHECK(tested.cause == traced.cause);
       locks.insert(lock);
-      mechanisms.insert(failure.mechanism);
+      mechanisms.insert(tested.mechanism);
     }
   };
   for (std::uint64_t round = 1; round <= rounds; ++round)
     for_each_counterexample(round, single_searches, 1 + single_searches / 3, judge);
-  CAPTURE(singles.causes, with_bystander.causes, pairs.causes);
-  CHECK(with_bystander.inexact * 50 <= with_bystander.causes);
-  CHECK(pairs.inexact * 8 <= pairs.causes);
   CHECK(locks.size() * 10 >= all_locks().size() * (rounds > 1 ? 10 : 8));
   CHECK(mechanisms.size() >= mechanisms_min);
 }

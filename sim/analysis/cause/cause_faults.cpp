@@ -63,8 +63,7 @@ bool names_fault(const Cause& cause) {
   return std::any_of(cause.evidence.begin(), cause.evidence.end(), [](const Evidence& one) { return one.fault != 0; });
 }
 
-void add_fault(Cause& cause, const Evidence& fault) {
-  constexpr std::ptrdiff_t named_max = 4;
+void add_fault(Cause& cause, const Evidence& fault, std::ptrdiff_t named_max) {
   std::vector<Evidence>& all = cause.evidence;
   const auto named = std::count_if(all.begin(), all.end(), [](const Evidence& one) { return one.fault != 0; });
   if (fault.fault == 0 || named >= named_max ||
@@ -124,6 +123,13 @@ void CauseIndex::index_faults() {
         fault.recovered = std::max(fault.recovered, later.front()->at);
     faults_by_time_.add({fault.span.begin, fault.recovered}, fault);
   }
+}
+
+Evidence CauseIndex::evidence_of(const InjectedFault& fault) const {
+  for (const Cut::Link& link : fault.links)
+    for (const ProcessId end : {link.from, link.to})
+      if (has_role(end, Role::client) && !fault.is_of_servers) return disturbance(fault, end, {}, {}).evidence;
+  return fault.evidence;
 }
 
 bool CauseIndex::affects(const InjectedFault& fault, const Exchange& request) const {

@@ -67,7 +67,7 @@ using Disturbances = std::vector<Disturbance>;
 Disturbance longest(const Disturbances& all);
 bool names_fault(const Cause& cause);
 /// Names a fault that the cause does not name yet. The first one goes to the front.
-void add_fault(Cause& cause, const Evidence& fault);
+void add_fault(Cause& cause, const Evidence& fault, std::ptrdiff_t named_max = 4);
 void add_faults(Cause& cause, const Disturbances& faults);
 
 class CauseIndex {
@@ -131,6 +131,11 @@ class CauseIndex {
   bool is_replicated() const { return is_replicated_; }
 
   // cause_faults.cpp
+  /// Evidence::fault counts these from 1, and then the clocks.
+  std::span<const InjectedFault> faults() const { return faults_; }
+  std::size_t clock_number(ProcessId process) const { return faults_.size() + process.value; }
+  /// A fault of one client's links is told as that client's.
+  Evidence evidence_of(const InjectedFault& fault) const;
   /// The client's pauses and slowdowns, and the faults that delayed or broke its requests.
   Disturbances delays_of(ProcessId client, TimeSpan window) const;
   /// The faults that delayed or broke this request.
@@ -169,7 +174,6 @@ class CauseIndex {
   bool is_of_monitors(const InjectedFault& fault) const {
     return fault.condition != nullptr && has_role(fault.condition->process, Role::monitor);
   }
-  std::size_t clock_number(ProcessId process) const { return faults_.size() + process.value; }
 
   std::vector<std::vector<const Fact*>> by_kind_, by_sender_;
   std::vector<const Fact*> hindrances_;
