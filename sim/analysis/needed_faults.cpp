@@ -24,6 +24,7 @@ class FaultTest {
       for (std::size_t i = 0; i < fired_.size(); ++i)
         if (named[i] == is_named) test(i);
     if ((named & needless_).any()) {
+      find_dependent(cause.mechanism);
       hide_needless();
       cause = cause_of(run_.trace, story_, violation_);
     }
@@ -36,6 +37,9 @@ class FaultTest {
       cause.evidence.push_back({.pattern = "the failure needs {detail}", .detail = listed(untraced)});
     return cause;
   }
+
+  /// After find(): a violation of the same mechanism that needs a fault which this one does not, or nullptr.
+  const Violation* dependent() const { return dependent_; }
 
  private:
   using Faults = std::bitset<tested_faults_max>;  // indexed like fired_
@@ -72,6 +76,15 @@ class FaultTest {
         return;
       }
       if (std::none_of(run_.violations.begin(), run_.violations.end(), is_this)) needed_[fault] = false;
+    }
+  }
+
+  void find_dependent(Mechanism mechanism) {
+    CheckSet seen = violated_checks(without_needless_);
+    for (const Violation& other : run_.violations) {
+      if (seen[static_cast<std::size_t>(other.check)] || dependent_ != nullptr) continue;
+      seen.set(static_cast<std::size_t>(other.check));
+      if (cause_of(run_.trace, story_, other).mechanism == mechanism) dependent_ = &other;
     }
   }
 
@@ -180,13 +193,21 @@ class FaultTest {
   std::vector<std::size_t> fired_;  // by the end of the violation; indices into Scenario::faults
   Faults needed_, needless_;
   Run without_needless_;
+  const Violation* dependent_ = nullptr;
 };
 
 }  // namespace
 }  // namespace exports
 
 Cause tested_cause_of(const Scenario& scenario, const Run& run, const Violation& violation) {
-  return exports::FaultTest(scenario, run, violation).find();
+  exports::FaultTest test(scenario, run, violation);
+  Cause cause = test.find();
+  if (const Violation* other = test.dependent()) {
+    cause.evidence.push_back({.pattern = "as for {detail}: ", .detail = std::string(name_of(other->check))});
+    for (Evidence& one : exports::FaultTest(scenario, run, *other).find().evidence)
+      cause.evidence.push_back(std::move(one));
+  }
+  return cause;
 }
 
 Failure with_needed_faults(const Scenario& scenario, const Run& run, Failure failure) {

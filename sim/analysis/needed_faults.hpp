@@ -10,6 +10,7 @@ inline constexpr std::size_t tested_faults_max = 8;  ///< of those that fired
 inline constexpr std::uint64_t tested_events_max = 1'000'000;
 
 /// `cause_of`, with every fault that the violation needs and without those that it does not. Costs a run per fault.
+/// If only a consequence needs a fault, its cause follows: "...; as for lease_overlap: alice's clock jumped back ...".
 /// Needs: `run` is a run of `scenario`, with any seed and up to any time.
 Cause tested_cause_of(const Scenario& scenario, const Run& run, const Violation& violation);
 

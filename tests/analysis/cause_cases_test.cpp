@@ -140,7 +140,7 @@ function release(lease) return zookeeper.delete(lease.path) end
 TEST_CASE("a waiter that misses its notification, and one that waits behind itself") {
   check_cause(
       with_script(careless_queue, R"({"nodes": {"service": "zookeeper"}, "clients": {"b": {"starts": "5.8s"}}})"),
-      "lost_wakeup", {"the lock passed to b at 6.0", "b was not woken"});
+      "lost_wakeup", {"the lock passed to b at 6.0", "to wait for a notification arrived; b was not woken"});
   check_cause(
       with_script(careless_queue, R"({"nodes": {"service": "zookeeper", "count": 3}})",
                   R"({"at": "3006.5ms", "partition": [["n1", "n2", "n3"], ["b"]], "one_way": true, "for": "7s"})"),
@@ -234,6 +234,56 @@ TEST_CASE("both of two needed faults are named") {
               "lost_in_restart", {"n2 crashed at 2.000 s", "a was partitioned from 0.000 s"});
 }
 
+TEST_CASE("a race without a fault is told by the step that allows it") {
+  const std::string token = "local token = random_token() ",
+                    lease = "{name = name, token = token, valid_until = now() + ttl}";
+  check_cause(with_script(redis_lock(token + "if redis.call('GET', name) then return false end " +
+                                     "return redis.call('SET', name, token, 'PX', ttl) and " + lease),
+                          R"({"clients": {"b": {"starts": "1001ms"}}})"),
+              "foreign_overwrite", {"b had checked the key in a separate request at 1.001 s, before a wrote it"});
+  check_cause(
+      with_script(
+          "majority = true " +
+              redis_lock(token + "return redis.call_all('SET', name, token, 'NX', 'PX', ttl).yes > 0 and " + lease),
+          R"({"nodes": {"count": 2}, "clients": {"b": {"starts": "1s"}}, "network": {"links": [
+                {"between": ["a", "n2"], "one_way_delay": "3ms"}, {"between": ["b", "n1"], "one_way_delay": "3ms"}]}})"),
+      "disjoint_quorums", {"with 1 of 2 nodes, which is no majority"});
+}
+
+TEST_CASE("a notification that is taken for a grant is named") {
+  const Scenario scenario =
+      two_writers(R"({"nodes": {"service": "zookeeper"}, "algorithm": {"name": "zookeeper-queue", "looks_again": false},
+                              "clients": {"c": {"starts": "2s", "does": [{"acquire": "l"}]}}})",
+                  R"({"at": "4s", "shutdown": "c"})");
+  CHECK(worst_failure(scenario).cause.find("on a notification for which it had waited since 3.0") != std::string::npos);
+}
+
+Scenario jobs_with(const std::string& patch, const std::string& faults) {
+  Json json = Json::parse(R"({"duration": "150s", "clients": null, "storage": null, "bounds": {"stuck_lock": "30s"},
+    "algorithm": {"ttl": "10s", "retry_count": 0}, "jobs": {"every": "40s", "takes": "5s", "workers": 2, "lock": "all"}})");
+  json.merge_patch(Json::parse(patch));
+  json["clients"] = json["storage"] = nullptr;
+  return two_writers(json.dump(), faults);
+}
+
+TEST_CASE("a worker that is paused before its job has skipped none, and one that is refused has retried") {
+  check_cause(jobs_with("{}", R"({"when": {"process": "worker-1", "acquired": "jobs"}, "pause": "worker-1"})"),
+              "paused_client", {"worker-1 was paused from 40.0"});
+  const Scenario delayed =
+      jobs_with(R"({"nodes": {"service": "chubby"}, "algorithm": {"name": "chubby-lock", "ttl": null}})",
+                R"({"when": {"process": "worker-1", "releases": "jobs"}, "crash": "worker-1"})");
+  for (const Failure& failure : failures_in(run(delayed))) CHECK(failure.mechanism != Mechanism::no_retry);
+}
+
+TEST_CASE("a graceful shutdown is no crash, and unanswered writes are no discarded grants") {
+  check_cause(two_writers(R"({"algorithm": {"name": "setnx"}})", R"({"at": "1000.5ms", "shutdown": "a"})"),
+              "crashed_holder", {"a shut down at 1.000500 s"});
+  check_cause(two_writers(R"({"nodes": {"service": "sql"}, "algorithm": {"name": "shedlock-db-time", "ttl": "10s",
+                              "retry_count": "forever", "retry_delay": "1s"}})",
+                          R"({"at": "5.5s", "stall": [["n1"], ["b"]], "one_way": true})"),
+              "lost_reply", {"b wrote its key on n1"});
+}
+
 std::string reported_cause(const Scenario& scenario) { return summarise_with_cause(scenario, run(scenario)).cause; }
 
 TEST_CASE("a report names a needed fault that the trace does not point to") {
@@ -249,6 +299,16 @@ TEST_CASE("a report blames only one of two faults that would each suffice") {
   const std::string cause = reported_cause(scenario);
   CAPTURE(cause);
   CHECK((cause.find("n1 was down") == std::string::npos) != (cause.find("b was partitioned") == std::string::npos));
+}
+
+TEST_CASE("a fault that only a consequence needs is named with that check") {
+  const std::string cause = reported_cause(
+      with_script(redis_lock("return redis.call('SET', name, random_token(), 'NX', 'PX', ttl) and "
+                             "{name = name, valid_until = wall_time() + ttl, clock = 'wall'}"),
+                  "{}", R"({"at": "2s", "step_clock": "a", "by": "-8s"}, {"at": "2.1s", "pause": "a", "for": "12s"})"));
+  CAPTURE(cause);
+  CHECK(cause.starts_with("a was paused"));
+  CHECK(cause.find("; as for lease_overlap: a's clock jumped back by 8 s") != std::string::npos);
 }
 
 TEST_CASE("beyond the limit of faults a cause comes from the trace alone") {

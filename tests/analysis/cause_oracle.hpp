@@ -135,7 +135,7 @@ class CauseOracle {
       case FaultKind::drift:
         return {"'s clock ", "whose clock ", "its clock "};
       default:
-        return {" crashed ", " restarted ", "was down ", "were down "};
+        return {" crashed ", " shut down ", " restarted ", "was down ", "were down "};
     }
   }
 
@@ -347,6 +347,9 @@ class CauseOracle {
         {"down from # to #", {crash, times({K::restarted})}},
         {"down from # on", {crash}},
         {"crashed at #", {crash}},
+        {"shut down at #", {[this](const Who& who) {
+           return collect(who, {K::crashed}, [](const Fact& fact) { return fact.value == 2 ? seconds(fact.at) : -1; });
+         }}},
         {"restarted at #", {times({K::restarted})}},
         {"partitioned from # to #", {cut, healed}},
         {"stalled from # to #", {cut, healed}},
@@ -388,6 +391,7 @@ class CauseOracle {
          }}},
         {"its request at #, sent another at #", {sent, sent}},
         {"request at #", {sent}},
+        {"waited since #", {sent}},
         {"at # got no reply", {sent}},
         {"appeared at #", {[set](const Who&) { return set({}); }}},
         {"from # to #", {sent, or_wait(reply)}},

@@ -6,6 +6,11 @@
 namespace lockstep::testing {
 namespace {
 
+void check_faults(const CauseOracle& oracle, const std::string& sentence) {
+  CHECK(oracle.missing_faults(sentence).empty());
+  CHECK(oracle.needless_faults(sentence).empty());
+}
+
 void check_causes(std::uint64_t rounds, std::size_t single_searches, std::size_t mechanisms_min) {
   std::set<std::string> locks;
   std::set<Mechanism> mechanisms;
@@ -16,10 +21,20 @@ void check_causes(std::uint64_t rounds, std::size_t single_searches, std::size_t
       const Failure tested = with_needed_faults(scenario, done, traced);
       CAPTURE(lock, traced.cause, tested.cause, to_json(scenario).dump());
       CHECK(oracle.check_evidence(name_of(traced.mechanism), traced.cause) == CauseOracle::Objections());
-      if (tested.cause != traced.cause)
-        CHECK(oracle.check_evidence(name_of(tested.mechanism), tested.cause) == CauseOracle::Objections());
-      CHECK(oracle.missing_faults(tested.cause).empty());
-      CHECK(oracle.needless_faults(tested.cause).empty());
+      const std::size_t second = tested.cause.find("; as for ");
+      const std::string root = tested.cause.substr(0, second);
+      if (root != traced.cause)
+        CHECK(oracle.check_evidence(name_of(tested.mechanism), root) == CauseOracle::Objections());
+      check_faults(oracle, root);
+      if (second != std::string::npos) {
+        const std::string rest = tested.cause.substr(second);
+        const auto other = std::find_if(done.violations.begin(), done.violations.end(), [&rest](const Violation& one) {
+          return rest.starts_with("; as for " + std::string(name_of(one.check)));
+        });
+        const CauseOracle of_other(scenario, done, *other);
+        CHECK(of_other.check_evidence("unknown", rest) == CauseOracle::Objections());
+        check_faults(of_other, rest);
+      }
       if (scenario.faults.size() == 1) CHECK(tested.cause == traced.cause);
       locks.insert(lock);
       mechanisms.insert(tested.mechanism);

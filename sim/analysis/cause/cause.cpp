@@ -207,7 +207,8 @@ class ViolationCause {
     }
     const Disturbance own = longest(run_.delays_of(who_, span_));
     const bool is_kept = keeper != nullptr && (within(keeper->belief()) * 2 > span_.length() || !is_overtaken);
-    if (own.overlap * 2 > span_.length() && !is_kept) return cause_of_stuck_lock(run_, vacant_lock);
+    if (own.overlap * 2 > span_.length() && (!is_kept || (own.is_pause() && own.overlap * 10 > span_.length() * 9)))
+      return cause_of_stuck_lock(run_, vacant_lock);
     if (vacant * 2 > span_.length() && !is_kept)
       if (Cause cause = cause_of_stuck_lock(run_, vacant_lock);
           cause.mechanism != Mechanism::requests_refused || vacancy.length() * 3 > span_.length())
@@ -224,6 +225,7 @@ class ViolationCause {
     for (const Evidence& clock :
          run_.clock_faults(keeper->client, ClockKind::monotonic, keeper->belief(), -1, span_.length() / 10))
       add_fault(cause, clock);
+    if (own.overlap * 2 > span_.length()) add_fault(cause, own.evidence);
     return cause;
   }
 
@@ -259,14 +261,14 @@ class ViolationCause {
   Cause never_ran() const {
     if (violation_.which == ViolationCase::skipped) {
       Cause cause =
-          because(Mechanism::job_skipped, "an earlier job still held {resource} when the job was due at {at}");
+          because(Mechanism::job_skipped, "the job due at {at} was skipped because an earlier one held {resource}");
       for (const Hold* hold : run_.holders(lock_, {at_, at_})) add_faults_of_holder(run_, *hold, at_, cause);
       return cause;
     }
     if (violation_.which == ViolationCase::unfinished) {
       const Condition* crash = run_.condition(who_, Condition::Trouble::crashed, span_);
       Cause cause{Mechanism::job_unfinished,
-                  {crash != nullptr ? run_.crash_as(*crash, "{who} crashed at {at}") : evidence("{who} stopped"),
+                  {crash != nullptr ? run_.crash_as(*crash, "{who} {detail} at {at}") : evidence("{who} stopped"),
                    evidence(" during the job due at {at}, and no worker ran it again")}};
       if (crash == nullptr) add_faults(cause, run_.delays_of(who_, span_));
       return cause;
@@ -284,6 +286,11 @@ class ViolationCause {
       if (hold->believed_until > due.end) {
         cause = {Mechanism::job_skipped, {held(*hold), missed}};
         add_faults_of_holder(run_, *hold, at_, cause);
+        if (const Disturbance pause = run_.pause_of(hold->client, {*hold->granted, *hold->granted + 1ns});
+            pause && hold->asked >= at_) {
+          cause.mechanism = Mechanism::paused_client;
+          add_fault(cause, pause.evidence);
+        }
         return cause;
       }
     for (const KeyLease* key : run_.keys(lock_, due))
@@ -295,7 +302,7 @@ class ViolationCause {
     for (const Condition* condition : run_.conditions(due)) {
       if (!run_.has_role(condition->process, Role::client)) continue;
       if (condition->kind == Condition::Trouble::crashed)
-        add_fault(cause, run_.crash_as(*condition, "{who} crashed at {at}"));
+        add_fault(cause, run_.crash_as(*condition, "{who} {detail} at {at}"));
       if (const Disturbance pause = run_.pause_of(condition->process, due)) {
         cause.mechanism = Mechanism::paused_client;
         add_fault(cause, pause.evidence);
@@ -332,7 +339,7 @@ class ViolationCause {
     Cause loss{Mechanism::raft_state_lost, {}};
     for (const Condition* crash : run_.conditions({TrueTime(), at_}))
       if (crash->lost_memory && run_.has_role(crash->process, Role::node) && loss.evidence.size() < 3)
-        loss.evidence.push_back(run_.crash_as(*crash, "{who} crashed at {at} and lost its Raft log and its vote"));
+        loss.evidence.push_back(run_.crash_as(*crash, "{who} {detail} at {at} and lost its Raft log and its vote"));
     if (!loss.evidence.empty()) {
       loss.evidence.push_back(breach);
       add_faults(loss, run_.server_faults({at_, at_}));

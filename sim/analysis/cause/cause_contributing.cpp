@@ -40,7 +40,7 @@ void add_faults_of_attempt(const CauseIndex& run, const Hold& hold, TrueTime unt
     if (key->life.end > until) continue;
     if (const Condition* crash = run.condition(key->node, Condition::Trouble::crashed, {key->life.end, key->life.end});
         crash != nullptr && !key->ended_by && key->end != KeyLease::End::expired)
-      add_fault(cause, run.crash_as(*crash, "{who} crashed at {at} and lost {whom}'s key", hold.client));
+      add_fault(cause, run.crash_as(*crash, "{who} {detail} at {at} and lost {whom}'s key", hold.client));
     if (key->end == KeyLease::End::overwritten && run.has_role(key->ended_by, Role::client) &&
         run.clock_offset(key->ended_by, key->life.end) > 1s)
       add_fault(cause, run.offset_as(key->ended_by, key->life.end, "{who}'s clock was {length} {detail}"));
@@ -51,7 +51,7 @@ void add_faults_of_attempt(const CauseIndex& run, const Hold& hold, TrueTime unt
   add_faults(cause, run.failovers(FactKind::role_changed, window));
   if (const Condition* crash = run.condition(hold.client, Condition::Trouble::crashed, window);
       crash != nullptr && crash->span.begin >= hold.asked && !hold.release)
-    add_fault(cause, run.crash_as(*crash, "{who} crashed at {at}"));
+    add_fault(cause, run.crash_as(*crash, "{who} {detail} at {at}"));
   const Disturbances faults = run.delays_of(hold.client, window);
   const Duration most = longest(faults).overlap;
   for (const Disturbance& fault : faults) {

@@ -22,7 +22,7 @@ std::string_view pattern_of(const Condition& condition) {
     case Trouble::slowed:
       return "{group} {was} slowed down from {at} to {until}";
     case Trouble::suspended:
-      return "{group} {was} suspended from {at} to {until}, with its monotonic clock stopped";
+      return "{group} {was} suspended from {at} to {until}, with the monotonic clock stopped";
     default:
       return "{group} {was} paused from {at} to {until}";
   }
@@ -240,6 +240,8 @@ Disturbances CauseIndex::failovers(FactKind kind, TimeSpan window) const {
 
 Evidence CauseIndex::crash_as(const Condition& crash, std::string_view pattern, ProcessId whom) const {
   Evidence evidence{.pattern = pattern, .who = crash.process, .whom = whom, .at = crash.span.begin};
+  constexpr std::int64_t graceful = 2;  // Ending::shutdown
+  evidence.detail = trace.facts()[crash.fact].value == graceful ? "shut down" : "crashed";
   for (const InjectedFault* fault : faults_by_time_.during({crash.span.begin, crash.span.begin}))
     if (fault->is(Trouble::crashed) && fault->hits(crash.process)) evidence.fault = fault->evidence.fault;
   return evidence;

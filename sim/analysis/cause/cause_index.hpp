@@ -149,7 +149,7 @@ class CauseIndex {
   Disturbance server_fault(TimeSpan window) const { return longest(server_faults(window)); }
   /// The faults after which another node became master (`kind` role_changed) or leader (elected) within the window.
   Disturbances failovers(FactKind kind, TimeSpan window) const;
-  /// A crash in the given words, which have gaps for {who}, {at} and {whom}.
+  /// A crash in the given words, which have gaps for {who}, {at}, {whom}, and {detail}: "crashed" or "shut down".
   Evidence crash_as(const Condition& crash, std::string_view pattern, ProcessId whom = {}) const;
   /// The steps and the drift by which a clock gained (`sign` 1) or lost (-1) more than `noise`.
   std::vector<Evidence> clock_faults(ProcessId process, ClockKind clock, TimeSpan window, int sign,

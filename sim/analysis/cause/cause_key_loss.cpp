@@ -1,4 +1,6 @@
 // What took a holder's keys away before their time: a restart, an eviction, a clock, a failover or another client.
+#include <utility>
+
 #include "sim/analysis/cause/cause_index.hpp"
 
 namespace lockstep::exports {
@@ -121,8 +123,8 @@ class KeyLoss {
     if (crash == nullptr) return std::nullopt;
     return Cause{Mechanism::lost_in_restart,
                  {run_.crash_as(*crash,
-                                crash->span.end <= at_ ? "{who} crashed at {at} and restarted without {whom}'s key"
-                                                       : "{who} crashed at {at} and lost {whom}'s key",
+                                crash->span.end <= at_ ? "{who} {detail} at {at} and restarted without {whom}'s key"
+                                                       : "{who} {detail} at {at} and lost {whom}'s key",
                                 first_.client)}};
   }
 
@@ -144,7 +146,13 @@ class KeyLoss {
       const auto& all = run_.story.exchanges;  // in order of their messages
       const auto request = std::partition_point(all.begin(), all.end(),
                                                 [done](const Exchange& one) { return one.message < done->message; });
-      if (request != all.end() && request->message == done->message) add_faults(cause, run_.delays_of(*request));
+      if (request == all.end() || request->message != done->message) continue;
+      if (release == nullptr && done->at == key.life.end && done->process == key.node &&
+          request->life.begin < key.life.begin)
+        cause.evidence.push_back({.pattern = "it was {who}'s request at {at}, from before that key was written",
+                                  .who = first_.client,
+                                  .at = request->life.begin});
+      add_faults(cause, run_.delays_of(*request));
     }
     if (!names_fault(cause) && release != nullptr)
       add_faults(cause, run_.delays_of(first_.client, {release->at, key.life.end}));
@@ -265,6 +273,29 @@ class KeyLoss {
   std::vector<const KeyLease*> keys_, successors_;
 };
 
+/// Says so if the client's previous request for the key changed nothing, and ran before the victim's key was written.
+void add_stale_check(const CauseIndex& run, const Evidence& act, TrueTime since, Cause& cause) {
+  const Exchange *check = nullptr, *last = nullptr;
+  for (const Exchange* one : run.requests(act.who, {since, act.at}))
+    if (one->server == act.group.front() && run.trip_of(*one).resource == act.resource && one->life.begin >= since)
+      check = std::exchange(last, one);
+  if (check == nullptr || !check->executed || !run.is_answered(*check) || last->executed != act.at) return;
+  bool is_stale = false;
+  for (const KeyLease* key : run.keys(act.resource, {*check->executed, act.at})) {
+    if (key->node != check->server) continue;
+    if (key->life.begin == check->executed || key->life.end == check->executed ||
+        std::count(key->retimed.begin(), key->retimed.end(), check->executed) > 0)
+      return;
+    is_stale = is_stale || (key->life.end == act.at && key->life.begin > check->executed);
+  }
+  if (is_stale)
+    cause.evidence.push_back(
+        {.pattern = "{who} had checked the key in a separate request at {at}, before {whom} wrote it",
+         .who = act.who,
+         .whom = act.whom,
+         .at = check->life.begin});
+}
+
 }  // namespace
 
 std::optional<Cause> cause_of_key_loss(const CauseIndex& run, const Hold& first, const Hold& second, TrueTime at) {
@@ -283,6 +314,7 @@ Cause cause_of_foreign_act(const CauseIndex& run, Mechanism mechanism, Evidence 
       cause.evidence.push_back({.pattern = ", whose own lease had expired,"});
   }
   cause.evidence.push_back(act);
+  if (own != nullptr) add_stale_check(run, act, was_holder ? own->believed_until : own->asked, cause);
   // A client that renews whatever key it finds needs no fault for that.
   if (own == nullptr || (mechanism == Mechanism::foreign_renewal && !own->granted && run.keys_of(*own, act.at).empty()))
     return cause;
@@ -292,7 +324,7 @@ Cause cause_of_foreign_act(const CauseIndex& run, Mechanism mechanism, Evidence 
   for (const KeyLease* key : run.keys(act.resource, {own->asked, act.at}))
     if (const Condition* crash = run.condition(run.owner_of(*key), Condition::Trouble::crashed, key->life);
         crash != nullptr && key->end == KeyLease::End::overwritten)
-      add_fault(cause, run.crash_as(*crash, "{who} crashed at {at}"));
+      add_fault(cause, run.crash_as(*crash, "{who} {detail} at {at}"));
   return cause;
 }
 

@@ -80,7 +80,7 @@ class Orphan {
     for (const Condition* crash : run_.conditions({since, wait_.begin + wait_.length() / 10}))
       if (crash->process == owner_ && crash->kind == Condition::Trouble::crashed && crash->span.begin >= since &&
           (hold_ == nullptr || (!hold_->release && !hold_->refused)))
-        return {Mechanism::crashed_holder, {run_.crash_as(*crash, "{who} crashed at {at}")}};
+        return {Mechanism::crashed_holder, {run_.crash_as(*crash, "{who} {detail} at {at}")}};
     if (hold_ == nullptr) return because(Mechanism::orphaned_key, "{who} last wrote the lock at {at}", set_);
     if (const Disturbance pause = run_.pause_of(owner_, wait_);
         pause.overlap * 2 > wait_.length() && !hold_->refused && (!was_held || released_at() >= pause.effect.end))
@@ -130,10 +130,21 @@ class Orphan {
     }
     const TimeSpan attempt{hold_->asked, std::max(set_, wait_.begin)};
     if (last != nullptr && last != write && (last->life.end - wait_.begin) * 2 > wait_.length() &&
-        last->life.length() * 2 > wait_.length() && run_.delays_of(*last).empty()) {
+        last->life.length() * 2 > wait_.length() && run_.delays_of(*last).empty() &&
+        !(run_.is_answered(*last) && key_.ended_by == owner_)) {
+      if (repeated == nullptr && write == nullptr && unanswered != nullptr)
+        return with_faults(because(Mechanism::lost_reply,
+                                   "{who} got no result for its request at {until}, and its key appeared at {at}", set_,
+                                   unanswered->life.begin),
+                           unanswered->life);
       if (repeated == nullptr && write != nullptr)
         return because(Mechanism::self_blocked,
                        "{who}'s acquire took effect at {at}, but {who} then waited behind its own key", set_);
+      if (repeated == nullptr && last->executed > set_)
+        return because(Mechanism::lost_wakeup,
+                       "the lock passed to {who} at {at}, before its request at {until} to wait for a notification "
+                       "arrived; {who} was not woken",
+                       set_, last->life.begin);
       if (repeated == nullptr)
         return because(Mechanism::lost_wakeup,
                        "the lock passed to {who} at {at}, but {who} was not woken and still waited at {until}", set_,
@@ -158,6 +169,13 @@ class Orphan {
                                  "{who}'s acquire took effect at {at}, but no reply reached {who} in time", set_),
                          write->life);
     const bool is_complete = run_.is_replicated() || std::ssize(copies_) * 2 > run_.nodes_asked(*hold_);
+    for (const Exchange* next : run_.requests(owner_, {write->life.end, write->life.end}))
+      if (is_complete && next->life.begin == write->life.end && run_.trip_of(*next).resource &&
+          run_.trip_of(*next).round == 0 && !run_.is_answered(*next))
+        return with_faults(because(Mechanism::orphaned_key,
+                                   "{who}'s acquire took effect at {at}, but its next request at {until} got no reply",
+                                   set_, next->life.begin),
+                           next->life);
     return with_faults(
         because(is_complete ? Mechanism::discarded_grant : Mechanism::orphaned_key,
                 "{who}'s acquire took effect at {at} and was answered, but did not return the lock", set_),

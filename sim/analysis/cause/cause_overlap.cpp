@@ -2,6 +2,7 @@
 #include <utility>
 
 #include "sim/analysis/cause/cause_index.hpp"
+#include "sim/service/list/words.hpp"
 
 namespace lockstep::exports {
 namespace {
@@ -118,6 +119,10 @@ class LateHolder {
     Disturbances faults;
     if (renews()) {
       const TimeSpan lease{since_, expired_};
+      // No renewal could have outlasted such a pause.
+      if (const Disturbance pause = run_.pause_of(who_, {since_, at_});
+          pause.overlap > lease.length() && pause.effect.begin >= *hold_.granted)
+        return {pause};
       faults = run_.delays_of(who_, lease);
       if (run_.has_session(hold_) && faults.empty())  // its heartbeats may not be in the trace
         for (const Disturbance& fault : {run_.network_fault(who_, lease), run_.server_fault(lease)})
@@ -236,6 +241,21 @@ class LateHolder {
   TrueTime since_;  // when it sent the request that began or last renewed the lease
 };
 
+/// The holder renewed keys that were no longer its own, and took that for success.
+std::optional<Cause> mistaken_renewal(const CauseIndex& run, const Hold& one, const Hold& other, TrueTime at) {
+  if (one.token == other.token) return std::nullopt;
+  for (const Fact* renewal : run.events(FactKind::key_retimed, {other.asked, at}))
+    if (renewal->peer == one.client && renewal->resource == one.resource && renewal->token == other.token &&
+        renewal->at >= run.taken_at(one))
+      return Cause{
+          Mechanism::foreign_renewal,
+          {{.pattern = "{who}'s keys were gone; {who} renewed {whom}'s keys at {at}, mistaking them for its own",
+            .who = one.client,
+            .whom = other.client,
+            .at = renewal->at}}};
+  return std::nullopt;
+}
+
 /// The holder's own clock, or its library, says that the lease is over.
 Cause lapsed_lease(const CauseIndex& run, const Hold& first, const Hold& second, TrueTime expired, TrueTime at) {
   const LateHolder holder(run, first, expired, at);
@@ -251,22 +271,10 @@ Cause lapsed_lease(const CauseIndex& run, const Hold& first, const Hold& second,
   }
   if (holder.renews() || *first.granted >= expired)
     if (std::optional<Cause> clock = holder.fast_clock()) return *clock;
-  return holder.cause();
-}
-
-/// The holder renewed keys that were no longer its own, and took that for success.
-std::optional<Cause> mistaken_renewal(const CauseIndex& run, const Hold& one, const Hold& other, TrueTime at) {
-  if (one.token == other.token) return std::nullopt;
-  for (const Fact* renewal : run.events(FactKind::key_retimed, {other.asked, at}))
-    if (renewal->peer == one.client && renewal->resource == one.resource && renewal->token == other.token &&
-        renewal->at >= run.taken_at(one))
-      return Cause{
-          Mechanism::foreign_renewal,
-          {{.pattern = "{who}'s keys were gone; {who} renewed {whom}'s keys at {at}, mistaking them for its own",
-            .who = one.client,
-            .whom = other.client,
-            .at = renewal->at}}};
-  return std::nullopt;
+  Cause cause = holder.cause();
+  if (const std::optional<Cause> renewal = mistaken_renewal(run, first, second, first.believed_until))
+    cause.evidence.push_back(renewal->evidence.front());
+  return cause;
 }
 
 /// A lease without an end cannot expire, unless it is a session.
@@ -344,9 +352,9 @@ Cause granted_anyway(const CauseIndex& run, const Hold& first, const Hold& secon
     for (const Condition* crash : run.conditions({first.asked, at}))
       if (crash->lost_memory && crash->span.begin >= first.asked && crash->span.end <= at && run.node_count() == 1 &&
           run.has_role(crash->process, Role::node))
-        return {
-            Mechanism::lost_in_restart,
-            {run.crash_as(*crash, "{who} crashed at {at} and lost its data while {whom} held the lock", first.client)}};
+        return {Mechanism::lost_in_restart,
+                {run.crash_as(*crash, "{who} {detail} at {at} and lost its data while {whom} held the lock",
+                              first.client)}};
     return {Mechanism::granted_while_held,
             {{.pattern = "{who} acquired the lock at {at}, and {whom} at {until}; the trace shows no key of {who}",
               .who = first.client,
@@ -361,9 +369,25 @@ Cause granted_anyway(const CauseIndex& run, const Hold& first, const Hold& secon
   const bool are_independent = !run.is_replicated() || run.nodes_asked(first) > 1;
   if (are_independent && !others.empty() &&
       std::find_first_of(held.group.begin(), held.group.end(), taken.group.begin(), taken.group.end()) ==
-          held.group.end())
-    return {Mechanism::disjoint_quorums, {held, taken}};
+          held.group.end()) {
+    Cause cause{Mechanism::disjoint_quorums, {held, taken}};
+    if (const std::int64_t least = std::ssize(keys.size() < others.size() ? keys : others);
+        least * 2 <= run.nodes_asked(second))
+      cause.evidence.push_back({.pattern = "an acquire succeeded with {count} of {total} nodes, which is no majority",
+                                .count = least,
+                                .total = run.nodes_asked(second)});
+    return cause;
+  }
   taken.pattern = ", but {who}'s acquire succeeded anyway at {at}";
+  for (const Exchange* wait : run.requests(second.client, {taken.at, taken.at}))
+    if (wait->life.end == taken.at && wait->life.length() > 100ms && wait->life.begin > second.asked &&
+        run.is_answered(*wait) && run.trip_of(*wait).resource == second.resource &&
+        words_of(run.trip_of(*wait).operation).use != Use::locking && run.delays_of(*wait).empty()) {
+      taken.pattern =
+          ", but {who}'s acquire succeeded anyway at {at}, on a notification for which it had waited "
+          "since {until}, without checking the lock again";
+      taken.until = wait->life.begin;
+    }
   return {Mechanism::granted_while_held, {held, taken}};
 }
 

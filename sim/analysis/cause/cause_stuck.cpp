@@ -184,10 +184,17 @@ class StuckCause {
       gap = std::max(gap, key->life.begin - std::exchange(previous, key->life.begin));
     }
     if (dominates(std::max(gap, span_.end - previous))) return std::nullopt;
-    const auto most =
-        std::max_element(whole.begin(), whole.end(), [](auto& a, auto& b) { return a.second < b.second; });
+    const auto got_replies = [this](const auto& writes) {
+      return std::any_of(requests_.begin(), requests_.end(), [&](const Exchange* one) {
+        return one->client == writes.first.first && (one->server == writes.first.second || run_.is_replicated()) &&
+               run_.is_answered(*one) && dominates(span_.end - one->life.end);
+      });
+    };
+    const auto most = std::max_element(whole.begin(), whole.end(), [&](auto& a, auto& b) {
+      return std::pair(got_replies(a), a.second) < std::pair(got_replies(b), b.second);
+    });
     if (most != whole.end() && most->second > 1 && most->second * 2 > written[most->first]) {
-      Cause cause{Mechanism::discarded_grant,
+      Cause cause{got_replies(*most) ? Mechanism::discarded_grant : Mechanism::lost_reply,
                   {{.pattern = "{who} wrote its key on {whom} {count} times from {at} to {until}, but none of these "
                                "attempts returned the lock",
                     .who = most->first.first,
@@ -283,6 +290,11 @@ class StuckCause {
       previous = std::max(previous, next);
     }
     if (!dominates(idle.length()) || crashed_rival() != nullptr) return std::nullopt;
+    // A worker that tries once for each job is silent in between. If it is refused again, that is the matter.
+    for (const Exchange* request : requests_)
+      if (const Hold* attempt = run_.last_attempt(request->client, lock_, request->life.begin);
+          attempt != nullptr && attempt->asked > idle.begin && attempt->refused && run_.is_answered(*request))
+        return std::nullopt;
     Evidence silence{.pattern = "{group} sent no request for the lock from {at} to {until}",
                      .group = waiters_,
                      .at = idle.begin,
@@ -338,14 +350,16 @@ class StuckCause {
     Cause cause{Mechanism::requests_refused, {failed_attempts()}};
     const Fact* grant = last_grant();
     if (const Condition* crash = crashed_rival()) {
-      add_fault(cause, run_.crash_as(*crash, "{who} crashed at {at}"));
+      add_fault(cause, run_.crash_as(*crash, "{who} {detail} at {at}"));
     } else if (const Fact* loss =
                    run_.last(FactKind::memory_lost, span_.begin + span_.length() / 2, [&](const Fact& fact) {
-                     return run_.has_role(fact.process, Role::node) && !run_.keys(lock_, {TrueTime(), fact.at}).empty();
+                     return run_.has_role(fact.process, Role::node) &&
+                            !run_.keys(lock_, {TrueTime(), fact.at}).empty() &&
+                            run_.holders(lock_, {std::max(fact.at, span_.begin) + 1ns, span_.end - 1ns}).empty();
                    })) {
       if (const Condition* restart = run_.condition(loss->process, Condition::Trouble::crashed, {loss->at, loss->at}))
         cause = {Mechanism::lost_in_restart,
-                 {run_.crash_as(*restart, "{who} crashed at {at} and lost its data"), failed_attempts()}};
+                 {run_.crash_as(*restart, "{who} {detail} at {at} and lost its data"), failed_attempts()}};
     } else if (keys_.empty() && grant == nullptr) {
       cause.evidence.push_back({.pattern = ", although nobody had acquired the lock or written its key"});
     } else if (grant != nullptr && std::none_of(keys_.begin(), keys_.end(),

@@ -62,7 +62,7 @@ std::optional<Cause> counter_loss(const CauseIndex& run, const Fact* draw, TimeS
       continue;
     if (draw == nullptr || draw->process == crash->process)
       cause.evidence.push_back(
-          run.crash_as(*crash, "{who} crashed at {at} and restarted without its latest token counter"));
+          run.crash_as(*crash, "{who} {detail} at {at} and restarted without its latest token counter"));
   }
   if (cause.evidence.empty() || (draw == nullptr && std::ssize(cause.evidence) * 2 <= run.node_count()))
     return std::nullopt;
