@@ -25,8 +25,7 @@ class FaultTest {
         if (named[i] == is_named) test(i);
     if ((named & needless_).any()) {
       find_dependent(cause.mechanism);
-      hide_needless();
-      cause = cause_of(run_.trace, story_, violation_);
+      cause = without_needless();
     }
     const CauseIndex index(run_.trace, story_);
     const Faults missing = needed_ & ~named_in(index, cause);
@@ -72,6 +71,7 @@ class FaultTest {
       if (is_this(violation_)) {
         needed_[fault] = false;
         needless_[fault] = true;
+        recurrence_ = one;
         without_needless_ = std::move(again);
         return;
       }
@@ -152,7 +152,7 @@ class FaultTest {
   }
 
   /// What the needless faults did to clients and keys stays in the index; they themselves can no longer be blamed.
-  void hide_needless() {
+  Cause without_needless() {
     const auto is_needless = [this](const auto& one) {
       const Faults found = sources(one);
       return found.any() && (found & ~needless_).none();
@@ -160,9 +160,15 @@ class FaultTest {
     std::erase_if(story_.conditions, is_needless);
     std::erase_if(story_.cuts, is_needless);
     std::erase_if(story_.link_changes, is_needless);
-    Story other(without_needless_.trace, without_needless_.history);
-    story_.clocks = std::move(other.clocks);
-    story_.clock_steps = std::move(other.clock_steps);
+    const Story other(without_needless_.trace, without_needless_.history);
+    story_.clocks = other.clocks;
+    story_.clock_steps = other.clock_steps;
+    Cause cause = cause_of(run_.trace, story_, violation_);
+    if (names_fault(cause) || cause.mechanism == cause_of(without_needless_.trace, other, recurrence_).mechanism)
+      return cause;
+    // The lock would be blamed for what a hidden fault did.
+    const std::string seen = violation_.text.substr(0, violation_.text.find_last_not_of('.') + 1);
+    return {Mechanism::unknown, {{.pattern = "{detail}", .detail = seen}}};
   }
 
   /// Names the fault as the trace shows it. False: it recurs, or is of a kind that the index does not know.
@@ -193,6 +199,7 @@ class FaultTest {
   std::vector<std::size_t> fired_;  // by the end of the violation; indices into Scenario::faults
   Faults needed_, needless_;
   Run without_needless_;
+  Violation recurrence_;  // in that run
   const Violation* dependent_ = nullptr;
 };
 

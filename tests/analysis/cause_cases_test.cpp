@@ -275,6 +275,15 @@ TEST_CASE("a worker that is paused before its job has skipped none, and one that
   for (const Failure& failure : failures_in(run(delayed))) CHECK(failure.mechanism != Mechanism::no_retry);
 }
 
+TEST_CASE("a job is not said to have waited for the key of a frozen server, or to have broken a shared lock") {
+  const std::string consul = R"({"nodes": {"service": "consul", "count": 3}, "algorithm": {"name": "consul-lock"}})";
+  CHECK(
+      worst_failure(jobs_with(consul, R"({"at": "41s", "pause": "n1", "for": "54s"})")).cause.find("remained on n1") ==
+      std::string::npos);
+  check_cause(jobs_with(R"({"nodes": {"service": "zookeeper"}, "algorithm": {"name": "curator-read-lock"}})", ""),
+              "granted_while_held", {"which is a shared lock"});
+}
+
 TEST_CASE("a graceful shutdown is no crash, and unanswered writes are no discarded grants") {
   check_cause(two_writers(R"({"algorithm": {"name": "setnx"}})", R"({"at": "1000.5ms", "shutdown": "a"})"),
               "crashed_holder", {"a shut down at 1.000500 s"});

@@ -6,6 +6,12 @@
 namespace lockstep::testing {
 namespace {
 
+void check_evidence(const CauseOracle& oracle, std::string_view mechanism, const std::string& sentence) {
+  const CauseOracle::Objections objections = oracle.check_evidence(mechanism, sentence);
+  CAPTURE(mechanism, objections);
+  CHECK(objections.empty());
+}
+
 void check_faults(const CauseOracle& oracle, const std::string& sentence) {
   CHECK(oracle.missing_faults(sentence).empty());
   CHECK(oracle.needless_faults(sentence).empty());
@@ -20,11 +26,10 @@ void check_causes(std::uint64_t rounds, std::size_t single_searches, std::size_t
       const CauseOracle oracle(scenario, done, done.violations[traced.violation]);
       const Failure tested = with_needed_faults(scenario, done, traced);
       CAPTURE(lock, traced.cause, tested.cause, to_json(scenario).dump());
-      CHECK(oracle.check_evidence(name_of(traced.mechanism), traced.cause) == CauseOracle::Objections());
+      check_evidence(oracle, name_of(traced.mechanism), traced.cause);
       const std::size_t second = tested.cause.find("; as for ");
       const std::string root = tested.cause.substr(0, second);
-      if (root != traced.cause)
-        CHECK(oracle.check_evidence(name_of(tested.mechanism), root) == CauseOracle::Objections());
+      if (root != traced.cause) check_evidence(oracle, name_of(tested.mechanism), root);
       check_faults(oracle, root);
       if (second != std::string::npos) {
         const std::string rest = tested.cause.substr(second);
@@ -32,7 +37,7 @@ void check_causes(std::uint64_t rounds, std::size_t single_searches, std::size_t
           return rest.starts_with("; as for " + std::string(name_of(one.check)));
         });
         const CauseOracle of_other(scenario, done, *other);
-        CHECK(of_other.check_evidence("unknown", rest) == CauseOracle::Objections());
+        check_evidence(of_other, "unknown", rest);
         check_faults(of_other, rest);
       }
       if (scenario.faults.size() == 1) CHECK(tested.cause == traced.cause);

@@ -1,6 +1,7 @@
 #include "sim/analysis/cause/cause.hpp"
 
 #include "sim/analysis/cause/cause_index.hpp"
+#include "sim/service/list/words.hpp"
 #include "sim/trace/raft_facts.hpp"
 #include "sim/trace/store_operations.hpp"
 
@@ -94,7 +95,10 @@ class ViolationCause {
         if (std::optional<Cause> cause = without_lock(client, at_)) return *cause;
     const Hold* one = holding(who_);
     const Hold* other = holding(whom_);
-    return one != nullptr && other != nullptr ? overlap(*one, *other) : unknown();
+    if (one == nullptr || other == nullptr) return unknown();
+    if (violation_.check == Check::ran_twice && one->others_max > 0 && other->others_max > 0)
+      return because(Mechanism::granted_while_held, "{who} and {whom} both held {resource}, which is a shared lock");
+    return overlap(*one, *other);
   }
 
   /// Of a reentrant lock, the outermost acquisition.
@@ -293,8 +297,14 @@ class ViolationCause {
         }
         return cause;
       }
+    for (const Fact* fact : run_.hindrances(due))
+      if (const FactWords& words = words_of(fact->kind);
+          words.hinders == Hindrance::requests && fact->resource == lock_)
+        return {Mechanism::requests_refused, {{.pattern = words.hindrance, .fact = *fact}, missed}};
     for (const KeyLease* key : run_.keys(lock_, due))
-      if (key->life.end > due.end && (cause.mechanism == Mechanism::job_not_started || key->life.begin >= at_)) {
+      if (key->life.end > due.end &&
+          (key->life.begin >= at_ || (cause.mechanism == Mechanism::job_not_started && !run_.is_down(key->node, at_) &&
+                                      !run_.pause_of(key->node, due)))) {
         cause = cause_of_orphan(run_, *key, {std::max(at_, key->life.begin), key->life.end});
         cause.evidence.push_back(missed);
         return cause;

@@ -340,6 +340,9 @@ std::optional<Cause> unnoticed_loss(const CauseIndex& run, const Hold& first, co
           {.pattern = "yet {who}'s lock reported a successful renewal at {at}", .who = first.client, .at = *renewed});
     return cause;
   }
+  if (is_session && run.events(FactKind::key_deleted, {first.asked, at}).empty() &&
+      run.events(FactKind::key_expired, {first.asked, at}).empty())
+    return std::nullopt;  // a semaphore's counter was set anew
   if (is_session) end.pattern = "{group} revoked {who}'s lock at {at}, and {who} did not notice";
   if (run.idled_out(first.client, end.at)) end.pattern = "{group} ended {who}'s idle session at {at}, unnoticed";
   return Cause{is_session ? Mechanism::session_ended : Mechanism::lease_overestimated, {end}};
