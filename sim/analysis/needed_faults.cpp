@@ -158,7 +158,12 @@ class FaultTest {
       return found.any() && (found & ~needless_).none();
     };
     std::erase_if(story_.conditions, is_needless);
-    std::erase_if(story_.cuts, is_needless);
+    for (Cut& cut : story_.cuts)  // link by link, since simultaneous faults make one cut
+      std::erase_if(cut.links, [&, one = cut](const Cut::Link& link) mutable {
+        one.links = {link};
+        return is_needless(one);
+      });
+    std::erase_if(story_.cuts, [](const Cut& cut) { return cut.links.empty(); });
     std::erase_if(story_.link_changes, is_needless);
     const Story other(without_needless_.trace, without_needless_.history);
     story_.clocks = other.clocks;
