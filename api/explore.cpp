@@ -18,7 +18,12 @@ explore::Options search_options(const ExploreSettings& settings, const Scenario&
   std::vector<std::string> problems;
   explore::Options options;
   if (!settings.faults.empty()) options.menu = explore::parse_menu(settings.faults, problems);
+  for (const std::string& problem : explore::unknown_targets(options.menu, scenario)) problems.push_back(problem);
   for (std::string& problem : problems) problem.insert(0, "faults: ");
+  options.timing = explore::parse_timing(settings.timing, settings.starts, settings.delays, problems);
+  for (const std::string& problem : explore::choose_reference(settings.against, scenario, options))
+    problems.push_back("against: " + problem);
+  options.counts_own_only = settings.own_only;
   for (const std::string& problem : explore::choose_properties(settings.checks, scenario, options))
     problems.push_back("checks: " + problem);
   options.max_faults = settings.max_faults;
@@ -75,7 +80,8 @@ ExploreResult Simulation::explore(const ExploreSettings& settings) const {
   const analysis::Verdict verdict = report.verdict();
   ExploreResult result{.passed = verdict.passed(),
                        .complete = found.is_complete(settings.max_faults),
-                       .not_exercised = api::not_exercised(verdict)};
+                       .not_exercised = api::not_exercised(verdict),
+                       .reference = found.reference};
   for (const explore::Finding& finding : found.findings) {
     if (finding.only_blocks) continue;
     save_scenario(finding.scenario, report.file_of(finding));
@@ -85,7 +91,8 @@ ExploreResult Simulation::explore(const ExploreSettings& settings) const {
                                                          ? summary_of(explain(finding.scenario, finding.failure))
                                                          : finding.failure.cause + ".",
                                       .scenario = finding.scenario,
-                                      .file = report.file_of(finding)});
+                                      .file = report.file_of(finding),
+                                      .is_shared = finding.is_shared});
   }
   for (std::size_t i = 0; i < found.incidents.size(); ++i) {
     save_scenario(found.incidents[i].scenario, report.file_of_incident(i));

@@ -87,6 +87,8 @@ lockstep_library(counterexample OPTIMISE -Og PARTS study/counterexample LINKS lo
 
 # The search for faults that break a lock.
 lockstep_library(explore OPTIMISE -O1 PARTS study/explore LINKS lockstep::counterexample)
+# A search shrinks what it finds, and an explanation searches with each remedy.
+target_link_libraries(lockstep_counterexample PUBLIC lockstep::explore)
 
 # A view as the fragment of a URL, and homework judged by a search.
 lockstep_library(link OPTIMISE -Og PARTS study/link LINKS lockstep::format ZLIB::ZLIB)

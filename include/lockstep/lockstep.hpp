@@ -121,6 +121,10 @@ struct ExploreSettings {
   std::string out{};                  ///< the folder for counterexamples; empty: they are not written
   std::optional<Duration> budget{};   ///< of real time; nothing: until the search is complete
   std::size_t jobs = 0;               ///< threads; 0: one per core
+  std::string timing{};               ///< "fixed": only the scenario's start times and delays; empty: "free"
+  std::string starts{}, delays{};     ///< as for --starts and --delays: "1ms..5ms"; empty: the usual ranges
+  std::string against{};              ///< the reference lock, as for --against; empty: the usual one
+  bool own_only = false;              ///< failures that the reference lock shares do not count for `passed`
 };
 
 struct ExploreResult {
@@ -129,15 +133,18 @@ struct ExploreResult {
     std::string cause;
     std::string explanation;  ///< what the failure depends on, and what prevents it
     Scenario scenario;
-    std::string file;  ///< empty unless `out` was given
+    std::string file;        ///< empty unless `out` was given
+    bool is_shared = false;  ///< the reference lock fails in the same way
   };
 
   bool passed = false;    ///< no counterexample and no error, in a search that began and exercised its checks
   bool complete = false;  ///< every run with up to `max_faults` faults has a verdict
   std::string report;
-  std::vector<Counterexample> counterexamples;  ///< one for each cause, the smallest first
-  std::vector<std::string> errors;              ///< of the first runs with a fault that have no verdict
+  std::vector<Counterexample>
+      counterexamples;              ///< one for each cause: the lock's own, then shared ones; smallest first
+  std::vector<std::string> errors;  ///< of the first runs with a fault that have no verdict
   NotExercised not_exercised{};
+  std::string reference{};  ///< the lock that was compared; empty: none
 };
 
 /// A validated scenario. Immutable, cheap to copy, and usable from several threads.

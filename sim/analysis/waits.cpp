@@ -61,6 +61,25 @@ bool is_in_flight_at(TrueTime at, const Violation& violation, const Run& run) {
 
 bool is_wait(Check check) { return is_liveness(check) && check != Check::deadlock; }
 
+Duration delay_of_links(const FaultSpec& fault, const NetworkSpec& network) {
+  Duration slowest = 1us;
+  const auto note = [&slowest](const Distribution& delay) {
+    const bool is_uniform = delay.kind() == Distribution::Family::uniform;
+    slowest = std::max(slowest, is_uniform ? delay.base() + Duration(delay.width() - 1) : delay.expected());
+  };
+  const auto is_end = [&fault](const std::string& host) {
+    return fault.groups.empty() || std::any_of(fault.groups.begin(), fault.groups.end(), [&host](const auto& group) {
+             return std::find(group.begin(), group.end(), host) != group.end();
+           });
+  };
+  note(network.one_way_delay);
+  for (const SiteSpec& site : network.sites) note(site.one_way_delay);
+  for (const BetweenSitesSpec& link : network.between_sites) note(link.one_way_delay);
+  for (const LinkSpec& link : network.links)
+    if (link.one_way_delay && is_end(link.a) && is_end(link.b)) note(*link.one_way_delay);
+  return slowest;
+}
+
 WaitVerdict judge_wait(const Violation& violation, const Scenario& scenario, const Run& run,
                        bool (*may_excuse)(const FaultSpec&)) {
   using Kind = WaitVerdict::Kind;
@@ -76,7 +95,7 @@ WaitVerdict judge_wait(const Violation& violation, const Scenario& scenario, con
     if (!may_excuse(fault) || !excuses_waiting(fault, scenario) || begin > wait_end) continue;
     TrueTime end = fault.lasts ? begin + fault.lasts->base() : run.trace.end();
     if (fault.kind == FaultKind::slow_link)
-      end = end + scenario.network.one_way_delay.expected() * static_cast<std::int64_t>(fault.factor);
+      end = end + delay_of_links(fault, scenario.network) * static_cast<std::int64_t>(fault.factor);
     if (violation.check == Check::never_ran) {
       if (violation.at > end || violation.which == ViolationCase::unfinished) continue;
     } else if (wait_end - end > bound || begin - violation.at > bound) {

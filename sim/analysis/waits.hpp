@@ -9,6 +9,9 @@ namespace lockstep::analysis {
 /// A check that fails while the servers are down, however good the lock is.
 bool is_wait(Check check);
 
+/// The usual delay of the slowest link that the fault may concern, of which a slow link's is a multiple. At least 1 us.
+Duration delay_of_links(const FaultSpec& fault, const NetworkSpec& network);
+
 struct WaitVerdict {
   enum class Kind : std::uint8_t {
     failure,

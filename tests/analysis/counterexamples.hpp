@@ -78,7 +78,12 @@ inline Scenario scenario_for(const LockUnderTest& lock, std::uint64_t seed) {
 /// The findings of a search over a seeded sample of the placements of these faults.
 inline std::vector<explore::Finding> sample(const Scenario& scenario, const explore::Menu& menu, std::size_t faults,
                                             std::uint64_t seed, int runs) {
-  explore::Options options{.menu = menu, .max_faults = faults, .horizon = scenario.duration, .finishes = false};
+  explore::Options options{.menu = menu,
+                           .max_faults = faults,
+                           .horizon = scenario.duration,
+                           .finishes = false,
+                           .timing = {.has_races = false},
+                           .compares = false};
   std::uint64_t draws = random::mix(seed);
   const std::uint64_t one_in = faults == 1 ? 8 : 40;
   options.allows = [&](const explore::Placement&, const Trace&) { return random::mix(++draws) % one_in == 0; };

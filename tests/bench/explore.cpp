@@ -7,6 +7,7 @@
 #include <cmath>
 #include <cstdio>
 #include <ctime>
+#include <fstream>
 
 #include "sim/story/format/catalogue.hpp"
 #include "sim/story/format/reader.hpp"
@@ -46,7 +47,8 @@ Json rediscover(Scenario scenario, double budget_s) {
 
   const std::clock_t begin = std::clock();
   bool is_found = false;
-  explore::Options options{.checks = CheckSet().set(static_cast<std::size_t>(wanted.check)), .finishes = false};
+  explore::Options options{
+      .checks = CheckSet().set(static_cast<std::size_t>(wanted.check)), .finishes = false, .compares = false};
   options.should_stop = [&] { return is_found || cpu_seconds_since(begin) > budget_s; };
   options.progress = [&](const explore::Result& result) {
     if (result.violations() > 0 && row["first_s"].is_null()) row["first_s"] = cpu_seconds_since(begin);
@@ -86,10 +88,37 @@ void print_two_workers(bool json) {
   }
 }
 
+/// Whole searches on one node: all pairs, a crowd beside two clients, and the first race.
+void print_reductions(bool json) {
+  Json file = Json::parse(std::ifstream(LOCKSTEP_SOURCE_DIR "/docs/examples/two-workers.json"));
+  file["nodes"]["count"] = 1;
+  file["algorithm"]["name"] = "set-token";
+  const auto measure = [&](const std::string& name, std::string_view menu, explore::Options options) {
+    std::vector<std::string> no_problems;
+    options.menu = explore::parse_menu(menu, no_problems);
+    const ReadResult read = read_scenario_json(file, "bench.json", LOCKSTEP_SOURCE_DIR "/tests/explore/locks");
+    if (!read.scenario) return;
+    const std::clock_t begin = std::clock();
+    const std::uint64_t runs = explore::search(*read.scenario, options).runs();
+    print_explore_row({{"scenario", name}, {"runs", runs}, {"cpu_s", cpu_seconds_since(begin)}}, json);
+  };
+  measure("pairs, fixed timing", "pause,crash,partition", {.max_faults = 2, .timing = explore::fixed_timing});
+  const Json clients = file["clients"];
+  for (const int count : {2, 20}) {
+    for (int i = 2; i < count; ++i) file["clients"][fmt::format("c{}", i)] = clients["bob"];
+    measure(fmt::format("{} clients, fixed timing", count), "default",
+            {.max_faults = 1, .timing = explore::fixed_timing});
+  }
+  file["clients"] = clients;
+  file["algorithm"] = {{"lua", "get-then-set.lua"}, {"retry_delay", "1s"}};
+  measure("first race", "default", {.stops_at_first = true});
+}
+
 }  // namespace
 
 void print_explore(const std::string& only, double budget_s, bool json) {
   if (std::string_view("two-workers").find(only) != std::string_view::npos) print_two_workers(json);
+  if (std::string_view("reductions").find(only) != std::string_view::npos) print_reductions(json);
   for (const std::string& file : scenarios_below(LOCKSTEP_SOURCE_DIR "/scenarios").files) {
     if (file.find(only, std::string_view(LOCKSTEP_SOURCE_DIR).size()) == std::string::npos) continue;
     const Scenario scenario = read_scenario_file(file).scenario.value();

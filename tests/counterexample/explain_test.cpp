@@ -9,7 +9,9 @@
 namespace lockstep::testing {
 namespace {
 
-Explanation explained(const Scenario& scenario) { return explain(scenario, worst_failure(scenario)); }
+Explanation explained(const Scenario& scenario, const explore::Timing& timing = {}) {
+  return explain(scenario, worst_failure(scenario), {.timing = timing});
+}
 
 std::string_view effect_of(const Explanation& explanation, std::string_view remedy) {
   for (const Experiment& one : explanation.remedies)
@@ -47,8 +49,8 @@ TEST_CASE("a drift and a slowdown have thresholds") {
   CHECK(drifted.thresholds.at(0).fails == drifted.thresholds.at(0).passes - 1);
   CHECK(threshold_text(drifted.thresholds.at(0)).starts_with("a's clock drift is at most 5"));
   CHECK(threshold_text(drifted.thresholds.at(0)).ends_with(" ppm slow"));
-  CHECK(summary_of(explained(catalogue_story("redlock-fast-node"))).find("the drift of C's wall clock is at most") !=
-        std::string::npos);
+  CHECK(summary_of(explained(catalogue_story("redlock-fast-node"), explore::fixed_timing))
+            .find("the drift of C's wall clock is at most") != std::string::npos);
 }
 
 TEST_CASE("remedies outside the TTL are found, and their absence is stated with what was tried") {
@@ -63,7 +65,7 @@ TEST_CASE("remedies outside the TTL are found, and their absence is stated with 
 
 TEST_CASE("remedies against a pause are told apart") {
   const Explanation explanation = explained(catalogue_story("redlock-pause-after-check"));
-  CHECK(effect_of(explanation, "TTL of 20 s") == "no_violation");
+  CHECK(effect_of(explanation, "TTL of 40 s") == "no_violation");  // 20 s do in this schedule only
   CHECK(effect_of(explanation, "fencing") == "data_intact");
   CHECK(effect_of(explanation, "stop at expiry") == "check_too_early");
   CHECK(effect_of(explanation, "renewal") == "still_fails");
@@ -82,9 +84,67 @@ TEST_CASE("a remedy gets no credit for avoiding the test") {
 }
 
 TEST_CASE("an outcome that is not monotonic is reported with a value that passes again") {
-  const Explanation explanation = explained(catalogue_story("node-redlock-old-votes"));
+  const Explanation explanation = explained(catalogue_story("node-redlock-old-votes"), explore::fixed_timing);
   CHECK(std::any_of(explanation.thresholds.begin(), explanation.thresholds.end(),
                     [](const Threshold& one) { return one.exception && helps(one.exception->effect); }));
+}
+
+/// With random start times and delays within the ranges that were searched, and the pause at a random moment.
+int failures_at_random(Scenario scenario, Duration pause, int runs) {
+  scenario.network.one_way_delay = Distribution::uniform(1ms, 3ms);
+  scenario.clients[1].starts = Distribution::uniform(0s, 13s);
+  scenario.faults[0].at = Distribution::uniform(1s, 7s);
+  scenario.faults[0].lasts = Distribution::constant(pause);
+  int failures = 0;
+  for (int seed = 1; seed <= runs; ++seed) failures += run(scenario, {.seed = seed}).violations.empty() ? 0 : 1;
+  return failures;
+}
+
+TEST_CASE("the safe side of a threshold holds at any timing, and is close to a failure") {
+  for (const char* lock : {R"({"name": "set-token"})", R"({"name": "set-token", "extension": {"every": "2s"}})"}) {
+    const Scenario scenario = two_writers(std::string(R"({"duration": "30s", "clients": {"b": {"starts": "12s"}},
+                                                          "algorithm": )") +
+                                              lock + '}',
+                                          R"({"at": "2s", "pause": "a", "for": "20s"})");
+    const Threshold pause = explained(scenario).thresholds.at(0);
+    const WorstCase worst = pause.any_timing.value_or(WorstCase());
+    const std::int64_t safe = worst.safe.value_or(0);
+    CAPTURE(lock, safe, worst.fails);
+    CHECK(safe < pause.passes - 500'000);
+    CHECK(worst.fails * 100 <= safe * 101);
+    CHECK(failures_at_random(scenario, safe * 1us, 1000) == 0);
+    CHECK(failures_at_random(scenario, safe * 1us + 500ms, 1000) > 0);
+
+    Json json = to_json(scenario);
+    for (const Change& change : worst.failing.changes) REQUIRE_FALSE(make_change(change, json));
+    CHECK_FALSE(run(read_scenario_json(json, "worst.json", "").scenario.value_or(Scenario())).violations.empty());
+  }
+}
+
+TEST_CASE("a TTL below the work is no remedy, although it cures this schedule") {
+  const Explanation explanation = explained(two_writers(
+      R"({"duration": "10min", "algorithm": {"ttl": "forever", "retry_delay": "5s"}, "storage": null, "clients": {
+          "a": {"does": [{"acquire": "l"}, {"work": "2min"}, {"release": "l"}]},
+          "b": {"starts": "3min", "does": [{"acquire": "l"}, {"work": "2min"}, {"release": "l"}]}}})",
+      R"({"at": "10s", "crash": "a"})"));
+  CHECK(summary_of(explanation).starts_with("It does not happen with a TTL of 30 s, renewed every 10 s."));
+}
+
+TEST_CASE("a longer outage and a script's name are no remedies") {
+  const std::string outage = summary_of(explained(two_writers(
+      R"({"nodes": {"service": "sql"}, "algorithm": {"name": "sql-advisory"}, "storage": null, "clients": {
+          "a": {"does": [{"acquire": "l"}, {"work": "40s"}, {"release": "l"}]},
+          "b": {"starts": "10s", "does": [{"acquire": "l"}, {"work": "5s"}, {"release": "l"}]}}})",
+      R"({"at": "2s", "crash": "n1", "for": "1s"})")));
+  CHECK(outage.starts_with("No remedy was"));
+  CHECK(outage.find("at least") == std::string::npos);
+  const Explanation script = explained(two_writers(
+      R"json({"algorithm": {"name": null, "lua_name": "mine.lua", "lua": [
+          "function acquire(name) return redis.call('SET', name, 'x', 'NX') and {} end",
+          "function release(lease) return redis.call('DEL', lease.name) end"]}})json",
+      R"({"at": "2s", "crash": "a"})"));
+  CHECK(effect_of(script, "lua_name") == "not tried");
+  CHECK(effect_of(script, "the lock set-token") == "no_violation");
 }
 
 TEST_CASE("commands are quoted for the shell") {

@@ -1,34 +1,19 @@
 // The search finds what is known to be there, keeps to its bounds, and says truly what it covered.
 #include <catch2/matchers/catch_matchers_string.hpp>
-#include <fstream>
 #include <map>
 
 #include "sim/kernel/assert.hpp"
 #include "sim/kernel/defect.hpp"
-#include "sim/story/format/write.hpp"
-#include "sim/study/explore/explore.hpp"
-#include "tests/contract/support.hpp"
+#include "tests/explore/support.hpp"
 
 namespace lockstep::explore {
 namespace {
 
 using Catch::Matchers::ContainsSubstring;
 
-Scenario two_workers(std::string_view patch = "{}") {
-  return contract::parse(
-      contract::patched(Json::parse(std::ifstream(LOCKSTEP_SOURCE_DIR "/docs/examples/two-workers.json")), patch));
-}
-
 Scenario on_one_node(const std::string& lock, const std::string& service = "redis") {
   return two_workers(R"({"nodes": {"count": 1, "service": ")" + service + R"("}, "algorithm": {"name": ")" + lock +
                      R"(", "ttl": "4s"}, "bounds": {"stuck_lock": "10s"}})");
-}
-
-Options with_menu(std::string_view menu, std::size_t max_faults = 1) {
-  std::vector<std::string> problems;
-  Options options{.menu = parse_menu(menu, problems), .max_faults = max_faults};
-  REQUIRE(problems.empty());
-  return options;
 }
 
 /// Every cause, with the faults of its smallest counterexample.
@@ -45,7 +30,9 @@ std::map<std::string, std::string> causes_found(const Scenario& scenario, Option
 }
 
 void check_against_brute_force(const Scenario& scenario, Options options, const Reductions& brute_force) {
-  options.horizon = 16s;
+  options.horizon = options.horizon.value_or(16s);
+  options.timing = fixed_timing;
+  options.compares = false;
   const auto reduced = causes_found(scenario, options);
   CHECK_FALSE(reduced.empty());
   options.reductions = brute_force;
@@ -57,7 +44,8 @@ void check_against_brute_force(const Scenario& scenario, Options options, const 
 
 TEST_CASE("no reduction of single faults loses a cause that brute force finds", "[explore]") {
   // Every fault at every event, with every length on a grid.
-  const Reductions none{.repeats = false, .unrelated = false, .grid = 330ms};
+  const Reductions none{
+      .repeats = false, .unrelated = false, .grid = 330ms, .same_course = false, .symmetry = false, .idle_tail = false};
   const Options options = with_menu("pause,crash,partition,stall,step_clock");
   for (const char* lock : {"setnx-expire", "set-get-del", "setnx-getset"})
     check_against_brute_force(on_one_node(lock), options, none);
@@ -66,9 +54,27 @@ TEST_CASE("no reduction of single faults loses a cause that brute force finds", 
 }
 
 TEST_CASE("pairs in the order of time find what pairs in any order find", "[explore][long]") {
-  check_against_brute_force(two_workers(), with_menu("restart", 2),
-                            {.repeats = false, .unrelated = false, .time_order = false});
+  check_against_brute_force(
+      two_workers(), with_menu("restart", 2),
+      {.repeats = false, .unrelated = false, .time_order = false, .same_course = false, .symmetry = false});
   check_against_brute_force(on_one_node("set-token"), with_menu("pause<=1500ms", 2), {.time_order = false});
+}
+
+TEST_CASE("pairs of all lengths find nothing more than those whose courses differ", "[explore][long]") {
+  for (const char* lock : {"set-get-del", "setnx-getset"})
+    check_against_brute_force(on_one_node(lock), with_menu("pause<=3s,crash<=3s", 2), {.same_course = false});
+}
+
+TEST_CASE("a few clients and nodes stand for all that are like them", "[explore]") {
+  const Scenario crowd = two_workers(R"({"nodes": {"count": 5}, "algorithm": {"ttl": "4s"}, "clients": null,
+    "populations": {"worker": {"count": 6, "starts": {"uniform": ["0s", "1s"]}, "does": [{"acquire": "job"},
+      {"read": "counter"}, {"work": "1s"}, {"write": "counter"}, {"release": "job"}]}}})");
+  Options options = with_menu("pause,crash");
+  check_against_brute_force(crowd, options, {.symmetry = false});
+  options.timing = fixed_timing;
+  const std::uint64_t reduced = search(crowd, options).runs();
+  options.reductions.symmetry = false;
+  CHECK(2 * reduced < search(crowd, options).runs());
 }
 
 TEST_CASE("a crash between SETNX and EXPIRE is found", "[explore]") {
@@ -99,6 +105,9 @@ TEST_CASE("a bound is the longest fault that is tried, also after rounding", "[e
 TEST_CASE("Redlock survives one clock step, and not one beside a partition", "[explore]") {
   Options options = with_menu("step_clock,partition<=1s", 2);
   options.stops_at_first = true;
+  // With free timing, a rival's request can leave alice with a bare majority, as the partition does.
+  CHECK(search(two_workers(), options).findings.at(0).scenario.faults.size() == 1);
+  options.timing = fixed_timing;
   const Result result = search(two_workers(), options);
   CHECK(result.is_complete(1));
   CHECK_FALSE(result.is_complete(2));

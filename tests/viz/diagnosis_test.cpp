@@ -47,7 +47,7 @@ TEST_CASE("each remedy is a button, and a threshold is marked while it holds") {
   CHECK(viewer.shows("lab/algorithm.ttl/threshold"));
 
   viewer.push("lab/remedy/0");
-  CHECK(viewer.scenario().algorithm.ttl == 20s);
+  CHECK(viewer.scenario().algorithm.ttl == 40s);
   CHECK(viewer.violated().none());
   CHECK(viewer.shows("lab/algorithm.ttl/threshold"));
 

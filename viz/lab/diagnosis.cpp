@@ -46,13 +46,20 @@ void Diagnosis::find_failure(const Json& json, const std::string& file) {
     if (!result.no_progress.empty())
       return {.status = "The lock makes no progress: " + result.no_progress + ".",
               .found = to_json(result.findings.front().scenario)};
-    // The first hit is often a fault without an end. A little more search finds a shorter one that harms the data.
+    // The first hit is often a fault without an end, or a limit of any such lock. A little more search finds a shorter
+    // one that harms the data, or the lock's own mistake.
     const Scenario& first = result.findings.front().scenario;
+    const bool may_have_own = !result.reference.empty() && !result.is_reference && result.own_failures() == 0;
     options.stops_at_first = false;
     options.max_faults = std::max(first.faults.size(), scenario.faults.size() + 1) - scenario.faults.size();
-    budget_seconds = stopwatch.seconds() + 2;
+    budget_seconds = stopwatch.seconds() + (may_have_own ? 10 : 2);
+    options.progress = [&, show = options.progress](const explore::Result& so_far) {
+      if (so_far.own_failures() > 0) budget_seconds = std::min(budget_seconds, stopwatch.seconds() + 2);
+      show(so_far);
+    };
     const explore::Result more = explore::search(scenario, options);
-    return {.found = to_json(more.violations() > 0 ? more.findings.front().scenario : first)};
+    const explore::Exploration best{scenario, options, more.violations() > 0 ? more : result};
+    return {.status = explore::Report{best}.summary().front(), .found = to_json(best.result.findings.front().scenario)};
   });
 }
 
@@ -78,8 +85,12 @@ void Diagnosis::explain(const Json& json, const std::string& file) {
   start(json, file, "trying remedies\u2026", [json](const Scenario& scenario, Desk& desk) -> Report {
     const std::vector<Failure> failures = failures_in(run(scenario));
     if (failures.empty()) return {.status = "Nothing to explain: this run has no violation."};
-    return {.explanation = lockstep::explain(scenario, failures.front(),
-                                             {.source = json, .should_stop = [&] { return desk.is_outdated(); }})};
+    ExplainOptions options{json, [&] { return desk.is_outdated(); }, explore::fixed_timing};
+    desk.publish({.status = "searching other timings\u2026",
+                  .is_final = false,
+                  .explanation = lockstep::explain(scenario, failures.front(), options)});
+    options.timing = {};
+    return {.explanation = lockstep::explain(scenario, failures.front(), options)};
   });
 }
 
@@ -101,6 +112,10 @@ std::optional<Json> Diagnosis::pump() {
   is_busy_ = !report->is_final;
   status_ = std::move(report->status);
   shrunk_ = std::move(report->shrunk);
+  if (report->found) {
+    found_ = *report->found;
+    verdict_ = status_;
+  }
   if (report->explanation) explanation_ = std::move(report->explanation);
   return std::move(report->found);
 }

@@ -30,6 +30,8 @@ class Diagnosis {
 
   /// Progress, or the result in words; may be empty.
   const std::string& status() const { return status_; }
+  /// Of the search that found the explained scenario: whether the failure is the lock's own. May be empty.
+  std::string verdict() const { return explained_ == found_ ? verdict_ : ""; }
   const std::optional<Json>& shrunk() const { return shrunk_; }
   const std::optional<Explanation>& explanation() const { return explanation_; }
   /// The explained scenario with this remedy. Needs: explanation() has it.
@@ -49,10 +51,10 @@ class Diagnosis {
              std::function<Report(const Scenario&, Desk&)> work);
 
   bool is_busy_ = false;
-  std::string status_;
+  std::string status_, verdict_;
   std::optional<Json> shrunk_;
   std::optional<Explanation> explanation_;
-  Json explained_;
+  Json explained_, found_;
   Latest<Report> worker_;
 };
 

@@ -169,20 +169,27 @@ class LabPanel final : public Panel {
   /// The sliders that have a threshold move to the top, next to the remedies.
   void draw_thresholds(Ui& ui) {
     if (!lab_->diagnosis().explanation()) return;
+    std::vector<std::string> limits;
     for (const Threshold& threshold : lab_->diagnosis().explanation()->thresholds) {
       const auto& all = lab_->parameters();
       const auto found =
           std::find_if(all.begin(), all.end(), [&](const Parameter& one) { return one.pointer == threshold.pointer; });
-      const std::string text = fmt::format("If {}: {}{}.", threshold_text(threshold), title_of(threshold.passing.effect),
-                                           threshold.exception ? " (not monotonic)" : "");
+      const std::string text = fmt::format("If {} in this schedule: {}{}.", threshold_text(threshold),
+                                           title_of(threshold.passing.effect), threshold.exception ? " (not monotonic)" : "");
       if (found == all.end() || threshold.exception || threshold.passing.effect != Effect::no_violation) ui.quiet(text);
+      const std::optional<WorstCase>& worst = threshold.any_timing;
+      if (found == all.end() && worst) ui.quiet(worst_case_text(threshold) + ".");
       if (found == all.end()) continue;
       Parameter parameter = *found;
       parameter.label = threshold.subject;
-      parameter.help = text;
+      parameter.help = worst ? fmt::format("{} {}.", text, worst_case_text(threshold)) : text;
       controls_.draw(parameter, ui);
       on_top_.insert(parameter.pointer);
+      if (worst)
+        limits.push_back(worst->safe ? amount_text(threshold.quantity, *worst->safe) + (worst->scope.is_complete ? "" : " as far as searched")
+                                     : "none");
     }
+    if (!limits.empty()) ui.quiet(fmt::format("The marks are for this schedule. At any timing: {}.", fmt::join(limits, "; ")));
   }
 
   void draw_numbers(Ui& ui) {

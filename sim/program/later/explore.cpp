@@ -10,6 +10,7 @@
 
 #include "sim/program/commands.hpp"
 #include "sim/program/later/shard_option.hpp"
+#include "sim/program/later/timing_options.hpp"
 #include "sim/program/output_file.hpp"
 #include "sim/program/run_options.hpp"
 #include "sim/program/scenario_files.hpp"
@@ -30,7 +31,8 @@ constexpr const char* explore_examples =
     "Examples:\n"
     "  lockstep explore mine.json --out found/                     search, and save the counterexamples\n"
     "  lockstep explore mine.json --faults 'pause<=5s,crash'       only the faults that you expect\n"
-    "  lockstep explore mine.json --require-complete 1             as a test in CI\n"
+    "  lockstep explore mine.json --max-faults 0                   only races, which need no fault\n"
+    "  lockstep explore mine.json --own-only --require-complete 1  as a test in CI\n"
     "  lockstep explore gc-pause --with '/faults=[]' --first       rediscover a scenario's fault\n"
     "\n"
     "Exit status: 0 nothing found, 1 a violation or less than --require-complete, 2 bad input or no verdict,\n"
@@ -38,9 +40,11 @@ constexpr const char* explore_examples =
 
 struct ExploreArguments {
   std::string path, max_faults = "3", budget = "30s", jobs, shard, journal, out, junit, required = "0";
+  std::string against;
+  TimingTexts timing;
   std::vector<std::string> faults, checks, merge;
   std::shared_ptr<RunOptionTexts> run;
-  bool json = false, first = false;
+  bool json = false, first = false, own_only = false;
 };
 
 class ExploreCommand {
@@ -94,6 +98,10 @@ class ExploreCommand {
     if (!arguments_.faults.empty())
       options_.menu = explore::parse_menu(fmt::format("{}", fmt::join(arguments_.faults, ",")), wrong);
     for (const std::string& problem : wrong) problems_.push_back("--faults: " + problem);
+    options_.timing =
+        explore::parse_timing(arguments_.timing.mode, arguments_.timing.starts, arguments_.timing.delays, wrong = {});
+    for (const std::string& problem : wrong) problems_.push_back("--" + problem);
+    options_.counts_own_only = arguments_.own_only;
     const Typed<Duration> budget = parse_typed_duration(arguments_.budget);
     if (budget.value.value_or(0s) <= 0s)
       problems_.push_back("--budget: " + (budget.value ? "expected more than zero" : budget.error));
@@ -161,23 +169,33 @@ class ExploreCommand {
     for (const std::string& problem :
          explore::choose_properties(arguments_.checks, scenario.value_or(Scenario()), options_))
       problems_.push_back("--check: " + problem);
-    if (!scenario || !problems_.empty() || (has_length && !read_one_scenario(arguments_.path, context_, changes)))
+    if (!scenario) return std::nullopt;
+    for (const std::string& problem : explore::unknown_targets(options_.menu, *scenario))
+      problems_.push_back("--faults: " + problem);
+    for (const std::string& problem : explore::choose_reference(arguments_.against, *scenario, options_))
+      problems_.push_back("--against: " + problem);
+    if (!problems_.empty() || (has_length && !read_one_scenario(arguments_.path, context_, changes)))
       return std::nullopt;
     scenario->seed = run_.options.seed.value_or(scenario->seed);
     if (is_first && !arguments_.out.empty()) replays_ = explore::replay_saved(arguments_.out, *scenario, options_);
     const bool has_enough =
-        arguments_.first &&
-        std::any_of(replays_.begin(), replays_.end(), [](const explore::Replay& one) { return !one.findings.empty(); });
+        arguments_.first && std::any_of(replays_.begin(), replays_.end(), [this](const explore::Replay& one) {
+          return std::any_of(one.findings.begin(), one.findings.end(), [this](const explore::Finding& finding) {
+            return !finding.is_shared || !arguments_.own_only;
+          });
+        });
 
     const Stopwatch stopwatch;
     Progress progress(console_.err, console_.err_is_terminal && is_first, 1, "s");
     explore::Options options = options_;
     options.should_stop = [&] { return has_enough || stopwatch.seconds() >= budget_s_ || context_.is_interrupted(); };
     options.progress = [&](const explore::Result& so_far) {
-      progress.show(
-          static_cast<std::size_t>(stopwatch.seconds()), static_cast<std::size_t>(std::ceil(budget_s_)),
-          fmt::format(", {}, runs: {}, causes: {}", so_far.is_complete(1) ? "pairs and triples" : "single faults",
-                      so_far.runs(), so_far.violations()));
+      progress.show(static_cast<std::size_t>(stopwatch.seconds()), static_cast<std::size_t>(std::ceil(budget_s_)),
+                    fmt::format(", {}, runs: {}, causes: {}",
+                                so_far.is_complete(1)   ? "pairs and triples"
+                                : so_far.is_complete(0) ? "single faults"
+                                                        : "races",
+                                so_far.runs(), so_far.violations()));
     };
     explore::Result result = explore::search(*scenario, options);
     if (result.menu.empty()) {
@@ -197,6 +215,7 @@ class ExploreCommand {
     for (const explore::Replay& replay : replays_)
       for (const explore::Finding& finding : replay.findings) result.add(finding);
     search.options.required_faults = options_.required_faults;
+    search.options.counts_own_only = options_.counts_own_only;
     explore::finish(result, search.scenario, search.options);
     const explore::Report report{search, replays_, arguments_.out};
     for (const explore::Finding& finding : result.findings)
@@ -210,7 +229,8 @@ class ExploreCommand {
     if (!result.incidents.empty() && result.incidents.front().is_defect) return defect;
     const analysis::Verdict verdict = report.verdict();
     if (verdict.passed()) return as_expected;
-    const bool falls_short = result.incidents.empty() && !result.is_complete(options_.required_faults);
+    const bool falls_short =
+        options_.required_faults > 0 && result.incidents.empty() && !result.is_complete(options_.required_faults);
     return verdict.result == analysis::Verdict::Result::fail || falls_short ? expectation_failed : bad_input;
   }
 
@@ -232,7 +252,7 @@ Action add_explore(CLI::App& app, const CommandContext& context) {
   const auto arguments = std::make_shared<ExploreArguments>();
   CLI::Option* path =
       command->add_option("FILE", arguments->path, "A scenario file, or a name from the catalogue")->type_name("");
-  command->add_option("--faults", arguments->faults, "Only these kinds, with bounds: 'pause<=5s,crash,drift<=1%'")
+  command->add_option("--faults", arguments->faults, "Only these kinds, bounds and targets: 'pause<=5s,crash@clients'")
       ->type_name("LIST")
       ->allow_extra_args(false)
       ->needs(path);
@@ -245,6 +265,13 @@ Action add_explore(CLI::App& app, const CommandContext& context) {
       ->delimiter(',')
       ->allow_extra_args(false)
       ->needs(path);
+  for (CLI::Option* option : add_timing_options(*command, arguments->timing)) option->needs(path);
+  command
+      ->add_option("--against", arguments->against,
+                   "The reference lock: a name, a Lua file or none (default: the usual)")
+      ->type_name("LOCK")
+      ->needs(path);
+  command->add_flag("--own-only", arguments->own_only, "Only failures that the reference lock lacks give status 1");
   command->add_option("--budget", arguments->budget, "Stop after this much real time (default: 30s)")->type_name("T");
   command->add_option("--require-complete", arguments->required, "Fail unless the search with N faults is complete")
       ->type_name("N");

@@ -5,6 +5,7 @@
 
 #include <CLI/CLI.hpp>
 
+#include "sim/analysis/needed_faults.hpp"
 #include "sim/program/later/failure_command.hpp"
 #include "sim/program/output_file.hpp"
 #include "sim/report/programs.hpp"
@@ -41,8 +42,9 @@ int shrink_command(const ChosenFailure& chosen, bool faults_only, const CommandC
   const Shrunk shrunk =
       shrink(chosen.scenario, chosen.failure, {.faults_only = faults_only, .should_stop = run_counter(context)});
   Failure failure = chosen.failure;
-  for (const Failure& one : failures_in(run(shrunk.scenario)))
-    if (one.mechanism == failure.mechanism) failure = one;
+  const Run small = run(shrunk.scenario);
+  for (const Failure& one : failures_in(small))
+    if (one.mechanism == chosen.failure.mechanism) failure = with_needed_faults(shrunk.scenario, small, one);
   const Json saved = to_json(with_expectations(shrunk.scenario));
   if (!chosen.out.empty())
     if (const auto problem = write_file(chosen.out, file_text(saved))) return refuse(console, "shrink", *problem);

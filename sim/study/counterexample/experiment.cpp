@@ -3,8 +3,10 @@
 #include <algorithm>
 #include <set>
 
+#include "algorithms/registry.hpp"
 #include "sim/story/format/reader.hpp"
 #include "sim/story/format/units.hpp"
+#include "sim/story/format/warnings.hpp"
 #include "sim/story/format/write.hpp"
 
 namespace lockstep {
@@ -21,6 +23,17 @@ bool strikes_holder(const FaultSpec& fault, TrueTime at, const Run& run) {
   return std::any_of(run.history.beliefs().begin(), run.history.beliefs().end(), [&](const Holding& holding) {
     return holding.begin <= at && (at <= holding.end || run.history.acquisitions()[holding.acquisition].abandoned) &&
            std::count(fault.processes.begin(), fault.processes.end(), run.trace.name_of(holding.client)) > 0;
+  });
+}
+
+/// Whether the service takes the changed options as they are, neither rejecting nor replacing them.
+bool server_accepts(const Scenario& changed, const Scenario& original) {
+  const Algorithm& lock = *find_algorithm(changed.algorithm.name);
+  const Duration ttl = changed.algorithm.ttl;
+  if (ttl != original.algorithm.ttl && (ttl < lock.ttl_min || ttl > lock.ttl_max)) return false;
+  const std::vector<ReplacedOption> before = replaced_options(original), now = replaced_options(changed);
+  return std::all_of(now.begin(), now.end(), [&before](const ReplacedOption& one) {
+    return std::any_of(before.begin(), before.end(), [&one](const ReplacedOption& old) { return old == one; });
   });
 }
 
@@ -47,8 +60,7 @@ std::optional<Scenario> Experimenter::changed(const std::vector<Change>& changes
 }
 
 std::optional<Run> Experimenter::try_run(const Scenario& scenario) {
-  is_stopped_ = is_stopped_ || (options_.should_stop && options_.should_stop());
-  if (is_stopped_) return std::nullopt;
+  if (should_stop()) return std::nullopt;
   ++runs_;
   try {
     return run(scenario, {.events_max = 20 * baseline_.counters.events + 1'000'000});
@@ -170,7 +182,8 @@ void Experimenter::check_longer_run(const Scenario& scenario, Experiment& experi
 
 std::optional<Experiment> Experimenter::perform(Experiment experiment, bool is_sceptical) {
   const std::optional<Scenario> scenario = changed(experiment.changes);
-  if (!scenario || (is_sceptical && *scenario == scenario_)) return std::nullopt;
+  if (!scenario || (is_sceptical && (*scenario == scenario_ || !server_accepts(*scenario, scenario_))))
+    return std::nullopt;
   const std::optional<Run> done = try_run(*scenario);
   if (!done) return std::nullopt;
   experiment.violated = violated_checks(*done);

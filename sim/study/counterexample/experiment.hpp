@@ -14,9 +14,15 @@ class Experimenter {
   const Run& baseline() const { return baseline_; }
   std::uint64_t runs() const { return runs_; }
   bool is_stopped() const { return is_stopped_; }
+  /// Asks the caller.
+  bool should_stop() { return is_stopped_ = is_stopped_ || (options_.should_stop && options_.should_stop()); }
+  /// Whether the unchanged run has this failure beside the one that is explained.
+  bool is_other_original(const Failure& failure) const;
 
   // These give nothing if the reader rejects the changes, the run exceeds a limit, or the caller has asked to stop.
 
+  std::optional<Scenario> changed(const std::vector<Change>& changes) const;
+  std::optional<Run> try_run(const Scenario& scenario);
   /// Whether a check of the failure is still violated, other than by another failure of the original run.
   std::optional<bool> still_fails(const Change& change);
   /// Fills in the effect.
@@ -27,9 +33,6 @@ class Experimenter {
 
  private:
   std::optional<Experiment> perform(Experiment experiment, bool is_sceptical);
-  std::optional<Scenario> changed(const std::vector<Change>& changes) const;
-  std::optional<Run> try_run(const Scenario& scenario);
-  bool is_other_original(const Failure& failure) const;
   Effect effect_in(const Run& run) const;
   bool misses_a_fault(const Scenario& scenario, const Run& run) const;
   bool is_coincidence(const Scenario& scenario, const Experiment& experiment) const;

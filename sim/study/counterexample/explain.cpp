@@ -6,10 +6,11 @@
 #include <cmath>
 
 #include "algorithms/registry.hpp"
+#include "sim/analysis/needed_faults.hpp"
 #include "sim/analysis/verdict.hpp"
 #include "sim/story/format/settings.hpp"
 #include "sim/story/format/units.hpp"
-#include "sim/study/counterexample/experiment.hpp"
+#include "sim/study/counterexample/any_timing.hpp"
 #include "sim/study/counterexample/remedies.hpp"
 
 namespace lockstep {
@@ -69,33 +70,37 @@ std::string fault_subject(const FaultSpec& fault, std::size_t index) {
 class FailureExplainer {
  public:
   FailureExplainer(const Scenario& scenario, const Failure& failure, const ExplainOptions& options)
-      : scenario_(scenario), failure_(failure), lab_(scenario, failure, options) {}
+      : scenario_(scenario), failure_(failure), options_(options), lab_(scenario, failure, options) {}
 
   Explanation explain() {
-    result_.failure = failure_;
+    result_.failure = with_needed_faults(scenario_, lab_.baseline(), failure_);
     result_.verdict = analysis::verdict_of(scenario_, lab_.baseline()).conclusion;
-    examine_faults();
+    const std::vector<std::size_t> needed = needed_faults();
+    search_.emplace(scenario_, failure_, options_, lab_, needed);
+    for (const std::size_t i : needed) examine_fault(scenario_.faults[i], i);
     examine_settings();
     for (const std::vector<Experiment>& variants : candidate_remedies(scenario_, lab_.source(), failure_))
       try_remedy(variants);
-    result_.runs = lab_.runs();
+    result_.runs = lab_.runs() + search_->runs();
+    result_.timing = search_->timing();
     result_.is_complete = !lab_.is_stopped();
     return std::move(result_);
   }
 
  private:
-  void examine_faults() {
+  std::vector<std::size_t> needed_faults() {
+    std::vector<std::size_t> needed;
     const std::vector<std::string> lines = fault_texts(scenario_);
     for (std::size_t i = 0; i < scenario_.faults.size(); ++i) {
-      const FaultSpec& fault = scenario_.faults[i];
       const std::string pointer = pointer_to("/faults", i);
       // Unlike removing it, this leaves the other faults their names, and so their random draws.
       const std::optional<Experiment> without =
           lab_.observe({fmt::format("without fault {} ({})", i + 1, lines.at(i)), {{pointer + "/probability", 0}}});
       if (!without) continue;
       result_.without_fault.push_back(*without);
-      if (without->effect != Effect::still_fails) examine_fault(fault, i);
+      if (without->effect != Effect::still_fails) needed.push_back(i);
     }
+    return needed;
   }
 
   void examine_fault(const FaultSpec& fault, std::size_t index) {
@@ -131,9 +136,11 @@ class FailureExplainer {
     for (const NodeSpec& node : scenario_.nodes) examine_clock(pointer_to("/nodes/override", node.name), node.name);
     const Duration ttl = scenario_.algorithm.ttl;
     if (!find_algorithm(scenario_.algorithm.name)->uses("ttl") || ttl == LockOptions::no_ttl) return;
-    find_threshold(duration_variable(
-        "/algorithm/ttl", "the TTL", ttl,
-        is_liveness(failure_.check) ? std::vector{ttl / 10, ttl / 2} : std::vector{ttl * 10, ttl * 2}));
+    std::vector extremes =
+        is_liveness(failure_.check) ? std::vector{ttl / 10, ttl / 2} : std::vector{ttl * 10, ttl * 2};
+    const Algorithm& lock = *find_algorithm(scenario_.algorithm.name);
+    for (Duration& extreme : extremes) extreme = std::clamp(extreme, lock.ttl_min, lock.ttl_max);
+    find_threshold(duration_variable("/algorithm/ttl", "the TTL", ttl, extremes));
   }
 
   std::optional<Duration> duration_at(const std::string& pointer) const {
@@ -175,6 +182,8 @@ class FailureExplainer {
   void find_threshold(const Variable& variable) {
     for (const std::int64_t extreme : variable.extremes)
       if (std::optional<Threshold> threshold = threshold_towards(variable, extreme)) {
+        if (threshold->passing.effect <= Effect::others_remain && !is_longer_fault(*threshold))
+          search_->examine(*threshold, [&variable](std::int64_t value) { return variable.change_to(value); });
         result_.thresholds.push_back(std::move(*threshold));
         return;
       }
@@ -230,6 +239,7 @@ class FailureExplainer {
     for (const Experiment& variant : variants) {
       if (best && best->effect == Effect::no_violation) break;
       std::optional<Experiment> tried = lab_.challenge(variant);
+      if (tried && helps(tried->effect)) search_->examine(*tried);
       if (tried && (!best || (best->effect == Effect::still_fails && tried->effect == best->effect) ||
                     (helps(tried->effect) && tried->effect < best->effect)))
         best = std::move(tried);
@@ -241,7 +251,9 @@ class FailureExplainer {
 
   const Scenario& scenario_;
   const Failure& failure_;
+  const ExplainOptions& options_;
   Experimenter lab_;
+  std::optional<TimingSearch> search_;
   Explanation result_;
 };
 

@@ -2,12 +2,14 @@
 // it. Every experiment is a list of --with changes to the scenario's file, so `lockstep run` repeats it.
 #pragma once
 
+#include <cstdlib>
 #include <functional>
 #include <optional>
 #include <string>
 #include <vector>
 
 #include "sim/analysis/failure.hpp"
+#include "sim/study/explore/timing.hpp"
 #include "sim/study/variation.hpp"
 
 namespace lockstep {
@@ -30,17 +32,34 @@ std::string_view name_of(Effect effect);
 std::string_view title_of(Effect effect);
 inline bool helps(Effect effect) { return effect <= Effect::data_intact; }
 
+/// A search with free timing, in which each fault that the failure needs strikes at any point.
+struct SearchScope {
+  std::string faults{};  ///< as for --faults: "pause@clients<=9s"; empty: only the timing was searched
+  std::uint64_t runs = 0;
+  bool is_complete = false;
+};
+
 struct Experiment {
   std::string what;  ///< "with a TTL of 20 s"
   std::vector<Change> changes;
   Effect effect = Effect::still_fails;
   CheckSet violated{};
+  std::optional<SearchScope> scope{};  ///< of the search with a remedy that helped in the explained schedule
+  bool has_other_timing = false;       ///< `changes` go on with the schedule in which that search saw it fail
 };
 
 /// What a threshold is a value of. It is counted in whole steps: 1 us, 1 ppm, or a factor of 0.001.
 enum class Quantity : std::uint8_t { duration, drift, factor };
 
-/// Two values, one step apart, between which the failure begins.
+/// Where a failure begins over all the timings that were searched.
+struct WorstCase {
+  std::optional<std::int64_t> safe{};  ///< a search at this value found no failure; nothing: no such value was found
+  std::int64_t fails = 0;              ///< the nearest value at which a run failed
+  Experiment failing{};
+  SearchScope scope{};
+};
+
+/// Two values, one step apart, between which the failure begins in the explained schedule.
 struct Threshold {
   std::string pointer;  ///< "/faults/0/for"
   std::string subject;  ///< "alice's pause"
@@ -51,7 +70,13 @@ struct Threshold {
   std::int64_t sampled_to = 0;
   /// A sample beyond `fails` that passes: the outcome is not monotonic.
   std::optional<Experiment> exception;
+  std::optional<WorstCase> any_timing{};  ///< nothing: other timings were not searched
 };
+
+/// It passes when a fault is longer or stronger, which is luck and no advice.
+inline bool is_longer_fault(const Threshold& threshold) {
+  return threshold.pointer.starts_with("/faults/") && std::abs(threshold.passes) > std::abs(threshold.fails);
+}
 
 struct Explanation {
   Failure failure;
@@ -61,12 +86,14 @@ struct Explanation {
   std::vector<Experiment> remedies;  ///< those that fit the lock, best first
   std::uint64_t runs = 0;
   bool is_complete = true;  ///< false: it was stopped, and lacks some experiments
+  std::string timing{};     ///< the ranges of start times and delays that were searched; empty: none
 };
 
 struct ExplainOptions {
   /// The file's values, to which changes apply. Null: `to_json(scenario)`.
   Json source{};
   std::function<bool()> should_stop{};  ///< asked before each run; may be empty
+  explore::Timing timing{};             ///< if fixed, thresholds and remedies are those of this one schedule
 };
 
 /// Needs: `failure` is one of the scenario's. Errors: TooMuchWork, from the unchanged scenario only.
@@ -78,8 +105,12 @@ Explanation explain(const Scenario& scenario, const Failure& failure, const Expl
 double number_of(Quantity quantity, std::int64_t steps);
 /// "9.98 s", "-500 ppm", "2.5x".
 std::string amount_text(Quantity quantity, std::int64_t steps);
-/// "alice's pause is at most 9.98 s".
+/// "alice's pause is at most 9.98 s", of the explained schedule.
 std::string threshold_text(const Threshold& threshold);
+/// "Never while alice's pause is at most 7.98 s; from 7.987 s on it depends on the timing". Needs: `any_timing`.
+std::string worst_case_text(const Threshold& threshold);
+/// Its effect, and what was searched for that: "no violation (pause@clients<=9s at any point: complete, 812 runs)".
+std::string outcome_text(const Experiment& experiment);
 /// "It does not happen if ... The data stays intact with ... It still happens with ..."
 std::string summary_of(const Explanation& explanation);
 /// `run_command`, such as "lockstep run mine.json", followed by the experiment's changes, quoted for a POSIX shell.

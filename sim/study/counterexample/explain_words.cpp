@@ -3,6 +3,7 @@
 
 #include "sim/analysis/index/wording.hpp"
 #include "sim/study/counterexample/explain.hpp"
+#include "sim/study/plain_numbers.hpp"
 
 namespace lockstep {
 namespace {
@@ -31,6 +32,29 @@ void add_alternatives(std::string& text, std::string_view opening, const std::ve
   text += '.';
 }
 
+std::string limit_text(const Threshold& threshold, std::int64_t value) {
+  const std::string_view direction = threshold.quantity != Quantity::drift ? ""
+                                     : threshold.fails < 0                 ? " slow"
+                                                                           : " fast";
+  return fmt::format("{} is {} {}{}", threshold.subject,
+                     std::abs(threshold.passes) < std::abs(threshold.fails) ? "at most" : "at least",
+                     amount_text(threshold.quantity, std::abs(value)), direction);
+}
+
+std::string scope_text(const SearchScope& scope) {
+  return fmt::format("{}: {}, {} runs", scope.faults.empty() ? "any timing" : scope.faults + " at any point and timing",
+                     scope.is_complete ? "complete" : "not complete", grouped(scope.runs));
+}
+
+/// What limits good news, to follow its clause.
+std::string_view caveat_of(const SearchScope* scope) {
+  return scope == nullptr ? " (in this schedule only)" : scope->is_complete ? "" : " (as far as it was searched)";
+}
+
+Json to_json(const SearchScope& scope) {
+  return {{"faults", scope.faults}, {"runs", scope.runs}, {"complete", scope.is_complete}};
+}
+
 }  // namespace
 
 std::string_view name_of(Effect effect) { return effect_words[static_cast<std::size_t>(effect)].name; }
@@ -46,38 +70,59 @@ std::string amount_text(Quantity quantity, std::int64_t steps) {
   return quantity == Quantity::drift ? fmt::format("{} ppm", steps) : fmt::format("{}x", number_of(quantity, steps));
 }
 
-std::string threshold_text(const Threshold& threshold) {
-  const std::int64_t size = std::abs(threshold.passes);
-  const std::string_view direction = threshold.quantity != Quantity::drift ? ""
-                                     : threshold.fails < 0                 ? " slow"
-                                                                           : " fast";
-  return fmt::format("{} is {} {}{}", threshold.subject, size < std::abs(threshold.fails) ? "at most" : "at least",
-                     amount_text(threshold.quantity, size), direction);
+std::string threshold_text(const Threshold& threshold) { return limit_text(threshold, threshold.passes); }
+
+std::string worst_case_text(const Threshold& threshold) {
+  const WorstCase& worst = threshold.any_timing.value();
+  const std::string fails = amount_text(threshold.quantity, worst.fails);
+  if (!worst.safe) return fmt::format("No safe value was found: at another timing it fails at {} too", fails);
+  return fmt::format("Never while {} ({}); from {} on it depends on the timing", limit_text(threshold, *worst.safe),
+                     scope_text(worst.scope), fails);
+}
+
+std::string outcome_text(const Experiment& experiment) {
+  if (experiment.has_other_timing) return std::string(title_of(experiment.effect)) + ", at another timing";
+  return std::string(title_of(experiment.effect)) +
+         (experiment.scope ? " (" + scope_text(*experiment.scope) + ")" : "");
 }
 
 std::string summary_of(const Explanation& explanation) {
   std::vector<std::string> prevents, protects, useless, different, inconclusive;
-  bool has_ttl_threshold = false;
+  std::string faults;
+  bool has_ttl_threshold = false, has_remedy = false;
   for (const Threshold& threshold : explanation.thresholds) {
-    if (threshold.passing.effect > Effect::others_remain) continue;
-    prevents.push_back("if " + threshold_text(threshold));
+    const std::optional<WorstCase>& worst = threshold.any_timing;
+    if (threshold.passing.effect > Effect::others_remain || is_longer_fault(threshold) || (worst && !worst->safe))
+      continue;
+    prevents.push_back(fmt::format("if {}{}", limit_text(threshold, worst ? *worst->safe : threshold.passes),
+                                   caveat_of(worst ? &worst->scope : nullptr)));
     has_ttl_threshold = has_ttl_threshold || threshold.pointer == "/algorithm/ttl";
+    if (threshold.pointer.starts_with("/faults/")) continue;
+    has_remedy = true;
+    if (worst) faults = worst->scope.faults;
   }
   for (const Experiment& remedy : explanation.remedies) {
-    if (has_ttl_threshold && remedy.changes.front().pointer == "/algorithm/ttl") continue;
-    if (helps(remedy.effect)) (remedy.effect == Effect::data_intact ? protects : prevents).push_back(remedy.what);
-    if (remedy.effect == Effect::postponed || remedy.effect == Effect::still_fails)
+    if (has_ttl_threshold && remedy.changes.front().pointer == "/algorithm/ttl" &&
+        (remedy.changes.size() == 1 || !helps(remedy.effect)))
+      continue;
+    if (helps(remedy.effect)) {
+      (remedy.effect == Effect::data_intact ? protects : prevents)
+          .push_back(remedy.what + std::string(caveat_of(remedy.scope ? &*remedy.scope : nullptr)));
+      has_remedy = true;
+      if (remedy.scope) faults = remedy.scope->faults;
+    } else if (remedy.effect == Effect::postponed || remedy.effect == Effect::still_fails) {
       useless.push_back(remedy.what);
-    else if (!helps(remedy.effect))
+    } else {
       (remedy.effect == Effect::other_failure ? different : inconclusive).push_back(remedy.what);
+    }
   }
-  const bool has_remedy = !prevents.empty() || !protects.empty();
   std::string text;
   if (!has_remedy && explanation.is_complete)
     text = explanation.remedies.empty() ? "No remedy was tried: none of the known ones fits this lock and cause."
                                         : "No remedy was found among those tried.";
   add_alternatives(text, "It does not happen", prevents);
   add_alternatives(text, "The data stays intact", protects);
+  if (!faults.empty()) text += fmt::format(" The remedies were searched with the faults {}.", faults);
   add_alternatives(text, "It still happens", useless);
   if (has_remedy || !explanation.is_complete) return text;
   add_alternatives(text, "It fails in another way", different);
@@ -94,10 +139,12 @@ std::string command_of(const Experiment& experiment, const std::string& run_comm
 
 Json to_json(const Explanation& explanation, const std::string& run_command) {
   const auto one = [&](const Experiment& experiment) {
-    return Json{{"what", experiment.what},
-                {"effect", name_of(experiment.effect)},
-                {"violated", check_names(experiment.violated)},
-                {"command", command_of(experiment, run_command)}};
+    Json entry{{"what", experiment.what},
+               {"effect", name_of(experiment.effect)},
+               {"violated", check_names(experiment.violated)},
+               {"command", command_of(experiment, run_command)}};
+    if (experiment.scope) entry["searched"] = to_json(*experiment.scope);
+    return entry;
   };
   const Failure& failure = explanation.failure;
   Json json{{"check", name_of(failure.check)},
@@ -109,24 +156,32 @@ Json to_json(const Explanation& explanation, const std::string& run_command) {
             {"thresholds", Json::array()},
             {"remedies", Json::array()},
             {"runs", explanation.runs},
-            {"complete", explanation.is_complete}};
+            {"complete", explanation.is_complete},
+            {"timing", explanation.timing.empty() ? Json() : Json(explanation.timing)}};
   for (const Experiment& experiment : explanation.without_fault) json["without_fault"].push_back(one(experiment));
   for (const Experiment& experiment : explanation.remedies) json["remedies"].push_back(one(experiment));
   for (const Threshold& threshold : explanation.thresholds) {
     Json entry{{"pointer", threshold.pointer}};
-    for (const auto& [name, steps] : {std::pair<std::string, std::int64_t>("passes", threshold.passes),
-                                      {"fails", threshold.fails},
-                                      {"sampled_to", threshold.sampled_to}}) {
+    const auto put = [&threshold](Json& object, const std::string& name, std::int64_t steps) {
       if (threshold.quantity == Quantity::duration)
-        entry[name + "_ns"] = steps * 1000;
+        object[name + "_ns"] = steps * 1000;
       else if (threshold.quantity == Quantity::drift)
-        entry[name + "_ppm"] = steps;
+        object[name + "_ppm"] = steps;
       else
-        entry[name + "_times"] = number_of(threshold.quantity, steps);
-    }
+        object[name + "_times"] = number_of(threshold.quantity, steps);
+    };
+    put(entry, "passes", threshold.passes);
+    put(entry, "fails", threshold.fails);
+    put(entry, "sampled_to", threshold.sampled_to);
     entry["passing"] = one(threshold.passing);
     entry["failing"] = one(threshold.failing);
     entry["exception"] = threshold.exception ? one(*threshold.exception) : Json();
+    Json& any_timing = entry["any_timing"];
+    if (const std::optional<WorstCase>& worst = threshold.any_timing) {
+      if (worst->safe) put(any_timing, "safe", *worst->safe);
+      put(any_timing, "fails", worst->fails);
+      any_timing.update({{"failing", one(worst->failing)}, {"searched", to_json(worst->scope)}});
+    }
     json["thresholds"].push_back(std::move(entry));
   }
   return json;

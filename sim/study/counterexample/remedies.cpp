@@ -10,6 +10,8 @@
 #include "sim/analysis/index/wording.hpp"
 #include "sim/service/list/services.hpp"
 #include "sim/story/format/units.hpp"
+#include "sim/story/format/warnings.hpp"
+#include "sim/study/explore/reference.hpp"
 
 namespace lockstep {
 namespace {
@@ -56,6 +58,7 @@ class RemedyList {
     if (!is_liveness(failure_.check)) add_holder_remedies();
     add_lock_remedies();
     add_defaults();
+    add_siblings();
     add_server_remedies();
     add_more_nodes();
     return std::move(remedies_);
@@ -133,19 +136,54 @@ class RemedyList {
       for (const int factor : {2, 4, 10})
         ttls.push_back(is_liveness(failure_.check) ? std::chrono::ceil<std::chrono::milliseconds>(lock_.ttl / factor)
                                                    : lock_.ttl * factor);
+    if (!is_liveness(failure_.check) && !replaced_options(scenario_).empty()) ttls.insert(ttls.begin(), lock_.ttl);
     if (failure_.check == Check::stuck_lock && (ttls.empty() || within_bound() < ttls.back()))
       ttls.push_back(within_bound());
     std::vector<Experiment>& variants = remedies_.emplace_back();
-    for (const Duration ttl : ttls)
+    for (Duration& ttl : ttls) {
+      ttl = std::clamp(ttl, algorithm_.ttl_min, algorithm_.ttl_max);
       variants.push_back({"with a TTL of " + exports::exact_length(ttl), {{"/algorithm/ttl", format_duration(ttl)}}});
+      if (scenario_.service == "zookeeper" && ttl > 40s) {  // which grants at most 20 ticks
+        const Duration tick = std::chrono::ceil<std::chrono::seconds>(ttl / 20);
+        variants.push_back(variants.back());
+        variants.back().what += " and a tickTime of " + exports::exact_length(tick);
+        variants.back().changes.push_back({"/nodes/tick", format_duration(tick)});
+      }
+    }
+    const bool is_orphaned = is({Mechanism::crashed_holder, Mechanism::lost_reply, Mechanism::lost_release,
+                                 Mechanism::late_request, Mechanism::orphaned_key});
+    if (failure_.check != Check::stuck_lock || !is_orphaned || lock_.extension || !algorithm_.uses("extension")) return;
+    const Duration ttl = ttls.back(), every = std::chrono::ceil<std::chrono::milliseconds>(ttl / 3);
+    variants.push_back(
+        {fmt::format("with a TTL of {}, renewed every {}", exports::exact_length(ttl), exports::exact_length(every)),
+         {{"/algorithm/ttl", format_duration(ttl)},
+          {"/algorithm/extension", Json{{"every", format_duration(every)}}}}});
+  }
+
+  /// The lock's version that has a known fix, and the usual lock of its service. They keep the options that they have
+  /// too.
+  void add_siblings() {
+    std::vector<const Algorithm*> siblings;
+    if (const Algorithm* fixed = find_algorithm(lock_.name + "-db-time")) siblings.push_back(fixed);
+    const std::vector<LockOptions> usual = explore::usual_references(lock_);
+    if (!usual.empty() && usual.front().name != lock_.name && !has_set_token_)
+      siblings.push_back(find_algorithm(usual.front().name));
+    const Json own = source_.value("algorithm", Json()).is_object() ? source_.at("algorithm") : Json::object();
+    for (const Algorithm* sibling : siblings) {
+      Json lock = {{"name", sibling->name}};
+      for (const auto& option : own.items())
+        if (sibling->uses(option.key())) lock[option.key()] = option.value();
+      if (has_ttl() && sibling->uses("ttl")) lock["ttl"] = format_duration(lock_.ttl);
+      add(fmt::format("with the lock {}", sibling->name), {{"/algorithm", lock}});
+    }
   }
 
   /// Each option of the lock that the scenario sets.
   void add_defaults() {
     // These say what the lock is for, or have remedies of their own.
     static const std::set<std::string_view> general = {
-        "name",    "permits",   "count",   "place", "node_timeout", "retry_count",   "retry_delay",  "ttl",
-        "fencing", "extension", "renewal", "wait",  "clock",        "check_elapsed", "validity_from"};
+        "name",      "permits", "count", "place", "node_timeout",  "retry_count",   "retry_delay", "ttl",     "fencing",
+        "extension", "renewal", "wait",  "clock", "check_elapsed", "validity_from", "lua",         "lua_name"};
     if (!source_.contains("algorithm") || !source_.at("algorithm").is_object()) return;
     for (const auto& option : source_.at("algorithm").items()) {
       if (general.contains(option.key())) continue;
@@ -164,10 +202,13 @@ class RemedyList {
     }
     if (algorithm_.loss_signal == LossSignal::watchable && (lock_.extension || !algorithm_.loss_signal_name.empty()))
       add("with holders that watch for lock loss", on_every_client("on_refused_renewal", "leave"));
+    if (algorithm_.loss_signal == LossSignal::watchable && (lock_.extension || algorithm_.stays_alive))
+      add("with holders that leave when a renewal fails", on_every_client("on_failed_renewal", "leave"));
     if (has_ttl()) add("with holders that stop at expiry", on_every_client("on_expiry", "abort"));
   }
 
   void add_lock_remedies() {
+    const std::size_t before = remedies_.size();
     if (lock_.name.starts_with("set") &&
         is({Mechanism::foreign_delete, Mechanism::foreign_overwrite, Mechanism::foreign_renewal}))
       add("with an atomic owner check (set-token)", {{"/algorithm/name", "set-token"}});
@@ -175,6 +216,12 @@ class RemedyList {
       remedies_.push_back({{"with key and TTL set atomically (set-token)", {{"/algorithm/name", "set-token"}}},
                            {"with set-token and a TTL of " + exports::exact_length(within_bound()),
                             {{"/algorithm/name", "set-token"}, {"/algorithm/ttl", format_duration(within_bound())}}}});
+    has_set_token_ = remedies_.size() > before;
+    if (is_liveness(failure_.check) && algorithm_.uses("lock_delay"))
+      remedies_.push_back(
+          {{"with a lock-delay of 1 s", {{"/algorithm/lock_delay", "1s"}}},
+           {"with a lock-delay of 1 s and a TTL of " + exports::exact_length(algorithm_.ttl_min),
+            {{"/algorithm/lock_delay", "1s"}, {"/algorithm/ttl", format_duration(algorithm_.ttl_min)}}}});
     if (const std::string key(terms_of(algorithm_).hold_key);
         !key.empty() && has_ttl() && is({Mechanism::unprotected_access}))
       add("with the lock held for at least " + exports::exact_length(lock_.ttl / 2),
@@ -246,6 +293,7 @@ class RemedyList {
   const LockOptions& lock_;
   const Algorithm& algorithm_;
   std::vector<std::vector<Experiment>> remedies_;
+  bool has_set_token_ = false;
 };
 
 }  // namespace

@@ -72,6 +72,7 @@ class Shrinker {
     for (std::uint64_t before = UINT64_MAX; before != reductions_;) {
       before = reductions_;
       drop_faults();
+      if (!options_.faults_only || options_.moves_starts) replace_fault_by_start();
       if (!options_.faults_only) reduce_world();
       if (before != reductions_) continue;  // round last: it uses up the slack that removals need
       round_faults();
@@ -172,12 +173,45 @@ class Shrinker {
              [](Scenario& s, std::size_t first, std::size_t count) { erase(s.choices, first, count); });
   }
 
+  /// A last fault that only shifts a client in time goes, and the client starts when it sent one of its requests before
+  /// the violation.
+  void replace_fault_by_start() {
+    constexpr std::size_t requests_max = 8;
+    if (best_.faults.size() != 1 || run_.fault_begins.front() == TrueTime::max() || !best_.arrivals.empty()) return;
+    std::vector<std::pair<std::size_t, Duration>> starts;
+    for (std::size_t i = 0; i < own_clients() && !is_crowd(); ++i) {
+      const ClientSpec& client = best_.clients[i];
+      std::set<Duration> sent;
+      for (const Fact& fact : run_.trace.facts().first(violation().fact))
+        if (fact.kind == FactKind::message_sent && run_.trace.name_of(fact.process) == client.name)
+          sent.insert(fact.at.since_zero());
+      const Distribution shift = best_.faults.front().lasts.value_or(Distribution());
+      if (!client.starts.is_constant() || sent.empty()) continue;
+      starts.emplace_back(i, client.starts.base() + shift.base());
+      const Duration lead = *sent.begin() - client.starts.base();
+      std::size_t count = 0;
+      for (auto at = sent.lower_bound(run_.fault_begins.front().since_zero()); at != sent.end(); ++at)
+        if (++count <= requests_max) starts.emplace_back(i, *at - lead);
+    }
+    const bool needed_faults = std::exchange(needs_faults_, false);
+    for (const std::pair<std::size_t, Duration>& start : starts)
+      if (start.second != best_.clients[start.first].starts.base() && start.second < best_.duration &&
+          attempt(Edit::runnable, [&start](Scenario& s) {
+            remove_faults(s, 0, 1);
+            s.clients[start.first].starts = Distribution::constant(start.second);
+          }))
+        return;
+    needs_faults_ = needed_faults;
+  }
+
   void reduce_world() {
     shorten_run();
     for (std::size_t i = best_.faults.size(); i-- > 0;)
       if (is_random(best_.faults[i])) pin_fault(i);
     drop_clients();
     drop_nodes();
+    minimise(best_.network.links.size(), Edit::structure,
+             [](Scenario& s, std::size_t first, std::size_t count) { erase(s.network.links, first, count); });
     for (std::size_t i = 0; i < best_.faults.size(); ++i)
       if (best_.faults[i].processes.size() > 1)
         minimise(

@@ -22,12 +22,13 @@ struct ShrinkOptions {
   std::function<bool(const Scenario&)> allows{};  ///< false vetoes a candidate
   std::function<bool()> should_stop{};            ///< asked before each candidate
   std::function<void(const Shrunk&)> progress{};  ///< called after each reduction
+  bool moves_starts = false;                      ///< even with `faults_only`, a start time may replace a fault
 };
 
 /// Removes faults, clients, nodes and steps, then rounds numbers. Every reduction keeps the failure's check, mechanism
-/// and consequences, violates no further check, and still needs a fault if the original did. The result is a local
-/// minimum. A scenario that does not have this failure comes back unchanged.
-/// Errors: TooMuchWork, from the original scenario only.
+/// and consequences, violates no further check, and still needs a fault if the original did, unless that fault only
+/// shifted a client in time. The result is a local minimum. A scenario that does not have this failure comes back
+/// unchanged. Errors: TooMuchWork, from the original scenario only.
 Shrunk shrink(const Scenario& scenario, const Failure& failure, const ShrinkOptions& options = {});
 
 }  // namespace lockstep

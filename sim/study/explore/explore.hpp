@@ -8,6 +8,7 @@
 #include "sim/analysis/verdict.hpp"
 #include "sim/study/explore/placements.hpp"
 #include "sim/study/explore/result.hpp"
+#include "sim/study/explore/timing.hpp"
 #include "sim/study/sweep_engine/schedule.hpp"
 
 namespace lockstep::explore {
@@ -16,10 +17,13 @@ inline constexpr std::size_t faults_max = 3;
 
 /// What the search leaves out. Each can be turned off, which tests do to compare it with brute force.
 struct Reductions {
-  bool repeats = true;     ///< see points_of
-  bool unrelated = true;   ///< see Targets::place
-  bool time_order = true;  ///< a further fault begins no earlier than the one before
-  Duration grid{0};        ///< not zero: all multiples of this are tried as lengths, instead of the critical times
+  bool repeats = true;      ///< see points_of
+  bool unrelated = true;    ///< see Targets::place
+  bool time_order = true;   ///< a further fault begins no earlier than the one before
+  Duration grid{0};         ///< not zero: all multiples of this are tried as lengths, instead of the critical times
+  bool same_course = true;  ///< lengths between two whose runs have the same events in the same order
+  bool symmetry = true;     ///< faults of clients and nodes that others stand for
+  bool idle_tail = true;    ///< the rest of a run when all clients have finished
 };
 
 struct Options {
@@ -42,12 +46,21 @@ struct Options {
   std::vector<NumberExpectation> expectations{};  ///< a run that breaks one of these is a finding
   bool only_expectations = false;                 ///< no check counts, whatever `checks` says
   std::size_t required_faults = 0;                ///< no pass unless the search is complete for so many faults
+
+  Timing timing{};
+  bool compares = true;                  ///< with a reference lock
+  std::optional<LockOptions> against{};  ///< that lock; nothing: the usual one for the service and guarantees
+  bool counts_own_only = false;          ///< failures that the reference shares neither stop the search nor fail it
 };
 
 /// Sets `checks` and `expectations` from the names of --check: a check, "data", "any" or "expect". Without a name, the
 /// counts that the scenario expects to be zero are searched beside all checks. Returns what is wrong.
 std::vector<std::string> choose_properties(const std::vector<std::string>& names, const Scenario& scenario,
                                            Options& options);
+
+/// Sets `compares` and `against` from the text of --against: empty, "none", a lock's name or a Lua file. Returns what
+/// is wrong.
+std::vector<std::string> choose_reference(const std::string& name, const Scenario& scenario, Options& options);
 
 /// The scenario's own faults stay in every run. A search that is not stopped gives the same result for any `jobs`.
 /// Errors: TooMuchWork, if the scenario exceeds a limit as it is.
@@ -64,6 +77,8 @@ void finish(Result& result, const Scenario& scenario, const Options& options);
 std::vector<Finding> findings_in(const Scenario& scenario, const Run& run, const CheckSet& checks);
 /// The same, and the expectations that it breaks.
 std::vector<Finding> findings_in(const Scenario& scenario, const Run& run, const Options& options);
+/// The same failure in a run of this scenario.
+std::optional<Failure> reproduce(const Finding& finding, const Scenario& scenario, const Options& options);
 /// A lock that blocks its clients without a fault, as a finding of size zero.
 Finding finding_of(analysis::NoProgress proof);
 

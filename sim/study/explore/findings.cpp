@@ -4,54 +4,97 @@
 #include <algorithm>
 
 #include "sim/analysis/metrics.hpp"
+#include "sim/analysis/needed_faults.hpp"
 #include "sim/analysis/waits.hpp"
 #include "sim/check/words.hpp"
 #include "sim/kernel/defect.hpp"
 #include "sim/story/format/number_bound.hpp"
 #include "sim/story/format/user_lock.hpp"
+#include "sim/study/counterexample/edits.hpp"
 #include "sim/study/counterexample/shrink.hpp"
-#include "sim/study/explore/explore.hpp"
+#include "sim/study/explore/reference.hpp"
 
 namespace lockstep::explore {
 namespace {
 
-/// The same finding in a run of this scenario.
-std::optional<Failure> reproduce(const Finding& finding, const Scenario& scenario, const CheckSet& checks) {
-  const DefectsThrow defects_throw;
-  try {
-    for (const Finding& again : findings_in(scenario, run(scenario), checks))
-      if (again.failure.check == finding.failure.check && again.failure.mechanism == finding.failure.mechanism &&
-          again.only_blocks == finding.only_blocks && (finding.failure.checks & ~again.failure.checks).none() &&
-          again.scenario.duration == scenario.duration)
-        return again.failure;
-  } catch (const std::exception&) {
-    return std::nullopt;  // a variant without a verdict replaces nothing
-  }
-  return std::nullopt;
-}
+/// Makes a finding as plain as it can be while it stays the same, within what the search was allowed.
+class Simplifier {
+ public:
+  Simplifier(const Scenario& scenario, const Scenario& base, const Options& options)
+      : scenario_(scenario),
+        options_(options),
+        retiming_(base, run(base), options.timing, options.menu),
+        reference_(base, options) {}
 
-void round_faults(Finding& finding, const Scenario& scenario, const Options& options) {
-  const auto allows = [&](const Scenario& candidate) {
-    const auto is_allowed = [&](const FaultSpec& fault) { return is_on_menu(fault, options.menu, scenario.network); };
-    const auto [own, injected] =
-        std::mismatch(scenario.faults.begin(), scenario.faults.end(), candidate.faults.begin(), candidate.faults.end());
-    return own == scenario.faults.end() && std::all_of(injected, candidate.faults.end(), is_allowed) &&
-           std::mismatch(scenario.choices.begin(), scenario.choices.end(), candidate.choices.begin(),
-                         candidate.choices.end())
-                   .first == scenario.choices.end() &&
-           reproduce(finding, candidate, options.checks);
-  };
-  Scenario small = finding.scenario;
-  small.duration = std::min(small.duration, scenario.duration);
-  if (!allows(small)) small.duration = finding.scenario.duration;
-  if (finding.size.front() > 0) {
-    small = shrink(small, finding.failure, {.faults_only = true, .allows = allows}).scenario;
-    finding.size.front() = static_cast<std::int64_t>(small.faults.size() - scenario.faults.size() +
-                                                     small.choices.size() - scenario.choices.size());
+  void simplify(Finding& finding) const {
+    attempt(finding, [this](Scenario& small) { small.duration = std::min(small.duration, scenario_.duration); });
+    simplify_timing(finding);
+    if (finding.size.front() > 0 && finding.is_violation) {
+      const auto allows = [&](const Scenario& candidate) { return keeps(finding, candidate); };
+      finding.scenario =
+          shrink(finding.scenario, finding.failure, {.faults_only = true, .allows = allows, .moves_starts = true})
+              .scenario;
+      finding.size.front() = std::ssize(finding.scenario.faults) - std::ssize(scenario_.faults) +
+                             std::ssize(finding.scenario.choices) - std::ssize(scenario_.choices);
+    }
+    const std::optional<Failure> again = reproduce(finding, finding.scenario, options_);
+    if (!again) return;
+    finding.failure = *again;
+    if (finding.is_violation && !finding.only_blocks)
+      finding.failure.cause = with_needed_faults(finding.scenario, run(finding.scenario), *again).cause;
   }
-  finding.failure = reproduce(finding, small, options.checks).value_or(finding.failure);
-  finding.scenario = std::move(small);
-}
+
+ private:
+  bool keeps(const Finding& finding, const Scenario& candidate) const {
+    const auto is_allowed = [&](const FaultSpec& fault) { return is_on_menu(fault, options_.menu, candidate); };
+    const auto [own, injected] = std::mismatch(scenario_.faults.begin(), scenario_.faults.end(),
+                                               candidate.faults.begin(), candidate.faults.end());
+    if (own != scenario_.faults.end() || !std::all_of(injected, candidate.faults.end(), is_allowed) ||
+        std::mismatch(scenario_.choices.begin(), scenario_.choices.end(), candidate.choices.begin(),
+                      candidate.choices.end())
+                .first != scenario_.choices.end() ||
+        !retiming_.admits(candidate) || !reproduce(finding, candidate, options_))
+      return false;
+    Finding changed = finding;
+    changed.scenario = candidate;
+    return finding.only_blocks || reference_.shares(changed) == finding.is_shared;
+  }
+
+  bool attempt(Finding& finding, const std::function<void(Scenario&)>& change) const {
+    Scenario candidate = finding.scenario;
+    change(candidate);
+    if (candidate == finding.scenario || !keeps(finding, candidate)) return false;
+    finding.scenario = std::move(candidate);
+    return true;
+  }
+
+  /// Back to the scenario's own where that does, and else to round numbers.
+  void simplify_timing(Finding& finding) const {
+    attempt(finding, [this](Scenario& small) {
+      small.network = scenario_.network;
+      small.seed = scenario_.seed;
+    });
+    for (std::size_t i = finding.scenario.network.links.size() - scenario_.network.links.size(); i-- > 0;)
+      attempt(finding, [i](Scenario& small) {
+        small.network.links.erase(small.network.links.begin() + static_cast<std::ptrdiff_t>(i));
+      });
+    for (std::size_t i = 0; i < scenario_.clients.size(); ++i) {
+      const Distribution found = finding.scenario.clients[i].starts;
+      const auto start_at = [&](const Distribution& start) {
+        return attempt(finding, [&](Scenario& small) { small.clients[i].starts = start; });
+      };
+      if (!scenario_.arrivals.empty() || found == scenario_.clients[i].starts || start_at(scenario_.clients[i].starts))
+        continue;
+      for (const std::int64_t ns : shrinking::rounder_values(found.base().count(), 1'000'000, false))
+        if (start_at(Distribution::constant(Duration(ns)))) break;
+    }
+  }
+
+  const Scenario& scenario_;
+  const Options& options_;
+  const Retiming retiming_;
+  const Reference reference_;
+};
 
 /// "abandoned is 1, where the scenario expects abandoned == 0; leader abandoned its work at 32.000 s"
 std::string cause_of(const NumberExpectation& expected, std::int64_t found, const Scenario& scenario, const Run& run) {
@@ -116,6 +159,20 @@ std::vector<Finding> findings_in(const Scenario& scenario, const Run& run, const
   return findings;
 }
 
+std::optional<Failure> reproduce(const Finding& finding, const Scenario& scenario, const Options& options) {
+  const DefectsThrow defects_throw;
+  try {
+    for (const Finding& again : findings_in(scenario, run(scenario), options))
+      if (again.failure.check == finding.failure.check && again.failure.mechanism == finding.failure.mechanism &&
+          again.expectation == finding.expectation && again.only_blocks == finding.only_blocks &&
+          (finding.failure.checks & ~again.failure.checks).none() && again.scenario.duration == scenario.duration)
+        return again.failure;
+  } catch (const std::exception&) {
+    return std::nullopt;  // a variant without a verdict replaces nothing
+  }
+  return std::nullopt;
+}
+
 Finding finding_of(analysis::NoProgress proof) {
   return {.failure = std::move(proof.failure),
           .scenario = std::move(proof.scenario),
@@ -125,8 +182,12 @@ Finding finding_of(analysis::NoProgress proof) {
 
 void finish(Result& result, const Scenario& scenario, const Options& options) {
   result.reduce();
+  if (result.findings.empty()) return;
+  Scenario base = scenario;
+  base.duration = result.horizon;
+  const Simplifier simplifier(scenario, base, options);
   for (Finding& finding : result.findings) {
-    if (finding.is_violation) round_faults(finding, scenario, options);
+    if (finding.is_violation || finding.expectation) simplifier.simplify(finding);
     finding.scenario = with_expectations(std::move(finding.scenario));
     if (finding.expectation && metric(run(finding.scenario), finding.scenario, finding.expectation->metric))
       finding.scenario.expect.numbers = {opposite_of(*finding.expectation)};
@@ -140,7 +201,9 @@ void finish(Result& result, const Scenario& scenario, const Options& options) {
   // Two findings of one cause differ in a check, after which the later one is named.
   for (auto later = result.findings.begin(); later != result.findings.end(); ++later)
     for (auto earlier = result.findings.begin(); earlier != later; ++earlier)
-      if (!later->only_blocks && earlier->name() == later->name())
+      if (!later->only_blocks && earlier->name() == later->name() && earlier->is_shared != later->is_shared)
+        later->has_own_namesake = true;
+      else if (!later->only_blocks && earlier->name() == later->name())
         for (const std::size_t i : check_numbers())
           if (later->failure.checks[i] && !earlier->failure.checks[i]) later->named_after = static_cast<Check>(i);
 }

@@ -3,9 +3,13 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <boost/algorithm/string/classification.hpp>
+#include <boost/algorithm/string/split.hpp>
 #include <boost/algorithm/string/trim.hpp>
 #include <cmath>
+#include <set>
 
+#include "sim/analysis/waits.hpp"
 #include "sim/service/list/services.hpp"
 #include "sim/story/format/json_text.hpp"
 #include "sim/story/format/problem.hpp"
@@ -75,8 +79,26 @@ std::string read_bound(const std::string& text, MenuItem& item) {
   return "";
 }
 
-double usual_delay_ns(const NetworkSpec& network) {
-  return static_cast<double>(std::max<Duration>(network.one_way_delay.expected(), 1us).count());
+double usual_delay_ns(const FaultSpec& fault, const NetworkSpec& network) {
+  return static_cast<double>(analysis::delay_of_links(fault, network).count());
+}
+
+/// Removes "@alice+bob" from an entry of a menu, before or after its bound.
+std::vector<std::string> take_targets(std::string& entry) {
+  std::vector<std::string> targets;
+  const std::size_t at = entry.find('@');
+  if (at == std::string::npos) return targets;
+  const std::size_t end = std::min(entry.find_first_of("<=:", at), entry.size());
+  boost::algorithm::split(targets, entry.substr(at + 1, end - at - 1), boost::algorithm::is_any_of("+@"));
+  for (std::string& target : targets) target = trimmed(target);
+  entry.erase(at, end - at);
+  return targets;
+}
+
+/// The process itself, or a member of the population.
+bool is_meant_by(const std::string& target, const std::string& process) {
+  return process == target || (process.starts_with(target + '-') &&
+                               process.find_first_not_of("0123456789", target.size() + 1) == std::string::npos);
 }
 
 std::int64_t magnitude_of(const FaultSpec& fault, Magnitude magnitude, const NetworkSpec& network) {
@@ -84,7 +106,7 @@ std::int64_t magnitude_of(const FaultSpec& fault, Magnitude magnitude, const Net
     case Magnitude::length:
       return fault.lasts && fault.lasts->is_constant() ? fault.lasts->base().count() : unbounded;
     case Magnitude::delay:
-      return std::llround(fault.factor * usual_delay_ns(network));
+      return std::llround(fault.factor * usual_delay_ns(fault, network));
     case Magnitude::step:
       return std::abs(fault.by.count());
     case Magnitude::ppm:
@@ -110,13 +132,17 @@ Menu parse_menu(std::string_view text, std::vector<std::string>& problems) {
   std::vector<std::string> names;
   for (const MenuItem& item : all) names.emplace_back(item.name);
   Menu menu;
+  std::set<std::string_view> defaults;  // which a later entry of the same kind replaces
   const auto add = [&menu](const MenuItem& item) {
-    std::erase_if(menu, [&item](const MenuItem& earlier) { return earlier.name == item.name; });
+    std::erase_if(menu, [&item](const MenuItem& earlier) {
+      return earlier.name == item.name && earlier.targets == item.targets;
+    });
     menu.push_back(item);
   };
   for (std::size_t begin = 0, end = 0; begin <= text.size(); begin = end + 1) {
     end = std::min(text.find_first_of(",;", begin), text.size());
-    const std::string_view part = text.substr(begin, end - begin);
+    std::string part(text.substr(begin, end - begin));
+    const std::vector<std::string> targets = take_targets(part);
     std::string name = trimmed(part);
     std::optional<std::string> bound;
     for (const std::string_view separator : {"<=", " of at most ", " at most ", ":", "="}) {
@@ -127,9 +153,13 @@ Menu parse_menu(std::string_view text, std::vector<std::string>& problems) {
     }
     std::replace(name.begin(), name.end(), '-', '_');
     if (name == "default" && !bound) {
-      for (const MenuItem& item : default_menu())
-        if (std::none_of(menu.begin(), menu.end(), [&item](const MenuItem& one) { return one.name == item.name; }))
-          add(item);
+      for (MenuItem item : default_menu()) {
+        item.targets = targets;
+        if (std::any_of(menu.begin(), menu.end(), [&item](const MenuItem& one) { return one.name == item.name; }))
+          continue;
+        add(item);
+        defaults.insert(item.name);
+      }
       continue;
     }
     const auto found = std::find(names.begin(), names.end(), canonical_name(name));
@@ -143,6 +173,9 @@ Menu parse_menu(std::string_view text, std::vector<std::string>& problems) {
     MenuItem item = all[static_cast<std::size_t>(found - names.begin())];
     if (const std::string wrong = bound ? read_bound(*bound, item) : ""; !wrong.empty())
       problems.push_back(name + ": " + wrong);
+    item.targets = targets;
+    if (defaults.erase(item.name) > 0)
+      std::erase_if(menu, [&item](const MenuItem& earlier) { return earlier.name == item.name; });
     add(item);
   }
   return menu;
@@ -152,6 +185,7 @@ std::string menu_text(const Menu& menu) {
   std::string text;
   for (const MenuItem& item : menu) {
     text += (text.empty() ? "" : ", ") + std::string(item.name);
+    if (!item.targets.empty()) text += fmt::format("@{}", fmt::join(item.targets, "+"));
     if (item.bound == unbounded) continue;
     text += item.magnitude == Magnitude::ppm      ? fmt::format("<={}ppm", item.bound)
             : item.magnitude == Magnitude::factor ? fmt::format("<={}x", item.bound)
@@ -167,7 +201,7 @@ void set_magnitude(FaultSpec& fault, Magnitude magnitude, std::int64_t value, co
       if (value != unbounded) fault.lasts = Distribution::constant(Duration(value));
       break;
     case Magnitude::delay:
-      fault.factor = std::clamp(std::floor(static_cast<double>(value) / usual_delay_ns(network)), 1.0, 1e6);
+      fault.factor = std::clamp(std::floor(static_cast<double>(value) / usual_delay_ns(fault, network)), 1.0, 1e6);
       fault.lasts = Distribution::constant(1ms);
       break;
     case Magnitude::step:
@@ -189,6 +223,52 @@ bool is_on_menu(const FaultSpec& fault, const Menu& menu, const NetworkSpec& net
     return item.kind == fault.kind && item.loses_data == (fault.data_kept == false) &&
            magnitude_of(fault, item.magnitude, network) <= item.bound;
   });
+}
+
+bool is_on_menu(const FaultSpec& fault, const Menu& menu, const Scenario& scenario) {
+  return std::any_of(menu.begin(), menu.end(), [&](const MenuItem& item) {
+    return is_on_menu(fault, {item}, scenario.network) && strikes_target(fault, item, scenario);
+  });
+}
+
+bool strikes_target(const FaultSpec& fault, const MenuItem& item, const Scenario& scenario) {
+  if (item.targets.empty()) return true;
+  std::vector<std::string> struck = fault.processes;
+  for (const std::vector<std::string>& group : fault.groups) struck.insert(struck.end(), group.begin(), group.end());
+  const bool has_client = std::any_of(scenario.clients.begin(), scenario.clients.end(), [&](const ClientSpec& client) {
+    return std::find(struck.begin(), struck.end(), client.name) != struck.end();
+  });
+  return std::any_of(item.targets.begin(), item.targets.end(), [&](const std::string& target) {
+    return target == (has_client ? "clients" : "servers") ||
+           std::any_of(struck.begin(), struck.end(),
+                       [&](const std::string& name) { return is_meant_by(target, name); });
+  });
+}
+
+std::vector<std::string> unknown_targets(const Menu& menu, const Scenario& scenario) {
+  std::vector<std::string> names = {"clients", "servers"}, problems;
+  for (const ClientSpec& client : scenario.clients) names.push_back(client.name);
+  for (const NodeSpec& node : scenario.nodes) names.push_back(node.name);
+  for (const StoreSpec& store : scenario.stores) names.push_back(store.name);
+  std::set<std::string> seen;
+  for (const MenuItem& item : menu)
+    for (const std::string& target : item.targets)
+      if (seen.insert(target).second && std::none_of(names.begin(), names.end(), [&target](const std::string& name) {
+            return is_meant_by(target, name);
+          }))
+        problems.push_back(
+            fmt::format("{}: expected a target among {}; found {}", item.name, list_of(names), quote(target)));
+  return problems;
+}
+
+std::optional<MenuItem> item_up_to(const FaultSpec& fault, const NetworkSpec& network) {
+  for (MenuItem item : all_items()) {
+    if (item.kind != fault.kind || item.loses_data != (fault.kind == FaultKind::restart && fault.data_kept == false))
+      continue;
+    if (item.magnitude != Magnitude::none) item.bound = magnitude_of(fault, item.magnitude, network);
+    return item;
+  }
+  return std::nullopt;
 }
 
 }  // namespace lockstep::explore

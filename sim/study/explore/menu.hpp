@@ -33,12 +33,13 @@ struct MenuItem {
   bool is_default = true;  ///< false: another kind has much the same effects
   bool loses_data = false;
   std::int64_t bound = unbounded;
+  std::vector<std::string> targets{};  ///< "clients", "servers", or names of processes and populations; none: all
 };
 using Menu = std::vector<MenuItem>;
 
 Menu default_menu();
 
-/// "pause<=5s,crash,partition". Appends a sentence for each mistake.
+/// "pause<=5s,crash@clients,partition". Appends a sentence for each mistake.
 Menu parse_menu(std::string_view text, std::vector<std::string>& problems);
 /// As parse_menu reads it.
 std::string menu_text(const Menu& menu);
@@ -47,5 +48,13 @@ std::string menu_text(const Menu& menu);
 void set_magnitude(FaultSpec& fault, Magnitude magnitude, std::int64_t value, const NetworkSpec& network);
 /// Whether the menu has this kind of fault, and the fault is within its bound.
 bool is_on_menu(const FaultSpec& fault, const Menu& menu, const NetworkSpec& network);
+/// The same, and it strikes one of that kind's targets.
+bool is_on_menu(const FaultSpec& fault, const Menu& menu, const Scenario& scenario);
+/// A fault of a link counts for both its ends, but for "servers" only if no client is at either.
+bool strikes_target(const FaultSpec& fault, const MenuItem& item, const Scenario& scenario);
+/// A sentence for each target that the scenario does not have.
+std::vector<std::string> unknown_targets(const Menu& menu, const Scenario& scenario);
+/// The item for faults of this one's kind, with its magnitude as the bound. Nothing: no menu has the kind.
+std::optional<MenuItem> item_up_to(const FaultSpec& fault, const NetworkSpec& network);
 
 }  // namespace lockstep::explore

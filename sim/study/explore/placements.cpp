@@ -37,6 +37,8 @@ Target target_of(const MenuItem& item, ProcessId client, std::vector<ProcessId> 
 
 bool matters_at(const Target& target, const Point& point) {
   const Magnitude magnitude = target.item->magnitude;
+  if (!point.waiters.empty())  // its process, or all its links
+    return magnitude == Magnitude::length && target.rank == target.item->rank && !target.fault.one_way;
   if (magnitude == Magnitude::ppm || magnitude == Magnitude::factor) return point.is_major;
   if (target.servers.empty()) return true;
   if (target.client)
@@ -98,6 +100,11 @@ Targets::Targets(const Scenario& scenario, const Trace& trace, const Menu& menu)
     else if (item.kind != FaultKind::slow)
       add_server_targets(item);
   }
+  drop_others(server_targets_);
+}
+
+void Targets::drop_others(std::vector<Target>& targets) const {
+  std::erase_if(targets, [this](const Target& one) { return !strikes_target(one.fault, *one.item, scenario_); });
 }
 
 std::vector<std::string> Targets::names(const std::vector<ProcessId>& processes) const {
@@ -189,12 +196,17 @@ const std::vector<Target>& Targets::of_client(ProcessId client) {
     else
       at->second.emplace_back(target_of(item, client, {}, 0)).fault.processes = names({client});
   }
+  drop_others(at->second);
   return at->second;
 }
 
 Menu Targets::fitting() {
-  std::vector<Target> all = clients_.empty() ? std::vector<Target>() : of_client(clients_.front());
-  all.insert(all.end(), server_targets_.begin(), server_targets_.end());
+  std::vector<Target> all = server_targets_;
+  const bool has_targets =
+      std::any_of(menu_.begin(), menu_.end(), [](const MenuItem& item) { return !item.targets.empty(); });
+  for (const ProcessId client : clients_)
+    if (has_targets || client == clients_.front())
+      all.insert(all.end(), of_client(client).begin(), of_client(client).end());
   all.push_back(order_);
   Menu menu;
   for (const MenuItem& item : menu_)
@@ -238,6 +250,8 @@ std::vector<Placement> Targets::place(const Scenario& parent, std::span<const Po
     }
   };
   for (const Point& point : points) {
+    for (const ProcessId waiter : point.waiters) place_all(of_client(waiter), point);
+    if (!point.waiters.empty()) continue;
     if (point.trigger && trace_.role_of(point.process()) == Role::client) place_all(of_client(point.process()), point);
     place_all(server_targets_, point);
   }

@@ -43,6 +43,7 @@ class Targets {
 
  private:
   const std::vector<Target>& of_client(ProcessId client);
+  void drop_others(std::vector<Target>& targets) const;
   void add_server_targets(const MenuItem& item);
   void add_own_targets(const MenuItem& item);
   void add_client_links(const MenuItem& item, ProcessId client, std::vector<Target>& targets) const;

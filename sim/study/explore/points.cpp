@@ -47,8 +47,12 @@ bool sends_write(const Fact& fact) {
 
 class PointFinder {
  public:
-  PointFinder(const Trace& trace, TrueTime from, bool keeps_repeats)
-      : trace_(trace), from_(from), keeps_repeats_(keeps_repeats), last_(trace.processes().size() + 1) {
+  PointFinder(const Trace& trace, TrueTime from, bool keeps_repeats, bool is_timing_free)
+      : trace_(trace),
+        from_(from),
+        keeps_repeats_(keeps_repeats),
+        is_timing_free_(is_timing_free),
+        last_(trace.processes().size() + 1) {
     if (from == TrueTime()) points_.push_back({.is_major = true, .rank = 1});
   }
 
@@ -56,6 +60,10 @@ class PointFinder {
     for (const Fact& fact : trace_.facts()) {
       if (!fact.process || fact.kind == FactKind::write_started) continue;
       const bool is_client = trace_.role_of(fact.process) == Role::client;
+      while (!joining_.empty() && fact.at - last_[joining_.front().value].at > 20ms) {
+        add_for_waiters(last_[joining_.front().value]);
+        joining_.erase(joining_.begin());
+      }
       if (is_client && sends_write(fact))
         take({.at = fact.at, .kind = FactKind::write_started, .process = fact.process}, true);
       take(fact, is_client);
@@ -72,6 +80,10 @@ class PointFinder {
   void take(const Fact& fact, bool is_client) {
     Point& last = last_[fact.process.value];
     if (fact.kind == FactKind::released || fact.kind == FactKind::refused) last.phase = Phase::outside;
+    if (fact.kind == FactKind::granted || fact.kind == FactKind::refused || fact.kind == FactKind::crashed) {
+      std::erase(waiting_, fact.process);
+      std::erase(joining_, fact.process);
+    }
     const std::optional<int> rank = is_client ? client_rank(fact.kind) : server_rank(fact.kind);
     if (!rank) return;
     const bool is_message = fact.kind == FactKind::message_sent || fact.kind == FactKind::message_delivered;
@@ -107,6 +119,22 @@ class PointFinder {
             .is_major = *rank <= 1,
             .rank = *rank};
     add(last, {counted, last.peer, fact.outcome, false});
+    if (!is_client || !is_timing_free_) return;
+    if (fact.kind == FactKind::message_sent && phase == Phase::asking) last_rival_request_ = fact.at;
+    if (fact.kind == FactKind::acquire_started && waiting_.size() < waiters_max) {
+      waiting_.push_back(fact.process);
+      joining_.push_back(fact.process);
+    } else if (last.is_major) {
+      add_for_waiters(last);
+    }
+  }
+
+  void add_for_waiters(Point point) {
+    point.waiters = waiting_;
+    std::erase(point.waiters, point.process());
+    point.rank = 2 + std::min((handovers_ + 1) / 4, 8);
+    point.phase = Phase::asking;
+    if (point.at >= from_ && !point.waiters.empty()) points_.push_back(std::move(point));
   }
 
   void add(Point point, const Repeat& repeat) {
@@ -115,21 +143,43 @@ class PointFinder {
     const auto [at, is_first] = repeats_.try_emplace(repeat);
     if (is_first || keeps_repeats_) return points_.push_back(point);
     ++point.rank;
-    at->second = point;
+    Repeats& repeats = at->second;
+    if (is_timing_free_ && point.phase == Phase::inside) {
+      const std::pair phase(point.at - last_rival_request_, point);
+      if (!repeats.last) points_.push_back(point);
+      if (!repeats.last || phase.first < repeats.soonest.first) repeats.soonest = phase;
+      if (!repeats.last || phase.first > repeats.latest.first) repeats.latest = phase;
+      if (!repeats.last) repeats.second = point.at;
+    }
+    repeats.last = point;
   }
 
   void end_repeats() {
-    for (const auto& [repeat, last] : repeats_)
-      if (last) points_.push_back(*last);
+    for (const auto& [repeat, repeats] : repeats_) {
+      if (!repeats.last) continue;
+      std::set<TrueTime> taken = {repeats.second};
+      for (const Point* point : {&*repeats.last, &repeats.soonest.second, &repeats.latest.second})
+        if (point->trigger && taken.insert(point->at).second) points_.push_back(*point);
+    }
     repeats_.clear();
   }
 
+  /// Of one event, after its first time.
+  struct Repeats {
+    std::optional<Point> last;
+    TrueTime second = TrueTime::max();
+    std::pair<Duration, Point> soonest, latest;  // after a rival's request
+  };
+  static constexpr std::size_t waiters_max = 3;
+
   const Trace& trace_;
   TrueTime from_;
-  bool keeps_repeats_;
+  bool keeps_repeats_, is_timing_free_;
+  std::vector<ProcessId> waiting_, joining_;  // joining: still in the first requests of its acquire
+  TrueTime last_rival_request_{};
   std::vector<Point> last_;  // by process
   std::map<Counted, std::uint64_t> counts_;
-  std::map<Repeat, std::optional<Point>> repeats_;
+  std::map<Repeat, Repeats> repeats_;
   int handovers_ = 0;
   std::vector<Point> points_;
 };
@@ -179,7 +229,11 @@ int reactions_max(FactKind kind) {
 }  // namespace
 
 std::vector<Point> points_of(const Run& run, TrueTime from, bool keeps_repeats) {
-  return PointFinder(run.trace, from, keeps_repeats).find();
+  return points_of(run, from, keeps_repeats, false);
+}
+
+std::vector<Point> points_of(const Run& run, TrueTime from, bool keeps_repeats, bool is_timing_free) {
+  return PointFinder(run.trace, from, keeps_repeats, is_timing_free).find();
 }
 
 std::vector<TrueTime> critical_times(const Run& run, TrueTime from) {

@@ -37,9 +37,13 @@ std::vector<std::string> choose_properties(const std::vector<std::string>& names
     if (names_expect || (names.empty() && is_invariant(expected, scenario))) options.expectations.push_back(expected);
   if (names_expect && options.expectations.empty())
     problems.emplace_back("expect: the scenario has no /expect/numbers");
-  if (!options.horizon && !std::all_of(options.expectations.begin(), options.expectations.end(),
-                                       [&](const NumberExpectation& one) { return is_invariant(one, scenario); }))
-    options.horizon = scenario.duration;  // the numbers are those of a run of this length
+  if (std::all_of(options.expectations.begin(), options.expectations.end(),
+                  [&](const NumberExpectation& one) { return is_invariant(one, scenario); }))
+    return problems;
+  // The numbers are those of a run of this length and timing.
+  options.horizon = options.horizon.value_or(scenario.duration);
+  options.timing.moves_starts = options.timing.starts.has_value();
+  options.timing.varies_delays = options.timing.delays.has_value();
   return problems;
 }
 
@@ -48,11 +52,13 @@ analysis::Verdict verdict_of(const Scenario& scenario, const Options& options, c
   analysis::Basis basis{.violated = result.violated(),
                         .observed = result.observed,
                         .asked = options.checks,
-                        .has_failure = result.violations() > 0};
+                        .has_failure = (options.counts_own_only ? result.own_failures() : result.violations()) > 0};
   if (!result.incidents.empty())
     basis.gap = "some runs have no verdict";
-  else if (!result.coverage.empty() && result.runs() == 0 && !result.is_complete(1))
+  else if (!result.coverage.empty() && result.coverage.front().runs == 0 && !result.coverage.front().is_complete())
     basis.gap = "the search was stopped before it injected a fault";
+  else if (!result.races.is_complete())
+    basis.gap = "the search for races is not complete";
   else if (result.observed.has(Observation::run) && !result.observed.has(Observation::grant) &&
            (result.observed.has(Observation::attempt) || !result.observed.has(Observation::update)))
     basis.gap = "no client acquired a lock in any run";
@@ -62,6 +68,10 @@ analysis::Verdict verdict_of(const Scenario& scenario, const Options& options, c
   Scenario as_run = scenario;
   as_run.duration = result.horizon;
   analysis::Verdict verdict = analysis::verdict_of(as_run, basis);
+  if (!basis.has_failure && basis.gap.empty() && basis.violated.any()) {  // a shared limit has exercised its check
+    verdict.result = analysis::Verdict::Result::pass;
+    verdict.reason.clear();
+  }
   if (options.only_expectations) verdict.checks.clear();
   if (!verdict.passed()) return verdict;
   if (!result.coverage.empty() && !result.is_complete(1))

@@ -10,9 +10,21 @@
 #include "sim/story/format/reader.hpp"
 #include "sim/story/format/vocabulary.hpp"
 #include "sim/story/format/write.hpp"
+#include "sim/study/explore/reference.hpp"
 
 namespace lockstep::explore {
 namespace {
+
+Scenario with_timing_of(const Scenario& saved, Scenario now) {
+  for (ClientSpec& client : now.clients)
+    for (const ClientSpec& then : saved.clients)
+      if (then.name == client.name) client.starts = then.starts;
+  now.arrivals = saved.arrivals.empty() ? saved.arrivals : now.arrivals;
+  now.network.one_way_delay = saved.network.one_way_delay;
+  now.network.links = saved.network.links;
+  now.seed = saved.seed;
+  return now;
+}
 
 Replay replay(const std::string& file, const Scenario& scenario, const Options& options) {
   const ReadResult saved = read_scenario_file(file);
@@ -20,10 +32,11 @@ Replay replay(const std::string& file, const Scenario& scenario, const Options& 
   Scenario now = scenario;
   now.expect = {};
   now.duration = options.horizon.value_or(std::max(now.duration, saved.scenario->duration));
+  const Scenario base = now;
   bool is_allowed = true;
   for (const FaultSpec& fault : saved.scenario->faults) {
     if (!is_injected(fault) || std::find(now.faults.begin(), now.faults.end(), fault) != now.faults.end()) continue;
-    is_allowed = is_allowed && is_on_menu(fault, options.menu, now.network);
+    is_allowed = is_allowed && is_on_menu(fault, options.menu, now);
     now.faults.push_back(fault);
   }
   for (const Choice& choice : saved.scenario->choices) {
@@ -39,12 +52,22 @@ Replay replay(const std::string& file, const Scenario& scenario, const Options& 
   const DefectsThrow defects_throw;
   try {
     Replay replayed{file, "", findings_in(now, run(now), options)};
+    std::erase_if(replayed.findings, [](const Finding& finding) { return finding.only_blocks; });
+    if (const Scenario then = with_timing_of(*saved.scenario, now); replayed.findings.empty() && then != now) {
+      if (Retiming(base, run(base), options.timing, options.menu).admits(then) &&
+          read_scenario_json(to_json(then), then.file, "").scenario)
+        replayed.findings = findings_in(then, run(then), options);
+      else if (count == 0)
+        return {file, "its timing is outside that of the search"};
+    }
+    const Reference reference(base, options);
     if (count == 0 && replayed.findings.empty())
       if (auto blocked = analysis::find_blocking_lock(scenario)) replayed.findings = {finding_of(std::move(*blocked))};
     std::erase_if(replayed.findings, [](const Finding& finding) { return finding.only_blocks; });
     for (Finding& finding : replayed.findings) {
       finding.size = {static_cast<std::int64_t>(count), 1};  // behind what the search itself finds with as many faults
       finding.runs = 0;
+      finding.is_shared = reference.shares(finding);
     }
     return replayed;
   } catch (const std::exception& error) {

@@ -43,6 +43,8 @@ Json changes_of(const Scenario& found, const Scenario& scenario) {
   if (found.choices != scenario.choices) changes["choices"] = json.value("choices", Json::array());
   if (found.duration != scenario.duration) changes["duration"] = json.at("duration");
   if (found.clients != scenario.clients) changes["clients"] = json.at("clients");
+  if (found.network != scenario.network) changes["network"] = json.at("network");
+  if (found.seed != scenario.seed) changes["seed"] = found.seed;
   if (found.bounds != scenario.bounds) changes["bounds"] = json.value("bounds", Json::object());
   return changes;
 }
@@ -57,24 +59,68 @@ std::vector<std::string> injected_text(const Scenario& found, const Scenario& sc
   return lines;
 }
 
+bool is_race(const Finding& finding, const Scenario& scenario) {
+  return finding.size.front() == 0 && scenario.faults.empty() && !timing_changes(finding.scenario, scenario).empty();
+}
+
+/// "fails with 1 fault: two holders"
+std::string failure_text(const Finding& finding, const Scenario& scenario) {
+  const auto faults = static_cast<std::uint64_t>(finding.size.front());
+  return fmt::format("{}: {}",
+                     faults > 0 ? "fails with " + count_of(faults, scenario.faults.empty() ? "fault" : "further fault")
+                     : is_race(finding, scenario)                         ? "has a race, which needs no fault"
+                     : timing_changes(finding.scenario, scenario).empty() ? "already fails in this scenario"
+                                                                          : "fails in this scenario at another timing",
+                     titles_of(finding));
+}
+
 std::string headline_of(const Exploration& search, const analysis::Verdict& verdict) {
   const Result& result = search.result;
+  const std::string lock = title_of_lock(search.scenario.algorithm);
+  const std::string caveats =
+      fmt::format("{}{}", verdict.caveats.empty() ? "" : ", but ", fmt::join(verdict.caveats, ", and "));
   if (verdict.result == analysis::Verdict::Result::inconclusive)
-    return result.incidents.empty() ? fmt::format("No verdict: {}.", verdict.reason)
-                                    : "No violation found, but some runs have no verdict.";
-  if (verdict.passed())
-    return fmt::format("No violation found{}{}.", verdict.is_clean() ? "" : ", but ",
-                       fmt::join(verdict.caveats, ", and "));
-  if (!result.no_progress.empty())
-    return fmt::format("{} makes no progress: {}. {} found.", title_of_lock(search.scenario.algorithm),
-                       result.no_progress, count_of(result.violations(), "cause"));
-  const Finding& first = result.findings.front();
-  const auto faults = static_cast<std::uint64_t>(first.size.front());
-  return fmt::format("{} {}: {}. {} found.", title_of_lock(search.scenario.algorithm),
-                     faults > 0
-                         ? "fails with " + count_of(faults, search.scenario.faults.empty() ? "fault" : "further fault")
-                         : "already fails in this scenario",
-                     titles_of(first), count_of(result.violations(), "cause"));
+    return result.incidents.empty() || result.violations() > 0 ? fmt::format("No verdict: {}.", verdict.reason)
+                                                               : "No violation found, but some runs have no verdict.";
+  if (result.violations() == 0) return fmt::format("No violation found{}.", caveats);
+  const std::size_t own = result.own_failures(), shared = result.violations() - own;
+  const std::string failure = !result.no_progress.empty() && result.findings.front().size.front() == 0
+                                  ? "makes no progress: " + result.no_progress
+                                  : failure_text(result.findings.front(), search.scenario);
+  if (result.reference.empty() || (result.is_reference && own > 0))
+    return fmt::format("{} {}. {} found.", lock, failure, count_of(own + shared, "cause"));
+  if (result.is_reference)
+    return fmt::format("Like any such lock, {} {}. {} found.", lock, failure, count_of(shared, "cause"));
+  if (own == 0)
+    return fmt::format(
+        "No failure of its own was found in {}{}. Like the reference lock {}, it {}. {} found.", lock,
+        result.coverage.empty() || result.is_complete(1) ? "" : ", but the search of single faults is not complete",
+        result.reference, failure, count_of(shared, "shared limit"));
+  return fmt::format("{} has a failure of its own. Unlike the reference lock {}, it {}. {} of its own{} found.", lock,
+                     result.reference, failure, count_of(own, "cause"),
+                     shared == 0 ? "" : " and " + count_of(shared, "shared limit"));
+}
+
+void write_finding(TextPage& page, std::size_t number, const Finding& finding, const Scenario& scenario) {
+  page.heading(fmt::format("{}. {}{} ({})", number, is_race(finding, scenario) ? "race: " : "", titles_of(finding),
+                           finding.runs == 0 ? "replayed" : count_of(finding.runs, "run")));
+  page.hanging("cause  ", finding.failure.cause);
+  for (const std::string& fault : injected_text(finding.scenario, scenario)) page.hanging("fault  ", fault);
+  if (const std::vector<std::string> timing = timing_changes(finding.scenario, scenario); !timing.empty())
+    page.hanging("timing ", fmt::format("{}", fmt::join(timing, "; ")));
+}
+
+/// "two holders, lost update: pause alice, for 9s (paused_past_expiry)"
+std::string limit_text(const Finding& finding, const Scenario& scenario) {
+  std::vector<std::string> faults = injected_text(finding.scenario, scenario);
+  for (std::string& fault : faults)
+    if (const std::size_t colon = fault.rfind(": "); colon != std::string::npos) fault.erase(0, colon + 2);
+  return fmt::format(
+      "{}: {}{}", titles_of(finding),
+      finding.scenario.faults.empty() && finding.size.front() == 0 ? "without any fault"
+                                                                   : fmt::format("{}", fmt::join(faults, "; ")),
+      fmt::format(" ({})", finding.failure.mechanism == Mechanism::unknown ? finding.failure.cause
+                                                                           : name_of(finding.failure.mechanism)));
 }
 
 void write_scope(TextPage& page, const Exploration& search, const analysis::Verdict& verdict) {
@@ -104,6 +150,11 @@ void write_scope(TextPage& page, const Exploration& search, const analysis::Verd
       fmt::format("{} each, with this scenario's programs{} and seed {}{}", format_duration(result.horizon),
                   as_run.faults.empty() ? "" : ", its own " + count_of(as_run.faults.size(), "fault"), as_run.seed,
                   result.is_shuffled ? "; program points in random order, since there are many" : ""));
+  if (search.options.compares && result.violations() > 0)
+    page.hanging("reference  ", result.reference.empty() ? "none has this lock's guarantees; choose one with --against"
+                                : result.is_reference
+                                    ? "this is the reference lock; compare another with --against"
+                                    : result.reference + ", under the same faults at about the same points");
   page.hanging("lock loss  ", describe_lock_loss(as_run));
 }
 
@@ -125,7 +176,8 @@ std::string Report::file_of_incident(std::size_t index) const {
 std::vector<std::string> Report::summary() const {
   const analysis::Verdict found = verdict();
   std::vector<std::string> lines = {headline_of(search, found)};
-  if (search.result.no_progress.empty() || search.result.runs() > 0) lines.push_back(coverage_text(search.result));
+  if (search.result.no_progress.empty() || search.result.runs() > 0)
+    lines.insert(lines.end(), {timing_text(search.result), coverage_text(search.result)});
   if (const std::string idle = found.not_exercised_text(); !idle.empty())
     lines.push_back("Not exercised: " + idle + ".");
   return lines;
@@ -152,10 +204,12 @@ std::string Report::findings_text(const Console& console) const {
       if (listed_as_blocking.insert(faults).second) page.hanging("- ", fmt::format("{}", fmt::join(faults, "; ")));
       continue;
     }
-    page.heading(fmt::format("{}. {} ({})", i + 1, titles_of(finding),
-                             finding.runs == 0 ? "replayed" : count_of(finding.runs, "run")));
-    page.hanging("cause  ", finding.failure.cause);
-    for (const std::string& fault : faults) page.hanging("fault  ", fault);
+    if (finding.is_shared && !result.is_reference) {
+      if (i == result.own_failures()) page.heading("Limits that " + result.reference + " shares");
+      page.hanging("- ", limit_text(finding, search.scenario));
+      continue;
+    }
+    write_finding(page, i + 1, finding, search.scenario);
     if (!folder.empty()) page.line("file   " + plain(file_of(finding)));
   }
   if (result.violations() > 0) write_scope(page, search, verdict());
@@ -182,6 +236,8 @@ std::string Report::json_lines() const {
                  {"file", folder.empty() ? Json() : Json(file_of(finding))},
                  {"mechanism", name_of(finding.failure.mechanism)},
                  {"cause", finding.failure.cause}});
+    if (!search.result.reference.empty())
+      line.update({{"reference", search.result.reference}, {"shared", finding.is_shared}});
     if (finding.expectation) line["expectation"] = finding.expectation->text;
     lines += compact_text(line) + "\n";
   }
@@ -207,13 +263,20 @@ std::string Report::junit_xml() const {
     if (one.only_blocks) continue;
     std::string name = one.name();
     name.replace(name.find('.'), 1, ": ");
-    suite.cases.push_back({name, Outcome::failure, titles_of(one) + ": " + one.failure.cause,
+    const std::string blame = result.reference.empty() || result.is_reference ? ""
+                              : one.is_shared ? " (a limit that " + result.reference + " shares)"
+                                              : " (" + result.reference + " does not fail so)";
+    suite.cases.push_back({name, one.is_shared && search.options.counts_own_only ? Outcome::skipped : Outcome::failure,
+                           titles_of(one) + ": " + one.failure.cause + blame,
                            folder.empty() ? compact_text(changes_of(one.scenario, search.scenario))
                                           : "./lockstep run " + shell_word(file_of(one)) + lock_command_flag()});
   }
   for (std::size_t i = 0; i < result.incidents.size(); ++i)
     suite.cases.push_back({fmt::format("no verdict {}", i + 1), Outcome::error, result.incidents[i].what,
                            compact_text(changes_of(result.incidents[i].scenario, search.scenario))});
+  suite.cases.push_back({"the search for races is complete",
+                         result.races.parents > 0 && result.races.is_complete() ? Outcome::pass : Outcome::skipped,
+                         timing_text(result)});
   for (std::size_t faults = 1; faults <= result.coverage.size(); ++faults)
     suite.cases.push_back({"the search with " + count_of(faults, "fault") + " is complete",
                            result.is_complete(faults)                 ? Outcome::pass

@@ -15,14 +15,14 @@ std::string runs_text(std::uint64_t runs) {
   return digits + (runs == 1 ? " run" : " runs");
 }
 
-std::string level_text(const Result& result, std::size_t faults) {
-  const Coverage& level = result.coverage[faults - 1];
-  if (result.is_complete(faults)) return "complete, " + runs_text(level.runs);
+double share_of(const Coverage& level) {
+  return static_cast<double>(level.done) /
+         static_cast<double>(std::max<std::uint64_t>(level.parents, 1) * Coverage::whole);
+}
+
+std::string level_text(const Coverage& level, bool is_complete, double share) {
+  if (is_complete) return "complete, " + runs_text(level.runs);
   if (level.runs == 0) return "not begun";
-  double share = 1;
-  for (std::size_t i = 0; i < faults; ++i)
-    share *= static_cast<double>(result.coverage[i].done) /
-             static_cast<double>(std::max<std::uint64_t>(result.coverage[i].parents, 1) * Coverage::whole);
   const int percent = static_cast<int>(share * 100);
   return fmt::format("{}, {}{}",
                      percent == 0     ? "under 1 %"
@@ -32,7 +32,10 @@ std::string level_text(const Result& result, std::size_t faults) {
                      level.incidents == 0 ? "" : fmt::format(", {} of them without a verdict", level.incidents));
 }
 
+std::string level_text(const Coverage& level) { return level_text(level, level.is_complete(), share_of(level)); }
+
 bool has_same_cause(const Finding& a, const Finding& b) {
+  if (a.is_shared != b.is_shared) return false;
   if (a.expectation || b.expectation) return a.name() == b.name();
   return is_liveness(a.failure.check) == is_liveness(b.failure.check) && a.failure.mechanism == b.failure.mechanism &&
          a.only_blocks == b.only_blocks;
@@ -41,11 +44,19 @@ bool has_same_cause(const Finding& a, const Finding& b) {
 }  // namespace
 
 std::string Finding::name() const {
+  const char* const suffix = has_own_namesake ? "-shared" : "";
   if (!expectation)
-    return fmt::format("{}.{}", name_of(named_after.value_or(failure.check)), name_of(failure.mechanism));
+    return fmt::format("{}.{}{}", name_of(named_after.value_or(failure.check)), name_of(failure.mechanism), suffix);
   std::string metric = expectation->metric;
   std::replace(metric.begin(), metric.end(), '/', '-');
-  return "expect." + metric;
+  return "expect." + metric + suffix;
+}
+
+void Coverage::add(const Coverage& other) {
+  runs += other.runs;
+  parents += other.parents;
+  done += other.done;
+  incidents += other.incidents;
 }
 
 void Result::add(Finding finding) {
@@ -71,17 +82,16 @@ void Result::merge(Result other) {
   for (Finding& finding : other.findings) add(std::move(finding));
   for (Incident& incident : other.incidents) add(std::move(incident));
   coverage.resize(std::max(coverage.size(), other.coverage.size()));
-  for (std::size_t i = 0; i < other.coverage.size(); ++i) {
-    coverage[i].runs += other.coverage[i].runs;
-    coverage[i].parents += other.coverage[i].parents;
-    coverage[i].done += other.coverage[i].done;
-    coverage[i].incidents += other.coverage[i].incidents;
-  }
+  for (std::size_t i = 0; i < other.coverage.size(); ++i) coverage[i].add(other.coverage[i]);
+  races.add(other.races);
+  retimed.add(other.retimed);
 }
 
 void Result::sort() {
-  const auto key = [](const Finding& one) {
-    return std::tuple(one.only_blocks, one.size, one.failure.check, one.failure.mechanism, one.name());
+  const auto key = [this](const Finding& one) {
+    const bool names_mistake = !reference.empty() && !one.is_shared && is_protocol_error(one.failure.mechanism);
+    return std::tuple(one.only_blocks, one.is_shared, one.size.front(), !names_mistake, one.size, one.failure.check,
+                      one.failure.mechanism, one.name());
   };
   std::sort(findings.begin(), findings.end(), [&key](const Finding& a, const Finding& b) { return key(a) < key(b); });
 }
@@ -95,7 +105,10 @@ void Result::reduce() {
   };
   for (Finding& one : all) (with_cause_of(one) == findings.end() ? findings : others).push_back(std::move(one));
   for (Finding& one : others) {
-    if (one.only_blocks || (one.failure.checks & ~violated()).none())
+    CheckSet shown;
+    for (const Finding& kept : findings)
+      if (!kept.only_blocks && kept.is_shared == one.is_shared) shown |= kept.failure.checks;
+    if (one.only_blocks || (one.failure.checks & ~shown).none())
       with_cause_of(one)->runs += one.runs;
     else
       findings.push_back(std::move(one));
@@ -108,6 +121,11 @@ std::size_t Result::violations() const {
       std::count_if(findings.begin(), findings.end(), [](const Finding& one) { return !one.only_blocks; }));
 }
 
+std::size_t Result::own_failures() const {
+  return static_cast<std::size_t>(std::count_if(findings.begin(), findings.end(),
+                                                [](const Finding& one) { return !one.only_blocks && !one.is_shared; }));
+}
+
 CheckSet Result::violated() const {
   CheckSet checks;
   for (const Finding& one : findings)
@@ -116,28 +134,45 @@ CheckSet Result::violated() const {
 }
 
 std::uint64_t Result::runs() const {
-  std::uint64_t sum = 0;
+  std::uint64_t sum = races.runs + retimed.runs;
   for (const Coverage& level : coverage) sum += level.runs;
   return sum;
 }
 
 bool Result::is_complete(std::size_t faults) const {
-  return faults <= coverage.size() &&
+  return faults <= coverage.size() && races.is_complete() && (faults == 0 || retimed.is_complete()) &&
          std::all_of(coverage.begin(), coverage.begin() + static_cast<std::ptrdiff_t>(faults),
-                     [](const Coverage& level) {
-                       return level.done == level.parents * Coverage::whole && level.incidents == 0;
-                     });
+                     [](const Coverage& level) { return level.is_complete(); });
 }
 
 std::string coverage_text(const Result& result) {
   if (result.coverage.empty()) return "No fault was injected.";
   const bool fails_with_one = std::any_of(result.findings.begin(), result.findings.end(),
                                           [](const Finding& one) { return !one.only_blocks && one.size.front() <= 1; });
-  std::string text = !fails_with_one && result.is_complete(1) ? "No violation with one fault from this menu"
-                                                              : "Single faults from this menu";
-  for (std::size_t faults = 1; faults <= result.coverage.size(); ++faults)
-    text += fmt::format("{}: {}.", faults == 1 ? "" : faults == 2 ? " Pairs" : " Triples", level_text(result, faults));
+  std::string text = !fails_with_one && result.is_complete(1) ? "No violation with one fault from this menu: "
+                                                              : "Single faults from this menu: ";
+  Coverage singles = result.coverage.front();
+  if (singles.is_complete() && !result.retimed.is_complete()) {
+    text +=
+        fmt::format("{}, at the scenario's timing; at others: {}.", level_text(singles), level_text(result.retimed));
+  } else {
+    singles.add(result.retimed);
+    text += level_text(singles) + ".";
+  }
+  double share = share_of(result.coverage.front());
+  for (std::size_t faults = 2; faults <= result.coverage.size(); ++faults) {
+    const Coverage& level = result.coverage[faults - 1];
+    share *= share_of(level);
+    text += fmt::format(" {}: {}.", faults == 2 ? "Pairs" : "Triples",
+                        level_text(level, result.is_complete(faults), share));
+  }
   return text;
+}
+
+std::string timing_text(const Result& result) {
+  if (result.timing.empty()) return "Timing: only the scenario's start times and delays, so races were not searched.";
+  if (result.races.parents == 0) return fmt::format("Timing: {}. Races were not searched.", result.timing);
+  return fmt::format("Timing: {}. Races: {}.", result.timing, level_text(result.races));
 }
 
 }  // namespace lockstep::explore

@@ -25,6 +25,8 @@ struct Finding {
   /// The run of `scenario` has `failure` as a violation, so that it can be shrunk and explained.
   bool is_violation = true;
   std::optional<Check> named_after{};  ///< instead of `failure.check`
+  bool is_shared = false;              ///< the reference lock fails in the same way under the same faults
+  bool has_own_namesake = false;       ///< then its name ends in "-shared"
 
   /// "mutual_exclusion.paused_past_expiry", "expect.abandoned"; unique among a search's finished findings.
   std::string name() const;
@@ -46,10 +48,13 @@ struct Coverage {
   std::uint64_t parents = 0;
   std::uint64_t done = 0;  ///< `whole` for each parent that has been extended in every way
   std::uint64_t incidents = 0;
+
+  void add(const Coverage& other);
+  bool is_complete() const { return done == parents * whole && incidents == 0; }
 };
 
 struct Result {
-  std::vector<Finding> findings;      ///< smallest first, those that only block last
+  std::vector<Finding> findings;      ///< the lock's own, then shared ones, then those that only block; smallest first
   std::vector<Incident> incidents;    ///< the smallest few, defects first
   std::vector<Coverage> coverage;     ///< for one fault, for two, ...
   std::string menu;                   ///< the kinds that fit the scenario
@@ -57,6 +62,11 @@ struct Result {
   bool is_shuffled = false;           ///< there are so many program points that they are taken in a seeded random order
   analysis::Observations observed{};  ///< in all runs together
   std::string no_progress{};          ///< analysis::NoProgress::what; empty: the lock works without faults
+  std::string timing{};               ///< the ranges of start times and delays; empty: they were fixed
+  Coverage races{};                   ///< other timings without a fault
+  Coverage retimed{};                 ///< single faults at other timings; `parents` counts those timings
+  std::string reference{};            ///< the lock that was compared; empty: none
+  bool is_reference = false;          ///< that is the scenario's lock itself
 
   void add(Finding finding);
   void add(Incident incident);
@@ -66,12 +76,19 @@ struct Result {
   void reduce();
 
   std::size_t violations() const;
+  /// The violations that the reference does not share.
+  std::size_t own_failures() const;
   /// By the findings that are violations.
   CheckSet violated() const;
   std::uint64_t runs() const;
-  /// Every run with at most so many faults has a verdict.
+  /// Every run with at most so many faults, at any of the timings, has a verdict.
   bool is_complete(std::size_t faults) const;
 };
+
+/// The lock let a second client in, or let one touch another's lock. No expiry or data loss explains that.
+inline bool is_protocol_error(Mechanism mechanism) {
+  return mechanism >= Mechanism::foreign_delete && mechanism <= Mechanism::granted_while_held;
+}
 
 /// Faults that a search has injected are named so, with a number.
 inline constexpr std::string_view injected_prefix = "injected-";
@@ -79,5 +96,7 @@ inline bool is_injected(const FaultSpec& fault) { return fault.name.starts_with(
 
 /// "No violation with one fault from this menu: complete, 8 212 runs. Pairs: 31 %, 90 417 runs."
 std::string coverage_text(const Result& result);
+/// "Timing: starts from 0s to 40s and one-way delays from 1ms to 3ms. Races: complete, 312 runs."
+std::string timing_text(const Result& result);
 
 }  // namespace lockstep::explore

@@ -1,15 +1,20 @@
-// The order of a search: all single faults, then further faults on the runs that survived, the most promising first.
+// The order of a search: other timings without a fault, all single faults, the same at a few other timings, and then
+// further faults on the runs that survived, the most promising first.
 //
 // A parent is extended in stages, so that many parents get their likeliest second faults before any gets all of them.
 // Results are taken in the order in which trials were planned, whichever thread ran them.
 #include <algorithm>
 #include <atomic>
 #include <map>
+#include <set>
 #include <tuple>
 
 #include "algorithms/registry.hpp"
 #include "sim/analysis/programs.hpp"
 #include "sim/study/batch.hpp"
+#include "sim/study/explore/course.hpp"
+#include "sim/study/explore/reference.hpp"
+#include "sim/study/explore/symmetry.hpp"
 #include "sim/study/explore/trial.hpp"
 
 namespace lockstep::explore {
@@ -81,6 +86,29 @@ Scenario with_horizon(Scenario scenario, const Options& options) {
   return scenario;
 }
 
+/// A second fault of a kind must not prolong or multiply one that is in force, beyond the kind's bound.
+bool exceeds_bound(const Placement& placement, const Injection& parent, const Run& parent_run) {
+  const FaultSpec& next = placement.target->fault;
+  const MenuItem& item = *placement.target->item;
+  if (!item.kind || item.kind == FaultKind::drift || (item.bound == unbounded && item.kind != FaultKind::slow_link))
+    return false;
+  const auto begins = std::span(parent_run.fault_begins).last(parent.faults.size());
+  for (std::size_t i = 0; i < parent.faults.size(); ++i) {
+    const FaultSpec& earlier = parent.faults[i];
+    const auto is_touched = [&earlier](const std::vector<std::string>& names) {
+      return std::any_of(names.begin(), names.end(), [&earlier](const std::string& name) {
+        return involves({.processes = earlier.processes, .groups = earlier.groups}, name);
+      });
+    };
+    if (earlier.kind == next.kind && begins[i] != TrueTime::max() &&
+        (!earlier.lasts || placement.point.at <= begins[i] + earlier.lasts->base() + 1ms) &&
+        (next.groups.empty() ? is_touched(next.processes)
+                             : std::all_of(next.groups.begin(), next.groups.end(), is_touched)))
+      return true;
+  }
+  return false;
+}
+
 class Search {
  public:
   Search(const Scenario& scenario, const Options& options)
@@ -89,11 +117,22 @@ class Search {
         base_run_(run(base_)),
         known_(findings_in(base_, base_run_, options)),
         targets_(base_, base_run_.trace, options.menu),
+        retiming_(base_, base_run_, options.timing, options.menu),
+        reference_(base_, options),
+        classes_(client_classes(base_, options.menu)),
+        has_idle_tail_(options.reductions.idle_tail && options.expectations.empty() &&
+                       !options.checks[static_cast<std::size_t>(Check::raft_safety)] &&
+                       has_idle_tail(base_, base_run_)),
+        timings_{base_},
         waiting_(std::min(options.max_faults, faults_max)) {
     result_.coverage.resize(waiting_.size());
     result_.menu = menu_text(targets_.fitting());
     result_.horizon = base_.duration;
     result_.observed = analysis::Observations(base_run_);
+    result_.timing = retiming_.text();
+    result_.reference = reference_.name();
+    result_.is_reference = reference_.is_itself();
+    for (Finding& finding : known_) finding.is_shared = reference_.shares(finding);
   }
 
   Result run_all(std::optional<analysis::NoProgress> blocked) {
@@ -107,11 +146,15 @@ class Search {
       result_.no_progress = blocked->what;
       Finding finding = finding_of(std::move(*blocked));
       finding.runs = options_.shard.k == 1 ? 1 : 0;
+      finding.is_shared = reference_.shares(finding);
       if (!base_.faults.empty() || !result_.violated()[static_cast<std::size_t>(Check::stuck_lock)])
         result_.add(std::move(finding));
     }
-    has_enough_ = never_grants || (options_.stops_at_first && result_.violations() > 0);
+    has_enough_ = never_grants || has_first();
+    if (options_.timing.has_races) search_races();
     if (!waiting_.empty()) enqueue({});
+    for (std::size_t i = 1; i < timings_.size() && !waiting_.empty(); ++i)
+      waiting_.front().emplace(std::tuple(std::uint64_t{1} << 32, 0, result_.retimed.parents++), Parent{.timing = i});
     while (!should_stop()) {
       Queue* queue = next_queue();
       if (queue == nullptr) break;
@@ -126,7 +169,8 @@ class Search {
 
  private:
   struct Parent {
-    Injection injection;
+    Injection injection{};
+    std::size_t timing = 0;  // index into timings_
     std::size_t stage = 0;
     std::uint64_t done = 0;  // of Coverage::whole
   };
@@ -134,6 +178,64 @@ class Search {
   using Queue = std::map<std::tuple<std::uint64_t, std::size_t, std::uint64_t>, Parent>;
 
   bool should_stop() const { return has_enough_ || (options_.should_stop && options_.should_stop()); }
+
+  bool has_first() const {
+    return options_.stops_at_first && (options_.counts_own_only ? result_.own_failures() : result_.violations()) > 0;
+  }
+  bool is_own_share(std::size_t number) const { return number % options_.shard.n == options_.shard.k - 1; }
+
+  TrialSetup setup_for(const Scenario& base, std::size_t timing, const Injection& parent, const Run& parent_run) const {
+    const std::uint64_t events_max = options_.events_max > 0
+                                         ? options_.events_max
+                                         : std::max<std::uint64_t>(2'000'000, 20 * base_run_.counters.events);
+    return {options_,
+            base,
+            known_,
+            parent,
+            parent_run,
+            events_max,
+            [this] { return should_stop(); },
+            &retiming_,
+            &reference_,
+            static_cast<std::int64_t>(timing),
+            has_idle_tail_};
+  }
+
+  /// Every shard makes all these runs and counts its share, since each needs the timings that they select for faults:
+  /// those with a new order of clients or grants, and the scenario's own start times with the least even delays.
+  void search_races() {
+    const std::vector<Retiming::Family>& families = retiming_.families();
+    const bool selects = !waiting_.empty() && options_.timing.others_max > 0;
+    std::set<std::uint64_t> contentions = {contention_of(base_run_, base_, classes_)};
+    const Injection none;
+    result_.races.parents = families.size();
+    for (std::size_t number = 0; number < families.size() && !should_stop(); ++number) {
+      const Retiming::Family& family = families[number];
+      const std::vector<Duration> starts = retiming_.racing_starts(family);
+      std::size_t finished = 0;
+      for_each_in_order(
+          0, starts.size(),
+          [&](std::size_t i) {
+            if (!selects && !is_own_share(number + i)) return TrialResult();
+            const Scenario scenario = retiming_.scenario_of(family, starts[i]);
+            return run_race(setup_for(scenario, number + 1, none, base_run_), classes_, static_cast<std::int64_t>(i));
+          },
+          [&](std::size_t i, TrialResult&& trial) {
+            if (has_enough_) return;
+            finished += trial.is_whole ? 1 : 0;
+            const bool is_uneven =
+                i == 0 && family.mover == families.front().mover &&
+                (family.delays == Retiming::Delays::mover_fast || family.delays == Retiming::Delays::mover_slow);
+            if (selects && !trial.survivors.empty() && family.delays != Retiming::Delays::by_message &&
+                (is_uneven || (contentions.size() + 1 < options_.timing.others_max &&
+                               contentions.insert(trial.survivors.front().behaviour).second)))
+              timings_.push_back(retiming_.scenario_of(family, starts[i]));
+            trial.survivors.clear();
+            if (is_own_share(number + i)) take(std::move(trial), result_.races);
+          });
+      result_.races.done += Coverage::whole * finished / starts.size();
+    }
+  }
 
   /// Triples get a fifth of the runs while pairs are left.
   Queue* next_queue() {
@@ -155,9 +257,10 @@ class Search {
   }
 
   /// In a large world the earliest points stay in front, and the others follow in an order that the seed decides.
-  std::vector<Point> ordered_points(const Run& parent_run, const Injection& parent) {
+  std::vector<Point> ordered_points(const Scenario& scenario, const Run& parent_run, const Injection& parent) {
     std::vector<Point> points = points_of(parent_run, options_.reductions.time_order ? parent.last_begin : TrueTime(),
-                                          !options_.reductions.repeats);
+                                          !options_.reductions.repeats, options_.timing.is_free());
+    if (options_.reductions.symmetry) keep_representatives(points, classes_, scenario, parent_run.trace);
     if (points.size() <= points_per_stage) return points;
     result_.is_shuffled = result_.is_shuffled || parent.count() == 0;
     for (std::size_t i = points_per_stage / 2; i < points.size(); ++i)
@@ -167,16 +270,25 @@ class Search {
 
   /// Runs the parent's next stage. Returns whether it has another.
   bool extend(Parent& parent) {
-    const Scenario scenario = parent.injection.applied_to(base_);
-    const Run parent_run = run(scenario);
-    const std::vector<Point> points = ordered_points(parent_run, parent.injection);
+    const Scenario scenario = parent.injection.applied_to(timings_[parent.timing]);
+    const Run parent_run =
+        run(scenario, {.observers = has_idle_tail_ ? stop_when_finished(scenario) : std::vector<RunObserver>()});
+    const std::vector<Point> points = ordered_points(scenario, parent_run, parent.injection);
+    Coverage& level = parent.timing == 0 ? result_.coverage[parent.injection.count()] : result_.retimed;
     const std::size_t slices = std::max<std::size_t>((points.size() + points_per_stage - 1) / points_per_stage, 1);
     const std::size_t slice = std::max<std::size_t>(parent.stage, 1) - 1;
     const std::span<const Point> rest = std::span(points).subspan(slice * points_per_stage);
     std::vector<Placement> placements =
         targets_.place(scenario, rest.first(std::min(rest.size(), points_per_stage)), !options_.reductions.unrelated);
-    if (options_.allows)
-      std::erase_if(placements, [&](const Placement& one) { return !options_.allows(one, parent_run.trace); });
+    const std::vector<ProcessId> redundant = options_.reductions.symmetry
+                                                 ? redundant_nodes(scenario, options_.menu, parent_run.trace)
+                                                 : std::vector<ProcessId>();
+    std::erase_if(placements, [&](const Placement& one) {
+      const std::vector<ProcessId>& servers = one.target->servers;
+      return (servers.size() == 1 && std::count(redundant.begin(), redundant.end(), servers.front()) > 0) ||
+             exceeds_bound(one, parent.injection, parent_run) ||
+             (options_.allows && !options_.allows(one, parent_run.trace));
+    });
     const auto likely = static_cast<std::size_t>(std::count_if(
         placements.begin(), placements.end(), [](const Placement& one) { return one.rank() <= likely_rank; }));
     const std::size_t begin = parent.stage == 1 ? likely : 0, end = parent.stage == 0 ? likely : placements.size();
@@ -186,34 +298,31 @@ class Search {
           (slice * Coverage::whole +
            (placements.empty() ? Coverage::whole : placed * Coverage::whole / placements.size())) /
           slices;
-      result_.coverage[parent.injection.count()].done += done - std::exchange(parent.done, done);
+      level.done += done - std::exchange(parent.done, done);
     };
-    const std::uint64_t events_max = options_.events_max > 0
-                                         ? options_.events_max
-                                         : std::max<std::uint64_t>(2'000'000, 20 * base_run_.counters.events);
-    const TrialSetup setup{
-        options_, base_, known_, parent.injection, parent_run, events_max, [this] { return should_stop(); }};
+    const TrialSetup setup = setup_for(timings_[parent.timing], parent.timing, parent.injection, parent_run);
     bool is_whole = true;
     for_each_in_order(
         begin, end,
         [&](std::size_t i) {
-          if (parent.injection.count() == 0 && i % options_.shard.n != options_.shard.k - 1) return TrialResult();
+          if (parent.injection.count() == 0 && !is_own_share(i)) return TrialResult();
           return run_trial(setup, placements[i], static_cast<std::int64_t>(slice << 32 | i));
         },
         [&](std::size_t i, TrialResult&& trial) {
           if (has_enough_) return;
           is_whole = is_whole && trial.is_whole;
           if (is_whole) advance(i + 1);
-          take(std::move(trial));
+          take(std::move(trial), level);
         });
     if (placements.empty()) advance(0);
     return ++parent.stage <= slices && parent.done < Coverage::whole;
   }
 
-  void take(TrialResult trial) {
+  void take(TrialResult trial, Coverage& level) {
+    for (const Coverage& made : std::exchange(trial.result.coverage, {})) level.add(made);
     result_.merge(std::move(trial.result));
     for (Survivor& survivor : trial.survivors) enqueue(std::move(survivor));
-    has_enough_ = options_.stops_at_first && result_.violations() > 0;
+    has_enough_ = has_first();
     if (options_.progress) options_.progress(result_);
   }
 
@@ -230,8 +339,13 @@ class Search {
   const Options& options_;
   const Scenario base_;
   const Run base_run_;
-  const std::vector<Finding> known_;
+  std::vector<Finding> known_;
   Targets targets_;
+  const Retiming retiming_;
+  const Reference reference_;
+  const std::vector<std::size_t> classes_;
+  const bool has_idle_tail_;
+  std::vector<Scenario> timings_;                                          // that get faults; the first is base_
   std::vector<Queue> waiting_;                                             // by the number of their faults
   std::vector<std::uint32_t> seen_ = std::vector<std::uint32_t>(1 << 16);  // by the hash of a behaviour
   std::atomic<bool> has_enough_ = false;

@@ -3,6 +3,7 @@
 #include <set>
 #include <stdexcept>
 
+#include "algorithms/registry.hpp"
 #include "sim/story/format/reader.hpp"
 #include "sim/story/format/vocabulary.hpp"
 #include "sim/story/format/write.hpp"
@@ -29,6 +30,25 @@ CheckSet checks_from(const Json& names) {
   CheckSet checks;
   for (const Json& name : names) checks.set(static_cast<std::size_t>(named<Check>(name)));
   return checks;
+}
+
+Json json_of(const Coverage& level) {
+  return {{"runs", level.runs}, {"parents", level.parents}, {"done", level.done}, {"incidents", level.incidents}};
+}
+
+Coverage coverage_from(const Json& level) {
+  return {level.at("runs"), level.at("parents"), level.at("done"), level.at("incidents")};
+}
+
+/// False: fixed. True: the usual range.
+Json json_of(bool is_free, const std::optional<TimeRange>& range) {
+  return is_free && range ? Json::array({range->min.count(), range->max.count()}) : Json(is_free);
+}
+
+bool read_freedom(const Json& json, std::optional<TimeRange>& range) {
+  if (!json.is_array()) return json.get<bool>();
+  range = {Duration(json.at(0).get<std::int64_t>()), Duration(json.at(1).get<std::int64_t>())};
+  return true;
 }
 
 Exploration read_shard(const Json& json) {
@@ -58,8 +78,17 @@ Exploration read_shard(const Json& json) {
   };
   for (const Json& text : search.value("expectations", Json::array()))
     shard.options.expectations.push_back(expectation_from(text));
-  for (const Json& level : json.at("coverage"))
-    result.coverage.push_back({level.at("runs"), level.at("parents"), level.at("done"), level.at("incidents")});
+  for (const Json& level : json.at("coverage")) result.coverage.push_back(coverage_from(level));
+  result.races = coverage_from(json.value("races", json_of(Coverage())));
+  result.retimed = coverage_from(json.value("retimed", json_of(Coverage())));
+  Timing& timing = shard.options.timing;
+  timing.moves_starts = read_freedom(search.value("starts", Json(false)), timing.starts);
+  timing.varies_delays = read_freedom(search.value("delays", Json(false)), timing.delays);
+  result.timing = search.value("timing", "");
+  result.reference = search.value("reference", "");
+  result.is_reference = search.value("is_reference", false);
+  shard.options.compares = !result.reference.empty();
+  if (search.contains("against")) shard.options.against = scenario_from(search.at("against")).algorithm;
   for (const Json& one : json.at("findings")) {
     Failure failure{};
     failure.check = named<Check>(one.at("check"));
@@ -70,9 +99,11 @@ Exploration read_shard(const Json& json) {
         {failure, one.at("only_blocks"), scenario_from(one.at("scenario")), one.at("size"), one.at("runs")});
     Finding& finding = result.findings.back();
     finding.is_violation = one.value("is_violation", true);
+    finding.is_shared = one.value("shared", false);
     if (const Json text = one.value("expectation", Json()); !text.is_null())
       finding.expectation = expectation_from(text);
-    if (finding.size.empty() ||
+    if (finding.size.empty() || finding.scenario.clients.size() != shard.scenario.clients.size() ||
+        finding.scenario.network.links.size() < shard.scenario.network.links.size() ||
         (finding.size.front() > 0 && (finding.scenario.faults.size() < shard.scenario.faults.size() ||
                                       finding.scenario.choices.size() < shard.scenario.choices.size())))
       throw std::invalid_argument("a finding does not extend the scenario");
@@ -88,6 +119,7 @@ Exploration read_shard(const Json& json) {
 
 std::string shard_text(const Exploration& shard, const std::string& engine) {
   const Result& result = shard.result;
+  const Timing& timing = shard.options.timing;
   Json json = {{"lockstep_explore", shard_format},
                {"search",
                 {{"engine", engine},
@@ -98,19 +130,32 @@ std::string shard_text(const Exploration& shard, const std::string& engine) {
                  {"horizon_ns", result.horizon.count()},
                  {"shards", shard.options.shard.n},
                  {"expectations", Json::array()},
-                 {"only_expectations", shard.options.only_expectations}}},
+                 {"only_expectations", shard.options.only_expectations},
+                 {"starts", json_of(timing.moves_starts, timing.starts)},
+                 {"delays", json_of(timing.varies_delays, timing.delays)},
+                 {"timing", result.timing},
+                 {"reference", result.reference},
+                 {"is_reference", result.is_reference}}},
                {"file", shard.scenario.file},
                {"shard", shard.options.shard.k},
                {"shuffled", result.is_shuffled},
                {"observed", result.observed.bits()},
                {"no_progress", result.no_progress},
                {"coverage", Json::array()},
+               {"races", json_of(result.races)},
+               {"retimed", json_of(result.retimed)},
                {"findings", Json::array()},
                {"incidents", Json::array()}};
   for (const NumberExpectation& one : shard.options.expectations) json["search"]["expectations"].push_back(one.text);
-  for (const Coverage& level : result.coverage)
-    json["coverage"].push_back(
-        {{"runs", level.runs}, {"parents", level.parents}, {"done", level.done}, {"incidents", level.incidents}});
+  if (shard.options.against) {
+    Scenario theirs = shard.scenario;
+    theirs.algorithm = *shard.options.against;
+    if (shard.scenario.algorithm.fencing && find_algorithm(theirs.algorithm.name)->uses("fencing"))
+      theirs.algorithm.fencing = true;  // the programs may need it
+    for (ClientSpec& client : theirs.clients) client.algorithm.reset();
+    json["search"]["against"] = to_json(theirs);
+  }
+  for (const Coverage& level : result.coverage) json["coverage"].push_back(json_of(level));
   for (const Finding& one : result.findings)
     json["findings"].push_back({{"check", name_of(one.failure.check)},
                                 {"mechanism", name_of(one.failure.mechanism)},
@@ -120,6 +165,7 @@ std::string shard_text(const Exploration& shard, const std::string& engine) {
                                 {"size", one.size},
                                 {"runs", one.runs},
                                 {"is_violation", one.is_violation},
+                                {"shared", one.is_shared},
                                 {"expectation", one.expectation ? Json(one.expectation->text) : Json()},
                                 {"scenario", to_json(one.scenario)}});
   for (const Incident& one : result.incidents)
@@ -157,7 +203,10 @@ std::optional<Exploration> merge_shards(const std::vector<ShardText>& shards, st
     }
   }
   if (!whole || !problems.empty()) return std::nullopt;
-  if (!whole->result.coverage.empty()) whole->result.coverage.front().parents += whole->options.shard.n - seen.size();
+  Result& result = whole->result;
+  for (Coverage* level : {&result.races, &result.retimed})
+    level->parents = level->parents * whole->options.shard.n / seen.size();
+  if (!result.coverage.empty()) result.coverage.front().parents += whole->options.shard.n - seen.size();
   whole->result.sort();
   return whole;
 }

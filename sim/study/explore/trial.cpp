@@ -6,6 +6,8 @@
 #include "sim/analysis/waits.hpp"
 #include "sim/kernel/defect.hpp"
 #include "sim/service/list/services.hpp"
+#include "sim/study/explore/course.hpp"
+#include "sim/study/explore/reference.hpp"
 
 namespace lockstep::explore {
 namespace {
@@ -42,10 +44,122 @@ bool must_end(FaultKind kind) {
   return kind == FaultKind::slow_command || (own != nullptr && (!own->lasts.empty() || !own->to.empty()));
 }
 
+/// Makes the runs of one trial, and collects what they show.
+class Judge {
+ public:
+  struct Outcome {
+    std::optional<Run> run{};  ///< nothing: it was stopped, or has no verdict
+    bool survives = false;
+    std::uint64_t course = 0;
+  };
+
+  Judge(const TrialSetup& setup, std::size_t faults) : setup_(setup), faults_(static_cast<std::int64_t>(faults)) {
+    outcome_.result.coverage.resize(std::max<std::size_t>(faults, 1));
+  }
+
+  /// `order`: of counterexamples with as many faults and as much harm, the lowest is kept.
+  Outcome run_and_judge(const Scenario& scenario, const std::vector<std::int64_t>& order) {
+    const bool has_enough =
+        setup_.options.stops_at_first && !setup_.options.counts_own_only && outcome_.result.violations() > 0;
+    if (has_enough || setup_.should_stop()) outcome_.is_whole = false;
+    if (!outcome_.is_whole) return {};
+    Coverage& coverage = outcome_.result.coverage.back();
+    ++coverage.runs;
+    const DefectsThrow defects_throw;
+    try {
+      RunOptions options{.events_max = setup_.events_max};
+      if (setup_.has_idle_tail) options.observers = stop_when_finished(scenario);
+      Outcome outcome{run(scenario, options), true};
+      outcome.course = course_of(*outcome.run);
+      outcome_.result.observed.merge(analysis::Observations(*outcome.run));
+      for (Finding& finding : findings_in(scenario, *outcome.run, setup_.options)) {
+        outcome.survives = outcome.survives && (finding.only_blocks || known_as(finding) != nullptr);
+        outcome.course = random::mix(outcome.course + static_cast<std::uint64_t>(finding.failure.mechanism) * 2 +
+                                     finding.only_blocks);
+        finding.size = size_of(finding.failure.checks, order);
+        if (compares() && !finding.only_blocks && known_as(finding) == nullptr) keep_if_largest(finding);
+        outcome_.result.add(std::move(finding));
+      }
+      return outcome;
+    } catch (const std::exception& error) {
+      ++coverage.incidents;
+      outcome_.result.add(
+          Incident{dynamic_cast<const RunError*>(&error) == nullptr, error.what(), scenario, size_of({}, order)});
+      return {};
+    }
+  }
+
+  /// The smallest run of each cause is compared with the reference, and stands for the trial's others. If that one is
+  /// shared, the largest is compared too: a mistake may only widen the window of a limit.
+  TrialResult take(std::vector<Survivor> survivors) {
+    std::vector<Finding> wider;
+    for (Finding& finding : outcome_.result.findings) {
+      const Finding* known = known_as(finding);
+      const bool is_nothing_new = known != nullptr && (finding.failure.checks & ~known->failure.checks).none();
+      finding.is_shared =
+          is_nothing_new ? known->is_shared : setup_.reference != nullptr && setup_.reference->shares(finding);
+      const auto largest = largest_like(finding);
+      if (!finding.is_shared || largest == largest_.end() || finding.runs == 1 || setup_.reference->shares(*largest))
+        continue;
+      --finding.runs;
+      wider.push_back(std::move(*largest));
+      largest_.erase(largest);
+    }
+    for (Finding& finding : wider) outcome_.result.add(std::move(finding));
+    outcome_.survivors = std::move(survivors);
+    return std::move(outcome_);
+  }
+
+ private:
+  bool compares() const {
+    return setup_.reference != nullptr && !setup_.reference->is_itself() && !setup_.reference->name().empty();
+  }
+
+  std::vector<Finding>::iterator largest_like(const Finding& finding) {
+    return std::find_if(largest_.begin(), largest_.end(), [&finding](const Finding& one) {
+      return one.failure.checks == finding.failure.checks && one.failure.mechanism == finding.failure.mechanism &&
+             one.expectation == finding.expectation && !finding.only_blocks;
+    });
+  }
+
+  void keep_if_largest(const Finding& finding) {
+    const auto largest = largest_like(finding);
+    if (largest == largest_.end())
+      largest_.push_back(finding);
+    else if (largest->size < finding.size)
+      *largest = finding;
+  }
+
+  const Finding* known_as(const Finding& finding) const {
+    const auto known = std::find_if(setup_.known.begin(), setup_.known.end(),
+                                    [&finding](const Finding& one) { return one.name() == finding.name(); });
+    return known == setup_.known.end() ? nullptr : &*known;
+  }
+
+  /// Of counterexamples with as many faults, one that corrupts data shows more of its cause.
+  std::vector<std::int64_t> size_of(const CheckSet& checks, const std::vector<std::int64_t>& order) const {
+    const auto has = [&checks](Check check) { return checks[static_cast<std::size_t>(check)] ? 1 : 0; };
+    const std::int64_t harm = (corrupts_data(checks) ? 4 : 0) + has(Check::mutual_exclusion) + has(Check::lost_update) +
+                              has(Check::stale_write) + has(Check::ran_twice);
+    std::vector<std::int64_t> size = {faults_, -harm};
+    size.insert(size.end(), order.begin(), order.end());
+    return size;
+  }
+
+  const TrialSetup& setup_;
+  std::int64_t faults_;
+  TrialResult outcome_;
+  std::vector<Finding> largest_;
+};
+
 class Trial {
  public:
   Trial(const TrialSetup& setup, const Placement& placement, std::int64_t number)
-      : setup_(setup), item_(*placement.target->item), injection_(setup.parent), number_(number) {
+      : setup_(setup),
+        item_(*placement.target->item),
+        injection_(setup.parent),
+        number_(number),
+        judge_(setup, setup.parent.count() + 1) {
     injection_.last_begin = placement.point.at;
     injection_.rank += placement.rank();
     if (item_.kind) {
@@ -55,25 +169,21 @@ class Trial {
       injection_.orders.push_back(placement.order);
     }
     scenario_ = injection_.applied_to(setup.base);
-    outcome_.result.coverage.resize(injection_.count());
   }
 
   TrialResult run_all() {
     const auto up_to = [this](std::int64_t usual) { return item_.bound == unbounded ? usual : item_.bound; };
     switch (item_.magnitude) {
       case Magnitude::length:
-      case Magnitude::delay: {
-        const std::int64_t longest = up_to(
-            item_.magnitude == Magnitude::delay || must_end(*item_.kind) ? scenario_.duration.count() : unbounded);
-        const std::optional<Run> probe = run_with(longest);
-        for (const std::int64_t length : lengths_below(longest, probe ? *probe : setup_.parent_run)) run_with(length);
+      case Magnitude::delay:
+        run_lengths(up_to(item_.magnitude == Magnitude::delay || must_end(*item_.kind) ? scenario_.duration.count()
+                                                                                       : unbounded));
         break;
-      }
       case Magnitude::step: {
         const std::int64_t largest = up_to(std::max<Duration>(1h, 2 * scenario_.duration).count());
-        run_with(largest);
+        const std::uint64_t course = run_with(largest).course;
         run_with(-largest);
-        for (const std::int64_t length : lengths_below(largest, setup_.parent_run)) run_with(length);
+        run_between(course, lengths_below(largest, setup_.parent_run));
         break;
       }
       case Magnitude::ppm:
@@ -87,7 +197,7 @@ class Trial {
         run_with(0);
         break;
     }
-    return std::move(outcome_);
+    return judge_.take(parents());
   }
 
  private:
@@ -122,10 +232,28 @@ class Trial {
     return found;
   }
 
-  std::optional<Run> run_with(std::int64_t magnitude) {
-    const bool has_enough = setup_.options.stops_at_first && outcome_.result.violations() > 0;
-    if (has_enough || setup_.should_stop()) outcome_.is_whole = false;
-    if (!outcome_.is_whole) return std::nullopt;
+  void run_lengths(std::int64_t longest) {
+    const Judge::Outcome probe = run_with(longest);
+    run_between(probe.course, lengths_below(longest, probe.run ? *probe.run : setup_.parent_run));
+  }
+
+  /// Runs the shortest, then bisects: lengths between two whose runs took the same course are left out.
+  void run_between(std::uint64_t above, std::span<const std::int64_t> lengths) {
+    if (!setup_.options.reductions.same_course)
+      for (const std::int64_t length : lengths) run_with(length);
+    else if (!lengths.empty())
+      bisect(above, lengths.first(lengths.size() - 1), run_with(lengths.back()).course);
+  }
+
+  void bisect(std::uint64_t above, std::span<const std::int64_t> lengths, std::uint64_t below) {
+    if (lengths.empty() || (above == below && above != 0)) return;
+    const std::size_t middle = lengths.size() / 2;
+    const std::uint64_t course = run_with(lengths[middle]).course;
+    bisect(above, lengths.first(middle), course);
+    bisect(course, lengths.subspan(middle + 1), below);
+  }
+
+  Judge::Outcome run_with(std::int64_t magnitude) {
     if (item_.kind) {
       set_magnitude(injection_.faults.back(), item_.magnitude, magnitude, scenario_.network);
       scenario_.faults.back() = injection_.faults.back();
@@ -135,51 +263,52 @@ class Trial {
     injection_.path.insert(injection_.path.end(),
                            {magnitude == unbounded && item_.kind != FaultKind::stop ? 0 : std::abs(magnitude), number_,
                             magnitude < 0 ? 1 : 0});
-    Coverage& coverage = outcome_.result.coverage.back();
-    ++coverage.runs;
-    const DefectsThrow defects_throw;
-    try {
-      Run done = run(scenario_, {.events_max = setup_.events_max});
-      judge(done);
-      return done;
-    } catch (const std::exception& error) {
-      ++coverage.incidents;
-      outcome_.result.add(
-          Incident{dynamic_cast<const RunError*>(&error) == nullptr, error.what(), scenario_, size_of({})});
-      return std::nullopt;
+    std::vector<std::int64_t> order = {2 * setup_.timing, injection_.rank};
+    order.insert(order.end(), injection_.path.begin(), injection_.path.end());
+    Judge::Outcome outcome = judge_.run_and_judge(scenario_, order);
+    if (!outcome.survives) return outcome;
+    if (injection_.count() < setup_.options.max_faults && setup_.timing == 0) {
+      survivors_.push_back({magnitude, outcome.course, Survivor{injection_}});
+      describe_behaviour(*outcome.run, survivors_.back().survivor);
     }
+    if (setup_.retiming == nullptr) return outcome;
+    ++order.front();
+    order.push_back(0);
+    for (const Scenario& variant : setup_.retiming->rivals_for(scenario_, *outcome.run, injection_.last_begin)) {
+      ++order.back();
+      outcome.course += judge_.run_and_judge(variant, order).course;
+    }
+    return outcome;
   }
 
-  /// Of counterexamples with as many faults, one that corrupts data shows more of its cause.
-  std::vector<std::int64_t> size_of(const CheckSet& checks) const {
-    const auto has = [&checks](Check check) { return checks[static_cast<std::size_t>(check)] ? 1 : 0; };
-    const std::int64_t harm = (corrupts_data(checks) ? 4 : 0) + has(Check::mutual_exclusion) + has(Check::lost_update) +
-                              has(Check::ran_twice);
-    std::vector<std::int64_t> size = {static_cast<std::int64_t>(injection_.count()), -harm, injection_.rank};
-    size.insert(size.end(), injection_.path.begin(), injection_.path.end());
-    return size;
+  /// Of the runs that took the same course, those with the longest and the shortest fault get a further one.
+  std::vector<Survivor> parents() {
+    std::vector<Survivor> kept;
+    for (Survived& one : survivors_) {
+      const auto has = [&](auto is_beyond) {
+        return std::any_of(survivors_.begin(), survivors_.end(), [&](const Survived& other) {
+          return other.course == one.course && is_beyond(other.magnitude, one.magnitude);
+        });
+      };
+      if (!setup_.options.reductions.same_course || !has(std::less()) || !has(std::greater()))
+        kept.push_back(std::move(one.survivor));
+    }
+    return kept;
   }
 
-  void judge(const Run& done) {
-    bool survives = true;
-    outcome_.result.observed.merge(analysis::Observations(done));
-    for (Finding& finding : findings_in(scenario_, done, setup_.options)) {
-      const bool is_known = std::any_of(setup_.known.begin(), setup_.known.end(),
-                                        [&finding](const Finding& known) { return known.name() == finding.name(); });
-      survives = survives && (is_known || finding.only_blocks);
-      finding.size = size_of(finding.failure.checks);
-      outcome_.result.add(std::move(finding));
-    }
-    if (survives && injection_.count() < setup_.options.max_faults)
-      describe_behaviour(done, outcome_.survivors.emplace_back(Survivor{injection_}));
-  }
+  struct Survived {
+    std::int64_t magnitude;
+    std::uint64_t course;
+    Survivor survivor;
+  };
 
   const TrialSetup& setup_;
   const MenuItem& item_;
   Injection injection_;
   std::int64_t number_;
   Scenario scenario_;
-  TrialResult outcome_;
+  Judge judge_;
+  std::vector<Survived> survivors_;
 };
 
 }  // namespace
@@ -192,6 +321,16 @@ Scenario Injection::applied_to(Scenario scenario) const {
 
 TrialResult run_trial(const TrialSetup& setup, const Placement& placement, std::int64_t number) {
   return Trial(setup, placement, number).run_all();
+}
+
+TrialResult run_race(const TrialSetup& setup, const std::vector<std::size_t>& classes, std::int64_t number) {
+  Judge judge(setup, 0);
+  const Judge::Outcome outcome = judge.run_and_judge(setup.base, {setup.timing, number});
+  const auto unfired_in = [&](const Run& one) {
+    return std::count(one.fault_begins.begin(), one.fault_begins.end(), TrueTime::max());
+  };
+  if (!outcome.survives || unfired_in(*outcome.run) != unfired_in(setup.parent_run)) return judge.take({});
+  return judge.take({{.behaviour = contention_of(*outcome.run, setup.base, classes)}});
 }
 
 }  // namespace lockstep::explore

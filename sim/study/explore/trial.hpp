@@ -27,6 +27,9 @@ struct Survivor {
   std::size_t copies = 0;       ///< the fewest servers that knew of a grant: the fewer, the closer to a failure
 };
 
+class Reference;
+class Retiming;
+
 struct TrialSetup {
   const Options& options;
   const Scenario& base;
@@ -35,6 +38,10 @@ struct TrialSetup {
   const Run& parent_run;
   std::uint64_t events_max;
   std::function<bool()> should_stop;
+  const Retiming* retiming = nullptr;
+  const Reference* reference = nullptr;
+  std::int64_t timing = 0;  ///< the number of that of `base`; zero: the scenario's own
+  bool has_idle_tail = false;
 };
 
 struct TrialResult {
@@ -45,5 +52,7 @@ struct TrialResult {
 
 /// `number` tells the placement from the parent's others.
 TrialResult run_trial(const TrialSetup& setup, const Placement& placement, std::int64_t number);
+/// Runs `setup.base` as it is. `parent_run` has the scenario's own timing, and `classes` tell its clients apart.
+TrialResult run_race(const TrialSetup& setup, const std::vector<std::size_t>& classes, std::int64_t number);
 
 }  // namespace lockstep::explore

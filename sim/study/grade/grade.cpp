@@ -15,7 +15,7 @@
 namespace lockstep::grading {
 namespace {
 
-constexpr std::uint64_t runs_with_one_fault = 20'000, runs_with_two_faults = 1'000'000;
+constexpr std::uint64_t runs_with_one_fault = 200'000, runs_with_two_faults = 1'000'000;
 /// A search may make all its runs if the first takes at most this fraction of the events allowed, and else fewer.
 constexpr std::uint64_t usual_events_divisor = 40;
 /// A submission may take so many Lua steps, and so many more for each run of its searches.
@@ -27,6 +27,7 @@ explore::Options search_options(const Exercise& exercise, std::vector<std::strin
   options.max_faults = exercise.max_faults;
   options.events_max = exercise.events_max;
   options.finishes = false;  // shrinking would run the student's lock without these bounds
+  options.compares = false;
   return options;
 }
 
@@ -107,6 +108,8 @@ class Grader {
     }
     const std::vector<std::string> faults = fault_texts(finding.scenario);
     for (std::size_t i = submitted.faults.size(); i < faults.size(); ++i) reason += " (fault " + faults[i] + ")";
+    for (const std::string& change : explore::timing_changes(finding.scenario, submitted))
+      reason += " (" + change + ")";
     return reason;
   }
 
@@ -155,6 +158,7 @@ std::vector<Problem> problems_of_fault_model(const Exercise& exercise) {
   std::vector<std::string> sentences;
   explore::Options options = search_options(exercise, sentences);
   options.max_faults = 0;
+  options.timing = explore::fixed_timing;
   if (sentences.empty() && explore::search(exercise.scenario, options).menu.empty())
     sentences.emplace_back("none of these faults fits the scenario");
   std::vector<Problem> problems;

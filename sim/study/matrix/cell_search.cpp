@@ -145,7 +145,9 @@ SearchedCell search_one_fault(const Algorithm& lock, const Setup& setup, Trouble
   explore::Options options{.menu = explore::parse_menu(menu_of(trouble), no_problems),
                            .max_faults = trouble == Trouble::none ? 0U : 1U,
                            .horizon = scenario.duration,
-                           .finishes = false};
+                           .finishes = false,
+                           .timing = {.has_races = trouble == Trouble::none},
+                           .compares = false};
   if (trouble == Trouble::failover) options.menu.front().magnitude = explore::Magnitude::none;  // it stays down
   options.allows = [&](const explore::Placement& placement, const Trace& trace) {
     if (!belongs_to(trouble, setup, placement, trace)) return false;

@@ -1,0 +1,36 @@
+// The README's scenario and menus, for the tests of the search.
+#pragma once
+
+#include <fstream>
+
+#include "sim/story/format/write.hpp"
+#include "sim/study/explore/explore.hpp"
+#include "tests/contract/support.hpp"
+
+namespace lockstep::explore {
+
+inline Json two_workers_json(std::string_view patch = "{}") {
+  return contract::patched(Json::parse(std::ifstream(LOCKSTEP_SOURCE_DIR "/docs/examples/two-workers.json")), patch);
+}
+
+inline Scenario two_workers(std::string_view patch = "{}") { return contract::parse(two_workers_json(patch)); }
+
+/// With a lock of tests/explore/locks.
+inline Scenario with_lua(const std::string& lock, std::string_view patch = R"({"nodes": {"count": 1}})") {
+  Json json = two_workers_json(patch);
+  json["algorithm"].erase("name");
+  json["algorithm"]["lua"] = lock + ".lua";
+  const ReadResult read = read_scenario_json(json, "mine.json", LOCKSTEP_SOURCE_DIR "/tests/explore/locks");
+  INFO(format_problems(lock, read.problems));
+  REQUIRE(read.scenario);
+  return read.scenario.value_or(Scenario());
+}
+
+inline Options with_menu(std::string_view menu, std::size_t max_faults = 1) {
+  std::vector<std::string> problems;
+  Options options{.menu = parse_menu(menu, problems), .max_faults = max_faults};
+  REQUIRE(problems.empty());
+  return options;
+}
+
+}  // namespace lockstep::explore
