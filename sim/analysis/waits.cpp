@@ -88,17 +88,26 @@ WaitVerdict judge_wait(const Violation& violation, const Scenario& scenario, con
   const Duration bound = violation.check == Check::starvation ? scenario.bounds.starvation : scenario.bounds.stuck_lock;
   const TrueTime wait_end = violation.at + violation.lasted;
   const FactKind ending = run.trace.facts()[violation.fact].kind;
+  const auto end_of = [&](std::size_t i) {
+    const FaultSpec& fault = scenario.faults[i];
+    const TrueTime end = fault.lasts ? run.fault_begins[i] + fault.lasts->base() : run.trace.end();
+    if (fault.kind != FaultKind::slow_link) return end;
+    return end + delay_of_links(fault, scenario.network) * static_cast<std::int64_t>(fault.factor);
+  };
   WaitVerdict verdict;
   for (std::size_t i = 0; i < run.fault_begins.size(); ++i) {
     const FaultSpec& fault = scenario.faults[i];
     const TrueTime begin = run.fault_begins[i];
     if (!may_excuse(fault) || !excuses_waiting(fault, scenario) || begin > wait_end) continue;
-    TrueTime end = fault.lasts ? begin + fault.lasts->base() : run.trace.end();
-    if (fault.kind == FaultKind::slow_link)
-      end = end + delay_of_links(fault, scenario.network) * static_cast<std::int64_t>(fault.factor);
+    const TrueTime end = end_of(i);
+    TrueTime since = violation.at;  // from when no earlier fault excuses the wait
+    for (std::size_t j = 0; j < run.fault_begins.size(); ++j)
+      if (j != i && may_excuse(scenario.faults[j]) && excuses_waiting(scenario.faults[j], scenario) &&
+          run.fault_begins[j] <= begin && run.fault_begins[j] - violation.at <= bound)
+        since = std::max(since, end_of(j));
     if (violation.check == Check::never_ran) {
       if (violation.at > end || violation.which == ViolationCase::unfinished) continue;
-    } else if (wait_end - end > bound || begin - violation.at > bound) {
+    } else if (wait_end - end > bound || begin - since > bound) {
       continue;
     } else if (wait_end > end && ending == FactKind::ended) {
       verdict = {Kind::undecided, std::max(verdict.length_needed, end.since_zero() + bound + 1s)};

@@ -121,6 +121,15 @@ TEST_CASE("the safe side of a threshold holds at any timing, and is close to a f
   }
 }
 
+TEST_CASE("a threshold holds for the longest work, not for the length that was drawn") {
+  const Explanation explanation = explained(two_writers(
+      R"({"clients": {"a": {"does": [{"acquire": "l"}, {"work": {"uniform": ["1s", "5s"]}}, {"release": "l"}]}}})",
+      R"({"when": {"process": "a", "acquired": "l"}, "pause": "a", "for": "20s"})"));
+  const std::int64_t safe = explanation.thresholds.at(0).any_timing.value_or(WorstCase()).safe.value_or(0);
+  CHECK(safe > 4'950'000);
+  CHECK(safe < 5'000'000);
+}
+
 TEST_CASE("a TTL below the work is no remedy, although it cures this schedule") {
   const Explanation explanation = explained(two_writers(
       R"({"duration": "10min", "algorithm": {"ttl": "forever", "retry_delay": "5s"}, "storage": null, "clients": {

@@ -93,18 +93,25 @@ TEST_CASE("a race is the lock's own although the reference fails at that timing 
   const Scenario long_work = with_lua("get-then-set", R"({"nodes": {"count": 1}, "algorithm": {"ttl": "1s"}})");
   const Result result = search(long_work, with_menu("pause", 0));
   CHECK(name_of(result.findings.at(0).failure.mechanism) == "foreign_overwrite");
-  CHECK(result.own_failures() == 1);
-  CHECK(result.findings.at(1).is_shared);
+  CHECK_FALSE(result.findings.at(0).is_of_scenario);
+  // What needs no fault is no limit, whoever shares it.
+  CHECK(result.findings.at(1).is_of_scenario);
+  CHECK(result.own_failures() == result.violations());
 }
 
 TEST_CASE("an option of the reference lock can be the mistake", "[explore]") {
   const auto own_failures = [](std::string_view patch) {
-    const Result result = search(two_workers(patch), with_menu("pause"));
+    const Result result = search(two_workers(patch), with_menu("pause,stall"));
     return std::pair(result.is_reference, result.own_failures() > 0);
   };
   CHECK(own_failures(R"({"nodes": {"count": 1}, "algorithm": {"name": "set-token"}})") == std::pair(true, false));
   CHECK(own_failures(R"({"nodes": {"count": 1}, "algorithm": {"name": "set-token", "validity_from": "reply"}})") ==
         std::pair(false, true));
+  // The reference fails under a stall at the same point, but only if that ends just before the lease does.
+  CHECK(
+      own_failures(
+          R"({"nodes": {"count": 1}, "algorithm": {"name": "set-token", "check_elapsed": false, "node_timeout": "20s"}})") ==
+      std::pair(false, true));
 }
 
 TEST_CASE("the reference can be chosen, and none is made up", "[explore]") {

@@ -133,6 +133,14 @@ TEST_CASE("waiting for a server that is down is told apart from a violation", "[
   CHECK(result.findings.at(0).only_blocks);
 }
 
+TEST_CASE("so is waiting for one fault and then for the next", "[explore]") {
+  const Scenario both = two_workers(R"({"duration": "150s", "nodes": {"count": 1}, "faults": [
+    {"name": "injected-1", "at": "0s", "pause": "n1", "for": "70s"}, {"name": "injected-2", "at": "69s", "crash": "n1"}]})");
+  const Run done = run(both);
+  CHECK_FALSE(done.violations.empty());
+  CHECK(findings_in(both, done, CheckSet()).empty());
+}
+
 TEST_CASE("runs last long enough for the lock to expire", "[explore]") {
   const Result result = search(two_workers(R"({"algorithm": {"ttl": "1min"}})"), with_menu("pause"));
   CHECK(result.findings.at(0).scenario.duration > 1min);

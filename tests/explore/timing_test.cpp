@@ -74,11 +74,41 @@ TEST_CASE("the timing stays within its ranges", "[explore]") {
   CHECK(races("even-quorum", four, "", "fixed") == 0);
 }
 
-TEST_CASE("a client that a fault strikes at a fixed time keeps its start", "[explore]") {
+TEST_CASE("a client that a fault strikes at a fixed time keeps its start, unless all are struck", "[explore]") {
   const Result result =
       search(two_workers(R"({"faults": [{"at": "1s", "pause": "alice", "for": "8.1s"}]})"), with_menu("pause", 0));
   CHECK_THAT(result.timing, Catch::Matchers::ContainsSubstring("not for alice"));
   CHECK(result.findings.at(0).scenario.clients[0].starts == Distribution());
+  const char* const both =
+      R"({"nodes": {"count": 1}, "faults": [{"at": "25s", "pause": ["alice", "bob"], "for": "1ms"}]})";
+  CHECK(search(with_lua("get-then-set", both), with_menu("pause", 0)).violations() > 0);
+}
+
+TEST_CASE("a pass says so if no start time could be searched", "[explore]") {
+  const Scenario jobs = contract::parse(
+      Json::parse(R"({"duration": "5min", "algorithm": "set-token", "jobs": {"every": "1min", "takes": "1s"}})"));
+  const Options options = with_menu("pause", 0);
+  CHECK(verdict_of(jobs, options, search(jobs, options)).caveats.at(0) == "no client's start time could be searched");
+}
+
+TEST_CASE("a session is made to time out just before the servers' tick", "[explore]") {
+  // At the scenario's timing, etcd notices the expiry half a second later, and ZooKeeper two seconds.
+  for (const char* patch :
+       {R"({"nodes": {"service": "etcd", "count": 1}, "algorithm": {"name": "etcd-mutex"}})",
+        R"({"nodes": {"service": "zookeeper", "count": 1}, "algorithm": {"name": "curator-mutex"}})"}) {
+    CAPTURE(patch);
+    CHECK(search(two_workers(patch), with_menu("pause@clients<=8.05s")).violations() > 0);
+    CHECK(search(two_workers(patch), with_menu("pause@clients<=7.95s")).violations() == 0);
+  }
+}
+
+TEST_CASE("a client is also cut off from the servers and the store at once", "[explore]") {
+  const char* const careful = R"({"on_failed_renewal": "leave", "does": [{"acquire": "job"}, {"read": "counter"},
+                                  {"work": "20s"}, {"write": "counter"}, {"release": "job"}]})";
+  Json json =
+      two_workers_json(R"({"nodes": {"count": 1}, "algorithm": {"name": "set-token", "extension": {"every": "3s"}}})");
+  for (const char* client : {"alice", "bob"}) json["clients"][client].update(Json::parse(careful));
+  CHECK(corrupts_data(search(contract::parse(json), with_menu("partition<=15s")).violated()));
 }
 
 TEST_CASE("a pause before a later renewal is found", "[explore]") {

@@ -45,15 +45,15 @@ std::string explanation_page(const Console& console, const Explanation& explanat
   if (!explanation.remedies.empty()) page.heading("Remedies");
   for (const Experiment& remedy : explanation.remedies) show(remedy, outcome_text(remedy));
   page.heading("Scope");
-  page.paragraph(fmt::format(
-      "{}{} runs with seed {}, one change at a time. {}", explanation.is_complete ? "" : "Interrupted after ",
-      explanation.runs, chosen.scenario.seed,
-      explanation.timing.empty()
-          ? "All have this schedule; another timing may fail where it passes."
-          : fmt::format(
-                "The searches had {}, and moved one fault at a time. A longer fault, or one of another kind, may "
-                "defeat a remedy: replace `run` by `explore` in its command.",
-                explanation.timing)));
+  page.paragraph(
+      fmt::format("{}{} runs with seed {}, one change at a time. {}",
+                  explanation.is_complete ? "" : "Interrupted after ", explanation.runs, chosen.scenario.seed,
+                  explanation.timing.empty()
+                      ? "All have this schedule; another timing may fail where it passes."
+                      : fmt::format("The searches had {}, and moved one fault at a time. Random work took its maximum, "
+                                    "or its 99.9th percentile. A longer fault, or one of another kind, may "
+                                    "defeat a remedy: replace `run` by `explore` in its command.",
+                                    explanation.timing)));
   return page.take();
 }
 

@@ -202,6 +202,10 @@ class ExploreCommand {
       problems_.push_back("--faults: none of these fits the scenario: " + explore::menu_text(options_.menu));
       return std::nullopt;
     }
+    if (result.keeps_starts && options_.timing.starts) {
+      problems_.emplace_back("--starts: no client can start in this range; the workers of jobs keep their plan");
+      return std::nullopt;
+    }
     return explore::Exploration{std::move(*scenario), options_, std::move(result)};
   }
 

@@ -32,6 +32,19 @@ std::int64_t round_towards(std::int64_t value, std::int64_t margin, std::int64_t
   return sign < 0 ? std::max(value, safe) : std::min(value, safe);
 }
 
+/// What is safe with one draw of the work's length need not be with the next.
+Scenario with_longest_work(Scenario scenario) {
+  const auto lengthen = [](Distribution& work) {
+    const bool is_uniform = work.kind() == Distribution::Family::uniform;
+    work = Distribution::constant(is_uniform ? work.base() + Duration(work.width() - 1) : work.quantile(0.999));
+  };
+  for (ClientSpec& client : scenario.clients)
+    for (Step* step : shrinking::all_steps(client.does))
+      if (step->kind == StepKind::work) lengthen(step->duration);
+  if (scenario.jobs) lengthen(scenario.jobs->takes);
+  return scenario;
+}
+
 /// A store that checks tokens accepts a stale write only before the next holder's first access, where it does no harm.
 bool harms_data(CheckSet checks, const Scenario& scenario) {
   const auto is_fenced = [](const StoreSpec& store) { return store.checks_fencing_token; };
@@ -66,8 +79,9 @@ TimingSearch::TimingSearch(const Scenario& scenario, const Failure& failure, con
   needed_.resize(std::min(needed_.size(), explore::faults_max));
 }
 
-TimingSearch::Found TimingSearch::search(const Scenario& scenario, const CheckSet& checks, std::size_t victims_of) {
-  Found found{.scope = {.is_complete = true}};
+TimingSearch::Found TimingSearch::search(const Scenario& drawn, const CheckSet& checks, std::size_t victims_of) {
+  const Scenario scenario = with_longest_work(drawn);
+  Found found{.scope = {.is_complete = true, .longest_work = scenario != drawn}};
   explore::Menu all;
   bool is_decided = false;
   const std::uint64_t runs_max = runs_max_ / std::max<std::size_t>(needed_.size(), 1);
@@ -86,13 +100,14 @@ TimingSearch::Found TimingSearch::search(const Scenario& scenario, const CheckSe
     options.progress = [&](const explore::Result& so_far) {
       runs = so_far.runs();
       for (const explore::Finding& one : so_far.findings)
-        is_decided = is_decided || (&scenario != &scenario_ && !one.only_blocks && still_fails(one.failure, base));
+        is_decided = is_decided || (&drawn != &scenario_ && !one.only_blocks && still_fails(one.failure, base));
     };
     options.should_stop = [&] { return lab_.should_stop() || is_decided || runs > runs_max; };
     try {
       explore::Result result = explore::search(base, options);
       found.scope.runs += result.runs();
       found.scope.is_complete = found.scope.is_complete && result.is_complete(menu.size());
+      found.scope.keeps_starts = found.scope.keeps_starts || result.keeps_starts;
       timing_ = result.timing;
       for (explore::Finding& one : result.findings)
         if (!one.only_blocks && (checks.none() || (one.is_violation && (one.failure.checks & checks).any()))) {
@@ -109,6 +124,7 @@ TimingSearch::Found TimingSearch::search(const Scenario& scenario, const CheckSe
     std::optional<explore::MenuItem> item = explore::item_up_to(fault, scenario.network);
     if (!item || shrinking::is_random(fault) || item->bound == 0) continue;
     item->targets = victims_of_fault(fault, scenario, i == victims_of);
+    if (!fault.groups.empty() || fault.processes.size() > 1 || fault.data_kept) item->given = fault;
     Scenario without = scenario;
     shrinking::remove_faults(without, i, 1);
     search_once(without, {*item}, i);
@@ -133,12 +149,13 @@ std::vector<Change> TimingSearch::changes_for(std::vector<Change> changes, const
   if (found.faults != before.faults) changes.push_back({"/faults", json.value("faults", Json::array())});
   if (found.network != before.network) changes.push_back({"/network", json.at("network")});
   if (found.duration != before.duration) changes.push_back({"/duration", json.at("duration")});
+  if (found.jobs != before.jobs) changes.push_back({"/jobs/takes", json.at("jobs").at("takes")});
   if (found.clients == before.clients) return changes;
   if (lab_.source().contains("populations")) {
     changes.insert(changes.end(), {{"/populations", Json::object()}, {"/clients", json.at("clients")}});
     return changes;
   }
-  for (std::size_t i = 0; i < found.clients.size(); ++i) {
+  for (std::size_t i = 0; i < (found.jobs ? found.jobs->first_worker : found.clients.size()); ++i) {
     const std::string& name = found.clients[i].name;
     ClientSpec moved = before.clients[i];
     moved.starts = found.clients[i].starts;

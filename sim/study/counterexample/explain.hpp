@@ -37,6 +37,8 @@ struct SearchScope {
   std::string faults{};  ///< as for --faults: "pause@clients<=9s"; empty: only the timing was searched
   std::uint64_t runs = 0;
   bool is_complete = false;
+  bool keeps_starts = false;  ///< no client's start time could be searched
+  bool longest_work = false;  ///< random work took its 99.9th percentile, or the maximum of a uniform distribution
 };
 
 struct Experiment {

@@ -42,17 +42,25 @@ std::string limit_text(const Threshold& threshold, std::int64_t value) {
 }
 
 std::string scope_text(const SearchScope& scope) {
-  return fmt::format("{}: {}, {} runs", scope.faults.empty() ? "any timing" : scope.faults + " at any point and timing",
-                     scope.is_complete ? "complete" : "not complete", grouped(scope.runs));
+  return fmt::format("{}{}{}: {}, {} runs", scope.faults.empty() ? "" : scope.faults + " at any point, ",
+                     scope.keeps_starts ? "the scenario's start times" : "any timing",
+                     scope.longest_work ? ", the longest work" : "", scope.is_complete ? "complete" : "not complete",
+                     grouped(scope.runs));
 }
 
 /// What limits good news, to follow its clause.
 std::string_view caveat_of(const SearchScope* scope) {
-  return scope == nullptr ? " (in this schedule only)" : scope->is_complete ? "" : " (as far as it was searched)";
+  if (scope == nullptr) return " (in this schedule only)";
+  if (scope->keeps_starts) return " (at the scenario's start times)";
+  return scope->is_complete ? "" : " (as far as it was searched)";
 }
 
 Json to_json(const SearchScope& scope) {
-  return {{"faults", scope.faults}, {"runs", scope.runs}, {"complete", scope.is_complete}};
+  return {{"faults", scope.faults},
+          {"runs", scope.runs},
+          {"complete", scope.is_complete},
+          {"fixed_starts", scope.keeps_starts},
+          {"longest_work", scope.longest_work}};
 }
 
 }  // namespace

@@ -112,14 +112,20 @@ std::vector<Exposure> exposures_in(const Run& run, TrueTime from) {
     if (end < from) continue;
     if (++holds > holds_max) break;
     std::vector<TrueTime> losses = key_losses(hold, end, run, clocks);
-    const bool keeps_key = losses.empty();
+    const TrueTime key_lost = losses.empty() ? TrueTime::max() : *std::min_element(losses.begin(), losses.end());
     for (const TimeSpan& lapse : run.history.lapses(hold))
       if (lapse.end >= from) losses.push_back(lapse.begin);
     for (const TrueTime promotion : promotions)
       if (hold.started.at < promotion && promotion < end) losses.push_back(promotion);
     if (losses.empty()) continue;
     std::sort(losses.begin(), losses.end());
-    Exposure& exposure = exposures.emplace_back(Exposure{hold.client, {}, hold.granted.at + 1ms, keeps_key});
+    Exposure& exposure = exposures.emplace_back(Exposure{hold.client, {}, hold.granted.at + 1ms, key_lost, {}, end});
+    for (const Fact& fact : run.trace.facts().subspan(hold.started.fact)) {
+      if (fact.at >= losses.front()) break;
+      if (fact.peer == hold.client && is_request_arrival(fact, run.trace) &&
+          run.trace.role_of(fact.process) == Role::node)
+        exposure.last_request = fact.at;
+    }
     // A server may count in whole milliseconds.
     for (std::size_t i = 0; i < losses.size() && exposure.losses.size() < losses_max; ++i)
       if (i + 1 == losses.size() || losses[i + 1] - losses[i] > 1ms) exposure.losses.push_back(losses[i] + 1ms);

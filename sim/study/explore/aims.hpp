@@ -31,8 +31,10 @@ struct Exposure {
   ProcessId holder;
   std::vector<TrueTime> losses;  ///< just after each, for a rival to come
   TrueTime renewed{};            ///< just after the grant or last renewal before them
-  /// No server let the key expire. Then rivals time the lease themselves, from when they see its last renewal.
-  bool keeps_key = false;
+  /// The first key's deadline or loss. If there is none, rivals may time the lease themselves, from its last renewal.
+  TrueTime key_lost = TrueTime::max();
+  TrueTime last_request{};  ///< of the holder, that reached a lock server before the first loss
+  TrueTime end{};           ///< of its release
 };
 /// Of the first few critical sections that last beyond `from`.
 std::vector<Exposure> exposures_in(const Run& run, TrueTime from);

@@ -20,11 +20,11 @@ namespace {
 /// Makes a finding as plain as it can be while it stays the same, within what the search was allowed.
 class Simplifier {
  public:
-  Simplifier(const Scenario& scenario, const Scenario& base, const Options& options)
+  Simplifier(const Scenario& scenario, const Scenario& base, const Reference& reference, const Options& options)
       : scenario_(scenario),
         options_(options),
         retiming_(base, run(base), options.timing, options.menu),
-        reference_(base, options) {}
+        reference_(reference) {}
 
   void simplify(Finding& finding) const {
     attempt(finding, [this](Scenario& small) { small.duration = std::min(small.duration, scenario_.duration); });
@@ -57,7 +57,7 @@ class Simplifier {
       return false;
     Finding changed = finding;
     changed.scenario = candidate;
-    return finding.only_blocks || reference_.shares(changed) == finding.is_shared;
+    return finding.only_blocks || (finding.is_shared ? !candidate.faults.empty() : !reference_.shares(changed));
   }
 
   bool attempt(Finding& finding, const std::function<void(Scenario&)>& change) const {
@@ -93,7 +93,7 @@ class Simplifier {
   const Scenario& scenario_;
   const Options& options_;
   const Retiming retiming_;
-  const Reference reference_;
+  const Reference& reference_;
 };
 
 /// "abandoned is 1, where the scenario expects abandoned == 0; leader abandoned its work at 32.000 s"
@@ -136,6 +136,8 @@ std::vector<Finding> findings_in(const Scenario& scenario, const Run& run, const
     if (wait.kind == Kind::only_victims || (wait.kind == Kind::standby && !is_named)) continue;
     (wait.kind == Kind::ends_with_fault && checks.none() ? excused : counted).push_back(i);
   }
+  // Which single faults make clients wait is worth a list. Their pairs add nothing, and finding causes is costly.
+  if (std::count_if(scenario.faults.begin(), scenario.faults.end(), is_injected) > 1) excused.clear();
   std::vector<Finding> findings;
   for (const bool only_blocks : {false, true})
     for (Failure& failure : failures_in(run, only_blocks ? excused : counted))
@@ -181,13 +183,16 @@ Finding finding_of(analysis::NoProgress proof) {
 }
 
 void finish(Result& result, const Scenario& scenario, const Options& options) {
-  result.reduce();
   if (result.findings.empty()) return;
   Scenario base = scenario;
   base.duration = result.horizon;
-  const Simplifier simplifier(scenario, base, options);
+  const Reference reference(base, options);
+  reference.confirm(result);
+  result.reduce();
+  const Simplifier simplifier(scenario, base, reference, options);
   for (Finding& finding : result.findings) {
     if (finding.is_violation || finding.expectation) simplifier.simplify(finding);
+    finding.is_of_scenario = !finding.only_blocks && finding.scenario.faults.empty() && reference.fails_too(finding);
     finding.scenario = with_expectations(std::move(finding.scenario));
     if (finding.expectation && metric(run(finding.scenario), finding.scenario, finding.expectation->metric))
       finding.scenario.expect.numbers = {opposite_of(*finding.expectation)};

@@ -34,6 +34,7 @@ struct MenuItem {
   bool loses_data = false;
   std::int64_t bound = unbounded;
   std::vector<std::string> targets{};  ///< "clients", "servers", or names of processes and populations; none: all
+  std::optional<FaultSpec> given{};    ///< one of this kind whose processes or groups are tried too
 };
 using Menu = std::vector<MenuItem>;
 

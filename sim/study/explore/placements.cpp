@@ -6,6 +6,7 @@
 #include "sim/service/list/services.hpp"
 #include "sim/story/format/reader.hpp"
 #include "sim/story/format/write.hpp"
+#include "sim/study/explore/symmetry.hpp"
 
 namespace lockstep::explore {
 namespace {
@@ -99,8 +100,23 @@ Targets::Targets(const Scenario& scenario, const Trace& trace, const Menu& menu)
       add_own_targets(item);
     else if (item.kind != FaultKind::slow)
       add_server_targets(item);
+    if (item.given && !given_target(item).client) server_targets_.push_back(given_target(item));
   }
   drop_others(server_targets_);
+}
+
+Target Targets::given_target(const MenuItem& item) const {
+  Target target{.item = &item, .fault = item.given.value_or(FaultSpec()), .rank = item.rank};
+  target.fault.at.reset();
+  target.fault.when.reset();
+  target.fault.after = {};
+  for (std::uint32_t i = 1; i <= trace_.processes().size(); ++i) {
+    const ProcessId process(i);
+    const bool is_struck = involves(target.fault, trace_.name_of(process));
+    if (!has(clients_, process) && (is_struck || !target.fault.groups.empty())) target.servers.push_back(process);
+    if (has(clients_, process) && is_struck && !target.client) target.client = process;
+  }
+  return target;
 }
 
 void Targets::drop_others(std::vector<Target>& targets) const {
@@ -170,6 +186,13 @@ void Targets::add_client_links(const MenuItem& item, ProcessId client, std::vect
   };
   add(servers_, 0);
   if (!stores_.empty()) add(stores_, 0);
+  if (!stores_.empty() && item.kind == FaultKind::partition) {
+    std::vector<ProcessId> all = servers_;
+    all.insert(all.end(), stores_.begin(), stores_.end());
+    Target& target = targets.emplace_back(target_of(item, client, all, 1));
+    target.fault.groups = {names({client}), names(all)};
+    target.isolates = true;
+  }
   if (nodes_.size() < 2) return;
   for (const ProcessId node : nodes_) add({node}, 2);
   const auto minority = static_cast<std::ptrdiff_t>(nodes_.size() - 1) / 2;
@@ -191,6 +214,7 @@ const std::vector<Target>& Targets::of_client(ProcessId client) {
     if (!item.kind || item.loses_data || own_fault(*item.kind) != nullptr || item.kind == FaultKind::slow_command ||
         item.kind == FaultKind::slow_server)
       continue;
+    if (item.given && given_target(item).client == client) at->second.push_back(given_target(item));
     if (is_link(*item.kind))
       add_client_links(item, client, at->second);
     else

@@ -17,6 +17,7 @@ struct Target {
   ProcessId client{};              ///< that it hits, if any
   std::vector<ProcessId> servers;  ///< that it hits or cuts off
   int rank = 0;
+  bool isolates = false;  ///< a client from the servers and the stores at once
 };
 
 struct Placement {
@@ -44,6 +45,7 @@ class Targets {
  private:
   const std::vector<Target>& of_client(ProcessId client);
   void drop_others(std::vector<Target>& targets) const;
+  Target given_target(const MenuItem& item) const;
   void add_server_targets(const MenuItem& item);
   void add_own_targets(const MenuItem& item);
   void add_client_links(const MenuItem& item, ProcessId client, std::vector<Target>& targets) const;

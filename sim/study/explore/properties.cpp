@@ -76,6 +76,7 @@ analysis::Verdict verdict_of(const Scenario& scenario, const Options& options, c
   if (!verdict.passed()) return verdict;
   if (!result.coverage.empty() && !result.is_complete(1))
     verdict.caveats.emplace_back("the search of single faults is not complete");
+  if (result.keeps_starts) verdict.caveats.emplace_back("no client's start time could be searched");
   for (const analysis::CheckVerdict& one : verdict.checks)
     if (one.check == Check::mutual_exclusion && !one.reason.empty()) verdict.caveats.push_back(one.reason);
   return verdict;

@@ -29,7 +29,7 @@ LockOptions defaults_of(const Algorithm& algorithm) {
 /// What the caller of a lock decides stays: TTL, retries, renewal, fencing, WAIT, and a timeout that the scenario sets.
 LockOptions with_settings_of(const LockOptions& own, LockOptions reference) {
   const Algorithm &from = *find_algorithm(own.name), &to = *find_algorithm(reference.name);
-  if (from.uses("ttl") && to.uses("ttl") && (own.ttl != LockOptions::no_ttl || to.may_last)) reference.ttl = own.ttl;
+  if (from.uses("ttl") && to.uses("ttl") && own.ttl != LockOptions::no_ttl) reference.ttl = own.ttl;
   if (to.uses("retry_count")) reference.retry_count = own.retry_count;
   if (to.uses("retry_delay") && own.retry_delay.expected() > 0s) reference.retry_delay = own.retry_delay;
   if (to.uses("node_timeout") && own.node_timeout != from.defaults.node_timeout)
@@ -62,6 +62,36 @@ void add_guarantees(const Scenario& base, LockOptions& reference) {
     if (fact.kind == FactKind::extended && to.uses("extension") && !reference.extension &&
         fact.at - hold.granted.at >= 1ms)
       reference.extension = {std::chrono::floor<std::chrono::milliseconds>(fact.at - hold.granted.at)};
+}
+
+/// Whether the last fault strikes a client that waits while another holds the lock.
+bool strikes_waiter(const Scenario& scenario) {
+  const Run done = run(scenario);
+  const TrueTime begin = done.fault_begins.back();
+  const FaultSpec victims{.processes = scenario.faults.back().processes, .groups = scenario.faults.back().groups};
+  return std::any_of(done.history.acquisitions().begin(), done.history.acquisitions().end(),
+                     [&](const Acquisition& one) {
+                       const auto holds = [&](const Holding& other) {
+                         return other.resource == one.resource && other.begin <= begin && begin < other.end;
+                       };
+                       return one.started.at <= begin && begin < one.wait_ended.at &&
+                              involves(victims, done.trace.name_of(one.client)) &&
+                              std::any_of(done.history.beliefs().begin(), done.history.beliefs().end(), holds);
+                     });
+}
+
+/// Another lock needs a few messages more or fewer.
+Scenario lengthened(Scenario scenario, int percent = 2) {
+  for (FaultSpec& fault : scenario.faults) {
+    if (!is_injected(fault)) continue;
+    const Duration slack = 20 * analysis::delay_of_links(fault, scenario.network);
+    if (fault.kind == FaultKind::slow_link) fault.factor += 20;
+    if (fault.factor > 1) fault.factor *= 1 + percent / 100.0;
+    if (fault.lasts && fault.kind != FaultKind::slow_link)
+      fault.lasts = Distribution::constant(fault.lasts->base() + fault.lasts->base() / 100 * percent + slack);
+    if (fault.by != 0s) fault.by += fault.by / 100 * percent + (fault.by < 0s ? -slack : slack);
+  }
+  return scenario;
 }
 
 }  // namespace
@@ -101,8 +131,13 @@ class Reference::Comparison {
     points_max_ = triggered.size() <= 1 ? 24 : triggered.size() == 2 ? 9 : 4;
     if (place(reference_.with_reference(own_), triggered)) return true;
     if (std::any_of(own_.faults.begin(), own_.faults.end(), is_injected)) return false;
-    for (const Finding& race : reference_.races())
-      if (race.failure.mechanism == finding_.failure.mechanism) note(race);
+    return is_among(reference_.races());
+  }
+
+  /// Whether these findings of the reference have the same checks.
+  bool is_among(const std::vector<Finding>& theirs, bool needs_same_mechanism = true) {
+    for (const Finding& one : theirs)
+      if (!needs_same_mechanism || one.failure.mechanism == finding_.failure.mechanism) note(one);
     return missing_.none();
   }
 
@@ -158,20 +193,6 @@ class Reference::Comparison {
         if (reproduces(variant, std::exchange(again, 0))) break;
     }
     return missing_.none();
-  }
-
-  /// Another lock needs a few messages more or fewer.
-  static Scenario lengthened(Scenario scenario) {
-    for (FaultSpec& fault : scenario.faults) {
-      if (!is_injected(fault)) continue;
-      const Duration slack = 20 * analysis::delay_of_links(fault, scenario.network);
-      if (fault.kind == FaultKind::slow_link) fault.factor += 20;
-      if (fault.factor > 1) fault.factor *= 1.02;
-      if (fault.lasts && fault.kind != FaultKind::slow_link)
-        fault.lasts = Distribution::constant(fault.lasts->base() + fault.lasts->base() / 50 + slack);
-      if (fault.by != 0s) fault.by += fault.by / 50 + (fault.by < 0s ? -slack : slack);
-    }
-    return scenario;
   }
 
   static Scenario without(Scenario scenario, std::span<const std::size_t> faults) {
@@ -328,7 +349,11 @@ Scenario Reference::with_reference(Scenario scenario) const {
   return scenario;
 }
 
-std::string Reference::name() const { return lock_ ? title_of_lock(*lock_) : ""; }
+std::string Reference::name() const {
+  if (!lock_) return "";
+  const std::string title = title_of_lock(*lock_);
+  return is_itself_ || title != title_of_lock(base_.algorithm) ? title : title + " (default options)";
+}
 
 const std::vector<Finding>& Reference::races() const {
   std::call_once(has_races_, [this] {
@@ -345,7 +370,7 @@ const std::vector<Finding>& Reference::races() const {
   return races_;
 }
 
-bool Reference::shares(const Finding& finding) const {
+bool Reference::fails_too(const Finding& finding) const {
   if (!lock_ || finding.only_blocks) return false;
   if (is_itself_ && !(is_jittered_ && finding.failure.mechanism == Mechanism::livelock)) return true;
   if (!finding.is_violation && !finding.expectation) return blocks_;
@@ -354,6 +379,86 @@ bool Reference::shares(const Finding& finding) const {
     return Comparison(*this, finding).is_shared();
   } catch (const std::exception&) {
     return false;  // nothing shows that the reference fails too
+  }
+}
+
+bool Reference::stays_own_when_longer(const Finding& finding) const {
+  bool has_failed = false;
+  for (const int percent : {5, 10, 25}) {
+    Finding longer = finding;
+    longer.scenario = lengthened(finding.scenario, percent);
+    if (longer.scenario == finding.scenario || !reproduce(finding, longer.scenario, options_)) continue;
+    if (fails_too(longer)) return false;
+    has_failed = true;
+  }
+  return has_failed;
+}
+
+/// With so many faults of the same kinds, as long or shorter, at any point of any client or server.
+bool Reference::fails_elsewhere(const Finding& finding, std::size_t faults, bool tries_shorter) const {
+  constexpr std::uint64_t runs_max = 4000;
+  Options options{.menu = {},
+                  .max_faults = faults,
+                  .checks = options_.checks,
+                  .horizon = base_.duration,
+                  .finishes = false,
+                  .expectations = options_.expectations,
+                  .only_expectations = options_.only_expectations,
+                  .timing = {.starts = options_.timing.starts, .has_races = false},
+                  .compares = false};
+  for (const FaultSpec& fault : lengthened(finding.scenario).faults) {
+    std::optional<MenuItem> item = is_injected(fault) ? item_up_to(fault, finding.scenario.network) : std::nullopt;
+    if (!item) continue;
+    item->targets = {strikes_target(fault, {.targets = {"clients"}}, base_) ? "clients" : "servers"};
+    options.menu.push_back(std::move(*item));
+  }
+  if (!tries_shorter) options.reductions.grid = base_.duration;
+  Scenario timed = finding.scenario;
+  std::erase_if(timed.faults, is_injected);
+  timed.duration = base_.duration;
+  Comparison comparison(*this, finding);
+  bool is_found = false;
+  std::uint64_t runs = 0;
+  options.should_stop = [&] { return is_found || runs > runs_max; };
+  options.progress = [&](const Result& so_far) {
+    runs = so_far.runs();
+    is_found = comparison.is_among(so_far.findings, faults >= options.menu.size());
+  };
+  search(with_reference(base_), options);
+  runs = 0;
+  if (!is_found && !timing_changes(timed, base_).empty()) search(with_reference(timed), options);
+  return is_found;
+}
+
+/// It does not if the reference fails like it with fewer faults, or with as many at other points. There are two ways in
+/// which a mistake only widens a limit: the reference needs a shorter fault that ends at the right moment, or it
+/// survives the fault while it waits for the lock.
+bool Reference::stands(const Finding& finding) const {
+  const auto faults = static_cast<std::size_t>(
+      std::count_if(finding.scenario.faults.begin(), finding.scenario.faults.end(), is_injected));
+  const DefectsThrow defects_throw;
+  try {
+    if (faults == 0) return true;
+    if (faults > 1 && fails_elsewhere(finding, faults - 1, true)) return false;
+    const bool is_robust = stays_own_when_longer(finding);
+    if (is_robust && faults == 1 && strikes_waiter(finding.scenario)) return true;
+    return !fails_elsewhere(finding, faults, false) && (is_robust || !fails_elsewhere(finding, faults, true));
+  } catch (const std::exception&) {
+    return true;
+  }
+}
+
+void Reference::confirm(Result& result) const {
+  if (!lock_ || is_itself_) return;
+  result.sort();
+  for (auto one = result.findings.begin(); one != result.findings.end(); ++one) {
+    const auto covers = [&one](const Finding& other) {
+      return other.is_confirmed && other.failure.mechanism == one->failure.mechanism &&
+             other.expectation == one->expectation && (one->failure.checks & ~other.failure.checks).none();
+    };
+    if (one->is_shared || one->only_blocks || one->is_confirmed) continue;
+    one->is_confirmed = std::any_of(result.findings.begin(), one, covers) || stands(*one);
+    one->is_shared = !one->is_confirmed;
   }
 }
 

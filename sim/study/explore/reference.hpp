@@ -23,10 +23,20 @@ class Reference {
   bool is_itself() const { return is_itself_; }
   /// Whether the reference violates the same checks when these faults strike at about the same points, last about as
   /// long, and a rival comes at the worst moment. Several threads may call it at once.
-  bool shares(const Finding& finding) const;
+  bool fails_too(const Finding& finding) const;
+  /// The same, but what fails without any fault is no limit: the settings or the programs are wrong.
+  bool shares(const Finding& finding) const { return !finding.scenario.faults.empty() && fails_too(finding); }
+  /// Among thousands of comparisons a few go wrong, because the reference's clients are elsewhere at that moment. Takes
+  /// a second, wider look at the lock's own findings until each cause has one that stands, and marks the others as
+  /// shared.
+  void confirm(Result& result) const;
 
  private:
   class Comparison;
+
+  bool stands(const Finding& finding) const;
+  bool stays_own_when_longer(const Finding& finding) const;
+  bool fails_elsewhere(const Finding& finding, std::size_t faults, bool tries_shorter) const;
 
   Scenario with_reference(Scenario scenario) const;
   bool adopt(const LockOptions& lock);

@@ -91,11 +91,17 @@ std::string headline_of(const Exploration& search, const analysis::Verdict& verd
     return fmt::format("{} {}. {} found.", lock, failure, count_of(own + shared, "cause"));
   if (result.is_reference)
     return fmt::format("Like any such lock, {} {}. {} found.", lock, failure, count_of(shared, "cause"));
-  if (own == 0)
-    return fmt::format(
-        "No failure of its own was found in {}{}. Like the reference lock {}, it {}. {} found.", lock,
-        result.coverage.empty() || result.is_complete(1) ? "" : ", but the search of single faults is not complete",
-        result.reference, failure, count_of(shared, "shared limit"));
+  if (own == 0) {
+    const bool is_cut_short = !verdict.passed() && !result.coverage.empty() && !result.is_complete(1);
+    return fmt::format("No failure of its own was found in {}{}. Like the reference lock {}, it {}. {} found.", lock,
+                       is_cut_short                               ? ", but the search of single faults is not complete"
+                       : !verdict.passed() && result.keeps_starts ? ", but no client's start time could be searched"
+                                                                  : caveats,
+                       result.reference, failure, count_of(shared, "shared limit"));
+  }
+  if (result.findings.front().is_of_scenario)
+    return fmt::format("{} {}. So does the reference lock {}: look at the settings and the programs. {} found.", lock,
+                       failure, result.reference, count_of(own + shared, "cause"));
   return fmt::format("{} has a failure of its own. Unlike the reference lock {}, it {}. {} of its own{} found.", lock,
                      result.reference, failure, count_of(own, "cause"),
                      shared == 0 ? "" : " and " + count_of(shared, "shared limit"));
@@ -264,8 +270,9 @@ std::string Report::junit_xml() const {
     std::string name = one.name();
     name.replace(name.find('.'), 1, ": ");
     const std::string blame = result.reference.empty() || result.is_reference ? ""
-                              : one.is_shared ? " (a limit that " + result.reference + " shares)"
-                                              : " (" + result.reference + " does not fail so)";
+                              : one.is_of_scenario ? " (without any fault, and with " + result.reference + " too)"
+                              : one.is_shared      ? " (a limit that " + result.reference + " shares)"
+                                                   : " (" + result.reference + " does not fail so)";
     suite.cases.push_back({name, one.is_shared && search.options.counts_own_only ? Outcome::skipped : Outcome::failure,
                            titles_of(one) + ": " + one.failure.cause + blame,
                            folder.empty() ? compact_text(changes_of(one.scenario, search.scenario))

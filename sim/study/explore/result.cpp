@@ -41,6 +41,12 @@ bool has_same_cause(const Finding& a, const Finding& b) {
          a.only_blocks == b.only_blocks;
 }
 
+/// A lock's own findings are kept apart by this too, since a second look may show that one of them is shared.
+bool has_same_kinds(const Scenario& a, const Scenario& b) {
+  return std::is_permutation(a.faults.begin(), a.faults.end(), b.faults.begin(), b.faults.end(),
+                             [](const FaultSpec& one, const FaultSpec& other) { return one.kind == other.kind; });
+}
+
 }  // namespace
 
 std::string Finding::name() const {
@@ -61,7 +67,8 @@ void Coverage::add(const Coverage& other) {
 
 void Result::add(Finding finding) {
   const auto same = std::find_if(findings.begin(), findings.end(), [&finding](const Finding& other) {
-    return has_same_cause(other, finding) && other.failure.checks == finding.failure.checks;
+    return has_same_cause(other, finding) && other.failure.checks == finding.failure.checks &&
+           (finding.is_shared || finding.only_blocks || has_same_kinds(other.scenario, finding.scenario));
   });
   if (same == findings.end()) return findings.push_back(std::move(finding));
   finding.runs = same->runs += finding.runs;
@@ -90,8 +97,8 @@ void Result::merge(Result other) {
 void Result::sort() {
   const auto key = [this](const Finding& one) {
     const bool names_mistake = !reference.empty() && !one.is_shared && is_protocol_error(one.failure.mechanism);
-    return std::tuple(one.only_blocks, one.is_shared, one.size.front(), !names_mistake, one.size, one.failure.check,
-                      one.failure.mechanism, one.name());
+    return std::tuple(one.only_blocks, one.is_shared, one.size.front(), one.is_of_scenario, !names_mistake, one.size,
+                      one.failure.check, one.failure.mechanism, one.name());
   };
   std::sort(findings.begin(), findings.end(), [&key](const Finding& a, const Finding& b) { return key(a) < key(b); });
 }

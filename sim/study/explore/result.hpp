@@ -26,6 +26,8 @@ struct Finding {
   bool is_violation = true;
   std::optional<Check> named_after{};  ///< instead of `failure.check`
   bool is_shared = false;              ///< the reference lock fails in the same way under the same faults
+  bool is_confirmed = false;           ///< as the lock's own, by a wider search of the reference
+  bool is_of_scenario = false;         ///< it needs no fault and the reference has it too, so it is no limit
   bool has_own_namesake = false;       ///< then its name ends in "-shared"
 
   /// "mutual_exclusion.paused_past_expiry", "expect.abandoned"; unique among a search's finished findings.
@@ -63,6 +65,7 @@ struct Result {
   analysis::Observations observed{};  ///< in all runs together
   std::string no_progress{};          ///< analysis::NoProgress::what; empty: the lock works without faults
   std::string timing{};               ///< the ranges of start times and delays; empty: they were fixed
+  bool keeps_starts = false;          ///< other start times were wanted, but no client can be moved
   Coverage races{};                   ///< other timings without a fault
   Coverage retimed{};                 ///< single faults at other timings; `parents` counts those timings
   std::string reference{};            ///< the lock that was compared; empty: none

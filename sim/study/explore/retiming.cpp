@@ -6,11 +6,13 @@
 #include <map>
 #include <set>
 
+#include "algorithms/registry.hpp"
 #include "sim/analysis/programs.hpp"
+#include "sim/service/list/services.hpp"
 #include "sim/story/format/suggestion.hpp"
 #include "sim/story/format/units.hpp"
+#include "sim/story/format/warnings.hpp"
 #include "sim/study/counterexample/edits.hpp"
-#include "sim/study/explore/aims.hpp"
 #include "sim/study/explore/symmetry.hpp"
 
 namespace lockstep::explore {
@@ -19,6 +21,12 @@ namespace {
 constexpr std::size_t movers_max = 6, linked_clients_max = 6;
 
 TimeRange range_from(Duration usual) { return {usual, std::min<Duration>(3 * usual, usual + 5ms)}; }
+
+bool has_random_work(const std::vector<Step>& steps) {
+  return std::any_of(steps.begin(), steps.end(), [](const Step& step) {
+    return (step.kind == StepKind::work && !step.duration.is_constant()) || has_random_work(step.body);
+  });
+}
 
 std::string range_text(const TimeRange& range) {
   return fmt::format("{} to {}", format_duration(range.min), format_duration(range.max));
@@ -37,7 +45,12 @@ Retiming::Retiming(const Scenario& base, const Run& plain, const Timing& timing,
   Scenario pinned = base;
   shrinking::pin_starts(pinned);
   for (const ClientSpec& client : pinned.clients) own_starts_.push_back(client.starts.base());
-  if (timing.moves_starts && starts_.min <= starts_.max) find_movers(plain, menu);
+  for (const bool is_forced : {timing.starts.has_value(), true})
+    if (timing.moves_starts && starts_.min <= starts_.max && movers_.empty()) find_movers(plain, menu, is_forced);
+  if (find_algorithm(base.algorithm.name)->stays_alive && &service_of(base) != lock_services().front())
+    session_ = base.algorithm.ttl;
+  for (const ReplacedOption& option : replaced_options(base))
+    if (session_ > 0s && option.name == "ttl") session_ = option.in_force;
   if (timing.varies_delays && base.network.switches.empty()) find_links(plain, timing);
   if (movers_.empty() && links_.empty()) return;
 
@@ -53,19 +66,19 @@ Retiming::Retiming(const Scenario& base, const Run& plain, const Timing& timing,
       families_.push_back({mover, delays, draw});
 }
 
-/// A client stays where it is if it works on jobs, starts by its wall clock, is struck by a fault at a fixed time, or
-/// does not use the lock that others use.
-void Retiming::find_movers(const Run& plain, const Menu& menu) {
+/// A client stays where it is if it works on jobs, or does not use the lock that others use. Unless `is_forced`, so
+/// does one that starts by its wall clock or is struck by a fault at a fixed time.
+void Retiming::find_movers(const Run& plain, const Menu& menu, bool is_forced) {
   classes_ = client_classes(base_, menu);
   const std::size_t own = base_.jobs ? base_.jobs->first_worker : base_.clients.size();
   std::map<std::size_t, std::vector<std::size_t>> members;
   for (std::size_t i = 0; i < own && base_.clients.size() > 1; ++i) {
     const ClientSpec& client = base_.clients[i];
     const auto strikes_on_time = [&client](const FaultSpec& fault) { return fault.at && involves(fault, client.name); };
-    is_movable_[i] = client.starts_by == StartsBy::true_time &&
-                     (plain.history.acquisitions().empty() || analysis::has_step(client.does, StepKind::acquire)) &&
-                     std::none_of(base_.faults.begin(), base_.faults.end(), strikes_on_time) &&
-                     (!base_.jobs || base_.arrivals.empty());
+    const bool is_tied = client.starts_by != StartsBy::true_time ||
+                         std::any_of(base_.faults.begin(), base_.faults.end(), strikes_on_time);
+    is_movable_[i] = (is_forced || !is_tied) && (!base_.jobs || base_.arrivals.empty()) &&
+                     (plain.history.acquisitions().empty() || analysis::has_step(client.does, StepKind::acquire));
     if (is_movable_[i]) members[classes_[i]].push_back(i);
   }
   // Moving the second and third of a class around its first covers every order of three.
@@ -98,7 +111,7 @@ void Retiming::find_links(const Run& plain, const Timing& timing) {
   common.max = std::max<Duration>(common.max, usual.quantile(0.99) / 1us * 1us);
   for (const auto& [link, delay] : fastest) {
     const TimeRange range = timing.delays.value_or(is_uniform_ ? common : range_from(delay));
-    if (range.max == 0s) continue;
+    if (range.max == 0s && !timing.delays) continue;
     delays_ = links_.empty() ? range : TimeRange{std::min(delays_.min, range.min), std::max(delays_.max, range.max)};
     links_.push_back({link.first, std::string(trace.name_of(link.second)), range});
   }
@@ -117,7 +130,18 @@ std::string Retiming::text() const {
                                  ? "the scenario's delays"
                                  : fmt::format("one-way delays from {}{}", range_text(delays_),
                                                is_uniform_ || timing_.delays ? "" : ", depending on the link");
-  return starts + " and " + delays;
+  const bool draws_work = std::any_of(base_.clients.begin(), base_.clients.end(),
+                                      [](const ClientSpec& client) { return has_random_work(client.does); }) ||
+                          (base_.jobs && !base_.jobs->takes.is_constant());
+  return fmt::format("{} and {}{}", starts, delays,
+                     draws_work ? ", but the work only as long as the seed draws it" : "");
+}
+
+Duration Retiming::first_start(std::size_t mover) const {
+  Duration first = Duration::max();
+  for (std::size_t i = 0; i < own_starts_.size(); ++i)
+    if (i != mover) first = std::min(first, own_starts_[i]);
+  return first;
 }
 
 void Retiming::move(Scenario& scenario, std::size_t client, Duration start) const {
@@ -209,7 +233,7 @@ std::vector<Duration> Retiming::racing_starts(const Family& family) const {
     requests.merge(first_requests(run(behind, options), name, held, gap));
   }
 
-  std::set<Duration> found = {starts_.min};
+  std::set<Duration> found = {starts_.min, first_start(mover)};
   for (const Arrival& event : racing_events(others, TrueTime(starts_.max + gap), gap))
     for (const Arrival& request : requests)
       if (event.is_at_store == request.is_at_store)
@@ -219,12 +243,44 @@ std::vector<Duration> Retiming::racing_starts(const Family& family) const {
   return starts;
 }
 
+/// A session lasts until the servers' next tick. A run in which the holder never comes back shows when that is; the
+/// clients can then start so much later that the timeout ends just before it.
+std::vector<Duration> Retiming::shifts_to_tick(const Scenario& scenario, const Run& run,
+                                               const Exposure& exposure) const {
+  constexpr Duration tick_max = 10s;
+  const TrueTime timeout = std::min(exposure.key_lost, exposure.last_request + session_);
+  if (session_ == 0s || timeout >= exposure.end) return {};
+  Scenario gone = scenario;
+  gone.faults.push_back({.name = "probe",
+                         .at = Distribution::constant(exposure.losses.front().since_zero() - 2ms),
+                         .kind = FaultKind::stop,
+                         .processes = {std::string(run.trace.name_of(exposure.holder))}});
+  TrueTime expired = TrueTime::max();
+  const RunObserver sees_expiry = [&](const RunProgress& progress) {
+    const Fact* fact = progress.fact;
+    if (fact == nullptr || fact->at < timeout ||
+        (fact->kind != FactKind::key_expired && fact->kind != FactKind::key_deleted))
+      return WatchWord::go_on;
+    expired = fact->at;
+    return WatchWord::give_up;
+  };
+  lockstep::run(gone, {.until = timeout.since_zero() + tick_max, .observers = {sees_expiry}});
+  std::vector<Duration> shifts;
+  // The key goes a few messages after the tick, once the servers have agreed.
+  for (const int messages : {1, 3, 6})
+    if (const Duration agreement = messages * std::max<Duration>(delays_.min, 100us) + 100us;
+        expired != TrueTime::max() && expired - timeout > agreement)
+      shifts.push_back((expired - timeout - agreement) / 1us * 1us);
+  return shifts;
+}
+
 std::vector<Scenario> Retiming::rivals_for(const Scenario& scenario, const Run& run, TrueTime from) const {
   constexpr std::size_t rivals_max = 2, phases_max = 32;
   std::vector<Scenario> variants;
   if (movers_.empty()) return variants;
   for (const Exposure& exposure : exposures_in(run, from)) {
     std::vector<std::size_t> classes;
+    const std::vector<Duration> shifts = shifts_to_tick(scenario, run, exposure);
     for (std::size_t i = 0; i < is_movable_.size() && classes.size() < rivals_max; ++i) {
       const ClientSpec& rival = scenario.clients[i];
       const auto is_struck = [&rival](const FaultSpec& fault) { return involves(fault, rival.name); };
@@ -236,13 +292,22 @@ std::vector<Scenario> Retiming::rivals_for(const Scenario& scenario, const Run& 
       const Duration own =
           rival.starts.is_constant() && scenario.arrivals.empty() ? rival.starts.base() : own_starts_[i];
       // With random retry delays, each of its requests is followed by other ones.
-      const std::vector<Duration> leads = leads_of(run, rival.name, own, exposure.keeps_key ? phases_max : 1);
+      const std::vector<Duration> leads =
+          leads_of(run, rival.name, own, exposure.key_lost == TrueTime::max() ? phases_max : 1);
       const auto aim = [&](TrueTime moment, Duration lead) {
         const Duration start = std::chrono::ceil<std::chrono::microseconds>(moment.since_zero() - lead);
         if (starts_.contains(start) && start != own) move(variants.emplace_back(scenario), i, start);
       };
       for (const TrueTime loss : exposure.losses) aim(loss, leads.front());
       for (const Duration lead : leads) aim(exposure.renewed, lead);
+      for (const Duration shift : shifts) {
+        Scenario later = scenario;
+        shrinking::pin_starts(later);
+        move(later, i, exposure.renewed.since_zero() / 1us * 1us);
+        for (std::size_t client = 0; client < is_movable_.size(); ++client)
+          if (is_movable_[client]) move(later, client, later.clients[client].starts.base() + shift);
+        if (admits(later)) variants.push_back(std::move(later));
+      }
     }
   }
   return variants;

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/story/run.hpp"
+#include "sim/study/explore/aims.hpp"
 #include "sim/study/explore/menu.hpp"
 #include "sim/study/explore/timing.hpp"
 
@@ -27,7 +27,10 @@ class Retiming {
 
   /// "bob starts at 0s to 40s; each message takes 1ms to 3ms". Says what stays fixed, and why.
   std::string text() const;
-  bool is_fixed() const { return families_.empty(); }
+  /// Other start times are wanted, and none of its several clients can be moved.
+  bool lacks_movers() const { return timing_.moves_starts && base_.clients.size() > 1 && movers_.empty(); }
+  /// The earliest start of the other clients.
+  Duration first_start(std::size_t mover) const;
 
   const std::vector<Family>& families() const { return families_; }
   /// The mover's own start, then those that put one of its first requests just before or after a request of another
@@ -49,9 +52,10 @@ class Retiming {
     TimeRange delay;
   };
 
-  void find_movers(const Run& plain, const Menu& menu);
+  void find_movers(const Run& plain, const Menu& menu, bool is_forced);
   void find_links(const Run& plain, const Timing& timing);
   void move(Scenario& scenario, std::size_t client, Duration start) const;
+  std::vector<Duration> shifts_to_tick(const Scenario& scenario, const Run& run, const Exposure& exposure) const;
   Distribution delay_of(const Family& family, const Link& link) const;
 
   Scenario base_;
@@ -59,6 +63,7 @@ class Retiming {
   std::vector<std::size_t> classes_, movers_;
   std::vector<bool> is_movable_;
   TimeRange starts_, delays_;
+  Duration session_{0};      // its timeout, if the servers look for expired ones only at a tick
   std::vector<Link> links_;  // whose delay varies
   std::vector<Family> families_;
   bool is_uniform_ = false;  // one delay for the whole network

@@ -130,6 +130,7 @@ class Search {
     result_.horizon = base_.duration;
     result_.observed = analysis::Observations(base_run_);
     result_.timing = retiming_.text();
+    result_.keeps_starts = retiming_.lacks_movers();
     result_.reference = reference_.name();
     result_.is_reference = reference_.is_itself();
     for (Finding& finding : known_) finding.is_shared = reference_.shares(finding);
@@ -179,7 +180,8 @@ class Search {
 
   bool should_stop() const { return has_enough_ || (options_.should_stop && options_.should_stop()); }
 
-  bool has_first() const {
+  bool has_first() {
+    if (options_.stops_at_first && options_.counts_own_only && result_.own_failures() > 0) reference_.confirm(result_);
     return options_.stops_at_first && (options_.counts_own_only ? result_.own_failures() : result_.violations()) > 0;
   }
   bool is_own_share(std::size_t number) const { return number % options_.shard.n == options_.shard.k - 1; }
@@ -202,7 +204,7 @@ class Search {
   }
 
   /// Every shard makes all these runs and counts its share, since each needs the timings that they select for faults:
-  /// those with a new order of clients or grants, and the scenario's own start times with the least even delays.
+  /// those with a new order of clients or grants, a common start, and the scenario's own with the least even delays.
   void search_races() {
     const std::vector<Retiming::Family>& families = retiming_.families();
     const bool selects = !waiting_.empty() && options_.timing.others_max > 0;
@@ -226,9 +228,11 @@ class Search {
             const bool is_uneven =
                 i == 0 && family.mover == families.front().mover &&
                 (family.delays == Retiming::Delays::mover_fast || family.delays == Retiming::Delays::mover_slow);
+            const bool is_together = number == 0 && i > 0 && starts[i] == retiming_.first_start(family.mover);
             if (selects && !trial.survivors.empty() && family.delays != Retiming::Delays::by_message &&
-                (is_uneven || (contentions.size() + 1 < options_.timing.others_max &&
-                               contentions.insert(trial.survivors.front().behaviour).second)))
+                (is_uneven || is_together ||
+                 (contentions.size() + 1 < options_.timing.others_max &&
+                  contentions.insert(trial.survivors.front().behaviour).second)))
               timings_.push_back(retiming_.scenario_of(family, starts[i]));
             trial.survivors.clear();
             if (is_own_share(number + i)) take(std::move(trial), result_.races);
@@ -286,7 +290,7 @@ class Search {
     std::erase_if(placements, [&](const Placement& one) {
       const std::vector<ProcessId>& servers = one.target->servers;
       return (servers.size() == 1 && std::count(redundant.begin(), redundant.end(), servers.front()) > 0) ||
-             exceeds_bound(one, parent.injection, parent_run) ||
+             (one.target->isolates && !options_.timing.is_free()) || exceeds_bound(one, parent.injection, parent_run) ||
              (options_.allows && !options_.allows(one, parent_run.trace));
     });
     const auto likely = static_cast<std::size_t>(std::count_if(

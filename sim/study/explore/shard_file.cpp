@@ -85,6 +85,7 @@ Exploration read_shard(const Json& json) {
   timing.moves_starts = read_freedom(search.value("starts", Json(false)), timing.starts);
   timing.varies_delays = read_freedom(search.value("delays", Json(false)), timing.delays);
   result.timing = search.value("timing", "");
+  result.keeps_starts = search.value("keeps_starts", false);
   result.reference = search.value("reference", "");
   result.is_reference = search.value("is_reference", false);
   shard.options.compares = !result.reference.empty();
@@ -134,6 +135,7 @@ std::string shard_text(const Exploration& shard, const std::string& engine) {
                  {"starts", json_of(timing.moves_starts, timing.starts)},
                  {"delays", json_of(timing.varies_delays, timing.delays)},
                  {"timing", result.timing},
+                 {"keeps_starts", result.keeps_starts},
                  {"reference", result.reference},
                  {"is_reference", result.is_reference}}},
                {"file", shard.scenario.file},

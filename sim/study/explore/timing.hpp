@@ -21,8 +21,8 @@ struct Timing {
   std::optional<TimeRange> starts{};  ///< nothing: the first half of a run
   std::optional<TimeRange> delays{};  ///< one way; nothing: from the scenario's to three times that, or 5 ms more
   bool has_races = true;              ///< false: timing changes only together with a fault
-  std::size_t others_max = 5;         ///< timings that get every single fault, beside the scenario's own
-  bool varies_seed = true;            ///< to draw other delays for each message
+  std::size_t others_max = 5;  ///< timings that get every single fault, beside the scenario's own and a common start
+  bool varies_seed = true;     ///< to draw other delays for each message
 
   bool is_free() const { return moves_starts || varies_delays; }
 };

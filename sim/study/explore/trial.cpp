@@ -140,7 +140,7 @@ class Judge {
   std::vector<std::int64_t> size_of(const CheckSet& checks, const std::vector<std::int64_t>& order) const {
     const auto has = [&checks](Check check) { return checks[static_cast<std::size_t>(check)] ? 1 : 0; };
     const std::int64_t harm = (corrupts_data(checks) ? 4 : 0) + has(Check::mutual_exclusion) + has(Check::lost_update) +
-                              has(Check::stale_write) + has(Check::ran_twice);
+                              has(Check::stale_write) + has(Check::ran_twice) + has(Check::deadlock);
     std::vector<std::int64_t> size = {faults_, -harm};
     size.insert(size.end(), order.begin(), order.end());
     return size;
@@ -219,7 +219,7 @@ class Trial {
     } else {
       lengths = {1ms, 100ms, left / 2};
       const auto is_wait = [](const Violation& one) { return analysis::is_wait(one.check); };
-      if (item_.magnitude == Magnitude::length &&
+      if (item_.magnitude == Magnitude::length && setup_.parent.count() == 0 &&
           std::any_of(probe.violations.begin(), probe.violations.end(), is_wait))
         lengths.insert(left - 1ms);  // shows whether that wait ends when the fault does
       for (const TrueTime time : critical_times(probe, injection_.last_begin))
@@ -232,6 +232,11 @@ class Trial {
     return found;
   }
 
+  bool only_delays() const {
+    return item_.kind == FaultKind::stop || item_.kind == FaultKind::suspend ||
+           (item_.kind && !injection_.faults.back().groups.empty());
+  }
+
   void run_lengths(std::int64_t longest) {
     const Judge::Outcome probe = run_with(longest);
     run_between(probe.course, lengths_below(longest, probe.run ? *probe.run : setup_.parent_run));
@@ -241,6 +246,8 @@ class Trial {
   void run_between(std::uint64_t above, std::span<const std::int64_t> lengths) {
     if (!setup_.options.reductions.same_course)
       for (const std::int64_t length : lengths) run_with(length);
+    else if (setup_.parent.count() > 0 && only_delays())  // a length of zero is the parent's run
+      bisect(above, lengths, course_of(setup_.parent_run));
     else if (!lengths.empty())
       bisect(above, lengths.first(lengths.size() - 1), run_with(lengths.back()).course);
   }
@@ -267,7 +274,9 @@ class Trial {
     order.insert(order.end(), injection_.path.begin(), injection_.path.end());
     Judge::Outcome outcome = judge_.run_and_judge(scenario_, order);
     if (!outcome.survives) return outcome;
-    if (injection_.count() < setup_.options.max_faults && setup_.timing == 0) {
+    const bool ends_with_run =
+        injection_.last_begin.since_zero().count() == scenario_.duration.count() - 1'000'000 - magnitude;
+    if (injection_.count() < setup_.options.max_faults && setup_.timing == 0 && !ends_with_run) {
       survivors_.push_back({magnitude, outcome.course, Survivor{injection_}});
       describe_behaviour(*outcome.run, survivors_.back().survivor);
     }
@@ -281,16 +290,20 @@ class Trial {
     return outcome;
   }
 
-  /// Of the runs that took the same course, those with the longest and the shortest fault get a further one.
+  /// Of the runs that took the same course, those with the longest and the shortest fault get a further one. If the
+  /// fault only delayed things and left the course as it was, the longest does.
   std::vector<Survivor> parents() {
     std::vector<Survivor> kept;
+    if (survivors_.empty()) return kept;
+    const std::uint64_t unchanged = only_delays() ? course_of(setup_.parent_run) : 0;
     for (Survived& one : survivors_) {
       const auto has = [&](auto is_beyond) {
         return std::any_of(survivors_.begin(), survivors_.end(), [&](const Survived& other) {
           return other.course == one.course && is_beyond(other.magnitude, one.magnitude);
         });
       };
-      if (!setup_.options.reductions.same_course || !has(std::less()) || !has(std::greater()))
+      if (!setup_.options.reductions.same_course || (one.course != unchanged && !has(std::less())) ||
+          !has(std::greater()))
         kept.push_back(std::move(one.survivor));
     }
     return kept;
