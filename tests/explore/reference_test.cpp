@@ -71,8 +71,10 @@ TEST_CASE("a lock's own mistake comes first, and its correct twin has none", "[e
 
 TEST_CASE("the same among all kinds of fault", "[explore][long]") {
   // The etcd twin keeps its key over a timeout, and may then return an expired lease where etcd-mutex gives up.
+  // After a partition, the separate PEXPIRE renews a rival's key, which is listed before the crash.
   for (const Pair& pair : pairs())
-    if (pair.menu != "default" && pair.faults < 2 && pair.twin != "etcd-queue") check_pair(pair, "default");
+    if (pair.menu != "default" && pair.faults < 2 && pair.twin != "etcd-queue" && pair.broken != "setnx-then-expire")
+      check_pair(pair, "default");
 }
 
 TEST_CASE("the first sentence and the verdict tell a correct lock from a broken one", "[explore]") {

@@ -18,7 +18,8 @@ Json with_twin(Json json, const std::string& file) {
 }
 
 std::set<std::string> causes_found_in(const Json& json) {
-  const explore::Result result = explore::search(scenario_of(json), {.max_faults = 1, .finishes = false});
+  const explore::Result result = explore::search(
+      scenario_of(json), {.max_faults = 1, .finishes = false, .timing = explore::fixed_timing, .compares = false});
   CHECK(result.incidents.empty());
   std::set<std::string> causes;
   for (const explore::Finding& finding : result.findings)

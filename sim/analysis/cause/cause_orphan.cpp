@@ -110,6 +110,10 @@ class Orphan {
     if (hold_->release != Outcome::yes)
       return with_faults(because(Mechanism::lost_release, "{who} finished at {at}, but its release failed", left),
                          {left, released});
+    if (const Disturbance fault = run_.server_fault({left, released}); fault && run_.is_replicated())
+      return {Mechanism::servers_unavailable,
+              {fault.evidence,
+               {.pattern = ", so {whom} did not learn of {who}'s release", .who = owner_, .whom = key_.node}}};
     return with_faults(because(Mechanism::orphaned_key, "{who}'s release at {at} did not free the lock", left),
                        {hold_->asked, released});
   }

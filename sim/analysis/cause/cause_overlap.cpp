@@ -124,6 +124,9 @@ class LateHolder {
           pause.overlap > lease.length() && pause.effect.begin >= *hold_.granted)
         return {pause};
       faults = run_.delays_of(who_, lease);
+      for (Disturbance& one : faults)  // a fault may cut it off from the store and the servers alike
+        if (const Disturbance cut = run_.network_fault(who_, lease); is_at_store(one) && cut.fault == one.fault)
+          one = cut;
       if (run_.has_session(hold_) && faults.empty())  // its heartbeats may not be in the trace
         for (const Disturbance& fault : {run_.network_fault(who_, lease), run_.server_fault(lease)})
           if (fault.overlap * 4 > lease.length()) faults.push_back(fault);

@@ -15,10 +15,10 @@ namespace {
 
 /// Of one search; a real library is a few hundred times slower than a model.
 std::uint64_t search_runs_for(const Scenario& scenario, const Run& run) {
-  constexpr std::uint64_t events_of_search = 3'000'000, events_of_run_max = 100'000;
+  constexpr std::uint64_t events_of_search = 3'000'000, events_of_run_max = 30'000;
   if (run.counters.events > events_of_run_max) return 0;
-  if (scenario.algorithm.name == command_algorithm) return 400;
-  return std::min<std::uint64_t>(events_of_search / (run.counters.events + 1), 12'000);
+  if (scenario.algorithm.name == command_algorithm) return 1000;
+  return std::clamp<std::uint64_t>(events_of_search / (run.counters.events + 1), 3000, 12'000);
 }
 
 /// Moves `value` towards `safe` by the margin, and on to a number that is within 0.5 % and has few digits.
@@ -197,7 +197,7 @@ void TimingSearch::examine(Experiment& remedy) {
 /// The changed scenario if it fails, or else one of it in which a rival comes at the worst moment.
 std::optional<Scenario> TimingSearch::failing_variant(const Json& json, const Change& change) {
   Json changed = json;
-  const std::optional<Scenario> scenario =
+  std::optional<Scenario> scenario =
       make_change(change, changed) ? std::nullopt : read_scenario_json(changed, scenario_.file, "").scenario;
   const std::optional<Run> done = scenario ? lab_.try_run(*scenario) : std::nullopt;
   if (!done) return std::nullopt;
@@ -236,7 +236,8 @@ void TimingSearch::examine(Threshold& threshold, const std::function<Change(std:
     if (!changed) break;
     const Found found = search(*changed, watched_, fault);
     worst.scope = found.scope;
-    if (found.failures.empty()) worst.safe = safe;
+    if (found.failures.empty() && found.scope.is_complete) worst.safe = safe;
+    worst.is_undecided = found.failures.empty() && !found.scope.is_complete;
     if (found.failures.empty() || round == rounds_max || lab_.is_stopped()) break;
 
     Scenario failing = found.failures.front().second;

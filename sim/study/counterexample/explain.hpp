@@ -55,10 +55,12 @@ enum class Quantity : std::uint8_t { duration, drift, factor };
 
 /// Where a failure begins over all the timings that were searched.
 struct WorstCase {
-  std::optional<std::int64_t> safe{};  ///< a search at this value found no failure; nothing: no such value was found
-  std::int64_t fails = 0;              ///< the nearest value at which a run failed
+  std::optional<std::int64_t>
+      safe{};              ///< a complete search at this value found no failure; nothing: no such value was found
+  std::int64_t fails = 0;  ///< the nearest value at which a run failed
   Experiment failing{};
   SearchScope scope{};
+  bool is_undecided = false;  ///< the last search ended before it was complete
 };
 
 /// Two values, one step apart, between which the failure begins in the explained schedule.

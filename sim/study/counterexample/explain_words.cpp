@@ -83,6 +83,8 @@ std::string threshold_text(const Threshold& threshold) { return limit_text(thres
 std::string worst_case_text(const Threshold& threshold) {
   const WorstCase& worst = threshold.any_timing.value();
   const std::string fails = amount_text(threshold.quantity, worst.fails);
+  if (worst.is_undecided)
+    return fmt::format("No safe value is known ({}); it fails at {}", scope_text(worst.scope), fails);
   if (!worst.safe) return fmt::format("No safe value was found: at another timing it fails at {} too", fails);
   return fmt::format("Never while {} ({}); from {} on it depends on the timing", limit_text(threshold, *worst.safe),
                      scope_text(worst.scope), fails);

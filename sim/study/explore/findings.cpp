@@ -206,7 +206,8 @@ void finish(Result& result, const Scenario& scenario, const Options& options) {
   // Two findings of one cause differ in a check, after which the later one is named.
   for (auto later = result.findings.begin(); later != result.findings.end(); ++later)
     for (auto earlier = result.findings.begin(); earlier != later; ++earlier)
-      if (!later->only_blocks && earlier->name() == later->name() && earlier->is_shared != later->is_shared)
+      if (!later->only_blocks && earlier->name() == later->name() &&
+          (earlier->is_shared != later->is_shared || earlier->is_presumed != later->is_presumed))
         later->has_own_namesake = true;
       else if (!later->only_blocks && earlier->name() == later->name())
         for (const std::size_t i : check_numbers())

@@ -212,7 +212,8 @@ std::string Report::findings_text(const Console& console) const {
     }
     if (finding.is_shared && !result.is_reference) {
       if (i == result.own_failures()) page.heading("Limits that " + result.reference + " shares");
-      page.hanging("- ", limit_text(finding, search.scenario));
+      page.hanging("- ", limit_text(finding, search.scenario) +
+                             (finding.is_presumed ? ". Presumed: the reference fails so only under other faults" : ""));
       continue;
     }
     write_finding(page, i + 1, finding, search.scenario);
@@ -244,6 +245,7 @@ std::string Report::json_lines() const {
                  {"cause", finding.failure.cause}});
     if (!search.result.reference.empty())
       line.update({{"reference", search.result.reference}, {"shared", finding.is_shared}});
+    if (finding.is_presumed) line["presumed"] = true;
     if (finding.expectation) line["expectation"] = finding.expectation->text;
     lines += compact_text(line) + "\n";
   }

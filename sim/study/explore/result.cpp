@@ -35,7 +35,7 @@ std::string level_text(const Coverage& level, bool is_complete, double share) {
 std::string level_text(const Coverage& level) { return level_text(level, level.is_complete(), share_of(level)); }
 
 bool has_same_cause(const Finding& a, const Finding& b) {
-  if (a.is_shared != b.is_shared) return false;
+  if (a.is_shared != b.is_shared || a.is_presumed != b.is_presumed) return false;
   if (a.expectation || b.expectation) return a.name() == b.name();
   return is_liveness(a.failure.check) == is_liveness(b.failure.check) && a.failure.mechanism == b.failure.mechanism &&
          a.only_blocks == b.only_blocks;
@@ -66,9 +66,10 @@ void Coverage::add(const Coverage& other) {
 }
 
 void Result::add(Finding finding) {
-  const auto same = std::find_if(findings.begin(), findings.end(), [&finding](const Finding& other) {
+  const auto same = std::find_if(findings.begin(), findings.end(), [&](const Finding& other) {
     return has_same_cause(other, finding) && other.failure.checks == finding.failure.checks &&
-           (finding.is_shared || finding.only_blocks || has_same_kinds(other.scenario, finding.scenario));
+           (reference.empty() || finding.is_shared || finding.only_blocks ||
+            has_same_kinds(other.scenario, finding.scenario));
   });
   if (same == findings.end()) return findings.push_back(std::move(finding));
   finding.runs = same->runs += finding.runs;
@@ -97,8 +98,8 @@ void Result::merge(Result other) {
 void Result::sort() {
   const auto key = [this](const Finding& one) {
     const bool names_mistake = !reference.empty() && !one.is_shared && is_protocol_error(one.failure.mechanism);
-    return std::tuple(one.only_blocks, one.is_shared, one.size.front(), one.is_of_scenario, !names_mistake, one.size,
-                      one.failure.check, one.failure.mechanism, one.name());
+    return std::tuple(one.only_blocks, one.is_shared, one.is_presumed, one.size.front(), one.is_of_scenario,
+                      !names_mistake, one.size, one.failure.check, one.failure.mechanism, one.name());
   };
   std::sort(findings.begin(), findings.end(), [&key](const Finding& a, const Finding& b) { return key(a) < key(b); });
 }

@@ -27,6 +27,7 @@ struct Finding {
   std::optional<Check> named_after{};  ///< instead of `failure.check`
   bool is_shared = false;              ///< the reference lock fails in the same way under the same faults
   bool is_confirmed = false;           ///< as the lock's own, by a wider search of the reference
+  bool is_presumed = false;            ///< to be shared: the reference violates these checks under other faults
   bool is_of_scenario = false;         ///< it needs no fault and the reference has it too, so it is no limit
   bool has_own_namesake = false;       ///< then its name ends in "-shared"
 

@@ -264,7 +264,11 @@ std::vector<Duration> Retiming::shifts_to_tick(const Scenario& scenario, const R
     expired = fact->at;
     return WatchWord::give_up;
   };
-  lockstep::run(gone, {.until = timeout.since_zero() + tick_max, .observers = {sees_expiry}});
+  try {
+    lockstep::run(gone, {.until = timeout.since_zero() + tick_max, .observers = {sees_expiry}});
+  } catch (const RunError&) {
+    return {};  // the search's own pause there reports it
+  }
   std::vector<Duration> shifts;
   // The key goes a few messages after the tick, once the servers have agreed.
   for (const int messages : {1, 3, 6})

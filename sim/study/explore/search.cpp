@@ -213,7 +213,14 @@ class Search {
     result_.races.parents = families.size();
     for (std::size_t number = 0; number < families.size() && !should_stop(); ++number) {
       const Retiming::Family& family = families[number];
-      const std::vector<Duration> starts = retiming_.racing_starts(family);
+      std::vector<Duration> starts;
+      try {
+        starts = retiming_.racing_starts(family);
+      } catch (const RunError& error) {
+        ++result_.races.incidents;
+        result_.add(Incident{false, std::string("at another timing: ") + error.what(), base_, {0}});
+        return;
+      }
       std::size_t finished = 0;
       for_each_in_order(
           0, starts.size(),

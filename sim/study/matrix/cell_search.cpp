@@ -81,7 +81,7 @@ bool belongs_to(Trouble trouble, const Setup& setup, const explore::Placement& p
   const explore::Target& target = *placement.target;
   const bool hits_worker = target.client && trace.name_of(target.client) == worker;
   // Of several single nodes, the first stands for all.
-  const bool cuts_off_nodes = hits_worker && !target.servers.empty() &&
+  const bool cuts_off_nodes = hits_worker && !target.servers.empty() && !target.isolates &&
                               (target.servers.size() > 1 || trace.name_of(target.servers.front()) == setup.first);
   switch (trouble) {
     case Trouble::holder_crash:
@@ -142,12 +142,13 @@ SearchedCell search_one_fault(const Algorithm& lock, const Setup& setup, Trouble
                             });
   };
   std::vector<std::string> no_problems;
-  explore::Options options{.menu = explore::parse_menu(menu_of(trouble), no_problems),
-                           .max_faults = trouble == Trouble::none ? 0U : 1U,
-                           .horizon = scenario.duration,
-                           .finishes = false,
-                           .timing = {.has_races = trouble == Trouble::none},
-                           .compares = false};
+  explore::Options options{
+      .menu = explore::parse_menu(menu_of(trouble), no_problems),
+      .max_faults = trouble == Trouble::none ? 0U : 1U,
+      .horizon = scenario.duration,
+      .finishes = false,
+      .timing = {.varies_delays = false, .has_races = trouble == Trouble::none && scenario.faults.empty()},
+      .compares = false};
   if (trouble == Trouble::failover) options.menu.front().magnitude = explore::Magnitude::none;  // it stays down
   options.allows = [&](const explore::Placement& placement, const Trace& trace) {
     if (!belongs_to(trouble, setup, placement, trace)) return false;

@@ -79,6 +79,9 @@ std::string answer_about_jobs(const SweepReport& report) {
                        monthly(twice.per_job->interval.low), monthly(twice.per_job->interval.high));
   }
   if (never.violations > 0) text += fmt::format(" {} never ran.", grouped(never.violations));
+  if (const CheckFigures& two = point.checks[static_cast<std::size_t>(Check::mutual_exclusion)];
+      twice.violations == 0 && two.runs > 0)
+    text += fmt::format(" But mutual exclusion was violated in {} of {} runs.", grouped(two.runs), grouped(point.runs));
   if (const CheckFigures& data = point.checks[data_check]; data.violations > 0)
     text += fmt::format(" Data corrupted in {} job{}.", grouped(data.violations), data.violations == 1 ? "" : "s");
   return text;
