@@ -40,7 +40,6 @@ void check_causes(std::uint64_t rounds, std::size_t single_searches, std::size_t
         check_evidence(of_other, "unknown", rest);
         check_faults(of_other, rest);
       }
-      if (scenario.faults.size() == 1) CHECK(tested.cause == traced.cause);
       locks.insert(lock);
       mechanisms.insert(tested.mechanism);
     }

@@ -86,6 +86,13 @@ class LateHolder {
                   .who = who_,
                   .at = expired_,
                   .resource = next->resource}}};
+    // The work is not to blame if a pause took most of the lease, whatever prolonged the overrun afterwards.
+    if (const Disturbance pause = run_.pause_of(who_, {*hold_.granted, expired_});
+        pause.overlap * 10 > (expired_ - *hold_.granted) * 9)
+      return because_of(pause);
+    if (const Disturbance pause = run_.pause_of(who_, {hold_.asked, *hold_.granted});
+        pause.overlap > (expired_ - *hold_.granted) * 9)
+      return {Mechanism::expired_when_granted, {pause.evidence, expiry()}};
     if (!hold_.extended.empty())
       return {Mechanism::work_outlasted_lease, {{.pattern = "{who} did not renew in time", .who = who_}, expiry()}};
     return {Mechanism::work_outlasted_lease,
