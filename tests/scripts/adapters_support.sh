@@ -68,9 +68,9 @@ is_refused() {
 same_causes() {
   scenario=$1 menu=$2 at_least=$3
   shift 3
-  search 1 "$scenario" --faults "$menu"
+  search 1 "$scenario" --faults "$menu" --timing fixed --against none
   causes >port.txt
-  search 1 "$scenario" --faults "$menu" --lock-command "$@"
+  search 1 "$scenario" --faults "$menu" --timing fixed --against none --lock-command "$@"
   causes >real.txt
   diff port.txt real.txt >&2 || fail "the port of $scenario and $1 differ"
   [ "$(wc -l <real.txt)" -ge "$at_least" ] || fail "expected at least $at_least causes in $scenario"

@@ -10,9 +10,9 @@ found_until_fixed() {
   shift 4
   status 0 "$lockstep" run "$scenario" --json --lock-command "$defective"
   says out '"first_violation":null'
-  search 1 "$scenario" "$@" --first --lock-command "$defective"
+  search 1 "$scenario" "$@" --timing fixed --first --lock-command "$defective"
   says out "$text"
-  search 0 "$scenario" "$@" --lock-command "$fixed"
+  search 0 "$scenario" "$@" --timing fixed --lock-command "$fixed"
   says err "No violation with one fault from this menu: complete"
 }
 
