@@ -47,8 +47,10 @@ Json rediscover(Scenario scenario, double budget_s) {
 
   const std::clock_t begin = std::clock();
   bool is_found = false;
-  explore::Options options{
-      .checks = CheckSet().set(static_cast<std::size_t>(wanted.check)), .finishes = false, .compares = false};
+  explore::Options options{.checks = CheckSet().set(static_cast<std::size_t>(wanted.check)),
+                           .finishes = false,
+                           .timing = explore::fixed_timing,
+                           .compares = false};
   options.should_stop = [&] { return is_found || cpu_seconds_since(begin) > budget_s; };
   options.progress = [&](const explore::Result& result) {
     if (result.violations() > 0 && row["first_s"].is_null()) row["first_s"] = cpu_seconds_since(begin);
