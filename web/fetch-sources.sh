@@ -18,14 +18,17 @@ for file in /etc/apt/sources.list /etc/apt/sources.list.d/*.list /etc/apt/source
     sed -e 's/^deb /deb-src /' -e 's/^Types:.*/Types: deb-src/' "$file" >"apt/parts/${file##*/}"
   fi
 done
-own_apt_get() {
-  apt-get -qq -o Dir::Etc::SourceList=/dev/null -o Dir::Etc::SourceParts="$PWD/apt/parts" \
+own_apt() {
+  tool=$1
+  shift
+  "apt-$tool" -qq -o Dir::Etc::SourceList=/dev/null -o Dir::Etc::SourceParts="$PWD/apt/parts" \
     -o Dir::State::Lists="$PWD/apt/lists" -o Dir::Cache::pkgcache= -o Dir::Cache::srcpkgcache= \
     -o APT::Sandbox::User="$(id -un)" -o Acquire::Languages=none "$@"
 }
-own_apt_get update || echo "lockstep: apt-get update had problems; going on with what is there" >&2
+own_apt get update || echo "lockstep: apt-get update had problems; going on with what is there" >&2
 
-# The installed version's own source, so that both builds have the same library.
+# The installed version's own source, so that both builds have the same library. A mirror may list a version whose
+# files it lacks; then the newest that it has.
 for package in $missing; do
   case $package in
     imgui) binary=libimgui-dev ;;
@@ -33,9 +36,13 @@ for package in $missing; do
     libcsv) binary=libcsv-dev ;;
     zlib) binary=zlib1g-dev ;;
   esac
-  rm -f ./*.dsc
-  own_apt_get source --download-only "$package=$(dpkg-query -W -f='${source:Version}' "$binary")" ||
-    own_apt_get source --download-only "$package"
+  fetched=
+  for version in "$(dpkg-query -W -f='${source:Version}' "$binary")" \
+    $(own_apt cache showsrc --only-source "$package" | sed -n 's/^Version: //p' | sort -rV); do
+    rm -f ./*.dsc
+    if own_apt get source --download-only "$package=$version"; then fetched=1 && break; fi
+  done
+  [ -n "$fetched" ]
   rm -rf unpacked
   dpkg-source --no-check --no-copy -q -x ./*.dsc unpacked
   mv unpacked "$package"
