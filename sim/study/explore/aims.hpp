@@ -3,6 +3,7 @@
 
 #include <set>
 #include <string_view>
+#include <tuple>
 #include <vector>
 
 #include "sim/story/run.hpp"
@@ -13,7 +14,10 @@ struct Arrival {
   Duration at{0};
   bool is_at_store = false;  ///< or at a lock server
 
-  friend auto operator<=>(const Arrival&, const Arrival&) = default;
+  friend bool operator==(const Arrival&, const Arrival&) = default;
+  friend bool operator<(const Arrival& a, const Arrival& b) {
+    return std::tie(a.at, a.is_at_store) < std::tie(b.at, b.is_at_store);
+  }
 };
 
 // Requests of one client that are less than `gap` apart are a burst, such as one attempt or one renewal.
