@@ -20,6 +20,18 @@ class LuaStepBudget {
   }
   bool is_exceeded() const { return spent_ > limit_; }
 
+  /// While one lives, this thread has no budget: for a task that lets other tasks run on its thread.
+  class Suspension {
+   public:
+    Suspension() : suspended_(std::exchange(current_, nullptr)) {}
+    Suspension(const Suspension&) = delete;
+    Suspension& operator=(const Suspension&) = delete;
+    ~Suspension() { current_ = suspended_; }
+
+   private:
+    LuaStepBudget* suspended_;
+  };
+
   /// False: this thread has a budget, and it is exceeded.
   static bool spend(std::uint64_t steps) {
     if (current_ == nullptr) return true;

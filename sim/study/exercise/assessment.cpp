@@ -8,6 +8,7 @@
 #include "sim/analysis/expectations.hpp"
 #include "sim/analysis/verdict.hpp"
 #include "sim/study/exercise/changes.hpp"
+#include "sim/study/exercise/duties.hpp"
 #include "sim/study/variation.hpp"
 
 namespace lockstep::grading {
@@ -58,7 +59,8 @@ std::string objection_to_changes(const Exercise& exercise, const Json& values, c
     return fmt::format("{} may not be changed, only {}", pointer, fmt::join(exercise.may_change, ", "));
   if (!exercise.is_fix) return "";
   if (scenario.duration < exercise.scenario.duration) return "the run is shorter than the exercise's";
-  return scenario.faults.size() < exercise.faults_min ? "a fault of the exercise was removed" : "";
+  if (scenario.faults.size() < exercise.faults_min) return "a fault of the exercise was removed";
+  return missing_work(exercise, scenario);
 }
 
 std::string objection_to_run(const Exercise& exercise, const Scenario& scenario, const Run& run) {
@@ -68,6 +70,9 @@ std::string objection_to_run(const Exercise& exercise, const Scenario& scenario,
   if (run.trace.end().since_zero() < scenario.duration) return "the run was cut short";
   if (std::string missing = missing_activity(activity_of(run), exercise.activity); !missing.empty()) return missing;
   if (const std::optional<analysis::NoProgress> found = analysis::find_no_progress(scenario)) return found->what;
+  if (idle_faults(exercise, scenario, run).size() > exercise.idle_faults_max)
+    return "a fault of the exercise does not fire while the clients are at work";
+  if (const std::optional<Unfinished> found = unfinished_client(exercise, scenario, run, false)) return found->what;
   const bool checks_tokens = std::any_of(scenario.stores.begin(), scenario.stores.end(),
                                          [](const StoreSpec& store) { return store.checks_fencing_token; });
   if (exercise.is_goal_stated && checks_tokens && !analysis::Observations(run).has(analysis::Observation::token) &&
@@ -109,7 +114,8 @@ Judgement feedback(const std::optional<Exercise>& exercise, Json values, Scenari
     return {neutral, fmt::format("{} This is one run. To test the exercise's fault model: ./lockstep grade {} FILE",
                                  conclusion, shell_word(exercise->scenario.file))};
   if (!exercise->is_goal_stated) return by_outcome;
-  return {exercise->is_fix ? Result::mended : Result::broken, "You have solved the exercise. " + conclusion};
+  if (!exercise->is_fix) return {Result::broken, "You have solved the exercise. " + conclusion};
+  return {Result::mended, "You have met the goal in this run. " + conclusion};
 }
 
 }  // namespace lockstep::grading

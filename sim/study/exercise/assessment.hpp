@@ -1,4 +1,4 @@
-// What can be said of a solution without a search. `grade`, `run --with` and the viewer all go by this.
+// What can be said of a solution without a search. `run --with` goes by this, and `grade` begins with it.
 #pragma once
 
 #include <optional>
@@ -22,8 +22,8 @@ std::string violation_text(const Violation& violation);
 
 bool is_praise(const Judgement& judgement);
 
-/// What to tell a student instead of `by_outcome`, which knows no rules. It is praise only if `grade` would accept the
-/// solution, so never where that takes a search or the exercise could not be read.
+/// What to tell a student instead of `by_outcome`, which knows no rules. It is praise only if the run meets the rules,
+/// and never where the exercise has a fault model or could not be read.
 Judgement feedback(const std::optional<Exercise>& exercise, Json values, Scenario scenario, const Run& run,
                    const Judgement& by_outcome);
 

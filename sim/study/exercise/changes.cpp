@@ -18,8 +18,7 @@ bool is_free(const std::string& pointer, const Exercise& exercise) {
   const auto covers = [&pointer](std::string_view allowed) {
     return pointer.starts_with(allowed) && (pointer.size() == allowed.size() || pointer[allowed.size()] == '/');
   };
-  return std::any_of(without_effect.begin(), without_effect.end(), covers) ||
-         std::any_of(exercise.may_change.begin(), exercise.may_change.end(), covers);
+  return std::any_of(without_effect.begin(), without_effect.end(), covers) || may_be_changed(exercise, pointer);
 }
 
 /// As an object by key or index, so that a setting that is absent or has its short form compares with one that is not.
@@ -72,9 +71,7 @@ std::optional<Scenario> with_allowed_changes(const Exercise& exercise, const Jso
   return read_scenario_json(changed, exercise.scenario.file, directory_of(exercise.scenario.file)).scenario;
 }
 
-}  // namespace
-
-std::string forbidden_change(const Exercise& exercise, const Json& values, const Scenario& scenario) {
+std::string forbidden_with_all_faults(const Exercise& exercise, const Json& values, const Scenario& scenario) {
   // Students edit the file, or the form that the viewer writes. An allowed change can bring other defaults with it.
   const Json written = to_json(exercise.scenario), submitted = to_json(scenario);
   if (first_difference(exercise.values, values, "", exercise).empty()) return "";
@@ -82,6 +79,33 @@ std::string forbidden_change(const Exercise& exercise, const Json& values, const
   const std::optional<Scenario> allowed = with_allowed_changes(exercise, values);
   if (allowed && first_difference(to_json(*allowed), submitted, "", exercise).empty()) return "";
   return first_difference(written, submitted, "", exercise);
+}
+
+/// The scenario with the exercise's removable faults put back, so that the others are at their old indices.
+std::optional<Scenario> with_removed_faults(const Exercise& exercise, Scenario scenario) {
+  const std::vector<FaultSpec>& own = exercise.scenario.faults;
+  std::vector<FaultSpec>& faults = scenario.faults;
+  if (faults.size() >= own.size()) return std::nullopt;
+  for (std::size_t i = 0; i < own.size() && i <= faults.size() && faults.size() < own.size(); ++i) {
+    const bool is_there = i < faults.size() && faults[i].kind == own[i].kind &&
+                          faults[i].processes == own[i].processes && faults[i].groups == own[i].groups;
+    if (!is_there && may_be_removed(exercise, i)) faults.insert(faults.begin() + static_cast<std::ptrdiff_t>(i), own[i]);
+  }
+  if (faults.size() != own.size()) return std::nullopt;
+  return scenario;
+}
+
+}  // namespace
+
+bool may_be_removed(const Exercise& exercise, std::size_t fault) {
+  return exercise.values.contains("may_change") &&
+         std::count(exercise.may_change.begin(), exercise.may_change.end(), pointer_to("/faults", fault)) > 0;
+}
+
+std::string forbidden_change(const Exercise& exercise, const Json& values, const Scenario& scenario) {
+  const std::optional<Scenario> whole = with_removed_faults(exercise, scenario);
+  return whole ? forbidden_with_all_faults(exercise, to_json(*whole), *whole)
+               : forbidden_with_all_faults(exercise, values, scenario);
 }
 
 }  // namespace lockstep::grading

@@ -12,4 +12,7 @@ namespace lockstep::grading {
 /// Needs: `scenario` was read from `values`.
 std::string forbidden_change(const Exercise& exercise, const Json& values, const Scenario& scenario);
 
+/// A fault may be removed if the exercise's "may_change" names it as a whole: "/faults/0".
+bool may_be_removed(const Exercise& exercise, std::size_t fault);
+
 }  // namespace lockstep::grading

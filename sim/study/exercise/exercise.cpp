@@ -4,30 +4,20 @@
 
 #include <algorithm>
 
+#include "algorithms/registry.hpp"
 #include "sim/check/conclusion.hpp"
 #include "sim/story/format/reader.hpp"
-#include "sim/study/variation.hpp"
+#include "sim/story/format/user_lock.hpp"
+#include "sim/study/exercise/changes.hpp"
+#include "sim/study/exercise/duties.hpp"
 
 namespace lockstep::grading {
 namespace {
 
 constexpr std::uint64_t events_allowed = 100'000, events_factor = 20;
 
-/// None, unless all of the text is in --with syntax: a file may have prose there.
-std::vector<Change> changes_in(const std::string& answer) {
-  std::vector<Change> changes;
-  for (std::size_t begin = answer.find_first_not_of("; "); begin < answer.size();) {
-    const std::size_t end = std::min(answer.find(';', begin), answer.size());
-    const std::size_t last = answer.find_last_not_of(' ', end - 1);
-    const ParsedChange parsed = parse_change(answer.substr(begin, last + 1 - begin));
-    if (!parsed.change) return {};
-    changes.push_back(*parsed.change);
-    begin = answer.find_first_not_of("; ", end);
-  }
-  return changes;
-}
-
 struct Solved {
+  Json values;
   Scenario scenario;
   Run run;
 };
@@ -36,9 +26,10 @@ std::optional<Solved> solved_by(const std::vector<Change>& changes, Json values,
   if (changes.empty()) return std::nullopt;
   for (const Change& change : changes)
     if (make_change(change, values)) return std::nullopt;
+  embed_lua_files(values, directory_of(path));
   const ReadResult read = read_scenario_json(values, path, directory_of(path));
   if (!read.scenario) return std::nullopt;
-  return Solved{*read.scenario, run(*read.scenario)};
+  return Solved{std::move(values), *read.scenario, run(*read.scenario)};
 }
 
 /// The reverse of the scenario's outcome, as far as the answer gets.
@@ -73,6 +64,11 @@ std::vector<std::string> allowed_pointers(const Exercise& exercise, const std::v
   }
   pointers.reserve(answer.size());
   for (const Change& change : answer) pointers.push_back(change.pointer);
+  const auto has = [&pointers](std::string_view one) { return std::count(pointers.begin(), pointers.end(), one) > 0; };
+  // Renewal is the other way to make a lease last.
+  if (exercise.is_fix && has("/algorithm/ttl") && !has("/algorithm/extension") &&
+      find_algorithm(exercise.scenario.algorithm.name)->uses("extension"))
+    pointers.emplace_back("/algorithm/extension");
   if (!pointers.empty()) return pointers;
   pointers = {"/algorithm", "/storage/checks_fencing_token"};
   if (!exercise.is_fix) pointers.insert(pointers.end(), {"/faults", "/network", "/nodes", "/seed"});
@@ -82,8 +78,14 @@ std::vector<std::string> allowed_pointers(const Exercise& exercise, const std::v
 void set_minimums(Exercise& exercise, const Run& unsolved, const std::optional<Solved>& solved) {
   exercise.activity = activity_of(unsolved);
   exercise.faults_min = exercise.scenario.faults.size();
+  exercise.idle_faults_max = idle_faults(exercise, exercise.scenario, unsolved).size();
   std::uint64_t events = unsolved.counters.events;
+  Duration duration = exercise.scenario.duration;
   if (solved) {
+    exercise.answer = {solved->values, solved->scenario};
+    exercise.idle_faults_max =
+        std::max(exercise.idle_faults_max, idle_faults(exercise, solved->scenario, solved->run).size());
+    duration = std::max(duration, solved->scenario.duration);
     const Activity other = activity_of(solved->run);
     exercise.activity.clients = std::min(exercise.activity.clients, other.clients);
     exercise.activity.locks = std::min(exercise.activity.locks, other.locks);
@@ -92,6 +94,8 @@ void set_minimums(Exercise& exercise, const Run& unsolved, const std::optional<S
     events = std::max(events, solved->run.counters.events);
   }
   exercise.events_max = std::max(events_allowed, events_factor * events);
+  exercise.time_limit = std::chrono::ceil<std::chrono::minutes>(2 * duration + 2min);
+  if (exercise.is_fix) exercise.excused = excused_clients(exercise);
 }
 
 std::string joined_names(const std::vector<Check>& checks) {
@@ -114,10 +118,15 @@ std::string never_text(const std::vector<Check>& never) {
 ReadExercise read_exercise(const std::string& path) {
   ReadValues values = read_values_of_file(path);
   if (!values.json) return {std::nullopt, std::move(values.problems)};
-  ReadResult read = read_scenario_json(*values.json, path, directory_of(path));
+  return read_exercise(std::move(*values.json), path);
+}
+
+ReadExercise read_exercise(Json values, const std::string& path) {
+  if (values.is_object()) embed_lua_files(values, directory_of(path));
+  ReadResult read = read_scenario_json(values, path, directory_of(path));
   if (!read.scenario) return {std::nullopt, std::move(read.problems)};
   Exercise exercise;
-  exercise.values = std::move(*values.json);
+  exercise.values = std::move(values);
   exercise.scenario = std::move(*read.scenario);
   exercise.fault_model = exercise.values.value("fault_model", "");
   exercise.max_faults = exercise.values.value("max_faults", std::size_t{1});
@@ -134,9 +143,30 @@ ReadExercise read_exercise(const std::string& path) {
     return {std::nullopt, {{"", "", std::string("cannot be run: ") + error.what(), ""}}};
   }
   exercise.may_change = allowed_pointers(exercise, answer);
+  for (std::size_t i = 0; i < exercise.scenario.faults.size(); ++i)
+    if (may_be_removed(exercise, i) && exercise.faults_min > 0) --exercise.faults_min;
   if (!exercise.fault_model.empty() && (!exercise.is_fix || exercise.goal.never.empty()))
     return {std::nullopt, {{"/fault_model", "", R"(needs a "goal" with "never" and without "sometimes")", ""}}};
   return {std::move(exercise), {}};
+}
+
+std::vector<Change> changes_in(const std::string& answer) {
+  std::vector<Change> changes;
+  for (std::size_t begin = answer.find_first_not_of("; "); begin < answer.size();) {
+    const std::size_t end = std::min(answer.find(';', begin), answer.size());
+    const std::size_t last = answer.find_last_not_of(' ', end - 1);
+    const ParsedChange parsed = parse_change(answer.substr(begin, last + 1 - begin));
+    if (!parsed.change) return {};
+    changes.push_back(*parsed.change);
+    begin = answer.find_first_not_of("; ", end);
+  }
+  return changes;
+}
+
+bool may_be_changed(const Exercise& exercise, std::string_view pointer) {
+  return std::any_of(exercise.may_change.begin(), exercise.may_change.end(), [pointer](const std::string& allowed) {
+    return pointer.starts_with(allowed) && (pointer.size() == allowed.size() || pointer[allowed.size()] == '/');
+  });
 }
 
 bool states_rules(const Json& values) {

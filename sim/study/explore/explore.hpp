@@ -51,6 +51,9 @@ struct Options {
   bool compares = true;                  ///< with a reference lock
   std::optional<LockOptions> against{};  ///< that lock; nothing: the usual one for the service and guarantees
   bool counts_own_only = false;          ///< failures that the reference shares neither stop the search nor fail it
+
+  /// Sees each race and each run with an injected fault, on any of the threads. What it throws is an incident.
+  std::function<void(const Scenario&, const Run&)> inspects{};
 };
 
 /// Sets `checks` and `expectations` from the names of --check: a check, "data", "any" or "expect". Without a name, the

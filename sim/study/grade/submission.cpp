@@ -125,10 +125,18 @@ Submission read_submission(const Exercise& exercise, const std::string& path) {
   input.read(bytes.data(), static_cast<std::streamsize>(bytes.size()));
   if (!input.is_open() || input.bad()) return unreadable("the file cannot be read");
   bytes.resize(static_cast<std::size_t>(input.gcount()));
+  return submission_from_text(exercise, bytes, path);
+}
+
+Submission submission_from_values(const Exercise& exercise, Json values, const std::string& file_name) {
+  return from_values(exercise, std::move(values), file_name);
+}
+
+Submission submission_from_text(const Exercise& exercise, std::string_view bytes, const std::string& file_name) {
   if (bytes.size() > limits::scenario_bytes) return unreadable("the file is larger than 1 MiB");
   if (const std::string_view kind = measuring::binary_format_of(bytes); !kind.empty())
     return unreadable("expected a text file, found an archive or an office document");
-  return from_text(exercise, measuring::plain_text(bytes), path);
+  return from_text(exercise, measuring::plain_text(bytes), file_name);
 }
 
 }  // namespace lockstep::grading

@@ -3,6 +3,7 @@
 
 #include <optional>
 #include <string>
+#include <string_view>
 #include <vector>
 
 #include "sim/study/exercise/exercise.hpp"
@@ -25,5 +26,9 @@ struct Submission {
 
 /// The edits of a view file or a link are made to the exercise's scenario, whichever file they name.
 Submission read_submission(const Exercise& exercise, const std::string& path);
+/// The same of a file's content, in any of the usual encodings. The name tells a Lua lock from the other kinds.
+Submission submission_from_text(const Exercise& exercise, std::string_view bytes, const std::string& file_name);
+/// The same of a whole scenario.
+Submission submission_from_values(const Exercise& exercise, Json values, const std::string& file_name);
 
 }  // namespace lockstep::grading

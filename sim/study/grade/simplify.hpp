@@ -1,0 +1,12 @@
+// A counterexample that can be told in a sentence.
+#pragma once
+
+#include "sim/study/grade/objection.hpp"
+
+namespace lockstep::grading {
+
+/// The same objection, with as much of the submission's own timing as possible, and short, round faults. It takes a few
+/// dozen runs within the exercise's limits. Needs: `objection` is of objection_to_variant().
+Objection simplified(const Exercise& exercise, Objection objection, const Scenario& submitted);
+
+}  // namespace lockstep::grading
