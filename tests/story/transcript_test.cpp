@@ -5,6 +5,7 @@
 
 #include "sim/program/export_run.hpp"
 #include "sim/story/run.hpp"
+#include "tests/counterexample/scenarios.hpp"
 #include "tests/story/scenario_text.hpp"
 
 using namespace lockstep;
@@ -28,4 +29,11 @@ TEST_CASE("a story is told today as it was told before", "[transcript]") {
     REQUIRE(found == expected);
   }
   CHECK_FALSE(std::getline(lines, found));
+}
+
+TEST_CASE("a transcript names a needed fault that the trace does not point to", "[transcript]") {
+  const Scenario scenario = two_writers("{}", R"({"at": "0s", "pause": "a", "for": "4s"},
+                                                 {"at": "3.5s", "pause": "b", "for": "20s"})");
+  CHECK(export_run(scenario, run(scenario), ExportFormat::text)
+            .find("; in addition, a was paused from 0.000 s to 4.000 s.\n") != std::string::npos);
 }

@@ -1,6 +1,6 @@
 #include "viz/panels/story_desk.hpp"
 
-#include "sim/analysis/cause/cause.hpp"
+#include "sim/analysis/needed_faults.hpp"
 
 namespace lockstep::viz {
 
@@ -11,7 +11,6 @@ constexpr std::size_t made_at_once = 20'000;  ///< facts: a few milliseconds
 void StoryDesk::take(std::shared_ptr<Telling> telling) {
   telling_ = std::move(telling);
   inspected_fact_ = SIZE_MAX;
-  explained_ = SIZE_MAX;
 }
 
 void StoryDesk::pump(const Model& model) {
@@ -20,6 +19,8 @@ void StoryDesk::pump(const Model& model) {
     telling_ = nullptr;
     inspected_fact_ = SIZE_MAX;
     explained_ = SIZE_MAX;
+    tester_.cancel();
+    is_testing_ = false;
     if (seen_ != nullptr && seen_->fact_count() <= made_at_once) {
       worker_.cancel();
       take(std::make_shared<Telling>(seen_));
@@ -28,6 +29,10 @@ void StoryDesk::pump(const Model& model) {
     }
   }
   if (auto made = worker_.take(); made && (*made)->recording == seen_) take(std::move(*made));
+  if (auto tested = tester_.take()) {
+    cause_ = std::move(*tested);
+    is_testing_ = false;
+  }
 }
 
 const WorldState* StoryDesk::state(const Model& model) {
@@ -52,6 +57,11 @@ const std::vector<Reason>& StoryDesk::reasons(const Model& model, std::size_t vi
     const Trace& trace = model.recording->trace();
     cause_ = lockstep::describe(trace, cause_of(trace, model.recording->story, violations[violation]));
     explained_ = violation;
+    is_testing_ = true;
+    tester_.order([of = model.recording, violation](auto& desk) {
+      desk.publish(
+          lockstep::describe(of->trace(), tested_cause_of(of->scenario, of->run, of->run.violations[violation])));
+    });
   }
   return reasons_;
 }

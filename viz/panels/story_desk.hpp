@@ -16,7 +16,7 @@ class StoryDesk {
  public:
   /// Takes over what is finished, and begins with a new run.
   void pump(const Model& model);
-  bool is_busy() const { return worker_.is_busy(); }
+  bool is_busy() const { return worker_.is_busy() || is_testing_; }
 
   /// Nothing while it is being made.
   const Narration* narration() const { return telling_ ? &telling_->narration : nullptr; }
@@ -25,7 +25,8 @@ class StoryDesk {
   const WorldState* state(const Model& model);
   /// Why the first violation, or the one chosen, came about.
   const std::vector<Reason>& reasons(const Model& model, std::size_t violation);
-  /// The cause of the violation that `reasons` was last asked about.
+  /// The cause of the violation that `reasons` was last asked about: from the trace alone, until the runs without each
+  /// fault have been made.
   const std::string& cause() const { return cause_; }
 
  private:
@@ -49,6 +50,8 @@ class StoryDesk {
   TrueTime inspected_at_{};
   std::vector<Reason> reasons_;
   std::string cause_;
+  Latest<std::string> tester_;
+  bool is_testing_ = false;  // until its result is taken
   std::size_t explained_ = SIZE_MAX;
 };
 

@@ -7,6 +7,7 @@
 
 #include "sim/report/exports/formats.hpp"
 #include "sim/report/picture/still.hpp"
+#include "sim/report/summary.hpp"
 #include "sim/report/telling/page_html.hpp"
 
 namespace lockstep {
@@ -19,7 +20,8 @@ std::string export_run(const Scenario& scenario, const Run& run, ExportFormat fo
       .title = scenario.title.empty() ? scenario.name : scenario.title,
       .question = scenario.question,
       .subtitle = fmt::format("{}, seed {}, algorithm {}", scenario.name, run.seed, scenario.algorithm.name),
-      .conclusion = analysis::verdict_of(scenario, run).conclusion};
+      .conclusion = analysis::verdict_of(scenario, run).conclusion,
+      .cause = format == ExportFormat::text ? summarise_with_cause(scenario, run).cause : ""};
   switch (format) {
     case ExportFormat::text:
       return export_text(input);

@@ -33,7 +33,9 @@ std::string export_text(const ExportInput& input) {
   }
   out += "\n";
   out += (input.conclusion.empty() ? conclusion_of(trace, input.history, input.violations) : input.conclusion) + "\n";
-  if (const std::optional<std::size_t> headline = headline_violation(input.violations)) {
+  if (!input.cause.empty()) {
+    out += fmt::format("cause: {}.\n", input.cause);
+  } else if (const std::optional<std::size_t> headline = headline_violation(input.violations)) {
     const Cause cause = cause_of(trace, Story(trace, input.history), input.violations[*headline]);
     if (cause.mechanism != Mechanism::unknown) out += fmt::format("cause: {}.\n", describe(trace, cause));
   }
