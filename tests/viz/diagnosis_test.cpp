@@ -3,6 +3,8 @@
 
 #include "sim/analysis/failure.hpp"
 #include "support.hpp"
+#include "tests/counterexample/scenarios.hpp"
+#include "viz/panels/story_desk.hpp"
 
 namespace lockstep::viz {
 namespace {
@@ -44,6 +46,8 @@ TEST_CASE("each remedy is a button, and a threshold is marked while it holds") {
   viewer.hover("lab/verdict");
   viewer.save_png(artefact("lab-explained.png"));
   CHECK(viewer.shows("lab/faults.0.for/threshold"));
+  CHECK(viewer.shows("lab/faults.0.for/safe"));
+  CHECK(viewer.shows("lab/algorithm.ttl/safe"));
   CHECK(viewer.shows("lab/algorithm.ttl/threshold"));
 
   viewer.push("lab/remedy/0");
@@ -56,6 +60,20 @@ TEST_CASE("each remedy is a button, and a threshold is marked while it holds") {
   CHECK(viewer.scenario().algorithm.fencing);
   CHECK_FALSE(corrupts_data(viewer.violated()));
   CHECK_FALSE(viewer.shows("lab/algorithm.ttl/threshold"));
+  CHECK_FALSE(viewer.shows("lab/algorithm.ttl/safe"));
+}
+
+TEST_CASE("the Why panel's cause names a needed fault that the trace does not point to") {
+  Model model;
+  model.recording = picture::record(testing::two_writers("{}", R"({"at": "0s", "pause": "a", "for": "4s"},
+                                                                  {"at": "3.5s", "pause": "b", "for": "20s"})"));
+  StoryDesk desk;
+  desk.pump(model);
+  desk.reasons(model, model.recording->headline.value());
+  CHECK(desk.cause().starts_with("b was paused"));
+  CHECK(desk.cause().find("a was paused") == std::string::npos);
+  while (desk.is_busy()) desk.pump(model);
+  CHECK(desk.cause().ends_with("; in addition, a was paused from 0.000 s to 4.000 s"));
 }
 
 TEST_CASE("the shrunk scenario in the window keeps its pause") {

@@ -122,14 +122,16 @@ Slid slider(Ui& ui, std::string_view name, const std::string& label, const std::
   return result;
 }
 
-void mark_threshold(Ui& ui, std::string_view name, double position, bool passes_above, const std::string& label) {
+void mark_threshold(Ui& ui, std::string_view name, double position, bool passes_above, const std::string& label,
+                    bool is_safe) {
   const ImVec2 min = ImGui::GetItemRectMin(), max = ImGui::GetItemRectMax();
   const float left = min.x + ui.em(0.4F), right = max.x - ui.em(0.4F);
   const float x = left + static_cast<float>(std::clamp(position, 0.0, 1.0)) * (right - left);
   ImDrawList& list = *ImGui::GetWindowDrawList();
-  const auto colour = packed(ui.look.good);
+  const auto colour = packed(is_safe ? ui.look.good : ui.look.quiet);
   list.AddRectFilled({x - ui.em(0.07F), max.y - ui.em(1)}, {x + ui.em(0.07F), max.y}, colour);
-  list.AddRectFilled({passes_above ? x : left, max.y - ui.em(0.12F)}, {passes_above ? right : x, max.y}, colour);
+  if (is_safe)
+    list.AddRectFilled({passes_above ? x : left, max.y - ui.em(0.12F)}, {passes_above ? right : x, max.y}, colour);
   // Between the slider's own label and its value.
   const float wide = ui.metrics.width(Face::small, label);
   const float label_x = right - ui.em(4) - wide;

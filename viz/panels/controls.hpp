@@ -37,8 +37,9 @@ struct Slid {
 Slid slider(Ui& ui, std::string_view name, const std::string& label, const std::string& value, double position,
             bool is_edited, std::string_view hint);
 
-/// Marks a position on the slider that was just drawn, and underlines the side on which the run passes.
-void mark_threshold(Ui& ui, std::string_view name, double position, bool passes_above, const std::string& label);
+/// Marks a position on the slider that was just drawn. A safe one is green, and so is the side of it that passes.
+void mark_threshold(Ui& ui, std::string_view name, double position, bool passes_above, const std::string& label,
+                    bool is_safe);
 
 /// What is said when the pointer rests on the last item.
 void explain_item(Ui& ui, std::string_view text);

@@ -169,7 +169,6 @@ class LabPanel final : public Panel {
   /// The sliders that have a threshold move to the top, next to the remedies.
   void draw_thresholds(Ui& ui) {
     if (!lab_->diagnosis().explanation()) return;
-    std::vector<std::string> limits;
     for (const Threshold& threshold : lab_->diagnosis().explanation()->thresholds) {
       const auto& all = lab_->parameters();
       const auto found =
@@ -178,18 +177,15 @@ class LabPanel final : public Panel {
                                            title_of(threshold.passing.effect), threshold.exception ? " (not monotonic)" : "");
       if (found == all.end() || threshold.exception || threshold.passing.effect != Effect::no_violation) ui.quiet(text);
       const std::optional<WorstCase>& worst = threshold.any_timing;
-      if (found == all.end() && worst) ui.quiet(worst_case_text(threshold) + ".");
+      if (worst && (found == all.end() || !worst->safe)) ui.quiet(worst_case_text(threshold) + ".");
       if (found == all.end()) continue;
       Parameter parameter = *found;
       parameter.label = threshold.subject;
       parameter.help = worst ? fmt::format("{} {}.", text, worst_case_text(threshold)) : text;
       controls_.draw(parameter, ui);
       on_top_.insert(parameter.pointer);
-      if (worst)
-        limits.push_back(worst->safe ? amount_text(threshold.quantity, *worst->safe) + (worst->scope.is_complete ? "" : " as far as searched")
-                                     : "none");
     }
-    if (!limits.empty()) ui.quiet(fmt::format("The marks are for this schedule. At any timing: {}.", fmt::join(limits, "; ")));
+    if (!on_top_.empty()) ui.quiet("Green: safe at any timing searched. Grey: the threshold in this schedule only.");
   }
 
   void draw_numbers(Ui& ui) {

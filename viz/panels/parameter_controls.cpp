@@ -51,9 +51,15 @@ void ParameterControls::draw(const Parameter& present, Ui& ui) {
   const double shown = parameter.value;
   const Slid slid = slider(ui, name, parameter.label, value_text(parameter, shown), position_of(parameter, shown),
                            edited || is_held, parameter.help);
-  if (const Threshold* threshold = lab_->diagnosis().threshold(parameter.pointer, lab_->branches().json()))
-    mark_threshold(ui, name + "/threshold", position_of(parameter, number_of(threshold->quantity, threshold->passes)),
-                   threshold->passes > threshold->fails, amount_text(threshold->quantity, threshold->passes));
+  if (const Threshold* threshold = lab_->diagnosis().threshold(parameter.pointer, lab_->branches().json())) {
+    const bool above = threshold->passes > threshold->fails;
+    const auto position = [&](std::int64_t at) { return position_of(parameter, number_of(threshold->quantity, at)); };
+    // People copy the number that they see, so only the one that holds for any timing is written.
+    mark_threshold(ui, name + "/threshold", position(threshold->passes), above, "", false);
+    if (const std::optional<std::int64_t> safe = threshold->any_timing.value_or(WorstCase()).safe)
+      mark_threshold(ui, name + "/safe", position(*safe), above,
+                     (above ? "safe from " : "safe up to ") + amount_text(threshold->quantity, *safe), true);
+  }
   if (slid.changed) {
     const double value = value_at(parameter, slid.position);
     const std::string next = change(value), before = change(shown);
