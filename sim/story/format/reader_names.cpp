@@ -153,7 +153,13 @@ std::optional<std::string> resolve_register(const JsonCursor& at, const Reading&
 std::optional<std::string> resolve_store(const JsonCursor& at, const Reading& reading) {
   if (!reading.reads_stores) return std::nullopt;
   std::vector<std::string> stores;
-  for (const StoreSpec& store : reading.scenario.stores) stores.push_back(store.name);
+  if (at.is_text() && at.value().get<std::string>().find('/') != std::string::npos) return resolve_register(at, reading);
+  for (const StoreSpec& store : reading.scenario.stores) {
+    // A fence belongs to a register.
+    if (at.value() == store.name && !store.registers.empty() && !store.registers.contains(store.name))
+      return register_name(store.name, store.registers.begin()->first);
+    stores.push_back(store.name);
+  }
   return one_of(at, "the name of a store", stores);
 }
 

@@ -135,7 +135,7 @@ constexpr Setting step_take_keys[] = {
      "next iteration"},
 };
 constexpr Setting step_raise_fence_keys[] = {
-    {"raise_fence", Shape::store, "", "the store, which rejects lower fencing tokens from then on"}};
+    {"raise_fence", Shape::store, "", "a register, or a store for its namesake or first register; it rejects lower fencing tokens from then on"}};
 constexpr Setting step_extend_keys[] = {{"extend", Shape::lock, "", "a lock that the client has acquired"}};
 constexpr Setting step_release_keys[] = {
     {"release", Shape::lock, "", "a lock that the client has acquired"},
