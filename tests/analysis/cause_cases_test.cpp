@@ -147,6 +147,40 @@ TEST_CASE("a waiter that misses its notification, and one that waits behind itse
       "self_blocked", {"b was partitioned from 3.006500 s", "behind its own key"});
 }
 
+TEST_CASE("a waiter that outlasts a fault is blamed for its wait, also on a pub/sub channel") {
+  const std::string subscriber = redis_lock(
+      "if redis.call('SET', name, random_token(), 'NX', 'PX', ttl) then return {name = name} end\n"
+      "redis.subscribe('free') redis.next_message() return false",
+      "return redis.call('DEL', lease.name) and redis.call('PUBLISH', 'free', '')");
+  const std::pair<const char*, Mechanism> cases[] = {
+      {R"({"at": "3001ms", "pause": "b", "for": "4s"})", Mechanism::lost_wakeup},
+      {R"({"at": "3001ms", "pause": "b", "for": "120s"})", Mechanism::lost_wakeup},
+      {R"({"at": "1000.5ms", "crash": "a"})", Mechanism::lost_wakeup},
+      {R"({"at": "4s", "crash": "n1", "for": "120s"})", Mechanism::hung_request},
+      {R"({"at": "4s", "crash": "n1"})", Mechanism::servers_unavailable}};
+  for (const auto& [fault, mechanism] : cases) {
+    const Failure failure = worst_failure(with_script(subscriber, "{}", fault));
+    CAPTURE(fault, failure.cause);
+    CHECK(failure.mechanism == mechanism);
+  }
+}
+
+TEST_CASE("a short wait for the store is not blamed for a far shorter TTL") {
+  check_cause(
+      with_script(redis_lock("return redis.call('SET', name, random_token(), 'NX', 'PX', 10) and {name = name}"),
+                  R"({"clients": {"b": {"starts": "6.003s"}}})"),
+      "lease_overestimated", {"a's key expired on n1 at 1.01"});
+}
+
+TEST_CASE("a key from before a restart is no part of the client's next lock") {
+  const std::string hopeful =
+      redis_lock("return redis.call('SET', name, random_token(), 'NX', 'PX', ttl) ~= false and {name = name}");
+  const Failure failure = worst_failure(with_script(
+      hopeful, "{}", R"({"at": "2s", "crash": "a", "for": "8.5s"}, {"at": "2s", "partition": [["a"], ["n1"]]})"));
+  CAPTURE(failure.cause);
+  CHECK(failure.mechanism == Mechanism::granted_while_held);
+}
+
 TEST_CASE("split votes without jitter are a livelock") {
   const char* const script = R"(majority = true
 function acquire(name)

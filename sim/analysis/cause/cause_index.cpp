@@ -105,6 +105,16 @@ std::vector<const KeyLease*> CauseIndex::keys_of(const Hold& hold, TrueTime at) 
   // Keys of failed attempts have other tokens. Some locks do not store the token that they report.
   if (std::any_of(own.begin(), own.end(), [&](const KeyLease* key) { return key->token == hold.token; }))
     std::erase_if(own, [&](const KeyLease* key) { return key->token != hold.token; });
+  else if (hold.granted)  // then by time: it was gone before the grant, and written for an earlier attempt
+    std::erase_if(own, [&](const KeyLease* key) {
+      if (key->life.end >= *hold.granted) return false;
+      if (key->life.begin < hold.asked || key->ended_by != hold.client) return key->life.begin < hold.asked;
+      const std::vector<const Exchange*> later = requests(hold.client, {key->life.end, *hold.granted});
+      return std::any_of(later.begin(), later.end(), [&](const Exchange* one) {
+        return one->server == key->node && one->life.begin > key->life.end && one->life.begin < *hold.granted &&
+               words_of(trip_of(*one).operation).use == Use::locking;
+      });
+    });
   std::vector<const KeyLease*> latest;
   for (const KeyLease* key : own) {
     std::erase_if(latest, [key](const KeyLease* earlier) { return earlier->node == key->node; });

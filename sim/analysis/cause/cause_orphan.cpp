@@ -130,7 +130,8 @@ class Orphan {
           (one->server == key_.node || run_.is_replicated()))
         write = one;
       if (!run_.is_answered(*one) && unanswered == nullptr) unanswered = one;
-      if (run_.is_answered(*one) && unanswered != nullptr) repeated = one;
+      if (run_.is_answered(*one) && unanswered != nullptr && (repeated == nullptr || repeated->life.end < set_))
+        repeated = one;
     }
     const TimeSpan attempt{hold_->asked, std::max(set_, wait_.begin)};
     if (last != nullptr && last != write && (last->life.end - wait_.begin) * 2 > wait_.length() &&

@@ -224,7 +224,7 @@ class LateHolder {
       waited += one->life.length();
       if (one->life.begin <= at_ && (slowest == nullptr || one->life.length() > slowest->life.length())) slowest = one;
     }
-    if (slowest == nullptr || !explains_delay(waited)) return std::nullopt;
+    if (slowest == nullptr || !explains_delay(waited) || waited * 20 < at_ - expired_) return std::nullopt;
     const TimeSpan wait = slowest->life;
     for (const Fact* write : run_.events(FactKind::store_written, {at_, slowest->executed.value_or(run_.story.end)}))
       if (write->message == slowest->message)

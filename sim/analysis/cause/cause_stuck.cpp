@@ -223,21 +223,40 @@ class StuckCause {
           .until = span_.end}}};
   }
 
+  /// A script's wait for a pub/sub message names no key, but it begins when a request that does has returned.
+  bool is_for_lock(const Exchange& request) const {
+    const TrueTime sent = request.life.begin;
+    const Trip& trip = run_.trip_of(request);
+    if (trip.resource || !words_of(trip.operation).has_payload) return static_cast<bool>(trip.resource);
+    const std::vector<const Exchange*> before = run_.requests(request.client, {sent, sent});
+    return std::any_of(before.begin(), before.end(), [&](const Exchange* one) {
+      return one->life.end == sent && run_.is_answered(*one) && run_.trip_of(*one).resource == lock_;
+    });
+  }
+
   /// A waiter spent the wait on its last request, and not because a fault lasted that long.
   std::optional<Cause> open_request() const {
     for (const ProcessId waiter : waiters_) {
       const Exchange* last = nullptr;
-      for (const Exchange* one : run_.requests(waiter, {span_.begin, span_.end - span_.length() / 4}))
-        if (run_.has_role(one->server, Role::node) &&
-            (run_.trip_of(*one).resource || last == nullptr || run_.trip_of(*one).arrivals.empty()) &&
-            (last == nullptr || one->life.end >= last->life.end || one->life.begin > last->life.begin))
+      for (const Exchange* one : run_.requests(waiter, {span_.begin, span_.end - span_.length() / 4})) {
+        if (!run_.has_role(one->server, Role::node)) continue;
+        const bool outlasts = last == nullptr || one->life.end >= last->life.end;
+        if (last == nullptr || (is_for_lock(*one) ? outlasts || one->life.begin > last->life.begin
+                                                  : outlasts && run_.trip_of(*one).arrivals.empty()))
           last = one;
-      if (last == nullptr || !dominates(within(last->life)) || dominates(run_.pause_of(waiter, span_).overlap))
-        continue;
+      }
+      if (last == nullptr) continue;
+      // However long a fault was, it does not explain a request that is still open long after it.
+      const bool never_ends = last->end == Exchange::End::cut_short;
+      const auto explains = [&](Duration part, TrueTime end) {
+        return dominates(part) && (!never_ends || (span_.end - end) * 4 < span_.length());
+      };
+      const Disturbance pause = run_.pause_of(waiter, span_), frozen = run_.pause_of(last->server, span_);
       const Disturbances faults = run_.delays_of(*last);
-      if (dominates(run_.pause_of(last->server, span_).overlap)) continue;
-      if (std::any_of(faults.begin(), faults.end(),
-                      [this](const Disturbance& one) { return dominates(within(one.fault->span)); }))
+      if (!(dominates(within(last->life)) || (never_ends && dominates(pause.overlap))) ||
+          explains(pause.overlap, pause.effect.end) || explains(frozen.overlap, frozen.effect.end) ||
+          std::any_of(faults.begin(), faults.end(),
+                      [&](const Disturbance& one) { return explains(within(one.fault->span), one.fault->span.end); }))
         continue;
       Cause cause{
           Mechanism::hung_request,
@@ -248,9 +267,12 @@ class StuckCause {
             .until = std::min(last->life.end, span_.end)}}};
       const bool is_waiting =
           last->executed && !last->reply && words_of(run_.trip_of(*last).operation).use != Use::locking;
-      if (is_waiting && was_freed_during(*last) && run_.trip_of(*last).resource &&
+      if (is_waiting && was_freed_during(*last) && is_for_lock(*last) &&
           (faults.empty() || last->end == Exchange::End::timed_out)) {
-        if (crashed_rival() != nullptr) continue;  // the service may keep that client's place
+        // The service may keep the place of a rival that crashed before it had a key.
+        const Condition* crash = crashed_rival();
+        const auto is_its = [&](const KeyLease* key) { return run_.owner_of(*key) == crash->process; };
+        if (crash != nullptr && crash->process != waiter && std::none_of(keys_.begin(), keys_.end(), is_its)) continue;
         cause.mechanism = Mechanism::lost_wakeup;
         cause.evidence.front().pattern =
             "{who} waited for a notification from {whom} from {at} to {until}, and got none "
