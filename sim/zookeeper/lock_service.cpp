@@ -30,8 +30,11 @@ class Ensemble : public Installation {
     std::vector<ProcessId> servers;
     for (const NodeSpec& node : deployment().nodes) servers.push_back(id_of(node.name));
     return std::make_unique<Member>(recorder, self, std::move(servers),
-                                    deployment().nodes[index].own.as<ServerSettings>());
+                                    deployment().nodes[index].own.as<ServerSettings>(), losses_);
   }
+
+ private:
+  std::shared_ptr<std::int64_t> losses_ = std::make_shared<std::int64_t>();
 };
 
 void check(Deployment& deployment, const Demands&, Complaints& complaints) {

@@ -15,9 +15,11 @@ SessionTimes times_of(const ServerSettings& settings) {
 
 }  // namespace
 
-Member::Member(Recorder& recorder, ProcessId self, std::vector<ProcessId> servers, const ServerSettings& settings)
+Member::Member(Recorder& recorder, ProcessId self, std::vector<ProcessId> servers, const ServerSettings& settings,
+               std::shared_ptr<std::int64_t> losses)
     : recorder_(&recorder),
       self_(self),
+      losses_(std::move(losses)),
       watches_(*this),
       nodes_(state_.tree, watches_),
       calls_(recorder.trace(), state_.tree, watches_),
@@ -31,7 +33,8 @@ MonotonicTime Member::now() const { return server_->monotonic_now(); }
 Reply Member::execute(const Request& asked, ProcessId client, MessageId message, WallTime) {
   const Request request = asked;  // an answer to somebody else may move it
   if (!broadcast_.serves()) return closed;
-  const Transaction write{.request = request, .client = client, .server = self_, .message = message};
+  const Transaction write{
+      .request = request, .client = client, .server = self_, .message = message, .losses = *losses_};
   if (request.operation == op::connect) {
     disconnect(client);
     return broadcast_.submit(write);
@@ -131,10 +134,10 @@ Reply Member::apply(const Transaction& write) {
 Reply Member::open_session(const Transaction& write) {
   SessionId session = session_of(write.request);
   if (session == no_session)
-    session = write.zxid;
+    session = write.zxid + (write.losses << 44);  // zxids repeat after a loss of data, and session ids must not
   else if (const auto known = state_.sessions.find(session);
            known == state_.sessions.end() || known->second.client != write.client)
-    return no;  // after a loss of data its id may be another client's, whose password differs
+    return no;  // it has ended, or it is another client's, whose password differs
   const Duration timeout = sessions_.granted(write.request.argument * 1ms);
   state_.sessions[session] = {timeout, write.client, write.server};
   if (broadcast_.leads()) sessions_.begin(session, timeout, now());
@@ -219,6 +222,7 @@ void Member::crashed(Ending how) {
 }
 
 void Member::lose_memory() {
+  ++*losses_;
   state_ = State();
   broadcast_.lose_memory();
   records_.clear();

@@ -25,8 +25,9 @@ namespace lockstep::zookeeper {
 
 class Member : public Service, private Executor, private EventReceiver {
  public:
-  /// `servers`: see Broadcast.
-  Member(Recorder& recorder, ProcessId self, std::vector<ProcessId> servers, const ServerSettings& settings);
+  /// `servers`: see Broadcast. `losses`: one counter for all members, which keeps session ids unique.
+  Member(Recorder& recorder, ProcessId self, std::vector<ProcessId> servers, const ServerSettings& settings,
+         std::shared_ptr<std::int64_t> losses = std::make_shared<std::int64_t>());
 
   Reply execute(const Request& request, ProcessId client, MessageId message, WallTime started) override;
   OperationSet reads() const override { return op::reads; }
@@ -75,6 +76,7 @@ class Member : public Service, private Executor, private EventReceiver {
 
   Recorder* recorder_;
   ProcessId self_;
+  std::shared_ptr<std::int64_t> losses_;
   Server* server_ = nullptr;
   State state_;
   Watches watches_;

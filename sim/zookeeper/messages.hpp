@@ -21,6 +21,7 @@ struct Transaction {
   ProcessId client{};   ///< who has asked for it; none: the leader itself
   ProcessId server{};   ///< the one that this client is connected to, and that answers it
   MessageId message{};  ///< that the answer is to
+  std::int64_t losses = 0;  ///< of data, in the whole ensemble, by the time it was asked for
 };
 
 /// What all servers have alike.
