@@ -92,7 +92,7 @@ ExploreResult Simulation::explore(const ExploreSettings& settings) const {
                                                          : finding.failure.cause + ".",
                                       .scenario = finding.scenario,
                                       .file = report.file_of(finding),
-                                      .is_shared = finding.is_shared});
+                                      .is_shared = finding.is_shared()});
   }
   for (std::size_t i = 0; i < found.incidents.size(); ++i) {
     save_scenario(found.incidents[i].scenario, report.file_of_incident(i));

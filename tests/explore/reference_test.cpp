@@ -54,7 +54,7 @@ void check_pair(const Pair& pair, const std::string& menu) {
   Options options = with_menu(menu, static_cast<std::size_t>(std::max<std::int64_t>(pair.faults, 1)));
   options.timing.others_max = 0;
   const Finding first = search(with_lua(pair.broken, pair.patch), options).findings.at(0);
-  CHECK_FALSE(first.is_shared);
+  CHECK_FALSE(first.is_shared());
   CHECK(first.size.front() == pair.faults);
   CHECK(name_of(first.failure.mechanism) == pair.mechanism);
   CHECK(violated_checks(run(contract::parse(to_json(first.scenario))))[static_cast<std::size_t>(pair.check)]);
@@ -77,6 +77,13 @@ TEST_CASE("the same among all kinds of fault", "[explore][long]") {
       check_pair(pair, "default");
 }
 
+TEST_CASE("a lock that knows its znode by the session id has no failure of its own after a loss of data", "[explore]") {
+  const Scenario scenario = with_lua("correct-zk-session-name", R"({"nodes": {"service": "zookeeper", "count": 1}})");
+  const Result result = search(scenario, with_menu("data_loss", 1));
+  CHECK(result.violations() > 0);
+  CHECK(result.own_failures() == 0);
+}
+
 TEST_CASE("the first sentence and the verdict tell a correct lock from a broken one", "[explore]") {
   const auto [lock, sentence, is_correct] = GENERATE(table<std::string, std::string, bool>(
       {{"get-then-del", "get-then-del.lua has a failure of its own.", false},
@@ -95,9 +102,9 @@ TEST_CASE("a race is the lock's own although the reference fails at that timing 
   const Scenario long_work = with_lua("get-then-set", R"({"nodes": {"count": 1}, "algorithm": {"ttl": "1s"}})");
   const Result result = search(long_work, with_menu("pause", 0));
   CHECK(name_of(result.findings.at(0).failure.mechanism) == "foreign_overwrite");
-  CHECK_FALSE(result.findings.at(0).is_of_scenario);
+  CHECK_FALSE(result.findings.at(0).blame == Blame::scenario);
   // What needs no fault is no limit, whoever shares it.
-  CHECK(result.findings.at(1).is_of_scenario);
+  CHECK(result.findings.at(1).blame == Blame::scenario);
   CHECK(result.own_failures() == result.violations());
 }
 

@@ -181,7 +181,7 @@ class ExploreCommand {
     const bool has_enough =
         arguments_.first && std::any_of(replays_.begin(), replays_.end(), [this](const explore::Replay& one) {
           return std::any_of(one.findings.begin(), one.findings.end(), [this](const explore::Finding& finding) {
-            return !finding.is_shared || !arguments_.own_only;
+            return !finding.is_shared() || !arguments_.own_only;
           });
         });
 

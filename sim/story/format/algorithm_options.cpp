@@ -11,4 +11,10 @@ std::vector<std::string> options_of_algorithm(std::string_view algorithm) {
   return result;
 }
 
+LockOptions defaults_of(const Algorithm& algorithm) {
+  LockOptions options = algorithm.defaults;
+  options.name = algorithm.name;
+  return options;
+}
+
 }  // namespace lockstep

@@ -7,7 +7,13 @@
 
 namespace lockstep {
 
+struct Algorithm;
+struct LockOptions;
+
 /// Besides "name"; nothing for a name that is no algorithm's.
 std::vector<std::string> options_of_algorithm(std::string_view algorithm);
+
+/// The options of a scenario that gives only the name.
+LockOptions defaults_of(const Algorithm& algorithm);
 
 }  // namespace lockstep

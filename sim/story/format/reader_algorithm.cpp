@@ -29,12 +29,6 @@ const Algorithm* read_name(const JsonCursor& at) {
   return name ? find_algorithm(*name) : nullptr;
 }
 
-LockOptions defaults_of(const Algorithm& algorithm) {
-  LockOptions options = algorithm.defaults;
-  options.name = std::string(algorithm.name);
-  return options;
-}
-
 /// As libraries do that derive it from the TTL.
 void derive_timeout(const Algorithm& algorithm, LockOptions& options) {
   if (algorithm.timeout_of_ttl == 0) return;

@@ -38,7 +38,7 @@ bool is_likely_limit(const Finding& finding, const Result& result) {
       paused_past_expiry, slowed_past_expiry, work_outlasted_lease, slow_store,     renewal_cut_off, renewal_unanswered,
       server_clock,       lost_in_restart,    delayed_write,        crashed_holder, lost_reply};
   const auto has_checks = [&finding](const Finding& other) {
-    return other.is_shared && !other.is_presumed && other.size.front() <= finding.size.front() &&
+    return other.blame == Blame::shared && other.size.front() <= finding.size.front() &&
            (finding.failure.checks & ~other.failure.checks).none();
   };
   return finding.size.front() > 1 &&
@@ -354,14 +354,14 @@ void Reference::confirm(Result& result) const {
   result.sort();
   for (auto one = result.findings.begin(); one != result.findings.end(); ++one) {
     const auto covers = [&one](const Finding& other) {
-      return other.is_confirmed && other.failure.mechanism == one->failure.mechanism &&
+      return other.blame == Blame::confirmed && other.failure.mechanism == one->failure.mechanism &&
              other.expectation == one->expectation && (one->failure.checks & ~other.failure.checks).none();
     };
-    if (one->is_shared || one->only_blocks || one->is_confirmed) continue;
-    one->is_confirmed = std::any_of(result.findings.begin(), one, covers) || stands(*one);
-    one->is_presumed = one->is_confirmed && is_likely_limit(*one, result);
-    one->is_confirmed = one->is_confirmed && !one->is_presumed;
-    one->is_shared = !one->is_confirmed;
+    if (one->blame != Blame::suspected || one->only_blocks) continue;
+    if (std::any_of(result.findings.begin(), one, covers) || stands(*one))
+      one->blame = is_likely_limit(*one, result) ? Blame::presumed : Blame::confirmed;
+    else
+      one->blame = Blame::shared;
   }
 }
 

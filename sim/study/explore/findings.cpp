@@ -57,7 +57,7 @@ class Simplifier {
       return false;
     Finding changed = finding;
     changed.scenario = candidate;
-    return finding.only_blocks || (finding.is_shared ? !candidate.faults.empty() : !reference_.shares(changed));
+    return finding.only_blocks || (finding.is_shared() ? !candidate.faults.empty() : !reference_.shares(changed));
   }
 
   bool attempt(Finding& finding, const std::function<void(Scenario&)>& change) const {
@@ -192,7 +192,7 @@ void finish(Result& result, const Scenario& scenario, const Options& options) {
   const Simplifier simplifier(scenario, base, reference, options);
   for (Finding& finding : result.findings) {
     if (finding.is_violation || finding.expectation) simplifier.simplify(finding);
-    finding.is_of_scenario = !finding.only_blocks && finding.scenario.faults.empty() && reference.fails_too(finding);
+    if (finding.scenario.faults.empty() && reference.fails_too(finding)) finding.blame = Blame::scenario;
     finding.scenario = with_expectations(std::move(finding.scenario));
     if (finding.expectation && metric(run(finding.scenario), finding.scenario, finding.expectation->metric))
       finding.scenario.expect.numbers = {opposite_of(*finding.expectation)};
@@ -206,8 +206,8 @@ void finish(Result& result, const Scenario& scenario, const Options& options) {
   // Two findings of one cause differ in a check, after which the later one is named.
   for (auto later = result.findings.begin(); later != result.findings.end(); ++later)
     for (auto earlier = result.findings.begin(); earlier != later; ++earlier)
-      if (!later->only_blocks && earlier->name() == later->name() &&
-          (earlier->is_shared != later->is_shared || earlier->is_presumed != later->is_presumed))
+      if (!later->only_blocks && earlier->name() == later->name() && later->is_shared() &&
+          earlier->blame != later->blame)
         later->has_own_namesake = true;
       else if (!later->only_blocks && earlier->name() == later->name())
         for (const std::size_t i : check_numbers())

@@ -6,6 +6,7 @@
 #include "algorithms/registry.hpp"
 #include "algorithms/user/user_locks.hpp"
 #include "sim/service/list/services.hpp"
+#include "sim/story/format/algorithm_options.hpp"
 #include "sim/story/format/reader.hpp"
 #include "sim/story/format/suggestion.hpp"
 #include "sim/story/format/user_lock.hpp"
@@ -14,12 +15,6 @@
 
 namespace lockstep::explore {
 namespace {
-
-LockOptions defaults_of(const Algorithm& algorithm) {
-  LockOptions options = algorithm.defaults;
-  options.name = algorithm.name;
-  return options;
-}
 
 /// What the caller of a lock decides stays: TTL, retries, renewal, fencing, WAIT, and a timeout that the scenario sets.
 LockOptions with_settings_of(const LockOptions& own, LockOptions reference) {

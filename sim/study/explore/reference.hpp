@@ -26,6 +26,7 @@ class Reference {
   bool fails_too(const Finding& finding) const;
   /// The same, but what fails without any fault is no limit: the settings or the programs are wrong.
   bool shares(const Finding& finding) const { return !finding.scenario.faults.empty() && fails_too(finding); }
+  Blame blame_for(const Finding& finding) const { return shares(finding) ? Blame::shared : Blame::suspected; }
   /// Among thousands of comparisons a few go wrong, because the reference's clients are elsewhere at that moment. Takes
   /// a second, wider look at the lock's own findings until each cause has one that stands, and marks the others as
   /// shared.

@@ -67,7 +67,7 @@ Replay replay(const std::string& file, const Scenario& scenario, const Options& 
     for (Finding& finding : replayed.findings) {
       finding.size = {static_cast<std::int64_t>(count), 1};  // behind what the search itself finds with as many faults
       finding.runs = 0;
-      finding.is_shared = reference.shares(finding);
+      finding.blame = reference.blame_for(finding);
     }
     return replayed;
   } catch (const std::exception& error) {

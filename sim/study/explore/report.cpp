@@ -99,7 +99,7 @@ std::string headline_of(const Exploration& search, const analysis::Verdict& verd
                                                                   : caveats,
                        result.reference, failure, count_of(shared, "shared limit"));
   }
-  if (result.findings.front().is_of_scenario)
+  if (result.findings.front().blame == Blame::scenario)
     return fmt::format("{} {}. So does the reference lock {}: look at the settings and the programs. {} found.", lock,
                        failure, result.reference, count_of(own + shared, "cause"));
   return fmt::format("{} has a failure of its own. Unlike the reference lock {}, it {}. {} of its own{} found.", lock,
@@ -210,10 +210,12 @@ std::string Report::findings_text(const Console& console) const {
       if (listed_as_blocking.insert(faults).second) page.hanging("- ", fmt::format("{}", fmt::join(faults, "; ")));
       continue;
     }
-    if (finding.is_shared && !result.is_reference) {
+    if (finding.is_shared() && !result.is_reference) {
       if (i == result.own_failures()) page.heading("Limits that " + result.reference + " shares");
-      page.hanging("- ", limit_text(finding, search.scenario) +
-                             (finding.is_presumed ? ". Presumed: the reference fails so only under other faults" : ""));
+      page.hanging(
+          "- ",
+          limit_text(finding, search.scenario) +
+              (finding.blame == Blame::presumed ? ". Presumed: the reference fails so only under other faults" : ""));
       continue;
     }
     write_finding(page, i + 1, finding, search.scenario);
@@ -244,8 +246,8 @@ std::string Report::json_lines() const {
                  {"mechanism", name_of(finding.failure.mechanism)},
                  {"cause", finding.failure.cause}});
     if (!search.result.reference.empty())
-      line.update({{"reference", search.result.reference}, {"shared", finding.is_shared}});
-    if (finding.is_presumed) line["presumed"] = true;
+      line.update({{"reference", search.result.reference}, {"shared", finding.is_shared()}});
+    if (finding.blame == Blame::presumed) line["presumed"] = true;
     if (finding.expectation) line["expectation"] = finding.expectation->text;
     lines += compact_text(line) + "\n";
   }
@@ -272,10 +274,12 @@ std::string Report::junit_xml() const {
     std::string name = one.name();
     name.replace(name.find('.'), 1, ": ");
     const std::string blame = result.reference.empty() || result.is_reference ? ""
-                              : one.is_of_scenario ? " (without any fault, and with " + result.reference + " too)"
-                              : one.is_shared      ? " (a limit that " + result.reference + " shares)"
-                                                   : " (" + result.reference + " does not fail so)";
-    suite.cases.push_back({name, one.is_shared && search.options.counts_own_only ? Outcome::skipped : Outcome::failure,
+                              : one.blame == Blame::scenario
+                                  ? " (without any fault, and with " + result.reference + " too)"
+                              : one.is_shared() ? " (a limit that " + result.reference + " shares)"
+                                                : " (" + result.reference + " does not fail so)";
+    suite.cases.push_back({name,
+                           one.is_shared() && search.options.counts_own_only ? Outcome::skipped : Outcome::failure,
                            titles_of(one) + ": " + one.failure.cause + blame,
                            folder.empty() ? compact_text(changes_of(one.scenario, search.scenario))
                                           : "./lockstep run " + shell_word(file_of(one)) + lock_command_flag()});

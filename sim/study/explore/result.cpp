@@ -34,8 +34,11 @@ std::string level_text(const Coverage& level, bool is_complete, double share) {
 
 std::string level_text(const Coverage& level) { return level_text(level, level.is_complete(), share_of(level)); }
 
+/// A report lists the lock's own findings, then the shared ones, then the presumed ones.
+Blame part_of(const Finding& finding) { return finding.is_shared() ? finding.blame : Blame::suspected; }
+
 bool has_same_cause(const Finding& a, const Finding& b) {
-  if (a.is_shared != b.is_shared || a.is_presumed != b.is_presumed) return false;
+  if (part_of(a) != part_of(b)) return false;
   if (a.expectation || b.expectation) return a.name() == b.name();
   return is_liveness(a.failure.check) == is_liveness(b.failure.check) && a.failure.mechanism == b.failure.mechanism &&
          a.only_blocks == b.only_blocks;
@@ -68,7 +71,7 @@ void Coverage::add(const Coverage& other) {
 void Result::add(Finding finding) {
   const auto same = std::find_if(findings.begin(), findings.end(), [&](const Finding& other) {
     return has_same_cause(other, finding) && other.failure.checks == finding.failure.checks &&
-           (reference.empty() || finding.is_shared || finding.only_blocks ||
+           (reference.empty() || finding.is_shared() || finding.only_blocks ||
             has_same_kinds(other.scenario, finding.scenario));
   });
   if (same == findings.end()) return findings.push_back(std::move(finding));
@@ -97,9 +100,9 @@ void Result::merge(Result other) {
 
 void Result::sort() {
   const auto key = [this](const Finding& one) {
-    const bool names_mistake = !reference.empty() && !one.is_shared && is_protocol_error(one.failure.mechanism);
-    return std::tuple(one.only_blocks, one.is_shared, one.is_presumed, one.size.front(), one.is_of_scenario,
-                      !names_mistake, one.size, one.failure.check, one.failure.mechanism, one.name());
+    const bool names_mistake = !reference.empty() && !one.is_shared() && is_protocol_error(one.failure.mechanism);
+    return std::tuple(one.only_blocks, part_of(one), one.size.front(), one.blame == Blame::scenario, !names_mistake,
+                      one.size, one.failure.check, one.failure.mechanism, one.name());
   };
   std::sort(findings.begin(), findings.end(), [&key](const Finding& a, const Finding& b) { return key(a) < key(b); });
 }
@@ -115,7 +118,7 @@ void Result::reduce() {
   for (Finding& one : others) {
     CheckSet shown;
     for (const Finding& kept : findings)
-      if (!kept.only_blocks && kept.is_shared == one.is_shared) shown |= kept.failure.checks;
+      if (!kept.only_blocks && kept.is_shared() == one.is_shared()) shown |= kept.failure.checks;
     if (one.only_blocks || (one.failure.checks & ~shown).none())
       with_cause_of(one)->runs += one.runs;
     else
@@ -130,8 +133,8 @@ std::size_t Result::violations() const {
 }
 
 std::size_t Result::own_failures() const {
-  return static_cast<std::size_t>(std::count_if(findings.begin(), findings.end(),
-                                                [](const Finding& one) { return !one.only_blocks && !one.is_shared; }));
+  return static_cast<std::size_t>(std::count_if(
+      findings.begin(), findings.end(), [](const Finding& one) { return !one.only_blocks && !one.is_shared(); }));
 }
 
 CheckSet Result::violated() const {

@@ -11,6 +11,15 @@
 
 namespace lockstep::explore {
 
+/// What the comparison with the reference lock says of a failure.
+enum class Blame : std::uint8_t {
+  suspected,  ///< the lock's own, unless a second look finds it in the reference
+  confirmed,  ///< as the lock's own, by a wider search of the reference
+  scenario,   ///< it needs no fault and the reference has it too, so it is no limit
+  shared,     ///< the reference fails in the same way under the same faults
+  presumed    ///< to be shared: the reference violates these checks under other faults
+};
+
 /// One cause, with the smallest counterexample that showed it.
 struct Finding {
   Failure failure;
@@ -25,11 +34,10 @@ struct Finding {
   /// The run of `scenario` has `failure` as a violation, so that it can be shrunk and explained.
   bool is_violation = true;
   std::optional<Check> named_after{};  ///< instead of `failure.check`
-  bool is_shared = false;              ///< the reference lock fails in the same way under the same faults
-  bool is_confirmed = false;           ///< as the lock's own, by a wider search of the reference
-  bool is_presumed = false;            ///< to be shared: the reference violates these checks under other faults
-  bool is_of_scenario = false;         ///< it needs no fault and the reference has it too, so it is no limit
-  bool has_own_namesake = false;       ///< then its name ends in "-shared"
+  Blame blame = Blame::suspected;
+  bool has_own_namesake = false;  ///< then its name ends in "-shared"
+
+  bool is_shared() const { return blame >= Blame::shared; }
 
   /// "mutual_exclusion.paused_past_expiry", "expect.abandoned"; unique among a search's finished findings.
   std::string name() const;

@@ -133,7 +133,7 @@ class Search {
     result_.keeps_starts = retiming_.lacks_movers();
     result_.reference = reference_.name();
     result_.is_reference = reference_.is_itself();
-    for (Finding& finding : known_) finding.is_shared = reference_.shares(finding);
+    for (Finding& finding : known_) finding.blame = reference_.blame_for(finding);
   }
 
   Result run_all(std::optional<analysis::NoProgress> blocked) {
@@ -147,7 +147,7 @@ class Search {
       result_.no_progress = blocked->what;
       Finding finding = finding_of(std::move(*blocked));
       finding.runs = options_.shard.k == 1 ? 1 : 0;
-      finding.is_shared = reference_.shares(finding);
+      finding.blame = reference_.blame_for(finding);
       if (!base_.faults.empty() || !result_.violated()[static_cast<std::size_t>(Check::stuck_lock)])
         result_.add(std::move(finding));
     }

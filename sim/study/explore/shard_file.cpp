@@ -100,7 +100,7 @@ Exploration read_shard(const Json& json) {
         {failure, one.at("only_blocks"), scenario_from(one.at("scenario")), one.at("size"), one.at("runs")});
     Finding& finding = result.findings.back();
     finding.is_violation = one.value("is_violation", true);
-    finding.is_shared = one.value("shared", false);
+    if (one.value("shared", false)) finding.blame = Blame::shared;
     if (const Json text = one.value("expectation", Json()); !text.is_null())
       finding.expectation = expectation_from(text);
     if (finding.size.empty() || finding.scenario.clients.size() != shard.scenario.clients.size() ||
@@ -167,7 +167,7 @@ std::string shard_text(const Exploration& shard, const std::string& engine) {
                                 {"size", one.size},
                                 {"runs", one.runs},
                                 {"is_violation", one.is_violation},
-                                {"shared", one.is_shared},
+                                {"shared", one.is_shared()},
                                 {"expectation", one.expectation ? Json(one.expectation->text) : Json()},
                                 {"scenario", to_json(one.scenario)}});
   for (const Incident& one : result.incidents)

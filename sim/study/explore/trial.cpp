@@ -71,6 +71,7 @@ class Judge {
       if (setup_.has_idle_tail) options.observers = stop_when_finished(scenario);
       Outcome outcome{run(scenario, options), true};
       outcome.course = course_of(*outcome.run);
+      if (setup_.options.inspects) setup_.options.inspects(scenario, *outcome.run);
       outcome_.result.observed.merge(analysis::Observations(*outcome.run));
       for (Finding& finding : findings_in(scenario, *outcome.run, setup_.options)) {
         outcome.survives = outcome.survives && (finding.only_blocks || known_as(finding) != nullptr);
@@ -96,10 +97,10 @@ class Judge {
     for (Finding& finding : outcome_.result.findings) {
       const Finding* known = known_as(finding);
       const bool is_nothing_new = known != nullptr && (finding.failure.checks & ~known->failure.checks).none();
-      finding.is_shared =
-          is_nothing_new ? known->is_shared : setup_.reference != nullptr && setup_.reference->shares(finding);
+      if (is_nothing_new ? known->is_shared() : setup_.reference != nullptr && setup_.reference->shares(finding))
+        finding.blame = Blame::shared;
       const auto largest = largest_like(finding);
-      if (!finding.is_shared || largest == largest_.end() || finding.runs == 1 || setup_.reference->shares(*largest))
+      if (!finding.is_shared() || largest == largest_.end() || finding.runs == 1 || setup_.reference->shares(*largest))
         continue;
       --finding.runs;
       wider.push_back(std::move(*largest));
