@@ -1,4 +1,6 @@
-// `lockstep check`: validation only. Nothing is run, and every problem of every file is reported.
+// `lockstep check`: every problem of every file is reported. Only an exercise is run, to see that its answer solves it.
+#include "sim/program/check.hpp"
+
 #include <CLI/CLI.hpp>
 #include <memory>
 #include <ostream>
@@ -7,6 +9,7 @@
 #include "sim/program/scenario_files.hpp"
 #include "sim/report/table.hpp"
 #include "sim/story/format/warnings.hpp"
+#include "sim/study/exercise/assessment.hpp"
 
 namespace lockstep {
 namespace {
@@ -17,7 +20,29 @@ constexpr const char* check_examples =
     "  lockstep check scenarios/\n\n"
     "Exit status: 0 all are valid, 2 at least one is not.";
 
-int check_command(const std::vector<std::string>& paths, const CommandContext& context) {
+std::vector<std::string> doubts_about_exercise(const std::string& file, const Scenario& scenario, FaultModelCheck search) {
+  Json values = read_values_of_file(file).json.value_or(Json::object());
+  const bool has_answer = !grading::changes_in(scenario.answer).empty();
+  if (!has_answer && !values.contains("fault_model")) return {};
+  const grading::ReadExercise read = grading::read_exercise(std::move(values), file);
+  if (!read.exercise)
+    return {"The exercise cannot be graded: " + read.problems.front().pointer + ' ' + message_of(read.problems.front()) + '.'};
+  const grading::Exercise& exercise = *read.exercise;
+  if (has_answer && !exercise.answer) return {"The exercise's own answer does not give a valid scenario."};
+  try {
+    if (!exercise.fault_model.empty() && search != nullptr) return search(exercise);
+    if (!exercise.answer) return {};
+    const grading::Answer& answer = *exercise.answer;
+    std::string objection = grading::objection_to_changes(exercise, answer.values, answer.scenario);
+    if (objection.empty()) objection = grading::objection_to_run(exercise, answer.scenario, run(answer.scenario));
+    if (objection.empty()) return {};
+    return {"The exercise's own answer does not solve it: " + objection + '.'};
+  } catch (const RunError& error) {
+    return {std::string("The exercise cannot be run: ") + error.what() + '.'};
+  }
+}
+
+int check_command(const std::vector<std::string>& paths, const CommandContext& context, FaultModelCheck search) {
   const Console& console = context.console;
   const FoundFiles found = find_scenarios(paths, context.program_folder);
   bool all_sound = found.problems.empty();
@@ -27,6 +52,8 @@ int check_command(const std::vector<std::string>& paths, const CommandContext& c
     if (result.scenario && result.problems.empty()) {
       console.out << plain(file) << ": " << styled(console, Style::good, "ok") << "\n";
       for (const std::string& warning : warnings_of(*result.scenario)) console.out << "  " << warning << "\n";
+      for (const std::string& doubt : doubts_about_exercise(file, *result.scenario, search))
+        console.out << "  " << plain(doubt) << "\n";
     } else {
       all_sound = false;
       console.out.flush();  // so that both streams stay in order when they go to the same place
@@ -38,14 +65,16 @@ int check_command(const std::vector<std::string>& paths, const CommandContext& c
 
 }  // namespace
 
-Action add_check(CLI::App& app, const CommandContext& context) {
-  CLI::App* command = app.add_subcommand("check", "Validate scenario files without running them");
+Action add_check(CLI::App& app, const CommandContext& context) { return add_check_with(app, context, nullptr); }
+
+Action add_check_with(CLI::App& app, const CommandContext& context, FaultModelCheck search) {
+  CLI::App* command = app.add_subcommand("check", "Validate scenario files, and their exercises' answers");
   command->footer(check_examples);
   auto paths = std::make_shared<std::vector<std::string>>();
   command->add_option("FILE", *paths, "Scenario files, folders of them, or names from the catalogue")
       ->required()
       ->type_name("");
-  return [paths, context] { return check_command(*paths, context); };
+  return [paths, context, search] { return check_command(*paths, context, search); };
 }
 
 }  // namespace lockstep

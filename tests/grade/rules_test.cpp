@@ -77,5 +77,5 @@ TEST_CASE("avoiding the problem is no fix", "[grade]") {
   CHECK(objection_to(exercise, "/duration=70s") == "the run is shorter than the exercise's");
   CHECK(objection_to(exercise, "/clients/bob/starts=83.9999s") == "only 1 of 2 clients acquire the lock");
   CHECK(objection_to(exercise, R"(/clients/alice/does/3={"work": "1ms"}; /clients/bob/does/3={"work": "1ms"})") ==
-        "no write reaches the store");
+        "the program of alice no longer makes every write");
 }

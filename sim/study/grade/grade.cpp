@@ -68,7 +68,9 @@ Objection error_of(std::string reason, std::string_view lead, std::optional<Scen
   return {"", std::move(reason), std::move(missed), std::move(shown_by), false, Grade::Result::error};
 }
 
-Grade grade_of(const Exercise& exercise, const std::function<Submission()>& read, const GradeOptions& options) {
+}  // namespace
+
+Grade grade(const Exercise& exercise, const std::function<Submission()>& read, const GradeOptions& options) {
   const DefectsThrow defects_throw;
   Effort effort(options);
   Submission submission;
@@ -92,16 +94,14 @@ Grade grade_of(const Exercise& exercise, const std::function<Submission()>& read
                                      Effort::lua_steps_at_first / 1'000'000, Effort::lua_steps_per_run),
                          "it cannot be tested");
   if (effort.is_stopped()) objection = error_of("it was stopped", "there is no grade");
-  Grade grade{.runs = effort.runs(), .is_stopped = effort.is_stopped()};
-  if (!objection) return grade;
-  grade.result = objection->result;
-  grade.sentence = sentence_for(*objection, submission.scenario ? &*submission.scenario : nullptr, 20 * exercise.events_max);
-  grade.reason = std::move(objection->reason);
-  if (objection->shown_by) grade.counterexample = counterexample_of(std::move(*objection->shown_by));
-  return grade;
+  Grade outcome{.runs = effort.runs(), .is_stopped = effort.is_stopped()};
+  if (!objection) return outcome;
+  outcome.result = objection->result;
+  outcome.sentence = sentence_for(*objection, submission.scenario ? &*submission.scenario : nullptr, 20 * exercise.events_max);
+  outcome.reason = std::move(objection->reason);
+  if (objection->shown_by) outcome.counterexample = counterexample_of(std::move(*objection->shown_by));
+  return outcome;
 }
-
-}  // namespace
 
 std::vector<Problem> problems_of_fault_model(const Exercise& exercise) {
   if (exercise.fault_model.empty()) return {};
@@ -118,11 +118,11 @@ std::vector<Problem> problems_of_fault_model(const Exercise& exercise) {
 }
 
 Grade grade(const Exercise& exercise, const std::string& path) {
-  return grade_of(exercise, [&] { return read_submission(exercise, path); }, {});
+  return grade(exercise, [&] { return read_submission(exercise, path); });
 }
 
 Grade grade(const Exercise& exercise, Submission submission, const GradeOptions& options) {
-  return grade_of(exercise, [&submission] { return std::move(submission); }, options);
+  return grade(exercise, [&submission] { return std::move(submission); }, options);
 }
 
 }  // namespace lockstep::grading

@@ -38,6 +38,8 @@ std::vector<Problem> problems_of_fault_model(const Exercise& exercise);
 /// Throws nothing, whatever the file holds. Needs: a fault model without problems.
 Grade grade(const Exercise& exercise, const std::string& path);
 Grade grade(const Exercise& exercise, Submission submission, const GradeOptions& options = {});
+/// The same of what `read` returns. Reading runs a Lua lock's top level, which is then within the grade's limits.
+Grade grade(const Exercise& exercise, const std::function<Submission()>& read, const GradeOptions& options = {});
 
 /// Everything that is graded, in plain words. The first call may search the timings of the exercise's answer, as a
 /// grade does; `options` are for that.

@@ -70,6 +70,15 @@ std::string gradebook_table(const Exercise& exercise, const std::vector<Gradeboo
   return text;
 }
 
+std::string gradebook_in_words(const Exercise& exercise, const std::vector<GradebookRow>& rows) {
+  std::string text = plain(exercise.scenario.title) + '\n';
+  for (const std::string& sentence : goal_sentences(exercise)) text += "- " + plain(sentence) + '\n';
+  for (const GradebookRow& row : rows)
+    text += fmt::format("\n{}: {}.{}{}\n", printable(row.file.student), word_of(row.grade.result),
+                        row.grade.sentence.empty() ? "" : " ", printable(row.grade.sentence));
+  return text;
+}
+
 std::string gradebook_csv(const std::vector<GradebookRow>& rows) {
   // Without the byte order mark, Excel garbles names with accents.
   std::string text = "\xEF\xBB\xBFstudent,grade,points,runs,reason,file,counterexample\r\n";

@@ -16,6 +16,8 @@ struct GradebookRow {
 
 /// The rules, a row per student, and the totals.
 std::string gradebook_table(const Exercise& exercise, const std::vector<GradebookRow>& rows);
+/// The same in the words that a student sees: all that is graded, then a paragraph per student.
+std::string gradebook_in_words(const Exercise& exercise, const std::vector<GradebookRow>& rows);
 std::string gradebook_csv(const std::vector<GradebookRow>& rows);
 std::string gradebook_junit(const Exercise& exercise, const std::vector<GradebookRow>& rows);
 

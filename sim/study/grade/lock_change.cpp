@@ -124,7 +124,8 @@ std::optional<Json> with_lock_chosen(const Exercise& exercise, const Json& edite
     if (now && now->nodes != exercise.scenario.nodes) values["nodes"] = edited.at("nodes");
     values.erase("goal");  // it may count what only the old lock has
     const std::optional<Scenario> scenario = read_version(exercise, values);
-    return scenario ? std::optional(to_json(*scenario)) : std::nullopt;
+    if (!scenario || (now && scenario->service != now->service)) return std::nullopt;
+    return to_json(*scenario);
   };
   std::optional<Json> chosen = find_algorithm(name) != nullptr ? written_with(name) : std::nullopt;
   if (!chosen || !now) return chosen;

@@ -111,8 +111,14 @@ std::string moment_of(const FaultSpec& fault, const Run& run) {
 }
 
 std::string ends_of(const FaultSpec& fault) {
-  const std::string others = fault.groups.size() > 1 ? in_a_row(fault.groups[1]) : "all others";
-  return fault.groups.empty() ? "all hosts" : fmt::format("{} and {}", fmt::join(fault.groups[0], "/"), others);
+  constexpr std::size_t names_max = 3;
+  if (fault.groups.empty()) return "all hosts";
+  const auto side = [](const std::vector<std::string>& hosts) {
+    return hosts.size() == 1          ? hosts.front()
+           : hosts.size() > names_max ? fmt::format("{} with {} others", hosts.front(), hosts.size() - 1)
+                                      : fmt::format("({})", fmt::join(hosts, ", "));
+  };
+  return side(fault.groups[0]) + " and " + (fault.groups.size() > 1 ? side(fault.groups[1]) : "all others");
 }
 
 std::string kind_name(FaultKind kind) {

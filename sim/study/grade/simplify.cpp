@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 
+#include "sim/study/explore/menu.hpp"
 #include "sim/study/explore/result.hpp"
 
 namespace lockstep::grading {
@@ -61,8 +62,27 @@ class Simplification {
     }
   }
 
+  /// A client that pauses is easier to picture than a server that keeps it waiting.
+  void strike_client_instead(std::size_t i) {
+    FaultSpec fault = shown_.faults[i];
+    const auto is_waited_for = [&fault](const ClientSpec& client) { return client.name == fault.when->process; };
+    if (fault.kind != FaultKind::stop || !fault.when ||
+        std::none_of(shown_.clients.begin(), shown_.clients.end(), is_waited_for) ||
+        fault.processes.front() == fault.when->process)
+      return;
+    std::vector<std::string> checked_before;
+    const explore::Menu menu = explore::parse_menu(exercise_.fault_model, checked_before);
+    fault.processes = {fault.when->process};
+    for (const Duration length : round_lengths) {
+      fault.lasts = Distribution::constant(length);
+      if (!explore::is_on_menu(fault, menu, shown_) || attempt([&](Scenario& simpler) { simpler.faults[i] = fault; }))
+        return;
+    }
+  }
+
   void simplify_fault(std::size_t i) {
     attempt([i](Scenario& simpler) { simpler.faults[i].after = {}; });
+    strike_client_instead(i);
     const FaultSpec fault = shown_.faults[i];
     if (!fault.lasts && fault.kind != FaultKind::stop) return;  // to stay down is simpler than to restart
     for (const Duration length : round_lengths)

@@ -5,6 +5,8 @@
 #include <map>
 
 #include "sim/analysis/applicable_checks.hpp"
+#include "sim/story/format/number_bound.hpp"
+#include "sim/story/format/vocabulary.hpp"
 #include "sim/study/exercise/changes.hpp"
 #include "sim/study/exercise/duties.hpp"
 #include "sim/study/explore/menu.hpp"
@@ -53,6 +55,18 @@ Ruling ruling_on(Check check, const Bounds& bounds) {
           fmt::format("the rule against \"{}\" is broken", title_of(check))};
 }
 
+std::string plain_number(const NumberExpectation& bound, const Scenario& scenario) {
+  constexpr std::string_view violations = "violations.";
+  const bool is_none = holds(bound, 0) && !holds(bound, 1) && !holds(bound, 2);
+  if (bound.metric == "holders_max" && holds(bound, 1) && !holds(bound, 2) && !holds(bound, 3))
+    return ruling_on(Check::mutual_exclusion, scenario.bounds).never;
+  if (bound.metric == "late_releases" && is_none) return "every lease lasts until its release";
+  if (bound.metric.starts_with(violations) && is_none)
+    if (const std::optional<Check> check = check_named(bound.metric.substr(violations.size())))
+      return ruling_on(*check, scenario.bounds).never;
+  return fmt::format("{} is {}", plain_metric(bound.metric), plain_bound(bound, scenario));
+}
+
 void add_goal(const Exercise& exercise, std::vector<std::string>& phrases) {
   const Scenario& scenario = exercise.scenario;
   if (!exercise.any_of.empty())
@@ -65,7 +79,8 @@ void add_goal(const Exercise& exercise, std::vector<std::string>& phrases) {
         (exercise.answer && is_applicable(check, exercise.answer->scenario)))
       phrases.push_back(ruling_on(check, scenario.bounds).never);
   for (const NumberExpectation& bound : exercise.goal.numbers)
-    phrases.push_back(fmt::format("in the run as given, {} is {}", plain_metric(bound.metric), plain_bound(bound, scenario)));
+    if (const std::string phrase = plain_number(bound, scenario); std::count(phrases.begin(), phrases.end(), phrase) == 0)
+      phrases.push_back("in the run as given, " + phrase);
 }
 
 void add_duties(const Exercise& exercise, std::vector<std::string>& phrases) {
@@ -90,7 +105,9 @@ void add_duties(const Exercise& exercise, std::vector<std::string>& phrases) {
   if (!has_lua_lock(exercise.scenario)) return;
   phrases.emplace_back("a release frees the lock at once");
   phrases.emplace_back("a lease never claims to be valid after its key has expired");
-  phrases.emplace_back("without a fault, a lease lasts until its release");
+  if (std::count(phrases.begin(), phrases.end(), "in the run as given, every lease lasts until its release") == 0 ||
+      !exercise.scenario.faults.empty())
+    phrases.emplace_back("without a fault, every lease lasts until its release");
 }
 
 std::string plain_item(const explore::MenuItem& item) {
@@ -115,10 +132,10 @@ void add_search(const Exercise& exercise, const GradeOptions& options, std::vect
   const Reach calm = reach_of(exercise, false, options);
   const bool is_retimed = (has_faults ? reach_of(exercise, true, options) : calm) == Reach::timing;
   constexpr std::string_view any_timing = "whenever the clients start and if messages take a little longer";
-  phrases.push_back(is_retimed ? fmt::format("this must also hold {}", any_timing)
-                               : "the clients' start times and the network's delays stay as given");
+  phrases.push_back(is_retimed ? fmt::format("the rules must also hold {}", any_timing)
+                               : "the rules are tested only with the given start times and network delays");
   if (has_faults && calm != Reach::none)
-    phrases.push_back(fmt::format("it must also hold without the exercise's own fault{}{}",
+    phrases.push_back(fmt::format("they must also hold without the exercise's own fault{}{}",
                                   exercise.scenario.faults.size() > 1 ? "s" : "",
                                   is_retimed == (calm == Reach::timing) ? ""
                                   : is_retimed                          ? ", at the given timing"
@@ -128,7 +145,7 @@ void add_search(const Exercise& exercise, const GradeOptions& options, std::vect
   const explore::Menu menu = explore::parse_menu(exercise.fault_model, checked_before);
   for (const explore::MenuItem& item : menu) items.push_back(plain_item(item));
   const bool strikes_all = std::all_of(menu.begin(), menu.end(), [](const auto& item) { return item.targets.empty(); });
-  phrases.push_back(fmt::format("it must also hold with {} {}fault{} at any point{}: {}",
+  phrases.push_back(fmt::format("they must also hold with {} {}fault{} at any point{}: {}",
                                 exercise.max_faults == 1 ? "one" : "two", has_faults ? "more " : "",
                                 exercise.max_faults == 1 ? "" : "s", strikes_all ? ", in a client or a server" : "",
                                 in_a_row(items, "or")));

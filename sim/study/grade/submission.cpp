@@ -71,6 +71,16 @@ Submission from_lua(const Exercise& exercise, const std::string& text, const std
   return from_values(exercise, std::move(values), path);
 }
 
+/// Code that was copied from a forum or a chat often comes with its Markdown fence. Line numbers stay as they are.
+std::string without_fence(std::string text) {
+  const std::size_t begin = text.find_first_not_of(" \t\n"), end = text.rfind("\n```");
+  if (begin == std::string::npos || end == std::string::npos || end < begin || text.compare(begin, 3, "```") != 0 ||
+      text.find_first_not_of("` \t\n", end) != std::string::npos)
+    return text;
+  text.resize(end + 1);
+  return text.erase(begin, text.find('\n', begin) - begin);
+}
+
 Submission from_text(const Exercise& exercise, const std::string& text, const std::string& path) {
   const std::size_t begin = text.find_first_not_of(" \t\n");
   if (begin == std::string::npos) return unreadable("the file is empty");
@@ -136,7 +146,7 @@ Submission submission_from_text(const Exercise& exercise, std::string_view bytes
   if (bytes.size() > limits::scenario_bytes) return unreadable("the file is larger than 1 MiB");
   if (const std::string_view kind = measuring::binary_format_of(bytes); !kind.empty())
     return unreadable("expected a text file, found an archive or an office document");
-  return from_text(exercise, measuring::plain_text(bytes), file_name);
+  return from_text(exercise, without_fence(measuring::plain_text(bytes)), file_name);
 }
 
 }  // namespace lockstep::grading

@@ -45,8 +45,9 @@ Objection no_verdict(std::string reason, std::optional<Scenario> shown_by, bool 
           is_defect ? Grade::Result::defect : Grade::Result::error};
 }
 
-/// Other timings, and the faults of the model. One search judges the whole goal, and ends at the first objection.
-std::optional<Objection> search_variants(const Exercise& exercise, const Scenario& scenario, Effort& effort) {
+/// One search judges the whole goal, and ends at the first objection.
+std::optional<Objection> search_with(const Exercise& exercise, const Scenario& scenario, std::size_t faults,
+                                     const explore::Timing& timing, Effort& effort) {
   const bool has_model = !exercise.fault_model.empty();
   const std::uint64_t usual_events = exercise.events_max / usual_events_divisor;
   const std::uint64_t runs_max =
@@ -55,7 +56,7 @@ std::optional<Objection> search_variants(const Exercise& exercise, const Scenari
   std::optional<Objection> found;
   std::uint64_t events = 0;
   bool has_incident = false;
-  explore::Options options{.menu = menu_of(exercise), .max_faults = has_model ? exercise.max_faults : 0};
+  explore::Options options{.menu = menu_of(exercise), .max_faults = faults, .timing = timing};
   for (const Check check : exercise.goal.never) options.checks.set(static_cast<std::size_t>(check));
   options.only_expectations = true;  // no findings, whose causes take longer than their runs
   options.finishes = options.compares = false;
@@ -76,9 +77,19 @@ std::optional<Objection> search_variants(const Exercise& exercise, const Scenari
     const explore::Incident& incident = result.incidents.front();
     return no_verdict(incident.what, incident.scenario, incident.is_defect);
   }
-  if (has_model && !result.is_complete(exercise.max_faults))
+  if (has_model && !result.is_complete(faults))
     return no_verdict(fmt::format("the search is not complete after {} runs", result.runs()), std::nullopt, false);
   return std::nullopt;
+}
+
+/// Other timings, and then the faults of the model.
+std::optional<Objection> search_variants(const Exercise& exercise, const Scenario& scenario, Effort& effort) {
+  const std::size_t faults = exercise.fault_model.empty() ? 0 : exercise.max_faults;
+  if (faults == 0 || scenario.nodes.size() > 1) return search_with(exercise, scenario, faults, {}, effort);
+  // A single server has no votes to split, and other start times give the orders of requests that other delays give.
+  // So faults need only the scenario's own delays, which halves the work.
+  std::optional<Objection> found = search_with(exercise, scenario, 0, {}, effort);
+  return found ? found : search_with(exercise, scenario, faults, {.varies_delays = false, .others_max = 3}, effort);
 }
 
 /// When the first holder's lease and keys have all expired if it does nothing more; nothing: never.

@@ -1,0 +1,19 @@
+// `lockstep check` in the whole program, which can also search an exercise's fault model.
+#pragma once
+
+#include <string>
+#include <vector>
+
+#include "sim/program/commands.hpp"
+#include "sim/study/exercise/exercise.hpp"
+
+namespace lockstep {
+
+/// Returns warnings. Errors: RunError.
+using FaultModelCheck = std::vector<std::string> (*)(const grading::Exercise&);
+
+/// `search` may be nullptr.
+Action add_check_with(CLI::App& app, const CommandContext& context, FaultModelCheck search);
+Action add_check_with_search(CLI::App& app, const CommandContext& context);
+
+}  // namespace lockstep

@@ -1,0 +1,16 @@
+-- It waits at random before each attempt.
+
+local RELEASE = [[
+if redis.call("GET", KEYS[1]) == ARGV[1] then return redis.call("DEL", KEYS[1]) end
+return 0]]
+
+function acquire(name)
+  sleep(math.random(0, 100))
+  local lease = { token = random_token(), valid_until = now() + ttl }
+  if not redis.call("SET", name, lease.token, "NX", "PX", ttl) then return false end
+  return lease
+end
+
+function release(lease)
+  return redis.call("EVAL", RELEASE, 1, lease.name, lease.token)
+end

@@ -1,0 +1,17 @@
+-- If the lease is still valid after INCR, no later holder has counted yet.
+
+local RELEASE = [[
+if redis.call("GET", KEYS[1]) == ARGV[1] then return redis.call("DEL", KEYS[1]) end
+return 0]]
+
+function acquire(name)
+  local lease = { token = random_token(), valid_until = now() + ttl }
+  if not redis.call("SET", name, lease.token, "NX", "PX", ttl) then return false end
+  lease.fencing_token = redis.call("INCR", name .. ":grants")
+  if not lease.fencing_token or now() >= lease.valid_until then return false end
+  return lease
+end
+
+function release(lease)
+  return redis.call("EVAL", RELEASE, 1, lease.name, lease.token)
+end

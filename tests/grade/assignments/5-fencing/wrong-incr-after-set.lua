@@ -1,0 +1,17 @@
+-- A client that pauses between the two commands counts after its successor.
+
+local RELEASE = [[
+if redis.call("GET", KEYS[1]) == ARGV[1] then return redis.call("DEL", KEYS[1]) end
+return 0]]
+
+function acquire(name)
+  local lease = { token = random_token(), valid_until = now() + ttl }
+  if not redis.call("SET", name, lease.token, "NX", "PX", ttl) then return false end
+  lease.fencing_token = redis.call("INCR", name .. ":grants")
+  if not lease.fencing_token then return false end
+  return lease
+end
+
+function release(lease)
+  return redis.call("EVAL", RELEASE, 1, lease.name, lease.token)
+end
