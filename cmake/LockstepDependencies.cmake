@@ -23,3 +23,9 @@ endif()
 if(NOT LUA_FOUND)
   message(FATAL_ERROR "Lua 5.1 for C++ was not found. On Debian or Ubuntu: apt-get install pkg-config liblua5.1-0-dev")
 endif()
+
+# Through pkg-config, since Debian's CMake package of libzip also requires its command-line tools.
+pkg_check_modules(LIBZIP QUIET IMPORTED_TARGET libzip)
+if(NOT LIBZIP_FOUND)
+  message(FATAL_ERROR "libzip was not found. On Debian or Ubuntu: apt-get install libzip-dev")
+endif()

@@ -11,7 +11,7 @@ set(CPACK_STRIP_FILES ON)
 
 # dpkg-shlibdeps finds what the programs load. These are what the headers and the static libraries need.
 set(CPACK_DEBIAN_PACKAGE_SHLIBDEPS ON)
-set(depends libboost-dev libcsv-dev libfmt-dev liblua5.1-0-dev nlohmann-json3-dev pkg-config zlib1g-dev)
+set(depends libboost-dev libcsv-dev libfmt-dev liblua5.1-0-dev libzip-dev nlohmann-json3-dev pkg-config zlib1g-dev)
 set(recommends cmake g++)
 if(LOCKSTEP_HAS_MPI)
   list(APPEND depends libboost-mpi-dev libboost-serialization-dev)

@@ -6,14 +6,18 @@
 #include <filesystem>
 #include <set>
 
+#include "sim/program/check.hpp"
 #include "sim/program/commands.hpp"
 #include "sim/program/output_file.hpp"
 #include "sim/program/run_options.hpp"
 #include "sim/program/scenario_files.hpp"
 #include "sim/report/progress.hpp"
+#include "sim/story/format/settings.hpp"
 #include "sim/story/format/write.hpp"
 #include "sim/study/batch.hpp"
+#include "sim/study/classroom/roster.hpp"
 #include "sim/study/grade/gradebook.hpp"
+#include "sim/study/grade/solvable.hpp"
 
 namespace lockstep {
 namespace {
@@ -22,12 +26,14 @@ constexpr const char* grade_examples =
     "Examples:\n"
     "  lockstep grade assignments/1-setnx/exercise.json my-lock.lua\n"
     "  lockstep grade overrun homework/ --csv grades.csv --out counterexamples/\n"
+    "  lockstep grade overrun moodle-export.zip --csv grades.csv\n"
     "\n"
     "Exit status: 0 all passed, 1 some did not, 2 a bad exercise or usage, 3 a defect of the simulator.";
 
 struct GradeArguments {
   std::string exercise, csv, junit, out, jobs;
   std::vector<std::string> submissions;
+  bool explains = false;
 };
 
 class GradeCommand {
@@ -37,24 +43,31 @@ class GradeCommand {
 
   int execute() {
     const std::shared_ptr<const grading::Exercise> exercise = read_exercise();
-    files_ = grading::find_submissions(arguments_.submissions, problems_);
+    if (exercise) *roster_ = grading::find_roster(*exercise, arguments_.submissions, problems_);
+    const std::vector<grading::HandIn>& students = roster_->students;
     const std::size_t jobs = read_jobs();
     if (exercise) check_outputs(exercise->scenario.file);
     if (!exercise || !problems_.empty()) return finish(bad_input);
 
-    Progress progress(console_.err, console_.err_is_terminal, files_.size(), "submissions");
+    Progress progress(console_.err, console_.err_is_terminal, students.size(), "submissions");
     const BatchEnd end = run_batch<grading::Grade>(
-        files_.size(), jobs,
-        [exercise, files = files_](std::size_t i) { return grading::grade(*exercise, files[i].path); },
-        [this](std::size_t i, grading::Grade&& grade) { add_row(files_[i], std::move(grade)); },
+        students.size(), jobs,
+        [exercise, roster = roster_](std::size_t i) {
+          return grading::grade(*exercise, [&] { return submission_of(*exercise, roster->students[i]); });
+        },
+        [&](std::size_t i, grading::Grade&& grade) {
+          add_row({students[i].student, students[i].answer.path}, std::move(grade));
+        },
         {.progress = [&progress](std::size_t done) { progress.show(done); },
          .is_interrupted = context_.is_interrupted});
     progress.clear();
-    console_.out << gradebook_table(*exercise, rows_);
+    console_.out << (arguments_.explains ? grading::gradebook_in_words : grading::gradebook_table)(*exercise, rows_);
     if (end == BatchEnd::interrupted) {
-      console_.err << fmt::format("interrupted: {} of {} submissions were graded\n", rows_.size(), files_.size());
+      console_.err << fmt::format("interrupted: {} of {} submissions were graded\n", rows_.size(), students.size());
       return interrupted;
     }
+    if (!roster_->ignored.empty())
+      console_.out << "\nNot graded, since they belong to no student: " << plain(listed(roster_->ignored)) << '\n';
     if (has_counterexamples_)
       console_.out << (arguments_.out.empty()
                            ? "\nTo save a counterexample for each failure, add --out DIR.\n"
@@ -91,9 +104,10 @@ class GradeCommand {
   /// Before the work, so that none of it is lost.
   void check_outputs(const std::string& exercise_file) {
     std::vector<std::string> taken = {exercise_file};
-    for (const grading::SubmissionFile& file : files_) taken.push_back(file.path);
+    taken.insert(taken.end(), roster_->disk_files.begin(), roster_->disk_files.end());
     const auto holds_input = [this](const std::string& input) {
-      return is_same_file(arguments_.out, std::filesystem::absolute(input).parent_path().string());
+      return !grading::is_zip_name(input) &&
+             is_same_file(arguments_.out, std::filesystem::absolute(input).parent_path().string());
     };
     if (!arguments_.out.empty() && problems_.empty()) {
       std::error_code error;
@@ -146,7 +160,7 @@ class GradeCommand {
   const GradeArguments& arguments_;
   const CommandContext& context_;
   const Console& console_;
-  std::vector<grading::SubmissionFile> files_;
+  std::shared_ptr<grading::Roster> roster_ = std::make_shared<grading::Roster>();  // threads may outlive an interrupt
   std::vector<grading::GradebookRow> rows_;
   std::set<std::string> saved_;
   std::vector<std::string> problems_;
@@ -156,6 +170,10 @@ class GradeCommand {
 
 }  // namespace
 
+Action add_check_with_search(CLI::App& app, const CommandContext& context) {
+  return add_check_with(app, context, grading::doubts_about_fault_model);
+}
+
 Action add_grade(CLI::App& app, const CommandContext& context) {
   CLI::App* command = app.add_subcommand("grade", "Grade scenarios, view files, links and Lua locks by an exercise");
   command->footer(grade_examples);
@@ -163,12 +181,13 @@ Action add_grade(CLI::App& app, const CommandContext& context) {
   command->add_option("EXERCISE", arguments->exercise, "The lecturer's scenario file, or a name from the catalogue")
       ->type_name("")
       ->required();
-  command->add_option("SUBMISSIONS", arguments->submissions, "A file per student, or folders of them")
+  command->add_option("SUBMISSIONS", arguments->submissions, "A file, folder or zip per student, or a folder or zip of these")
       ->type_name("")
       ->required();
   command->add_option("--csv", arguments->csv, "Also write the grades for a spreadsheet")->type_name("OUT.csv");
   command->add_option("--junit", arguments->junit, "Also write the grades as JUnit XML")->type_name("OUT.xml");
   command->add_option("--out", arguments->out, "Save a counterexample for each failure there")->type_name("DIR");
+  command->add_flag("--explain", arguments->explains, "Print what is graded, and each reason, in a student's words");
   command->add_option("--jobs", arguments->jobs, "How many submissions at once (default: one per core)")
       ->type_name("N");
   return [arguments, context] { return GradeCommand(*arguments, context).execute(); };
