@@ -10,6 +10,7 @@
 #include "sim/service/list/services.hpp"
 #include "sim/story/format/units.hpp"
 #include "sim/story/format/user_lock.hpp"
+#include "sim/study/grade/lock_change.hpp"
 #include "viz/editor/process_edits.hpp"
 
 namespace lockstep::viz {
@@ -92,6 +93,15 @@ Edit with_lock(Json scenario, const std::string& name) {
   return switched_to(std::move(scenario), *row, {{"name", name}}, name);
 }
 
+Edit with_lock_in_exercise(const grading::Exercise& exercise, Json scenario, const std::string& name, bool may_leave) {
+  if (find_algorithm(name) == nullptr || !may_be_changed(exercise, "/algorithm/name"))
+    return with_lock(std::move(scenario), name);
+  if (std::optional<Json> chosen = grading::with_lock_chosen(exercise, scenario, name))
+    return {.scenario = std::move(chosen), .note = name};
+  if (may_leave || may_be_changed(exercise, "/nodes")) return with_lock(std::move(scenario), name);
+  return refused_edit(name + " does not fit this exercise's servers or clients; the editor (E) can change those too");
+}
+
 LuaLock starter_lua_lock() {
   return {.name = "my-lock.lua", .text = R"(-- One attempt: return a lease, false if refused, or nil if unknown.
 function acquire(name)
@@ -125,7 +135,8 @@ Edit with_lua_lock(Json scenario, const LuaLock& lock) {
   write_lua_as_lines(options);
   const Algorithm* row = row_of_script(lock);
   const std::optional<LuaLock> before = lua_lock_of(scenario);
-  const bool is_same_lock = before && before->name == lock.name;
+  // Another file for the same kind of lock keeps the options, which an exercise may forbid to change.
+  const bool is_same_lock = before && (before->name == lock.name || row == nullptr || row == row_of_script(*before));
   if (row != nullptr && !(is_same_lock && fits_nodes(scenario, *row)))
     return switched_to(std::move(scenario), *row, std::move(options), lock.name);
   if (is_same_lock)

@@ -5,12 +5,16 @@
 #include <string>
 #include <string_view>
 
+#include "sim/study/exercise/exercise.hpp"
 #include "viz/editor/edit.hpp"
 
 namespace lockstep::viz {
 
 /// A built-in lock with its own defaults, on its service. Fencing stays on if the lock supports it.
 Edit with_lock(Json scenario, const std::string& name);
+/// The same, unless the exercise lets the lock be changed: then its run length, servers and stated options stay, and
+/// faults follow the lock's commands. A lock that needs other servers is refused, unless `may_leave` the exercise.
+Edit with_lock_in_exercise(const grading::Exercise& exercise, Json scenario, const std::string& name, bool may_leave);
 
 struct LuaLock {
   std::string name, text;

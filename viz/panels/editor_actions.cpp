@@ -104,11 +104,10 @@ void add_lock_actions(ActionList& list, const LabDeskPtr& lab) {
     offers.insert(offers.begin(), {.action = "lua.edit", .label = "Your own lock", .detail = "write it in Lua"});
     return offers;
   };
-  add_edit(list, lab,
-           {.name = "lock.set",
+  list.add({.name = "lock.set",
             .title = "Change the lock",
+            .run = [lab](Model& model, const std::string& name) { lab->choose_lock(model, name); },
             .argument_hint = "NAME",
-            .operation = with_lock,
             .offers = locks});
   add_edit(
       list, lab,

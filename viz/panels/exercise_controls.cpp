@@ -2,84 +2,162 @@
 
 #include <algorithm>
 #include <array>
-#include <vector>
 
-#include "sim/study/variation.hpp"
+#include "algorithms/registry.hpp"
+#include "sim/story/format/units.hpp"
+#include "sim/study/grade/plain_words.hpp"
 #include "viz/panels/controls.hpp"
 
 namespace lockstep::viz {
 namespace {
 
-std::vector<Change> changes_of_answer(const std::string& answer) {
-  constexpr std::size_t most = 3;
-  std::vector<Change> changes;
-  for (std::size_t begin = answer.find('/'); begin != std::string::npos && changes.size() < most;) {
-    const std::size_t end = answer.find(';', begin);
-    if (const ParsedChange parsed = parse_change(answer.substr(begin, end - begin)); parsed.change)
-      changes.push_back(*parsed.change);
-    begin = answer.find('/', end);
-  }
-  return changes;
+using ControlKind = ExerciseControl::Kind;
+
+/// Nothing: the parameter cannot take the answer's value.
+std::optional<Parameter> reaching(Parameter parameter, const Json& answer) {
+  if (answer.is_null() || (parameter.kind == ParameterKind::flag && answer.is_boolean())) return parameter;
+  const std::string word = answer.is_string() ? answer.get<std::string>() : "";
+  if (parameter.kind == ParameterKind::word)
+    return std::count(parameter.words.begin(), parameter.words.end(), word) > 0 ? std::optional(parameter) : std::nullopt;
+  const std::optional<Duration> length = parse_duration(word).value;
+  if (parameter.kind == ParameterKind::duration ? !length : !answer.is_number()) return std::nullopt;
+  const double value = length ? static_cast<double>(length->count()) : answer.get<double>();
+  if (value > parameter.high) parameter.high = 3 * value;
+  if (value < parameter.low) parameter.low = value < 0 ? 3 * value : value / 3;
+  parameter.is_logarithmic = parameter.is_logarithmic && parameter.low > 0;
+  return parameter;
 }
 
-/// For a setting without a slider, such as one that the scenario leaves to its default.
-void draw_value_field(const Change& change, const Json& scenario, Ui& ui) {
-  const Json::json_pointer at(change.pointer);
-  const Json present = scenario.contains(at) ? scenario[at] : Json();
-  std::string name = change.pointer.substr(1);
-  std::replace(name.begin(), name.end(), '/', '.');
-  if (change.value.is_boolean()) {
-    const bool is_on = present.is_boolean() ? present.get<bool>() : !change.value.get<bool>();
-    if (chip(ui, "lab/" + name, name, is_on)) ui.ask("lab.set", change.pointer + (is_on ? "=false" : "=true"));
-    return;
+class ControlList {
+ public:
+  ControlList(const LabDesk& lab, const Scenario& shown) : lab_(lab), shown_(shown) {}
+
+  /// `answer`: null if the answer leaves this setting alone.
+  void add(const std::string& pointer, const Json& answer) {
+    const Algorithm* row = find_algorithm(shown_.algorithm.name);
+    const bool is_lock = pointer == "/algorithm/name" || pointer == "/algorithm";
+    const bool is_lacking = pointer.starts_with("/algorithm/") && !pointer.starts_with("/algorithm/place") &&
+                            !row->uses(Json::json_pointer(pointer.substr(0, pointer.find('/', 11))).back());
+    if (is_lock) {
+      add_control({ControlKind::lock, "/algorithm/name"});
+      if (answer.is_object()) add_control({.kind = ControlKind::text, .pointer = pointer, .is_long = true});
+    } else if (pointer == "/algorithm/lua") {
+      add_control({ControlKind::script, pointer});
+    } else if (pointer == "/algorithm/extension" && !is_lacking) {
+      add_control({ControlKind::renewal, pointer});
+      add_parameter("/algorithm/extension/every", Json());
+    } else if (!is_lacking && !add_parameter(pointer, answer)) {
+      add_field(pointer, answer);
+    }
   }
-  std::array<char, 512> text{};
-  std::string hint = present.is_string() ? present.get<std::string>() : present.dump();
-  if (present.is_null()) hint = "value";
-  ImGui::SetNextItemWidth(ui.em(6));
-  if (ImGui::InputTextWithHint(("##" + name).c_str(), hint.c_str(), text.data(), text.size(),
-                               ImGuiInputTextFlags_EnterReturnsTrue))
-    ui.ask("lab.set", change.pointer + '=' + text.data());
-  ui.mark("lab/" + name);
+
+  std::vector<ExerciseControl> take() { return std::move(controls_); }
+
+ private:
+  void add_control(ExerciseControl control) {
+    if (std::any_of(controls_.begin(), controls_.end(),
+                    [&control](const ExerciseControl& one) { return one.pointer == control.pointer; }))
+      return;
+    control.name = control.pointer.substr(1);
+    std::replace(control.name.begin(), control.name.end(), '/', '.');
+    control.label = grading::plain_setting(control.pointer, shown_);
+    for (const std::string_view lead : {"the ", "whether "})
+      if (control.label.starts_with(lead)) control.label.erase(0, lead.size());
+    control.parameter.pointer = control.pointer;
+    control.parameter.name = control.name;
+    control.parameter.label = control.label;
+    controls_.push_back(std::move(control));
+  }
+
+  bool add_parameter(const std::string& pointer, const Json& answer) {
+    for (const Parameter& known : lab_.parameters())
+      if (std::optional<Parameter> parameter = known.pointer == pointer ? reaching(known, answer) : std::nullopt) {
+        add_control({.kind = ControlKind::parameter, .pointer = pointer, .parameter = std::move(*parameter)});
+        return true;
+      }
+    return false;
+  }
+
+  /// For a setting without a slider, such as one that the scenario leaves to its default.
+  void add_field(const std::string& pointer, const Json& answer) {
+    const Json::json_pointer at(pointer);
+    const Json& scenario = lab_.branches().json();
+    const Json present = scenario.contains(at) ? scenario[at] : Json();
+    if (answer.is_null() && present.is_null()) return;
+    if (!answer.is_boolean())
+      return add_control(
+          {.kind = ControlKind::text, .pointer = pointer, .is_long = (answer.is_null() ? present : answer).is_structured()});
+    const bool is_on = present.is_boolean() ? present.get<bool>() : !answer.get<bool>();
+    add_control({.kind = ControlKind::parameter,
+                 .pointer = pointer,
+                 .parameter = {.kind = ParameterKind::flag, .value = is_on ? 1.0 : 0.0}});
+  }
+
+  const LabDesk& lab_;
+  const Scenario& shown_;
+  std::vector<ExerciseControl> controls_;
+};
+
+void draw_text_field(const ExerciseControl& control, const Json& scenario, Ui& ui) {
+  const Json::json_pointer at(control.pointer);
+  const Json present = scenario.contains(at) ? scenario[at] : Json();
+  const std::string shown = present.is_null() ? "" : present.is_string() ? present.get<std::string>() : present.dump();
+  std::array<char, 4096> text{};
+  if (control.is_long) shown.copy(text.data(), text.size() - 1);  // to be edited rather than replaced
+  if (control.is_long) ui.quiet(control.label + ", as in a scenario file");
+  ImGui::SetNextItemWidth(control.is_long ? -1 : ui.em(6));
+  if (ImGui::InputTextWithHint(("##" + control.name).c_str(), shown.empty() ? "not set" : shown.c_str(), text.data(),
+                               text.size(), ImGuiInputTextFlags_EnterReturnsTrue))
+    ui.ask("lab.set", control.pointer + '=' + text.data());
+  ui.mark("lab/" + control.name);
   explain_item(ui, "Type a new value and press Enter");
+  if (control.is_long) return;
   ImGui::SameLine();
-  ui.quiet(name);
+  ui.quiet(control.label);
 }
 
 }  // namespace
 
+std::vector<ExerciseControl> exercise_controls(const LabDesk& lab, const Scenario& shown) {
+  ControlList list(lab, shown);
+  for (const Change& change : lab.rules().answer) list.add(change.pointer, change.value);
+  const auto is_answered_below = [&lab](const std::string& pointer) {
+    const std::vector<Change>& answer = lab.rules().answer;
+    return std::any_of(answer.begin(), answer.end(),
+                       [&pointer](const Change& change) { return change.pointer.starts_with(pointer + '/'); });
+  };
+  for (const std::string& pointer : lab.rules().may_change)
+    if (!is_answered_below(pointer)) list.add(pointer, Json());
+  return list.take();
+}
+
 std::set<std::string> draw_exercise_controls(const Model& model, const LabDesk& lab, ParameterControls& controls,
                                              Ui& ui) {
   std::set<std::string> drawn;
-  bool follows_flag = false;
-  const auto draw_parameter = [&](const std::string& pointer) {
-    const std::vector<Parameter>& all = lab.parameters();
-    const auto found =
-        std::find_if(all.begin(), all.end(), [&](const Parameter& one) { return one.pointer == pointer; });
-    if (found == all.end()) return false;
-    if (!drawn.insert(pointer).second) return true;
-    Parameter parameter = *found;
-    const bool is_flag = parameter.kind == ParameterKind::flag;
-    if (parameter.group != "Algorithm" && !is_flag) parameter.label = parameter.group + ": " + parameter.label;
-    if (std::exchange(follows_flag, is_flag) && is_flag) beside(ui, "\u2713 " + parameter.label);
-    controls.draw(parameter, ui);
-    return true;
-  };
-  bool needs_editor = false;
-  for (const Change& change : changes_of_answer(model.recording->scenario.answer)) {
-    if (draw_parameter(change.pointer)) continue;
-    follows_flag = false;
-    if (change.pointer == "/algorithm/name") {
-      if (button(ui, "lab/algorithm.name", "Choose another lock")) ui.ask("lock.choose");
-    } else if (change.value.is_structured()) {
-      needs_editor = true;
+  const Json& scenario = lab.branches().json();
+  const std::vector<ExerciseControl> all = exercise_controls(lab, model.recording->scenario);
+  const auto is_long = [](const ExerciseControl& control) { return control.is_long; };
+  if (std::any_of(all.begin(), all.end(), is_long) && !model.is_editing &&
+      button(ui, "lab/edit", "Open the editor", true, "E"))
+    ui.ask("editor.toggle");
+  for (const ExerciseControl& control : all) {
+    const std::string mark = "lab/" + control.name;
+    if (control.kind == ControlKind::parameter) {
+      controls.draw(control.parameter, ui);
+      drawn.insert(control.pointer);
+    } else if (control.kind == ControlKind::lock) {
+      if (button(ui, mark, "Choose another lock")) ui.ask("lock.choose");
+    } else if (control.kind == ControlKind::script) {
+      if (button(ui, mark, "Edit the Lua code")) ui.ask("lua.edit");
+    } else if (control.kind == ControlKind::renewal) {
+      if (chip(ui, mark, "renew the lease", scenario.contains(Json::json_pointer(control.pointer))))
+        ui.ask("lock.renewal");
     } else {
-      draw_value_field(change, lab.branches().json(), ui);
+      draw_text_field(control, scenario, ui);
     }
   }
-  if (needs_editor && !model.is_editing && button(ui, "lab/edit", "Open the editor", true, "E"))
-    ui.ask("editor.toggle");
-  draw_parameter("/algorithm/ttl");
+  for (const Parameter& parameter : lab.parameters())
+    if (parameter.pointer == "/algorithm/ttl" && drawn.insert(parameter.pointer).second) controls.draw(parameter, ui);
   return drawn;
 }
 

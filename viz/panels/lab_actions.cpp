@@ -152,6 +152,12 @@ void add_editing(ActionList& list, const LabDeskPtr& lab) {
                 model.notice = fmt::format("expected on or off, found \"{}\"", argument);
             },
             "[on|off]"});
+  list.add({"lab.goal",
+            "Show or hide what the exercise grades",
+            {},
+            "",
+            [lab](Model&, const std::string&) { lab->show_goal(!lab->shows_goal()); },
+            ""});
   list.add({"lab.find-failure",
             "Find a failure",
             {},

@@ -9,6 +9,7 @@
 #include "sim/story/format/write.hpp"
 #include "sim/study/exercise/assessment.hpp"
 #include "sim/study/variation.hpp"
+#include "viz/editor/lock_edits.hpp"
 #include "viz/lab/view_upgrade.hpp"
 #include "viz/panels/lab_panels.hpp"
 
@@ -27,6 +28,9 @@ void LabDesk::begin(const Model& model) {
   note_saved("");
   baseline_.clear();
   for (const Violation& violation : shown_->run.violations) baseline_.push_back(violation.check);
+  original_ = shown_;
+  reviewer_.open(file_, branches_.root(), baseline_);
+  shows_goal_ = wants_counterexample_ = false;
   difference_ = {};
   problems_.clear();
   search_.reset();
@@ -40,6 +44,7 @@ void LabDesk::begin(const Model& model) {
 }
 
 void LabDesk::stop(Model& model) {
+  wants_counterexample_ = false;
   stop_requests_seen_ = model.stop_requests;
   if (runner_.is_busy()) {
     runner_.cancel();
@@ -63,17 +68,9 @@ void LabDesk::refresh(const Model& model) {
   changes_ = changes_between(branches_.root(), branches_.json());
   odds_.reset();
   if (wants_odds_) start_odds();
-  review_ = {};
-  if (changes_ > 0) start_review(model);
-}
-
-void LabDesk::start_review(const Model& model) {
-  reviewer_.order([shown = model.whole_run(), baseline = baseline_, file = file_](auto& desk) {
-    const Judgement by_outcome = judgement_of(baseline, shown->scenario, shown->run);
-    if (!grading::is_praise(by_outcome) && !grading::states_rules(read_values_of_file(file).json.value_or(Json()))) return;
-    desk.publish({shown, grading::feedback(grading::read_exercise(file).exercise, to_json(shown->scenario),
-                                           shown->scenario, shown->run, by_outcome)});
-  });
+  reviewer_.cancel();
+  if (changes_ > 0) reviewer_.start(branches_.json(), model.whole_run());
+  turn_ = shown_ == original_ ? "" : compare(told(*original_), told(*shown_), "originally").turn;
 }
 
 void LabDesk::pump(Model& model) {
@@ -106,7 +103,8 @@ void LabDesk::pump(Model& model) {
     search_ = *found;
     if (found->found) set_seed(*found->found);
   }
-  if (auto review = reviewer_.take()) review_ = std::move(*review);
+  reviewer_.pump();
+  if (wants_counterexample_ && reviewer_.review()) show_counterexample();
   if (auto odds = odds_worker_.take()) odds_ = std::move(odds);
   model.odds = wants_odds_ && odds_ ? odds_->in_short() : "";
   if (std::optional<Json> found = diagnosis_.pump()) {
@@ -134,6 +132,8 @@ void LabDesk::tell_editing(Model& model) const {
 
 void LabDesk::run_current() {
   diagnosis_.cancel();  // it was about another version
+  reviewer_.cancel();
+  wants_counterexample_ = false;
   shows_current_ = false;
   meter_ = std::make_shared<Meter>();
   runner_.order([json = branches_.json(), branch = branches_.current(), file = file_, meter = meter_](auto& desk) {
@@ -160,30 +160,53 @@ bool LabDesk::is_edited(const Parameter& parameter) const {
 
 std::string LabDesk::task(const Model& model) const {
   const Recording& run = *model.whole_run();
-  if (!run.scenario.exercise.empty()) return "Exercise: " + run.scenario.exercise;
+  if (!rules().task.empty()) return "Exercise: " + rules().task;
   if (baseline_.empty()) return "No violation. Change a setting to cause one.";
   return run.conclusion + " Change a setting to fix it.";
 }
 
+/// The counterexample that the version on the screen is, or was made from. Zero: there is none.
+std::size_t LabDesk::counterexample_branch() const {
+  std::size_t branch = shown_branch_;
+  while (branch != 0 && branches_.nodes()[branch].label != counterexample_label) branch = branches_.nodes()[branch].parent;
+  return branch;
+}
+
+bool LabDesk::has_counterexample() const {
+  return shows_current_ && reviewer_.review() && reviewer_.review()->counterexample &&
+         (shown_branch_ == 0 || counterexample_branch() != shown_branch_);
+}
+
 std::optional<Judgement> LabDesk::judgement(const Model& model) const {
   if (changes_ == 0) return std::nullopt;
-  // Edits of a counterexample are measured against it, not against the file.
   const Recording& shown = *model.whole_run();
-  const auto without_praise = [&shown](Judgement judgement) {
+  const std::optional<Review>& review = reviewer_.review();
+  const std::size_t found = counterexample_branch();
+  if (found != 0 && found == shown_branch_) return Judgement{Judgement::Result::same, "Found a failure. " + shown.conclusion};
+  // A grade leaves out what a search has added. Without one, edits of a counterexample are measured against it.
+  if (found != 0 && !(review && review->is_fix)) {
+    Judgement judgement = judgement_of(shown.scenario, shown.run);
     if (grading::is_praise(judgement)) judgement.sentence = shown.conclusion;
     return judgement;
-  };
-  for (std::size_t branch = shown_branch_; branch != 0; branch = branches_.nodes()[branch].parent) {
-    if (branches_.nodes()[branch].label != counterexample_label) continue;
-    if (branch != shown_branch_) return without_praise(judgement_of(shown.scenario, shown.run));
-    return Judgement{Judgement::Result::same, "Found a failure. " + shown.conclusion};
   }
-  if (review_.recording != model.whole_run()) return without_praise(judgement_of(baseline_, shown.scenario, shown.run));
-  Judgement judgement = review_.judgement;
-  if (judgement.result == Judgement::Result::mended)
+  if (!review) return Judgement{Judgement::Result::same, shown.conclusion};
+  Judgement judgement = review->judgement;
+  if (!rules().is_set && judgement.result == Judgement::Result::mended)
     judgement.sentence += changes_ == 1 ? " This is one seed: \"Many runs\" estimates the probability."
-                                      : fmt::format(" You changed {} settings: which one mattered?", changes_);
+                                        : fmt::format(" You changed {} settings: which one mattered?", changes_);
   return judgement;
+}
+
+void LabDesk::show_goal(bool on) {
+  shows_goal_ = on;
+  if (on && has_scenario()) reviewer_.ask_for_goal();
+}
+
+void LabDesk::choose_lock(Model& model, const std::string& name) {
+  const std::shared_ptr<const grading::Exercise> exercise = has_scenario() ? reviewer_.exercise() : nullptr;
+  apply(model, [&](const Json& scenario) {
+    return exercise ? with_lock_in_exercise(*exercise, scenario, name, model.is_editing) : with_lock(scenario, name);
+  });
 }
 
 void LabDesk::edit(Json json, std::string label, std::string gesture) {
@@ -216,6 +239,7 @@ bool LabDesk::set(const std::string& change, const std::string& gesture, std::st
     return false;
   }
   Json json = branches_.json();
+  use_filed_form(rules(), parsed.change->pointer, branches_.root(), json);
   if (const auto problem = make_change(*parsed.change, json)) {
     notice = problem->pointer + ": " + message_of(*problem);
     return false;
@@ -291,7 +315,18 @@ void LabDesk::show_odds(bool on) {
 }
 
 void LabDesk::find_failure() {
-  if (has_scenario()) diagnosis_.find_failure(branches_.json(), file_);
+  if (!has_scenario()) return;
+  if (!shows_current_ || !(rules().has_fault_model || has_counterexample()))
+    return diagnosis_.find_failure(branches_.json(), file_);
+  wants_counterexample_ = true;
+  if (changes_ == 0 && !reviewer_.review()) reviewer_.start(branches_.json(), shown_);
+}
+
+void LabDesk::show_counterexample() {
+  wants_counterexample_ = false;
+  const Review review = reviewer_.review().value_or(Review());
+  notice_ = review.sentence.empty() ? "no failure within what the exercise grades" : review.sentence;
+  if (review.counterexample) edit(*review.counterexample, counterexample_label);
 }
 
 void LabDesk::explain_failure() {

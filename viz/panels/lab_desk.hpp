@@ -14,6 +14,7 @@
 #include "viz/lab/latest.hpp"
 #include "viz/lab/many_runs.hpp"
 #include "viz/lab/parameters.hpp"
+#include "viz/lab/review.hpp"
 #include "viz/lab/view_file.hpp"
 #include "viz/shell/actions.hpp"
 #include "viz/shell/meter.hpp"
@@ -28,7 +29,7 @@ class LabDesk {
   void pump(Model& model);
   bool is_busy() const {
     return runner_.is_busy() || seeds_.is_busy() || odds_worker_.is_busy() || diagnosis_.is_busy() ||
-           reviewer_.is_busy();
+           reviewer_.is_busy() || wants_counterexample_;
   }
   bool is_running() const { return runner_.is_busy(); }
 
@@ -42,8 +43,18 @@ class LabDesk {
   bool is_edited(const Parameter& parameter) const;
   /// What the reader may try with the story as it is in the file.
   std::string task(const Model& model) const;
-  /// What came of the changes; nothing: there are none.
+  const ExerciseRules& rules() const { return reviewer_.rules(); }
+  /// Everything that is graded; empty while it is not shown.
+  std::vector<std::string> goal() const { return shows_goal_ ? reviewer_.goal() : std::vector<std::string>(); }
+  bool shows_goal() const { return shows_goal_; }
+  /// What came of the changes: the exercise's grade, once that is there. Nothing: there are none.
   std::optional<Judgement> judgement(const Model& model) const;
+  /// The judgement is not yet the grade.
+  bool is_grading() const { return changes_ > 0 && problems_.empty() && !reviewer_.review(); }
+  /// The grade has a run to show, by find_failure().
+  bool has_counterexample() const;
+  /// Where this run first takes another course than the file's; may be empty.
+  const std::string& turn() const { return turn_; }
   const std::optional<Odds>& odds() const { return odds_; }
   bool wants_odds() const { return wants_odds_; }
   const std::optional<SeedSearch>& seed_search() const { return search_; }
@@ -72,6 +83,10 @@ class LabDesk {
   std::uint64_t seed() const;
   void search_violation();
   void show_odds(bool on);
+  void show_goal(bool on);
+  /// In an exercise that lets the lock be changed, this changes nothing that it forbids.
+  void choose_lock(Model& model, const std::string& name);
+  /// Shows the grade's counterexample if it has one. Else searches, unless the exercise's fault model has been searched.
   void find_failure();
   void explain_failure();
   void shrink_failure();
@@ -88,12 +103,8 @@ class LabDesk {
     RecordingPtr recording;  ///< null: there were problems
     std::string problems;
   };
-  /// A run, judged by the exercise's rules.
-  struct Review {
-    RecordingPtr recording;
-    Judgement judgement;
-  };
-  void start_review(const Model& model);
+  void show_counterexample();
+  std::size_t counterexample_branch() const;
   void begin(const Model& model);
   void run_current();
   void show_version(const Json& json);
@@ -118,7 +129,9 @@ class LabDesk {
   bool wants_odds_ = false;
   std::optional<Odds> odds_;
   std::optional<SeedSearch> search_;
-  Review review_;
+  RecordingPtr original_;  // the file's run
+  std::string turn_;
+  bool shows_goal_ = false, wants_counterexample_ = false;
   std::string notice_;
   std::optional<ViewFile> pending_view_;
   std::optional<Json> pending_version_;  // to be run once the one is run that stays behind it
@@ -128,7 +141,7 @@ class LabDesk {
   Latest<Ran> runner_;
   Latest<SeedSearch> seeds_;
   Latest<Odds> odds_worker_;
-  Latest<Review> reviewer_;
+  Reviewer reviewer_;
   Diagnosis diagnosis_;
 };
 

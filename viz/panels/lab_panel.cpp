@@ -32,6 +32,7 @@ class LabPanel final : public Panel {
     draw_verdict(model, ui);
     on_top_.clear();
     if (!lab_->diagnosis().explanation()) on_top_ = draw_exercise_controls(model, *lab_, controls_, ui);
+    draw_goal(ui);
     draw_odds(model, ui);
     draw_thresholds(ui);
     draw_diagnosis(lab_->diagnosis(), ui);
@@ -49,10 +50,11 @@ class LabPanel final : public Panel {
     const bool keeps_height = ImGui::IsAnyItemActive() && verdict_high_ > 0;
     if (keeps_height)
       ImGui::PushClipRect(corner, {corner.x + ImGui::GetWindowWidth(), corner.y + verdict_high_}, true);
-    if (const auto judgement = lab_->judgement(model))
-      ui.words(judgement->sentence, Face::strong, judgement->is_good() ? ui.look.good : ui.look.danger_text);
-    else
-      ui.words(lab_->task(model));
+    const std::optional<Judgement> judgement = lab_->judgement(model);
+    if (!judgement || !lab_->rules().task.empty()) ui.words(lab_->task(model));
+    if (judgement)
+      ui.words(judgement->sentence, Face::strong,
+               lab_->is_grading() ? ui.look.ink : judgement->is_good() ? ui.look.good : ui.look.danger_text);
     ui.mark("lab/verdict");
     if (!lab_->problems().empty()) {
       ui.words("This cannot be run:", Face::text, ui.look.danger_text);
@@ -61,11 +63,10 @@ class LabPanel final : public Panel {
     } else if (lab_->is_running()) {
       ui.quiet("running\u2026");
     } else {
-      const Difference& difference = lab_->difference();
-      if (!difference.turn.empty())
-        ui.words(difference.turn, Face::small, ui.look.quiet);
-      else if (!difference.first.empty())
-        ui.words(difference.first + " The outcome is the same.", Face::small, ui.look.quiet);
+      if (lab_->is_grading() && lab_->rules().is_set)
+        ui.quiet("grading\u2026");
+      else if (!lab_->turn().empty() && !lab_->has_counterexample())
+        ui.words(lab_->turn(), Face::small, ui.look.quiet);
       ui.mark("lab/difference");
     }
     if (keeps_height)
@@ -74,6 +75,16 @@ class LabPanel final : public Panel {
       verdict_high_ = std::max({verdict_high_, ImGui::GetCursorPosY() - top, ui.em(7)});
     ImGui::SetCursorPosY(top + verdict_high_);
     ImGui::Dummy({1, ui.em(0.1F)});
+  }
+
+  void draw_goal(Ui& ui) {
+    if (!lab_->rules().is_set || lab_->diagnosis().explanation()) return;
+    if (chip(ui, "lab/goal", "What is graded", lab_->shows_goal())) ui.ask("lab.goal");
+    if (lab_->has_counterexample()) {
+      beside(ui, "Show the failing run");
+      if (button(ui, "lab/counterexample", "Show the failing run", true, "Undo leads back")) ui.ask("lab.find-failure");
+    }
+    for (const std::string& sentence : lab_->goal()) ui.words(sentence, Face::small, ui.look.ink);
   }
 
   void draw_buttons(Ui& ui) {
