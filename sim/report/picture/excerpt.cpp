@@ -157,15 +157,20 @@ class Folder {
     }
     if (shown() > room_.lanes_always)
       for (std::size_t i = 0; i < scene_.lanes.size(); ++i)
-        if (scene_.lanes[i].role != Role::client && is_idle(i)) folding_.is_hidden[i] = 1;
+        if (scene_.lanes[i].role != Role::client && is_idle(i) && callouts_on(i).empty()) folding_.is_hidden[i] = 1;
     // Then a store, if that keeps all nodes: a majority can be counted only then.
     for (std::size_t i = 0; i < scene_.lanes.size(); ++i)
-      if (scene_.lanes[i].role == Role::store && shown() == room_.lanes + 1 && !scene_.shows_tokens)
+      if (scene_.lanes[i].role == Role::store && shown() == room_.lanes + 1 && !scene_.shows_tokens &&
+          callouts_on(i).empty())
         folding_.is_hidden[i] = 1;
     // Then those to which nothing happens but that they keep a key.
+    std::size_t lanes = room_.lanes;
+    for (std::size_t i = 0; i < scene_.lanes.size(); ++i)
+      if (scene_.lanes[i].role == Role::store && !callouts_on(i).empty() && shown() == room_.lanes + 1) ++lanes;
     for (const bool only_calm : {true, false})
-      for (std::size_t i = scene_.lanes.size(); i-- > 0 && shown() > room_.lanes;)
-        if (scene_.lanes[i].role != Role::client && scene_.lanes[i].role != Role::store && (!only_calm || is_calm(i)))
+      for (std::size_t i = scene_.lanes.size(); i-- > 0 && shown() > lanes;)
+        if (scene_.lanes[i].role != Role::client && scene_.lanes[i].role != Role::store && (!only_calm || is_calm(i)) &&
+            callouts_on(i).empty() && !is_named(i))
           folding_.is_hidden[i] = 1;
     return std::move(folding_);
   }
@@ -183,6 +188,19 @@ class Folder {
   }
   std::size_t shown() const {
     return static_cast<std::size_t>(std::count(folding_.is_hidden.begin(), folding_.is_hidden.end(), 0));
+  }
+  /// The words of those that need the lane.
+  std::string callouts_on(std::size_t lane) const {
+    std::string words;
+    for (const Callout& callout : recording_.callouts)
+      if (callout.process == scene_.lanes[lane].process && callout.targets.empty()) words += callout.words;
+    return words;
+  }
+  /// The cause speaks of it, other than as one of a group.
+  bool is_named(std::size_t lane) const {
+    const ProcessId process = scene_.lanes[lane].process;
+    return recording_.cause && std::any_of(recording_.cause->evidence.begin(), recording_.cause->evidence.end(),
+                                           [&](const Evidence& one) { return one.who == process || one.whom == process; });
   }
   bool is_calm(std::size_t number) const {
     const Lane& lane = scene_.lanes[number];
@@ -238,7 +256,8 @@ class Folder {
       const auto acts = [this](const std::vector<Track>& rows) {
         return std::any_of(rows.begin(), rows.end(), [this](const Track& row) { return is_active(row); });
       };
-      const int rank = about.count(lane.process) != 0      ? 0
+      const int rank = is_named(i) || !callouts_on(i).empty() ? -1
+                       : about.count(lane.process) != 0    ? 0
                        : culprits.count(lane.process) != 0 ? 1
                        : acts(lane.beliefs) || is_active(lane.conditions) ? 2
                        : acts(lane.waits)                  ? 3
@@ -249,7 +268,7 @@ class Folder {
     if (clients.size() <= room_.clients) return;
     // Of a crowd, those who only asked are no help.
     for (std::size_t c = 1; c < clients.size(); ++c)
-      if (c >= room_.clients || clients[c].first > 2) folding_.is_hidden[clients[c].second] = 1;
+      if (c >= room_.clients + (clients[c].first < 0 ? 1 : 0) || clients[c].first > 2) folding_.is_hidden[clients[c].second] = 1;
   }
 
   /// Who had the lock last when the violation began; null: nobody.
@@ -268,6 +287,7 @@ class Folder {
   bool are_alike(std::size_t a, std::size_t b) const {
     const Lane &one = scene_.lanes[a], &other = scene_.lanes[b];
     if (one.role != other.role || one.role == Role::store || one.keys.size() != other.keys.size()) return false;
+    if (callouts_on(a) != callouts_on(b)) return false;
     const exports::Story& story = recording_.story;
     const auto same_key = [&](const Item& x, const Item& y) {
       const exports::KeyLease &k = story.keys[x.ref], &l = story.keys[y.ref];
@@ -366,7 +386,26 @@ Axis axis_from_afar(const Recording& recording, const Folding& folding, Stretch 
   }
   std::sort(points.begin(), points.end());
   points.erase(std::unique(points.begin(), points.end()), points.end());
-  return Axis(Scale::compressed, stretch.begin, stretch.end, points, shortest, width);
+  const Axis compressed(Scale::compressed, stretch.begin, stretch.end, points, shortest, width);
+  const Axis linear(Scale::linear, stretch.begin, stretch.end, points, shortest, width);
+  if (!recording.headline) return compressed;
+  // A long wait is no idle time to be compressed if it is the violation.
+  const Violation& told = recording.run.violations[*recording.headline];
+  const auto share_of = [&](const Axis& axis) {
+    const auto position = [&](TrueTime at) { return axis.position(static_cast<double>(std::min(at.ns(), stretch.end))); };
+    return (position(told.at + told.lasted) - position(told.at)) / axis.length();
+  };
+  return share_of(compressed) < std::min(0.3, share_of(linear) / 2) ? linear : compressed;
+}
+
+Stretch with_callouts(Stretch stretch, const Recording& recording) {
+  const std::int64_t margin = (stretch.end - stretch.begin) / 20;
+  for (const Callout& callout : recording.callouts) {
+    if (!callout.targets.empty() || !recording.headline) continue;
+    if (callout.span.end.ns() < stretch.begin) stretch.begin = std::max<std::int64_t>(0, callout.span.begin.ns() - margin);
+    if (callout.span.begin.ns() > stretch.end) stretch.end = std::min(recording.scene.end, callout.span.begin.ns() + margin);
+  }
+  return stretch;
 }
 
 }  // namespace
@@ -382,7 +421,8 @@ Excerpt::Excerpt(const Recording& recording, Occasion occasion) {
   const std::optional<Stretch> short_one = !is_slide                ? std::nullopt
                                            : scene.is_about_election ? stretch_of_election(recording)
                                                                      : stretch_of_headline(recording);
-  const Stretch stretch = short_one ? *short_one : choose_stretch(recording);
+  Stretch stretch = short_one ? *short_one : choose_stretch(recording);
+  if (is_slide) stretch = with_callouts(stretch, recording);
   folding = Folder(recording, stretch, room).fold();
   axis = is_slide ? axis_from_afar(recording, folding, stretch, room.width) : axis_of(scene, stretch);
 

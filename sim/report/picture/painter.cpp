@@ -94,8 +94,9 @@ void Painter::paint() {
   sheet_.clip(layout_.lanes);
   if (in_.ghost != nullptr) paint_ghost();
   paint_lanes();
-  if (in_.messages) paint_messages();
+  if (in_.messages && !(in_.from_afar && scene_.is_about_election)) paint_messages();
   paint_rounds();
+  if (!in_.details) paint_callouts();
   sheet_.unclip();
   sheet_.clip(across);
   paint_flags();
@@ -150,7 +151,7 @@ std::optional<Painter::Written> Painter::fit(const Area& bar, const std::vector<
     if (wide > right - left) continue;
     const float top = (bar.top + bar.bottom - high) / 2 - em(0.04F);
     const Area box{left - em(0.2F), top, left + wide + em(0.2F), top + high * 1.1F};
-    return Written{box, {left, top}, words, face, colour, ground};
+    return Written{box, {left, top}, words, face, colour, ground, right - left - wide};
   }
   return std::nullopt;
 }

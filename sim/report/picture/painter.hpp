@@ -71,6 +71,13 @@ class Painter {
   void paint_arrow(const Arrow& arrow, double strength, bool has_label);
   std::string arrow_words(const Arrow& arrow) const;
   void paint_rounds();
+  // callouts.cpp
+  void paint_callouts();
+  /// Nothing if its lane is not on the screen.
+  std::optional<float> middle_of_lane(ProcessId process) const;
+  /// Whether any target is on the screen.
+  bool paint_callout_arrows(const Callout& callout, Point from, Colour colour);
+  void place_callout(const Callout& callout, Point at, Colour colour, std::vector<Area>& kept);
 
   // Places.
   float x_of(double position) const {
@@ -144,6 +151,7 @@ class Painter {
     Face face;
     Colour colour;
     Colour ground;
+    float room = 0;  ///< so far it could move to the right within its bar
   };
   /// Where the longest of these that fits goes; nothing: none does.
   std::optional<Written> fit(const Area& bar, const std::vector<std::string>& wordings, Face face, Colour colour,

@@ -36,7 +36,9 @@ Recording::Recording(Scenario of, Run recorded)
       verdict(analysis::verdict_of(scenario, run)),
       conclusion(verdict.conclusion),
       headline(headline_of(run.violations)),
-      reason(headline ? reason_of(run.trace, story, run.violations[*headline]) : ""),
+      cause(headline ? std::optional(cause_of(run.trace, story, run.violations[*headline])) : std::nullopt),
+      reason(cause ? describe(run.trace, *cause) : ""),
+      callouts(callouts_of(run, story, headline, cause)),
       folding(folded_lanes(*this)) {}
 
 std::size_t Recording::fact_at(TrueTime at) const {

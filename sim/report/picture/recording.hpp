@@ -9,6 +9,7 @@
 #include "sim/analysis/index/narrator.hpp"
 #include "sim/analysis/index/story.hpp"
 #include "sim/analysis/verdict.hpp"
+#include "sim/report/picture/callouts.hpp"
 #include "sim/report/picture/scene.hpp"
 #include "sim/story/run.hpp"
 
@@ -28,7 +29,9 @@ struct Recording {
   const analysis::Verdict verdict;
   const std::string conclusion;               ///< one sentence, with what became of the data
   const std::optional<std::size_t> headline;  ///< the violation to tell first
+  const std::optional<Cause> cause;           ///< of that violation
   const std::string reason;                   ///< why it could happen; may be empty
+  const std::vector<Callout> callouts;
   const Folding folding;                      ///< the lanes of the whole run: those that are alike as one, a crowd left out
 
   const Trace& trace() const { return run.trace; }
