@@ -26,7 +26,7 @@ install(DIRECTORY include/lockstep DESTINATION ${CMAKE_INSTALL_INCLUDEDIR})
 
 # Side by side as in the source tree, so that the links between them work.
 install(FILES README.md CONTRIBUTING.md DESTINATION ${CMAKE_INSTALL_DATADIR}/lockstep)
-install(DIRECTORY assignments scenarios docs DESTINATION ${CMAKE_INSTALL_DATADIR}/lockstep)
+install(DIRECTORY assignments courses scenarios docs DESTINATION ${CMAKE_INSTALL_DATADIR}/lockstep)
 install(DIRECTORY adapters examples DESTINATION ${CMAKE_INSTALL_DATADIR}/lockstep OPTIONAL USE_SOURCE_PERMISSIONS
         REGEX "/(node_modules|__pycache__|build|venv|[^/]*\\.egg-info|\\.[^/]*)$" EXCLUDE)
 file(RELATIVE_PATH docs_link "/${CMAKE_INSTALL_DOCDIR}" "/${CMAKE_INSTALL_DATADIR}/lockstep/docs")

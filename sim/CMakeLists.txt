@@ -93,14 +93,19 @@ target_link_libraries(lockstep_counterexample PUBLIC lockstep::explore)
 # A view as the fragment of a URL, and homework judged by a search.
 lockstep_library(link OPTIMISE -Og PARTS study/link LINKS lockstep::format ZLIB::ZLIB)
 lockstep_library(grade OPTIMISE -Og PARTS study/grade LINKS lockstep::exercise lockstep::explore lockstep::link)
+# A class's homework, as learning platforms export it. The browser has no use for it, and no libzip.
+lockstep_library(classroom OPTIMISE -Og PARTS study/classroom
+                 LINKS lockstep::grade $<TARGET_NAME_IF_EXISTS:PkgConfig::LIBZIP>)
+# Lessons: a run step by step, its picture, and a task.
+lockstep_library(course OPTIMISE -Og PARTS study/course LINKS lockstep::grade lockstep::picture)
 
 # The reports and journals of sweeps, and the matrix.
 lockstep_library(sweeps OPTIMISE -Og FOLDERS study/sweep study/matrix study/ranks
                  LINKS lockstep::explore lockstep::picture)
 
 # All other commands.
-lockstep_library(later_commands OPTIMISE -Og PARTS program/later LINKS lockstep::commands lockstep::sweeps
-                 lockstep::grade)
+lockstep_library(later_commands OPTIMISE -Og PARTS program/later LINKS lockstep::commands lockstep::course lockstep::sweeps
+                 lockstep::classroom)
 add_executable(lockstep program/lockstep_main.cpp)
 target_link_libraries(lockstep PRIVATE lockstep::later_commands)
 lockstep_optimise(-Og lockstep lockstep-plain)

@@ -6,7 +6,7 @@ lockstep_library(viz_story OPTIMISE -O2 PARTS story LINKS lockstep::telling)
 lockstep_library(viz_lab OPTIMISE -Og PARTS lab editor LINKS lockstep::explore lockstep::viz_story)
 
 if(LOCKSTEP_HAS_IMGUI)
-  lockstep_library(viz OPTIMISE -O1 PARTS shell panels headless LINKS lockstep::viz_lab imgui::imgui)
+  lockstep_library(viz OPTIMISE -O1 PARTS shell panels headless LINKS lockstep::viz_lab lockstep::course imgui::imgui)
 
   # Its command line and its window.
   lockstep_library(viewer OPTIMISE -Og LINKS lockstep::viz lockstep::later_commands)
@@ -25,4 +25,4 @@ if(LOCKSTEP_HAS_IMGUI)
 endif()
 
 # Feedback on exercises, and links.
-target_link_libraries(lockstep_viz_lab PUBLIC lockstep::exercise lockstep::link)
+target_link_libraries(lockstep_viz_lab PUBLIC lockstep::grade lockstep::link)

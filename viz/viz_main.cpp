@@ -13,6 +13,7 @@
 #include "sim/program/run_program.hpp"
 #include "sim/program/scenario_files.hpp"
 #include "sim/story/format/lessons.hpp"
+#include "sim/study/course/course.hpp"
 #include "sim/study/link/link.hpp"
 #include "viz/headless/screenshot.hpp"
 #include "viz/headless/still_png.hpp"
@@ -91,6 +92,12 @@ int run_viewer(Options& options, const char* called_as) {
     shot.scenario = found.files.front();
   }
   shot.catalogue = lockstep::catalogue_folder(lockstep::folder_of_this_program(called_as));
+  if (shot.course.empty()) shot.course = (std::filesystem::path(shot.catalogue) / "../courses/locks").lexically_normal();
+  if (shot.shows_course)
+    if (const std::string problems = lockstep::course::read_course(shot.course).problems; !problems.empty()) {
+      std::cerr << problems;
+      return 2;
+    }
   if (shot.scenario.empty() && shot.view.empty()) {
     const std::vector<lockstep::Topic> topics = lockstep::topics_of(shot.catalogue);
     if (!topics.empty()) shot.scenario = topics.front().files.front();
@@ -110,6 +117,8 @@ int run_viewer(Options& options, const char* called_as) {
   window.font = shot.font;
   window.theme = shot.theme;
   window.catalogue = shot.catalogue;
+  window.course = shot.course;
+  window.shows_course = shot.shows_course;
   if (options.scale != 0) window.scale = options.scale;
   return run_window(window);
 #else
@@ -127,6 +136,10 @@ int lockstep::viz::viewer_main(int argc, char** argv) {
       "  lockstep-viz --screenshot pause.png --theme light --scale 2 redlock-pause-after-check");
   Options options;
   app.add_option("SCENARIO", options.shot.scenario, "A scenario file, or a name from the catalogue")->type_name("");
+  const CLI::Option* const course =
+      app.add_option("--course", options.shot.course, "Lesson mode: Lockstep's course, or the one in this folder")
+          ->expected(0, 1)
+          ->type_name("[FOLDER]");
   app.add_option("--screenshot", options.shot.out, "Save a screenshot and exit; needs no display")
       ->type_name("OUT.png");
   app.add_option("--size", options.size, "Image size in pixels at scale 1 (default 1600x1000)")
@@ -150,6 +163,7 @@ int lockstep::viz::viewer_main(int argc, char** argv) {
   } catch (const CLI::ParseError& error) {
     return app.exit(error) == 0 ? 0 : 2;
   }
+  options.shot.shows_course = course->count() > 0;
   try {
     return run_viewer(options, argv[0]);
   } catch (const std::exception& error) {

@@ -1,19 +1,35 @@
 #!/bin/sh
-# Usage: web/build.sh LOCKSTEP [FOLDER]
+# Usage: web/build.sh LOCKSTEP [FOLDER] [--course COURSE]...
 #
-# Builds the viewer for browsers as a static site in FOLDER (build/web/site). LOCKSTEP is the native program, which draws
-# the lessons' pictures. `./lockstep web` installs the Debian packages and calls this.
+# Builds the viewer and the courses as a static site in FOLDER (build/web/site). LOCKSTEP is the native program, which reads
+# the courses; without --course, they are those in courses/. `./lockstep web` installs the Debian packages and calls this.
 set -eu
 root=$(dirname "$(dirname "$(readlink -f -- "$0")")")
 work=$root/build/web
 lockstep=$1
-site=${2:-$work/site}
+shift
 
 say() { printf 'lockstep: %s\n' "$*" >&2; }
 stop() {
   say "$*"
   exit 2
 }
+
+site='' previous=''
+for argument in "$@"; do
+  shift
+  case $previous:$argument in
+    --course:*) set -- "$@" "$argument" ;;
+    *:--course) ;;
+    *:-*) stop "unknown option $argument" ;;
+    *) if [ -z "$site" ]; then site=$argument; else stop "usage: ./lockstep web [FOLDER] [--course COURSE]..."; fi ;;
+  esac
+  previous=$argument
+done
+[ "$previous" != --course ] || stop "--course needs a course's folder"
+[ $# -gt 0 ] || set -- "$root"/courses/*/
+site=${site:-$work/site}
+for course in "$@"; do "$lockstep" course --json -- "$course" >/dev/null; done
 
 [ ! -e "$site" ] || [ -f "$site/lockstep.wasm" ] || [ -z "$(ls -A "$site")" ] ||
   stop "$site holds other files; name a new folder, or that of an earlier build"
@@ -42,9 +58,11 @@ cmake --build "$work/cmake" --target lockstep-web >&2 || stop "the build failed"
 mkdir -p "$site"
 for kind in wasm js data; do cp "$work/cmake/page/lockstep.$kind" "$site"; done
 cp "$root"/web/site/*.html "$root"/web/site/*.css "$root"/web/site/*.js "$site"
-node "$root/web/start-page.js" "$lockstep" "$site"
+(cd /usr/share/javascript/codemirror && cat lib/codemirror.js mode/lua/lua.js addon/edit/matchbrackets.js) >"$site/codemirror.js"
+cp /usr/share/javascript/codemirror/lib/codemirror.css "$site"
+node "$root/web/course-pages.js" "$lockstep" "$site" "$@"
 for package in libimgui-dev libstb-dev liblua5.1-0-dev libcsv-dev zlib1g-dev libfmt-dev nlohmann-json3-dev \
-  fonts-inter fonts-jetbrains-mono fonts-dejavu-core; do
+  libjs-codemirror fonts-inter fonts-jetbrains-mono fonts-dejavu-core; do
   printf '======== %s\n\n' "$package"
   cat "/usr/share/doc/$package/copyright" 2>/dev/null || echo "See Debian's package of this name."
 done >"$site/licences.txt"

@@ -9,7 +9,7 @@ declare const GL: {
   makeContextCurrent(context: number): boolean;
 };
 declare const GLctx: WebGL2RenderingContext;
-declare const Module: import("./site/program").ProgramOptions;
+declare const Module: Required<import("./site/program").ProgramOptions>;
 
 declare const scheduler: { idleStack: number; waiting: (() => void)[]; port: MessagePort | null };
 declare function nextSlice(): Promise<void>;

@@ -8,7 +8,7 @@ const emscripten =
 export default [
   js.configs.recommended,
   { rules: { eqeqeq: "error", "no-var": "error", "prefer-const": "error" } },
-  { files: ["site/*.js"], languageOptions: { globals: globals.browser } },
+  { files: ["site/*.js"], languageOptions: { globals: { ...globals.browser, CodeMirror: "readonly" } } },
   { files: ["*.js"], languageOptions: { globals: globals.node } },
   // The functions that are passed to a page run in the browser.
   {

@@ -60,4 +60,6 @@ addToLibrary({
   browser_download__deps: ["$UTF8ToString"],
   /** @param {number} path */
   browser_download: (path) => Module.onSaved(UTF8ToString(path)),
+  /** @param {number} runs */
+  browser_report_runs: (runs) => Module.onRuns(runs),
 });

@@ -33,7 +33,7 @@ constexpr const char* program_examples =
 
 /// To every command that reads and runs scenarios.
 void add_lock_command(CLI::App& command) {
-  for (const char* other : {"choose", "list", "schema", "merge", "grade"})
+  for (const char* other : {"choose", "list", "schema", "merge", "grade", "course"})
     if (command.get_name() == other) return;
   command.add_option_function<std::string>("--lock-command", set_lock_command,
                                            "Use a real Redis client library as the lock, such as 'node my-lock.js'")

@@ -42,5 +42,6 @@ Action add_explore(CLI::App& app, const CommandContext& context);
 Action add_shrink(CLI::App& app, const CommandContext& context);
 Action add_explain(CLI::App& app, const CommandContext& context);
 Action add_grade(CLI::App& app, const CommandContext& context);
+Action add_course(CLI::App& app, const CommandContext& context);
 
 }  // namespace lockstep

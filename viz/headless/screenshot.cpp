@@ -17,6 +17,8 @@ int take_screenshot(const ScreenshotOptions& options) {
   Robot robot(pixels(options.width), pixels(options.height), options.scale, find_fonts(options.font));
   robot.model().theme = options.theme;
   robot.model().catalogue = options.catalogue;
+  robot.model().course = options.course;
+  if (options.shows_course) robot.session().open_course("");
   if (!options.scenario.empty()) robot.open(options.scenario);
   if (!options.view.empty() && !robot.perform("view.open", options.view)) {
     std::cerr << "lockstep-viz: --view: this build cannot read view files\n";

@@ -19,6 +19,8 @@ struct ScreenshotOptions {
   std::string script;             ///< a script that is played before
   std::string font;
   std::string catalogue;          ///< the folder of the lessons
+  std::string course;             ///< its folder
+  bool shows_course = false;
   Theme theme = Theme::dark;
 };
 

@@ -25,6 +25,7 @@ std::unique_ptr<Panel> make_hand_panel(LabDeskPtr lab);
 std::unique_ptr<Panel> make_editor_panel(LabDeskPtr lab);
 std::unique_ptr<Panel> make_lua_panel(LabDeskPtr lab);
 std::unique_ptr<Panel> make_partition_panel(LabDeskPtr lab);
+std::unique_ptr<Panel> make_draft_panel(LabDeskPtr lab);
 std::unique_ptr<Panel> make_tour_panel();
 
 void draw_diagnosis_buttons(const Diagnosis& diagnosis, bool has_violation, Ui& ui);
@@ -39,6 +40,8 @@ std::string default_save_path(const Model& model, const LabDesk& lab);
 void save_scenario(Model& model, LabDesk& lab, const std::string& file);
 void save_view(Model& model, const LabDesk& lab, const std::string& file);
 void save_page(Model& model, const std::string& file);
+/// A link, or a view file in one line where the scenario names files. Needs: a scenario is open.
+std::string draft_of(Model& model, const LabDesk& lab);
 /// To the clipboard, and to the file if one is named.
 void copy_link(Model& model, const LabDesk& lab, const std::string& file);
 

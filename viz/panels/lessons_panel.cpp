@@ -14,28 +14,37 @@ class LessonsPanel final : public Panel {
   std::string_view title() const override { return "Lessons"; }
   Dock dock() const override { return Dock::upper_right; }
   bool tells_end() const override { return true; }
+  bool is_busy() const override { return wanted_step_ != 0; }
 
   void pump(Model& model) override {
     // Reading the catalogue is for whoever may read files.
-    if (!wished_ && wants_ && model.lessons.empty()) {
+    if (!wished_ && (wants_ || wanted_step_ != 0) && model.lessons.empty()) {
       wished_ = true;
       model.wishes.push_back({Wish::Action::list_lessons, "", ""});
+    } else if (wanted_step_ != 0) {
+      step(model, std::exchange(wanted_step_, 0));
     }
   }
 
   void add_actions(ActionList& list) override {
+    list.add({"course.open", "Take the course, in lesson mode", {}, "",
+              [](Model& model, const std::string& folder) {
+                model.wishes.push_back({Wish::Action::open_course, folder, ""});
+              },
+              "[FOLDER]"});
     list.add(
-        {"lessons.next", "Next lesson", {"Shift+N"}, "", [](Model& model, const std::string&) { step(model, 1); }, ""});
+        {"lessons.next", "Next lesson", {"Shift+N"}, "", [this](Model&, const std::string&) { wanted_step_ = 1; }, ""});
     list.add({"lessons.previous",
               "Previous lesson",
               {"Shift+P"},
               "",
-              [](Model& model, const std::string&) { step(model, -1); },
+              [this](Model&, const std::string&) { wanted_step_ = -1; },
               ""});
   }
 
   void draw(const Model& model, Ui& ui) override {
     wants_ = true;
+    if (!model.course.empty() && button(ui, "lessons/course", "Take the course")) ui.ask("course.open");
     if (model.lessons.empty()) return ui.quiet("The scenario catalogue was not found.");
     if (model.has_run()) draw_current(model, ui);
     std::string chapter;
@@ -94,6 +103,7 @@ class LessonsPanel final : public Panel {
 
   LabDeskPtr lab_;
   bool wants_ = false, wished_ = false;
+  int wanted_step_ = 0;
   std::string told_;  // the story whose moral is shown
 };
 

@@ -24,6 +24,7 @@ std::vector<std::unique_ptr<Panel>> make_panels() {
   panels.push_back(make_editor_panel(lab));
   panels.push_back(make_lua_panel(lab));
   panels.push_back(make_partition_panel(lab));
+  panels.push_back(make_draft_panel(lab));
   panels.push_back(make_tour_panel());
   return panels;
 }

@@ -97,6 +97,15 @@ void save_view(Model& model, const LabDesk& lab, const std::string& file) {
         {Wish::Action::save_text, file.empty() ? model.recording->scenario.name + ".view.json" : file, text_of(*view)});
 }
 
+std::string draft_of(Model& model, const LabDesk& lab) {
+  ViewFile view = view_of(model, lab).value();
+  view.before.reset();
+  view.digest.clear();
+  view.theme.clear();
+  const EncodedLink link = link_of(view, lab.branches().root(), lab.file(), model.catalogue);
+  return link.fragment ? *link.fragment : compact_text(Json::parse(text_of(view)));
+}
+
 void copy_link(Model& model, const LabDesk& lab, const std::string& file) {
   const std::optional<ViewFile> view = view_of(model, lab);
   if (!view) return;

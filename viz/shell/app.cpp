@@ -43,6 +43,7 @@ App::App(const Fonts& fonts) : fonts_(fonts), metrics_(fonts), panels_(make_pane
                     [this, which](Model& m, const std::string&) {
                       m.shows_panels = true;
                       open_tab_[static_cast<int>(which->dock())] = which->name();
+                      open_tab_[static_cast<int>(Dock::over)] = which->name();
                       tab_is_wanted_[static_cast<int>(which->dock())] = true;
                     },
                     ""});
@@ -118,11 +119,13 @@ void App::tell_key(Chord chord) {
 }
 
 bool App::is_busy() const {
-  return std::any_of(panels_.begin(), panels_.end(), [](const auto& panel) { return panel->is_busy(); });
+  return (model.shows_course && course_.is_busy()) ||
+         std::any_of(panels_.begin(), panels_.end(), [](const auto& panel) { return panel->is_busy(); });
 }
 
 bool App::is_moving() const {
-  return model.is_playing || !outbox_.empty() || !told_keys_.empty() || !model.wishes.empty();
+  return model.is_playing || !outbox_.empty() || !told_keys_.empty() || !model.wishes.empty() ||
+         (model.shows_course && course_.is_moving());
 }
 
 void App::splitter(Ui& ui, const char* name, const Area& area, bool is_upright, float& part, float whole) {
@@ -150,14 +153,17 @@ void App::draw_tabs(Ui& ui, Dock place, const Area& area) {
   ImGui::PushStyleColor(ImGuiCol_ChildBg, vec(ui.look.panel));
   ImGui::BeginChild("place", {std::max(1.0F, area.width()), std::max(1.0F, area.height())}, false);
   ImGui::SetCursorPos({ui.em(0.6F), ui.em(0.4F)});
+  const auto is_here = [&](const Panel& panel) {
+    return (place == Dock::over ? panel.dock() != Dock::over : panel.dock() == place) && is_shown(panel);
+  };
   Panel* open = nullptr;
   for (const auto& panel : panels_) {
-    if (panel->dock() != place || !is_shown(*panel)) continue;
+    if (!is_here(*panel)) continue;
     if (open == nullptr || panel->name() == open_tab_[index]) open = panel.get();
   }
   float x = ui.em(0.6F), y = ui.em(0.4F);
   for (const auto& panel : panels_) {
-    if (panel->dock() != place || !is_shown(*panel)) continue;
+    if (!is_here(*panel)) continue;
     const std::string title(panel->title());
     const bool is_open = panel.get() == open;
     const float wide = ui.metrics.width(Face::text, title);
@@ -192,8 +198,7 @@ void App::draw_tabs(Ui& ui, Dock place, const Area& area) {
   ImGui::PopID();
 }
 
-void App::draw_window(Ui& ui, float width, float height) {
-  const Area window{0, 0, width, height};
+static void begin_whole_window(float width, float height) {
   ImGui::SetNextWindowPos({0, 0});
   ImGui::SetNextWindowSize({width, height});
   ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {0, 0});
@@ -202,8 +207,24 @@ void App::draw_window(Ui& ui, float width, float height) {
                    ImGuiWindowFlags_NoBringToFrontOnFocus | ImGuiWindowFlags_NoScrollWithMouse |
                    ImGuiWindowFlags_NoNav);
   ImGui::PopStyleVar();
-  const float bar = ui.em(2.4F), headline = ui.em(4.9F), line = ui.em(1.6F);
-  draw_top_bar(model, ui, {0, 0, width, bar});
+}
+
+void App::draw_course(Ui& ui, float width, float height, double seconds) {
+  for (const Chord& chord : std::exchange(told_keys_, {})) course_.take_key(chord);
+  if (!keys_are_told_)
+    for (int code = static_cast<int>(Key::space); code <= static_cast<int>(Key::up); ++code)
+      if (const auto key = static_cast<Key>(code); (code <= '9' || key >= Key::escape) && compat::is_pressed(key, false))
+        course_.take_key({key, compat::modifiers(ImGui::GetIO())});
+  begin_whole_window(width, height);
+  course_.draw(model, ui, width, height, seconds);
+  ImGui::End();
+}
+
+void App::draw_window(Ui& ui, float width, float height) {
+  const Area window{0, 0, width, height};
+  begin_whole_window(width, height);
+  const float bar = std::max(ui.em(2.4F), bar_height_), headline = ui.em(4.9F), line = ui.em(1.6F);
+  bar_height_ = draw_top_bar(model, ui, {0, 0, width, bar});
   draw_headline(model, ui, {0, bar, width, bar + headline});
   draw_bottom_line(model, ui, {0, height - line, width, height});
 
@@ -216,8 +237,10 @@ void App::draw_window(Ui& ui, float width, float height) {
     draw_no_run(model, ui, middle);
   } else {
     const float gap = ui.em(0.35F);
+    const bool is_narrow = width <= ui.em(50);
+    if (!std::exchange(was_editing_, model.is_editing) && model.is_editing) open_tab_[static_cast<int>(Dock::over)] = "editor";
     const bool has_side =
-        model.shows_panels && width > ui.em(50) && (has_place(Dock::upper_right) || has_place(Dock::lower_right));
+        model.shows_panels && !is_narrow && (has_place(Dock::upper_right) || has_place(Dock::lower_right));
     if (has_side) {
       const float wide = std::clamp(width * side_part_, ui.em(16), width * 0.6F);
       const Area side{width - wide, middle.top, width, middle.bottom};
@@ -232,11 +255,11 @@ void App::draw_window(Ui& ui, float width, float height) {
         splitter(ui, "splitter/upper", {side.left, cut - gap, side.right, cut}, false, upper_part_, side.height());
       if (cut < side.bottom) draw_tabs(ui, Dock::lower_right, {side.left, cut, side.right, side.bottom});
     }
-    if (model.shows_panels && width > ui.em(50) && has_place(Dock::left)) {
+    if (model.shows_panels && !is_narrow && has_place(Dock::left)) {
       draw_tabs(ui, Dock::left, {0, middle.top, ui.em(16.5F), middle.bottom});
       middle.left = ui.em(16.5F) + gap;
     }
-    const bool has_below = model.shows_panels && has_place(Dock::below);
+    const bool has_below = model.shows_panels && (is_narrow || has_place(Dock::below));
     const Area all = middle;
     const float high = all.height() * below_part_;
     if (has_below) middle.bottom = all.bottom - high - gap;
@@ -247,7 +270,7 @@ void App::draw_window(Ui& ui, float width, float height) {
       float above = 1 - below_part_;
       splitter(ui, "splitter/below", {below.left, middle.bottom, below.right, below.top}, false, above, all.height());
       below_part_ = 1 - above;
-      draw_tabs(ui, Dock::below, below);
+      draw_tabs(ui, is_narrow ? Dock::over : Dock::below, below);
     }
   }
   ImGui::End();
@@ -264,6 +287,7 @@ void App::frame(float width, float height, double seconds) {
   apply_look(look, fonts_.em());
   marks_.clear();
   Ui ui{fonts_, metrics_, look, marks_, outbox_};
+  if (model.shows_course) return draw_course(ui, width, height, seconds);
   draw_window(ui, width, height);
   take_keys();
   do_intents();

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "viz/shell/course_view.hpp"
 #include "viz/shell/panel.hpp"
 #include "viz/shell/timeline_view.hpp"
 
@@ -37,6 +38,7 @@ class App {
   /// Work is under way in the background.
   bool is_busy() const;
 
+  CourseView& course() { return course_; }
   TimelineView& timeline() { return timeline_; }
   const TimelineView& timeline() const { return timeline_; }
   const FontMetrics& metrics() const { return metrics_; }
@@ -46,7 +48,9 @@ class App {
   bool is_shown(const Panel& panel) const;
   void do_intents();
   void take_keys();
+  void draw_course(Ui& ui, float width, float height, double seconds);
   void draw_window(Ui& ui, float width, float height);
+  /// Dock::over stands for all places, which share one area in a narrow window.
   void draw_tabs(Ui& ui, Dock place, const Area& area);
   void splitter(Ui& ui, const char* name, const Area& area, bool is_upright, float& part, float whole);
 
@@ -58,9 +62,12 @@ class App {
   std::vector<Chord> told_keys_;
   bool keys_are_told_ = false;
   TimelineView timeline_;
+  CourseView course_;
   std::vector<std::unique_ptr<Panel>> panels_;
   std::string open_tab_[5];     // by place: the panel on top
   bool tab_is_wanted_[5] = {};  // chosen by an action, not by a click
+  float bar_height_ = 0;        // as the last frame found it
+  bool was_editing_ = false;
   float side_part_ = 0.25F;     // of the width
   float upper_part_ = 0.5F;     // of the side's height
   float below_part_ = 0.45F;    // of the height

@@ -24,6 +24,7 @@ namespace {
 
 /// The text of a small file that may be a view; empty: it is none.
 std::string view_text(const std::string& path) {
+  if (path.starts_with("{\"lockstep_view\"")) return path;  // a draft
   std::ifstream in(path, std::ios::binary);
   std::string text(std::size_t{256} << 10, '\0');
   in.read(text.data(), static_cast<std::streamsize>(text.size()));
@@ -149,11 +150,16 @@ void Errands::work() {
       case Wish::Action::list_folder:
         list_folder(wish.argument);
         break;
+      case Wish::Action::open_course:
+        if (const std::string problems = open_course(wish.argument); !problems.empty())
+          model.notice = problems.substr(0, problems.find('\n'));
+        break;
       case Wish::Action::quit:
         wants_to_quit_ = true;
         break;
     }
   }
+  store_state();
 }
 
 void Errands::write_text(const std::string& path, const std::string& text) {

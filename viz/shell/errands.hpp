@@ -20,6 +20,10 @@ class Errands {
   /// Begins to read and run the scenario; what is shown stays until that is done. A Lua file becomes the lock
   /// of the scenario that is open.
   void open(const std::string& path);
+  /// Lesson mode; an empty folder means the model's course. Returns the course's problems; empty: it is shown.
+  std::string open_course(const std::string& folder);
+  /// From now on progress and drafts are kept in this folder; the drafts that it has are offered.
+  void keep_state_in(std::string folder);
   /// Takes over what is finished, and does what the model wishes.
   void work();
   ~Errands() {
@@ -46,12 +50,14 @@ class Errands {
   void open_lua(const std::string& path);
   void list_folder(const std::string& path);
   void list_lessons();
+  void store_state();
 
   App& app_;
   std::function<bool(const std::string&)> save_png_;
   std::shared_ptr<Meter> meter_;  // of the run that is being opened
   std::optional<std::future<Opened>> opening_;
   std::string path_before_;
+  std::string state_folder_, stored_drafts_;
   std::optional<std::string> next_;  // asked for while another one was being opened
   std::uint64_t stop_requests_seen_ = 0;
   bool wants_to_quit_ = false;

@@ -65,7 +65,16 @@ void Model::show_end() {
   if (whole != nullptr) stand_on(std::exchange(whole, nullptr));
 }
 
+void Model::keep_draft(const std::string& line) {
+  constexpr std::size_t drafts_max = 20;
+  if (line.empty() || std::find(earlier_drafts.begin(), earlier_drafts.end(), line) != earlier_drafts.end()) return;
+  earlier_drafts.push_back(line);
+  if (earlier_drafts.size() > drafts_max) earlier_drafts.pop_front();
+}
+
 void Model::show(RecordingPtr next) {
+  keep_draft(std::exchange(draft, ""));
+  ++openings;
   whole = nullptr;
   recording = std::move(next);
   drop_ghost();

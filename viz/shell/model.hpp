@@ -34,7 +34,7 @@ struct Bookmark {
 
 /// What is asked of whoever may touch files and windows; done after the frame.
 struct Wish {
-  enum class Action : std::uint8_t { open, save_png, save_svg, save_text, list_lessons, quit, list_folder };
+  enum class Action : std::uint8_t { open, save_png, save_svg, save_text, list_lessons, quit, list_folder, open_course };
   Action kind{};
   std::string argument;  ///< a path
   std::string text;      ///< save_text: what is written there
@@ -87,6 +87,8 @@ struct Model {
   Duration new_fault_length{0};
   std::string edit_problem;  ///< why that version cannot be run; the timeline shows an earlier one
   bool has_unsaved_edits = false;
+  std::string draft;                       ///< those edits, as a line that Wish::Action::open takes; empty: none
+  std::deque<std::string> earlier_drafts;  ///< of scenarios that were open before; the newest last
   std::string unwritten_path;  ///< a file that has just failed to be written
 
   // Moving by itself.
@@ -111,16 +113,21 @@ struct Model {
 
   std::string catalogue;        ///< the folder of the stories
   std::vector<Lesson> lessons;  ///< those in it; empty until somebody wished for them
+  std::string course;           ///< the folder of lesson mode's course; empty: there is no lesson mode
+  bool shows_course = false;    ///< instead of all else
   std::string folder;           ///< the one that the file chooser shows
   std::vector<FolderEntry> folder_entries;
 
   std::deque<Wish> wishes;
   std::uint64_t version = 0;  ///< counts what `show` and `fail` did; a panel compares it to see a new recording
+  std::uint64_t openings = 0;  ///< counts `show` alone
 
   // Changes that keep the rest consistent.
   void show(RecordingPtr next);     ///< from its beginning
   void replace(RecordingPtr next);  ///< the same story run again: stays where it is, the one before becomes the ghost
   void drop_ghost();
+  /// Adds it to the earlier drafts, of which the newest twenty are kept.
+  void keep_draft(const std::string& line);
   /// Opens the palette; with an action, to ask for its argument.
   void open_palette(std::string action = "", std::string text = "");
   /// Opens the editor, with every lane and the whole run on a linear scale.

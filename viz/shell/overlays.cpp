@@ -24,7 +24,15 @@ std::string cut(const FontMetrics& metrics, Face face, std::string text, float w
   return text + "\u2026";
 }
 
+/// Goes to the bar's next line unless this one has so much room.
+void make_room(const Ui& ui, float wide) {
+  if (ImGui::GetCursorScreenPos().x + wide > ImGui::GetWindowWidth() - ui.em(0.3F))
+    ImGui::SetCursorScreenPos({ui.em(0.7F), ImGui::GetCursorScreenPos().y + ui.em(1.9F)});
+}
+
 void button(Ui& ui, const char* words, const char* mark, const char* action, const char* hint, bool is_on = false) {
+  const ImVec2 size = ImGui::CalcTextSize(words, nullptr, true);
+  make_room(ui, size.x + 2 * ImGui::GetStyle().FramePadding.x);
   if (is_on) ImGui::PushStyleColor(ImGuiCol_Button, vec(mixed(ui.look.raised, ui.look.past, 0.45)));
   if (ImGui::Button(words)) ui.ask(action);
   if (is_on) ImGui::PopStyleColor();
@@ -35,7 +43,7 @@ void button(Ui& ui, const char* words, const char* mark, const char* action, con
 
 }  // namespace
 
-void draw_top_bar(const Model& model, Ui& ui, const Area& area) {
+float draw_top_bar(const Model& model, Ui& ui, const Area& area) {
   ImDrawList& list = *ImGui::GetWindowDrawList();
   list.AddRectFilled({area.left, area.top}, {area.right, area.bottom}, packed(ui.look.panel));
   ImGui::SetCursorScreenPos({area.left + ui.em(0.7F), area.top + ui.em(0.35F)});
@@ -72,6 +80,7 @@ void draw_top_bar(const Model& model, Ui& ui, const Area& area) {
   ImGui::SameLine(0, ui.em(0.8F));
   char text[128] = {};
   model.filter.copy(text, sizeof text - 1);
+  make_room(ui, ui.em(model.matches ? 16 : 11));
   ImGui::SetNextItemWidth(ui.em(11));
   if (ImGui::InputTextWithHint("##filter", "filter: alice granted", text, sizeof text)) ui.ask("filter.set", text);
   ui.mark("filter");
@@ -91,18 +100,18 @@ void draw_top_bar(const Model& model, Ui& ui, const Area& area) {
   const float wide = ui.metrics.width(Face::text, theme) + ui.metrics.width(Face::text, "actions") +
                      ui.metrics.width(Face::text, "?") + 6 * style.FramePadding.x + ui.em(0.7F);
   const float files_wide = ui.metrics.width(Face::text, "NewOpenEdit") + 6 * style.FramePadding.x + ui.em(1.6F);
-  const bool has_room = area.width() > ui.em(78);
-  ImGui::SetCursorScreenPos({right - wide - (has_room ? files_wide : 0), area.top + ui.em(0.35F)});
-  if (has_room) {
-    button(ui, "New", "new", "scenario.new", "Build a scenario from nothing (Ctrl+N)");
-    button(ui, "Open", "open", "file.choose", "Open a file, or search the catalogue (Ctrl+O)");
-    button(ui, "Edit", "edit", "editor.toggle", "Change the lock, clients, nodes and faults (E)", model.is_editing);
-    ImGui::SameLine(0, ui.em(1));
-  }
+  ImGui::SameLine(0, ui.em(0.5F));
+  const ImVec2 free = ImGui::GetCursorScreenPos();
+  ImGui::SetCursorScreenPos({std::max(free.x, right - wide - files_wide), free.y});
+  button(ui, "New", "new", "scenario.new", "Build a scenario from nothing (Ctrl+N)");
+  button(ui, "Open", "open", "file.choose", "Open a file, or search the catalogue (Ctrl+O)");
+  button(ui, "Edit", "edit", "editor.toggle", "Change the lock, clients, nodes and faults (E)", model.is_editing);
+  ImGui::SameLine(0, ui.em(1));
   button(ui, "actions", "palette", "palette.toggle", "Search all actions (Ctrl+P)");
   button(ui, theme, "theme", "theme.toggle", "Dark or light theme (L)");
   button(ui, "?", "help", "help.toggle", "Keys and gestures (?)", model.help_is_open);
   ImGui::NewLine();
+  return ImGui::GetItemRectMin().y - area.top + ui.em(2.05F);
 }
 
 void draw_headline(const Model& model, Ui& ui, const Area& area) {
@@ -122,14 +131,15 @@ void draw_headline(const Model& model, Ui& ui, const Area& area) {
                         exports::seconds(model.trace().end().ns(), 3), exports::seconds(scenario.duration.count(), 1))
           : fmt::format("{}, {}, seed {}{}", scenario.name, title_of_lock(scenario.algorithm), run.seed,
                         model.odds.empty() ? "" : "; " + model.odds);
-  const float side_wide = ui.metrics.width(Face::small, side);
+  const bool is_narrow = wide < ui.em(48);
+  const float side_wide = is_narrow ? 0 : ui.metrics.width(Face::small, side);
   const auto text = [&](Face face, float x, float y, const std::string& words, Colour colour) {
     list.AddText(ui.fonts.of(face), ui.fonts.size(face), {std::floor(x), std::floor(y)}, packed(colour), words.data(),
                  words.data() + words.size());
   };
   text(Face::title, left, area.top + ui.em(0.35F), cut(ui.metrics, Face::title, title, wide - side_wide - ui.em(2)),
        ui.look.ink);
-  text(Face::small, area.right - ui.em(0.7F) - side_wide, area.top + ui.em(0.7F), side, ui.look.quiet);
+  if (!is_narrow) text(Face::small, area.right - ui.em(0.7F) - side_wide, area.top + ui.em(0.7F), side, ui.look.quiet);
 
   if (model.hides_end()) {
     text(Face::text, left, area.top + ui.em(2.05F),
@@ -143,6 +153,12 @@ void draw_headline(const Model& model, Ui& ui, const Area& area) {
     text(Face::text, left, y, cut(ui.metrics, Face::text, "This version cannot be run: " + model.edit_problem, wide),
          ui.look.danger_text);
     text(Face::text, left, y + ui.em(1.35F), "The timeline shows the last version that ran.", ui.look.quiet);
+    return;
+  }
+  if (is_narrow) {
+    const analysis::Verdict& verdict = model.recording->verdict;
+    text(Face::small, left, y - ui.em(0.2F), wrapped(model.recording->conclusion, ui.metrics, Face::small, wide),
+         !verdict.passed() ? ui.look.danger_text : verdict.is_clean() ? ui.look.good : ui.look.ink);
     return;
   }
   if (const analysis::Verdict& verdict = model.recording->verdict; verdict.passed()) {
@@ -190,7 +206,7 @@ void draw_bottom_line(const Model& model, Ui& ui, const Area& area) {
                  words.data() + words.size());
   };
   std::string right;
-  if (model.has_run())
+  if (model.has_run() && area.width() > ui.em(50))
     right = fmt::format("{}x   seed {}   digest {}", model.speed, model.recording->run.seed,
                         to_hex(model.whole_run()->trace().digest()));
   const float right_wide = ui.metrics.width(Face::small, right);
@@ -254,7 +270,8 @@ void draw_no_run(const Model& model, Ui& ui, const Area& area) {
   switch (model.status) {
     case Status::failed:
       ui.words("This scenario cannot be run yet", Face::title, ui.look.danger_text);
-      ui.quiet("Fix the file and press F5 to reload it. Esc returns to the previous run.");
+      ui.quiet(model.path == "link" ? "Ask for the link again; it may have been cut short. Esc returns to the previous run."
+                                    : "Fix the file and press F5 to reload it. Esc returns to the previous run.");
       ImGui::Dummy({1, ui.em(0.5F)});
       ui.words(model.problems, Face::mono, ui.look.ink);
       break;

@@ -6,7 +6,8 @@
 
 namespace lockstep::viz {
 
-void draw_top_bar(const Model& model, Ui& ui, const Area& area);
+/// Returns the height that it needs: its buttons go on in further lines.
+float draw_top_bar(const Model& model, Ui& ui, const Area& area);
 void draw_headline(const Model& model, Ui& ui, const Area& area);
 void draw_bottom_line(const Model& model, Ui& ui, const Area& area);
 void draw_help(const Model& model, Ui& ui, const ActionList& actions, const Area& window);

@@ -1,11 +1,13 @@
 # The viewer for a browser: lockstep.js, lockstep.wasm, and lockstep.data with the catalogue and the fonts.
-add_executable(lockstep-web exports.cpp page.cpp tasks.cpp)
+add_executable(lockstep-web course_exports.cpp exports.cpp page.cpp tasks.cpp)
 target_link_libraries(lockstep-web PRIVATE lockstep::viz)
 lockstep_optimise(-O2 lockstep-web)
 
-file(STRINGS exports.cpp exports REGEX "^[a-z].* page_[a-z_]+\\(")
-list(TRANSFORM exports REPLACE "^[^(]* (page_[a-z_]+)\\(.*" "_\\1")
-list(FILTER exports INCLUDE REGEX "^_page_")
+file(STRINGS exports.cpp page_exports REGEX "^[a-z].* page_[a-z_]+\\(")
+file(STRINGS course_exports.cpp course_exports REGEX "^[a-z].* course_[a-z_]+\\(")
+set(exports ${page_exports} ${course_exports})
+list(TRANSFORM exports REPLACE "^[^(]* ((page|course)_[a-z_]+)\\(.*" "_\\1")
+list(FILTER exports INCLUDE REGEX "^_(page|course)_")
 list(JOIN exports "," exports)
 
 set(imports ${PROJECT_SOURCE_DIR}/web/imports.js)
@@ -14,7 +16,7 @@ set_target_properties(lockstep-web PROPERTIES OUTPUT_NAME lockstep RUNTIME_OUTPU
                                               LINK_DEPENDS "${imports};${catalogue}")
 target_link_options(lockstep-web PRIVATE
   -O2 --no-entry --js-library=${imports}
-  -sEXPORT_ES6 -sENVIRONMENT=web -sDYNAMIC_EXECUTION=0
+  -sEXPORT_ES6 -sENVIRONMENT=web,worker -sDYNAMIC_EXECUTION=0
   -sEXPORTED_FUNCTIONS=${exports} -sEXPORTED_RUNTIME_METHODS=ccall,FS
   -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2 -sALLOW_MEMORY_GROWTH -sSTACK_SIZE=8MB
   --preload-file=${PROJECT_SOURCE_DIR}/scenarios@/scenarios)

@@ -83,7 +83,11 @@ std::string BrowserPage::status() const {
     status["digest"] = to_hex(model.whole_run()->trace().digest());
     status["cursor"] = model.cursor.at.ns();
     status["unsaved"] = model.has_unsaved_edits;
+    status["isOfCatalogue"] = model.path.starts_with(catalogue);
   }
+  status["openings"] = model.openings;
+  status["draft"] = model.draft;
+  status["earlierDrafts"] = model.earlier_drafts;
   return status.dump(-1, ' ', false, Json::error_handler_t::replace);
 }
 

@@ -36,15 +36,19 @@ Image read_back(int width, int height) {
   return image;
 }
 
-/// Whoever opens the viewer for the first time is shown around. That they were is remembered in an empty file among the
-/// user's other state (XDG base directories).
-bool is_first_visit() {
+/// Among the user's other state (XDG base directories); empty: there is none.
+std::filesystem::path state_folder() {
   const char* const state = std::getenv("XDG_STATE_HOME");
   const char* const home = std::getenv("HOME");
-  if ((state == nullptr || *state == '\0') && home == nullptr) return true;
-  const std::filesystem::path folder =
-      (state != nullptr && *state != '\0' ? std::filesystem::path(state) : std::filesystem::path(home) / ".local/state") /
-      "lockstep";
+  if ((state == nullptr || *state == '\0') && home == nullptr) return {};
+  return (state != nullptr && *state != '\0' ? std::filesystem::path(state) : std::filesystem::path(home) / ".local/state") /
+         "lockstep";
+}
+
+/// Whoever opens the viewer for the first time is shown around. That they were is remembered in an empty file.
+bool is_first_visit() {
+  const std::filesystem::path folder = state_folder();
+  if (folder.empty()) return true;
   std::error_code error;
   if (std::filesystem::exists(folder / "viewer-tour-seen", error)) return false;
   std::filesystem::create_directories(folder, error);
@@ -105,8 +109,11 @@ class Window {
       session_ = &session;
       app.model.theme = options_.theme;
       app.model.catalogue = options_.catalogue;
+      app.model.course = options_.course;
+      session.keep_state_in(state_folder().string());
+      if (options_.shows_course) session.open_course("");
       if (!options_.view.empty()) session.open(options_.view);
-      if (is_first_visit()) app.perform("tour.start");
+      if (!options_.shows_course && is_first_visit()) app.perform("tour.start");
       if (!options_.scenario.empty()) session.open(options_.scenario);
       loop(app, session);
       ImGui_ImplOpenGL3_Shutdown();

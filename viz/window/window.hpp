@@ -14,6 +14,8 @@ struct WindowOptions {
   std::string view;      ///< a view file
   std::string font;
   std::string catalogue;  ///< the folder of the lessons
+  std::string course;     ///< its folder
+  bool shows_course = false;
   std::optional<float> scale;  ///< instead of what the screen says
   Theme theme = Theme::dark;
 };

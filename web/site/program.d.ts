@@ -1,4 +1,4 @@
-/** The compiled viewer, as Emscripten exports it. The functions are those of viz/web/exports.cpp. */
+/** The compiled viewer, as Emscripten exports it. The functions are those of viz/web/exports.cpp and course_exports.cpp. */
 export interface Program {
   _page_start(scale: number, isDark: boolean): number;
   _page_frame(width: number, height: number, seconds: number): number;
@@ -8,7 +8,8 @@ export interface Program {
   _page_key(key: number, isDown: boolean, ctrl: boolean, shift: boolean, alt: boolean): void;
   /** For the functions that take or return text. */
   ccall(name: TextFunction, result: "string", types: ("string" | "number")[], values: (string | number)[]): string;
-  ccall(name: TextFunction, result: null, types: "string"[], values: string[]): void;
+  ccall(name: TextFunction, result: null, types: ("string" | "number")[], values: (string | number)[]): void;
+  ccall(name: TextFunction, result: "boolean", types: "string"[], values: string[]): boolean;
   FS: {
     mkdir(path: string): void;
     chdir(path: string): void;
@@ -22,15 +23,74 @@ type TextFunction =
   | "page_clipboard"
   | "page_open_fragment"
   | "page_open_file"
+  | "page_keep_draft"
   | "page_perform"
   | "page_status"
   | "page_control"
-  | "page_digest";
+  | "page_digest"
+  | "course_open_lesson"
+  | "course_lesson"
+  | "course_perform"
+  | "course_finish_test"
+  | "course_open_counterexample"
+  | "course_slide"
+  | "course_stage"
+  | "course_grade"
+  | "course_link";
 
 export interface ProgramOptions {
-  canvas: HTMLCanvasElement;
-  onCopy(text: string): void;
-  onSaved(path: string): void;
+  canvas?: HTMLCanvasElement;
+  onCopy?(text: string): void;
+  onSaved?(path: string): void;
+  onRuns?(runs: number): void;
+  getPreloadedPackage?(name: string, size: number): ArrayBuffer;
+}
+
+/** The scenarios are JSON text, since their numbers do not all fit JavaScript's. */
+export interface LessonState {
+  situation: string;
+  task: string;
+  hint: string;
+  graded: string[];
+  controls: { label: string; options: string[] }[];
+  choices: number[];
+  isAtTask: boolean;
+  test: "none" | "running" | "passed" | "failed";
+  feedback: string;
+  progress: object;
+  scenario: string;
+  exercise: string;
+  submission: string;
+}
+
+export interface Slide {
+  text: string;
+  tone: string;
+  options: string[];
+  given: number | null;
+  resolution: string;
+  wasRight: boolean;
+  position: number;
+  size: number;
+  seconds: number;
+  description: string;
+}
+
+export interface Grade {
+  result: "pass" | "fail" | "error" | "defect";
+  sentence: string;
+  reason: string;
+  runs: number;
+  counterexample: string;
+}
+
+/** An entry of courses.json: what `lockstep course --json` prints, with the statements as HTML. */
+export interface Course {
+  name: string;
+  title: string;
+  intro: string;
+  lessons: { name: string; title: string; question: string; file: string }[];
+  assignments: { name: string; title: string; statement: string; starter: string; graded: string[]; exercise: string }[];
 }
 
 export interface Status {
@@ -44,4 +104,8 @@ export interface Status {
   digest?: string;
   cursor?: number;
   unsaved?: boolean;
+  isOfCatalogue?: boolean;
+  openings: number;
+  draft: string;
+  earlierDrafts: string[];
 }

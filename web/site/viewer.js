@@ -1,8 +1,10 @@
 // The viewer's page: starts the program, asks for its frames, and connects the address, uploads and downloads.
 import { connectInput } from "./input.js";
+import { load, store } from "./storage.js";
 
 const FRAMES_AFTER_INPUT = 3;
 const UPLOAD_BYTES_MAX = 64 << 20;
+const DRAFTS_MAX = 20;
 const UPLOADS = "/files";
 
 /** @param {string} id */
@@ -15,8 +17,8 @@ const scale = Math.min(Math.max(devicePixelRatio, 1), 4);
 /** @type {import("./program").Program} */
 let program;
 let hasStopped = false;
-/** Of the run that the address opens. @type {string | undefined} */
-let sharedDigest;
+/** What the address and the stored drafts have caught up with. `home` is the address while there are no edits. */
+const kept = { openings: 0, isFromAddress: true, home: "", draft: "", drafts: /** @type {string[]} */ ([]) };
 
 /** @param {string} text */
 function stop(text) {
@@ -33,6 +35,28 @@ let framesLeft = 0;
 let isFrameRequested = false;
 let lastFrameTime = performance.now();
 
+/** The address has the present edits, so a reload and Back keep them; local storage has them for a later visit. @param {import("./program").Status} now */
+function keepEdits({ openings, name, isOfCatalogue, draft, earlierDrafts }) {
+  if (openings !== kept.openings) {
+    kept.home = kept.isFromAddress ? location.hash : isOfCatalogue ? `#${name}` : "";
+    if (!kept.isFromAddress) history.pushState(null, "", kept.home || location.pathname + location.search);
+    Object.assign(kept, { openings, isFromAddress: false, draft: "" });
+  }
+  const drafts = [...earlierDrafts, draft].filter((line) => line.startsWith("#"));
+  // Browsers limit how often the address may change, and a drag changes it in every frame.
+  if (draft !== kept.draft && !kept.isFromAddress && !document.querySelector("canvas:active")) {
+    history.replaceState(null, "", (draft.startsWith("#") ? draft : kept.home) || location.pathname + location.search);
+    kept.draft = draft;
+  }
+  if (settings.has("embed") || drafts.join() === kept.drafts.join()) return;
+  const ofOtherTabs = storedDrafts().filter((line) => !kept.drafts.includes(line) && !drafts.includes(line));
+  store("viewer", { drafts: [...ofOtherTabs, ...drafts].slice(-DRAFTS_MAX) });
+  kept.drafts = drafts;
+}
+
+/** @returns {string[]} */
+const storedDrafts = () => [load("viewer").drafts].flat().filter((line) => typeof line === "string" && line.startsWith("#"));
+
 function drawFrame() {
   if (hasStopped) return;
   const width = Math.max(1, Math.round(canvas.clientWidth * scale));
@@ -42,7 +66,9 @@ function drawFrame() {
   if (program._page_frame(width, height, (now - lastFrameTime) / 1000)) requestFrames();
   lastFrameTime = now;
 
-  const { title, verdict, problems, digest } = status();
+  const shown = status();
+  const { title, verdict, problems, digest } = shown;
+  keepEdits(shown);
   const description = problems ?? (title === undefined ? "Timeline" : `${title}. ${verdict}`);
   if (description !== canvas.ariaLabel) {
     canvas.ariaLabel = description;
@@ -71,6 +97,7 @@ function perform(action, argument = "") {
 /** @param {string} fragment */
 function openFragment(fragment) {
   element("notice").textContent = "";
+  kept.isFromAddress = true;
   program.ccall("page_open_fragment", null, ["string"], [fragment.slice(0, 1 << 20)]);
   requestFrames();
 }
@@ -79,10 +106,7 @@ function openFragment(fragment) {
 async function copy(text) {
   program.ccall("page_clipboard", null, ["string"], [text]);
   const isLink = /^#v\d+\.[\w-]+$/.test(text);
-  if (isLink) {
-    history.replaceState(null, "", text);
-    sharedDigest = status().digest;
-  }
+  if (isLink) history.replaceState(null, "", text);
   try {
     await navigator.clipboard.writeText(isLink ? location.origin + location.pathname + text : text);
     if (isLink) element("notice").textContent = "Copied the link. It is also in the address bar.";
@@ -143,7 +167,7 @@ function connectPage() {
   });
   addEventListener("hashchange", () => openFragment(location.hash));
   addEventListener("beforeunload", (event) => {
-    if (!hasStopped && status().unsaved && status().digest !== sharedDigest) event.preventDefault();
+    if (!hasStopped && status().unsaved && !status().draft.startsWith("#")) event.preventDefault();
   });
   new ResizeObserver(() => requestFrames()).observe(canvas);
   canvas.addEventListener("webglcontextlost", () => stop("The browser took the canvas away. Reload the page."));
@@ -167,6 +191,8 @@ async function start() {
   connectInput(canvas, program, { now, soon: requestFrames, isTyping: () => status().typing });
   connectPage();
   if (!settings.has("embed")) canvas.focus();
+  if (!settings.has("embed")) kept.drafts = storedDrafts();
+  for (const line of kept.drafts) if (line !== location.hash) program.ccall("page_keep_draft", null, ["string"], [line]);
   openFragment(location.hash);
   // For tests and benchmarks.
   Object.assign(globalThis, { lockstep: { program, status, perform } });

@@ -35,14 +35,25 @@ test("the viewer's files take at most 4 MB gzipped", () => {
   assert.ok(bytes <= 4_000_000, `${bytes} bytes`);
 });
 
-test("the start page lists the course with pictures, and a lesson opens", async () => {
+test("edits survive a reload, Back, and a later visit", async () => {
   const viewer = await newViewer();
+  const { digest: original } = await viewer.open(viewerAt("#overrun"));
+  await viewer.page.evaluate(() => lockstep.perform("lab.set", "/algorithm/ttl=17s"));
+  const { digest: edited } = await viewer.settle();
+  assert.notEqual(edited, original);
+  await viewer.page.reload();
+  await viewer.page.waitForFunction(() => globalThis.lockstep !== undefined);
+  assert.equal((await viewer.settle()).digest, edited);
+
+  await viewer.page.evaluate(() => lockstep.perform("lessons.next"));
+  const { name } = await viewer.settle();
+  assert.equal(new URL(viewer.page.url()).hash, `#${name}`);
+  await viewer.page.goBack();
+  assert.equal((await viewer.settle()).digest, edited);
+
   await viewer.page.goto(browser.origin);
-  assert.equal(await viewer.page.locator("article img").count(), 12);
-  await viewer.page.locator("article img").first().evaluate((picture) => picture.decode());
-  await viewer.page.screenshot({ path: artefact("start.png") });
-  const address = await viewer.page.getByRole("link", { name: /^7\./ }).evaluate((link) => link.href);
-  assert.equal((await viewer.open(address)).digest, nativeRuns("fencing")[0].digest);
+  await viewer.open(viewerAt("#fencing"));
+  assert.equal((await viewer.click("draft/restore")).digest, edited);
 });
 
 test("every catalogue scenario has the native digest", async () => {

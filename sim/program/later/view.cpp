@@ -36,16 +36,15 @@ int become_viewer(const CommandContext& context, std::string_view command, std::
 
 namespace {
 
-int view_command(const std::string& path, const CommandContext& context) {
+int view_command(const std::string& path, std::vector<std::string> arguments, const CommandContext& context) {
   const Console& console = context.console;
-  std::vector<std::string> arguments;
   if (has_link(path)) {
-    arguments.push_back(path);
+    arguments.insert(arguments.begin(), path);
   } else if (!path.empty()) {
     const FoundFiles found = find_scenarios({path}, context.program_folder);
     for (const std::string& problem : found.problems) console.err << "lockstep view: " << problem << "\n";
     if (!found.problems.empty()) return bad_input;
-    arguments.push_back(found.files.front());
+    arguments.insert(arguments.begin(), found.files.front());
   }
   return become_viewer(context, "view", std::move(arguments), "lockstep export FILE --out timeline.svg");
 }
@@ -54,10 +53,19 @@ int view_command(const std::string& path, const CommandContext& context) {
 
 Action add_view(CLI::App& app, const CommandContext& context) {
   CLI::App* command = app.add_subcommand("view", "Open the viewer (lockstep-viz)");
-  command->footer("Examples:\n  lockstep view\n  lockstep view redlock-pause-after-check");
+  command->footer("Examples:\n  lockstep view\n  lockstep view --course\n  lockstep view redlock-pause-after-check");
   auto path = std::make_shared<std::string>();
   command->add_option("FILE", *path, "A scenario file, a link, or a name from the catalogue")->type_name("");
-  return [path, context] { return view_command(*path, context); };
+  auto folder = std::make_shared<std::string>();
+  const CLI::Option* const course =
+      command->add_option("--course", *folder, "Lesson mode: Lockstep's course, or the one in this folder")
+          ->expected(0, 1)
+          ->type_name("[FOLDER]");
+  return [path, folder, course, context] {
+    std::vector<std::string> arguments;
+    if (course->count() > 0) arguments.push_back(folder->empty() ? "--course" : "--course=" + *folder);
+    return view_command(*path, std::move(arguments), context);
+  };
 }
 
 }  // namespace lockstep

@@ -1,0 +1,71 @@
+// Unsaved edits are never lost: when something else is opened, they are set aside, and a bar offers them back.
+#include <utility>
+
+#include "viz/panels/controls.hpp"
+#include "viz/panels/lab_panels.hpp"
+
+namespace lockstep::viz {
+namespace {
+
+class DraftPanel final : public Panel {
+ public:
+  explicit DraftPanel(LabDeskPtr lab) : lab_(std::move(lab)) {}
+  std::string_view name() const override { return "draft"; }
+  std::string_view title() const override { return "Earlier edits"; }
+  Dock dock() const override { return Dock::over; }
+  bool is_visible(const Model& model) const override { return !model.earlier_drafts.empty(); }
+
+  void add_actions(ActionList& list) override {
+    list.add({"draft.restore", "Restore the unsaved edits of an earlier scenario", {}, "",
+              [](Model& model, const std::string&) { restore(model); }, ""});
+    list.add({"draft.discard", "Discard the unsaved edits of an earlier scenario", {}, "",
+              [](Model& model, const std::string&) {
+                if (!model.earlier_drafts.empty()) model.earlier_drafts.pop_back();
+              },
+              ""});
+  }
+
+  void pump(Model& model) override {
+    if (!lab_->has_scenario() || !model.has_run()) return;
+    if (!model.has_unsaved_edits) {
+      model.draft.clear();
+    } else if (model.draft.empty() || lab_->branches().json() != drafted_) {
+      drafted_ = lab_->branches().json();
+      model.draft = draft_of(model, *lab_);
+    }
+  }
+
+  void draw(const Model&, Ui& ui) override {
+    ImGui::SetNextWindowPos({ui.em(0.7F), ImGui::GetIO().DisplaySize.y - ui.em(2)}, ImGuiCond_Always, {0, 1});
+    ImGui::PushStyleColor(ImGuiCol_WindowBg, vec(mixed(ui.look.raised, ui.look.accent, 0.2)));
+    ImGui::Begin("##draft", nullptr,
+                 ImGuiWindowFlags_NoDecoration | ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoSavedSettings |
+                     ImGuiWindowFlags_AlwaysAutoResize | ImGuiWindowFlags_NoNav | ImGuiWindowFlags_NoFocusOnAppearing);
+    if (button(ui, "draft/restore", "Restore your earlier edits")) ui.ask("draft.restore");
+    ImGui::SameLine();
+    if (button(ui, "draft/discard", "Discard them")) ui.ask("draft.discard");
+    ImGui::End();
+    ImGui::PopStyleColor();
+  }
+
+ private:
+  static void restore(Model& model) {
+    if (model.earlier_drafts.empty()) {
+      model.notice = "there are no earlier edits";
+      return;
+    }
+    model.wishes.push_back({Wish::Action::open, model.earlier_drafts.back(), ""});
+    // The present edits go to the far end, so that repeated restores reach them all.
+    model.earlier_drafts.pop_back();
+    if (!model.draft.empty()) model.earlier_drafts.push_front(model.draft);
+  }
+
+  LabDeskPtr lab_;
+  Json drafted_;
+};
+
+}  // namespace
+
+std::unique_ptr<Panel> make_draft_panel(LabDeskPtr lab) { return std::make_unique<DraftPanel>(std::move(lab)); }
+
+}  // namespace lockstep::viz

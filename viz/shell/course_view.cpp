@@ -1,0 +1,290 @@
+#include "viz/shell/course_view.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <utility>
+
+#include "viz/lab/view_link.hpp"
+#include "viz/shell/draw_sheet.hpp"
+
+namespace lockstep::viz {
+namespace {
+
+using Test = course::Session::Test;
+
+constexpr double long_ago = 1e9;  // seconds
+
+/// A column that scrolls by itself, until the end of the scope.
+class Column {
+ public:
+  Column(const char* name, const Area& area) {
+    ImGui::SetCursorScreenPos({area.left, area.top});
+    ImGui::BeginChild(name, {std::max(1.0F, area.width()), std::max(1.0F, area.height())});
+  }
+  ~Column() { ImGui::EndChild(); }
+  Column(const Column&) = delete;
+  Column& operator=(const Column&) = delete;
+};
+
+void gap(const Ui& ui) { ImGui::Dummy({1, ui.em(0.4F)}); }
+
+}  // namespace
+
+void CourseView::open(course::Course course, Json progress) {
+  course_ = std::move(course);
+  progress_ = progress.is_object() ? std::move(progress) : Json::object();
+  session_.reset();
+}
+
+std::optional<Json> CourseView::take_progress() {
+  if (!std::exchange(has_new_progress_, false)) return std::nullopt;
+  return std::optional<Json>(std::in_place, progress_);
+}
+
+std::string CourseView::key_of(const course::Lesson& lesson) const {
+  return fmt::format("lesson/{}/{}", course_->name, lesson.name);
+}
+
+void CourseView::open_lesson(std::size_t index) {
+  lesson_ = index;
+  const auto& lesson = course_->lessons.at(index);
+  session_.emplace(lesson, progress_.value(key_of(*lesson), Json()));
+  shows_hint_ = shows_graded_ = false;
+  slide_ = {session_->is_at_task(), session_->player().position()};
+  seconds_on_slide_ = long_ago;
+  focus_.clear();
+  grader_.cancel();
+  if (session_->test() == Test::running) start_test();
+}
+
+void CourseView::start_test() {
+  session_->start_test();
+  grader_.order([lesson = session_->lesson(), choices = session_->choices()](auto& desk) {
+    grading::GradeOptions options;
+    options.should_stop = [&desk] { return desk.is_outdated(); };
+    desk.publish(course::grade_choices(*lesson, choices, options));
+  });
+}
+
+bool CourseView::is_moving() const {
+  return !keys_.empty() || (session_ && seconds_on_slide_ < session_->player().transition().seconds());
+}
+
+/// One key a frame, since the next may be meant for what this one brings.
+void CourseView::use_keys() {
+  pressed_.clear();
+  if (keys_.empty()) return;
+  const Chord chord = keys_.front();
+  keys_.erase(keys_.begin());
+  const auto focused = std::find(buttons_.begin(), buttons_.end(), focus_);
+  const int digit = static_cast<int>(chord.key) - '0';
+  if ((chord.key == Key::tab || chord.key == Key::down || chord.key == Key::up) && !buttons_.empty()) {
+    const auto at = static_cast<std::size_t>(focused - buttons_.begin()), count = buttons_.size();
+    const bool goes_back = chord.modifiers.shift || chord.key == Key::up;
+    focus_ = buttons_[goes_back ? (at + count - 1) % count : at + 1 >= count ? 0 : at + 1];
+    scrolls_to_focus_ = true;
+  } else if (chord.key == Key::enter || chord.key == Key::space) {
+    pressed_ = focused != buttons_.end() ? focus_ : "course/next";
+  } else if (chord.key == Key::right || chord.key == Key::left) {
+    pressed_ = chord.key == Key::right ? "course/next" : "course/previous";
+  } else if (chord.key == Key::escape) {
+    pressed_ = "course/list";
+  } else if (digit >= 1 && digit <= 9) {
+    pressed_ = fmt::format("course/answer/{}", digit);
+  }
+}
+
+void CourseView::note_changes() {
+  if (!session_) return;
+  const std::pair<bool, std::size_t> slide{session_->is_at_task(), session_->player().position()};
+  if (slide != slide_) seconds_on_slide_ = slide == std::pair(slide_.first, slide_.second + 1) ? 0 : long_ago;
+  slide_ = slide;
+  Json& stored = progress_[key_of(*session_->lesson())];
+  if (Json progress = session_->progress(); progress != stored) {
+    stored = std::move(progress);
+    has_new_progress_ = true;
+  }
+}
+
+bool CourseView::button(Ui& ui, const std::string& name, const std::string& label, Style style) {
+  const ImVec2 padding{ui.em(0.7F), ui.em(0.45F)};
+  const float room = ImGui::GetWindowContentRegionMax().x - ImGui::GetWindowContentRegionMin().x - 2;
+  const std::string text = wrapped(label, ui.metrics, Face::text, std::max(room - 2 * padding.x, ui.em(3)));
+  const ImVec2 size = ImGui::CalcTextSize(text.c_str());
+  const float wide = size.x + 2 * padding.x;
+  if (std::exchange(follows_button_, true) &&
+      ImGui::GetItemRectMax().x + ImGui::GetStyle().ItemSpacing.x + wide < ImGui::GetWindowPos().x + room)
+    ImGui::SameLine();
+  const ImVec2 at = ImGui::GetCursorScreenPos();
+  const bool is_clicked = ImGui::InvisibleButton(name.c_str(), {wide, size.y + 2 * padding.y});
+  ui.mark(name);
+  buttons_.push_back(name);
+  if (is_clicked) focus_.clear();
+  const double strength = style == Style::primary ? 0.55 : style == Style::chosen ? 0.3 : 0;
+  const Colour ground = mixed(ui.look.raised, ui.look.past, strength + (ImGui::IsItemHovered() ? 0.12 : 0));
+  ImDrawList& list = *ImGui::GetWindowDrawList();
+  list.AddRectFilled(at, ImGui::GetItemRectMax(), packed(ground), ui.em(0.4F));
+  list.AddText({at.x + padding.x, at.y + padding.y}, packed(ui.look.ink), text.c_str());
+  if (focus_ == name) {
+    list.AddRect(at, ImGui::GetItemRectMax(), packed(ui.look.accent), ui.em(0.4F), 0, ui.em(0.15F));
+    if (std::exchange(scrolls_to_focus_, false)) ImGui::SetScrollHereY();
+  }
+  return is_clicked || pressed_ == name;
+}
+
+void CourseView::draw_list(Model& model, Ui& ui) {
+  ui.words(course_->title, Face::title, ui.look.ink);
+  ui.words(course_->intro);
+  gap(ui);
+  std::optional<std::size_t> chosen;
+  for (std::size_t i = 0; i < course_->lessons.size(); ++i) {
+    const course::Lesson& lesson = *course_->lessons[i];
+    const Json progress = progress_.value(key_of(lesson), Json());
+    const bool is_solved = progress.contains("solved") && progress.at("solved") == true;
+    follows_button_ = false;
+    if (button(ui, "course/lesson/" + lesson.name,
+               fmt::format("{}. {}{}", i + 1, lesson.title, is_solved ? "   \u2713 Solved" : "")))
+      chosen = i;
+  }
+  gap(ui);
+  follows_button_ = false;
+  if (button(ui, "course/viewer", "Full viewer")) model.shows_course = false;
+  if (chosen) open_lesson(*chosen);
+}
+
+void CourseView::draw_header(Model& model, Ui& ui) {
+  follows_button_ = false;
+  const bool leaves = button(ui, "course/list", "All lessons");
+  if (button(ui, "course/viewer", "Full viewer"))
+    if (const EncodedLink link = link_of({}, session_->scenario(), "", ""); link.fragment) {
+      model.wishes.push_back({Wish::Action::open, *link.fragment, ""});
+      model.shows_course = false;
+    }
+  if (session_->is_at_task() ? button(ui, "course/restart", "Start again") : button(ui, "course/skip", "Skip to the task"))
+    session_->is_at_task() ? session_->restart_lesson() : session_->open_task();
+  if (leaves) session_.reset();
+}
+
+void CourseView::draw_text(Ui& ui) {
+  const course::Lesson& lesson = *session_->lesson();
+  ui.quiet(fmt::format("Lesson {} of {}", lesson_ + 1, course_->lessons.size()));
+  ui.words(lesson.title, Face::title, ui.look.ink);
+  gap(ui);
+  ui.words(lesson.situation, Face::text, session_->is_at_task() ? ui.look.quiet : ui.look.ink);
+  gap(ui);
+  if (session_->is_at_task()) draw_task(ui);
+}
+
+void CourseView::draw_task(Ui& ui) {
+  const auto lesson = session_->lesson();
+  ui.words("Your task: " + lesson->task, Face::strong, ui.look.ink);
+  for (std::size_t c = 0; c < lesson->controls.size(); ++c) {
+    gap(ui);
+    ui.words(lesson->controls[c].label);
+    follows_button_ = false;
+    for (std::size_t i = 0; i < lesson->controls[c].options.size(); ++i) {
+      const bool is_chosen = session_->choices()[c] == i;
+      if (button(ui, fmt::format("course/option/{}/{}", c + 1, i + 1),
+                 (is_chosen ? "\u25CF " : "\u25CB ") + lesson->controls[c].options[i].label,
+                 is_chosen ? Style::chosen : Style::plain)) {
+        session_->choose(c, i);
+        grader_.cancel();
+      }
+    }
+  }
+  gap(ui);
+  follows_button_ = false;
+  if (button(ui, "course/test", "Test my settings", Style::primary)) start_test();
+  if (!lesson->hint.empty() && button(ui, "course/hint", "Hint")) shows_hint_ = !shows_hint_;
+  if (button(ui, "course/graded", "What is tested")) shows_graded_ = !shows_graded_;
+  gap(ui);
+  if (shows_hint_) ui.words(lesson->hint, Face::text, ui.look.quiet);
+  if (shows_graded_)
+    for (const std::string& sentence : lesson->graded) ui.words("\u2022 " + sentence, Face::text, ui.look.quiet);
+  const Test test = session_->test();
+  if (test == Test::running) ui.words("Testing\u2026");
+  if (test == Test::failed) ui.words("Not yet. " + session_->feedback(), Face::text, ui.look.danger_text);
+  if (test == Test::passed) ui.words("Solved. " + session_->feedback(), Face::text, ui.look.good);
+  follows_button_ = false;
+  const bool is_last = lesson_ + 1 == course_->lessons.size();
+  const bool goes_on =
+      test == Test::passed &&
+      button(ui, "course/onward",
+             is_last ? "That was the last lesson. Back to the course \u2192"
+                     : fmt::format("Next lesson: {} \u2192", course_->lessons[lesson_ + 1]->title),
+             Style::primary);
+  if (std::exchange(scrolls_to_end_, false)) ImGui::SetScrollHereY(1);
+  if (goes_on) is_last ? session_.reset() : open_lesson(lesson_ + 1);
+}
+
+void CourseView::draw_player(Ui& ui) {
+  const course::Player& player = session_->player();
+  const course::Transition transition = player.transition();
+  const ImVec2 at = ImGui::GetCursorScreenPos();
+  const float wide = std::max(ImGui::GetContentRegionAvail().x - 2, ui.em(10));
+  const course::Stage stage =
+      draw_stage(transition, seconds_on_slide_ / (transition.seconds() + 1e-3), wide, ui.metrics, ui.look);
+  draw_sheet(stage.sheet, *ImGui::GetWindowDrawList(), {at.x, at.y}, ui.fonts);
+  ImGui::Dummy({wide, stage.height + ui.em(0.6F)});
+  ui.mark("course/stage");
+
+  const course::Slide& slide = player.slide();
+  const float caption_top = ImGui::GetCursorPosY();
+  ui.words((slide.prediction ? "Predict: " : "") + slide.text, Face::title,
+           slide.tone == Tone::danger ? ui.look.danger_text : ui.look.ink);
+  if (const std::string resolution = player.resolution(); !resolution.empty())
+    ui.words(resolution, Face::text, player.was_right() ? ui.look.good : ui.look.fault);
+  std::optional<std::size_t> answer;
+  follows_button_ = false;
+  for (std::size_t i = 0; slide.prediction && i < slide.prediction->options.size(); ++i)
+    if (button(ui, fmt::format("course/answer/{}", i + 1), fmt::format("[{}]  {}", i + 1, slide.prediction->options[i]),
+               player.answers()[player.position()] == i ? Style::chosen : Style::plain))
+      answer = i;
+  // The buttons stay in place from step to step.
+  ImGui::SetCursorPosY(std::max(ImGui::GetCursorPosY(), caption_top + ui.em(7)));
+  follows_button_ = false;
+  const bool goes_back = button(ui, "course/previous", "\u2190 Back");
+  const bool is_first = player.position() == 0, has_next = !(player.is_at_end() && session_->is_at_task());
+  const bool goes_on = has_next && !player.waits_for_answer() &&
+                       button(ui, "course/next",
+                              player.is_at_end() ? "Your task \u2192" : is_first ? "Start \u2192" : "Next \u2192",
+                              Style::primary);
+  if (!is_first) ui.quiet(fmt::format("Step {} of {}", player.position(), player.size() - 1));
+  if (answer) session_->answer(*answer);
+  if (goes_back) session_->previous();
+  if (goes_on) session_->next();
+}
+
+void CourseView::draw(Model& model, Ui& ui, float width, float height, double seconds) {
+  seconds_on_slide_ += seconds;
+  if (const std::optional<grading::Grade> grade = grader_.take(); grade && session_) {
+    session_->finish_test(*grade);
+    scrolls_to_end_ = true;
+  }
+  use_keys();
+  buttons_.clear();
+  const float margin = ui.em(1), wide = std::min(width - 2 * margin, ui.em(85)), left = (width - wide) / 2;
+  const Area page{left, margin, left + wide, height - margin / 2};
+  if (!session_) {
+    const Column column("lessons", page);
+    draw_list(model, ui);
+  } else if (wide < ui.em(50)) {
+    const Column column("lesson", page);
+    draw_header(model, ui);
+    if (session_ && (session_->is_at_task() || session_->player().position() == 0)) draw_text(ui);
+    if (session_) draw_player(ui);
+  } else {
+    const float middle = page.left + wide * 0.45F;
+    {
+      const Column column("text", {page.left, page.top, middle - margin, page.bottom});
+      draw_header(model, ui);
+      if (session_) draw_text(ui);
+    }
+    const Column column("player", {middle + margin, page.top, page.right, page.bottom});
+    if (session_) draw_player(ui);
+  }
+  note_changes();
+}
+
+}  // namespace lockstep::viz

@@ -1,0 +1,66 @@
+// Lesson mode in the native viewer: a course's list of lessons, and one lesson. It takes the whole window.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/study/course/course.hpp"
+#include "sim/study/course/session.hpp"
+#include "viz/lab/latest.hpp"
+#include "viz/shell/panel.hpp"
+
+namespace lockstep::viz {
+
+class CourseView {
+ public:
+  /// `progress`: an earlier take_progress(), of any courses.
+  void open(course::Course course, Json progress);
+  bool is_open() const { return course_.has_value(); }
+  /// Nothing if it has not changed since the last call.
+  std::optional<Json> take_progress();
+  /// Null while the list is shown.
+  const course::Session* session() const { return session_ ? &*session_ : nullptr; }
+
+  void take_key(Chord chord) { keys_.push_back(chord); }
+  void draw(Model& model, Ui& ui, float width, float height, double seconds);
+  bool is_moving() const;
+  bool is_busy() const { return grader_.is_busy() || (session_ && session_->test() == course::Session::Test::running); }
+
+ private:
+  enum class Style : std::uint8_t { plain, primary, chosen };
+
+  void open_lesson(std::size_t index);
+  std::string key_of(const course::Lesson& lesson) const;
+  void use_keys();
+  void start_test();
+  void note_changes();
+
+  /// Wraps its label. The pointer or the keyboard presses it.
+  bool button(Ui& ui, const std::string& name, const std::string& label, Style style = Style::plain);
+  void draw_list(Model& model, Ui& ui);
+  void draw_header(Model& model, Ui& ui);
+  void draw_text(Ui& ui);
+  void draw_task(Ui& ui);
+  void draw_player(Ui& ui);
+
+  std::optional<course::Course> course_;
+  Json progress_;
+  bool has_new_progress_ = false;
+  std::size_t lesson_ = 0;
+  std::optional<course::Session> session_;
+  bool shows_hint_ = false, shows_graded_ = false;
+
+  std::pair<bool, std::size_t> slide_;  // that was drawn last: whether of the task, and its position
+  double seconds_on_slide_ = 0;
+
+  std::vector<Chord> keys_;
+  std::vector<std::string> buttons_;  // in the order in which Tab reaches them
+  std::string focus_, pressed_;
+  bool scrolls_to_focus_ = false, scrolls_to_end_ = false;
+  bool follows_button_ = false;
+
+  Latest<grading::Grade> grader_;
+};
+
+}  // namespace lockstep::viz

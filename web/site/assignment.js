@@ -1,0 +1,183 @@
+// An assignment's page: the statement, a Lua editor whose draft is stored, and Check.
+import { Grader } from "./grader.js";
+import { create, element, findAddressed, idOf, loadCourses, noteStorage, setLink, setText, showMessage, viewerAddress } from "./page.js";
+import { Player } from "./player.js";
+import { loadSimulator } from "./simulator.js";
+import { load, store } from "./storage.js";
+
+const SCRIPT_BYTES_MAX = 128 << 10;
+const EARLIER_DRAFTS_MAX = 10;
+const VERDICTS = { pass: "Passed.", fail: "Not passed.", error: "Not passed: your lock has an error.", defect: "No grade." };
+
+const [program, { courses, reference }] = await Promise.all([loadSimulator(), loadCourses()]);
+const grader = new Grader();
+const player = new Player(program, (action) => {
+  program.ccall("course_perform", null, ["string", "number", "number"], [action, 0, 0]);
+  player.show({ moves: action === "next" });
+});
+const editor = CodeMirror(element("editor"), {
+  mode: "lua",
+  lineNumbers: true,
+  lineWrapping: true,
+  matchBrackets: true,
+  screenReaderLabel: "Your lock, in Lua",
+  // Tab leaves the editor, so that it is no keyboard trap.
+  extraKeys: { Tab: false, "Shift-Tab": false, "Ctrl-Enter": () => void check(), "Cmd-Enter": () => void check() },
+});
+
+/** @type {import("./program").Course["assignments"][number]} */
+let assignment;
+let storageKey = "";
+/** The script that the result is about. @type {string | undefined} */
+let checkedScript;
+/** @type {CodeMirror.LineHandle | undefined} */
+let errorLine;
+
+/** @param {object} changes */
+const save = (changes) => noteStorage(store(storageKey, { ...load(storageKey), ...changes }));
+
+/** The oldest first. @returns {string[]} */
+const earlierDrafts = () => [load(storageKey).earlier].flat().filter((draft) => typeof draft === "string");
+
+/** Keeps the present draft for "Earlier draft". @param {string} script @param {string} notice */
+function replaceDraft(script, notice) {
+  const present = editor.getValue();
+  const earlier = earlierDrafts().filter((draft) => draft !== script && draft !== present);
+  if (present !== script && present !== assignment.starter) earlier.push(present);
+  save({ earlier: earlier.slice(-EARLIER_DRAFTS_MAX) });
+  editor.setValue(script);
+  element("earlier").hidden = earlier.length === 0;
+  setText("notice", notice);
+}
+
+/** @param {string} state @param {string} verdict @param {string} reason */
+function showResult(state, verdict, reason) {
+  element("result").hidden = state === "";
+  element("feedback").className = state;
+  setText("verdict", verdict);
+  setText("reason", reason);
+  setText("runs", "");
+  for (const id of ["player", "viewer", "onward", "outdated"]) element(id).hidden = true;
+  if (errorLine) editor.removeLineClass(errorLine, "background");
+}
+
+async function check() {
+  const script = (checkedScript = editor.getValue());
+  showResult("running", "Checking…", "");
+  /** @param {number} runs */
+  const showRuns = (runs) => setText("runs", runs > 1 ? `${runs.toLocaleString("en")} simulated runs` : "");
+  const grade = await grader.grade(assignment.exercise, script, "lock.lua", showRuns);
+  const passes = grade.result === "pass";
+  const reason = passes ? "Your lock met the goal in every run that the search tried. Hand it in as a file or a link." : grade.sentence;
+  showResult(passes ? "passed" : "failed", VERDICTS[grade.result], reason);
+  showRuns(grade.runs);
+  element("feedback").dataset.grade = grade.result;
+  element("outdated").hidden = editor.getValue() === script;
+  element("onward").hidden = !passes;
+  if (passes) save({ solved: true });
+  const line = Number(/lock\.lua:(\d+):/.exec(grade.reason)?.[1]);
+  if (line <= editor.lineCount() && editor.getValue() === script) errorLine = editor.addLineClass(line - 1, "background", "error-line");
+  const opening = "This run shows it. Step through it; your script stays as it is.";
+  if (grade.counterexample && program.ccall("course_open_counterexample", "boolean", ["string", "string"], [grade.counterexample, opening])) {
+    setLink("viewer", viewerAddress(program, grade.counterexample));
+    element("player").hidden = false;
+    player.show({ moves: false });
+  }
+  element("feedback").scrollIntoView({ block: "nearest" });
+}
+
+function download() {
+  const href = URL.createObjectURL(new Blob([editor.getValue()]));
+  create("a", { href, download: `${assignment.name}.lua` }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60_000);
+}
+
+async function copyLink() {
+  const address = editor.getValue() && viewerAddress(program, assignment.exercise, editor.getValue());
+  if (!address) return setText("notice", "This script has no link. Download it instead.");
+  const field = /** @type {HTMLInputElement} */ (element("link"));
+  Object.assign(field, { hidden: false, value: address }).select();
+  try {
+    await navigator.clipboard.writeText(address);
+    setText("notice", "Copied the link. It contains your script as it is now.");
+  } catch {
+    setText("notice", "Copy the link below. It contains your script as it is now.");
+  }
+}
+
+/** UTF-8, UTF-16 with a byte order mark, or else Latin-1, as `lockstep grade` reads it. @param {Uint8Array} bytes */
+function decoded(bytes) {
+  const encoding = bytes[0] === 0xff && bytes[1] === 0xfe ? "utf-16le" : bytes[0] === 0xfe && bytes[1] === 0xff ? "utf-16be" : "utf-8";
+  try {
+    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
+  } catch {
+    return new TextDecoder("latin1").decode(bytes);
+  }
+}
+
+/** @param {File | undefined} file */
+async function openFile(file) {
+  if (!file) return;
+  const script = file.size > 2 * SCRIPT_BYTES_MAX ? "\0" : decoded(new Uint8Array(await file.arrayBuffer()));
+  if (script.includes("\0")) return setText("notice", `${file.name} is no Lua script of at most 128 kB.`);
+  replaceDraft(script, `Opened ${file.name}.`);
+}
+
+function openAddressed() {
+  grader.cancel();
+  const found = findAddressed(courses, "assignments");
+  if (!found) return showMessage("This address names no assignment. Choose one under “All lessons”.");
+  const { course, index } = found;
+  assignment = course.assignments[index];
+  storageKey = `assignment/${idOf(course, assignment)}`;
+  checkedScript = undefined;
+  showMessage("");
+  document.title = `${assignment.title} · Lockstep`;
+  setText("place", `Assignment ${index + 1} of ${course.assignments.length}`);
+  setText("title", assignment.title);
+  element("statement").innerHTML = assignment.statement;
+  element("graded").replaceChildren(...assignment.graded.map((sentence) => create("li", {}, sentence)));
+  const next = course.assignments[index + 1];
+  setText("onward", next ? `${next.title} →` : "That was the last assignment. Back to the course →");
+  setLink("onward", next ? `#${idOf(course, next)}` : "index.html");
+  showResult("", "", "");
+  const { draft } = load(storageKey);
+  editor.setValue(typeof draft === "string" ? draft : assignment.starter);
+  editor.clearHistory();
+  editor.refresh();
+  element("earlier").hidden = earlierDrafts().length === 0;
+  scrollTo(0, 0);
+  element("title").focus();
+  grader.prepare();
+}
+
+const chooser = /** @type {HTMLInputElement} */ (element("file"));
+chooser.onchange = () => openFile(chooser.files?.[0]).then(() => (chooser.value = ""));
+element("open").onclick = () => chooser.click();
+element("check").onclick = check;
+element("download").onclick = download;
+element("share").onclick = copyLink;
+element("starter").onclick = () => replaceDraft(assignment.starter, "This is the starter. “Earlier draft” brings your script back.");
+element("earlier").onclick = () => {
+  // The newest one first, and the present draft goes to the far end, so that repeated clicks reach them all.
+  const drafts = earlierDrafts();
+  const script = drafts.pop() ?? editor.getValue();
+  save({ earlier: [editor.getValue(), ...drafts].filter((draft) => draft !== script) });
+  editor.setValue(script);
+  setText("notice", "This is an earlier draft. Press the button again for the others.");
+};
+editor.on("change", () => {
+  save({ draft: editor.getValue() });
+  setText("notice", "");
+  element("link").hidden = true;
+  element("outdated").hidden = checkedScript === undefined || checkedScript === editor.getValue();
+});
+// The same assignment in another tab: both show one draft, so that neither overwrites the other's work unseen.
+addEventListener("storage", () => {
+  const { draft } = load(storageKey);
+  if (typeof draft === "string" && draft !== editor.getValue()) editor.setValue(draft);
+});
+element("reference").innerHTML = reference;
+addEventListener("hashchange", openAddressed);
+openAddressed();
+performance.mark("first-frame");
