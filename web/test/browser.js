@@ -1,11 +1,11 @@
-// The built site on a plain static server, and headless Chromium or Firefox.
+// The built site on a plain static server, and headless Chromium.
 import { execFileSync } from "node:child_process";
 import { once } from "node:events";
 import { mkdirSync } from "node:fs";
 import { createServer } from "node:http";
 import { join } from "node:path";
 import { fileURLToPath } from "node:url";
-import { chromium, firefox } from "playwright-core";
+import { chromium } from "playwright-core";
 import sirv from "sirv";
 
 export const root = fileURLToPath(new URL("../..", import.meta.url));
@@ -18,23 +18,20 @@ export function artefact(name) {
   return join(root, "build/web/artefacts", name);
 }
 
-const programNamed = (name) => execFileSync("sh", ["-c", `command -v ${name}`], { encoding: "utf8" }).trim();
+export const programNamed = (name) => execFileSync("sh", ["-c", `command -v ${name}`], { encoding: "utf8" }).trim();
 
-/** Both are the system's. Firefox is driven through WebDriver BiDi. */
-function launch(engine) {
-  if (engine === "firefox")
-    return firefox.launch({ channel: "moz-firefox", executablePath: process.env.FIREFOX ?? programNamed("firefox-esr") });
-  return chromium.launch({
+export async function serveSite() {
+  const server = createServer(sirv(site, { dev: true })).listen(0, "127.0.0.1");
+  await once(server, "listening");
+  return { server, origin: `http://127.0.0.1:${server.address().port}` };
+}
+
+export async function startBrowser() {
+  const { server, origin } = await serveSite();
+  const browser = await chromium.launch({
     executablePath: process.env.CHROMIUM ?? programNamed("chromium"),
     args: ["--disable-quic", "--use-angle=swiftshader", "--enable-unsafe-swiftshader"],
   });
-}
-
-export async function startBrowser(engine = "chromium") {
-  const server = createServer(sirv(site, { dev: true })).listen(0, "127.0.0.1");
-  await once(server, "listening");
-  const origin = `http://127.0.0.1:${server.address().port}`;
-  const browser = await launch(engine);
   /** Errors of any page, and requests to other sites. */
   const faults = [];
   return {

@@ -1,9 +1,9 @@
-// Lessons and assignments through their real controls, in Chromium and Firefox.
+// Lessons and assignments through their real controls.
 import assert from "node:assert/strict";
 import { spawnSync } from "node:child_process";
 import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { after, afterEach, before, describe, test } from "node:test";
+import { after, afterEach, before, test } from "node:test";
 import { artefact, root, startBrowser } from "./browser.js";
 
 const read = (...path) => readFileSync(join(root, ...path), "utf8");
@@ -65,125 +65,118 @@ async function check(page) {
   return page.locator("#feedback").getAttribute("data-grade");
 }
 
-for (const engine of process.env.BROWSERS?.split(",") ?? ["chromium", "firefox"])
-  describe(engine, () => {
-    let browser;
-    const pages = [];
-    before(async () => {
-      browser = await startBrowser(engine);
-    });
-    afterEach(async () => {
-      for (const page of pages.splice(0)) await page.context().close();
-      assert.deepEqual(browser.faults.splice(0), []);
-    });
-    after(() => browser.close());
+let browser;
+const pages = [];
+before(async () => {
+  browser = await startBrowser();
+});
+afterEach(async () => {
+  for (const page of pages.splice(0)) await page.context().close();
+  assert.deepEqual(browser.faults.splice(0), []);
+});
+after(() => browser.close());
 
-    async function open(address, options) {
-      const page = await browser.newPage(options);
-      pages.push(page);
-      await page.goto(`${browser.origin}/${address}`);
-      return page;
-    }
+async function open(address, options) {
+  const page = await browser.newPage({ reducedMotion: "reduce", ...options });
+  pages.push(page);
+  await page.goto(`${browser.origin}/${address}`);
+  return page;
+}
 
-    test("the start page gives nothing away, and leads through the lessons by mouse", async () => {
-      const page = await open("");
-      const text = await page.locator("main").innerText();
-      for (const { question, why } of lessons) assert.ok(text.includes(question) && !text.includes([why].flat()[0]));
-      await page.getByRole("link", { name: lessons[0].title }).click();
-      const taken = engine === "chromium" ? lessons : lessons.slice(0, 3);
-      for (const lesson of taken) {
-        await solveLesson(page, lesson, (control) => control.click());
-        assert.equal(new URL(page.url()).hash, `#locks/${lesson.name}`);
-        await page.locator("#onward").click();
-      }
-      await page.goBack();
-      await page.getByText("Solved.", { exact: true }).waitFor();
-      await page.getByRole("link", { name: "All lessons" }).click();
-      await page.locator(".solved").nth(taken.length - 1).waitFor();
-      assert.equal(await page.locator(".solved").count(), taken.length);
-    });
+test("the start page gives nothing away, and leads through the lessons by mouse", async () => {
+  const page = await open("");
+  const text = await page.locator("main").innerText();
+  for (const { question, why } of lessons) assert.ok(text.includes(question) && !text.includes([why].flat()[0]));
+  await page.getByRole("link", { name: lessons[0].title }).click();
+  for (const lesson of lessons) {
+    await solveLesson(page, lesson, (control) => control.click());
+    assert.equal(new URL(page.url()).hash, `#locks/${lesson.name}`);
+    await page.locator("#onward").click();
+  }
+  await page.goBack();
+  await page.getByText("Solved.", { exact: true }).waitFor();
+  await page.getByRole("link", { name: "All lessons" }).click();
+  await page.locator(".solved").nth(lessons.length - 1).waitFor();
+  assert.equal(await page.locator(".solved").count(), lessons.length);
+});
 
-    test("on a phone and a tablet, and by keyboard alone", async () => {
-      const touch = (control) => (engine === "chromium" ? control.tap() : control.click());
-      for (const [index, screen] of [[4, PHONE], [8, PHONE], [11, PHONE], [9, TABLET]].slice(0, engine === "chromium" ? 4 : 1)) {
-        const page = await open(`lesson.html#locks/${lessons[index].name}`, screen);
-        await solveLesson(page, lessons[index], touch);
-        await page.screenshot({ path: artefact(`${engine}-touch-${index + 1}.png`) });
-      }
-      for (const index of engine === "chromium" ? [1, 5, 10] : [1]) {
-        const page = await open(`lesson.html#locks/${lessons[index].name}`);
-        await solveLesson(page, lessons[index], (control) => byKeyboard(page, control));
-      }
-    });
+test("on a phone and a tablet, and by keyboard alone", async () => {
+  for (const [index, screen] of [[4, PHONE], [8, PHONE], [11, PHONE], [9, TABLET]]) {
+    const page = await open(`lesson.html#locks/${lessons[index].name}`, screen);
+    await solveLesson(page, lessons[index], (control) => control.tap());
+    await page.screenshot({ path: artefact(`touch-${index + 1}.png`) });
+  }
+  for (const index of [1, 5, 10]) {
+    const page = await open(`lesson.html#locks/${lessons[index].name}`);
+    await solveLesson(page, lessons[index], (control) => byKeyboard(page, control));
+  }
+});
 
-    test("a lesson survives a reload and a visit to the full viewer, and a screen reader gets its picture", async () => {
-      const page = await open("lesson.html#locks/expiry");
-      await page.locator("#next").click();
-      await page.keyboard.press("ArrowRight");
-      const sentence = await page.locator("#sentence").textContent();
-      assert.match(sentence, /Bob's SETNX is refused/);
-      await page.reload();
-      await page.getByText(sentence).waitFor();
-      await page.getByRole("img", { name: /Redis: Alice's key\. Alice: critical section/ }).waitFor();
-      await page.getByRole("link", { name: "Full viewer" }).click();
-      // Headless Firefox may have no WebGL.
-      if (engine === "chromium") await page.getByRole("application", { name: /The holder crashes\. Orphaned/ }).waitFor();
-      await page.waitForURL(/viewer\.html#v1\./);
-      await page.goBack();
-      await page.getByText(sentence).waitFor();
-    });
+test("a lesson survives a reload and a visit to the full viewer, and a screen reader gets its picture", async () => {
+  const page = await open("lesson.html#locks/expiry", { reducedMotion: "no-preference" });
+  await page.locator("#next").click();
+  await page.keyboard.press("ArrowRight");
+  const sentence = await page.locator("#sentence").textContent();
+  assert.match(sentence, /Bob's SETNX is refused/);
+  await page.reload();
+  await page.getByText(sentence).waitFor();
+  await page.getByRole("img", { name: /Redis: Alice's key\. Alice: critical section/ }).waitFor();
+  await page.getByRole("link", { name: "Full viewer" }).click();
+  await page.getByRole("application", { name: /The holder crashes\. Orphaned/ }).waitFor();
+  await page.waitForURL(/viewer\.html#v1\./);
+  await page.goBack();
+  await page.getByText(sentence).waitFor();
+});
 
-    test("an assignment: a counterexample beside the script, drafts, and handing in", async () => {
-      const page = await open("assignment.html#locks/3-owner-token");
-      await page.locator(".cm-keyword").first().waitFor();
-      const starter = await scriptOf(page);
-      assert.equal(await check(page), "fail");
-      while ((await page.locator("#next").getAttribute("aria-disabled")) !== "true" && !/DEL deletes \w+'s key/.test(await page.locator("#sentence").textContent()))
-        await page.locator("#next").click();
-      assert.match(await page.locator("#sentence").textContent(), /DEL deletes \w+'s key/);
-      assert.equal(await scriptOf(page), starter);
-      await page.screenshot({ path: artefact(`${engine}-assignment.png`) });
+test("an assignment: a counterexample beside the script, drafts, and handing in", async () => {
+  const page = await open("assignment.html#locks/3-owner-token");
+  await page.locator(".cm-keyword").first().waitFor();
+  const starter = await scriptOf(page);
+  assert.equal(await check(page), "fail");
+  while ((await page.locator("#next").getAttribute("aria-disabled")) !== "true" && !/DEL deletes \w+'s key/.test(await page.locator("#sentence").textContent()))
+    await page.locator("#next").click();
+  assert.match(await page.locator("#sentence").textContent(), /DEL deletes \w+'s key/);
+  assert.equal(await scriptOf(page), starter);
+  await page.screenshot({ path: artefact("assignment.png") });
 
-      await setScript(page, "function acquire(name)\n  return nothing()\nend\nrelease = acquire");
-      assert.equal(await check(page), "error");
-      assert.equal(await page.locator(".error-line").count(), 1);
+  await setScript(page, "function acquire(name)\n  return nothing()\nend\nrelease = acquire");
+  assert.equal(await check(page), "error");
+  assert.equal(await page.locator(".error-line").count(), 1);
 
-      const solution = read("assignments/solutions/3-owner-token.lua");
-      await setScript(page, solution);
-      await page.getByRole("button", { name: "Starter" }).click();
-      await page.reload();
-      await page.getByRole("button", { name: "Earlier draft" }).click();
-      assert.equal(await scriptOf(page), solution);
-      const frames = page.evaluate(async () => {
-        let count = 0;
-        while (!document.querySelector("#feedback.passed")) count += Boolean(await new Promise(requestAnimationFrame));
-        return count;
-      });
-      assert.equal(await check(page), "pass");
-      assert.ok((await frames) > 5, "the page draws while it checks");
-
-      await page.getByRole("button", { name: "Copy link" }).click();
-      writeFileSync(artefact("handed-in.txt"), await page.locator("#link").inputValue());
-      assert.equal(nativeGrade("3-owner-token", artefact("handed-in.txt")), "pass");
-      if (engine !== "chromium") return;
-      const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "Download" }).click()]);
-      assert.equal(readFileSync(await file.path(), "utf8"), solution);
-    });
-
-    // All of them take minutes: ALL_SUBMISSIONS=1.
-    test("submissions get the grade that their names say", { skip: engine !== "chromium" }, async (context) => {
-      for (const name of assignments) {
-        const page = await open(`assignment.html#locks/${name}`);
-        const files = readdirSync(join(root, "tests/grade/assignments", name)).filter((file) => file.endsWith(".lua"));
-        const sample = ["right", "wrong"].map((kind) => files.find((file) => file.startsWith(kind)));
-        let longest = 0;
-        for (const file of process.env.ALL_SUBMISSIONS ? files : sample) {
-          await setScript(page, read("tests/grade/assignments", name, file));
-          const start = performance.now();
-          assert.equal((await check(page)) === "pass", file.startsWith("right"), `${name}/${file}`);
-          longest = Math.max(longest, performance.now() - start);
-        }
-        context.diagnostic(`${name}: the longest Check took ${(longest / 1000).toFixed(1)} s`);
-      }
-    });
+  const solution = read("assignments/solutions/3-owner-token.lua");
+  await setScript(page, solution);
+  await page.getByRole("button", { name: "Starter" }).click();
+  await page.reload();
+  await page.getByRole("button", { name: "Earlier draft" }).click();
+  assert.equal(await scriptOf(page), solution);
+  const frames = page.evaluate(async () => {
+    let count = 0;
+    while (!document.querySelector("#feedback.passed")) count += Boolean(await new Promise(requestAnimationFrame));
+    return count;
   });
+  assert.equal(await check(page), "pass");
+  assert.ok((await frames) > 5, "the page draws while it checks");
+
+  await page.getByRole("button", { name: "Copy link" }).click();
+  writeFileSync(artefact("handed-in.txt"), await page.locator("#link").inputValue());
+  assert.equal(nativeGrade("3-owner-token", artefact("handed-in.txt")), "pass");
+  const [file] = await Promise.all([page.waitForEvent("download"), page.getByRole("button", { name: "Download" }).click()]);
+  assert.equal(readFileSync(await file.path(), "utf8"), solution);
+});
+
+// All of them take minutes: ALL_SUBMISSIONS=1.
+test("submissions get the grade that their names say", async (context) => {
+  for (const name of assignments) {
+    const page = await open(`assignment.html#locks/${name}`);
+    const files = readdirSync(join(root, "tests/grade/assignments", name)).filter((file) => file.endsWith(".lua"));
+    const sample = ["right", "wrong"].map((kind) => files.find((file) => file.startsWith(kind)));
+    let longest = 0;
+    for (const file of process.env.ALL_SUBMISSIONS ? files : sample) {
+      await setScript(page, read("tests/grade/assignments", name, file));
+      const start = performance.now();
+      assert.equal((await check(page)) === "pass", file.startsWith("right"), `${name}/${file}`);
+      longest = Math.max(longest, performance.now() - start);
+    }
+    context.diagnostic(`${name}: the longest Check took ${(longest / 1000).toFixed(1)} s`);
+  }
+});

@@ -133,8 +133,10 @@ class RequestTeller {
     const std::size_t last =
         reply != nullptr ? reply->sent_fact : first_fact_at(*exchange.executed + Duration(1)) - 1;
     std::optional<Effect> change;
-    for (std::size_t i = first_fact_at(exchange.executed.value_or(facts_[last].at)); i <= last; ++i) {
-      if (facts_[i].process != exchange.server || facts_[i].peer != exchange.client) continue;
+    // With Raft it is not executed on arrival, and by the leader, whichever server was asked.
+    const TrueTime begin = exchange.executed.value_or(std::max(request.sent, facts_[last].at - 500ms));
+    for (std::size_t i = first_fact_at(begin); i <= last; ++i) {
+      if ((exchange.executed && facts_[i].process != exchange.server) || facts_[i].peer != exchange.client) continue;
       if (const std::optional<Effect> next = change_in(facts_[i], exchange.client); next && change)
         change->text += " and " + next->text;
       else if (next)
@@ -198,24 +200,28 @@ class RequestTeller {
     const Trip& request = story_.trips[exchange.trip];
     if (!exchange.reply || request.arrivals.empty()) return 1;
     const TrueTime replied = story_.trips[*exchange.reply].sent;
+    if (replied - request.sent > std::chrono::seconds(1)) return 1;
+    // Of each server, when it last heard of the request, and which hop that begins.
     std::map<ProcessId, std::pair<TrueTime, std::size_t>> reached{{exchange.server, {request.arrivals.front(), 1}}};
+    std::map<std::pair<MessageId, ProcessId>, std::size_t> hop_of;
     std::set<std::pair<ProcessId, ProcessId>> links;
     std::size_t hops = 1;
-    for (std::size_t i = exchange.trip; i < *exchange.reply && replied - request.sent < std::chrono::seconds(1); ++i) {
-      const Trip& trip = story_.trips[i];
-      const auto from = reached.find(trip.from);
-      if (from == reached.end() || trip.sent < from->second.first || trip.sent - from->second.first > 5ms ||
-          told_.trace.role_of(trip.to) != Role::node || trip.arrivals.empty() || trip.arrivals.front() > replied ||
-          !links.emplace(trip.from, trip.to).second)
-        continue;
-      const std::size_t hop = from->second.second;
-      step.messages.push_back({trip.from, trip.to, "", hop});
-      reached[trip.to] = {trip.arrivals.front(), hop + 1};
-      hops = std::max(hops, hop + 1);
+    for (std::size_t i = first_fact_at(request.arrivals.front()); i < step.fact; ++i) {
+      const Fact& fact = facts_[i];
+      if (!fact.peer || told_.trace.role_of(fact.peer) != Role::node) continue;
+      const auto from = reached.find(fact.process);
+      if (fact.kind == FactKind::message_sent && from != reached.end() && fact.at - from->second.first < 5ms)
+        hop_of[{fact.message, fact.process}] = from->second.second;
+      const auto sent = hop_of.find({fact.message, fact.peer});
+      if (fact.kind != FactKind::message_delivered || sent == hop_of.end()) continue;
+      if (!links.emplace(fact.peer, fact.process).second) continue;
+      step.messages.push_back({fact.peer, fact.process, "", sent->second});
+      reached[fact.process] = {fact.at, sent->second + 1};
+      hops = std::max(hops, sent->second + 1);
     }
     // A Raft follower has stored the entry by now, and applies it when it next hears from the leader.
     for (std::size_t i = step.fact; hops > 1 && i < facts_.size() && facts_[i].at - replied < 300ms; ++i)
-      if (const Fact& fact = facts_[i]; fact.peer == exchange.server && reached.contains(fact.process) &&
+      if (const Fact& fact = facts_[i]; reached.contains(fact.peer) && reached.contains(fact.process) &&
                                         (fact.kind == FactKind::key_set || fact.kind == FactKind::key_deleted))
         step.later_facts[fact.process] = i;
     return hops;
