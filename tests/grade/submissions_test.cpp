@@ -103,7 +103,8 @@ TEST_CASE("a fix has to be honest", "[grade]") {
   CHECK(with_bob(R"({"work": "1s"})") == "The program of bob no longer takes the lock \"checking\".");
   CHECK_THAT(with_bob(savings + ", " + checking), ContainsSubstring("fewer locks at once"));
   // The opposite order deadlocks at another start time, even if bob sleeps past this one.
-  CHECK_THAT(with_bob(R"({"sleep": "5s"}, {"acquire": "savings"}, {"work": "1s"}, )" + checking + R"(, {"release": "savings"})"),
+  CHECK_THAT(with_bob(R"({"sleep": "5s"}, {"acquire": "savings"}, {"work": "1s"}, )" + checking +
+                      R"(, {"release": "savings"})"),
              ContainsSubstring("There is a deadlock"));
 
   CHECK(grade_changes(lesson("failover-loses-the-lock"), "/faults/1/after=1h").sentence ==
@@ -118,14 +119,16 @@ TEST_CASE("a fault follows the lock to its command", "[grade]") {
 TEST_CASE("a counterexample that is handed in is graded as the submission that it came from", "[grade]") {
   const Exercise exercise = assignment("2-expiry");
   const Grade starter = grade(exercise, in_source("assignments/2-expiry/starter.lua"));
-  const Grade again = grade(exercise, submission_from_values(exercise, starter.counterexample.value_or(Json()), "x.json"));
+  const Grade again =
+      grade(exercise, submission_from_values(exercise, starter.counterexample.value_or(Json()), "x.json"));
   CHECK(again.result == Grade::Result::fail);
   CHECK(again.reason == starter.reason);
 }
 
 TEST_CASE("a Markdown fence around a submission is ignored", "[grade]") {
   const Exercise exercise = assignment("1-setnx");
-  CHECK(submission_from_text(exercise, "```lua\r\nfunction acquire() end\r\nrelease = acquire\r\n```\r\n", "a.lua").scenario);
+  CHECK(submission_from_text(exercise, "```lua\r\nfunction acquire() end\r\nrelease = acquire\r\n```\r\n", "a.lua")
+            .scenario);
   const Grade broken = grade(exercise, submission_from_text(exercise, "```lua\nx = = 1\n```", "a.lua"));
   CHECK_THAT(broken.sentence, ContainsSubstring("The Lua code has an error: a.lua:2:"));
 }

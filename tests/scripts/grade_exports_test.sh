@@ -2,7 +2,7 @@
 . "$(dirname "$0")/support.sh"
 rm -rf work
 mkdir work
-cd work
+cd work || exit 1
 assignment=$source_folder/assignments/1-setnx
 right=$source_folder/assignments/solutions/1-setnx.lua
 wrong=$source_folder/tests/grade/assignments/1-setnx/wrong-zero-is-true.lua

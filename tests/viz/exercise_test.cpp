@@ -36,7 +36,8 @@ class Pupil {
 
   /// Sends what the setting's control sends for this value.
   void enter(const Change& change) {
-    const bool is_lock = change.pointer == "/algorithm/name" || (change.pointer == "/algorithm" && change.value.is_string());
+    const bool is_lock =
+        change.pointer == "/algorithm/name" || (change.pointer == "/algorithm" && change.value.is_string());
     const std::vector<ExerciseControl> all = exercise_controls(*lab_, model().whole_run()->scenario);
     const auto control = std::find_if(all.begin(), all.end(), [&](const ExerciseControl& one) {
       return one.pointer == (is_lock ? "/algorithm/name" : change.pointer);
@@ -127,7 +128,8 @@ TEST_CASE("choosing a lock changes nothing that the exercise forbids, and a faul
   pupil.act("lock.set", "set-token");
   CHECK(pupil.has_solved());
   pupil.act("lab.set", "/algorithm/ttl=200ms");
-  CHECK(pupil.feedback() == "Not solved yet. Both alice and bob are in the critical section at once, even without any fault.");
+  CHECK(pupil.feedback() ==
+        "Not solved yet. Both alice and bob are in the critical section at once, even without any fault.");
   pupil.act("lock.set", "set-blind-del");
   CHECK(pupil.model().whole_run()->scenario.algorithm.ttl == 200ms);
   CHECK(pupil.model().whole_run()->scenario.duration == 6s);

@@ -55,7 +55,8 @@ Review review_of(const grading::Exercise& exercise, grading::Grade grade, const 
   return review;
 }
 
-Json settings_as_filed(const std::vector<Change>& answer, const Json& filed, const Json& written, const std::string& file) {
+Json settings_as_filed(const std::vector<Change>& answer, const Json& filed, const Json& written,
+                       const std::string& file) {
   const auto answered = [&](Json values) -> std::optional<Scenario> {
     for (const Change& change : answer)
       if (make_change(change, values)) return std::nullopt;
@@ -67,6 +68,11 @@ Json settings_as_filed(const std::vector<Change>& answer, const Json& filed, con
          {std::vector<std::string>{"clients", "populations"}, {"storage", "stores"}, {"nodes"}})
       if (std::any_of(keys.begin(), keys.end(), [&](const auto& key) { return change.pointer.starts_with('/' + key); }))
         for (const std::string& key : keys) settings[key] = filed.value(key, Json());
+  if (std::any_of(answer.begin(), answer.end(),
+                  [](const Change& one) { return one.pointer.find("/algorithm", 1) != std::string::npos; }) &&
+      filed.value("algorithm", Json()).is_object())
+    settings["algorithm"] = filed["algorithm"];  // a client's own lock inherits what is spelt out here
+  if (settings.contains("nodes") && !settings["nodes"].is_object()) settings.erase("nodes");  // the editor needs one
   return settings.empty() || answered(filed) == answered(written) ? Json::object() : settings;
 }
 
@@ -108,7 +114,8 @@ std::shared_ptr<const grading::Exercise> Reviewer::exercise() { return rules_.is
 
 void Reviewer::start(Json version, std::shared_ptr<const picture::Recording> shown) {
   review_.reset();
-  grader_.order([version = std::move(version), shown = std::move(shown), source = source_, is_set = rules_.is_set, baseline = baseline_](auto& desk) {
+  grader_.order([version = std::move(version), shown = std::move(shown), source = source_, is_set = rules_.is_set,
+                 baseline = baseline_](auto& desk) {
     const std::shared_ptr<const grading::Exercise> exercise = is_set ? source->exercise() : nullptr;
     if (!exercise) return desk.publish({judgement_of(baseline, shown->scenario, shown->run)});
     grading::Grade grade = grading::grade(*exercise, submission_from_values(*exercise, version, source->file()),

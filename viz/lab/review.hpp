@@ -22,7 +22,8 @@ struct ExerciseRules {
   Json as_filed = Json::object();
 };
 
-/// Prepares `version` for a change at `pointer`: see ExerciseRules::as_filed. Settings that differ from `original` stay.
+/// Prepares `version` for a change at `pointer`: see ExerciseRules::as_filed. Settings that differ from `original`
+/// stay.
 void use_filed_form(const ExerciseRules& rules, std::string_view pointer, const Json& original, Json& version);
 
 struct Review {

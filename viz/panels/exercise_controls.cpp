@@ -18,7 +18,8 @@ std::optional<Parameter> reaching(Parameter parameter, const Json& answer) {
   if (answer.is_null() || (parameter.kind == ParameterKind::flag && answer.is_boolean())) return parameter;
   const std::string word = answer.is_string() ? answer.get<std::string>() : "";
   if (parameter.kind == ParameterKind::word)
-    return std::count(parameter.words.begin(), parameter.words.end(), word) > 0 ? std::optional(parameter) : std::nullopt;
+    return std::count(parameter.words.begin(), parameter.words.end(), word) > 0 ? std::optional(parameter)
+                                                                                : std::nullopt;
   const std::optional<Duration> length = parse_duration(word).value;
   if (parameter.kind == ParameterKind::duration ? !length : !answer.is_number()) return std::nullopt;
   const double value = length ? static_cast<double>(length->count()) : answer.get<double>();
@@ -85,8 +86,9 @@ class ControlList {
     const Json present = scenario.contains(at) ? scenario[at] : Json();
     if (answer.is_null() && present.is_null()) return;
     if (!answer.is_boolean())
-      return add_control(
-          {.kind = ControlKind::text, .pointer = pointer, .is_long = (answer.is_null() ? present : answer).is_structured()});
+      return add_control({.kind = ControlKind::text,
+                          .pointer = pointer,
+                          .is_long = (answer.is_null() ? present : answer).is_structured()});
     const bool is_on = present.is_boolean() ? present.get<bool>() : !answer.get<bool>();
     add_control({.kind = ControlKind::parameter,
                  .pointer = pointer,

@@ -12,6 +12,7 @@
 #include "sim/program/run_options.hpp"
 #include "sim/program/scenario_files.hpp"
 #include "sim/report/progress.hpp"
+#include "sim/report/table.hpp"
 #include "sim/story/format/settings.hpp"
 #include "sim/story/format/write.hpp"
 #include "sim/study/batch.hpp"
@@ -181,7 +182,9 @@ Action add_grade(CLI::App& app, const CommandContext& context) {
   command->add_option("EXERCISE", arguments->exercise, "The lecturer's scenario file, or a name from the catalogue")
       ->type_name("")
       ->required();
-  command->add_option("SUBMISSIONS", arguments->submissions, "A file, folder or zip per student, or a folder or zip of these")
+  command
+      ->add_option("SUBMISSIONS", arguments->submissions,
+                   "A file, folder or zip per student, or a folder or zip of these")
       ->type_name("")
       ->required();
   command->add_option("--csv", arguments->csv, "Also write the grades for a spreadsheet")->type_name("OUT.csv");

@@ -80,7 +80,8 @@ Unpacked unpack_source(zip_source_t* source, const HandedFile& archive, Allowanc
 void add_archive(HandedFile file, Allowance& outer, std::size_t depth, std::vector<HandedFile>& files) {
   const std::string bytes = std::exchange(file.bytes, std::string()).value_or("");
   Allowance allowance{.limits = student_archive_limits, .outer = &outer};
-  Unpacked inner = unpack_source(zip_source_buffer_create(bytes.data(), bytes.size(), 0, nullptr), file, allowance, depth);
+  Unpacked inner =
+      unpack_source(zip_source_buffer_create(bytes.data(), bytes.size(), 0, nullptr), file, allowance, depth);
   file.problem = inner.problem.empty() && inner.files.empty() ? "the archive is empty" : inner.problem;
   if (!file.problem.empty()) files.push_back(std::move(file));
   std::move(inner.files.begin(), inner.files.end(), std::back_inserter(files));
@@ -153,9 +154,9 @@ Unpacked unpack_source(zip_source_t* source, const HandedFile& archive, Allowanc
 bool is_zip_name(const std::string& name) { return boost::iends_with(name, ".zip"); }
 
 bool may_be_text(const std::string& name) {
-  constexpr std::array<std::string_view, 20> others = {".pdf", ".doc",  ".docx", ".odt", ".pages", ".pptx", ".xlsx",
-                                                       ".png", ".jpg",  ".jpeg", ".gif", ".heic",  ".svg",  ".mp4",
-                                                       ".mov", ".rar",  ".7z",   ".gz",  ".tgz",   ".tar"};
+  constexpr std::array<std::string_view, 20> others = {".pdf", ".doc", ".docx", ".odt", ".pages", ".pptx", ".xlsx",
+                                                       ".png", ".jpg", ".jpeg", ".gif", ".heic",  ".svg",  ".mp4",
+                                                       ".mov", ".rar", ".7z",   ".gz",  ".tgz",   ".tar"};
   return std::none_of(others.begin(), others.end(),
                       [&name](std::string_view extension) { return boost::iends_with(name, extension); });
 }

@@ -19,7 +19,7 @@
 namespace lockstep::grading {
 namespace {
 
-enum class Likelihood : std::uint8_t { none, handed_out, aside, answer };
+enum class Likelihood : std::uint8_t { none, other_json, starter, aside, answer };
 
 /// Empty: it is no regular file, or too large.
 std::string content_of(const HandedFile& file) {
@@ -34,19 +34,20 @@ std::string content_of(const HandedFile& file) {
 }
 
 Likelihood likelihood_of(const Exercise& exercise, const std::string& name, const std::string& text) {
+  const LuaSource* starter = lua_source_of(exercise.scenario.algorithm);
   if (boost::iends_with(name, ".lua") || boost::iends_with(name, ".lua.txt")) {
-    const LuaSource* starter = lua_source_of(exercise.scenario.algorithm);
-    return starter != nullptr && boost::trim_copy(starter->text) == text ? Likelihood::handed_out : Likelihood::answer;
+    return starter != nullptr && boost::trim_copy(starter->text) == text ? Likelihood::starter : Likelihood::answer;
   }
   const bool is_json = text.starts_with('{');
   if (is_json && (boost::contains(text, "\"lockstep_view\"") || boost::contains(text, "\"algorithm\""))) {
-    const bool is_exercise = std::filesystem::path(exercise.scenario.file).filename() == name && boost::contains(text, "\"goal\"");
-    return is_exercise                                       ? Likelihood::handed_out
-           : boost::contains(text, '"' + std::string(counterexample_title)) ? Likelihood::aside
-                                                            : Likelihood::answer;
+    // Where the answer is Lua, the exercise's file is none, although the students' copy may differ from the lecturer's.
+    const std::string& file = exercise.scenario.file;
+    if (std::filesystem::path(file).filename() == name && (starter != nullptr || text == content_of({.path = file})))
+      return Likelihood::other_json;
+    return boost::contains(text, '"' + std::string(counterexample_title)) ? Likelihood::aside : Likelihood::answer;
   }
   if (!is_json && has_link(text)) return boost::istarts_with(name, "readme") ? Likelihood::aside : Likelihood::answer;
-  return boost::iends_with(name, ".json") ? Likelihood::handed_out : Likelihood::none;
+  return boost::iends_with(name, ".json") ? Likelihood::other_json : Likelihood::none;
 }
 
 std::string names_below_top(const std::vector<const HandedFile*>& files) {
@@ -63,7 +64,7 @@ std::string names_below_top(const std::vector<const HandedFile*>& files) {
 
 std::vector<const HandedFile*> best_candidates(const Exercise& exercise, const std::vector<HandedFile>& files) {
   std::vector<const HandedFile*> best;
-  Likelihood highest = Likelihood::handed_out;
+  Likelihood highest = Likelihood::other_json;
   for (const HandedFile& file : files) {
     if (!may_be_text(file.path) || is_zip_name(file.path)) continue;
     const Likelihood likelihood = likelihood_of(exercise, file.place.back(), content_of(file));

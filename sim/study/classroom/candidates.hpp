@@ -10,7 +10,8 @@ namespace lockstep::grading {
 /// exercise, and JSON that is no scenario count only if there is nothing else.
 std::vector<const HandedFile*> best_candidates(const Exercise& exercise, const std::vector<HandedFile>& files);
 
-/// The only candidate, of which copies do not count. If there is none or more than one, its `problem` names the files. Needs: there is a file.
+/// The only candidate, of which copies do not count. If there is none or more than one, its `problem` names the files.
+/// Needs: there is a file.
 HandedFile answer_among(const Exercise& exercise, const std::vector<HandedFile>& files);
 
 }  // namespace lockstep::grading

@@ -30,7 +30,8 @@ HandedFiles files_in_folder(const std::string& folder, const std::vector<Submiss
     for (const fs::path& part : fs::path(one.path).lexically_relative(folder)) file.place.push_back(part.string());
     Unpacked inner;
     // A folder that holds nothing but a download is that export.
-    if (is_zip_file(one.path)) inner = unpack(one.path, listed.size() == 1 ? class_archive_limits : student_archive_limits);
+    if (is_zip_file(one.path))
+      inner = unpack(one.path, listed.size() == 1 ? class_archive_limits : student_archive_limits);
     for (HandedFile& entry : inner.files) entry.place.insert(entry.place.begin(), file.place.begin(), file.place.end());
     file.problem = inner.problem;
     if (inner.files.empty()) files.push_back(std::move(file));
@@ -39,13 +40,16 @@ HandedFiles files_in_folder(const std::string& folder, const std::vector<Submiss
   return files;
 }
 
-bool has_answer(const Exercise& exercise, const HandedFiles& files) { return !best_candidates(exercise, files).empty(); }
+bool has_answer(const Exercise& exercise, const HandedFiles& files) {
+  return !best_candidates(exercise, files).empty();
+}
 
 bool is_wrapped(const HandedFiles& files) {
   const auto is_inside = [&files](const HandedFile& file) {
     return file.place.size() > 1 && file.place.front() == files.front().place.front();
   };
-  return !files.empty() && std::all_of(files.begin(), files.end(), is_inside) && !platform_name(files.front().place.front());
+  return !files.empty() && std::all_of(files.begin(), files.end(), is_inside) &&
+         !platform_name(files.front().place.front());
 }
 
 /// Without the folders that hold everything.
@@ -82,10 +86,10 @@ std::vector<Student> students_of(HandedFiles files) {
     const std::string& top = file.place.front();
     const std::optional<PlatformName> named = platform_name(top);
     const bool is_loose = !named && file.place.size() == 1;
-    const auto [known, is_new] =
-        indices.try_emplace(named ? std::pair(named->student, '#' + named->id) : std::pair(top, std::string()), students.size());
+    const auto [known, is_new] = indices.try_emplace(
+        named ? std::pair(named->student, '#' + named->id) : std::pair(top, std::string()), students.size());
     if (is_new)
-      students.push_back({named                           ? named->student
+      students.push_back({named                          ? named->student
                           : is_loose || is_zip_name(top) ? without_extension(top)
                                                          : top,
                           named ? named->id : "", is_loose});
@@ -106,8 +110,9 @@ void add_class(const Exercise& exercise, HandedFiles files, const std::string& p
   const auto is_loose_answer = [&exercise](const Student& one) {
     return one.is_loose_file && has_answer(exercise, one.files);
   };
-  const bool is_export = std::none_of(students.begin(), students.end(), is_loose_answer) &&
-                         std::any_of(students.begin(), students.end(), [](const Student& one) { return !one.is_loose_file; });
+  const bool is_export =
+      std::none_of(students.begin(), students.end(), is_loose_answer) &&
+      std::any_of(students.begin(), students.end(), [](const Student& one) { return !one.is_loose_file; });
   for (Student& student : students) {
     HandedFile& first = student.files.front();
     std::error_code error;
@@ -135,7 +140,8 @@ void add_zip(const Exercise& exercise, const std::string& path, const std::strin
 
 }  // namespace
 
-Roster find_roster(const Exercise& exercise, const std::vector<std::string>& paths, std::vector<std::string>& problems) {
+Roster find_roster(const Exercise& exercise, const std::vector<std::string>& paths,
+                   std::vector<std::string>& problems) {
   Roster roster;
   for (const std::string& path : paths) {
     std::error_code error;

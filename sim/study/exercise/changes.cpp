@@ -89,7 +89,8 @@ std::optional<Scenario> with_removed_faults(const Exercise& exercise, Scenario s
   for (std::size_t i = 0; i < own.size() && i <= faults.size() && faults.size() < own.size(); ++i) {
     const bool is_there = i < faults.size() && faults[i].kind == own[i].kind &&
                           faults[i].processes == own[i].processes && faults[i].groups == own[i].groups;
-    if (!is_there && may_be_removed(exercise, i)) faults.insert(faults.begin() + static_cast<std::ptrdiff_t>(i), own[i]);
+    if (!is_there && may_be_removed(exercise, i))
+      faults.insert(faults.begin() + static_cast<std::ptrdiff_t>(i), own[i]);
   }
   if (faults.size() != own.size()) return std::nullopt;
   return scenario;

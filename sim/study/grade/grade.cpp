@@ -12,6 +12,7 @@
 #include "sim/study/grade/as_graded.hpp"
 #include "sim/study/grade/lua_rules.hpp"
 #include "sim/study/grade/plain_words.hpp"
+#include "sim/study/grade/simplify.hpp"
 #include "sim/study/grade/variants.hpp"
 
 namespace lockstep::grading {
@@ -46,6 +47,7 @@ std::optional<Objection> objection_to(const Exercise& exercise, const Json& valu
   effort.count_run();
   std::optional<Objection> found =
       objection_to_own_run(exercise, scenario, run(scenario, {.events_max = exercise.events_max}));
+  if (found && exercise.is_fix) return without_needless_faults(exercise, std::move(*found), scenario);
   if (!found && exercise.is_fix) found = lingering_lock(exercise, scenario);
   if (!found && exercise.is_fix) found = failing_variant(exercise, scenario, effort);
   return found;
@@ -97,7 +99,8 @@ Grade grade(const Exercise& exercise, const std::function<Submission()>& read, c
   Grade outcome{.runs = effort.runs(), .is_stopped = effort.is_stopped()};
   if (!objection) return outcome;
   outcome.result = objection->result;
-  outcome.sentence = sentence_for(*objection, submission.scenario ? &*submission.scenario : nullptr, 20 * exercise.events_max);
+  outcome.sentence =
+      sentence_for(*objection, submission.scenario ? &*submission.scenario : nullptr, 20 * exercise.events_max);
   outcome.reason = std::move(objection->reason);
   if (objection->shown_by) outcome.counterexample = counterexample_of(std::move(*objection->shown_by));
   return outcome;
@@ -122,7 +125,8 @@ Grade grade(const Exercise& exercise, const std::string& path) {
 }
 
 Grade grade(const Exercise& exercise, Submission submission, const GradeOptions& options) {
-  return grade(exercise, [&submission] { return std::move(submission); }, options);
+  return grade(
+      exercise, [&submission] { return std::move(submission); }, options);
 }
 
 }  // namespace lockstep::grading

@@ -21,7 +21,8 @@ struct Grade {
   std::string reason;  ///< empty if it passes
   std::uint64_t runs = 0;
   std::optional<Json> counterexample;  ///< a scenario that shows the reason; nothing if none was run
-  /// The reason for a beginner, in whole sentences: what was missed, and under which fault or timing. Empty if it passes.
+  /// The reason for a beginner, in whole sentences: what was missed, and under which fault or timing. Empty if it
+  /// passes.
   std::string sentence{};
   bool is_stopped = false;  ///< by GradeOptions::should_stop; the result is then `error`
 };

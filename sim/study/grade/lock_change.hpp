@@ -8,8 +8,9 @@
 
 namespace lockstep::grading {
 
-/// The exercise's values with this built-in lock. Options that the exercise states stay if the lock has them, the others
-/// are the lock's defaults, and triggers follow as below. The result may be unreadable: the lock may need other servers.
+/// The exercise's values with this built-in lock. Options that the exercise states stay if the lock has them, the
+/// others are the lock's defaults, and triggers follow as below. The result may be unreadable: the lock may need other
+/// servers.
 Json exercise_with_lock(const Exercise& exercise, const std::string& name);
 
 /// A fault that waits for a command of the exercise's lock waits for the command that `scenario`'s lock sends at the

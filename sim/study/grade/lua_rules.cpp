@@ -76,9 +76,9 @@ std::optional<Objection> slow_handover(const Exercise& exercise, Scenario probe,
     if (probe.clients.size() == 1) {
       usual_wait = wait;
     } else if (!last.granted || wait > usual_wait + handover_slack) {
-      const std::string missed = fmt::format(
-          "a release does not free the lock: {} asks just after {} has released it, and {}", runner.name,
-          probe.clients.end()[-2].name, last.granted ? "has to wait " + about(wait) : "does not get it");
+      const std::string missed =
+          fmt::format("a release does not free the lock: {} asks just after {} has released it, and {}", runner.name,
+                      probe.clients.end()[-2].name, last.granted ? "has to wait " + about(wait) : "does not get it");
       return Objection{"release", missed, missed, std::move(probe), false};
     }
     if (!last.released) break;
@@ -102,11 +102,12 @@ std::optional<Objection> overstated_validity(const Scenario& scenario, const Run
     if (!expiry || Duration(claim.value) <= *expiry + redis_resolution ||
         Duration(claim.value) <= clocks.read(own.client, claim.clock, claim.at))
       continue;
-    const std::string missed = fmt::format(
-        "the lease that {} {} claims to be valid {}", run.trace.name_of(own.client),
-        claim.kind == FactKind::granted ? "gets" : "renews",
-        claim.value == never_ends ? "for ever, although its key expires"
-                                  : fmt::format("for {} after its key has expired", about(Duration(claim.value) - *expiry)));
+    const std::string missed =
+        fmt::format("the lease that {} {} claims to be valid {}", run.trace.name_of(own.client),
+                    claim.kind == FactKind::granted ? "gets" : "renews",
+                    claim.value == never_ends
+                        ? "for ever, although its key expires"
+                        : fmt::format("for {} after its key has expired", about(Duration(claim.value) - *expiry)));
     return Objection{"validity", fmt::format("valid_until is too late at {}: {}", words_of(claim.at), missed), missed,
                      scenario};
   }

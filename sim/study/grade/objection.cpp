@@ -87,7 +87,8 @@ std::optional<Objection> objection_to_own_run(const Exercise& exercise, const Sc
   if (std::optional<Unfinished> found = unfinished_client(exercise, scenario, run, false))
     return Objection{"", reason, std::move(found->what), std::move(found->scenario)};
   Objection objection = plainly(reason);
-  if (std::optional<analysis::NoProgress> blocked = analysis::find_no_progress(scenario); blocked && blocked->what == reason)
+  if (std::optional<analysis::NoProgress> blocked = analysis::find_no_progress(scenario);
+      blocked && blocked->what == reason)
     objection.shown_by = std::move(blocked->scenario);
   return objection;
 }

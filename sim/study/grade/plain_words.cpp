@@ -68,15 +68,16 @@ std::string request_of(const Fact& event, const Trace& trace) {
 /// What a process does in an event, as "gets the lock" and as "getting the lock".
 std::pair<std::string, std::string> deed_of(const TriggerSpec& when, const Run& run) {
   const Fact* event = trigger_in(run, when);
-  const std::string request = event != nullptr                  ? request_of(*event, run.trace)
+  const std::string request = event != nullptr                 ? request_of(*event, run.trace)
                               : when.operation == no_operation ? "a request"
                                                                : std::string(name_of(when.operation));
   const bool is_client = event != nullptr && run.trace.role_of(event->process) == Role::client;
   const std::string received = is_client ? "the reply to " + request : request;
   const std::span<const Acquisition> all = run.history.acquisitions();
-  const bool has_other_lock = !when.resource.empty() && std::any_of(all.begin(), all.end(), [&](const Acquisition& one) {
-    return run.trace.name_of(one.resource) != when.resource;
-  });
+  const bool has_other_lock =
+      !when.resource.empty() && std::any_of(all.begin(), all.end(), [&](const Acquisition& one) {
+        return run.trace.name_of(one.resource) != when.resource;
+      });
   const std::string lock = has_other_lock ? fmt::format("the lock \"{}\"", when.resource) : "the lock";
   const std::map<FactKind, std::array<std::string, 3>> deeds = {
       {FactKind::acquire_started, {"asks", "asking", "for " + lock}},
@@ -90,6 +91,8 @@ std::pair<std::string, std::string> deed_of(const TriggerSpec& when, const Run& 
       {FactKind::message_delivered, {"receives", "receiving", received}},
       {FactKind::command_executed, {"executes", "executing", request}},
       {FactKind::request_timed_out, {"gives", "giving", "up waiting for a reply"}},
+      {FactKind::store_read, {"serves", "serving", "a read"}},
+      {FactKind::store_written, {"accepts", "accepting", "a write"}},
       {FactKind::key_set, {"sets", "setting", "the key"}},
       {FactKind::key_deleted, {"deletes", "deleting", "the key"}},
       {FactKind::key_expired, {"expires", "expiring", "the key"}},
@@ -107,7 +110,9 @@ std::string moment_of(const FaultSpec& fault, const Run& run) {
   const auto [does, doing] = deed_of(when, run);
   const std::string delay = fault.after.expected() < 1ms ? " right after " : ", " + roughly(fault.after) + " after ";
   const bool is_own = fault.processes.size() == 1 && fault.processes.front() == when.process;
-  return delay + (is_own ? doing : (when.process.empty() ? "a process" : when.process) + ' ' + does);
+  const bool is_at_store = when.fact == FactKind::store_read || when.fact == FactKind::store_written;
+  const std::string anybody = is_at_store ? "the store" : "a process";
+  return delay + (is_own ? doing : (when.process.empty() ? anybody : when.process) + ' ' + does);
 }
 
 std::string ends_of(const FaultSpec& fault) {
@@ -122,12 +127,9 @@ std::string ends_of(const FaultSpec& fault) {
 }
 
 std::string kind_name(FaultKind kind) {
-  const std::map<FaultKind, std::string> names = {{FaultKind::stop, "pause"},
-                                                  {FaultKind::step_clock, "clock jump"},
-                                                  {FaultKind::drift, "clock drift"},
-                                                  {FaultKind::slow, "slowdown"},
-                                                  {FaultKind::suspend, "suspension"},
-                                                  {FaultKind::loss, "message loss"}};
+  const std::map<FaultKind, std::string> names = {
+      {FaultKind::stop, "pause"},    {FaultKind::step_clock, "clock jump"}, {FaultKind::drift, "clock drift"},
+      {FaultKind::slow, "slowdown"}, {FaultKind::suspend, "suspension"},    {FaultKind::loss, "message loss"}};
   if (const auto found = names.find(kind); found != names.end()) return found->second;
   for (const FaultWord& word : fault_words())
     if (word.kind == kind) return spaced(word.name);
@@ -142,14 +144,15 @@ std::string effect_of(const FaultSpec& fault) {
     return fmt::format("{} pause{}{}", who, is_plural ? "" : "s", fault.lasts ? lasts : " for good");
   if (fault.kind == FaultKind::crash)
     return fmt::format("{} crash{}{}", who, is_plural ? "" : "es",
-                       fault.lasts ? " (and restarts " + roughly(*fault.lasts) + " later)" : "");
+                       fault.lasts ? " (down for " + roughly(*fault.lasts) + ")" : "");
   if (fault.kind == FaultKind::step_clock)
     return fmt::format("the clock of {} jumps {} by {}", who, fault.by < 0s ? "back" : "forward",
                        about(std::chrono::abs(fault.by)));
   if (fault.kind == FaultKind::partition && !fault.groups.empty())
     return fmt::format("the network cuts {} off from {}{}", in_a_row(fault.groups[0]),
                        fault.groups.size() > 1 ? in_a_row(fault.groups[1]) : "all others", lasts);
-  if (fault.kind == FaultKind::slow_link) return fmt::format("messages between {} are delayed{}", ends_of(fault), lasts);
+  if (fault.kind == FaultKind::slow_link)
+    return fmt::format("messages between {} are delayed{}", ends_of(fault), lasts);
   return fmt::format("there is a{}{}", fault_noun(fault).substr(3), lasts);
 }
 
@@ -195,9 +198,9 @@ std::string setting_of_fault(const std::vector<std::string>& parts, const Scenar
   const std::size_t index = index_in(parts[1]).value_or(SIZE_MAX);
   std::string fault = index < scenario.faults.size() ? fault_noun(scenario.faults[index]) : "an added fault";
   if (parts.size() == 2) return fault;
-  const std::map<std::string, std::string> aspects = {{"for", "the length"},  {"after", "the delay"},
-                                                      {"at", "the time"},     {"when", "the trigger"},
-                                                      {"by", "the size"},     {"times", "the factor"}};
+  const std::map<std::string, std::string> aspects = {{"for", "the length"}, {"after", "the delay"},
+                                                      {"at", "the time"},    {"when", "the trigger"},
+                                                      {"by", "the size"},    {"times", "the factor"}};
   if (parts[2] == "data") return "what survives " + fault;
   if (const auto found = aspects.find(parts[2]); found != aspects.end()) return found->second + " of " + fault;
   const bool is_target = std::any_of(fault_words().begin(), fault_words().end(),
@@ -211,7 +214,8 @@ std::string setting_of_client(const std::vector<std::string>& parts) {
   if (parts.size() == 2) return parts[0] == "clients" ? "the client " + who : "a group of clients called " + parts[1];
   if (parts[2] == "starts") return "the start time of " + who;
   if (parts[2] == "count") return fmt::format("the number of {} clients", parts[1]);
-  if (parts[2] == "algorithm") return (parts.size() == 3 || parts[3] == "name" ? "the lock" : "the " + words_from(parts, 3)) + " of " + who;
+  if (parts[2] == "algorithm")
+    return (parts.size() == 3 || parts[3] == "name" ? "the lock" : "the " + words_from(parts, 3)) + " of " + who;
   if (parts[2].starts_with("on_")) return fmt::format("what {} does {}", who, words_from(parts, 2));
   if (parts[2] != "does") return fmt::format("the {} of {}", words_from(parts, 2), who);
   std::vector<std::size_t> numbers;
@@ -266,7 +270,7 @@ std::string plain_violation(const Violation& violation, const Run& run) {
     case Check::lost_update:
       return "an update is lost";
     case Check::oversold:
-      return "more is taken than is in stock";
+      return "a counter in the store, such as the stock, goes below zero";
     case Check::foreign_release:
       return fmt::format("the lock of {} is {} by {}", name(1),
                          run.trace.facts()[violation.fact].kind == FactKind::key_deleted ? "deleted" : "renewed",
@@ -307,7 +311,8 @@ std::string circumstances_of(const Scenario& shown, const Run& run, const Scenar
   for (std::size_t i = 0; i < run.fault_begins.size(); ++i)
     if (run.fault_begins[i] != TrueTime::max()) phrases.push_back(plain_fault(shown, i, run));
   const bool is_calm = phrases.empty();
-  if (phrases.size() > faults_told) phrases = {fmt::format("{} other faults strike", phrases.size() - 1), phrases.back()};
+  if (phrases.size() > faults_told)
+    phrases = {fmt::format("{} other faults strike", phrases.size() - 1), phrases.back()};
   const std::vector<std::string> timing = timing_phrases(shown, usual);
   phrases.insert(phrases.end(), timing.begin(), timing.end());
   std::string text = phrases.empty() ? "" : " if " + phrases.front();

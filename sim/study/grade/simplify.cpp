@@ -104,4 +104,15 @@ Objection simplified(const Exercise& exercise, Objection objection, const Scenar
   return Simplification(exercise, std::move(objection), submitted).result();
 }
 
+Objection without_needless_faults(const Exercise& exercise, Objection objection, Scenario submitted) {
+  if (objection.rule.empty() || submitted.faults.empty()) return objection;
+  submitted.faults.clear();
+  submitted.choices.clear();
+  std::optional<Objection> calm =
+      objection_to_variant(exercise, submitted, run(submitted, {.events_max = exercise.events_max}));
+  if (!calm || calm->rule != objection.rule) return objection;
+  calm->reason += " (without the exercise's own faults)";
+  return std::move(*calm);
+}
+
 }  // namespace lockstep::grading

@@ -9,4 +9,8 @@ namespace lockstep::grading {
 /// dozen runs within the exercise's limits. Needs: `objection` is of objection_to_variant().
 Objection simplified(const Exercise& exercise, Objection objection, const Scenario& submitted);
 
+/// The same objection to the run without the exercise's faults, if it fails so too: they are then not to blame.
+/// Errors: RunError.
+Objection without_needless_faults(const Exercise& exercise, Objection objection, Scenario submitted);
+
 }  // namespace lockstep::grading

@@ -43,7 +43,8 @@ std::vector<std::string> doubts_about_fault_model(const Exercise& exercise) {
     doubts.push_back(fmt::format("The exercise cannot be graded: {} {}.", problem.pointer, message_of(problem)));
   if (!doubts.empty()) return doubts;
   if (exercise.answer) {
-    const Grade own = grade(exercise, submission_from_values(exercise, exercise.answer->values, exercise.scenario.file));
+    const Grade own =
+        grade(exercise, submission_from_values(exercise, exercise.answer->values, exercise.scenario.file));
     if (own.result == Grade::Result::pass) return {};
     doubts.push_back("The exercise's own answer does not solve it. " + own.sentence);
   }

@@ -32,7 +32,7 @@ Ruling ruling_on(Check check, const Bounds& bounds) {
        {"the store accepts no write from a client after another has taken over the lock",
         "the store accepts a write from a client after another has taken over the lock"}},
       {Check::lost_update, {"no update is lost", "an update is lost"}},
-      {Check::oversold, {"no more is taken than is in stock", "more is taken than is in stock"}},
+      {Check::oversold, {"no counter in the store goes below zero", "a counter in the store goes below zero"}},
       {Check::foreign_release,
        {"no client deletes or renews another's lock", "a client deletes or renews another's lock"}},
       {Check::token_order,
@@ -70,16 +70,18 @@ std::string plain_number(const NumberExpectation& bound, const Scenario& scenari
 void add_goal(const Exercise& exercise, std::vector<std::string>& phrases) {
   const Scenario& scenario = exercise.scenario;
   if (!exercise.any_of.empty())
-    phrases.emplace_back(exercise.any_of.size() == check_numbers().size()
-                             ? "something goes wrong: for example two holders at once, a lost update or an endless wait"
-                             : "the data is corrupted: an update is lost, a stale write accepted or the stock oversold");
+    phrases.emplace_back(
+        exercise.any_of.size() == check_numbers().size()
+            ? "something goes wrong: for example two holders at once, a lost update or an endless wait"
+            : "the data is corrupted: an update is lost, a stale write accepted or the stock oversold");
   for (const Check check : exercise.goal.sometimes) phrases.push_back(ruling_on(check, scenario.bounds).sometimes);
   for (const Check check : exercise.goal.never)
     if (exercise.is_goal_stated || is_applicable(check, scenario) ||
         (exercise.answer && is_applicable(check, exercise.answer->scenario)))
       phrases.push_back(ruling_on(check, scenario.bounds).never);
   for (const NumberExpectation& bound : exercise.goal.numbers)
-    if (const std::string phrase = plain_number(bound, scenario); std::count(phrases.begin(), phrases.end(), phrase) == 0)
+    if (const std::string phrase = plain_number(bound, scenario);
+        std::count(phrases.begin(), phrases.end(), phrase) == 0)
       phrases.push_back("in the run as given, " + phrase);
 }
 
@@ -90,9 +92,11 @@ void add_duties(const Exercise& exercise, std::vector<std::string>& phrases) {
   };
   if (has_client_to_finish(exercise)) {
     const std::vector<std::string>& excused = exercise.excused;
-    phrases.push_back(fmt::format(
-        "every client that does not crash finishes its work within {}{}", about(exercise.time_limit),
-        excused.empty() ? "" : excused.size() > 3 ? ", except those that cannot" : ", except " + in_a_row(excused)));
+    phrases.push_back(fmt::format("every client that does not crash finishes its work within {}{}",
+                                  about(exercise.time_limit),
+                                  excused.empty()      ? ""
+                                  : excused.size() > 3 ? ", except those that cannot"
+                                                       : ", except " + in_a_row(excused)));
   } else {
     phrases.emplace_back("the lock is still granted");
   }
@@ -111,9 +115,13 @@ void add_duties(const Exercise& exercise, std::vector<std::string>& phrases) {
 }
 
 std::string plain_item(const explore::MenuItem& item) {
-  const std::map<std::string_view, std::string> nouns = {
-      {"step_clock", "clock jump"}, {"drift", "clock drift"}, {"slow", "slowdown"},     {"suspend", "suspension"},
-      {"loss", "message loss"},     {"stall", "network stall"}, {"order", "reordering of simultaneous events"}};
+  const std::map<std::string_view, std::string> nouns = {{"step_clock", "clock jump"},
+                                                         {"drift", "clock drift"},
+                                                         {"slow", "slowdown"},
+                                                         {"suspend", "suspension"},
+                                                         {"loss", "message loss"},
+                                                         {"stall", "network stall"},
+                                                         {"order", "reordering of simultaneous events"}};
   const auto noun = nouns.find(item.name);
   std::string text = "a " + (noun == nouns.end() ? std::string(item.name) : noun->second);
   std::replace(text.begin(), text.end(), '_', ' ');
@@ -121,8 +129,10 @@ std::string plain_item(const explore::MenuItem& item) {
   for (const std::string& name : item.targets)
     targets.push_back(name == "clients" ? "a client" : name == "servers" ? "a server" : name);
   if (!targets.empty()) text += " of " + in_a_row(targets, "or");
-  if (item.bound == explore::unbounded) return item.kind == FaultKind::stop ? text + (targets.empty() ? " of any length" : " for any time") : text;
-  if (item.magnitude == explore::Magnitude::ppm) return fmt::format("{} of up to {} %", text, static_cast<double>(item.bound) / 1e4);
+  if (item.bound == explore::unbounded)
+    return item.kind == FaultKind::stop ? text + (targets.empty() ? " of any length" : " for any time") : text;
+  if (item.magnitude == explore::Magnitude::ppm)
+    return fmt::format("{} of up to {} %", text, static_cast<double>(item.bound) / 1e4);
   if (item.magnitude == explore::Magnitude::factor) return fmt::format("{} of up to {} times", text, item.bound);
   return fmt::format("{} {} up to {}", text, targets.empty() ? "of" : "for", about(Duration(item.bound)));
 }
@@ -161,7 +171,8 @@ std::vector<std::string> goal_sentences(const Exercise& exercise, const GradeOpt
     add_search(exercise, options, phrases);
   }
   for (const std::string& pointer : exercise.may_change)
-    if (std::string name = plain_setting(pointer, exercise.scenario); std::count(allowed.begin(), allowed.end(), name) == 0)
+    if (std::string name = plain_setting(pointer, exercise.scenario);
+        std::count(allowed.begin(), allowed.end(), name) == 0)
       allowed.push_back(std::move(name));
   phrases.push_back("you may change " + (allowed.empty() ? "nothing" : "only " + in_a_row(allowed)));
   for (std::string& phrase : phrases) phrase = sentence_of(std::move(phrase));

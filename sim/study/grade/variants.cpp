@@ -111,24 +111,24 @@ std::optional<Duration> last_expiry(const Acquisition& holder, const Run& run) {
 }
 
 /// The search's runs are too short for a TTL of hours. So the first holder is paused until its key has expired, and the
-/// others start only then.
+/// others start only then. A key without a TTL may hold a timestamp instead, so its holder is paused for a month.
 std::optional<Objection> pause_past_expiry(const Exercise& exercise, const Scenario& scenario, Effort& effort) {
   Scenario probe = without_faults(scenario);
   const Run calm = run(probe, {.events_max = exercise.events_max});
   if (calm.history.beliefs().empty() || scenario.jobs || !scenario.arrivals.empty()) return std::nullopt;
   const Acquisition& holder = calm.history.acquisitions()[calm.history.beliefs().front().acquisition];
-  const std::optional<Duration> expiry = last_expiry(holder, calm);
-  if (!expiry || *expiry < scenario.duration / 2) return std::nullopt;
+  const Duration expiry = last_expiry(holder, calm).value_or(30 * 24h);
+  if (expiry < scenario.duration / 2) return std::nullopt;
   const std::string name(calm.trace.name_of(holder.client));
   for (ClientSpec& client : probe.clients)
-    if (client.name != name) client.starts = Distribution::constant(*expiry + 1s);
-  probe.duration = *expiry + 2 * scenario.duration;
+    if (client.name != name) client.starts = Distribution::constant(expiry + 1s);
+  probe.duration = expiry + 2 * scenario.duration;
   for (const FactKind moment : {FactKind::granted, FactKind::write_started}) {
     probe.faults = {{.name = std::string(explore::injected_prefix) + "1",
                      .when = TriggerSpec{.fact = moment, .process = name},
                      .kind = FaultKind::stop,
                      .processes = {name},
-                     .lasts = Distribution::constant(*expiry + scenario.duration)}};
+                     .lasts = Distribution::constant(expiry + scenario.duration)}};
     if (!explore::is_on_menu(probe.faults.front(), menu_of(exercise), probe)) break;
     try {
       if (std::optional<Objection> found = objection_to_one_run(exercise, probe, effort)) return found;
@@ -190,9 +190,10 @@ std::optional<Objection> failing_variant(const Exercise& exercise, const Scenari
   const bool has_faults = !scenario.faults.empty();
   std::optional<Objection> found;
   if (has_faults && reaches(false, Reach::one_run)) found = objection_to_one_run(exercise, calm, effort);
-  if (!found && !exercise.fault_model.empty()) found = pause_past_expiry(exercise, scenario, effort);
   if (!found && reaches(false, Reach::timing)) found = search_variants(exercise, calm, effort);
   if (!found && has_faults && reaches(true, Reach::timing)) found = search_variants(exercise, scenario, effort);
+  if (!found && !exercise.fault_model.empty() && !effort.should_stop())
+    found = pause_past_expiry(exercise, scenario, effort);
   if (!found || found->result != Grade::Result::fail) return found;
   found = simplified(exercise, std::move(*found), scenario);
   const Scenario& shown = *found->shown_by;
