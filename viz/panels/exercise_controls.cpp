@@ -64,6 +64,9 @@ class ControlList {
     control.label = grading::plain_setting(control.pointer, shown_);
     for (const std::string_view lead : {"the ", "whether "})
       if (control.label.starts_with(lead)) control.label.erase(0, lead.size());
+    // These two come together, and so fit on one line.
+    if (control.pointer == "/algorithm/fencing") control.label = "issue fencing tokens";
+    if (control.pointer == "/storage/checks_fencing_token") control.label = "store checks tokens";
     control.parameter.pointer = control.pointer;
     control.parameter.name = control.name;
     control.parameter.label = control.label;
@@ -142,8 +145,11 @@ std::set<std::string> draw_exercise_controls(const Model& model, const LabDesk& 
   if (std::any_of(all.begin(), all.end(), is_long) && !model.is_editing &&
       button(ui, "lab/edit", "Open the editor", true, "E"))
     ui.ask("editor.toggle");
+  bool follows_switch = false;
   for (const ExerciseControl& control : all) {
     const std::string mark = "lab/" + control.name;
+    const bool is_switch = control.kind == ControlKind::parameter && control.parameter.kind == ParameterKind::flag;
+    if (std::exchange(follows_switch, is_switch) && is_switch) beside(ui, "\u2713 " + control.label);
     if (control.kind == ControlKind::parameter) {
       controls.draw(control.parameter, ui);
       drawn.insert(control.pointer);

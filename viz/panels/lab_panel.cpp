@@ -32,7 +32,7 @@ class LabPanel final : public Panel {
     draw_verdict(model, ui);
     on_top_.clear();
     if (!lab_->diagnosis().explanation()) on_top_ = draw_exercise_controls(model, *lab_, controls_, ui);
-    draw_goal(ui);
+    for (const std::string& sentence : lab_->goal()) ui.words(sentence, Face::small, ui.look.ink);
     draw_odds(model, ui);
     draw_thresholds(ui);
     draw_diagnosis(lab_->diagnosis(), ui);
@@ -51,7 +51,9 @@ class LabPanel final : public Panel {
     if (keeps_height)
       ImGui::PushClipRect(corner, {corner.x + ImGui::GetWindowWidth(), corner.y + verdict_high_}, true);
     const std::optional<Judgement> judgement = lab_->judgement(model);
-    if (!judgement || !lab_->rules().task.empty()) ui.words(lab_->task(model));
+    const bool offers_goal = lab_->rules().is_set && !lab_->diagnosis().explanation() &&
+                             (lab_->shows_goal() || !judgement || !judgement->is_good());
+    if (!judgement || (!lab_->rules().task.empty() && !lab_->diagnosis().explanation())) ui.words(lab_->task(model));
     if (judgement)
       ui.words(judgement->sentence, Face::strong,
                lab_->is_grading() ? ui.look.ink : judgement->is_good() ? ui.look.good : ui.look.danger_text);
@@ -65,10 +67,11 @@ class LabPanel final : public Panel {
     } else {
       if (lab_->is_grading() && lab_->rules().is_set)
         ui.quiet("grading\u2026");
-      else if (!lab_->turn().empty() && !lab_->has_counterexample())
+      else if (!lab_->turn().empty() && !offers_goal)
         ui.words(lab_->turn(), Face::small, ui.look.quiet);
       ui.mark("lab/difference");
     }
+    if (offers_goal) draw_goal_buttons(ui);
     if (keeps_height)
       ImGui::PopClipRect();
     else
@@ -77,14 +80,12 @@ class LabPanel final : public Panel {
     ImGui::Dummy({1, ui.em(0.1F)});
   }
 
-  void draw_goal(Ui& ui) {
-    if (!lab_->rules().is_set || lab_->diagnosis().explanation()) return;
+  void draw_goal_buttons(Ui& ui) {
     if (chip(ui, "lab/goal", "What is graded", lab_->shows_goal())) ui.ask("lab.goal");
     if (lab_->has_counterexample()) {
       beside(ui, "Show the failing run");
       if (button(ui, "lab/counterexample", "Show the failing run", true, "Undo leads back")) ui.ask("lab.find-failure");
     }
-    for (const std::string& sentence : lab_->goal()) ui.words(sentence, Face::small, ui.look.ink);
   }
 
   void draw_buttons(Ui& ui) {
