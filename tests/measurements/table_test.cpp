@@ -115,6 +115,12 @@ TEST_CASE("any text gives either measurements or problems") {
                                            "0.1 secs]",
                                            "GC(1) Pause Young ",
                                            "[1s]",
+                                           "gc 1 @1s 1%: 1+2+3 ms clock",
+                                           "[1:0x1] 5 ms: Scavenge 1 MB, ",
+                                           "s{quantile=\"0.5\"} ",
+                                           "s{quantile=\"1\"} 7\n",
+                                           "s_sum ",
+                                           "{\"resultType\":",
                                            "s_bucket{le=\"1\"} ",
                                            "s_bucket{le=\"+Inf\"} 5"};
   std::uint64_t draws = 0;

@@ -13,8 +13,10 @@ struct Sample {
   std::vector<Duration> values;
   std::uint64_t count = 0;  ///< of measurements; the values of a histogram are quantiles
   std::optional<Duration> interval;
-  std::string description;         ///< `CSV, column "duration" in ms, 12 values`
-  std::vector<std::string> notes;  ///< sentences about what was skipped or assumed
+  std::string description;            ///< `CSV, column "duration" in ms, 12 values`
+  std::vector<std::string> notes;     ///< sentences about what was skipped or assumed
+  std::vector<std::string> warnings;  ///< sentences about what can change a conclusion
+  std::string unrelated_metrics;  ///< instead of values or a problem: names, of which none is about the wanted pauses
 };
 
 Sample read_table(std::string_view text, const MeasurementOptions& options, Problems& problems);
@@ -23,6 +25,7 @@ bool is_gc_log(std::string_view text);
 Sample read_gc_log(std::string_view text, Problems& problems);
 
 bool is_prometheus_text(std::string_view text);
+/// Reads a summary too, and the JSON result of a query.
 Sample read_histogram(std::string_view text, const MeasurementOptions& options, Problems& problems);
 
 // Wording that the readers share.

@@ -4,10 +4,12 @@
 #include <algorithm>
 #include <utility>
 
-#include "sim/story/format/limits.hpp"
 #include "sim/story/format/measurements/formats.hpp"
 #include "sim/story/format/measurements/gc_log_line.hpp"
+#include "sim/story/format/measurements/gc_pauses.hpp"
+#include "sim/story/format/measurements/jvm_stops.hpp"
 #include "sim/story/format/scanning.hpp"
+#include "sim/story/format/units.hpp"
 
 namespace lockstep::measuring {
 namespace {
@@ -24,19 +26,17 @@ bool begins_jdk8_pause(std::string_view text) {
   return !text.starts_with("Worker") && is_among(take_while(text, letters), {"", "pause", "remark", "cleanup"});
 }
 
-/// The time that a log covers. A timestamp far before the previous one begins another run of the JVM.
-class CoveredTime {
+/// By the uptime if the log has it, else by the date.
+class GcLogClock {
  public:
-  void add(Duration time) {
-    if (last_ && time < *last_ && time > *last_ / 2 && time > *last_ - 600s) return;  // threads log out of order
-    if (last_ && time > *last_) total_ = std::min(total_ + (time - *last_), limits::any_duration);
-    last_ = time;
+  void add(const GcLogLine& line) {
+    if (line.uptime) by_uptime_.add(*line.uptime);
+    if (line.date) by_date_.add(*line.date);
   }
-  Duration total() const { return total_; }
+  Duration covered() const { return by_uptime_.total() > 0s ? by_uptime_.total() : by_date_.total(); }
 
  private:
-  std::optional<Duration> last_;
-  Duration total_{0};
+  CoveredTime by_uptime_, by_date_;
 };
 
 class GcLogReader {
@@ -44,18 +44,18 @@ class GcLogReader {
   void read_line(std::string_view text) {
     ++line_number_;
     const GcLogLine line = split_gc_log_line(text);
-    if (line.uptime) by_uptime_.add(*line.uptime);
-    if (line.date) by_date_.add(*line.date);
+    clock_.add(line);
+    now_ = line.uptime ? line.uptime : line.date;
     std::string_view message = line.message;
     if (const std::size_t at = message.find(stopped_prefix); at != message.npos) {
       read_jdk8(message.substr(0, at));
       message.remove_prefix(at);
-      add(safepoints_, message.substr(0, message.find(", ")));
+      add_safepoint(line, message.substr(0, message.find(", ")));
     } else if (message.starts_with("Safepoint \"")) {
       message.remove_prefix(std::min(message.find("Total:"), message.size()));
-      add(safepoints_, take_until(message, ","));
+      add_safepoint(line, message.substr(0, message.find(", ")));
     } else if (message.starts_with("Allocation Stall (")) {
-      add(stalls_, message);
+      if (const auto stall = duration_of(message)) stalls_.push_back(*stall);
     } else if (skip(message, "GC(")) {
       read_unified(message);
     } else {
@@ -65,65 +65,64 @@ class GcLogReader {
 
   Sample finish(Problems& problems) {
     if (open_pause_ != 0) incomplete_.push_back(open_pause_);
-    // Safepoint times contain the GC pauses, the time to reach the safepoint, and the pauses that are no GC.
-    const bool uses_safepoints = !safepoints_.empty() && safepoints_.size() * 10 >= pauses_.size() * 9 &&
-                                 longest(safepoints_) >= longest(pauses_) / 10 * 9;
-    Sample sample{.values = std::move(uses_safepoints ? safepoints_ : pauses_)};
-    sample.count = sample.values.size();
-    if (sample.count == 0) {
+    JvmStops::Result found = stops_.take();
+    if (found.stops.empty()) {
       problems.add({"", "at least one pause in the GC log", "none; ZGC logs its pauses only with -Xlog:gc*", ""});
       return {};
     }
-    sample.description =
-        fmt::format("JVM GC log{}, {}", dialect_, counted(sample.count, uses_safepoints ? "safepoint pause" : "pause"));
-    const Duration covered = by_uptime_.total() > 0s ? by_uptime_.total() : by_date_.total();
-    if (covered > 0s && sample.count > 1) {
-      sample.interval = std::max(covered / static_cast<std::int64_t>(sample.count), Duration(1));
-      sample.description +=
-          fmt::format(" in {} (one every {})", rounded_duration(covered), rounded_duration(*sample.interval));
-    } else {
-      sample.notes.emplace_back("The log has too few timestamps or pauses to give a rate.");
+    const bool has_safepoints = found.without_safepoint < found.stops.size();
+    const std::string log = fmt::format("JVM GC log{}", dialect_);
+    Sample sample =
+        sample_of_pauses({.log = log,
+                          .noun = found.without_safepoint == 0 ? "safepoint pause" : "pause",
+                          .pauses = std::move(found.stops),
+                          .covered = (found.has_separate_safepoint_log ? safepoint_clock_ : clock_).covered(),
+                          .incomplete_lines = std::move(incomplete_)},
+                         problems);
+    if (has_safepoints && found.without_safepoint > 0) {
+      sample.notes.push_back(fmt::format("Safepoint times are missing for {} of them.", found.without_safepoint));
     }
-    if (!incomplete_.empty())
-      sample.notes.push_back("Skipped " + counted_lines(incomplete_, "incomplete record") + ".");
+    if (found.joined > 0) {
+      sample.notes.push_back(
+          fmt::format("Joined {} to the pause that ended just before.", counted(found.joined, "full collection")));
+    }
     if (!stalls_.empty()) {
       sample.notes.push_back(fmt::format("Not counted: {} of single threads, up to {}.",
                                          counted(stalls_.size(), "allocation stall"),
-                                         rounded_duration(longest(stalls_))));
+                                         rounded_duration(*std::max_element(stalls_.begin(), stalls_.end()))));
     }
     return sample;
   }
 
  private:
-  static Duration longest(const std::vector<Duration>& values) {
-    return values.empty() ? 0s : *std::max_element(values.begin(), values.end());
+  std::optional<Duration> duration_of(std::string_view text) {
+    const std::optional<Duration> duration = trailing_duration(text);
+    if (!duration) incomplete_.push_back(line_number_);
+    return duration;
   }
 
-  void add(std::vector<Duration>& values, std::string_view text) {
-    if (const auto duration = trailing_duration(text)) {
-      values.push_back(*duration);
-    } else {
-      incomplete_.push_back(line_number_);
-    }
+  void add_safepoint(const GcLogLine& line, std::string_view text) {
+    safepoint_clock_.add(line);
+    if (const auto length = duration_of(text)) stops_.add_safepoint(*length);
   }
 
   /// "7) Pause Young (Normal) 6M->2M(32M) 4.344ms". With -Xlog:gc* a line without a duration announces the pause.
   void read_unified(std::string_view message) {
     dialect_ = " (unified)";
-    const std::string_view id = take_while(message, digits);
+    const std::int64_t id = parse_measured(take_while(message, digits), 1ns).value_or(0ns).count();
     take_while(message, ") \tyYO:");  // generational ZGC names the generation
     if (!message.starts_with("Pause ")) return;
-    if (message.ends_with("ms")) {
-      // Serial and CMS log a full collection inside the young pause that contains it.
-      if (id == announced_id_ && pauses_.size() == pauses_before_ + 1) pauses_.pop_back();
-      if (id == announced_id_) announced_id_ = {};
-      add(pauses_, message);
-    } else if (contains(message, "->")) {
-      incomplete_.push_back(line_number_);
-    } else if (message.starts_with("Pause Young")) {
-      announced_id_ = id;
-      pauses_before_ = pauses_.size();
+    if (!message.ends_with("ms")) {
+      if (contains(message, "->")) incomplete_.push_back(line_number_);
+      return;
     }
+    const std::optional<Duration> length = duration_of(message);
+    if (!length) return;
+    // Serial and CMS log a full collection inside the young pause that contains it.
+    if (message.starts_with("Pause Young") && last_full_id_ == id + 1) stops_.remove_nested(*length);
+    const bool is_full = message.starts_with("Pause Full");
+    last_full_id_ = is_full ? id : -1;
+    stops_.add_collection({*length, now_ ? std::optional(*now_ - *length) : std::nullopt, is_full});
   }
 
   /// A pause is one pair of brackets that ends with its duration. It may span lines and contain timed phases.
@@ -136,13 +135,17 @@ class GcLogReader {
       if (begins_jdk8_pause(message.substr(at)) && !std::exchange(may_nest_, false)) {
         if (open_pause_ != 0) incomplete_.push_back(open_pause_);
         open_pause_ = line_number_;
+        open_collection_ = {.start = now_, .is_full = message.substr(at).starts_with("[Full GC")};
         depth_ = 1;
         dialect_ = " (JDK 8)";
       } else if (open_pause_ != 0) {
         depth_ += message[at] == '[' ? 1 : -1;
         if (depth_ > 0) continue;
         constexpr std::size_t longest_duration = 40;
-        add(pauses_, message.substr(0, at).substr(at - std::min(at, longest_duration)));
+        if (const auto length = duration_of(message.substr(0, at).substr(at - std::min(at, longest_duration)))) {
+          open_collection_.length = *length;
+          stops_.add_collection(open_collection_);
+        }
         open_pause_ = 0;
         may_nest_ = false;
       }
@@ -151,12 +154,14 @@ class GcLogReader {
 
   std::size_t line_number_ = 0;
   std::string_view dialect_;
-  std::vector<Duration> pauses_, safepoints_, stalls_;
+  std::optional<Duration> now_;
+  JvmStops stops_;
+  std::vector<Duration> stalls_;
   std::vector<std::size_t> incomplete_;
-  CoveredTime by_uptime_, by_date_;
-  std::string_view announced_id_;  // unified: the young pause that has begun
-  std::size_t pauses_before_ = 0;
-  std::size_t open_pause_ = 0;  // JDK 8: the line of the pause whose bracket is open
+  GcLogClock clock_, safepoint_clock_;
+  std::int64_t last_full_id_ = -1;  // unified: of the last pause, if it was a full collection
+  std::size_t open_pause_ = 0;      // JDK 8: the line of the pause whose bracket is open
+  JvmCollection open_collection_;
   int depth_ = 0;
   bool may_nest_ = false;
 };

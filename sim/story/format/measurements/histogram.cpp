@@ -1,14 +1,13 @@
-// Reads a classic histogram from the Prometheus text format, as a /metrics endpoint serves it.
+// Turns the buckets and the sum of a classic Prometheus histogram into quantiles.
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <map>
+#include <cmath>
 
 #include "sim/kernel/ascii.hpp"
-#include "sim/story/format/measurements/cells.hpp"
-#include "sim/story/format/measurements/formats.hpp"
+#include "sim/story/format/limits.hpp"
+#include "sim/story/format/measurements/prometheus_metric.hpp"
 #include "sim/story/format/scanning.hpp"
-#include "sim/story/format/suggestion.hpp"
 #include "sim/story/format/units.hpp"
 
 namespace lockstep::measuring {
@@ -16,198 +15,212 @@ namespace {
 
 using namespace scanning;
 
-using Labels = std::map<std::string_view, std::string_view>;
-
-struct Series {
-  std::string_view name;  // without "_bucket"
-  Labels labels;
-};
-
-struct BucketLine {
-  std::size_t line;
-  Labels labels;  // without "le"
-  std::string_view bound, count;
-};
-
 /// Cumulative counts by upper bound.
-using Buckets = std::map<Duration, double>;
+using CumulativeCounts = std::map<Duration, double>;
 constexpr Duration infinite_bound = Duration::max();
-constexpr std::uint64_t max_quantiles = 100'000;
 
-/// Removes `name{label="value",...}` from the front.
-std::optional<Series> take_series(std::string_view& text) {
-  Series series{.name = take_until(text, "{ \t,;\"")};
-  if (series.name.ends_with("_bucket")) series.name.remove_suffix(7);
-  take_while(text, blanks);
-  if (!skip(text, "{")) return series;
-  for (take_while(text, blanks); !skip(text, "}"); take_while(text, ", \t")) {
-    const std::string_view label = stripped(take_until(text, "="));
-    take_while(text, "= ");
-    if (!skip(text, "\"")) return std::nullopt;
-    std::size_t end = 0;
-    while (end < text.size() && text[end] != '"') end += text[end] == '\\' ? 2U : 1U;
-    if (end >= text.size()) return std::nullopt;
-    series.labels[label] = text.substr(0, end);
-    text.remove_prefix(end + 1);
-  }
-  return series;
-}
-
-std::map<std::string_view, std::vector<BucketLine>> bucket_lines_by_metric(std::string_view text, Problems& problems) {
-  std::map<std::string_view, std::vector<BucketLine>> metrics;
-  for (std::size_t number = 1; !text.empty(); ++number) {
-    const std::string_view line = stripped(take_line(text));
-    if (line.starts_with('#')) continue;
-    std::string_view rest = line;
-    std::optional<Series> series = take_series(rest);
-    if (!series && contains(line, "_bucket")) {
-      problems.add(problem_in_line(number, "a bucket such as name_bucket{le=\"0.5\"} 12", quote(line)));
-    }
-    if (!series || !series->labels.contains("le")) continue;
-    const std::string_view bound = series->labels.extract("le").mapped();
-    take_while(rest, blanks);
-    metrics[series->name].push_back({number, std::move(series->labels), bound, take_until(rest, blanks)});
-  }
-  return metrics;
-}
-
-std::map<Labels, Buckets> buckets_by_series(const std::vector<BucketLine>& lines, Duration unit, Problems& problems) {
-  std::map<Labels, std::map<Duration, const BucketLine*>> ordered;
-  for (const BucketLine& line : lines) {
-    const auto bound = is_among(lower(line.bound), {"+inf", "inf"}) ? infinite_bound : parse_measured(line.bound, unit);
+CumulativeCounts counts_of(const MetricSeries& series, Duration unit, Problems& problems) {
+  std::map<Duration, const Point*> by_bound;
+  for (const Point* point : series.steps) {
+    const std::string& text = point->series.labels.at("le");
+    const auto bound = is_among(lower(text), {"+inf", "inf"}) ? infinite_bound : parse_measured(text, unit);
     if (!bound || *bound < 0s) {
-      problems.add(problem_in_line(line.line, "an upper bound that is a duration", quote(line.bound)));
-    } else if (!ordered[line.labels].emplace(*bound, &line).second) {
-      problems.add(problem_in_line(line.line, "a new bucket", "le=" + quote(line.bound) + " again; keep one scrape"));
+      problems.add(problem_at(*point, "an upper bound that is a duration", quote(text)));
+    } else if (!by_bound.emplace(*bound, point).second) {
+      problems.add(problem_at(*point, "a new bucket", "le=" + quote(text) + " again; keep one scrape"));
+      return {};
     }
   }
-  std::map<Labels, Buckets> series;
-  for (const auto& [labels, by_bound] : ordered) {
-    Duration before{0};
-    for (const auto& [bound, line] : by_bound) {
-      const auto millionths = parse_measured(line->count, 1ms);  // the result of a query need not be whole
-      if (!millionths || *millionths < before) {
-        problems.add(problem_in_line(line->line,
-                                     millionths ? "a cumulative count, not below the previous bucket's," : "a count",
-                                     quote(line->count)));
-        continue;
-      }
-      before = *millionths;
-      series[labels][bound] = static_cast<double>(before.count()) / 1e6;
-    }
-    if (!by_bound.empty() && !by_bound.contains(infinite_bound)) {
-      problems.add(problem_in_line(by_bound.rbegin()->second->line, "the bucket le=\"+Inf\" after the one",
-                                   "none, so the longest observations may be missing"));
+  CumulativeCounts counts;
+  double before = 0;
+  for (const auto& [bound, point] : by_bound) {
+    const std::optional<double> count = parse_amount(point->value);  // the result of a query need not be whole
+    if (!count || *count > 1e18) {
+      problems.add(problem_at(*point, "a count", quote(point->value)));
+    } else if (*count < before * (1 - 1e-9)) {  // rate() rounds each bucket by itself
+      problems.add(problem_at(*point, "a cumulative count, not below the previous bucket's,", quote(point->value)));
+    } else {
+      before = counts[bound] = std::max(before, *count);
     }
   }
-  return series;
+  if (by_bound.empty() || by_bound.contains(infinite_bound)) return counts;
+  if (series.count && *series.count >= before && *series.count <= 1e18) {
+    counts[infinite_bound] = *series.count;
+  } else {
+    problems.add(problem_at(*by_bound.rbegin()->second, "the bucket le=\"+Inf\" after the one",
+                            "none, so the longest observations may be missing"));
+  }
+  return counts;
 }
 
-Buckets sum_of_series(const std::map<Labels, Buckets>& series, Problems& problems) {
-  Buckets sum;
-  for (const auto& [labels, buckets] : series) {
-    for (const auto& [bound, count] : buckets) sum[bound] += count;
+CumulativeCounts counts_of_all_series(const PrometheusMetric& metric, Duration unit, Problems& problems) {
+  CumulativeCounts all;
+  std::size_t fewest = SIZE_MAX;
+  for (const auto& entry : metric.series) {
+    const CumulativeCounts counts = counts_of(entry.second, unit, problems);
+    for (const auto& [bound, count] : counts) all[bound] += count;
+    fewest = std::min(fewest, counts.size());
   }
-  if (std::any_of(series.begin(), series.end(), [&sum](const auto& one) { return one.second.size() != sum.size(); })) {
+  if (problems.empty() && fewest != all.size()) {
     problems.add({"column", "series with the same buckets", "different ones; select a series by its labels", ""});
+  }
+  return all;
+}
+
+/// In units of the metric; nothing unless every series has one.
+std::optional<double> sum_of_all_series(const PrometheusMetric& metric) {
+  double sum = 0;
+  for (const auto& entry : metric.series) {
+    if (!entry.second.sum) return std::nullopt;
+    sum += *entry.second.sum;
   }
   return sum;
 }
 
-/// Equally spaced quantiles, interpolated as histogram_quantile() does.
-std::vector<Duration> quantiles_of(const Buckets& buckets, std::uint64_t steps) {
-  const double total = buckets.rbegin()->second;
-  std::vector<Duration> values;
-  auto bucket = buckets.begin();
-  Duration lower_bound{0};
-  double below = 0;
-  for (std::uint64_t step = 0; step <= steps; ++step) {
-    const double rank = total * (static_cast<double>(step) / static_cast<double>(steps));
-    for (; bucket->second < rank || bucket->second == 0; ++bucket) std::tie(lower_bound, below) = *bucket;
-    const Duration width = bucket->first == infinite_bound ? 0s : bucket->first - lower_bound;
-    values.push_back(lower_bound + std::chrono::round<Duration>(width * ((rank - below) / (bucket->second - below))));
-  }
-  return values;
+double nanoseconds_in(Duration duration) { return static_cast<double>(duration.count()); }
+
+Duration duration_of_nanoseconds(double nanoseconds) {
+  return Duration(std::llround(std::clamp(nanoseconds, 0.0, nanoseconds_in(limits::any_duration))));
 }
 
-Sample sample_of(const Buckets& buckets, Problems& problems) {
-  const double total = buckets.rbegin()->second;
-  const double beyond = buckets.size() == 1 ? total : total - std::next(buckets.rbegin())->second;
-  if (total == 0 || beyond > total / 2) {
-    problems.add(
-        {"", "observations in the finite buckets", total == 0 ? "none" : "most of them above the last bound", ""});
-    return {};
+std::string words_for_nanoseconds(double nanoseconds) { return rounded_duration(duration_of_nanoseconds(nanoseconds)); }
+
+/// Times are in nanoseconds.
+class BucketedDurations {
+ public:
+  BucketedDurations(const CumulativeCounts& counts, std::optional<double> sum) : total_(counts.rbegin()->second) {
+    double low = 0, below = 0, least_sum = 0;
+    for (const auto& [bound, count] : counts) {
+      const double high = bound == infinite_bound ? low : nanoseconds_in(bound);
+      if (count > below) buckets_.push_back({low, high, below, count, bound == infinite_bound});
+      least_sum += (count - below) * low;
+      finite_room_ += (count - below) * (high - low);
+      has_whole_counts_ = has_whole_counts_ && count == std::floor(count);
+      low = high;
+      below = count;
+    }
+    if (!sum) return;
+    // A scrape need not be atomic, so the sum may be off by a few observations.
+    contradicts_sum_ = *sum < least_sum * 0.99 || (beyond() == 0 && *sum > (least_sum + finite_room_) * 1.01);
+    if (!contradicts_sum_) excess_ = std::max(*sum - least_sum, 0.0);
   }
-  Sample sample{.count = static_cast<std::uint64_t>(std::clamp(total, 1.0, 1e18))};
-  std::uint64_t steps = 1000;
-  while (steps < max_quantiles && steps < 10 * sample.count) steps *= 10;
-  sample.values = quantiles_of(buckets, steps);
-  sample.notes.emplace_back("Values are spread evenly within each bucket, and the maximum is a bucket's bound.");
-  if (beyond > 0) {
+
+  double total() const { return total_; }
+  /// The number of observations above the last finite bound.
+  double beyond() const { return !buckets_.empty() && buckets_.back().is_open ? total_ - buckets_.back().below : 0; }
+
+  /// Interpolated as histogram_quantile() does.
+  Sample evenly_spread() const {
+    Sample sample = quantiles([](const Bucket& bucket, double rank) { return bucket.at(bucket.position_of(rank)); });
+    sample.notes.emplace_back("Values are spread evenly within each bucket, and the maximum is a bucket's bound.");
+    if (beyond() > 0) {
+      sample.notes.push_back(
+          fmt::format("The tail is understated: {:.10g} of them ({:.2g} %) exceed the last bound and count as {}.{}",
+                      beyond(), 100 * beyond() / total_, rounded_duration(sample.values.back()), tail_mean_words()));
+    } else if (excess_) {
+      double least_sum = 0;
+      for (const Bucket& bucket : buckets_) least_sum += (bucket.up_to - bucket.below) * bucket.low;
+      const double mean = (least_sum + *excess_) / total_, spread = (least_sum + finite_room_ / 2) / total_;
+      if (mean > spread * 1.25 || mean < spread / 1.25) {
+        sample.notes.push_back(fmt::format("The buckets are too wide: that gives a mean of {}, but _sum gives {}.",
+                                           words_for_nanoseconds(spread), words_for_nanoseconds(mean)));
+      }
+    }
+    return sample;
+  }
+
+  /// The largest share of observations that the file allows above any TTL. `noun` is "job" or "pause".
+  Sample upper_bound(std::string_view noun) const {
+    Sample sample = quantiles([this](const Bucket& bucket, double rank) { return longest_at(bucket, rank); });
     sample.notes.push_back(
-        fmt::format("The tail is understated: {:.10g} of them ({:.2g} %) exceed the last bound and count as {}.",
-                    beyond, 100 * beyond / total, rounded_duration(sample.values.back())));
+        fmt::format("Each value is as long as its bucket{}.", excess_ ? " and _sum allow" : " allows"));
+    const std::string longest = rounded_duration(sample.values.back());
+    if (beyond() > 0) {
+      sample.warnings.push_back(fmt::format(
+          "{:.2g} % of {}s exceed the histogram's last bound of {}.{} They are taken to last {}, so the answer is a "
+          "worst case. Add higher buckets{}, or give the durations as CSV.",
+          100 * beyond() / total_, noun, words_for_nanoseconds(buckets_.back().low), tail_mean_words(),
+          excess_ ? "as long as _sum allows, up to " + longest : longest, excess_ ? "" : " or the _sum series"));
+    } else if (const Bucket& top = buckets_.back(); top.high >= nanoseconds_in(1s)) {
+      sample.warnings.push_back(
+          fmt::format("The histogram only says that the longest {}s are between {} and {}. Every {} is taken to last "
+                      "as long as its "
+                      "bucket{}, so the answer is a worst case. Finer buckets or a CSV file give a closer one.",
+                      noun, words_for_nanoseconds(top.low), words_for_nanoseconds(top.high), noun,
+                      excess_ ? " and _sum allow" : " allows"));
+    }
+    return sample;
   }
-  if (sample.count > steps) sample.notes.push_back(fmt::format("Shares below 1 in {} are not resolved.", steps));
-  return sample;
-}
+
+ private:
+  struct Bucket {
+    double low, high;
+    double below, up_to;  ///< cumulative counts
+    bool is_open;
+
+    double position_of(double rank) const { return (rank - below) / (up_to - below); }
+    double at(double position) const { return low + (high - low) * position; }
+  };
+
+  double longest_at(const Bucket& bucket, double rank) const {
+    // The top tenth, not the bound itself: a TTL often equals a bound, and these observations did end before it.
+    const double by_bucket = bucket.is_open
+                                 ? std::max({nanoseconds_in(unbounded_observation), 10 * bucket.low, least_tail_mean()})
+                                 : bucket.at(0.9 + 0.1 * bucket.position_of(rank));
+    // Markov's inequality: k observations can exceed their lower bound by at most 1/k of the excess.
+    const double longer = std::max(bucket.up_to - rank, has_whole_counts_ ? 1.0 : total_ * 1e-9);
+    return excess_ ? std::min(by_bucket, bucket.low + *excess_ / longer) : by_bucket;
+  }
+
+  double least_tail_mean() const {
+    return buckets_.back().low + std::max(excess_.value_or(0) - finite_room_, 0.0) / beyond();
+  }
+
+  std::string tail_mean_words() const {
+    if (excess_.value_or(0) <= finite_room_) return "";
+    return fmt::format(" By _sum they average at least {}.", words_for_nanoseconds(least_tail_mean()));
+  }
+
+  template <class ValueAt>
+  Sample quantiles(const ValueAt& value_at) const {
+    Sample sample{.count = static_cast<std::uint64_t>(std::clamp(total_, 1.0, 1e18))};
+    // A rate does not say how many observations there were.
+    const std::uint64_t steps = quantile_steps(has_whole_counts_ ? total_ : 1e18);
+    auto bucket = buckets_.begin();
+    for (std::uint64_t step = 0; step <= steps; ++step) {
+      const double rank = total_ * (static_cast<double>(step) / static_cast<double>(steps));
+      while (bucket->up_to < rank) ++bucket;
+      sample.values.push_back(duration_of_nanoseconds(value_at(*bucket, rank)));
+    }
+    if (sample.count > steps) sample.notes.push_back(fmt::format("Shares below 1 in {} are not resolved.", steps));
+    if (contradicts_sum_) sample.warnings.emplace_back("The histogram's _sum contradicts its buckets and was ignored.");
+    if (!has_whole_counts_) sample.count = 0;
+    return sample;
+  }
+
+  std::vector<Bucket> buckets_;  // that are not empty
+  double total_;
+  double finite_room_ = 0;        // by how much the observations in finite buckets can exceed their lower bounds
+  std::optional<double> excess_;  // by how much all observations do, according to the sum
+  bool has_whole_counts_ = true;
+  bool contradicts_sum_ = false;
+};
 
 }  // namespace
 
-bool is_prometheus_text(std::string_view text) {
-  while (!text.empty()) {
-    std::string_view line = stripped(take_line(text));
-    if (line.starts_with("# TYPE ") &&
-        is_among(line.substr(line.rfind(' ') + 1), {"histogram", "summary", "counter", "gauge"}))
-      return true;
-    if (line.starts_with('#') || !contains(line, "{")) continue;
-    const std::optional<Series> series = take_series(line);
-    if (series && series->labels.contains("le") && line.find_first_of(blanks) == 0) return true;
-  }
-  return false;
-}
-
-Sample read_histogram(std::string_view text, const MeasurementOptions& options, Problems& problems) {
-  const auto fail = [&problems](Problem problem) {
-    problems.add(std::move(problem));
-    return Sample{};
-  };
-  auto metrics = bucket_lines_by_metric(text, problems);
-  if (metrics.empty())
-    return fail({"", "a Prometheus histogram",
-                 "no bucket with an \"le\" label; give a summary's quantiles as percentiles", ""});
-  std::string_view selector_text = stripped(options.column);
-  const std::optional<Series> selector = take_series(selector_text);
-  if (!selector || !selector_text.empty())
-    return fail({"column", "a selector such as job_seconds{queue=\"mail\"}", quote(options.column), ""});
-  const auto metric = selector->name.empty() && metrics.size() == 1 ? metrics.begin() : metrics.find(selector->name);
-  if (metric == metrics.end()) {
-    std::vector<std::string_view> names;
-    for (const auto& entry : metrics) names.push_back(entry.first);
-    return fail({"column", "the name of a histogram in the file (" + listed(names) + ")",
-                 selector->name.empty() ? "none" : quote(selector->name),
-                 suggest(selector->name, {names.begin(), names.end()}).value_or("")});
-  }
-  auto& [name, lines] = *metric;
-  std::erase_if(lines, [&selector](const BucketLine& line) {
-    return !std::includes(line.labels.begin(), line.labels.end(), selector->labels.begin(), selector->labels.end());
-  });
-  if (lines.empty()) return fail({"column", "labels that a series in the file has", quote(options.column), ""});
-  const std::optional<Duration> unit = options.unit ? options.unit : unit_of_header(name);
-  if (!unit) return fail({"unit", "a unit for the buckets of " + quote(name), "none in its name; give the unit", ""});
-
-  const std::map<Labels, Buckets> series = buckets_by_series(lines, *unit, problems);
+Sample sample_of_histogram(const PrometheusMetric& metric, Duration unit, Measured wanted, Problems& problems) {
+  const CumulativeCounts counts = counts_of_all_series(metric, unit, problems);
   if (!problems.empty()) return {};
-  const Buckets sum = sum_of_series(series, problems);
-  if (!problems.empty()) return {};
-  Sample sample = sample_of(sum, problems);
-  sample.description = fmt::format("Prometheus histogram {} in {}{}, {}", quote(name), name_of_unit(*unit),
-                                   series.size() > 1 ? fmt::format(", sum of {} series", series.size()) : "",
-                                   counted(sample.count, "observation"));
-  if (const auto named = unit_of_header(name); named && named != unit) {
-    sample.notes.push_back(fmt::format("The name suggests {}, but the given unit was used.", name_of_unit(*named)));
+  std::optional<double> sum = sum_of_all_series(metric);
+  if (sum) *sum *= nanoseconds_in(unit);
+  const BucketedDurations durations(counts, sum);
+  if (durations.total() == 0 || durations.beyond() > durations.total() / 2) {
+    problems.add({"", "observations in the finite buckets",
+                  durations.total() == 0 ? "none" : "most of them above the last bound; add higher buckets", ""});
+    return {};
   }
-  return sample;
+  if (wanted == Measured::anything) return durations.evenly_spread();
+  return durations.upper_bound(wanted == Measured::pauses ? "pause" : "job");
 }
 
 }  // namespace lockstep::measuring
