@@ -1,5 +1,6 @@
 #include "sim/story/format/json_text.hpp"
 
+#include <algorithm>
 #include <set>
 #include <string>
 #include <vector>
@@ -37,6 +38,58 @@ bool is_blank(std::string_view text) {
     if (!is_space(c)) return false;
   }
   return true;
+}
+
+/// The offset behind the string that begins at `at`.
+std::size_t end_of_string(std::string_view text, std::size_t at) {
+  for (++at; at < text.size() && text[at] != '"'; ++at) {
+    if (text[at] == '\\') ++at;
+  }
+  return std::min(at + 1, text.size());
+}
+
+/// The offset behind the comment that begins at `at`; `at` itself if none begins there, or it is not closed.
+std::size_t end_of_comment(std::string_view text, std::size_t at) {
+  if (text.substr(at, 2) == "//") return std::min(text.find_first_of("\r\n", at), text.size());
+  const std::size_t close = text.substr(at, 2) == "/*" ? text.find("*/", at + 2) : std::string_view::npos;
+  return close == std::string_view::npos ? at : close + 2;
+}
+
+/// The length of the ".0" of "3.0" or "-3.00"; 0 for any other word.
+std::size_t length_of_zero_fraction(std::string_view word) {
+  if (word.starts_with('-')) word.remove_prefix(1);
+  const std::size_t point = word.find_first_not_of("0123456789");
+  if (point == 0 || point == std::string_view::npos || word[point] != '.' || point + 1 == word.size()) return 0;
+  return word.find_first_not_of('0', point + 1) == std::string_view::npos ? word.size() - point : 0;
+}
+
+/// Strict JSON from what people type: comments, trailing commas and the ".0" of whole numbers become spaces, so that
+/// every other byte keeps its offset.
+std::string strict_json(std::string_view text) {
+  std::string strict(text);
+  const auto erase = [&strict](std::size_t from, std::size_t to) { strict.replace(from, to - from, to - from, ' '); };
+  std::size_t previous = 0;    // where the last token began
+  bool follows_value = false;  // the last token is a comma after a value
+  for (std::size_t at = 0, end = 0; at < text.size(); at = end) {
+    end = at + 1;
+    if (is_space(text[at])) continue;
+    if (const std::size_t behind = end_of_comment(text, at); behind > at) {
+      end = behind;
+      erase(at, end);
+      continue;
+    }
+    if (text[at] == '"') {
+      end = end_of_string(text, at);
+    } else if (is_word(text[at])) {
+      while (end < text.size() && is_word(text[end])) ++end;
+      erase(end - length_of_zero_fraction(text.substr(at, end - at)), end);
+    } else if (follows_value && (text[at] == '}' || text[at] == ']')) {
+      erase(previous, previous + 1);
+    }
+    follows_value = text[at] == ',' && !contains("[{,:", text.substr(previous, 1));
+    previous = at;
+  }
+  return strict;
 }
 
 /// What the parser was about to read, from the words of its own message.
@@ -87,7 +140,7 @@ class Builder : public nlohmann::json_sax<Json> {
     const bool ended = position > text_.size() || contains(message, "unexpected end of input");
     if (ended && open_.empty()) {
       problems_.add(
-          {"", "a JSON object", is_blank(text_) ? "an empty file" : "the end of the file: is it truncated?", ""});
+          {"", "a JSON object", is_blank(strict_json(text_)) ? "an empty file" : "the end of the file: is it truncated?", ""});
       return false;
     }
     if (ended) {
@@ -117,8 +170,9 @@ class Builder : public nlohmann::json_sax<Json> {
                      "an invalid escape in a string", ""});
       return false;
     }
-    if (text_[at] == '/') {
-      problems_.add({place_of(text_, at), expected, "a comment, which JSON does not allow", ""});
+    if (text_.substr(at, 2) == "/*" || text_[at] == '#') {
+      problems_.add({place_of(text_, at), expected,
+                     text_[at] == '#' ? "\"#\"; a comment begins with //" : "a comment without its closing */", ""});
       return false;
     }
     std::string_view token;
@@ -129,11 +183,6 @@ class Builder : public nlohmann::json_sax<Json> {
       token = word_around(at);
     }
     if (contains(message, "number overflow")) expected = "a number of reasonable size";
-    if ((token == "}" || token == "]") && (contains(message, "object key") || contains(message, "parsing value"))) {
-      std::size_t before = at;
-      while (before > 0 && is_space(text_[before - 1])) --before;
-      if (before > 0 && text_[before - 1] == ',') expected += " after the ','";
-    }
     // A text is in quotes already.
     const bool is_text = token.size() >= 2 && token.front() == '"' && token.back() == '"';
     problems_.add({place_of(text_, at), expected, quote(is_text ? token.substr(1, token.size() - 2) : token), ""});
@@ -247,7 +296,8 @@ std::optional<Json> parse_json(std::string_view text, Problems& problems) {
   // Some editors begin a file with a byte order mark; the library skips it too, but then counts it.
   if (text.substr(0, 3) == "\xEF\xBB\xBF") text.remove_prefix(3);
   Builder builder(text, problems);
-  const bool parsed = Json::sax_parse(text.begin(), text.end(), &builder);
+  const std::string strict = strict_json(text);
+  const bool parsed = Json::sax_parse(strict.begin(), strict.end(), &builder);
   if (!parsed) return std::nullopt;
   return builder.take();
 }
