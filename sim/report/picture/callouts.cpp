@@ -33,7 +33,8 @@ class CalloutFinder {
       for (auto& [what, fault] : faults_)
         if (found_.size() < faults_max) found_.push_back(std::move(fault));
     add_writes();
-    if (headline_ != nullptr && (headline_->check == Check::stuck_lock || headline_->check == Check::starvation)) add_waiter();
+    if (headline_ != nullptr && (headline_->check == Check::stuck_lock || headline_->check == Check::starvation))
+      add_waiter();
     if (headline_ != nullptr && headline_->check == Check::deadlock) add_waits();
     if (headline_ == nullptr || headline_->check == Check::raft_safety) add_votes();
     if (headline_ == nullptr) add_wake_ups();
@@ -65,10 +66,12 @@ class CalloutFinder {
   void add_waiter() {
     for (const exports::Hold& hold : story_.holds) {
       const TimeSpan wait = hold.wait(story_.end);
-      if (hold.resource != headline_->resource || wait.begin > headline_->at || wait.end < headline_->at + headline_->lasted)
+      if (hold.resource != headline_->resource || wait.begin > headline_->at ||
+          wait.end < headline_->at + headline_->lasted)
         continue;
       const TrueTime middle = headline_->at + headline_->lasted / 3;
-      found_.push_back({hold.client, {middle, middle}, "waits for " + length(wait.length()), "", Callout::Tone::violation});
+      found_.push_back(
+          {hold.client, {middle, middle}, "waits for " + length(wait.length()), "", Callout::Tone::violation});
       return;
     }
   }
@@ -84,7 +87,8 @@ class CalloutFinder {
         add_fault(one.process, one.span, "slower", exports::times_words(one.factor) + "x slower");
       if (one.kind == Trouble::crashed && one.lost_memory && trace_.role_of(one.process) == Role::node)
         add_fault(one.process, one.span, "empty", "down; restarts empty");
-      else if (const ProcessId owner = one.kind == Trouble::crashed ? owner_of_key_on(one.process, one.span.begin) : ProcessId())
+      else if (const ProcessId owner =
+                   one.kind == Trouble::crashed ? owner_of_key_on(one.process, one.span.begin) : ProcessId())
         add_fault(one.process, one.span, "down with", fmt::format("down with {}'s key", trace_.name_of(owner)));
       else if (one.kind == Trouble::crashed)
         add_fault(one.process, one.span, "down", "down");
@@ -119,8 +123,10 @@ class CalloutFinder {
           key.end == exports::KeyLease::End::deleted && key.resource == headline_->resource &&
           key.life.end <= headline_->at) {
         // One lane tells it, whichever servers it happened on.
-        faults_[{ProcessId(), "delete"}] = {key.node, {key.life.end, key.life.end},
-                                            fmt::format("{} deletes it", trace_.name_of(key.ended_by)), "delete"};
+        faults_[{ProcessId(), "delete"}] = {key.node,
+                                            {key.life.end, key.life.end},
+                                            fmt::format("{} deletes it", trace_.name_of(key.ended_by)),
+                                            "delete"};
       }
     }
   }
@@ -132,15 +138,20 @@ class CalloutFinder {
     if (harmful != run_.violations.end()) {
       const Fact& write = trace_.facts()[harmful->fact];
       const std::string harm(harm_done_at(harmful->fact, run_.violations));
-      found_.push_back({write.process, {write.at, write.at}, fmt::format("{}: {}", trace_.name_of(write.peer), harm),
-                        harm, Callout::Tone::violation});
+      found_.push_back({write.process,
+                        {write.at, write.at},
+                        fmt::format("{}: {}", trace_.name_of(write.peer), harm),
+                        harm,
+                        Callout::Tone::violation});
       return;
     }
     for (const exports::StoreAccess& access : story_.accesses) {
       if (access.accepted || headline_ == nullptr || access.at < headline_->at) continue;
-      found_.push_back({access.store, {access.at, access.at},
+      found_.push_back({access.store,
+                        {access.at, access.at},
                         fmt::format("rejects {}'s write", trace_.name_of(access.client)),
- access.fencing_token != 0 ? " < " : "reject", Callout::Tone::plain});
+                        access.fencing_token != 0 ? " < " : "reject",
+                        Callout::Tone::plain});
       return;
     }
   }
@@ -149,14 +160,20 @@ class CalloutFinder {
   void add_waits() {
     const TrueTime at = headline_->at;
     const auto& clients = headline_->clients;
-    const auto is_in_cycle = [&](ProcessId id) { return std::find(clients.begin(), clients.end(), id) != clients.end(); };
+    const auto is_in_cycle = [&](ProcessId id) {
+      return std::find(clients.begin(), clients.end(), id) != clients.end();
+    };
     for (const exports::Hold& wait : story_.holds) {
       if (!is_in_cycle(wait.client) || wait.asked > at || wait.wait(TrueTime::max()).end <= at) continue;
       for (const exports::Hold& hold : story_.holds)
         if (is_in_cycle(hold.client) && hold.resource == wait.resource && hold.granted && *hold.granted <= at &&
             at <= hold.believed_until)
-          found_.push_back({wait.client, {at, at}, fmt::format("waits for {}", trace_.name_of(wait.resource)), "",
-                            Callout::Tone::violation, {hold.client}});
+          found_.push_back({wait.client,
+                            {at, at},
+                            fmt::format("waits for {}", trace_.name_of(wait.resource)),
+                            "",
+                            Callout::Tone::violation,
+                            {hold.client}});
     }
   }
 
@@ -183,8 +200,12 @@ class CalloutFinder {
     std::size_t herds = 0;
     for (auto& [when, clients] : woken)
       if (clients.size() >= herd_min && ++herds <= herds_max)
-        found_.push_back({when.second, {when.first, when.first}, fmt::format("wakes {}", clients.size()), "woke",
-                          Callout::Tone::plain, std::move(clients)});
+        found_.push_back({when.second,
+                          {when.first, when.first},
+                          fmt::format("wakes {}", clients.size()),
+                          "woke",
+                          Callout::Tone::plain,
+                          std::move(clients)});
   }
 
   const Run& run_;

@@ -30,7 +30,8 @@ void Painter::paint_callouts() {
     const LaneBox& box = layout_.boxes[scene_.lane_of[callout.process.value]];
     const Area near{at.x - em(1.5F), box.top, std::max(at.x, end) + em(1.5F), box.bottom};
     const auto said = std::find_if(later_.begin(), later_.end(), [&](const Written& label) {
-      return !callout.keyword.empty() && label.box.overlaps(near) && near.contains({at.x, (label.box.top + label.box.bottom) / 2}) &&
+      return !callout.keyword.empty() && label.box.overlaps(near) &&
+             near.contains({at.x, (label.box.top + label.box.bottom) / 2}) &&
              label.words.find(callout.keyword) != std::string::npos;
     });
     if (said != later_.end())
@@ -57,7 +58,8 @@ bool Painter::paint_callout_arrows(const Callout& callout, Point from, Colour co
     if (target == callout.process) continue;
     if (scene_.lane(target)->role != Role::client) *y += *y < from.y ? em(0.6F) : -em(0.6F);  // the edge of its bar
     const float back = *y < from.y ? em(0.5F) : -em(0.5F);
-    const std::array<Point, 3> head = {{{from.x, *y}, {from.x - em(0.25F), *y + back}, {from.x + em(0.25F), *y + back}}};
+    const std::array<Point, 3> head = {
+        {{from.x, *y}, {from.x - em(0.25F), *y + back}, {from.x + em(0.25F), *y + back}}};
     sheet_.line(from, {from.x, *y + back}, colour, em(0.1F));
     sheet_.polygon(head, colour);
   }
@@ -73,11 +75,13 @@ void Painter::place_callout(const Callout& callout, Point at, Colour colour, std
   for (const float lines : {0.0F, 1.0F, -1.0F, 2.0F, -2.0F})
     for (const float side : {at.x + em(0.5F), at.x - em(0.5F) - wide}) {
       const float left = std::max(layout_.plot.left + pad, std::min(side, layout_.plot.right - wide - pad));
-      const float top = std::max(layout_.lanes.top, std::min(at.y + (lines * 1.1F - 0.5F) * high, layout_.lanes.bottom - high));
+      const float top =
+          std::max(layout_.lanes.top, std::min(at.y + (lines * 1.1F - 0.5F) * high, layout_.lanes.bottom - high));
       const Area area{left - pad, top, left + wide + pad, top + high};
       const auto touches = [&area](const Area& other) { return other.overlaps(area); };
       if (std::any_of(kept.begin(), kept.end(), touches)) continue;
-      const auto displaced = std::count_if(later_.begin(), later_.end(), [&](const Written& l) { return touches(l.box); });
+      const auto displaced =
+          std::count_if(later_.begin(), later_.end(), [&](const Written& l) { return touches(l.box); });
       // Off its own lane it could be taken for another's, which is worse than a displaced label.
       const float cost = static_cast<float>(displaced) + 1.5F * std::fabs(lines) + (left == side ? 0 : 1.2F);
       if (cost >= least_cost) continue;
@@ -88,7 +92,8 @@ void Painter::place_callout(const Callout& callout, Point at, Colour colour, std
   for (Written& label : later_) {
     const float shift = best->right - label.box.left + em(0.3F);
     const Area moved{label.box.left + shift, label.box.top, label.box.right + shift, label.box.bottom};
-    if (!label.box.overlaps(*best) || shift > label.room || !is_free({std::max(moved.left, label.box.right), moved.top, moved.right, moved.bottom}))
+    if (!label.box.overlaps(*best) || shift > label.room ||
+        !is_free({std::max(moved.left, label.box.right), moved.top, moved.right, moved.bottom}))
       continue;
     label.box = moved;
     label.at.x += shift;
@@ -99,7 +104,8 @@ void Painter::place_callout(const Callout& callout, Point at, Colour colour, std
   const Point nearest{std::clamp(at.x, best->left, best->right), std::clamp(at.y, best->top, best->bottom)};
   sheet_.line(at, nearest, colour, em(0.08F));
   sheet_.disc(at, em(0.17F), colour);
-  later_.push_back({*best, {best->left + pad, best->top}, callout.words, Face::small, colour, look_.ground.faded(0.92)});
+  later_.push_back(
+      {*best, {best->left + pad, best->top}, callout.words, Face::small, colour, look_.ground.faded(0.92)});
 }
 
 }  // namespace lockstep::picture

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/analysis/needed_faults.hpp"
 #include "sim/report/picture/excerpt.hpp"
 #include "sim/report/picture/reason.hpp"
 #include "sim/service/list/words.hpp"
@@ -24,6 +25,14 @@ void copy_payloads(const Trace& whole, Trace& part) {
       while (copied < fact.value) copied = part.add_payload(std::make_shared<PayloadText>(whole.payload(copied + 1).text()));
 }
 
+/// A recording is made at every drag of a slider, so only a short run is repeated without each fault. The beginning of a
+/// run, which has no count of events, is not.
+Cause cause_in(const Scenario& scenario, const Run& run, const exports::Story& story, const Violation& violation) {
+  constexpr std::uint64_t events_max = 50'000;
+  return run.counters.events > 0 && run.counters.events <= events_max ? tested_cause_of(scenario, run, violation)
+                                                                     : cause_of(run.trace, story, violation);
+}
+
 }  // namespace
 
 Recording::Recording(Scenario of, Run recorded)
@@ -36,7 +45,7 @@ Recording::Recording(Scenario of, Run recorded)
       verdict(analysis::verdict_of(scenario, run)),
       conclusion(verdict.conclusion),
       headline(headline_of(run.violations)),
-      cause(headline ? std::optional(cause_of(run.trace, story, run.violations[*headline])) : std::nullopt),
+      cause(headline ? std::optional(cause_in(scenario, run, story, run.violations[*headline])) : std::nullopt),
       reason(cause ? describe(run.trace, *cause) : ""),
       callouts(callouts_of(run, story, headline, cause)),
       folding(folded_lanes(*this)) {}

@@ -151,8 +151,11 @@ void NarrationWriter::tell_hold(const Hold& hold) {
   for (const TrueTime at : hold.extended)
     add(at, hold.client, Tone::plain, fmt::format("{} renews its lease on {}.", who, lock),
         fact_of(at, hold.client, FactKind::extended));
+  const bool has_lease = told_.facts()[hold.grant_fact].value != never_ends || !hold.extended.empty();
   for (const TrueTime at : hold.not_extended)
-    add(at, hold.client, Tone::turn, fmt::format("{} fails to renew its lease on {}.", who, lock),
+    add(at, hold.client, Tone::turn,
+        has_lease ? fmt::format("{} fails to renew its lease on {}.", who, lock)
+                  : fmt::format("{} can no longer rely on its lock on {}.", who, lock),
         fact_of(at, hold.client, FactKind::extension_failed));
   tell_end(hold);
 }
