@@ -16,9 +16,16 @@ class DraftPanel final : public Panel {
   bool is_visible(const Model& model) const override { return !model.earlier_drafts.empty(); }
 
   void add_actions(ActionList& list) override {
-    list.add({"draft.restore", "Restore the unsaved edits of an earlier scenario", {}, "",
-              [](Model& model, const std::string&) { restore(model); }, ""});
-    list.add({"draft.discard", "Discard the unsaved edits of an earlier scenario", {}, "",
+    list.add({"draft.restore",
+              "Restore the unsaved edits of an earlier scenario",
+              {},
+              "",
+              [](Model& model, const std::string&) { restore(model); },
+              ""});
+    list.add({"draft.discard",
+              "Discard the unsaved edits of an earlier scenario",
+              {},
+              "",
               [](Model& model, const std::string&) {
                 if (!model.earlier_drafts.empty()) model.earlier_drafts.pop_back();
               },

@@ -106,6 +106,10 @@ void Model::replace(RecordingPtr next) {
   const bool was_all = view.begin <= axis.first() && view.end >= axis.last();
   const bool has_other_length = next->scenario.duration != recording->scenario.duration;
   ghost = std::exchange(recording, std::move(next));
+  // The new run may number its processes differently, or lack this one.
+  if (const std::optional<ProcessId> chosen = std::exchange(lane, std::nullopt))
+    for (const auto& shown : recording->scene.lanes)
+      if (recording->trace().name_of(shown.process) == ghost->trace().name_of(*chosen)) lane = shown.process;
   status = Status::showing;
   problems.clear();
   ++version;
