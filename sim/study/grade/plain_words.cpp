@@ -151,8 +151,10 @@ std::string effect_of(const FaultSpec& fault) {
   if (fault.kind == FaultKind::partition && !fault.groups.empty())
     return fmt::format("the network cuts {} off from {}{}", in_a_row(fault.groups[0]),
                        fault.groups.size() > 1 ? in_a_row(fault.groups[1]) : "all others", lasts);
-  if (fault.kind == FaultKind::slow_link)
-    return fmt::format("messages between {} are delayed{}", ends_of(fault), lasts);
+  // So short a fault affects one message, whose delay is much longer.
+  if (fault.kind == FaultKind::slow_link && fault.lasts && fault.lasts->expected() <= 1ms)
+    return fmt::format("a message between {} takes {:.0f} times as long", ends_of(fault), fault.factor);
+  if (fault.kind == FaultKind::slow_link) return fmt::format("messages between {} are slow{}", ends_of(fault), lasts);
   return fmt::format("there is a{}{}", fault_noun(fault).substr(3), lasts);
 }
 

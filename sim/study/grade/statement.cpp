@@ -130,7 +130,7 @@ std::string plain_item(const explore::MenuItem& item) {
     targets.push_back(name == "clients" ? "a client" : name == "servers" ? "a server" : name);
   if (!targets.empty()) text += " of " + in_a_row(targets, "or");
   if (item.bound == explore::unbounded)
-    return item.kind == FaultKind::stop ? text + (targets.empty() ? " of any length" : " for any time") : text;
+    return item.kind == FaultKind::stop ? text + (targets.empty() ? " of up to 900 h" : " for up to 900 h") : text;
   if (item.magnitude == explore::Magnitude::ppm)
     return fmt::format("{} of up to {} %", text, static_cast<double>(item.bound) / 1e4);
   if (item.magnitude == explore::Magnitude::factor) return fmt::format("{} of up to {} times", text, item.bound);

@@ -1,0 +1,12 @@
+-- It compares the token and checks its clock, but the DEL may be delayed.
+
+function acquire(name)
+  local lease = { token = random_token(), valid_until = now() + ttl }
+  if not redis.call("SET", name, lease.token, "NX", "PX", ttl) then return false end
+  return lease
+end
+
+function release(lease)
+  if redis.call("GET", lease.name) ~= lease.token or now() + 1000 >= lease.valid_until then return false end
+  return redis.call("DEL", lease.name)
+end
