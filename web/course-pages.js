@@ -20,9 +20,14 @@ const htmlOf = (markdown) =>
 /** The page has the title, and buttons for what a statement says about the terminal. @param {string} markdown */
 const statementOf = (markdown) => htmlOf(markdown.replace(/^# .*\n/, "").split("<!-- terminal -->")[0]);
 
+/** Each part folds, so that a student opens only the service that the assignment uses. */
 function reference() {
   const page = readFileSync(new URL("../docs/reference/lua.md", import.meta.url), "utf8");
-  return htmlOf(`All times are milliseconds.\n\n${page.slice(page.indexOf("## What a script defines"))}`.replace(/^##/gm, "###"));
+  const parts = page.slice(page.indexOf("## Lua and Redis in brief")).split(/^##+ /m).slice(1);
+  return parts
+    .map((part) => part.split(/\n(.*)/s))
+    .map(([title, text]) => `<details><summary>${escaped(title)}</summary>${htmlOf(text)}</details>`)
+    .join("\n");
 }
 
 /** @param {string} folder @returns {import("./site/program").Course} */

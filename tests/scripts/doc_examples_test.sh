@@ -70,7 +70,7 @@ for page in $selected; do
   rm -rf scratch
   mkdir scratch
   ln -s "$lockstep" scratch/lockstep
-  cp -R "$source_folder/scenarios" "$source_folder/assignments" scratch/
+  cp -R "$source_folder/scenarios" "$source_folder/assignments" "$source_folder/courses" scratch/
   mkdir scratch/docs && cp -R "$source_folder/docs/examples" scratch/docs/
   render <"$source_folder/$page" >rendered
   settle "$page" rendered || failures=$((failures + 1))

@@ -137,6 +137,8 @@ function openAddressed() {
   setText("title", assignment.title);
   element("statement").innerHTML = assignment.statement;
   element("graded").replaceChildren(...assignment.graded.map((sentence) => create("li", {}, sentence)));
+  const statement = (element("statement").textContent ?? "").replace(/\s+/g, " ");
+  element("rules").hidden = assignment.graded.every((sentence) => statement.includes(sentence));
   const next = course.assignments[index + 1];
   setText("onward", next ? `${next.title} →` : "That was the last assignment. Back to the course →");
   setLink("onward", next ? `#${idOf(course, next)}` : "index.html");

@@ -9,6 +9,7 @@
 #include "sim/report/progress.hpp"
 #include "sim/report/table.hpp"
 #include "sim/study/course/session.hpp"
+#include "sim/study/grade/solvable.hpp"
 
 namespace lockstep {
 namespace {
@@ -89,6 +90,10 @@ int check_course(const course::Course& course, const CommandContext& context) {
   for (const course::Assignment& assignment : course.assignments) {
     if (is_pass(course::grade_text(assignment.exercise, assignment.starter, "starter.lua")))
       faults += plain(assignment.name) + ": its starter passes\n";
+    if (const auto exercise = grading::read_exercise(assignment.file).exercise;
+        exercise && !exercise->fault_model.empty())
+      for (const std::string& doubt : grading::doubts_about_fault_model(*exercise))
+        faults += plain(assignment.name + ": " + doubt) + '\n';
     progress.show(++done);
   }
   progress.clear();
@@ -132,7 +137,8 @@ Action add_course(CLI::App& app, const CommandContext& context) {
   command->footer(course_examples);
   command->add_option("FOLDER", arguments->folder, "The folder with course.json")->required()->type_name("");
   CLI::Option* const lesson =
-      command->add_option("--lesson", arguments->lesson, "Print a lesson's steps, and grade every setting of its controls")
+      command
+          ->add_option("--lesson", arguments->lesson, "Print a lesson's steps, and grade every setting of its controls")
           ->type_name("NAME");
   command->add_flag("--json", arguments->json, "Print the course as the site takes it, and grade nothing")
       ->excludes(lesson);

@@ -24,7 +24,8 @@ std::string folder_name(const fs::path& folder) {
 
 class CourseReader {
  public:
-  explicit CourseReader(const fs::path& folder) : folder_(folder.filename() == "course.json" ? folder.parent_path() / "." : folder) {}
+  explicit CourseReader(const fs::path& folder)
+      : folder_(folder.filename() == "course.json" ? folder.parent_path() / "." : folder) {}
 
   ReadCourse read() {
     const fs::path file = (folder_ / "course.json").lexically_normal();
@@ -42,7 +43,8 @@ class CourseReader {
         if (!path) continue;
         const bool is_lesson = key == std::string_view("lessons");
         const std::string name = is_lesson ? stem_of(*path) : folder_name(folder_ / *path);
-        if (!names.insert(name).second) entry.complain("has the name of an earlier entry, and addresses need unique ones");
+        if (!names.insert(name).second)
+          entry.complain("has the name of an earlier entry, and addresses need unique ones");
         if (is_lesson)
           add_lesson((folder_ / *path).lexically_normal(), name);
         else
@@ -96,10 +98,11 @@ class CourseReader {
       problems.push_back({named, "", "names a file, which a browser cannot open", ""});
     const auto* const starter = lua_source_of(read.exercise->scenario.algorithm);
     if (starter == nullptr) problems.push_back({"/algorithm/lua", "", "is missing; it is the starter", ""});
-    if (!values.contains("goal")) problems.push_back({"/goal", "", "is missing", ""});
+    for (const std::string key : {"goal", "may_change"})
+      if (!values.contains(key)) problems.push_back({"/" + key, "", "is missing", ""});
     if (!problems.empty()) return report(file, problems);
     course_.assignments.push_back({name, read.exercise->scenario.title, std::move(statement), starter->text,
-                                   std::move(values), grading::goal_sentences(*read.exercise)});
+                                   std::move(values), grading::goal_sentences(*read.exercise), file.string()});
   }
 
   fs::path folder_;
@@ -117,7 +120,8 @@ Json site_data_of(const Course& course) {
     const Lesson& lesson = *course.lessons[i];
     Json file = course.lesson_files[i];
     for (const char* key : {"right", "wrong"}) file.erase(key);
-    lessons.push_back({{"name", lesson.name}, {"title", lesson.title}, {"question", lesson.question}, {"file", compact_text(file)}});
+    lessons.push_back(
+        {{"name", lesson.name}, {"title", lesson.title}, {"question", lesson.question}, {"file", compact_text(file)}});
   }
   for (const Assignment& one : course.assignments)
     assignments.push_back({{"name", one.name},

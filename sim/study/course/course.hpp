@@ -16,6 +16,7 @@ struct Assignment {
   std::string starter;    ///< Lua
   Json exercise;
   std::vector<std::string> graded;
+  std::string file;  ///< of the exercise, which may have an answer
 };
 
 struct Course {

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "sim/story/format/reader.hpp"
+#include "sim/story/format/suggestion.hpp"
 #include "sim/story/format/units.hpp"
 #include "sim/study/course/fields.hpp"
 #include "sim/study/exercise/exercise.hpp"
@@ -73,20 +74,23 @@ class LessonReader {
       if (control.options[i].label == *name) return i;
       if (control.options[i].label.starts_with(*name)) found.push_back(i);
     }
-    if (name && found.size() != 1) at.expected("the label of one option of " + quote(control.label));
+    std::vector<std::string> labels;
+    for (const Option& option : control.options) labels.push_back(option.label);
+    if (name && found.size() != 1) at.expected(quoted_choice(labels));
     return found.empty() ? 0 : found.front();
   }
 
   void read_control(const JsonCursor& at) {
     const bool is_list = at.is_object() && at.value().contains("set");
-    const Fields fields = is_list ? Fields(at, {"label", "set", "values"}, {"start"})
-                                  : Fields(at, {"label", "options"}, {"start"});
+    const Fields fields =
+        is_list ? Fields(at, {"label", "set", "values"}, {"start"}) : Fields(at, {"label", "options"}, {"start"});
     Control control{fields.text("label"), {}};
     for (const JsonCursor& value : fields.elements("values"))
       control.options.push_back({label_of(value.value()), {{fields.text("set"), value.value()}}, ""});
     for (const JsonCursor& element : fields.elements("options")) {
-      const Fields option(element, {"label"}, {"with", "why"});
-      control.options.push_back({option.text("label"), read_changes(option.find("with")), option.text("why")});
+      const Fields option(element, {"label"}, {"with", "why", "why_not"});
+      control.options.push_back(
+          {option.text("label"), read_changes(option.find("with")), option.text("why"), option.text("why_not")});
     }
     std::set<std::string> labels;
     for (const Option& option : control.options) labels.insert(option.label);
@@ -195,7 +199,8 @@ class LessonReader {
       prediction.options.push_back(option.text().value_or(""));
       options.options.push_back({prediction.options.back(), {}, ""});
     }
-    if (const std::optional<JsonCursor> answer = fields.find("answer")) prediction.answer = option_named(*answer, options);
+    if (const std::optional<JsonCursor> answer = fields.find("answer"))
+      prediction.answer = option_named(*answer, options);
     return {.text = fields.text("ask"), .snapshot = snapshot, .prediction = std::move(prediction)};
   }
 

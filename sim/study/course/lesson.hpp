@@ -14,7 +14,8 @@ namespace lockstep::course {
 struct Option {
   std::string label;
   std::vector<Change> changes;
-  std::string why;  ///< added to the lesson's when a solution has this option
+  std::string why;      ///< added to the lesson's when a solution has this option
+  std::string why_not;  ///< added to the feedback when settings with it fail
 };
 
 struct Control {

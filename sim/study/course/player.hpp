@@ -21,7 +21,7 @@ struct Slide {
   std::string text;
   picture::Tone tone = picture::Tone::plain;
   std::size_t snapshot = 0;
-  bool is_step = false;  ///< that which leads to the snapshot
+  bool is_step = false;                  ///< that which leads to the snapshot
   std::optional<Prediction> prediction;  ///< about the next slide; `text` asks it
 };
 

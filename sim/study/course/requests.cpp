@@ -21,20 +21,9 @@ using picture::Tone;
 /// Each takes a search of the trace. A beginner never steps through as many.
 constexpr std::size_t requests_max = 5000;
 
-/// Requests that are called by their purpose; empty: a beginner need not hear of it.
-constexpr std::array<std::pair<std::string_view, std::string_view>, 11> purposes = {{
-    {"compare-and-delete", "release script"},
-    {"compare-and-expire", "renewal"},
-    {"Txn", "lock request"},
-    {"DeleteRange", "release"},
-    {"LeaseKeepAlive", "renewal"},
-    {"LeaseGrant", ""},
-    {"LeaseRevoke", ""},
-    {"Range", ""},
-    {"Range last", ""},
-    {"Watch", ""},
-    {"get master", ""},
-}};
+/// Requests that are called by their purpose, also when they change nothing.
+constexpr std::array<std::pair<std::string_view, std::string_view>, 3> purposes = {
+    {{"compare-and-delete", "release script"}, {"compare-and-expire", "renewal"}, {"LeaseKeepAlive", "renewal"}}};
 
 /// What one server did with a request.
 struct Effect {
@@ -42,6 +31,7 @@ struct Effect {
   std::string reply;
   Tone tone = Tone::plain;
   std::size_t fact = 0;
+  bool is_change = false;  ///< of a lock's key
 };
 
 class RequestTeller {
@@ -70,16 +60,19 @@ class RequestTeller {
 
  private:
   /// Connections and sessions: they concern no lock and no register.
-  bool is_bookkeeping(const Trip& trip) const { return (!trip.resource && !trip.acquisition) || command_of(trip).empty(); }
+  bool is_bookkeeping(const Trip& trip) const { return !trip.resource && !trip.acquisition; }
 
-  /// "SET NX PX", of "SET job 81 NX PX 5000" too.
+  /// "SET NX PX", of "SET job 81 NX PX 5000" too. Empty: it has no name that a beginner would know.
   std::string command_of(const Trip& trip) const {
     for (const auto& [name, purpose] : purposes)
       if (name == name_of(trip.operation)) return std::string(purpose);
     if (words_of(trip.operation).also == "EVAL") return "script";
-    if (!words_of(trip.operation).has_payload) return std::string(name_of(trip.operation));
+    const bool has_payload = words_of(trip.operation).has_payload;
     const std::string text = told_.narrator.request(facts_[trip.sent_fact]) + ' ';
-    std::string command = text.substr(0, text.find(' '));
+    std::string command = has_payload ? text.substr(0, text.find(' ')) : std::string(name_of(trip.operation));
+    if (command.find_first_not_of("ABCDEFGHIJKLMNOPQRSTUVWXYZ ") != std::string::npos)
+      return words_of(trip.operation).use == Use::locking ? "lock request" : "";
+    if (!has_payload) return command;
     if (command.starts_with("EVAL")) return "script";
     for (const std::string option : {" NX", " PX"})
       if (command.starts_with("SET") && text.find(option + ' ') != std::string::npos) command += option;
@@ -130,19 +123,28 @@ class RequestTeller {
     const Trip* const reply = exchange.reply ? &story_.trips[*exchange.reply] : nullptr;
     if (!exchange.executed && reply == nullptr)
       return {request.arrivals.empty() ? "never arrives" : "gets no reply", "", Tone::world, request.sent_fact};
-    const std::size_t last =
-        reply != nullptr ? reply->sent_fact : first_fact_at(*exchange.executed + Duration(1)) - 1;
+    const std::size_t last = reply != nullptr ? reply->sent_fact : first_fact_at(*exchange.executed + Duration(1)) - 1;
     std::optional<Effect> change;
     // With Raft it is not executed on arrival, and by the leader, whichever server was asked.
     const TrueTime begin = exchange.executed.value_or(std::max(request.sent, facts_[last].at - 500ms));
+    const bool is_named = !command_of(request).empty();
     for (std::size_t i = first_fact_at(begin); i <= last; ++i) {
-      if ((exchange.executed && facts_[i].process != exchange.server) || facts_[i].peer != exchange.client) continue;
+      if (exchange.executed && facts_[i].process != exchange.server) continue;
+      if (facts_[i].kind == FactKind::key_set && change && change->reply == "deleted" &&
+          told_.is_lock(facts_[i].resource) && facts_[i].peer && facts_[i].peer != exchange.client &&
+          told_.trace.role_of(facts_[i].peer) == Role::client)
+        change->text += fmt::format(", so that {} is first in the queue", told_.name(facts_[i].peer));
+      // A watch or a ping is answered while other requests change the key.
+      if (facts_[i].peer != exchange.client ||
+          (!is_named && (facts_[i].kind == FactKind::key_set || facts_[i].at - request.sent > 200ms)))
+        continue;
       if (const std::optional<Effect> next = change_in(facts_[i], exchange.client); next && change)
         change->text += " and " + next->text;
       else if (next)
         change = next;
     }
     Effect effect = change ? *change : without_change(exchange, last);
+    effect.is_change = change.has_value();
     effect.fact = last;
     return effect;
   }
@@ -154,7 +156,11 @@ class RequestTeller {
     const bool is_yes = reply.outcome == Outcome::yes;
     if (!exchange.reply) return {"gets no reply", "", Tone::world};
     if (reply.extra != 0) return {"fails with an error", "error", Tone::world};
-    if (command == "INCR") return {fmt::format("draws the number {}", reply.value), std::to_string(reply.value)};
+    if (command == "INCR") {
+      const std::string number = words_of(request.operation).has_payload ? told_.trace.payload(reply.value).text()
+                                                                         : std::to_string(reply.value);
+      return {"draws the number " + number, number};
+    }
     if (command == "WAIT")
       return is_yes ? Effect{"confirms that enough replicas have the key", "confirmed"}
                     : Effect{"ends before enough replicas have the key", "not confirmed", Tone::turn};
@@ -165,9 +171,9 @@ class RequestTeller {
     if (command == "GET") return {"finds " + found, found};
     const bool is_locking = words_of(request.operation).use == Use::locking;
     if (key != nullptr && key->owner != exchange.client && is_locking && command != "script")
-      return is_yes ? Effect{"queues behind " + found, "wait"} : Effect{"is refused, since " + found + " exists", "refused"};
-    if (!is_yes || command == "script")
-      return {fmt::format("finds {} and changes nothing", found), "no change"};
+      return is_yes ? Effect{"queues behind " + found, "wait"}
+                    : Effect{"is refused, since " + found + " exists", "refused"};
+    if (!is_yes || command == "script") return {fmt::format("finds {} and changes nothing", found), "no change"};
     return {"is answered", "OK"};
   }
 
@@ -183,9 +189,9 @@ class RequestTeller {
         return {fmt::format("{} reads {}", who, access.value), std::to_string(access.value), Tone::plain, effect.fact};
       if (!access.accepted)
         return {fmt::format("{} rejects {}'s {}, since {}", store, who, is_fence ? "token" : "write",
-                            access.operation == store::op::write_if ? "the value has been written since the read"
+                            access.operation == store::op::write_if   ? "the value has been written since the read"
                             : store::op::tested.has(access.operation) ? "nothing is left"
-                                                                    : "it has seen a higher token"),
+                                                                      : "it has seen a higher token"),
                 "rejected", Tone::good, effect.fact};
       return {is_fence ? fmt::format("{} presents token {}, and lower ones are rejected from now on", who,
                                      access.fencing_token)
@@ -255,6 +261,9 @@ class RequestTeller {
     const bool is_access = told_.trace.role_of(first.server) == Role::store;
     std::string command = command_of(request);
     if (is_access) command = request.operation == store::op::read ? "read" : "write";
+    // A register in a database.
+    if (command.empty() && !request.acquisition && !told_.is_lock(request.resource))
+      command = name_of(request.operation);
     if (request.operation == store::op::raise_fence) command = "token";
     Step step;
     step.begin = step.end = request.sent;
@@ -264,9 +273,12 @@ class RequestTeller {
       const Trip& trip = story_.trips[exchange->trip];
       if (exchange->end == Exchange::End::cut_short && !exchange->executed && !trip.lost) continue;
       const Effect effect = is_access ? access_of(*exchange) : effect_of(*exchange);
+      if (command.empty() && !effect.is_change) continue;
+      if (command.empty()) command = effect.reply == "deleted" ? "release" : "renewal";
+      if (command == "read" && exchange->end == Exchange::End::cut_short) continue;  // its client has crashed
       step.fact = std::max(step.fact, effect.fact);
-      step.end = std::max(step.end, exchange->end == Exchange::End::cut_short ? facts_[effect.fact].at
-                                                                              : exchange->life.end);
+      step.end =
+          std::max(step.end, exchange->end == Exchange::End::cut_short ? facts_[effect.fact].at : exchange->life.end);
       step.tone = std::max(step.tone, effect.tone);
       step.messages.push_back({first.client, exchange->server, command, 0, trip.arrivals.empty()});
       const std::size_t hop = is_access || round.size() > 1 ? 1 : add_hops_between_servers(*exchange, step);
@@ -279,8 +291,8 @@ class RequestTeller {
     }
     if (effects.empty()) return {};
     const auto processes = told_.trace.processes();
-    const bool names_servers =
-        std::count_if(processes.begin(), processes.end(), [](const ProcessInfo& p) { return p.role == Role::node; }) > 1;
+    const bool names_servers = std::count_if(processes.begin(), processes.end(),
+                                             [](const ProcessInfo& p) { return p.role == Role::node; }) > 1;
     const std::string subject = fmt::format("{}'s {}", told_.name(first.client), command);
     std::stable_partition(effects.begin(), effects.end(), [](const auto& e) { return e.first != "never arrives"; });
     for (const auto& [text, servers] : effects) {
@@ -293,8 +305,8 @@ class RequestTeller {
       else if (text == "never arrives")
         step.text += fmt::format("{} never reaches {}", is_first ? subject : "; it", names);
       else
-        step.text += is_first ? fmt::format("On {}, {} {}", names, subject, text)
-                              : fmt::format("; on {} it {}", names, text);
+        step.text +=
+            is_first ? fmt::format("On {}, {} {}", names, subject, text) : fmt::format("; on {} it {}", names, text);
     }
     // A reply that waits for a paused client is read in a later step.
     if (step.end - facts_[step.fact].at < std::chrono::seconds(1))

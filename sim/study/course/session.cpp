@@ -42,8 +42,8 @@ Json Session::progress() const {
       answers[lesson_->slides[i].text] = lesson_->slides[i].prediction->options[*answer];
   for (std::size_t i = 0; i < choices_.size(); ++i)
     choices[lesson_->controls[i].label] = lesson_->controls[i].options[choices_[i]].label;
-  return {{"slide", slides_.position()}, {"answers", answers},          {"at_task", is_at_task_},
-          {"choices", choices},          {"tested", test_ != Test::none}, {"solved", is_solved_}};
+  return {{"slide", slides_.position()},   {"answers", answers},  {"at_task", is_at_task_}, {"choices", choices},
+          {"tested", test_ != Test::none}, {"solved", is_solved_}};
 }
 
 void Session::restore(const Json& progress) {
@@ -102,8 +102,10 @@ void Session::finish_test(const grading::Grade& grade) {
   test_ = passes ? Test::passed : Test::failed;
   is_solved_ |= passes;
   feedback_ = passes ? lesson_->why : grade.sentence;
-  for (std::size_t i = 0; passes && i < choices_.size(); ++i)
-    if (const std::string& why = lesson_->controls[i].options[choices_[i]].why; !why.empty()) feedback_ += ' ' + why;
+  for (std::size_t i = 0; i < choices_.size(); ++i) {
+    const Option& option = lesson_->controls[i].options[choices_[i]];
+    if (const std::string& reason = passes ? option.why : option.why_not; !reason.empty()) feedback_ += ' ' + reason;
+  }
   show_run(grade.counterexample.value_or(lesson_->values_with(choices_)),
            passes ? "Step through a run with your settings." : "Step through the run that misses the goal.", true);
 }

@@ -65,8 +65,8 @@ class StagePainter {
     sheet().text({0, 0}, fmt::format("{:.2f} s", seconds), Face::strong, look_.quiet);
     for (const auto& [a, b] : (is_over_ ? transition_.after : transition_.before)->partitions) paint_partition(a, b);
     for (std::size_t i = 0; i < transition_.before->processes.size(); ++i) {
-      const Snapshot& snapshot = has_changed(transition_.before->processes[i].id) ? *transition_.after
-                                                                                  : *transition_.before;
+      const Snapshot& snapshot =
+          has_changed(transition_.before->processes[i].id) ? *transition_.after : *transition_.before;
       paint_process(snapshot.processes[i], std::max(now_ - snapshot.at, Duration(0)));
     }
     if (transition_.step == nullptr) return std::move(stage_);
@@ -123,8 +123,11 @@ class StagePainter {
     const bool is_client = process.role == Role::client;
     sheet().fill(box, look_.panel, 0.5F * em_);
     if (process.is_halted) sheet().hatch(box.grown(-0.2F * em_), look_.fault.faded(0.3), 0.6F * em_);
-    sheet().frame(box, process.is_halted ? look_.fault : is_client ? own : look_.faint, is_client ? 2.0F : 1.5F,
-                  0.5F * em_);
+    sheet().frame(box,
+                  process.is_halted ? look_.fault
+                  : is_client       ? own
+                                    : look_.faint,
+                  is_client ? 2.0F : 1.5F, 0.5F * em_);
     float y = box.top + 0.4F * em_;
     const std::string heading = process.name + (process.status.empty() ? "" : ": " + process.status);
     const bool has_status_line = metrics_.width(Face::strong, heading) > box.width() - em_;
@@ -141,7 +144,7 @@ class StagePainter {
     }
     const std::string details = fmt::format("{}", fmt::join(process.details, ", "));
     const bool is_store = process.role == Role::store;
-    if (is_store && metrics_.width(Face::small, details) > box.width() - em_) {
+    if (is_store && metrics_.width(Face::text, details) > box.width() - em_) {
       for (std::size_t i = 0; i < std::min<std::size_t>(2, process.details.size()); ++i)
         write(box, y + (static_cast<float>(i) * 0.9F - 0.15F) * em_, process.details[i], Face::small, look_.ink);
     } else {
@@ -151,13 +154,13 @@ class StagePainter {
 
   void paint_timer(const ProcessState& process, const Area& badge, Duration elapsed) {
     const Duration left = process.timer->left - elapsed;
-    const double part = std::clamp(std::chrono::duration<double>(left) / std::max(process.timer->length, Duration(1)),
-                                   0.0, 1.0);
+    const double part =
+        std::clamp(std::chrono::duration<double>(left) / std::max(process.timer->length, Duration(1)), 0.0, 1.0);
     write(badge, badge.top + 1.05F * em_, timer_text(process, elapsed), Face::small,
           left > Duration(0) ? look_.ink : look_.danger_text);
-    sheet().fill({badge.left, badge.bottom - 0.3F * em_, badge.left + badge.width() * static_cast<float>(part),
-                  badge.bottom},
-                 look_.client(process.colour), 0.15F * em_);
+    sheet().fill(
+        {badge.left, badge.bottom - 0.3F * em_, badge.left + badge.width() * static_cast<float>(part), badge.bottom},
+        look_.client(process.colour), 0.15F * em_);
   }
 
   /// A request and its reply lie side by side, `apart` from the middle. Within a row they arch over it.
@@ -171,7 +174,8 @@ class StagePainter {
     }
     const bool goes_up = b.top < a.top;
     const float shift = goes_up ? -apart : apart, lean = std::clamp((bx - ax) * 0.12F, -1.5F * em_, 1.5F * em_);
-    const Point start{ax + lean + shift, goes_up ? a.top : a.bottom}, end{bx - lean + shift, goes_up ? b.bottom : b.top};
+    const Point start{ax + lean + shift, goes_up ? a.top : a.bottom},
+        end{bx - lean + shift, goes_up ? b.bottom : b.top};
     return Curve{start, {(start.x + end.x) / 2, (start.y + end.y) / 2}, end};
   }
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <map>
 
+#include "algorithms/user/user_locks.hpp"
 #include "sim/analysis/index/wording.hpp"
 #include "sim/check/words.hpp"
 #include "sim/study/course/requests.hpp"
@@ -21,8 +22,6 @@ class EventTeller {
       : recording_(recording), told_(picture::told(recording)), steps_(steps) {}
 
   void tell(const std::set<std::size_t>& told_facts) {
-    for (std::size_t i = 0; i < told_.facts().size(); ++i)
-      if (!told_facts.contains(i)) tell_fact(i);
     for (const exports::Cut& cut : told_.story.cuts) tell_cut(cut);
     for (const exports::ClockStep& step : told_.story.clock_steps)
       add(clock_fact(step.process, step.at), Tone::world,
@@ -32,6 +31,10 @@ class EventTeller {
       if (rate.ppb != 0)
         add(clock_fact(rate.process, rate.at), Tone::world,
             fmt::format("{}'s clock runs {} from now on.", told_.name(rate.process), rate.ppb > 0 ? "fast" : "slow"));
+    for (std::size_t i = 0; i < told_.facts().size(); ++i) {
+      if (!told_facts.contains(i)) tell_fact(i);
+      follow_deadlines(i);
+    }
     for (const Violation& violation : told_.violations) tell_violation(violation);
   }
 
@@ -49,9 +52,48 @@ class EventTeller {
     return std::min(told_.find_fact(at, process, FactKind::wall_clock_set), recording_.fact_at(at));
   }
 
+  /// In true time; nothing: the server has no such key, or it has no TTL.
+  std::optional<TrueTime> deadline_of(ProcessId server, Resource lock) const {
+    const auto found = deadlines_.find({server, lock});
+    if (found == deadlines_.end() || found->second.value == no_deadline) return std::nullopt;
+    return told_.story.clocks.first_at(server, ClockKind::wall, Duration(found->second.value), found->second.at);
+  }
+
+  void follow_deadlines(std::size_t i) {
+    const Fact& fact = told_.facts()[i];
+    if (fact.kind == FactKind::key_set || fact.kind == FactKind::key_retimed)
+      deadlines_[{fact.process, fact.resource}] = fact;
+    if ((fact.kind != FactKind::granted && fact.kind != FactKind::extended) || deadlines_.empty() ||
+        recording_.scenario.nodes.size() != 1)
+      return;
+    const std::optional<TrueTime> deadline = deadline_of(deadlines_.begin()->first.first, fact.resource);
+    if (!deadline) return;
+    const std::string_view who = told_.name(fact.process);
+    if (fact.value == never_ends) {
+      add(i, Tone::turn, fmt::format("{}'s lease claims to be valid for ever, but the key has a TTL.", who));
+      return;
+    }
+    const TrueTime end = told_.story.clocks.first_at(fact.process, fact.clock, Duration(fact.value), fact.at);
+    if (end > fact.at && end != TrueTime::max() && end - *deadline >= 1ms &&
+        lua_source_of(recording_.scenario.algorithm) != nullptr)
+      add(i, Tone::turn,
+          fmt::format("{}'s lease claims to be valid for {} after the key has expired.", who,
+                      exports::short_length(end - *deadline)));
+  }
+
+  void tell_expiry(const Fact& fact) {
+    const TrueTime at = std::min(fact.at, deadline_of(fact.process, fact.resource).value_or(fact.at));
+    const std::size_t before = std::min(recording_.fact_at(at), static_cast<std::size_t>(&fact - told_.facts().data()));
+    Step& step =
+        add(before, Tone::turn, fmt::format("{} expires on {}.", key_text(told_, fact), told_.name(fact.process)));
+    step.begin = step.end = at;
+    step.key_expires_on = fact.process;
+  }
+
   bool is_inside(ProcessId client, TrueTime at) const {
     return std::any_of(told_.story.holds.begin(), told_.story.holds.end(), [&](const exports::Hold& hold) {
-      return hold.client == client && hold.granted && *hold.granted <= at && at <= hold.believed_until;
+      return hold.client == client && hold.granted && *hold.granted <= at &&
+             (at < hold.believed_until || (at == hold.believed_until && hold.end == exports::Hold::End::crashed));
     });
   }
 
@@ -61,7 +103,8 @@ class EventTeller {
     const auto where = [&] { return is_inside(fact.process, fact.at) ? " in the critical section" : ""; };
     is_raft_ |= fact.kind == raft::fact::entry_appended;
     if (fact.kind == raft::fact::election_started) {
-      Step& step = add(i, Tone::world, fmt::format("{} hears from no leader and asks the others for their votes.", who));
+      Step& step =
+          add(i, Tone::world, fmt::format("{} hears from no leader and asks the others for their votes.", who));
       for (const exports::Trip& trip : told_.story.trips)
         if (trip.from == fact.process && trip.sent == fact.at && told_.trace.role_of(trip.to) == Role::node)
           step.messages.push_back({trip.from, trip.to, "vote for me", 0, trip.arrivals.empty()});
@@ -79,15 +122,16 @@ class EventTeller {
         add(i, Tone::world, fmt::format("{} {}{}.", who, fact.value == 1 ? "loses power" : "crashes", where()));
         break;
       case FactKind::restarted:
-        add(i, Tone::world, fmt::format("{} restarts{}.", who, fact.outcome == Outcome::no ? " with empty memory" : ""));
+        add(i, Tone::world,
+            fmt::format("{} restarts{}.", who, fact.outcome == Outcome::no ? " with empty memory" : ""));
         break;
       case FactKind::key_expired:
+        if (told_.is_lock(fact.resource)) tell_expiry(fact);
+        break;
       case FactKind::key_lost:
       case FactKind::key_evicted:
         if (told_.is_lock(fact.resource))
-          add(i, Tone::turn,
-              fmt::format("{} {} on {}.", key_text(told_, fact),
-                          fact.kind == FactKind::key_expired ? "expires" : "is lost", who));
+          add(i, Tone::turn, fmt::format("{} is lost on {}.", key_text(told_, fact), who));
         break;
       case FactKind::key_set:
         if (!is_raft_ && told_.is_lock(fact.resource) && fact.peer && told_.trace.role_of(fact.peer) == Role::node)
@@ -135,8 +179,8 @@ class EventTeller {
   void tell_cut(const exports::Cut& cut) {
     std::vector<std::string> links;
     for (const exports::Cut::Link& link : cut.links)
-      if (link.from < link.to || std::find(cut.links.begin(), cut.links.end(),
-                                           exports::Cut::Link{link.to, link.from}) == cut.links.end())
+      if (link.from < link.to ||
+          std::find(cut.links.begin(), cut.links.end(), exports::Cut::Link{link.to, link.from}) == cut.links.end())
         links.push_back(fmt::format("between {} and {}", told_.name(link.from), told_.name(link.to)));
     const auto last_of = [this](TrueTime at, FactKind kind) {
       std::size_t fact = recording_.fact_at(at);
@@ -170,30 +214,36 @@ class EventTeller {
                (violation.check == Check::stale_write && has_violation(Check::lost_update, violation)) ||
                violation.check == Check::foreign_release) {
       return;  // another step says it
+    } else if (violation.check == Check::stale_write && !violation.clients.empty()) {
+      text = fmt::format("That is a stale write: another client has acquired the lock since {} did.",
+                         told_.name(violation.clients[0]));
     } else {
       text = exports::with_short_times(violation.text);
       if (!text.ends_with('.')) text += '.';
     }
     // After the write that completes it, whose last fact is the reply.
     if (told_.facts()[fact].kind == FactKind::store_written) fact = recording_.fact_at(told_.facts()[fact].at);
-    add(fact, Tone::danger, std::move(text));
+    Step& step = add(fact, Tone::danger, std::move(text));
+    if (violation.check == Check::stuck_lock) step.begin = step.end = violation.at + violation.lasted;
   }
 
   const picture::Recording& recording_;
   const picture::Told told_;
   std::vector<Step>& steps_;
-  bool is_raft_ = false;  // its replication is part of a request's step
+  std::map<std::pair<ProcessId, Resource>, Fact> deadlines_;  // the facts that set them last
+  bool is_raft_ = false;                                      // its replication is part of a request's step
 };
 
 /// Between two steps that are news, each repeated step is told once, with its count.
 std::vector<Step> without_repeats(std::vector<Step> all) {
-  constexpr std::size_t commands_per_attempt = 3;
+  constexpr std::size_t remembered = 10;
   std::vector<Step> kept;
   std::vector<std::pair<Step, std::size_t>> repeats;
   const auto flush = [&] {
     std::stable_sort(repeats.begin(), repeats.end(), [](auto& a, auto& b) { return a.first.fact < b.first.fact; });
     for (auto& [step, count] : repeats) {
-      if (step.text.starts_with("On ")) step.text[0] = 'o';
+      if (step.text.starts_with("On ") || step.text.starts_with("The ") || step.text.starts_with("A network"))
+        step.text[0] = static_cast<char>(step.text[0] - 'A' + 'a');
       step.text = (count == 1 ? "Again, " : fmt::format("Another {} times, ", count)) + step.text;
       kept.push_back(std::move(step));
     }
@@ -202,9 +252,10 @@ std::vector<Step> without_repeats(std::vector<Step> all) {
   std::map<ProcessId, std::vector<std::string>> recent;
   for (Step& step : all) {
     std::vector<std::string>& texts = recent[step.client];
-    if (!step.client || std::find(texts.begin(), texts.end(), step.text) == texts.end()) {
+    if (step.key_expires_on || step.tone == Tone::danger ||
+        std::find(texts.begin(), texts.end(), step.text) == texts.end()) {
       flush();
-      if (texts.size() == commands_per_attempt) texts.erase(texts.begin());
+      if (texts.size() == remembered) texts.erase(texts.begin());
       texts.push_back(step.text);
       kept.push_back(std::move(step));
       continue;

@@ -21,10 +21,11 @@ struct Step {
   picture::Tone tone = picture::Tone::plain;
   TrueTime begin{}, end{};
   std::size_t fact = 0;  ///< the last that has happened
-  ProcessId client{};  ///< whose request it tells; none: it tells something else
+  ProcessId client{};    ///< whose request it tells; none: it tells something else
   /// A request, its replication and its reply are one step, so these processes are shown as of a later fact.
   std::map<ProcessId, std::size_t> later_facts;
   std::vector<Message> messages;
+  ProcessId key_expires_on{};  ///< when its TTL ends; the server itself notices that only at the next request
 };
 
 /// Longer runs end with a step that says so.

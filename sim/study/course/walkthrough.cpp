@@ -17,11 +17,20 @@ class ProcessFollower {
   ProcessFollower(const picture::Recording& recording, ProcessId id, const std::map<ProcessId, std::size_t>& colours)
       : recording_(&recording), colours_(&colours), id_(id), role_(recording.trace().role_of(id)) {
     for (const StoreSpec& store : recording.scenario.stores)
-      if (store.name == recording.trace().name_of(id))
-        for (const auto& [name, value] : store.registers) registers_[name] = value;
+      if (store.name == recording.trace().name_of(id)) {
+        registers_ = store.registers;
+        shows_token_ = store.checks_fencing_token;
+      }
+    if (const picture::Lane* lane = recording.scene.lane(id); lane != nullptr && !lane->roles.empty())
+      status_ = lane->roles.items().front().look == static_cast<std::uint8_t>(picture::RoleLook::master) ? "master"
+                                                                                                         : "replica";
   }
 
   ProcessId id() const { return id_; }
+
+  void expire_key() {
+    if (!keys_.empty()) keys_.erase(keys_.begin());
+  }
 
   void advance_through(std::size_t fact) {
     for (; next_ <= fact; ++next_) {
@@ -46,7 +55,7 @@ class ProcessFollower {
     if (keys_.size() > 1) state.details.push_back(fmt::format("{} queued", keys_.size() - 1));
     for (const auto& [name, value] : registers_) state.details.push_back(fmt::format("{} = {}", name, value));
     if (read_) state.details.push_back(fmt::format("has read {}", *read_));
-    if (token_ != 0)
+    if (token_ != 0 && shows_token_)
       state.details.push_back(fmt::format("{}token {}", role_ == Role::store ? "highest " : "", token_));
     Duration jumps{0};
     for (const exports::ClockStep& step : recording_->story.clock_steps)
@@ -85,8 +94,13 @@ class ProcessFollower {
   }
 
   void apply(const Fact& fact) {
-    if (fact.kind == raft::fact::term_begun || fact.kind == raft::fact::leadership_given_up) status_ = "follower";
-    if (fact.kind == raft::fact::election_started) status_ = "candidate";
+    if (fact.kind == raft::fact::election_started) {
+      status_ = "candidate";
+      own_term_ = static_cast<std::int64_t>(fact.token);
+    }
+    if ((fact.kind == raft::fact::term_begun && fact.value != own_term_) ||
+        fact.kind == raft::fact::leadership_given_up)
+      status_ = "follower";
     switch (fact.kind) {
       case FactKind::stopped:
       case FactKind::suspended:
@@ -162,14 +176,14 @@ class ProcessFollower {
   Role role_;
   std::size_t next_ = 0;
   std::string status_, halt_;
-  bool is_inside_ = false;
+  bool is_inside_ = false, shows_token_ = true;
   std::vector<Key> keys_, keys_before_crash_;  // the oldest first
   ClockKind clock_ = ClockKind::monotonic;
   std::optional<Duration> deadline_;  // a reading of that clock
   Duration length_{0};
   TrueTime last_clock_change_{};
   std::optional<std::int64_t> read_;
-  std::int64_t token_ = 0;
+  std::int64_t token_ = 0, own_term_ = -1;
   std::map<std::string, std::int64_t> registers_;
 };
 
@@ -210,7 +224,11 @@ Walkthrough walkthrough_of(const picture::Recording& recording) {
     }
     Snapshot& snapshot = walkthrough.snapshots.emplace_back(Snapshot{step.end, {}, partitions});
     for (ProcessFollower& follower : followers) {
-      follower.advance_through(step.fact);
+      follower.advance_through(step.key_expires_on == follower.id() &&
+                                       recording.fact(step.fact).kind == FactKind::key_expired
+                                   ? step.fact - 1
+                                   : step.fact);
+      if (step.key_expires_on == follower.id()) follower.expire_key();
       if (step.later_facts.contains(follower.id())) follower.advance_through(step.later_facts.at(follower.id()));
       snapshot.processes.push_back(follower.state_at(step.end));
     }

@@ -22,7 +22,7 @@ struct ProcessState {
   Role role{};
   std::string status;  ///< "waiting", "paused", "leader"
   bool is_halted = false;
-  std::string badge;  ///< "critical section", "Alice's key"
+  std::string badge;       ///< "critical section", "Alice's key"
   std::size_t colour = 0;  ///< the number of the client that it is, or whose key it has
   std::optional<Timer> timer;
   std::vector<std::string> details;  ///< "read 0, token 1"
