@@ -9,8 +9,21 @@ namespace {
 constexpr std::string_view incr_token = "INCR a counter in the script that acquires the lock";
 constexpr std::string_view znode_token = "the czxid of the lock's znode";
 constexpr std::string_view session_limit =
-    "The server caps the session timeout at maxSessionTimeout (20 x tickTime, 40 s as shipped). A longer timeout "
-    "assumes that you raise it.";
+    "The server caps the session timeout at 20 x tickTime, which is 40 s as shipped.";
+
+constexpr LibraryTerms shedlock_terms(std::string_view name, std::string_view variant, std::string_view note) {
+  return {.prefix = name,
+          .set_ttl = R"(@SchedulerLock: lockAtMostFor = "{ttl_iso}")",
+          .set_renewal = "new KeepAliveLockProvider(provider, executor)",
+          .set_hold = R"(@SchedulerLock: lockAtLeastFor = "{hold_iso}")",
+          .note = note,
+          .renewal_note = "KeepAliveLockProvider renews at half of lockAtMostFor, which must be at least 30 s.",
+          .workload = Workload::scheduled,
+          .renewed_ttl_min = 30s,
+          .renewals_per_ttl = 2,
+          .hold_key = "at_least",
+          .set_variant = variant};
+}
 
 constexpr auto library_rows = std::to_array<LibraryTerms>({
     {.prefix = "set-",
@@ -20,9 +33,10 @@ constexpr auto library_rows = std::to_array<LibraryTerms>({
     {.prefix = "setnx-expire", .set_ttl = "EXPIRE key {ttl_s}", .ttl_unit = 1s},
     {.prefix = "redisson-",
      .set_ttl = "config.setLockWatchdogTimeout({ttl_ms});  // lockWatchdogTimeout",
-     .note = "Call lock() without a leaseTime: passing one turns the watchdog off.",
+     .note = "A leaseTime passed to lock() turns the watchdog off (--renew never).",
      .token = "redisson.getFencedLock(name)",
-     .renewals_per_ttl = 3},
+     .renewals_per_ttl = 3,
+     .set_fixed_lease = "lock.lock({ttl_ms}, TimeUnit.MILLISECONDS);  // leaseTime"},
     {.prefix = "redis-py-lock",
      .set_ttl = "lock = r.lock(name, timeout={ttl_s})",
      .set_renewal = "every {renew_s} s: lock.extend({ttl_s}, replace_ttl=True)",
@@ -40,8 +54,7 @@ constexpr auto library_rows = std::to_array<LibraryTerms>({
      .ttl_unit = 1s},
     {.prefix = "laravel-scheduler",
      .set_ttl = "->withoutOverlapping({ttl_min})",
-     .note = "Add onOneServer(), which these numbers leave out: it keeps a second host from firing the task in the "
-             "same minute, as a minimum hold time does.",
+     .note = "These numbers are without onOneServer().",
      .workload = Workload::scheduled,
      .ttl_unit = 1min},
     {.prefix = "sidekiq-unique-jobs", .timer = 10min},
@@ -53,7 +66,8 @@ constexpr auto library_rows = std::to_array<LibraryTerms>({
      .set_renewal = "every {renew_s} s: lock = await lock.extend({ttl_ms});"},
     {.prefix = "redlock-rb",
      .set_ttl = "info = manager.lock(key, {ttl_ms})",
-     .set_renewal = "every {renew_s} s: manager.lock(key, {ttl_ms}, extend: info)"},
+     .set_renewal = "every {renew_s} s: manager.lock(key, {ttl_ms}, extend: info, extend_only_if_locked: true)",
+     .renewal_note = "Without extend_only_if_locked, a renewal silently acquires an expired lock again."},
     {.prefix = "redlock-py", .set_ttl = "dlm.lock(key, {ttl_ms})"},
     {.prefix = "redlock-net",
      .set_ttl = "factory.CreateLockAsync(key, expiryTime: TimeSpan.FromSeconds({ttl_s}))",
@@ -100,17 +114,11 @@ constexpr auto library_rows = std::to_array<LibraryTerms>({
      .set_ttl = "expireTime = {ttl_ms}",
      .set_renewal = "renewInterval = {renew_ms}",
      .ttl_max = 5min},
-    {.prefix = "shedlock",
-     .set_ttl = R"(@SchedulerLock: lockAtMostFor = "{ttl_iso}")",
-     .set_renewal = "new KeepAliveLockProvider(provider, executor)",
-     .set_hold = R"(@SchedulerLock: lockAtLeastFor = "{hold_iso}")",
-     .note = "Configure the provider with usingDbTime(), so that expiry does not depend on the hosts' clocks. If a run "
-             "can finish early, lockAtLeastFor keeps a late host from repeating it.",
-     .renewal_note = "KeepAliveLockProvider renews at half of lockAtMostFor, which must be at least 30 s.",
-     .workload = Workload::scheduled,
-     .renewed_ttl_min = 30s,
-     .renewals_per_ttl = 2,
-     .hold_key = "at_least"},
+    shedlock_terms("shedlock-db-time", "JdbcTemplateLockProvider.Configuration.builder().usingDbTime()",
+                   "With the database's clock, only lockAtLeastFor keeps a late host from repeating a short run."),
+    shedlock_terms("shedlock", "",
+                   "These numbers are for the hosts' clocks. Ask again with --lock shedlock-db-time before you add "
+                   "usingDbTime(): it can add duplicates."),
     {.prefix = "quartz-cluster",
      .set_ttl = "org.quartz.jobStore.clusterCheckinInterval = {renew_ms}",
      .note = "Quartz declares a node failed 7.5 s after a missed check-in, and the model after a second interval. They "
@@ -121,7 +129,8 @@ constexpr auto library_rows = std::to_array<LibraryTerms>({
      .set_ttl = "expires_at = now() + interval '{ttl_s} seconds'",
      .set_renewal = "every {renew_s} s: UPDATE expires_at WHERE the owner is still you"},
     {.prefix = "sql-advisory",
-     .note = "After a host failure the lock lasts until TCP keepalive ends the session: lower tcp_keepalives_idle."},
+     .note = "After a host failure the lock lasts until TCP keepalive ends the session: lower tcp_keepalives_idle.",
+     .belongs_to_session = true},
     {.prefix = "sql-for-update",
      .note = "After a host failure the lock lasts until TCP keepalive ends the session: lower tcp_keepalives_idle."},
     {.prefix = ""},
@@ -136,6 +145,7 @@ constexpr auto alias_rows = std::to_array<Alias>({
     {"postgres", "sql-row", "one"},
     {"postgresql", "sql-row", "one"},
     {"sql", "sql-row", "one"},
+    {"pgbouncer", "sql-row", "one"},
     {"etcd", "etcd-mutex", "replica"},
     {"zookeeper", "curator-mutex", "replica"},
     {"zk", "curator-mutex", "replica"},

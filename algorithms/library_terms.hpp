@@ -46,6 +46,10 @@ struct LibraryTerms {
   std::string_view tick_key;      ///< of "nodes": the server's limit on TTLs is proportional to it
   Duration tick{0};               ///< its value as shipped
   Duration tick_allows{0};        ///< the longest TTL with that value
+
+  std::string_view set_fixed_lease = {};  ///< instead of `set_ttl`, where a lease time turns the watchdog off
+  std::string_view set_variant = {};      ///< what selects this lock among those of its library
+  bool belongs_to_session = false;        ///< of an SQL database, which a pooler shares among clients
 };
 
 const LibraryTerms& terms_of(const Algorithm& lock);

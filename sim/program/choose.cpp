@@ -1,4 +1,6 @@
 // `lockstep choose`: which lock for my system?
+#include "sim/program/choose.hpp"
+
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
@@ -20,6 +22,7 @@
 #include "sim/study/batch.hpp"
 #include "sim/study/choose/advice_page.hpp"
 #include "sim/study/choose/search.hpp"
+#include "sim/study/choose/unused_options.hpp"
 #include "sim/study/variation.hpp"
 
 namespace lockstep {
@@ -45,6 +48,7 @@ struct ChooseOptions {
   std::size_t show = 0;
   std::size_t jobs = default_jobs();
   bool all = false, json = false;
+  RaceSearch find_race = nullptr;
 };
 
 /// The file's values with the options on top; nothing when the file cannot be read, which has been said.
@@ -102,7 +106,8 @@ choose::Tried search_within(const choose::JobSystem& system, const ChooseOptions
   choose::TrialOptions trials{.jobs = options.jobs,
                               .has_every_lock = options.all,
                               .progress = [&](std::size_t done, std::size_t total) { progress.show(done, total, ""); },
-                              .is_interrupted = context.is_interrupted};
+                              .is_interrupted = context.is_interrupted,
+                              .find_race = options.find_race};
   choose::Tried tried = choose::search(system, trials);
   constexpr std::uint64_t effort_max = 4'000'000;
   constexpr int growth = 3;
@@ -146,7 +151,11 @@ int choose_command(const ChooseOptions& options, const CommandContext& context) 
   const Console& console = context.console;
   const std::optional<Json> values = described(options, console);
   if (!values) return bad_input;
-  const choose::ReadSystem read = choose::read_system_in(*values, directory_of(options.file));
+  choose::ReadSystem read = choose::read_system_in(*values, directory_of(options.file));
+  // A stored file must still open, so its unused keys are only named in the answer.
+  for (const Problem& unused : read.system.unused)
+    if (choose::must_refuse(read.system, unused) && !options.settings.at(unused.pointer.substr(1)).empty())
+      read.problems.push_back(unused);
   if (!read.problems.empty()) {
     console.err << format_problems(options.file.empty() ? "lockstep choose" : options.file, with_flags(read.problems, options));
     return bad_input;
@@ -213,10 +222,13 @@ void reclaim_file(ChooseOptions& options) {
 
 }  // namespace
 
-Action add_choose(CLI::App& app, const CommandContext& context) {
+Action add_choose(CLI::App& app, const CommandContext& context) { return add_choose_with(app, context, nullptr); }
+
+Action add_choose_with(CLI::App& app, const CommandContext& context, RaceSearch search) {
   CLI::App* command = app.add_subcommand("choose", "Which lock and TTL for my system? Estimates duplicates and advises the cheapest fix");
   command->footer(choose_examples);
   auto options = std::make_shared<ChooseOptions>();
+  options->find_race = search;
   command->add_option("FILE", options->file, "The system as JSON; options override it")->type_name("");
   add_system_options(*command, *options);
   command->add_option("--out", options->out, "Also write an HTML report, with duplicates plotted against recovery time")->type_name("FILE.html");

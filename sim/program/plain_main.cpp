@@ -5,5 +5,5 @@
 
 int main(int argc, char** argv) {
   using namespace lockstep;
-  return run_program(argc, argv, {add_choose, add_run, add_check, add_list, add_schema}, nullptr);
+  return run_program(argc, argv, {add_run, add_check, add_list, add_schema}, nullptr);
 }

@@ -161,7 +161,8 @@ void CourseView::draw_header(Model& model, Ui& ui) {
       model.wishes.push_back({Wish::Action::open, *link.fragment, ""});
       model.shows_course = false;
     }
-  if (session_->is_at_task() ? button(ui, "course/restart", "Start again") : button(ui, "course/skip", "Skip to the task"))
+  if (session_->is_at_task() ? button(ui, "course/restart", "Start again")
+                             : button(ui, "course/skip", "Skip to the task"))
     session_->is_at_task() ? session_->restart_lesson() : session_->open_task();
   if (leaves) session_.reset();
 }
@@ -208,12 +209,11 @@ void CourseView::draw_task(Ui& ui) {
   if (test == Test::passed) ui.words("Solved. " + session_->feedback(), Face::text, ui.look.good);
   follows_button_ = false;
   const bool is_last = lesson_ + 1 == course_->lessons.size();
-  const bool goes_on =
-      test == Test::passed &&
-      button(ui, "course/onward",
-             is_last ? "That was the last lesson. Back to the course \u2192"
-                     : fmt::format("Next lesson: {} \u2192", course_->lessons[lesson_ + 1]->title),
-             Style::primary);
+  const bool goes_on = test == Test::passed &&
+                       button(ui, "course/onward",
+                              is_last ? "That was the last lesson. Back to the course \u2192"
+                                      : fmt::format("Next lesson: {} \u2192", course_->lessons[lesson_ + 1]->title),
+                              Style::primary);
   if (std::exchange(scrolls_to_end_, false)) ImGui::SetScrollHereY(1);
   if (goes_on) is_last ? session_.reset() : open_lesson(lesson_ + 1);
 }
@@ -248,7 +248,9 @@ void CourseView::draw_player(Ui& ui) {
   const bool is_first = player.position() == 0, has_next = !(player.is_at_end() && session_->is_at_task());
   const bool goes_on = has_next && !player.waits_for_answer() &&
                        button(ui, "course/next",
-                              player.is_at_end() ? "Your task \u2192" : is_first ? "Start \u2192" : "Next \u2192",
+                              player.is_at_end() ? "Your task \u2192"
+                              : is_first         ? "Start \u2192"
+                                                 : "Next \u2192",
                               Style::primary);
   if (!is_first) ui.quiet(fmt::format("Step {} of {}", player.position(), player.size() - 1));
   if (answer) session_->answer(*answer);

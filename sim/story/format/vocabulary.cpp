@@ -265,7 +265,7 @@ constexpr Setting pareto_keys[] = {
     {"alpha", Shape::number, "", "tail index: the fraction of values above x is (min/x)^alpha; required"},
 };
 constexpr Setting empirical_keys[] = {
-    {"file", Shape::text, "", "a CSV or TSV file, JVM GC log or Prometheus histogram, relative to the scenario's folder; required"},
+    {"file", Shape::text, "", "a CSV or TSV file, GC log or Prometheus metric, relative to the scenario's folder; required"},
     {"unit", Shape::unit, "", "the unit of numbers that have none; without it, the header must name one"},
     {"column", Shape::column, "", "a column's header or number (the first is 1), or a histogram's name and labels"},
     {"decimal", Shape::text, "", "the decimal mark, \".\" or \",\", where the numbers leave it open"},

@@ -4,11 +4,12 @@
 
 #include <algorithm>
 #include <cmath>
-#include <sstream>
 #include <tuple>
 
 #include "sim/study/choose/advice_words.hpp"
+#include "sim/study/choose/library_settings.hpp"
 #include "sim/study/choose/quantities.hpp"
+#include "sim/study/choose/step_downs.hpp"
 
 namespace lockstep::choose {
 namespace {
@@ -63,7 +64,7 @@ std::vector<std::string> alerts_for(const JobSystem& system, const Findings& fou
   else if (system.shape != Workload::leader)
     alerts.push_back("Hold time: alert when a lock is held for longer than any job takes. Its holder hangs.");
   if (found.shortest_pause < Duration::max())
-    alerts.push_back(fmt::format("Pauses: alert well below {}, the shortest that caused a duplicate.", about(found.shortest_pause)));
+    alerts.push_back(fmt::format("Pauses: alert well below {}, the shortest that caused a duplicate by itself.", about(found.shortest_pause)));
   if (system.shape == Workload::scheduled)
     alerts.push_back("Completed runs per tick: alert on none and on two. A run that crashes is not retried.");
   else
@@ -73,23 +74,8 @@ std::vector<std::string> alerts_for(const JobSystem& system, const Findings& fou
 }
 
 void add_settings(const Option& option, Advice& advice) {
-  const Algorithm& lock = algorithm_of(option);
-  const LibraryTerms& terms = terms_of(lock);
-  const Duration renew = renewal_period(option).value_or(0s);
-  const auto in = [](Duration length, Duration unit) { return fmt::format("{:.12g}", ratio(length / 1ms * 1ms, unit)); };
-  const auto iso = [&](Duration length) { return "PT" + (length % 1min == 0s ? in(length, 1min) + "M" : in(length, 1s) + "S"); };
-  const auto add = [&](std::string_view pattern) {
-    std::istringstream text(fmt::format(fmt::runtime(pattern), fmt::arg("ttl_ms", in(option.ttl, 1ms)), fmt::arg("ttl_s", in(option.ttl, 1s)),
-                                        fmt::arg("ttl_min", in(option.ttl, 1min)), fmt::arg("renew_ms", in(renew, 1ms)),
-                                        fmt::arg("renew_s", in(renew, 1s)), fmt::arg("deadline_ms", in(option.ttl * 2 / 3, 1ms)),
-                                        fmt::arg("ttl_iso", iso(option.ttl)), fmt::arg("hold_iso", iso(option.hold_at_least)),
-                                        fmt::arg("hold_s", in(option.hold_at_least, 1s))));
-    for (std::string line; std::getline(text, line);) advice.settings.push_back(line);
-  };
-  add(has_ttl(option) ? terms.set_ttl : "no TTL to set");
-  if (option.renew && !lock.stays_alive) add(terms.set_renewal);
-  if (option.hold_at_least > 0s) add(terms.set_hold);
-  if (option.durable) add(persistence_setting(lock.service));
+  const LibraryTerms& terms = terms_of(algorithm_of(option));
+  advice.settings = library_settings(option);
   if (!terms.note.empty()) advice.notes.emplace_back(terms.note);
   if (option.renew && !terms.renewal_note.empty()) advice.notes.emplace_back(terms.renewal_note);
   if (advice.atomic)
@@ -99,13 +85,19 @@ void add_settings(const Option& option, Advice& advice) {
 
 }  // namespace
 
+double supported_digits(const Monthly& monthly) {
+  if (monthly.value <= 0 || monthly.high - monthly.low < 0.5 * monthly.value) return monthly.value;
+  const double unit = std::pow(10, std::floor(std::log10(monthly.value)));
+  return std::round(monthly.value / unit) * unit;
+}
+
 std::string number_words(const Monthly& monthly) {
   if (monthly.value < least_shown) return "fewer than " + count_words(std::max(least_shown, monthly.high));
-  return "about " + count_words(monthly.value);
+  return "about " + count_words(supported_digits(monthly));
 }
 
 std::string number_cell(const Monthly& monthly) {
-  return monthly.value > 0 && monthly.value < least_shown ? "<" + count_words(least_shown) : count_words(monthly.value);
+  return monthly.value > 0 && monthly.value < least_shown ? "<" + count_words(least_shown) : count_words(supported_digits(monthly));
 }
 
 std::string blocked_words(const Findings& findings) { return findings.blocked ? about(*findings.blocked) : "for ever"; }
@@ -116,6 +108,11 @@ Advice advise_on(const JobSystem& system, Tried tried) {
   Advice advice{.searched = std::move(tried.findings), .left_out = std::move(tried.left_out), .is_partial = tried.is_interrupted};
   if (system.shape == Workload::hot_key) advice.atomic = try_atomic_decrement(system);
   const Changes changes = changes_among(system, advice.searched);
+  if (system.shape == Workload::leader && can_step_down(changes.present->option) && !advice.is_partial) {
+    advice.step_downs = step_downs_a_month(system, changes.present->option);
+    if (changes.advised != changes.present && can_step_down(changes.advised->option))
+      advice.advised_step_downs = step_downs_a_month(system, changes.advised->option);
+  }
   advice.answer = answer_for(system, changes, advice);
   advice.steps = steps_for(system, changes, advice);
   advice.findings = ranked(system, advice.searched, changes);

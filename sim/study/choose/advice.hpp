@@ -30,13 +30,17 @@ struct Advice {
   std::vector<std::string> left_out;  ///< see Tried
   bool is_partial = false;            ///< the search was interrupted
   std::optional<AtomicDecrement> atomic;
+  /// A month, of a leader that stops by itself: with the lock in use, and with the advised one.
+  std::optional<double> step_downs, advised_step_downs;
 };
 
 Advice advise(const JobSystem& system, std::vector<Findings> findings);
 /// Needs: at least one finding.
 Advice advise_on(const JobSystem& system, Tried tried);
 
-/// "about 220 000", "fewer than 4": two digits say enough.
+/// The value, rounded to one digit if the interval is wider than half of it.
+double supported_digits(const Monthly& monthly);
+/// "about 220 000", "fewer than 4": two digits, or one if the interval is wide.
 std::string number_words(const Monthly& monthly);
 /// The same for a table; "0" when it was never seen.
 std::string number_cell(const Monthly& monthly);

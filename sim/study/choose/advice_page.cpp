@@ -8,6 +8,7 @@
 #include "sim/story/format/json_text.hpp"
 #include "sim/story/format/units.hpp"
 #include "sim/study/choose/advice_tables.hpp"
+#include "sim/study/choose/library_settings.hpp"
 
 namespace lockstep::choose {
 namespace {
@@ -66,7 +67,10 @@ Json json_of(const Findings& found) {
                {"hold_at_least", format_duration(option.hold_at_least)},
                {"durable", option.durable || option.setup->keeps_data},
                {"watches", (option.watch && can_watch(option)) || algorithm_of(option).loss_signal == LossSignal::callback},
-               {"recovery_ns", json_of(found.recovery)}};
+               {"recovery_ns", json_of(found.recovery)},
+               {"fixed_lease", option.has_fixed_lease},
+               {"survives_outage", found.survives_outage},
+               {"race", found.race ? Json(*found.race) : Json()}};
   for (std::size_t i = 0; i < cause_names.size(); ++i) json["by_cause"][cause_names[i]] = found.by_cause[i];
   if (found.load)
     json["load"] = {{"throughput_per_s", found.load->throughput},
@@ -111,11 +115,14 @@ std::string advice_json(const AdvicePage& page) {
                {"locks", Json::array()},
                {"watch", advice.watch},
                {"sensitive_to", advice.sensitive},
-               {"target_a_month", page.system.target()},
+               {"target_a_month", page.system.tolerates_none() ? 0 : page.system.target()},
                {"settings", advice.settings},
                {"notes", advice.notes},
                {"left_out", advice.left_out},
                {"partial", advice.is_partial}};
+  json["advised_system"] = system_with(Json::object(), page.system, advice.findings.front().option);
+  if (advice.step_downs)
+    json["step_downs_a_month"] = {{"in_use", *advice.step_downs}, {"advised", advice.advised_step_downs.value_or(*advice.step_downs)}};
   for (std::size_t i = 0; i < advice.findings.size(); ++i) {
     json["locks"].push_back(json_of(advice.findings[i]));
     json["locks"].back()["reason"] = advice.reasons[i];

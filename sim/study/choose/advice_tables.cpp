@@ -51,6 +51,7 @@ std::string duplicates_name(const JobSystem& system) {
 std::string lock_label(const Option& option) {
   std::string label = option.lock;
   if (option.is_elsewhere && option.setup->servers == Servers::replica) label += " (HA)";
+  if (option.has_fixed_lease) label += " (fixed lease)";
   if (option.durable) label += " +fsync";
   if (option.hold_at_least > 0s) label += " +hold";
   if (option.watch && can_watch(option)) label += " +watch";
@@ -100,6 +101,7 @@ std::string method_words(const Advice& advice) {
   std::string text =
       fmt::format("From about {} simulated runs of {} configuration{}.", count_words(static_cast<double>(runs)),
                   advice.searched.size(), advice.searched.size() == 1 ? "" : "s");
+  if (advice.findings.front().race == "") text += " A search of start times and delays found no race in line 1.";
   if (!advice.left_out.empty())
     text += fmt::format(" Left out as invalid or too costly to simulate: {}.", fmt::join(advice.left_out, ", "));
   return text;

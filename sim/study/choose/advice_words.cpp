@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "sim/study/choose/caveats.hpp"
 #include "sim/study/choose/quantities.hpp"
 #include "sim/study/plain_numbers.hpp"
 #include "sim/study/sweep_engine/answer.hpp"
@@ -33,6 +34,8 @@ std::string action_words(const Option& from, const Option& to) {
   }
   if (to.renew && (to.renew != from.renew || to.lock != from.lock))
     parts.push_back("renew every " + setting_words(*to.renew));
+  if (from.has_fixed_lease && !to.has_fixed_lease && to.lock == from.lock)
+    parts.emplace_back("leave renewal to the watchdog (pass no lease time)");
   if (to.hold_at_least != from.hold_at_least)
     parts.push_back("hold the lock for at least " + setting_words(to.hold_at_least));
   if (to.durable && !from.durable) parts.emplace_back("turn on persistence");
@@ -60,6 +63,8 @@ std::string price_words(const JobSystem& system, const Findings& from, const Fin
     parts.emplace_back(to.option.is_elsewhere ? "other servers to operate" : "another client library");
   if (to.option.renew && !is_renewed(from.option))
     parts.emplace_back("renewal code, and a hung job never frees its lock");
+  else if (from.option.has_fixed_lease && is_renewed(to.option))
+    parts.emplace_back("a hung job never frees its lock");
   if (to.option.renew && from.option.renew > to.option.renew) parts.emplace_back("more renewal requests");
   if (to.option.durable && !from.option.durable) parts.emplace_back("an fsync for every write");
   if (to.option.hold_at_least > from.option.hold_at_least)
@@ -74,13 +79,25 @@ std::string change_words(const JobSystem& system, const Findings& from, const Fi
                      per_month(to.doubled), price_words(system, from, to));
 }
 
+bool is_outlasted(const JobSystem& system, const Option& option) {
+  return can_overrun(option) && share_over(system.takes, option.ttl) >= 0.001;
+}
+
+std::string outlasting_words(const JobSystem& system, const Option& option) {
+  const double share = share_over(system.takes, option.ttl);
+  return share > 0.999 ? "Every job outlasts" : percent(share) + " of jobs outlast";
+}
+
 std::string diagnosis(const JobSystem& system, const Findings& present) {
   const bool leads = system.shape == Workload::leader;
+  if (present.doubled.value < 0.01 && is_outlasted(system, present.option))
+    return fmt::format("{} the TTL of {}. No other run is due then, but nothing keeps out a rerun or a retry.",
+                       outlasting_words(system, present.option), setting_words(present.option.ttl));
   if (present.doubled.value <= 0) return leads ? "No trial had two leaders at once." : "No job ran twice in any trial.";
   if (present.doubled.value < 0.01)
     return fmt::format("{} less than once in eight years.",
                        leads ? "Split brain (two leaders at once) occurs" : "A job runs twice");
-  const std::string count = count_words(present.doubled.value);
+  const std::string count = count_words(supported_digits(present.doubled));
   const std::string cause = cause_words(system, present);
   if (leads)
     return fmt::format("Split brain (two leaders at once) occurs about {} a month: {}.",
@@ -112,15 +129,51 @@ std::string objection(const JobSystem& system, const Findings& present) {
   if (!recovers_in_time(system, present))
     return fmt::format("Recovery takes {}, above your limit of {}.", recovery_words(present),
                        setting_words(system.recover_within.value_or(0s)));
-  if (lacks_headroom(system, present.option) && present.doubled.value <= system.target())
-    return "But the TTL is less than twice the longest job measured.";
-  return "";
+  if (!present.survives_outage)
+    return fmt::format("The leader does not survive an outage of {}.", setting_words(*system.outage));
+  if (!present.race.value_or("").empty() && present.doubled.value <= system.target())
+    return fmt::format("But the lock fails without any fault: {}.", *present.race);
+  if (!lacks_headroom(system, present.option) || present.doubled.value > system.target()) return "";
+  if (is_outlasted(system, present.option))
+    return present.doubled.value < 0.01 ? ""  // as the diagnosis says
+                                        : fmt::format("{} the TTL, and nothing then keeps out a rerun or a retry.",
+                                                      outlasting_words(system, present.option));
+  return system.takes.values() != nullptr
+             ? "But the TTL is less than twice the longest job measured."
+             : fmt::format("But the TTL has no headroom over jobs of {}.", about(longest_job(system)));
+}
+
+std::string step_down_words(const Advice& advice) {
+  if (!advice.step_downs) return "";
+  const auto times = [](double count) {
+    return count > 0 ? number_words({.value = count}) + " times a month" : "in no trial";
+  };
+  return fmt::format("The leader steps down {}{}.", times(*advice.step_downs),
+                     advice.advised_step_downs ? ", and after the change " + times(*advice.advised_step_downs) : "");
+}
+
+/// Where no duplicate is tolerated.
+std::string zero_words(const JobSystem& system, const Findings& present) {
+  if (!system.tolerates_none()) return "";
+  const bool has_token = present.option.can_fence && !terms_of(algorithm_of(present.option)).hides_token;
+  return fmt::format(
+      "No lock and no TTL gives zero duplicates. Make the work idempotent, or have the store fence both "
+      "reads and writes{}. The rest only makes duplicates rarer.",
+      has_token ? "" : ", which takes a lock with fencing tokens");
 }
 
 std::string verdict_words(const JobSystem& system, const Changes& changes) {
   const Findings& advised = *changes.advised;
   if (!recovers_in_time(system, advised))
     return "No lock that was tried recovers in time; a shorter retry interval (--polls) may help.";
+  if (!advised.survives_outage)
+    return "No setting that was tried survives it" +
+           std::string(system.recover_within ? " within your recovery limit." : ".");
+  if (!is_acceptable(system, advised))
+    return "Do not keep this lock; no other that was tried is advised either. Compare more with --all.";
+  if (&advised == changes.present && lacks_headroom(system, advised.option))
+    return "No setting that was tried leaves headroom" +
+           std::string(system.recover_within ? " within your recovery limit." : ".");
   const std::string missed = advised.doubled.value <= system.target()
                                  ? ""
                                  : fmt::format("No setting {} reaches the target of {} a month.",
@@ -165,7 +218,7 @@ std::string safety_words(const JobSystem& system, const Findings& found) {
   if (system.fencing && fenced)
     return fmt::format("Stale writes that pass your fencing: {}; other duplicates only repeat work.",
                        per_month(*fenced));
-  if (found.doubled.value <= 0) return "";
+  if (found.doubled.value <= 0 || system.tolerates_none()) return "";
   const bool fencing_helps = fenced && fenced->value < 0.5 * found.harmed.value && system.shape != Workload::scheduled;
   return fmt::format("If even one is too many, make the work idempotent{}.",
                      fencing_helps ? " or fence its writes" : "");
@@ -264,11 +317,13 @@ std::string caveats(const JobSystem& system, const Changes& changes) {
   const Findings& present = *changes.present;
   const Findings& advised = *changes.advised;
   const bool lacks_rate = system.shape != Workload::leader && !system.is_given("jobs");
-  const bool same_cause = main_cause(present) == main_cause(advised);
-  return sentences({guess_words(system, present, same_cause ? "This" : "Today's number"),
-                    same_cause ? "" : guess_words(system, advised, "What remains"),
+  // A number near zero has no cause of its own, and a pooler's duplicates need no guess.
+  const bool is_one = main_cause(present) == main_cause(advised) || present.doubled.value < 0.01;
+  const bool is_pooled = system.pooled && terms_of(algorithm_of(present.option)).belongs_to_session;
+  return sentences({is_pooled ? "" : guess_words(system, present, is_one ? "This" : "Today's number"),
+                    is_one && !is_pooled ? "" : guess_words(system, advised, "What remains"),
                     lacks_rate ? "The job rate (--jobs) is a guess." : "", sample_words(system, advised),
-                    shared_key_words(system)});
+                    rival_words(system, present), shared_key_words(system), pooler_words(system, changes)});
 }
 
 }  // namespace
@@ -280,12 +335,15 @@ std::string cause_words(const JobSystem& system, const Findings& found) {
   const Option& option = found.option;
   switch (main_cause(found)) {
     case Cause::overrun:
+      if (system.pooled && terms_of(algorithm_of(option)).belongs_to_session)
+        return "the pooler lends the holder's session to a rival, which gets the same lock";
       if (!can_overrun(option)) return "renewals do not reach the server before the lock expires";
       return fmt::format("{} of jobs outlast the TTL of {}", percent(share_over(system.takes, option.ttl)),
                          setting_words(option.ttl));
     case Cause::pause:
       if (found.example && found.example->incident == Incident::late_start)
         return "a host that is paused at the tick finds the lock released, and repeats the run";
+      if (found.shortest_pause == Duration::max()) return "several pauses of the holder add up, and the lock expires";
       return fmt::format("the lock expires when its holder pauses for {} or more", about(found.shortest_pause));
     case Cause::failover:
       if (option.setup->keeps_data || option.durable) return "the holder loses the lock while a lock server is down";
@@ -318,21 +376,25 @@ std::string guess_words(const JobSystem& system, const Findings& found, std::str
   if (cause == Cause::pause && system.pauses == never_happens) return "";
   for (const Guess& guess : guesses)
     if (guess.cause == cause && !system.is_given(guess.key))
-      return fmt::format("{} rests mostly on {}: {}.", subject, guess.what, guess.measure);
+      return fmt::format("{} rests mostly on {}{}: {}.", subject, guess.what,
+                         guess.key == "pause" ? " (" + pause_count_words(system, found.option) + ")" : "",
+                         guess.measure);
   return "";
 }
 
 std::string answer_for(const JobSystem& system, const Changes& changes, const Advice& advice) {
   const Findings& present = *changes.present;
-  const std::string partial = advice.is_partial ? "Interrupted: this is what is known so far." : "";
+  const std::string partial = sentences({advice.is_partial ? "Interrupted: this is what is known so far." : "",
+                                         input_warnings(system), zero_words(system, present)});
   if (is_overloaded(present)) return sentences({partial, overload_answer(system, changes, advice)});
   std::string verdict = verdict_words(system, changes);
   if (advice.is_partial && !meets_target(system, *changes.advised))
     verdict = changes.advised == &present ? "" : change_words(system, present, *changes.advised);
   const bool stays_leader = system.shape == Workload::leader && changes.watching != nullptr;
   return sentences(
-      {partial, load_words(system, present), diagnosis(system, present), failover_words(present), skipped_ticks(system),
-       objection(system, present), verdict, renewal_only_words(changes),
+      {partial, load_words(system, present), diagnosis(system, present), tail_words(system, present),
+       failover_words(present), objection(system, present), skipped_ticks(system), verdict, step_down_words(advice),
+       renewal_only_words(changes),
        stays_leader ? "Make the leader exit when it loses the lock (--watch), or the split brain never ends." : "",
        comparison_words(system, changes, advice), safety_words(system, *changes.advised), caveats(system, changes)});
 }
@@ -340,7 +402,9 @@ std::string answer_for(const JobSystem& system, const Changes& changes, const Ad
 std::vector<AdviceStep> steps_for(const JobSystem& system, const Changes& changes, const Advice& advice) {
   const Findings& present = *changes.present;
   const Findings* advised =
-      is_overloaded(present) || !recovers_in_time(system, *changes.advised) ? nullptr : changes.advised;
+      is_overloaded(present) || !is_acceptable(system, *changes.advised) || system.tolerates_none() ? nullptr
+                                                                                                    : changes.advised;
+  if (advised == &present && lacks_headroom(system, present.option)) advised = nullptr;
   if (advice.is_partial && !meets_target(system, *changes.advised)) advised = nullptr;
   std::vector<AdviceStep> steps = {
       {"keep", fmt::format("Keep it: {}; {}.", per_month(present.doubled), blocking_words(system, present)),
@@ -355,7 +419,7 @@ std::vector<AdviceStep> steps_for(const JobSystem& system, const Changes& change
   const Findings& own = changes.own != nullptr ? *changes.own : *changes.advised;
   if (changes.watching != nullptr && is_clearly_less(changes.watching->harmed, own.harmed))
     steps.push_back({"watch", watch_step(own, *changes.watching)});
-  steps.push_back({"fence", fence_step(system, own)});
+  steps.push_back({"fence", fence_step(system, own), system.tolerates_none()});
   if (advice.atomic)
     steps.push_back({"atomic",
                      atomic_words(system, *advice.atomic) +

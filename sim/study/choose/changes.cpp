@@ -57,7 +57,7 @@ Rows rows_where(const JobSystem& system, const std::vector<Findings>& findings,
                 const std::function<bool(const Findings&)>& holds) {
   Rows rows;
   for (const Findings& found : findings)
-    if (recovers_in_time(system, found) && found.option.watch == system.watch && holds(found)) rows.push_back(&found);
+    if (is_acceptable(system, found) && found.option.watch == system.watch && holds(found)) rows.push_back(&found);
   return rows;
 }
 
@@ -68,7 +68,7 @@ void choose_own(const JobSystem& system, const std::vector<Findings>& findings, 
       return is_own(system, found) && (is_renewed(found.option) != is_renewed(present.option)) == adds_renewal;
     });
   };
-  const Findings* kept = recovers_in_time(system, present) ? &present : nullptr;
+  const Findings* kept = is_acceptable(system, present) ? &present : nullptr;
   const auto if_it_helps = [&](const Findings* change) {
     return first_sufficient(system, {kept, change}) == kept ? nullptr : change;
   };
@@ -94,14 +94,21 @@ bool recovers_in_time(const JobSystem& system, const Findings& found) {
   return found.recovery && *found.recovery <= system.recover_within.value_or(Duration::max());
 }
 
+bool is_acceptable(const JobSystem& system, const Findings& found) {
+  return recovers_in_time(system, found) && found.survives_outage && found.race.value_or("").empty();
+}
+
+Duration longest_job(const JobSystem& system) {
+  if (system.takes.values() != nullptr) return system.takes.values()->back();
+  return exceeded_by(system.takes, std::min(0.5, system.target() / system.jobs_a_month()));
+}
+
 bool lacks_headroom(const JobSystem& system, const Option& option) {
-  if (system.takes.values() == nullptr || !can_overrun(option)) return false;
-  const Duration displaced = system.shape == Workload::scheduled ? std::max(option.ttl, system.jobs) : option.ttl;
-  return displaced < 2 * system.takes.values()->back();
+  return can_overrun(option) && option.ttl < scaled(longest_job(system), system.takes.values() != nullptr ? 2 : 1.2);
 }
 
 bool meets_target(const JobSystem& system, const Findings& found) {
-  return recovers_in_time(system, found) && found.doubled.value <= system.target() &&
+  return is_acceptable(system, found) && found.doubled.value <= system.target() &&
          !lacks_headroom(system, found.option);
 }
 

@@ -27,7 +27,11 @@ Changes changes_among(const JobSystem& system, const std::vector<Findings>& find
 bool is_clearly_less(const Monthly& a, const Monthly& b);
 /// It recovers at all, and within the system's limit.
 bool recovers_in_time(const JobSystem& system, const Findings& found);
-/// A sample says nothing beyond its longest job, so a TTL that is not renewed should be twice that.
+/// It does so, survives the system's outage, and has no race.
+bool is_acceptable(const JobSystem& system, const Findings& found);
+/// The longest job of a sample; otherwise the length that only as many jobs exceed as may run twice.
+Duration longest_job(const JobSystem& system);
+/// A TTL that is not renewed should exceed that by a fifth. A sample says nothing beyond its end, so then twice.
 bool lacks_headroom(const JobSystem& system, const Option& option);
 bool meets_target(const JobSystem& system, const Findings& found);
 /// The longest recovery time that counts as equal to this one.

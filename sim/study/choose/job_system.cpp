@@ -6,6 +6,7 @@
 #include <cstdlib>
 
 #include "sim/story/format/settings.hpp"
+#include "sim/study/choose/caveats.hpp"
 #include "sim/study/choose/option.hpp"
 #include "sim/study/choose/quantities.hpp"
 #include "sim/study/choose/trial_scenario.hpp"
@@ -38,7 +39,7 @@ constexpr Setting rows[] = {
     setting<&JobSystem::crashes>("crashes", "how often a lock server crashes: 2/year, never").as_rate(1s, "at most 1/s"),
     setting<&JobSystem::lock>("lock", "the lock in use: a library, or a name from `lockstep list algorithms`"),
     setting<&JobSystem::ttl>("ttl", "its TTL, lease duration or session timeout"),
-    setting<&JobSystem::renew>("renew", "its renewal period").by_default("never"),
+    setting<&JobSystem::renew>("renew", "its renewal period, or never").by_default("never"),
     setting<&JobSystem::fencing>("fencing", "the store rejects stale fencing tokens"),
     setting<&JobSystem::shape>("shape", "how the system uses the lock").one_of(shape_words),
     setting<&JobSystem::hosts>("hosts", "how many processes compete for one lock").from(2, 1'000),
@@ -52,8 +53,10 @@ constexpr Setting rows[] = {
     setting<&JobSystem::hold_at_least>("hold_at_least", "scheduled jobs: the minimum hold time of the lock").or_zero(),
     setting<&JobSystem::recover_within>("recover_within", "the longest that a crashed holder may block the lock")
         .by_default("no limit"),
-    setting<&JobSystem::tolerate>("tolerate", "the rate of duplicates that needs no change, such as 1/year")
+    setting<&JobSystem::tolerate>("tolerate", "the rate of duplicates that needs no change, such as 1/year, or 0")
         .as_rate(1us, "at most a million per second"),
+    setting<&JobSystem::pooled>("pooled", "SQL connections go through a transaction pooler, such as PgBouncer"),
+    setting<&JobSystem::outage>("outage", "a leader: the outage of all lock servers that it must survive").by_default("none"),
 };
 
 /// "usually 50ms, 1 in 1000 over 5s": a median and a percentile.
@@ -96,6 +99,9 @@ std::string words_of_setting(const Setting& row, const JobSystem& system, const 
   if (key == "watch") return watch_words(option);
   if (key == "servers") return std::string(option.setup->text);
   if (key == "durable" && !system.durable) return "no: a restarted server has lost its locks";
+  if ((key == "pooled" && algorithm_of(option).service != "sql") || (key == "outage" && system.shape != Workload::leader)) return "";
+  if (key == "tolerate" && system.tolerates_none()) return "none; settings are tuned for " + count_words(system.target()) + " a month";
+  if (key == "renew" && option.has_fixed_lease) return "never: a lease time turns the watchdog off";
   if (key == "tolerate") return count_words(system.target()) + " a month";
   if (key == "hosts" && system.hosts > rivals_max + 1)
     return fmt::format("{}; {} of them take part in each simulated fault", system.hosts, rivals_max + 1);
@@ -125,7 +131,7 @@ double JobSystem::jobs_a_month() const {
 bool JobSystem::is_given(std::string_view key) const { return std::find(given.begin(), given.end(), key) != given.end(); }
 
 double JobSystem::target() const {
-  if (tolerate) return ratio(a_month, *tolerate);
+  if (tolerate && !tolerates_none()) return ratio(a_month, *tolerate);
   return shape == Workload::leader ? 1 : std::min(1.0, jobs_a_month() / 1'000);
 }
 
@@ -145,10 +151,14 @@ std::vector<Assumption> assumptions_of(const Json& json, const JobSystem& system
   const Algorithm& lock = algorithm_of(option);
   std::vector<Assumption> assumptions;
   for (const Setting& row : rows) {
-    const bool is_given = json.contains(row.name) || system.is_given(row.name) || (row.name == "renew" && lock.stays_alive) ||
+    const bool is_used = json.contains(row.name) && (row.name != "pause" || system.is_given("pause"));
+    const bool is_given = is_used || system.is_given(row.name) || (row.name == "renew" && lock.stays_alive) ||
                           (row.name == "watch" && lock.loss_signal == LossSignal::callback);
     const auto remark = system.remarks.find(row.name);
-    const std::string text = remark != system.remarks.end() ? remark->second : words_of_setting(row, system, option);
+    std::string text = remark != system.remarks.end() ? remark->second : words_of_setting(row, system, option);
+    if (row.name == "pause" && !is_given && system.pauses != never_happens) text += ": " + pause_count_words(system, option);
+    for (const Problem& problem : system.unused)
+      if (problem.pointer.substr(1) == row.name) text = problem.found;
     if (is_given || !text.empty())
       assumptions.push_back({std::string(row.name), text.empty() ? "has no effect on this system" : text, is_given});
   }

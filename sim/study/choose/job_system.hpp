@@ -52,13 +52,21 @@ struct JobSystem {
   Distribution skew = Distribution::percentiles({{50, 20ms}, {99, 500ms}});  ///< between the first host and the last
   Duration hold_at_least{0};
   std::optional<Duration> recover_within;
-  std::optional<Duration> tolerate;  ///< from one duplicate to the next
+  std::optional<Duration> tolerate;  ///< from one duplicate to the next; never_happens: none at all
 
   std::vector<std::string> given;                           ///< the keys that are no guesses
   std::map<std::string, std::string, std::less<>> remarks;  ///< by key: how its value was understood
 
+  bool pooled = false;             ///< SQL connections go through a transaction pooler
+  std::optional<Duration> outage;  ///< of all lock servers, which a leader must survive
+  bool has_fixed_lease = false;    ///< "renew" is never, for a lock whose watchdog can be turned off
+  bool refuses_renewal = false;  ///< "renew" is "never"
+  /// Keys that the simulation does not follow. A stored file may have them; the answer then begins with them.
+  std::vector<Problem> unused;
+
   bool is_given(std::string_view key) const;
-  /// The number of duplicates a month that needs no change.
+  bool tolerates_none() const { return tolerate == never_happens; }
+  /// The number of duplicates a month that needs no change. No lock gives none: then it is the default.
   double target() const;
 
   /// In a month of 30 days.

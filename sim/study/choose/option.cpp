@@ -13,6 +13,7 @@ namespace {
 std::string name_of(const Option& option) {
   std::string name = option.lock;
   if (option.renew && !algorithm_of(option).stays_alive) name += ", renewed";
+  if (option.has_fixed_lease) name += ", fixed lease";
   return name;
 }
 
@@ -31,7 +32,7 @@ const Setup& setup_for(const Algorithm& lock, const JobSystem& system) {
 
 const Algorithm& algorithm_of(const Option& option) { return *find_algorithm(option.lock); }
 bool has_ttl(const Option& option) { return algorithm_of(option).uses("ttl"); }
-bool is_renewed(const Option& option) { return option.renew || algorithm_of(option).stays_alive; }
+bool is_renewed(const Option& option) { return option.renew || (algorithm_of(option).stays_alive && !option.has_fixed_lease); }
 bool can_overrun(const Option& option) { return has_ttl(option) && !is_renewed(option); }
 
 bool can_watch(const Option& option) {
@@ -44,6 +45,12 @@ std::optional<Duration> renewal_period(const Option& option) {
   if (!terms.renewal_key.empty()) return std::min(terms.renewal_default, option.ttl / 4);
   if (terms.renewals_per_ttl > 0) return option.ttl / terms.renewals_per_ttl;
   return std::nullopt;
+}
+
+std::optional<Duration> raised_tick(const Option& option) {
+  const LibraryTerms& terms = terms_of(algorithm_of(option));
+  if (terms.tick_key.empty() || option.ttl <= terms.tick_allows) return std::nullopt;
+  return std::chrono::ceil<std::chrono::milliseconds>(option.ttl / (terms.tick_allows / terms.tick));
 }
 
 Duration accepted_ttl(const Algorithm& lock, Duration ttl) {
@@ -81,7 +88,8 @@ std::vector<Option> options_for(const JobSystem& system, bool every) {
                   .can_fence = lock.has_tokens || lock.uses("fencing"),
                   .watch = system.watch,
                   .durable = system.durable && !setup_for(lock, system).keeps_data,
-                  .hold_at_least = system.hold_at_least};
+                  .hold_at_least = system.hold_at_least,
+                  .has_fixed_lease = is_present && system.has_fixed_lease};
     if (system.shape == Workload::leader && can_overrun(option) && !is_present) return;
     option.name = name_of(option);
     const auto is_same = [&](const Option& other) { return other.name == option.name; };

@@ -25,6 +25,7 @@ struct Option {
   bool watch = false;       ///< the holder stops when its library signals a lost lock
   bool durable = false;     ///< persistence is turned on, on servers that do not keep their data anyway
   Duration hold_at_least{0};
+  bool has_fixed_lease = false;  ///< the library's watchdog is turned off
 
   friend bool operator==(const Option&, const Option&) = default;
 };
@@ -39,6 +40,8 @@ bool can_overrun(const Option& option);
 bool can_watch(const Option& option);
 /// Nothing: it is not renewed, or at no fixed period.
 std::optional<Duration> renewal_period(const Option& option);
+/// The tick that its servers need to grant this TTL; nothing: the one that is shipped will do.
+std::optional<Duration> raised_tick(const Option& option);
 
 /// The longest TTL up to `ttl` that the lock accepts, or else its shortest.
 Duration accepted_ttl(const Algorithm& lock, Duration ttl);
@@ -59,7 +62,8 @@ enum class Incident : std::uint8_t {
   partition,     ///< of the worker from the lock servers; it still reaches the store
   late_start,    ///< another host is paused when a scheduled job fires
   clock_skew,    ///< another host's clock is behind when a scheduled job fires
-  host_failure   ///< like worker_crash, but no connection is closed
+  host_failure,  ///< like worker_crash, but no connection is closed
+  outage         ///< all lock servers are down for a while, and keep their data
 };
 
 /// The lock does not accept the settings of an option.

@@ -1,6 +1,7 @@
 #include "sim/study/choose/search.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/story/run.hpp"
 #include "sim/study/batch.hpp"
@@ -62,12 +63,36 @@ class Search {
       base.durable = true;
       tune(base);
     }
+    // A lock that excludes nobody sets no recovery time for the others to match.
+    if (system_->pooled) search_advised();
     compare();
+    search_advised();
     return tried_;
   }
 
  private:
   Changes changes() const { return changes_among(*system_, tried_.findings); }
+
+  /// A race is the lock's, whatever its settings, so another lock takes its place and is searched in turn.
+  void search_advised() {
+    while (options_->find_race && !tried_.is_interrupted && !changes().advised->race) {
+      const Option advised = changes().advised->option;
+      const std::string race = options_->find_race(calm_scenario(advised));
+      for (Findings& found : tried_.findings)
+        if (found.option == advised || (!race.empty() && found.option.lock == advised.lock)) found.race = race;
+    }
+  }
+
+  /// Two workers and no fault. The job fits into the TTL: one that does not is counted as an overrun.
+  Scenario calm_scenario(const Option& option) const {
+    JobSystem pair = *system_;
+    pair.hosts = 2;
+    if (pair.shape != Workload::scheduled) pair.shape = Workload::jobs;
+    Scenario scenario = story_of(pair, option, Incident::none, false);
+    const Duration length = std::min({longest_job(pair), lease_scale(option) / 2, Duration(scaled(pair.polls, 20))});
+    fill_in(scenario, pair, option, Incident::none, {.length = length});
+    return scenario;
+  }
 
   const Findings* find(Option option) const {
     for (const Findings& found : tried_.findings) {
@@ -137,7 +162,8 @@ class Search {
 
   /// From the TTL of `base` upwards.
   std::vector<Duration> ladder(const Option& base) const {
-    Duration top = std::max({scaled(base.ttl, 10), scaled(exceeded_by(system_->takes, 1e-6), 3), Duration(5min)});
+    Duration top = std::max({scaled(base.ttl, 10), scaled(exceeded_by(system_->takes, 1e-6), 3), Duration(5min),
+                             scaled(system_->outage.value_or(0s), 4)});
     if (const auto limit = system_->recover_within) top = fitted(*system_, base, *limit, *limit, options_->effort).ttl;
     std::vector<Duration> ttls = {std::min(base.ttl, top)};
     for (const Duration ttl : round_ttls)
@@ -158,7 +184,7 @@ class Search {
       const double fixed = found->caused_by(Cause::failover);
       const bool is_flat =
           fixed > 0.9 * found->doubled.value && fixed > system_->target() && ttl > 2 * system_->downtime;
-      if (is_flat && !lacks_headroom(*system_, option)) return;
+      if (is_flat && found->survives_outage && !lacks_headroom(*system_, option)) return;
       // More frequent renewal gains up to a quarter of the TTL, at no cost in recovery time.
       if (option.renew && (found->doubled.value < 2.5 * system_->target() || ttl == ttls.back()))
         add({retuned(base, ttl, frequent_renewals)});
@@ -171,6 +197,7 @@ class Search {
     const std::vector<Duration> ttls = ladder(base);
     climb(base, ttls, 0);
     if (!is_renewed(base) && algorithm_of(base).uses("extension")) climb(base, ttls, usual_renewals);
+    if (Option watched = base; std::exchange(watched.has_fixed_lease, false)) climb(watched, ttls, 0);
   }
 
   void compare() {

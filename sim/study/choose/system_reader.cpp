@@ -16,6 +16,7 @@
 #include "sim/study/choose/job_system.hpp"
 #include "sim/study/choose/option.hpp"
 #include "sim/study/choose/quantities.hpp"
+#include "sim/study/choose/unused_options.hpp"
 
 namespace lockstep::choose {
 namespace {
@@ -79,10 +80,12 @@ class SystemReader {
     const std::vector<Problem> rest = read_described(values_, job_system_settings, &system_);
     problems_.insert(problems_.end(), rest.begin(), rest.end());
     if (const Algorithm* lock = find_algorithm(system_.lock)) {
+      const JobSystem asked = system_;
       infer_shape(*lock);
       settle_ttl(*lock);
       settle_renewal(*lock);
       check_lock(*lock);
+      if (problems_.empty()) system_.unused = unused_options(asked, system_);
     } else {
       complain_of_lock();
     }
@@ -109,6 +112,10 @@ class SystemReader {
 
   void resolve_names() {
     const std::string typed = folded(text_at("lock"));
+    if ((typed == "pgbouncer" || folded(text_at("servers")) == "pgbouncer") && !values_.contains("pooled")) {
+      values_["pooled"] = true;
+      system_.given.emplace_back("pooled");
+    }
     if (find_algorithm(typed) != nullptr) {
       values_["lock"] = typed;
     } else if (const Alias* alias = alias_named(typed)) {
@@ -162,7 +169,8 @@ class SystemReader {
     const bool is_never = word == "never" || word == "no" || word == "none" || word == "0" || word.starts_with("0/");
     if (is_never && key == "renew") return;
     Typed<Duration> typed = row.is_rate ? parse_typed_rate(text) : parse_typed_duration(text);
-    if (is_never && (key == "pauses" || key == "crashes" || key == "partitions")) typed.value = never_happens;
+    if (is_never && (key == "pauses" || key == "crashes" || key == "partitions" || key == "tolerate"))
+      typed.value = never_happens;
     if (!typed.value)
       complain(key, typed.error);
     else if (*typed.value < row.shortest)
@@ -198,6 +206,8 @@ class SystemReader {
 
   MeasurementOptions file_options(const std::string& key) {
     MeasurementOptions options;
+    if (key == "pause") options.wanted = Measured::pauses;
+    if (key == "takes") options.wanted = Measured::job_durations;
     const std::string column = take(key + "_column");
     options.column_number = whole_number_in(column).value_or(0);
     if (options.column_number == 0) options.column = column;
@@ -215,12 +225,22 @@ class SystemReader {
 
   void read_file(const std::string& key, const std::string& path, Distribution& into) {
     const MeasurementsResult result = read_measurements_file(path, file_options(key));
+    if (result.is_unrelated) {
+      std::erase(system_.given, key);
+      system_.remarks[key] = "the default, since the file has no metric of pauses";
+      system_.remarks[key + "_warning"] = fmt::format(
+          "{} has no metric of pauses ({}), so the default pauses are assumed. To use that metric, name it with "
+          "--pause-column.",
+          quote(std::filesystem::path(path).filename().string()), result.problems.front().found);
+      return;
+    }
     for (const Problem& problem : result.problems)
       complain(problem.pointer.empty() ? key : key + "_" + problem.pointer, message_of(problem));
     if (!result.measurements) return;
     const Measurements& measured = *result.measurements;
     into = measured.distribution;
     system_.remarks[key] = measured.summary;
+    if (!measured.warning.empty()) system_.remarks[key + "_warning"] = measured.warning;
     if (key != "pause" || !measured.interval || system_.is_given("pauses")) return;
     system_.pauses = std::max<Duration>(*measured.interval, 1ms);
     system_.given.emplace_back("pauses");
@@ -250,16 +270,14 @@ class SystemReader {
     const LibraryTerms& terms = terms_of(lock);
     if (!system_.is_given("ttl") && lock.stays_alive)
       system_.ttl = terms.tick_key.empty() ? lock.defaults.ttl : std::min(lock.defaults.ttl, terms.tick_allows);
-    const Duration accepted = accepted_ttl(lock, system_.ttl);
-    if (accepted != system_.ttl && system_.is_given("ttl"))
-      system_.remarks["ttl"] =
-          fmt::format("{}: {} does not accept {}", setting_words(accepted), lock.name, setting_words(system_.ttl));
-    system_.ttl = accepted;
+    system_.ttl = accepted_ttl(lock, system_.ttl);
   }
 
   void settle_renewal(const Algorithm& lock) {
     const LibraryTerms& terms = terms_of(lock);
     if (!system_.renew) {
+      system_.refuses_renewal = system_.is_given("renew");
+      system_.has_fixed_lease = system_.refuses_renewal && (lock.uses("watchdog") || lock.uses("gives_lease"));
       if (system_.shape == Workload::leader && lock.uses("extension") && !system_.is_given("renew"))
         system_.renew = system_.ttl / 3;
       return;
@@ -267,11 +285,6 @@ class SystemReader {
     const Duration renew = *system_.renew;
     if (!lock.uses("extension") && terms.renewal_key.empty()) {
       system_.renew.reset();
-      const std::optional<Duration> period = renewal_period(options_for(system_, false).front());
-      std::string& remark = system_.remarks["renew"];
-      remark = fmt::format("{} {}", lock.name, lock.stays_alive ? "renews itself" : "has no renewal");
-      if (period) remark += " every " + about(*period);
-      if (period != renew) remark += ", so " + setting_words(renew) + " is not used";
     } else if (renew >= system_.ttl) {
       complain("renew", "is too late: the lock expires after " + setting_words(system_.ttl));
     } else if (!terms.deadline_key.empty() && renew > system_.ttl / 2) {

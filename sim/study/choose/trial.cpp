@@ -321,6 +321,21 @@ double Trial::bisect(Example& example) {
   return harmless == 0 && causes_duplicate(0) ? 0 : (harmless + example.severity) / 2;
 }
 
+/// The example's longest pause may need the shorter ones around it, and then says nothing of what one pause does.
+void Trial::shorten_single_pause(const Example& example) {
+  Scenario alone = story_of(*system_, *option_, incident_, false);
+  alone.faults.erase(alone.faults.begin());
+  alone.seed = replication_seed(1 + example.attempt, example.number);
+  TrialNumbers numbers = draw(example).numbers;
+  const Duration size = numbers.size;
+  for (const double factor : {1.0, 1.03, 1.1, 1.3}) {
+    numbers.size = scaled(size, factor);
+    if (numbers.size >= single_pause_ || share_over(system_->pause, scaled(numbers.size, 0.999)) <= 1e-13) break;
+    fill_in(alone, *system_, *option_, incident_, numbers);
+    if (observe(alone, Until::duplicate).is_duplicate) single_pause_ = numbers.size;
+  }
+}
+
 TrialResult Trial::measure(std::uint64_t number) {
   // The dither keeps the rounding errors of the bisections from all pointing the same way.
   Example example{.incident = incident_, .number = number, .severity = severity_max_ + draw_on(Axis::dither, number)};
@@ -332,6 +347,8 @@ TrialResult Trial::measure(std::uint64_t number) {
                      .threshold = is_crash ? scaled(drawn.numbers.length, drawn.numbers.moment) : drawn.numbers.size,
                      .example = example};
   if (repeats_a_tick(incident_)) return result;
+  if (incident_ == Incident::long_pause && result.threshold < single_pause_) shorten_single_pause(example);
+  if (incident_ == Incident::long_pause) result.threshold = single_pause_;
 
   // Harm is judged with a typical one of the incidents beyond the threshold.
   example.severity -= math::log(1 - draw_on(Axis::tail, number));

@@ -22,7 +22,8 @@ struct TrialResult {
   double duplicates = 0;
   bool is_harmed = false;
   bool is_harmed_when_fenced = false;
-  Duration threshold{0};  ///< the shortest incident that caused one; of a server crash, its time after the grant
+  Duration threshold{0};  ///< the shortest incident that caused one, of pauses by itself (else Duration::max());
+                          ///< of a server crash, its time after the grant
   Example example;
 };
 
@@ -70,6 +71,7 @@ class Trial {
   Seen probe(Scenario& scenario, Example& example, Until until);
   bool fails_without_incident(const Example& example);
   double bisect(Example& example);
+  void shorten_single_pause(const Example& example);
 
   const JobSystem* system_;
   const Option* option_;
@@ -79,6 +81,7 @@ class Trial {
   std::vector<Band> bands_;
   std::vector<Duration> pauses_;  ///< evenly spaced quantiles
   double severity_max_ = 0;
+  Duration single_pause_ = Duration::max();  ///< the shortest so far
   std::uint64_t runs_ = 0;
   std::uint64_t events_ = 0;
 };

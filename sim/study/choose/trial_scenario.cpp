@@ -44,7 +44,10 @@ Json lock_of(const JobSystem& system, const Option& option, bool fenced) {
   if (option.renew && lock.uses("extension")) {
     json["extension"] = {{"every", format_duration(*option.renew)}};
     if (lock.uses("renewal")) json["renewal"] = "set";
+    if (lock.uses("lost_key")) json["lost_key"] = "left_out";
   }
+  if (option.has_fixed_lease && lock.uses("watchdog")) json["watchdog"] = false;
+  if (option.has_fixed_lease && lock.uses("gives_lease")) json["gives_lease"] = true;
   if (fenced && lock.uses("fencing")) json["fencing"] = true;
   return json;
 }
@@ -69,7 +72,8 @@ Json steps_of(const JobSystem& system, const Json& acquire, bool fenced) {
 
 /// A session or a watchdog outlives one lock, so a long-lived process meets its timer at any phase.
 bool needs_warm_up(const JobSystem& system, const Option& option) {
-  return algorithm_of(option).stays_alive && (system.shape == Workload::jobs || system.shape == Workload::hot_key);
+  return algorithm_of(option).stays_alive && !option.has_fixed_lease &&
+         (system.shape == Workload::jobs || system.shape == Workload::hot_key);
 }
 
 Json clients_of(const JobSystem& system, const Option& option, Incident incident, bool fenced) {
@@ -113,6 +117,9 @@ Json faults_of(const JobSystem& system, const Option& option, Incident incident)
       fault.update({{"crash", option.setup->first},
                     {"for", format_duration(system.downtime)},
                     {"data", option.setup->keeps_data || option.durable ? "kept" : "lost"}});
+      break;
+    case Incident::outage:
+      fault.update({{"crash", option.setup->first}, {"for", "1s"}, {"data", "kept"}});
       break;
     case Incident::partition:
       fault["partition"] = Json::array({Json::array({worker_name}), Json::array({option.setup->first})});
@@ -165,6 +172,7 @@ WorkSplit split_work(const JobSystem& system, const Option& option, Incident inc
       20s + algorithm_of(option).defaults.lock_delay + scaled(poll_period(system, option, incident), 3);
   if (incident != Incident::long_pause) aftermath += scaled(lease, 3);
   if (incident == Incident::server_crash) aftermath += system.downtime;
+  if (incident == Incident::outage) aftermath += numbers.size;
   if (system.shape == Workload::leader)
     return {scaled(renewal_period(option).value_or(lease), numbers.moment), aftermath};
   const Duration before = scaled(numbers.length, numbers.moment);
@@ -204,9 +212,9 @@ Json deployment_of(const JobSystem& system, const Option& option, bool fenced) {
                {"algorithm", lock_of(system, option, fenced)},
                {"storage", {{"name", "data"}, {"checks_fencing_token", fenced}}}};
   json.merge_patch(Json::parse(option.setup->scenario));
-  const LibraryTerms& terms = terms_of(algorithm_of(option));
-  if (!terms.tick_key.empty() && option.ttl > terms.tick_allows)
-    json["nodes"][std::string(terms.tick_key)] = format_duration(option.ttl / (terms.tick_allows / terms.tick));
+  if (const std::optional<Duration> tick = raised_tick(option))
+    json["nodes"][std::string(terms_of(algorithm_of(option)).tick_key)] = format_duration(*tick);
+  if (system.pooled && algorithm_of(option).service == "sql") json["nodes"]["pooled"] = true;
   return json;
 }
 
@@ -224,8 +232,9 @@ Scenario story_of(const JobSystem& system, const Option& option, Incident incide
   json["faults"] = faults_of(system, option, incident);
   Scenario scenario = scenario_from(json);
   scenario.duration = 1h;
-  if (incident == Incident::partition) {
-    std::vector<std::string>& servers = scenario.faults.back().groups.back();
+  if (incident == Incident::partition || incident == Incident::outage) {
+    FaultSpec& fault = scenario.faults.back();
+    std::vector<std::string>& servers = incident == Incident::outage ? fault.processes : fault.groups.back();
     servers.clear();
     for (const NodeSpec& node : scenario.nodes) servers.push_back(node.name);
   }

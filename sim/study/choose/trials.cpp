@@ -8,6 +8,7 @@
 #include "sim/study/batch.hpp"
 #include "sim/study/choose/hot_key.hpp"
 #include "sim/study/choose/quantities.hpp"
+#include "sim/study/choose/step_downs.hpp"
 #include "sim/study/choose/trial.hpp"
 
 namespace lockstep::choose {
@@ -94,6 +95,7 @@ Findings timings_of(const JobSystem& system, const Option& option, std::uint64_t
     found.wait_p99 = waits[waits.size() * 99 / 100];
   }
   if (system.shape == Workload::hot_key) found.load = load_of(system, option, effort);
+  if (system.shape == Workload::leader && system.outage) found.survives_outage = survives_outage(system, option, *system.outage);
   return found;
 }
 
@@ -127,6 +129,8 @@ Findings findings_of(const JobSystem& system, const Record& record) {
       if (result.duplicates == 0) continue;
       if (cause_of(tally.incident) == Cause::pause) found.shortest_pause = std::min(found.shortest_pause, result.threshold);
       if (tally.incident == Incident::server_crash) found.latest_crash = std::max(found.latest_crash, result.threshold);
+      if (auto& example = found.example_by_cause.at(static_cast<std::size_t>(cause_of(tally.incident))); !example)
+        example = result.example;
       if (mean > most) found.example = result.example;
       most = std::max(most, mean);
     }

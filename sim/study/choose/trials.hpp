@@ -9,6 +9,7 @@
 #include <cstdint>
 #include <functional>
 #include <optional>
+#include <string>
 #include <vector>
 
 #include "sim/study/choose/option.hpp"
@@ -47,7 +48,7 @@ struct Findings {
   std::optional<Monthly> fenced;  ///< the same with fencing tokens, if the lock can have them
   /// Of `doubled`, what came with no fault, with a pause, with the crash of a server.
   double by_incident[3] = {};
-  Duration shortest_pause = Duration::max();  ///< of the long ones that doubled a job
+  Duration shortest_pause = Duration::max();  ///< of those that doubled a job by themselves
   Duration latest_crash{0};                   ///< the longest time between a grant and a server's crash that doubled it
   Duration wait_p50{0}, wait_p99{0};          ///< to get the lock when nobody has it
   std::optional<Duration> blocked;  ///< how long nobody gets the lock after its holder crashed, at most; nothing: for ever
@@ -56,6 +57,10 @@ struct Findings {
   std::array<double, cause_names.size()> by_cause{};  ///< adds up to `doubled`
   std::optional<Duration> recovery;                   ///< like `blocked`, if the holder's whole host may fail too
   std::optional<Load> load;                           ///< of a hot key
+  bool survives_outage = true;                        ///< the system's, if it states one
+  /// The cause of a duplicate without any fault, at other start times and delays; empty: none. Nothing: not searched.
+  std::optional<std::string> race;
+  std::array<std::optional<Example>, cause_names.size()> example_by_cause{};
 
   double caused_by(Cause cause) const { return by_cause.at(static_cast<std::size_t>(cause)); }
 };
@@ -67,6 +72,8 @@ struct TrialOptions {
   std::function<void(std::size_t done, std::size_t total)> progress = [](std::size_t, std::size_t) {};
   std::function<bool()> is_interrupted = [] { return false; };
   std::function<bool()> has_time = [] { return true; };  ///< asked before numbers that are uncertain get more jobs
+  /// Searches the advised option: see sim/study/explore/race.hpp, which this library does not link. May be empty.
+  std::function<std::string(const Scenario&)> find_race = {};
 };
 
 struct Tried {
