@@ -134,6 +134,7 @@ TEST_CASE("a summary keeps its quantiles, and says what it does not know") {
   CHECK(permille_above(jobs, 10s) == 10);
   CHECK(permille_above(jobs, 60s) == 0);
   CHECK_THAT(jobs.warning, ContainsSubstring("ends at p99 = 10s"));
+  CHECK(measured(quantiles + "job_seconds_max 95\n", for_jobs).maximum == 95s);
   const Measurements slow = measured(quantiles + "job_seconds_sum 30000\njob_seconds_count 1000\n", for_jobs);
   CHECK(permille_above(slow, 60s) == 10);
   CHECK_THAT(slow.warning, ContainsSubstring("_sum is more"));

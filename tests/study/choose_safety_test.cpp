@@ -157,6 +157,44 @@ TEST_CASE("a leader's step-downs are counted, and settings survive a stated outa
   CHECK(advice.findings.front().option.ttl * 2 / 3 > 30s);
 }
 
+TEST_CASE("a crash between the commands of an acquire is an orphaned lock", "[choose]") {
+  CHECK_FALSE(estimate_of(without_faults({{"lock", "setnx-expire"}, {"takes", "10s"}})).recovery);
+  CHECK(estimate_of(without_faults({{"lock", "set-token"}, {"takes", "10s"}})).recovery);
+}
+
+TEST_CASE("clock skew hides no pause at the tick, and makes no schedule of an election", "[choose]") {
+  // The late host is paused for over 100 ms at its tick in 0.4 of 60 s: 288 of 43 200 ticks. Both hosts count.
+  const Findings found = estimate_of(without_faults({{"lock", "shedlock"},
+                                                     {"jobs", "every 1m"},
+                                                     {"takes", "100ms"},
+                                                     {"ttl", "50s"},
+                                                     {"skew", "1s"},
+                                                     {"hosts", 2},
+                                                     {"pause", "500ms"},
+                                                     {"pauses", "1/min"}}));
+  CHECK(found.doubled.value > 280);
+  CHECK(found.doubled.value < 600);
+  CHECK(system_of({{"lock", "kubernetes"}, {"skew", "5s"}}).shape == Workload::leader);
+}
+
+TEST_CASE("an advised TTL covers the longest pause of a log", "[choose]") {
+  JobSystem system = system_of({{"takes", "5s"}, {"ttl", "45s"}});
+  system.pause = Distribution::empirical({1ms, 2ms, 41s});
+  const Option option = options_for(system, false).front();
+  CHECK(lacks_headroom(system, option));
+  CHECK_FALSE(lacks_headroom(system, retuned(option, 60s)));
+}
+
+TEST_CASE("ShedLock is advised only settings that it accepts", "[choose]") {
+  const Advice advice =
+      advice_of({{"lock", "shedlock"}, {"jobs", "every 1m"}, {"takes", "5s"}, {"ttl", "30s"}, {"renew", "5s"}}, 4);
+  for (const Findings& found : advice.searched) {
+    if (found.option.lock != "shedlock") continue;
+    CHECK(found.option.hold_at_least <= found.option.ttl);
+    CHECK(found.option.renew.value_or(found.option.ttl / 2) == found.option.ttl / 2);
+  }
+}
+
 TEST_CASE("the answer says what its number rests on", "[choose]") {
   const std::string tail =
       advice_of(without_faults({{"ttl", "8s"}, {"jobs", "100/s"}, {"takes", "p50 100ms, p99 2s"}})).answer;

@@ -113,7 +113,8 @@ TEST_CASE("drafts: edits come back after another scenario was opened, and after 
 
 TEST_CASE("a narrow window has every button and tab of a wide one, none over another") {
   const auto is_control = [](const std::string& name) {
-    return name.starts_with("tab/") || (name.find('/') == std::string::npos && name != "headline" && name != "timeline");
+    return name.starts_with("tab/") ||
+           (name.find('/') == std::string::npos && name != "headline" && name != "timeline");
   };
   std::vector<std::string> names;
   {

@@ -19,7 +19,7 @@ const editor = CodeMirror(element("editor"), {
   mode: "lua",
   lineNumbers: true,
   lineWrapping: true,
-  matchBrackets: true,
+  .../** @type {object} */ ({ matchBrackets: true }), // an addon's option
   screenReaderLabel: "Your lock, in Lua",
   // Tab leaves the editor, so that it is no keyboard trap.
   extraKeys: { Tab: false, "Shift-Tab": false, "Ctrl-Enter": () => void check(), "Cmd-Enter": () => void check() },

@@ -134,6 +134,8 @@ std::string objection(const JobSystem& system, const Findings& present) {
   if (!present.race.value_or("").empty() && present.doubled.value <= system.target())
     return fmt::format("But the lock fails without any fault: {}.", *present.race);
   if (!lacks_headroom(system, present.option) || present.doubled.value > system.target()) return "";
+  if (expires_in_measured_pause(system, present.option) && !is_outlasted(system, present.option))
+    return "But the lock can expire in the longest pause that you measured.";
   if (is_outlasted(system, present.option))
     return present.doubled.value < 0.01 ? ""  // as the diagnosis says
                                         : fmt::format("{} the TTL, and nothing then keeps out a rerun or a retry.",
@@ -186,7 +188,9 @@ std::string verdict_words(const JobSystem& system, const Changes& changes) {
                           : ""});
   const bool is_untuned = changes.own == nullptr && !system.recover_within && !missed.empty();
   return sentences({change_words(system, *changes.present, advised),
-                    is_untuned ? "To tune its TTL, ask again with --lock " + advised.option.lock + "." : missed});
+                    is_untuned
+                        ? "That misses the target; to tune its TTL, ask again with --lock " + advised.option.lock + "."
+                        : missed});
 }
 
 std::string renewal_only_words(const Changes& changes) {
@@ -242,7 +246,7 @@ std::string fence_step(const JobSystem& system, const Findings& found) {
     text += fmt::format(" {} stale writes from {} to {}, if the store checks the token{}.",
                         system.fencing ? "Your fencing takes" : "Or fence: that takes", per_month(found.harmed),
                         per_month(*fenced), system.writes == Writes::at_the_end ? "" : " on reads too");
-    if (!token.empty() && !system.fencing) text += fmt::format(" Token: {}.", token);
+    if (!token.empty()) text += fmt::format(" Token: {}.", token);
   }
   return text + " Price: changes to the job and its store.";
 }
@@ -318,7 +322,8 @@ std::string caveats(const JobSystem& system, const Changes& changes) {
   const Findings& advised = *changes.advised;
   const bool lacks_rate = system.shape != Workload::leader && !system.is_given("jobs");
   // A number near zero has no cause of its own, and a pooler's duplicates need no guess.
-  const bool is_one = main_cause(present) == main_cause(advised) || present.doubled.value < 0.01;
+  const bool is_one = main_cause(present) == main_cause(advised) || present.doubled.value < 0.01 ||
+                      guess_words(system, present, "") == guess_words(system, advised, "");
   const bool is_pooled = system.pooled && terms_of(algorithm_of(present.option)).belongs_to_session;
   return sentences({is_pooled ? "" : guess_words(system, present, is_one ? "This" : "Today's number"),
                     is_one && !is_pooled ? "" : guess_words(system, advised, "What remains"),

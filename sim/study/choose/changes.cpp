@@ -103,7 +103,14 @@ Duration longest_job(const JobSystem& system) {
   return exceeded_by(system.takes, std::min(0.5, system.target() / system.jobs_a_month()));
 }
 
+bool expires_in_measured_pause(const JobSystem& system, const Option& option) {
+  if (system.pause.values() == nullptr || system.pauses == never_happens || !has_ttl(option)) return false;
+  const Duration used = can_overrun(option) ? longest_job(system) : renewal_period(option).value_or(0s);
+  return option.ttl > used && option.ttl <= used + system.pause.values()->back();
+}
+
 bool lacks_headroom(const JobSystem& system, const Option& option) {
+  if (expires_in_measured_pause(system, option)) return true;
   return can_overrun(option) && option.ttl < scaled(longest_job(system), system.takes.values() != nullptr ? 2 : 1.2);
 }
 

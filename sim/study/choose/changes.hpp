@@ -31,6 +31,9 @@ bool recovers_in_time(const JobSystem& system, const Findings& found);
 bool is_acceptable(const JobSystem& system, const Findings& found);
 /// The longest job of a sample; otherwise the length that only as many jobs exceed as may run twice.
 Duration longest_job(const JobSystem& system);
+/// Whether the longest pause of a log, on top of the job or the renewal period, reaches the TTL.
+bool expires_in_measured_pause(const JobSystem& system, const Option& option);
+/// That, or too little room for the job.
 /// A TTL that is not renewed should exceed that by a fifth. A sample says nothing beyond its end, so then twice.
 bool lacks_headroom(const JobSystem& system, const Option& option);
 bool meets_target(const JobSystem& system, const Findings& found);

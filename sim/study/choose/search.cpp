@@ -150,7 +150,8 @@ class Search {
       Option held = option;
       held.hold_at_least = std::min(hold, rounded_down(scaled(system_->jobs, 0.85)));
       if (held.hold_at_least <= std::max(option.hold_at_least, system_->takes.smallest())) continue;
-      if (can_overrun(held) && held.ttl < held.hold_at_least) held = retuned(held, held.hold_at_least);
+      const bool must_fit = can_overrun(held) || !terms_of(algorithm_of(held)).hold_key.empty();
+      if (must_fit && held.ttl < held.hold_at_least) held = retuned(held, held.hold_at_least);
       add({held});
       const Findings* after = find(held);
       if (after != nullptr && after->doubled.value < duplicates &&

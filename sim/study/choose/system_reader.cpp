@@ -249,12 +249,17 @@ class SystemReader {
 
   void infer_shape(const Algorithm& lock) {
     if (!system_.is_given("shape")) {
-      const bool says_schedule = names_schedule_ || system_.is_given("skew") || system_.is_given("hold_at_least");
-      system_.shape = says_schedule ? Workload::scheduled : terms_of(lock).workload;
+      const Workload usual = terms_of(lock).workload;
+      const bool hints_at_schedule = system_.is_given("skew") || system_.is_given("hold_at_least");
       // Rivals that poll, or several jobs at a time, do not fit a schedule.
       const bool is_queue =
           system_.is_given("polls") || (system_.is_given("jobs") && system_.takes.expected() > system_.jobs);
-      if (system_.shape == Workload::scheduled && !says_schedule && is_queue) system_.shape = Workload::jobs;
+      if (names_schedule_ || (hints_at_schedule && usual == Workload::scheduled))
+        system_.shape = Workload::scheduled;
+      else if (usual == Workload::scheduled || (usual == Workload::jobs && hints_at_schedule))
+        system_.shape = is_queue ? Workload::jobs : Workload::scheduled;
+      else
+        system_.shape = usual;
     }
     if (system_.shape == Workload::scheduled && !system_.is_given("jobs")) system_.jobs = 1h;
     if (system_.shape == Workload::scheduled && !system_.is_given("hosts")) system_.hosts = 3;
@@ -287,6 +292,8 @@ class SystemReader {
       system_.renew.reset();
     } else if (renew >= system_.ttl) {
       complain("renew", "is too late: the lock expires after " + setting_words(system_.ttl));
+    } else if (terms.renewed_ttl_min > 0s) {
+      system_.renew = system_.ttl / terms.renewals_per_ttl;
     } else if (!terms.deadline_key.empty() && renew > system_.ttl / 2) {
       complain("renew", "must fit into the renew deadline: at most half of the TTL of " + setting_words(system_.ttl));
     }

@@ -372,7 +372,20 @@ std::optional<Duration> Trial::recovery_time(std::uint64_t samples) {
     if (!seen.taken_over) return std::nullopt;
     longest = std::max(longest, *seen.taken_over - *seen.granted - plain_.faults.back().after.base());
   }
-  return longest;
+  return incident_ == Incident::worker_crash && is_orphaned_by_acquire() ? std::nullopt : std::optional(longest);
+}
+
+/// A lock that takes several commands to acquire may be left without a TTL by a crash between them.
+bool Trial::is_orphaned_by_acquire() {
+  Scenario scenario = plain_;
+  fill(scenario, {.incident = incident_});
+  FaultSpec& crash = scenario.faults.back();
+  crash.when.value().fact = FactKind::acquire_started;
+  for (const Duration after : std::to_array<Duration>({50us, 700us, 1400us})) {
+    crash.after = Distribution::constant(after);
+    if (const Seen seen = observe(scenario, Until::duplicate); !seen.taken_over && !seen.holder_is_done) return true;
+  }
+  return false;
 }
 
 std::vector<Duration> Trial::latencies(std::uint64_t samples) {

@@ -71,6 +71,7 @@ class Trial {
   Seen probe(Scenario& scenario, Example& example, Until until);
   bool fails_without_incident(const Example& example);
   double bisect(Example& example);
+  bool is_orphaned_by_acquire();
   void shorten_single_pause(const Example& example);
 
   const JobSystem* system_;

@@ -214,6 +214,8 @@ Json deployment_of(const JobSystem& system, const Option& option, bool fenced) {
   json.merge_patch(Json::parse(option.setup->scenario));
   if (const std::optional<Duration> tick = raised_tick(option))
     json["nodes"][std::string(terms_of(algorithm_of(option)).tick_key)] = format_duration(*tick);
+  if (option.durable && algorithm_of(option).service == "redis")
+    json["nodes"]["persistence"] = {{"mode", "aof"}, {"fsync", "always"}};
   if (system.pooled && algorithm_of(option).service == "sql") json["nodes"]["pooled"] = true;
   return json;
 }
@@ -286,8 +288,8 @@ Duration fill_in(Scenario& scenario, const JobSystem& system, const Option& opti
   scenario.duration = kills_holder(incident) ? duration : std::min(duration, limits::duration);
   if (scenario.faults.empty()) return lengths.work;
   FaultSpec& fault = scenario.faults.back();
-  if (fault.at)
-    fault.at = exactly(begin - 1us);
+  if (fault.at)  // at the first rival's own tick
+    fault.at = exactly(begin + scaled(skew, 1 / rivals) - 1us);
   else
     fault.after = exactly(work.before);
   if (fault.lasts && incident != Incident::server_crash) fault.lasts = exactly(numbers.size);

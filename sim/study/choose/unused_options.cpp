@@ -14,7 +14,8 @@ std::vector<Problem> unused_options(const JobSystem& asked, const JobSystem& sys
   const auto note = [&](const char* key, bool is_unused, const std::string& why) {
     if (is_unused && asked.is_given(key)) unused.push_back({std::string("/") + key, "", "is not used: " + why, ""});
   };
-  note("ttl", !has_ttl(option), fmt::format("{} has no TTL", lock.name));
+  if (!has_ttl(option) && asked.is_given("ttl"))
+    unused.push_back({"/ttl", "", fmt::format("applies only to the other locks: {} has no TTL", lock.name), ""});
   note("ttl", has_ttl(option) && asked.ttl != system.ttl,
        fmt::format("{} does not accept {}; the nearest TTL is {}", lock.name, setting_words(asked.ttl),
                    setting_words(system.ttl)));

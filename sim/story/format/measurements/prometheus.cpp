@@ -37,12 +37,16 @@ MetricsByName metrics_of(const std::vector<Point>& points) {
   }
   for (const Point& point : points) {
     const bool is_sum = point.series.name.ends_with("_sum");
-    if (!is_sum && !point.series.name.ends_with("_count")) continue;
-    const auto metric = metrics.find(without_suffix(point.series.name, is_sum ? "_sum" : "_count"));
+    const bool is_max = point.series.name.ends_with("_max");
+    if (!is_sum && !is_max && !point.series.name.ends_with("_count")) continue;
+    const auto metric = metrics.find(point.series.name.substr(0, point.series.name.rfind('_')));
     if (metric == metrics.end()) continue;
     const auto series = metric->second.series.find(point.series.labels);
     if (series == metric->second.series.end()) continue;
-    (is_sum ? series->second.sum : series->second.count) = parse_amount(point.value);
+    if (is_max)
+      series->second.maximum = &point;
+    else
+      (is_sum ? series->second.sum : series->second.count) = parse_amount(point.value);
   }
   return metrics;
 }

@@ -15,6 +15,7 @@ namespace lockstep::measuring {
 struct MetricSeries {
   std::vector<const Point*> steps;  ///< buckets or quantiles
   std::optional<double> sum, count;
+  const Point* maximum = nullptr;  ///< Micrometer's `_max`
 };
 
 struct PrometheusMetric {

@@ -29,6 +29,9 @@ std::vector<Percentile> percentiles_of(const MetricSeries& series, Duration unit
       return {};
     }
   }
+  if (series.maximum != nullptr && !by_percent.empty())
+    if (const auto longest = parse_measured(series.maximum->value, unit); longest > by_percent.rbegin()->second)
+      by_percent[100] = longest.value_or(0s);
   std::vector<Percentile> percentiles;
   for (const auto& [percent, value] : by_percent) {
     if (percent == 0 || value == 0s) continue;  // a lognormal curve has no minimum
