@@ -1,6 +1,7 @@
 #include "sim/study/course/session.hpp"
 
 #include "sim/story/format/reader.hpp"
+#include "sim/study/link/untrusted.hpp"
 
 namespace lockstep::course {
 namespace {
