@@ -3,6 +3,7 @@
 
 #include "algorithms/registry.hpp"
 #include "sim/story/format/write.hpp"
+#include "sim/study/choose/changes.hpp"
 #include "sim/study/choose/library_settings.hpp"
 #include "sim/study/choose/step_downs.hpp"
 #include "sim/study/choose/trial_scenario.hpp"
