@@ -84,7 +84,7 @@ int run_viewer(Options& options, const char* called_as) {
     if (!parse_time(options.at)) return refuse("--at: expected a time such as 4.2s, found \"" + options.at + "\"");
     shot.at = options.at;
   }
-  if (!shot.scenario.empty() && !lockstep::has_link(shot.scenario) && !std::filesystem::exists(shot.scenario)) {
+  if (!shot.scenario.empty() && !lockstep::has_link(shot.scenario) && !std::filesystem::exists(shot.scenario, error)) {
     const lockstep::FoundFiles found =
         lockstep::find_scenarios({shot.scenario}, lockstep::folder_of_this_program(called_as));
     for (const std::string& problem : found.problems) std::cerr << "lockstep-viz: " << problem << "\n";

@@ -111,6 +111,20 @@ TEST_CASE("drafts: edits come back after another scenario was opened, and after 
   CHECK(ttl_of(student) == std::chrono::seconds(17));
 }
 
+TEST_CASE("drafts: edits belong to the run on the screen, not to a file that failed to open") {
+  Learner student(fresh_state("state-failed-open"));
+  student.open(catalogue("overrun"));
+  student.open(std::string(300, 'x'));
+  student.press("Esc");
+  student.perform("lab.set", "/algorithm/ttl=17s");
+  student.settle();
+  student.open(catalogue("fencing"));
+  REQUIRE(student.click("draft/restore"));
+  student.settle();
+  CHECK(student.model().recording->scenario.name == "overrun");
+  CHECK(student.model().recording->scenario.algorithm.ttl == std::chrono::seconds(17));
+}
+
 TEST_CASE("a narrow window has every button and tab of a wide one, none over another") {
   const auto is_control = [](const std::string& name) {
     return name.starts_with("tab/") ||

@@ -32,7 +32,7 @@ ViewFile::Position place_of(TrueTime at, const View& view, Scale scale) {
 
 std::string default_save_path(const Model& model, const LabDesk& lab) {
   if (!lab.saved_path().empty()) return lab.saved_path();
-  return model.recording->scenario.name + (model.path == new_scenario_path ? ".json" : "-edited.json");
+  return model.recording->scenario.name + (model.shown_path == new_scenario_path ? ".json" : "-edited.json");
 }
 
 void save_scenario(Model& model, LabDesk& lab, const std::string& file) {
@@ -44,7 +44,7 @@ void save_scenario(Model& model, LabDesk& lab, const std::string& file) {
     model.notice = "not saved: this version is invalid; undo it, or fix the errors shown in the Lab";
     return;
   }
-  if (file.empty() && model.path == new_scenario_path && lab.saved_path().empty())
+  if (file.empty() && model.shown_path == new_scenario_path && lab.saved_path().empty())
     return ask_where_to_save(model, default_save_path(model, lab));
   Json json = lab.branches().json();
   if (json != lab.branches().root()) {
@@ -62,8 +62,8 @@ static std::optional<ViewFile> view_of(Model& model, const LabDesk& lab) {
     return std::nullopt;
   }
   ViewFile view;
-  view.scenario = model.path.empty() ? lab.file() : model.path;
-  const Json* original = model.path == new_scenario_path ? nullptr : &lab.branches().root();
+  view.scenario = model.shown_path.empty() ? lab.file() : model.shown_path;
+  const Json* original = model.shown_path == new_scenario_path ? nullptr : &lab.branches().root();
   view.overrides = view_patch(original, lab.branches().json());
   if (model.ghost) {
     Json before = to_json(model.ghost->scenario);

@@ -38,7 +38,10 @@ ReadResult read_new_scenario() {
   return read_scenario_json(json, "untitled", "");
 }
 
-bool can_be_opened(const std::string& path) { return path == new_scenario_path || std::filesystem::exists(path); }
+bool can_be_opened(const std::string& path) {
+  std::error_code error;
+  return path == new_scenario_path || std::filesystem::exists(path, error);
+}
 
 }  // namespace
 
@@ -106,7 +109,7 @@ void Errands::work() {
     opening_.reset();
     if (opened.recording) {
       model.show(std::move(opened.recording));
-      model.path = opened.path;
+      model.path = model.shown_path = opened.path;
     } else if (!opened.problems.empty()) {
       model.fail(std::move(opened.problems));
       model.path = opened.path;

@@ -51,6 +51,7 @@ struct Model {
   // What is shown.
   Status status = Status::empty;
   std::string path;                             ///< the scenario file
+  std::string shown_path;  ///< of the run on the screen; differs from `path` while that opens, or if it failed to
   std::string problems;                         ///< failed: what is wrong with it, as the batch tool prints it
   RecordingPtr recording;                       ///< null until the first one is there
   RecordingPtr whole;                           ///< while its end is hidden: the run that `recording` begins; else null

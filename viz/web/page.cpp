@@ -83,7 +83,7 @@ std::string BrowserPage::status() const {
     status["digest"] = to_hex(model.whole_run()->trace().digest());
     status["cursor"] = model.cursor.at.ns();
     status["unsaved"] = model.has_unsaved_edits;
-    status["isOfCatalogue"] = model.path.starts_with(catalogue);
+    status["isOfCatalogue"] = model.shown_path.starts_with(catalogue);
   }
   status["openings"] = model.openings;
   status["draft"] = model.draft;
