@@ -75,6 +75,7 @@ class HandPanel final : public Panel {
     if (!fact.empty()) index = std::strtoull(fact.c_str(), nullptr, 10);
     if (index == SIZE_MAX && argument.empty() && model.selected) index = *model.selected;
     find_message(model, index);
+    run_ = model.recording;
     if (who_.empty() && message_ == SIZE_MAX) {
       model.notice = "choose a lane or an event first";
       return;
@@ -133,7 +134,7 @@ class HandPanel final : public Panel {
       item(ui, "cut", fmt::format("Partition from all others for {}", words_of(ttl)), "fault.cut",
            place + ' ' + fmt::format("{}ns", ttl.count()));
     }
-    if (message_ != SIZE_MAX) {
+    if (message_ != SIZE_MAX && run_.lock() == model.recording) {
       const Fact& sent = model.recording->fact(message_);
       ui.words(fmt::format("Message {} \u2192 {}, {}", model.trace().name_of(sent.process),
                            model.trace().name_of(sent.peer), name_of(sent.operation)),
@@ -150,6 +151,7 @@ class HandPanel final : public Panel {
   TrueTime at_{};
   std::string who_;
   std::size_t message_ = SIZE_MAX;
+  RecordingPtr::weak_type run_;  // in which `message_` is an event
   ImVec2 position_{0, 0};
 };
 
