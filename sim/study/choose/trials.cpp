@@ -129,6 +129,8 @@ Findings findings_of(const JobSystem& system, const Record& record) {
       if (result.duplicates == 0) continue;
       if (cause_of(tally.incident) == Cause::pause) found.shortest_pause = std::min(found.shortest_pause, result.threshold);
       if (tally.incident == Incident::server_crash) found.latest_crash = std::max(found.latest_crash, result.threshold);
+      if (auto& example = found.example_by_cause.at(static_cast<std::size_t>(cause_of(tally.incident))); !example)
+        example = result.example;
       if (mean > most) found.example = result.example;
       most = std::max(most, mean);
     }

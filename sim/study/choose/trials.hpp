@@ -60,6 +60,7 @@ struct Findings {
   bool survives_outage = true;                        ///< the system's, if it states one
   /// The cause of a duplicate without any fault, at other start times and delays; empty: none. Nothing: not searched.
   std::optional<std::string> race;
+  std::array<std::optional<Example>, cause_names.size()> example_by_cause{};
 
   double caused_by(Cause cause) const { return by_cause.at(static_cast<std::size_t>(cause)); }
 };
