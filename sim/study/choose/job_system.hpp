@@ -14,6 +14,7 @@
 #include "sim/service/settings.hpp"
 #include "sim/service/setup.hpp"
 #include "sim/story/format/json_text.hpp"
+#include "sim/story/format/measurements.hpp"
 #include "sim/story/format/problem.hpp"
 
 namespace lockstep::choose {
@@ -87,6 +88,10 @@ struct ReadSystem {
 ReadSystem read_system(const Json& json);
 /// The same; files of measurements are looked for in `directory` first.
 ReadSystem read_system_in(const Json& json, const std::string& directory);
+/// By key: what its file held.
+using MeasuredFiles = std::map<std::string, MeasurementsResult>;
+/// The same. A key in `measured` opens no file; the files that are read are added to it.
+ReadSystem read_system_with(const Json& json, const std::string& directory, MeasuredFiles& measured);
 
 /// Every setting in words: "jobs: 20/min". The second says whether it was given or is our assumption.
 struct Assumption {

@@ -69,7 +69,8 @@ bool looks_like_path(const std::string& text) {
 
 class SystemReader {
  public:
-  SystemReader(Json json, std::string directory) : values_(std::move(json)), directory_(std::move(directory)) {}
+  SystemReader(Json json, std::string directory, MeasuredFiles& measured)
+      : values_(std::move(json)), directory_(std::move(directory)), measured_(&measured) {}
 
   ReadSystem read() {
     if (values_.is_object()) {
@@ -189,7 +190,9 @@ class SystemReader {
     const Json structured = value_of_text(text);
     const std::string beside = (std::filesystem::path(directory_) / text).string();
     std::error_code error;
-    if (typed.value) {
+    if (measured_->contains(key)) {
+      read_file(key, text, into);
+    } else if (typed.value) {
       into = *typed.value;
     } else if (!text.empty() && std::filesystem::exists(beside, error)) {
       read_file(key, beside, into);
@@ -224,7 +227,9 @@ class SystemReader {
   }
 
   void read_file(const std::string& key, const std::string& path, Distribution& into) {
-    const MeasurementsResult result = read_measurements_file(path, file_options(key));
+    const MeasurementOptions options = file_options(key);
+    if (!measured_->contains(key)) measured_->emplace(key, read_measurements_file(path, options));
+    const MeasurementsResult& result = measured_->at(key);
     if (result.is_unrelated) {
       std::erase(system_.given, key);
       system_.remarks[key] = "the default, since the file has no metric of pauses";
@@ -328,6 +333,7 @@ class SystemReader {
 
   Json values_;  ///< what is left to read
   std::string directory_;
+  MeasuredFiles* measured_;
   JobSystem system_;
   std::vector<Problem> problems_;
   bool names_schedule_ = false;
@@ -338,7 +344,12 @@ class SystemReader {
 ReadSystem read_system(const Json& json) { return read_system_in(json, ""); }
 
 ReadSystem read_system_in(const Json& json, const std::string& directory) {
-  return SystemReader(json, directory).read();
+  MeasuredFiles measured;
+  return read_system_with(json, directory, measured);
+}
+
+ReadSystem read_system_with(const Json& json, const std::string& directory, MeasuredFiles& measured) {
+  return SystemReader(json, directory, measured).read();
 }
 
 }  // namespace lockstep::choose
