@@ -94,6 +94,18 @@ TEST_CASE("Redisson undoes a grant that no connected replica acknowledges", "[li
   }
 }
 
+TEST_CASE("Redisson's first retry of an unacknowledged grant waits 1 to 2 s", "[libraries]") {
+  const Scenario scenario = parse(two_workers(R"({"duration": "20s",
+    "nodes": {"names": ["master", "replica"], "replica_of": "master"}, "sentinels": {"quorum": 2},
+    "algorithm": {"name": "redisson-lock", "place": "sentinels"}, "clients": {"bob": null},
+    "faults": [{"at": "5.99s", "partition": [["master"], ["replica"]], "for": "1.1s"}]})"));
+  for (std::uint64_t seed = 1; seed <= 10; ++seed) {
+    const TrueTime granted = acquisitions_of(run(scenario, {.seed = seed}), "alice").at(0).granted.at;
+    CHECK(granted > TrueTime(8s));  // the WAIT ends at 7 s
+    CHECK(granted < TrueTime(9100ms));
+  }
+}
+
 TEST_CASE("ZooKeeper's client expires a session by itself in a long partition", "[libraries]") {
   const Run cut = run(parse(watching(two_workers(R"({"nodes": {"service": "zookeeper"}, "algorithm": "zookeeper-queue",
     "faults": [{"at": "7s", "partition": [["alice"], ["n1"]], "for": "3min"}]})"))));

@@ -34,8 +34,8 @@ Task<AcquireResult> ReplicaChecked::acquire(Client& client, Resource resource) {
     if (synced == Outcome::yes) co_return result;
     if (synced == Outcome::no || has_owner_) co_await lock_->release(client, result.lease);  // Step 4
     if (synced == Outcome::unknown || attempt == retry_attempts) co_return synced;
-    const Duration longest = attempt == 0 ? 1s : 2s;  // EqualJitterDelay
-    const Duration delay = client.random_delay(Distribution::uniform(longest / 2, longest));
+    // EqualJitterDelay(1 s, 2 s). Retries are numbered from 1, so even the first backoff has reached the maximum.
+    const Duration delay = client.random_delay(Distribution::uniform(1s, 2s));
     co_await client.sleep_for(delay);
   }
 }
