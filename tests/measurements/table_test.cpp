@@ -46,6 +46,32 @@ TEST_CASE("the column and unit of a table are found in its header or cells") {
         "simulated.");
 }
 
+TEST_CASE("a header may end in any unit") {
+  for (const char* header : {"duration_min", "durationMin", "Time min", "elapsed_m", "runtime in minutes", "job_mins"})
+    CHECK(values_in(std::string(header) + "\n2\n") == Durations{120s});
+  CHECK(values_in("duration_hour\n2\n") == Durations{7200s});
+  CHECK_THAT(problems_in("latency_min\n2\n"), ContainsSubstring("expected a unit"));
+  CHECK_THAT(problems_in("duration_min,duration_max\n2,3\n", {.column = "duration_min"}),
+             ContainsSubstring("expected a unit"));
+}
+
+TEST_CASE("a table of values and counts repeats each value") {
+  for (const char* text :
+       {"value,count\n1,3\n5,0\n9,1\n", "Number of jobs;s\n3;1\n1;9\n", "s,freq\n1,3.0\n9,1\nTotal,4\n"})
+    CHECK(values_in(text, {.unit = 1s}) == Durations{1s, 1s, 1s, 9s});
+  CHECK(measured("s;count\n1;1.000\n9;1\n").count == 1001);
+  const Measurements many = measured("s,count\n1,5000000000\n9,1\n");
+  CHECK(many.count == 5'000'000'001);
+  CHECK(many.maximum == 9s);
+  CHECK(values_in("s,retry_count\n1,3\n9,1\n") == Durations{1s, 9s});
+  for (const char* text : {"job,s,count\na,1,3\nb,2,1\nc,9,7\n", "count,s\n1,1\n2,2\n3,9\n"}) {
+    CHECK(values_in(text) == Durations{1s, 2s, 9s});
+    CHECK_THAT(measured(text).warning, ContainsSubstring("counted once"));
+  }
+  CHECK_THAT(problems_in("s,count\n1,0.5\n"), ContainsSubstring("a whole number as the count in line 2"));
+  CHECK_THAT(problems_in("s,count\n1,0\n"), ContainsSubstring("a count above zero"));
+}
+
 TEST_CASE("tables that the releases read correctly keep their values") {
   for (const char* text : {
            "1\n2\n3\n",

@@ -61,16 +61,28 @@ std::optional<Duration> unit_of_header(std::string_view header) {
   const std::vector<std::string> words = words_of_header(header);
   for (std::size_t i = words.size(); i-- > 0;) {
     if (i > 0 && words[i - 1] == "per") return std::nullopt;
-    // A minimum or a field of a date, unless it stands in brackets.
+    // A minimum or a field of a date, unless it stands in brackets or ends the name of a duration.
     const bool is_vague = is_among(words[i], {"min", "m", "d", "w", "minute", "hour", "day", "week"});
-    if (is_vague && !(i + 1 == words.size() && (header.ends_with(')') || header.ends_with(']')))) continue;
+    const bool follows_duration =
+        i > 0 && (is_among(words[i - 1], {"duration", "durations", "elapsed", "took", "taken", "runtime", "in"}) ||
+                  (words[i] == "min" && is_among(words[i - 1], {"time", "length"})));
+    const bool is_suffix = follows_duration || header.ends_with(')') || header.ends_with(']');
+    if (is_vague && !(i + 1 == words.size() && is_suffix)) continue;
     if (words[i].size() <= 2 && words[i] != "ms" && i + 1 < words.size()) continue;  // "us-east"
     if (const auto unit = parse_typed_unit(words[i])) return unit;
   }
   return std::nullopt;
 }
 
+bool names_frequency(std::string_view header) {
+  std::vector<std::string> words = words_of_header(header);
+  std::erase_if(words, [](const std::string& word) { return is_among(word, {"job", "pause", "num", "number", "of"}); });
+  return words.size() == 1 && is_among(words[0], {"count", "counts", "cnt", "n", "frequency", "freq", "occurrences",
+                                                  "observations", "samples", "jobs", "runs"});
+}
+
 int duration_score(std::string_view header) {
+  if (names_frequency(header)) return -1;
   int score = unit_of_header(header) ? 1 : 0;
   for (const std::string& word : words_of_header(header)) {
     if (is_among(word, {"duration", "durations", "elapsed", "latency", "took", "taken", "runtime", "pause", "delay"})) {

@@ -28,8 +28,11 @@ bool is_missing(std::string_view cell);
 std::vector<std::string> words_of_header(std::string_view header);
 std::optional<Duration> unit_of_header(std::string_view header);
 
+/// "count", "frequency" or "number of jobs", but not "retry_count".
+bool names_frequency(std::string_view header);
+
 /// How much a header suggests a duration: 2 by a word such as "elapsed", 1 by a unit, 0 not at all, and -1 if it
-/// names an identifier or a point in time.
+/// names an identifier, a frequency or a point in time.
 int duration_score(std::string_view header);
 
 }  // namespace lockstep::measuring

@@ -1,6 +1,7 @@
 // Reads one column of a CSV or TSV table.
 #include <fmt/format.h>
 
+#include <cmath>
 #include <map>
 #include <span>
 
@@ -50,8 +51,7 @@ class ColumnReader {
       skipped_["summary row"].push_back(line);
     }
     if (values_.empty() && problems_.empty()) problems_.add({"", "at least one value in the file", "none", ""});
-    for (const RowValue& value : values_) sample_.values.push_back(value.value);
-    sample_.count = values_.size();
+    repeat_values(frequencies());
     describe();
     return std::move(sample_);
   }
@@ -63,8 +63,20 @@ class ColumnReader {
     return "column " + (cell_of(header_).empty() ? std::to_string(layout_.column + 1) : quote(cell_of(header_)));
   }
 
+  /// "duration_min" beside "duration_max" is not in minutes.
+  bool is_minimum() const {
+    std::vector<std::string> words = words_of_header(cell_of(header_));
+    if (words.empty() || words.back() != "min") return false;
+    words.pop_back();
+    return std::any_of(header_.cells.begin(), header_.cells.end(), [&](std::string_view header) {
+      const std::vector<std::string> other = words_of_header(header);
+      return !other.empty() && is_among(other.back(), {"max", "avg", "mean"}) &&
+             std::equal(words.begin(), words.end(), other.begin(), other.end() - 1);
+    });
+  }
+
   void find_unit() {
-    unit_ = unit_of_header(cell_of(header_));
+    if (!is_minimum()) unit_ = unit_of_header(cell_of(header_));
     if (const auto below = data_.empty() ? std::nullopt : parse_typed_unit(stripped(cell_of(data_.front()), "()[]"))) {
       unit_ = below;
       data_ = data_.subspan(1);
@@ -160,6 +172,61 @@ class ColumnReader {
       const bool is_clock = contains(cell, ":") && consists_of(cell, "0123456789:.");
       wrong(is_clock ? "h:mm:ss (two fields may be h:mm or mm:ss)" : "a number");
     }
+  }
+
+  /// A count has no fraction, so a mark before its last three digits groups them.
+  std::optional<std::int64_t> count_in(std::string_view cell) const {
+    const char mark = cell.size() > 4 ? cell[cell.size() - 4] : '0';
+    const auto parsed = parse_cell(cell, mark == '.' ? ',' : mark == ',' ? '.' : decimal_mark_, 1us);
+    if (!parsed || parsed->has_own_unit || parsed->value < 0s || parsed->value % 1us != 0s) return std::nullopt;
+    return parsed->value / 1us;
+  }
+
+  bool numbers_the_rows(std::size_t column) const {
+    const std::optional<std::int64_t> first = count_in(values_.front().row->cell(column));
+    std::int64_t next = first.value_or(0);
+    return values_.size() > 2 && next <= 1 && std::all_of(values_.begin(), values_.end(), [&](const RowValue& value) {
+             return count_in(value.row->cell(column)) == next++;
+           });
+  }
+
+  /// How often each value occurred: once, unless the table is one of values and their counts.
+  std::vector<std::int64_t> frequencies() {
+    std::vector<std::int64_t> counts(values_.size(), 1);
+    const auto named = std::find_if(header_.cells.begin(), header_.cells.end(), names_frequency);
+    const auto column = static_cast<std::size_t>(named - header_.cells.begin());
+    if (named == header_.cells.end() || column == layout_.column || values_.empty()) return counts;
+    if (header_.filled_cells() > 2 || numbers_the_rows(column)) {
+      sample_.warnings.push_back(fmt::format(
+          "Each row was counted once, and column {} ignored. It gives frequencies only in a table of two columns, and "
+          "if it does not number the rows.",
+          quote(*named)));
+      return counts;
+    }
+    for (std::size_t i = 0; i < values_.size(); ++i) {
+      const CsvRow& row = *values_[i].row;
+      const std::optional<std::int64_t> count = count_in(row.cell(column));
+      if (!count) problems_.add(problem_in_line(row.line, "a whole number as the count", quote(row.cell(column))));
+      counts[i] = count.value_or(1);
+    }
+    sample_.notes.push_back(fmt::format("Each row was counted as often as column {} says.", quote(*named)));
+    return counts;
+  }
+
+  /// Counts that add up to more than the limit are scaled down, and rounded up so that no rare value is lost.
+  void repeat_values(const std::vector<std::int64_t>& counts) {
+    double total = 0;
+    for (const std::int64_t count : counts) total += static_cast<double>(count);
+    if (total == 0 && problems_.empty()) problems_.add({"", "a count above zero", "none", ""});
+    const auto limit = static_cast<double>(limits::empirical_values);
+    const double scale = total > limit ? std::max(limit - static_cast<double>(counts.size()), 1.0) / total : 1;
+    if (scale < 1)
+      sample_.notes.push_back(fmt::format("Shares below 1 in {} are rounded up.", limits::empirical_values));
+    for (std::size_t i = 0; i < counts.size(); ++i) {
+      const auto copies = static_cast<std::size_t>(std::ceil(static_cast<double>(counts[i]) * scale));
+      sample_.values.insert(sample_.values.end(), copies, values_[i].value);
+    }
+    sample_.count = static_cast<std::uint64_t>(std::min(total, 1e18));
   }
 
   void describe() {
