@@ -9,6 +9,12 @@
 namespace lockstep {
 namespace {
 
+/// 3.0 is 3, as far as a double is exact.
+bool is_whole_float(const Json& value) {
+  return value.is_number_float() && std::fabs(value.get<double>()) < 0x1p53 &&
+         value.get<double>() == std::floor(value.get<double>());
+}
+
 std::string range_text(std::string_view what, const std::string& min, const std::string& max) {
   return std::string(what) + " from " + min + " to " + max;
 }
@@ -65,7 +71,7 @@ std::optional<std::int64_t> JsonCursor::integer(std::int64_t min, std::int64_t m
       const std::int64_t number = static_cast<std::int64_t>(value);
       if (number >= min && number <= max) return number;
     }
-  } else if (value_->is_number_integer()) {
+  } else if (value_->is_number_integer() || is_whole_float(*value_)) {
     const std::int64_t number = value_->get<std::int64_t>();
     if (number >= min && number <= max) return number;
   }
@@ -77,7 +83,8 @@ std::optional<std::uint64_t> JsonCursor::natural(std::uint64_t min, std::uint64_
   if (value_->is_number_unsigned()) {
     const std::uint64_t value = value_->get<std::uint64_t>();
     if (value >= min && value <= max) return value;
-  } else if (value_->is_number_integer()) {  // values that a program made are signed even when not negative
+  } else if (value_->is_number_integer() || is_whole_float(*value_)) {
+    // Values that a program made are signed even when not negative.
     const std::int64_t value = value_->get<std::int64_t>();
     if (value >= 0 && static_cast<std::uint64_t>(value) >= min && static_cast<std::uint64_t>(value) <= max) {
       return static_cast<std::uint64_t>(value);

@@ -24,7 +24,7 @@ std::vector<std::string> names_of_words(const Setting& row) {
 void read_whole(const JsonCursor& at, const Setting& row, void* value) {
   if (!row.special_word.empty()) {
     if (at.is_text() && at.value() == row.special_word) return set_whole_number(row, value, row.special);
-    if (!at.value().is_number_integer())
+    if (!at.value().is_number())
       return at.expected("a whole number or \"" + std::string(row.special_word) + '"');
   }
   if (const auto number = at.integer(row.low, row.high)) set_whole_number(row, value, *number);
