@@ -18,7 +18,7 @@ status 2 "$lockstep" choose system/system.json --takes-unit ms
 says err "/jobs"
 
 set -- --jobs 20/minute --takes-unit ms --pause gc.log --crashes never --partitions never
-status 0 "$lockstep" choose --watch system/system.json --fencing no --clients 3 "$@" --json --out report.html
+status 0 "$lockstep" choose --watch system/system.json --fencing no --clients 3.0 "$@" --json --out report.html
 says out "Raise the TTL to 45 s"
 says out "no job longer than 20 s and no pause longer than 40 ms"
 says out "from the log"
@@ -27,3 +27,5 @@ says report.html "against recovery time"
 status 0 "$lockstep" choose --lock redisson --renew 10s --takes 1s --tolerate 1/s --show 1 --save run.json
 status 0 "$lockstep" run run.json --json
 says out '"mutual_exclusion":1'
+status 0 "$lockstep" run run.json --with '/seed=3.0; /algorithm/retry_count=3.0'
+status 2 "$lockstep" run run.json --with /algorithm/retry_count=3.5

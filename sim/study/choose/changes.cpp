@@ -61,6 +61,14 @@ Rows rows_where(const JobSystem& system, const std::vector<Findings>& findings,
   return rows;
 }
 
+/// A TTL that blocks a crashed holder's job for ten times as long as renewal would costs more than the renewal code,
+/// unless that is short anyway, within the user's limit, or over before the next tick.
+bool is_renewal_cheaper(const JobSystem& system, const Changes& changes) {
+  if (changes.setting == nullptr || changes.renewal == nullptr || system.recover_within) return false;
+  const Duration unnoticed = std::max<Duration>(15min, system.shape == Workload::scheduled ? system.jobs : 0s);
+  return changes.setting->option.ttl > std::max({unnoticed, system.ttl, scaled(changes.renewal->option.ttl, 10)});
+}
+
 void choose_own(const JobSystem& system, const std::vector<Findings>& findings, Changes& changes) {
   const Findings& present = *changes.present;
   const auto own = [&](bool adds_renewal) {
@@ -81,7 +89,9 @@ void choose_own(const JobSystem& system, const std::vector<Findings>& findings, 
     changes.renewal = nullptr;
   std::erase_if(renewed, [&](const Findings* row) { return row->option.ttl != present.option.ttl; });
   if (!renewed.empty()) changes.renewal_only = if_it_helps(renewed.front());
-  changes.own = first_sufficient(system, {kept, changes.setting, changes.renewal});
+  changes.own = is_renewal_cheaper(system, changes)
+                    ? first_sufficient(system, {kept, changes.renewal, changes.setting})
+                    : first_sufficient(system, {kept, changes.setting, changes.renewal});
 }
 
 }  // namespace

@@ -175,10 +175,16 @@ class Search {
 
   /// Until the target is met, or what remains does not depend on the TTL.
   void climb(const Option& base, const std::vector<Duration>& ttls, int renewals) {
+    double last_overruns = share_over(system_->takes, ttls.front());
     for (const Duration ttl : ttls) {
       const Option option = retuned(base, ttl, renewals);
+      const double overruns = can_overrun(option) ? share_over(system_->takes, ttl + system_->polls) : 0;
+      // Far from the target, the plot needs only a few points of the curve.
+      const bool adds_little = system_->shape == Workload::jobs && overruns > last_overruns / 4 &&
+                               overruns * system_->jobs_a_month() > 10 * system_->target();
       const bool is_hopeless = can_overrun(option) && share_over(system_->takes, ttl) > 0.1;
-      if (is_hopeless && ttl != ttls.back()) continue;
+      if ((is_hopeless || adds_little) && ttl != ttls.back()) continue;
+      last_overruns = overruns;
       add({option});
       const Findings* found = find(option);
       if (found == nullptr || meets_target(*system_, *found)) return;

@@ -67,6 +67,16 @@ bool looks_like_path(const std::string& text) {
          (ending.size() > 1 && std::isalpha(static_cast<unsigned char>(ending[1])) != 0);
 }
 
+/// Each of n observations has the probability 1/n. Interpolating between them would spread a single long one over all
+/// lengths below it, so each is repeated; what is still interpolated errs towards the longer neighbour.
+Distribution as_observed(const std::vector<Duration>& sample) {
+  const std::size_t copies = std::clamp<std::size_t>(limits::empirical_values / sample.size(), 1, 1000);
+  std::vector<Duration> steps;
+  for (const Duration value : sample) steps.insert(steps.end(), copies, value);
+  steps.push_back(sample.back());
+  return Distribution::empirical(std::move(steps));
+}
+
 class SystemReader {
  public:
   SystemReader(Json json, std::string directory, MeasuredFiles& measured)
@@ -144,8 +154,9 @@ class SystemReader {
       read_duration(row, take(key));
     } else if (row.type == ValueType::word) {
       read_word(row, text);
-    } else if (const auto number = whole_number_in(text); number && row.type == ValueType::whole) {
-      values_[key] = *number;
+    } else if (const Json number = Json::parse(text, nullptr, false); row.type == ValueType::whole) {
+      if (const auto digits = whole_number_in(text)) values_[key] = *digits;
+      if (number.is_number_float()) values_[key] = number;
     } else if (row.type == ValueType::flag) {
       values_[key] = value_of_text(folded(text));
     }
@@ -243,13 +254,14 @@ class SystemReader {
       complain(problem.pointer.empty() ? key : key + "_" + problem.pointer, message_of(problem));
     if (!result.measurements) return;
     const Measurements& measured = *result.measurements;
-    into = measured.distribution;
+    const bool is_metric = measured.format == MeasurementFormat::histogram;
+    into = is_metric ? measured.distribution : as_observed(*measured.distribution.values());
     system_.remarks[key] = measured.summary;
     if (!measured.warning.empty()) system_.remarks[key + "_warning"] = measured.warning;
     if (key != "pause" || !measured.interval || system_.is_given("pauses")) return;
     system_.pauses = std::max<Duration>(*measured.interval, 1ms);
     system_.given.emplace_back("pauses");
-    system_.remarks["pauses"] = rate_words(system_.pauses) + ", from the log";
+    system_.remarks["pauses"] = rate_words(system_.pauses) + (is_metric ? ", from the scrape" : ", from the log");
   }
 
   void infer_shape(const Algorithm& lock) {

@@ -33,6 +33,14 @@ double draw_on(Axis axis, std::uint64_t number) {
 /// Of a Poisson count with this mean.
 double at_least_one(double mean) { return mean < 1e-6 ? mean : 1 - math::exp(-std::min(mean, 50.0)); }
 
+/// How many pauses beside the longest a job must have to outlast its TTL, even if all have the greatest length.
+/// Such a coincidence is too rare to wait for, so a trial is conditioned on it.
+std::uint64_t further_pauses(const JobSystem& system, const Option& option, Duration work) {
+  if (!can_overrun(option) || work >= option.ttl) return 0;
+  const Duration longest = exceeded_by(system.pause, 0) + 1ns;
+  return std::min(static_cast<std::uint64_t>(scaled(option.ttl - work, 0.99) / longest), placed_pauses);
+}
+
 }  // namespace
 
 bool repeats_a_tick(Incident incident) { return incident == Incident::late_start || incident == Incident::clock_skew; }
@@ -101,7 +109,8 @@ Trial::Trial(const JobSystem& system, const Option& option, Incident incident)
 double Trial::danger_of(Duration length) const {
   if (system_->shape == Workload::leader) return 1;
   if (incident_ == Incident::clock_skew) return share_over(system_->skew, std::max(length, option_->hold_at_least));
-  if (incident_ == Incident::late_start) return late_share(std::max(length, option_->hold_at_least));
+  if (incident_ == Incident::late_start)
+    return late_share(std::max<Duration>(std::max(length, option_->hold_at_least) - system_->skew.quantile(0.5), 0s));
   if (incident_ != Incident::long_pause || !can_overrun(*option_)) return ratio(length, 1s);
   const Duration displaced =
       system_->shape == Workload::scheduled ? std::max(option_->ttl, system_->jobs) : option_->ttl + system_->polls / 2;
@@ -157,6 +166,15 @@ double Trial::late_share(Duration lateness) const {
   return excess / (ratio(system_->pauses, 1s) + ratio(system_->pause.expected(), 1s));
 }
 
+/// That some host is paused at its tick for long enough to repeat the run. The simulated rival stands for all rivals.
+/// The host with the fastest clock must also lose its lead, and then wait out the run of the second.
+double Trial::chance_of_late_host(const TrialNumbers& numbers, Duration threshold) const {
+  const auto rivals = static_cast<double>(system_->hosts - 1);
+  const Duration run = can_overrun(*option_) ? std::min(numbers.length, option_->ttl) : numbers.length;
+  const Duration fastest = std::max({run, option_->hold_at_least, threshold}) + scaled(numbers.skew, 1 / rivals);
+  return at_least_one(rivals * late_share(threshold) + late_share(fastest));
+}
+
 /// That a job of this length meets an incident at least this severe.
 double Trial::chance_of(Duration length, double severity) const {
   const auto meets = [&](Duration interval, double factor) {
@@ -171,8 +189,6 @@ double Trial::chance_of(Duration length, double severity) const {
       return meets(system_->partitions, share);
     case Incident::server_crash:
       return meets(system_->crashes, option_->setup->servers == Servers::five ? 5 : 1);
-    case Incident::late_start:
-      return at_least_one(static_cast<double>(system_->hosts) * late_share(size_at(severity)));
     default:
       return share;
   }
@@ -205,6 +221,11 @@ Trial::Drawn Trial::draw(const Example& example) const {
   numbers.length = exceeded_by(system_->takes, 1 - band->from - band->width * std::min(1.0, place / band->chance));
   numbers.size = size_at(example.severity);
   drawn.weight = band->width / band->chance;
+  if (incident_ == Incident::long_pause)
+    for (std::uint64_t k = further_pauses(*system_, *option_, numbers.length); k > 0; --k)
+      drawn.weight *= at_least_one(ratio(numbers.length, system_->pauses));
+  if (incident_ == Incident::late_start)
+    numbers.skew = std::min(system_->skew.quantile(draw_on(Axis::tail, i)), scaled(system_->jobs, 0.95));
   if (incident_ == Incident::server_crash && system_->shape != Workload::leader) {
     // Replication loses a grant only in its first instants: a third of the moments are log-uniform.
     const double u = 3 * numbers.moment;
@@ -231,9 +252,11 @@ void Trial::add_shorter_pauses(Scenario& scenario, const Example& example, Durat
   const Duration longest = pause.lasts->base();
   std::vector<std::pair<Duration, Duration>> placed = {{pause.after.base(), longest}};
   double share = math::exp(-example.severity);
+  const std::uint64_t certain = further_pauses(*system_, *option_, work);
   for (std::uint64_t k = 0; k < placed_pauses; ++k) {
     // The shares of a job's pauses are a Poisson process on [0, 1].
-    share -= math::log(1 - (k == 0 ? draw_on(Axis::second, example.number) : uniform(2 * k))) *
+    const double range = k < certain ? at_least_one(ratio(work, system_->pauses)) : 1;
+    share -= math::log(1 - range * (k == 0 ? draw_on(Axis::second, example.number) : uniform(2 * k))) *
              ratio(system_->pauses, work + 1ns);
     if (share >= 1) break;
     placed.emplace_back(scaled(work, uniform(2 * k + 1)),
@@ -261,6 +284,12 @@ void Trial::add_shorter_pauses(Scenario& scenario, const Example& example, Durat
 Scenario Trial::scenario_of(const Example& example, bool fenced) const {
   Scenario scenario = story_of(*system_, *option_, incident_, fenced);
   fill(scenario, example);
+  // Waiting for a dead holder's lease, or for long jobs, is no failure. Consul keeps a session for twice its TTL.
+  scenario.bounds.stuck_lock += scaled(lease_scale(*option_), 2) + algorithm_of(*option_).defaults.lock_delay +
+                                option_->hold_at_least + system_->polls;
+  scenario.bounds.stuck_lock = std::min(scenario.bounds.stuck_lock, limits::duration);
+  if (scenario.bounds.starvation != Duration::max())
+    scenario.bounds.starvation = scenario.bounds.stuck_lock + scenario.duration;
   return scenario;
 }
 
@@ -295,8 +324,8 @@ Trial::Seen Trial::probe(Scenario& scenario, Example& example, Until until) {
 
 bool Trial::fails_without_incident(const Example& example) {
   if (incident_ == Incident::none || incident_ == Incident::clock_skew) return false;
-  if (incident_ != Incident::late_start && (!can_overrun(*option_) || draw(example).numbers.length < option_->ttl / 2))
-    return false;
+  const bool may_overrun = can_overrun(*option_) && draw(example).numbers.length >= option_->ttl / 2;
+  if (incident_ != Incident::late_start && !may_overrun && !system_->pooled) return false;
   Scenario fault_free = plain_;
   fill(fault_free, example);
   fault_free.faults.clear();
@@ -305,7 +334,10 @@ bool Trial::fails_without_incident(const Example& example) {
 
 /// Leaves `example` at the mildest incident that was seen to cause a duplicate, and returns the estimated threshold.
 double Trial::bisect(Example& example) {
-  const double precision = incident_ == Incident::long_pause || incident_ == Incident::partition ? 0.15 : 0.01;
+  // At a step of a sample all trials have the same threshold, so their errors do not average out.
+  const Distribution& sizes = incident_ == Incident::partition ? system_->partition : system_->pause;
+  const bool is_coarse = incident_ == Incident::long_pause || incident_ == Incident::partition;
+  const double precision = is_coarse && sizes.values() == nullptr ? 0.15 : 0.01;
   double harmless = 0;
   const auto causes_duplicate = [&](double severity) {
     Example milder = example;
@@ -323,17 +355,24 @@ double Trial::bisect(Example& example) {
 
 /// The example's longest pause may need the shorter ones around it, and then says nothing of what one pause does.
 void Trial::shorten_single_pause(const Example& example) {
-  Scenario alone = story_of(*system_, *option_, incident_, false);
-  alone.faults.erase(alone.faults.begin());
+  Scenario alone = plain_;
+  alone.faults.erase(alone.faults.begin(), alone.faults.end() - 1);
   alone.seed = replication_seed(1 + example.attempt, example.number);
   TrialNumbers numbers = draw(example).numbers;
-  const Duration size = numbers.size;
-  for (const double factor : {1.0, 1.03, 1.1, 1.3}) {
-    numbers.size = scaled(size, factor);
-    if (numbers.size >= single_pause_ || share_over(system_->pause, scaled(numbers.size, 0.999)) <= 1e-13) break;
+  const auto causes_duplicate = [&](Duration size) {
+    numbers.size = size;
     fill_in(alone, *system_, *option_, incident_, numbers);
-    if (observe(alone, Until::duplicate).is_duplicate) single_pause_ = numbers.size;
+    return observe(alone, Until::duplicate).is_duplicate;
+  };
+  // A sample has gaps, so the example's pause may be far longer than it needs to be.
+  Duration harmless{0};
+  Duration fatal = std::min({scaled(numbers.size, 1.3), scaled(single_pause_, 0.99), exceeded_by(system_->pause, 0)});
+  if (!causes_duplicate(fatal)) return;
+  while (fatal - harmless > std::max<Duration>(fatal / 128, 1ms)) {
+    const Duration middle = (harmless + fatal) / 2;
+    (causes_duplicate(middle) ? fatal : harmless) = middle;
   }
+  single_pause_ = fatal;
 }
 
 TrialResult Trial::measure(std::uint64_t number) {
@@ -343,12 +382,16 @@ TrialResult Trial::measure(std::uint64_t number) {
   const bool is_crash = incident_ == Incident::server_crash;
   const double severity = is_crash ? 0 : bisect(example);
   const Drawn drawn = draw(example);
-  TrialResult result{.duplicates = drawn.weight * chance_of(drawn.numbers.length, severity),
+  const double chance = incident_ == Incident::late_start ? chance_of_late_host(drawn.numbers, size_at(severity))
+                                                          : chance_of(drawn.numbers.length, severity);
+  TrialResult result{.duplicates = drawn.weight * chance,
                      .threshold = is_crash ? scaled(drawn.numbers.length, drawn.numbers.moment) : drawn.numbers.size,
                      .example = example};
   if (repeats_a_tick(incident_)) return result;
-  if (incident_ == Incident::long_pause && result.threshold < single_pause_) shorten_single_pause(example);
-  if (incident_ == Incident::long_pause) result.threshold = single_pause_;
+  if (incident_ == Incident::long_pause) {
+    shorten_single_pause(example);
+    result.threshold = single_pause_;
+  }
 
   // Harm is judged with a typical one of the incidents beyond the threshold.
   example.severity -= math::log(1 - draw_on(Axis::tail, number));

@@ -65,6 +65,7 @@ class Trial {
   Duration size_at(double severity) const;
   double chance_of(Duration length, double severity) const;
   double late_share(Duration lateness) const;
+  double chance_of_late_host(const TrialNumbers& numbers, Duration threshold) const;
   void fill(Scenario& scenario, const Example& example) const;
   void add_shorter_pauses(Scenario& scenario, const Example& example, Duration work) const;
   Seen observe(const Scenario& scenario, Until until);

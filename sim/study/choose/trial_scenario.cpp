@@ -254,7 +254,8 @@ Duration fill_in(Scenario& scenario, const JobSystem& system, const Option& opti
   const Duration rival_age = scaled(timer, numbers.rival_phase);
   const Duration begin = option.setup->ready + std::max(holder_age, rival_age);
   const Duration polls = poll_period(system, option, incident);
-  const Duration skew = incident == Incident::clock_skew ? numbers.size : system.skew.quantile(0.5);
+  Duration skew = incident == Incident::late_start ? numbers.skew : system.skew.quantile(0.5);
+  if (incident == Incident::clock_skew) skew = numbers.size;
 
   const auto rivals = static_cast<double>(std::min(system.hosts - 1, rivals_max));
   double rival = 0;
@@ -288,10 +289,13 @@ Duration fill_in(Scenario& scenario, const JobSystem& system, const Option& opti
   scenario.duration = kills_holder(incident) ? duration : std::min(duration, limits::duration);
   if (scenario.faults.empty()) return lengths.work;
   FaultSpec& fault = scenario.faults.back();
-  if (fault.at)  // at the first rival's own tick
-    fault.at = exactly(begin + scaled(skew, 1 / rivals) - 1us);
-  else
+  if (fault.at) {  // at the rival's own tick
+    const std::size_t late = 1 + static_cast<std::size_t>(numbers.poll_phase * rivals);
+    fault.processes = {scenario.clients.at(late).name};
+    fault.at = exactly(begin + scaled(skew, static_cast<double>(late) / rivals) - 1us);
+  } else {
     fault.after = exactly(work.before);
+  }
   if (fault.lasts && incident != Incident::server_crash) fault.lasts = exactly(numbers.size);
   return lengths.work;
 }

@@ -29,6 +29,7 @@ struct TrialNumbers {
   double poll_phase = 0;
   double holder_phase = 0;  ///< of the background timers of its process
   double rival_phase = 0;
+  Duration skew{0};  ///< of a late start, for which poll_phase picks the rival
 };
 
 /// Returns how long the holder works.
