@@ -111,19 +111,6 @@ TEST_CASE("drafts: edits come back after another scenario was opened, and after 
   CHECK(ttl_of(student) == std::chrono::seconds(17));
 }
 
-TEST_CASE("the fault menu offers no message of a run that has been replaced") {
-  Learner student(fresh_state("state-menu"));
-  student.open(catalogue("overrun"));
-  std::size_t sent = student.model().recording->fact_count() - 1;
-  while (student.model().recording->fact(sent).kind != FactKind::message_sent) --sent;
-  student.perform("hand.open", "1s - " + std::to_string(sent));
-  student.settle();
-  REQUIRE(student.app().marks().find("hand/drop") != nullptr);
-  student.perform("lab.set", "/duration=1s");
-  student.settle();
-  CHECK(student.app().marks().find("hand/drop") == nullptr);
-}
-
 TEST_CASE("drafts: edits belong to the run on the screen, not to a file that failed to open") {
   Learner student(fresh_state("state-failed-open"));
   student.open(catalogue("overrun"));

@@ -344,6 +344,18 @@ TEST_CASE("a pause by right click repeats the run from the same seed up to there
   CHECK(digest(viewer) == before);
 }
 
+TEST_CASE("the fault menu offers no message of a run that has been replaced") {
+  Viewer viewer("overrun");
+  std::size_t sent = viewer.model().recording->fact_count() - 1;
+  while (viewer.model().recording->fact(sent).kind != FactKind::message_sent) --sent;
+  viewer.perform("hand.open", "1s - " + std::to_string(sent));
+  viewer.settle();
+  REQUIRE(viewer.app().marks().find("hand/drop") != nullptr);
+  viewer.perform("lab.set", "/duration=1s");
+  viewer.settle();
+  CHECK(viewer.app().marks().find("hand/drop") == nullptr);
+}
+
 TEST_CASE("two algorithms under the same weather lie above each other") {
   Viewer viewer("gc-pause");
   REQUIRE(viewer.perform("compare.algorithm", "set-blind-del"));
