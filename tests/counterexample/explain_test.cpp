@@ -24,6 +24,17 @@ int status_of(const std::vector<std::string>& arguments, std::ostringstream& out
   return run_command_line(arguments, {.console = console, .program_folder = "", .commands = all_commands()});
 }
 
+TEST_CASE("a failing timing of a scenario that has only a population can be replayed") {
+  const Scenario scenario = two_writers(R"({"duration": "12s", "algorithm": {"ttl": "1s"}, "clients": null,
+    "populations": {"w": {"count": 2, "lock": "l", "think": "1s", "hold": {"uniform": ["2s", "5s"]}}}})",
+                                        "");
+  const Experiment failing = explained(scenario).thresholds.at(0).any_timing.value().failing;
+  REQUIRE(failing.has_other_timing);
+  Json json = to_json(scenario);
+  for (const Change& change : failing.changes) REQUIRE_FALSE(make_change(change, json));
+  CHECK_FALSE(run(read_scenario_json(json, "", "").scenario.value()).violations.empty());
+}
+
 TEST_CASE("a threshold is exact to a microsecond") {
   // A request takes 2.005 ms. Unpaused, a leaves at 6 s plus three requests; b enters at 12 s plus one.
   const Explanation explanation = explained(

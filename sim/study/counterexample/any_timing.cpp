@@ -15,8 +15,8 @@ namespace {
 
 /// Of one search; a real library is a few hundred times slower than a model.
 std::uint64_t search_runs_for(const Scenario& scenario, const Run& run) {
-  constexpr std::uint64_t events_of_search = 3'000'000, events_of_run_max = 30'000;
-  if (run.counters.events > events_of_run_max) return 0;
+  constexpr std::uint64_t events_of_search = 3'000'000;
+  if (run.counters.events > TimingSearch::events_of_run_max) return 0;
   if (scenario.algorithm.name == command_algorithm) return 1000;
   return std::clamp<std::uint64_t>(events_of_search / (run.counters.events + 1), 3000, 12'000);
 }
@@ -67,6 +67,11 @@ std::vector<std::string> victims_of_fault(const FaultSpec& fault, const Scenario
 }
 
 }  // namespace
+
+std::size_t fault_at(const std::string& pointer) {
+  const std::string faults = "/faults/";
+  return pointer.starts_with(faults) ? std::stoul(pointer.substr(faults.size())) : SIZE_MAX;
+}
 
 TimingSearch::TimingSearch(const Scenario& scenario, const Failure& failure, const ExplainOptions& options,
                            Experimenter& lab, std::vector<std::size_t> needed)
@@ -152,7 +157,8 @@ std::vector<Change> TimingSearch::changes_for(std::vector<Change> changes, const
   if (found.jobs != before.jobs) changes.push_back({"/jobs/takes", json.at("jobs").at("takes")});
   if (found.clients == before.clients) return changes;
   if (lab_.source().contains("populations")) {
-    changes.insert(changes.end(), {{"/populations", Json::object()}, {"/clients", json.at("clients")}});
+    for (const std::string key : {"populations", "clients"})
+      changes.push_back({'/' + key, json.value(key, Json::object())});
     return changes;
   }
   for (std::size_t i = 0; i < (found.jobs ? found.jobs->first_worker : found.clients.size()); ++i) {
@@ -213,9 +219,7 @@ std::optional<Scenario> TimingSearch::failing_variant(const Json& json, const Ch
 void TimingSearch::examine(Threshold& threshold, const std::function<Change(std::int64_t)>& change_to) {
   if (!is_possible()) return;
   constexpr int rounds_max = 8;
-  const std::string faults = "/faults/";
-  const std::size_t fault =
-      threshold.pointer.starts_with(faults) ? std::stoul(threshold.pointer.substr(faults.size())) : SIZE_MAX;
+  const std::size_t fault = fault_at(threshold.pointer);
   // The search has each link fast or slow. A worse run has one message fast and the next slow.
   const Duration usual = analysis::delay_of_links({}, scenario_.network);
   const Duration spread = options_.timing.delays ? options_.timing.delays->max - options_.timing.delays->min

@@ -5,9 +5,14 @@
 
 namespace lockstep {
 
+/// The index of the fault that "/faults/2/for" points into; SIZE_MAX for any other setting.
+std::size_t fault_at(const std::string& pointer);
+
 /// Needs: its arguments outlive it.
 class TimingSearch {
  public:
+  static constexpr std::uint64_t events_of_run_max = 30'000;  ///< longer runs are not searched
+
   /// `needed`: the indices of the faults without which the failure does not happen.
   TimingSearch(const Scenario& scenario, const Failure& failure, const ExplainOptions& options, Experimenter& lab,
                std::vector<std::size_t> needed);
@@ -23,7 +28,6 @@ class TimingSearch {
   /// Sets `any_timing`. `change_to` sets the threshold's value, in steps.
   void examine(Threshold& threshold, const std::function<Change(std::int64_t)>& change_to);
 
- private:
   struct Found {
     SearchScope scope{};
     std::vector<std::pair<Failure, Scenario>> failures{};
@@ -33,6 +37,8 @@ class TimingSearch {
   /// The scenario as it is, and with each needed fault in turn at any point. It ends at the first violation of
   /// `checks`, or without any at the first run that still fails. `victims_of` keeps the targets of one fault.
   Found search(const Scenario& scenario, const CheckSet& checks, std::size_t victims_of = SIZE_MAX);
+
+ private:
   bool is_same(const Failure& found) const;
   bool still_fails(const Failure& found, const Scenario& scenario) const;
   std::optional<Scenario> failing_variant(const Json& json, const Change& change);
