@@ -65,7 +65,7 @@ lockstep_tests(course LINKS lockstep::course)
 lockstep_tests(viz_story LINKS lockstep::viz_story)
 lockstep_tests(viz_lab LINKS lockstep::viz_lab)
 if(LOCKSTEP_HAS_IMGUI)
-  lockstep_tests(viz LINKS lockstep::viz)
+  lockstep_tests(viz LINKS lockstep::viz lockstep::later_commands)
   file(MAKE_DIRECTORY ${CMAKE_BINARY_DIR}/pictures)
   target_compile_definitions(test-viz PRIVATE LOCKSTEP_ARTEFACTS="${CMAKE_BINARY_DIR}/pictures")
   # OpenGL draws what the rasteriser draws, and the real window works; each where there is what it takes.

@@ -30,3 +30,5 @@ printf 'click new\nwait\ndo client.add\ndo fault.place pause alice 1500ms\ndo fa
 printf 'do ghost.drop\nhover headline 0.5 -1\n' >>"$script"
 size=1366x768
 shot editor fencing --theme light --gui-script "$script"
+printf 'do lab.plot /algorithm/ttl\nwait\n' >"$script"
+shot plot etcd-pause --theme light --gui-script "$script"

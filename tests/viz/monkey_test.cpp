@@ -32,7 +32,15 @@ TEST_CASE("five thousand random events leave the viewer whole", "[viz][monkey]")
                            "two-locks-deadlock", "redlock-partition-while-held",        "flash-sale-blind-del"};
   ImGuiIO& io = ImGui::GetIO();
   const std::vector<Action>& actions = viewer.app().actions().all();
+  int plots_seen = 0;
   for (int i = 0; i < 5000; ++i) {
+    // Chance alone seldom finds a slider's plot.
+    if (i % 100 == 0) {
+      const std::vector<Offer> sliders = viewer.app().actions().find("lab.plot")->offers(viewer.model());
+      if (!sliders.empty()) viewer.perform("lab.plot", sliders[dice.below(sliders.size())].argument);
+      viewer.frames(2);
+      if (viewer.click("lab/plot", dice.part())) ++plots_seen;
+    }
     switch (dice.below(9)) {
       case 0:
       case 1: {
@@ -105,6 +113,7 @@ TEST_CASE("five thousand random events leave the viewer whole", "[viz][monkey]")
     }
     REQUIRE(viewer.app().timeline().primitives() <= 5'000);
   }
+  CHECK(plots_seen > 0);
 }
 
 }  // namespace lockstep::viz

@@ -270,6 +270,18 @@ std::vector<Parameter> parameters_of(const Json& json, const Scenario& scenario,
   return std::move(collector.list);
 }
 
+double position_of(const Parameter& parameter, double value) {
+  if (parameter.high <= parameter.low) return 0;
+  if (parameter.is_logarithmic)
+    return std::log(std::max(value, parameter.low) / parameter.low) / std::log(parameter.high / parameter.low);
+  return (value - parameter.low) / (parameter.high - parameter.low);
+}
+
+double value_at(const Parameter& parameter, double position) {
+  if (parameter.is_logarithmic) return parameter.low * std::pow(parameter.high / parameter.low, position);
+  return parameter.low + position * (parameter.high - parameter.low);
+}
+
 Json json_value(const Parameter& parameter, double value) {
   value = std::clamp(value, parameter.low, parameter.high);
   switch (parameter.kind) {

@@ -33,6 +33,10 @@ struct Parameter {
 /// are taken from there, so that they stay where they are while a slider is dragged.
 std::vector<Parameter> parameters_of(const Json& json, const Scenario& scenario, const Json& origin);
 
+/// Where a value lies on the slider, from 0 to 1; and the inverse.
+double position_of(const Parameter& parameter, double value);
+double value_at(const Parameter& parameter, double position);
+
 /// The value as a scenario file has it: durations with three significant digits and a unit.
 Json json_value(const Parameter& parameter, double value);
 /// The same for people: "30s", "0.05", "true".

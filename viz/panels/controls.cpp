@@ -72,10 +72,10 @@ bool row(Ui& ui, std::string_view name, const std::string& text, const RowLook& 
 }
 
 Slid slider(Ui& ui, std::string_view name, const std::string& label, const std::string& value, double position,
-            bool is_edited, std::string_view hint) {
+            bool is_edited, std::string_view hint, float gutter) {
   ImGui::PushID(name.data(), name.data() + name.size());
   const ImVec2 start = ImGui::GetCursorScreenPos();
-  const float wide = std::max(ui.em(6), ImGui::GetContentRegionAvail().x);
+  const float wide = std::max(ui.em(6), ImGui::GetContentRegionAvail().x - gutter);
   const float text_line = ui.em(1.25F), bar_line = ui.em(0.85F);
   Slid result;
   result.position = std::clamp(position, 0.0, 1.0);

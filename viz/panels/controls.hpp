@@ -28,14 +28,14 @@ struct RowLook {
 };
 bool row(Ui& ui, std::string_view name, const std::string& text, const RowLook& look);
 
-/// A number on a line: label, bar, value. `position` from 0 to 1.
+/// A number on a line: label, bar, value. `position` from 0 to 1. It leaves `gutter` free at its right.
 struct Slid {
   bool changed = false;
   bool released = false;
   double position = 0;
 };
 Slid slider(Ui& ui, std::string_view name, const std::string& label, const std::string& value, double position,
-            bool is_edited, std::string_view hint);
+            bool is_edited, std::string_view hint, float gutter);
 
 /// Marks a position on the slider that was just drawn. A safe one is green, and so is the side of it that passes.
 void mark_threshold(Ui& ui, std::string_view name, double position, bool passes_above, const std::string& label,

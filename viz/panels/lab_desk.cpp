@@ -11,6 +11,7 @@
 #include "sim/study/variation.hpp"
 #include "viz/editor/lock_edits.hpp"
 #include "viz/lab/view_upgrade.hpp"
+#include "viz/panels/exercise_controls.hpp"
 #include "viz/panels/lab_panels.hpp"
 
 namespace lockstep::viz {
@@ -37,6 +38,7 @@ void LabDesk::begin(const Model& model) {
   runner_.cancel();
   seeds_.cancel();
   diagnosis_.reset();
+  plot_.close();
   shown_branch_ = 0;
   pending_view_.reset();
   pending_version_.reset();
@@ -68,6 +70,7 @@ void LabDesk::refresh(const Model& model) {
   changes_ = changes_between(branches_.root(), branches_.json());
   odds_.reset();
   if (wants_odds_) start_odds();
+  if (const std::optional<Parameter> plotted = plot_.parameter(); plotted && !show_plot(plotted->pointer)) plot_.close();
   reviewer_.cancel();
   if (changes_ > 0) reviewer_.start(branches_.json(), model.whole_run());
   turn_ = shown_ == original_ ? "" : compare(told(*original_), told(*shown_), "originally").turn;
@@ -104,6 +107,7 @@ void LabDesk::pump(Model& model) {
     if (found->found) set_seed(*found->found);
   }
   reviewer_.pump();
+  plot_.pump();
   if (wants_counterexample_ && reviewer_.review()) show_counterexample();
   if (auto odds = odds_worker_.take()) odds_ = std::move(odds);
   model.odds = wants_odds_ && odds_ ? odds_->in_short() : "";
@@ -313,6 +317,57 @@ void LabDesk::show_odds(bool on) {
   else
     odds_worker_.cancel();
 }
+
+std::vector<Parameter> LabDesk::sliders() const {
+  if (!has_scenario()) return {};
+  std::vector<Parameter> sliders = parameters_;
+  std::erase_if(sliders, [](const Parameter& one) {
+    return one.kind == ParameterKind::flag || one.kind == ParameterKind::word;
+  });
+  for (const ExerciseControl& control : exercise_controls(*this, shown_->scenario))
+    for (Parameter& slider : sliders)
+      if (control.kind == ExerciseControl::Kind::parameter && control.pointer == slider.pointer) {
+        slider.low = control.parameter.low;
+        slider.high = control.parameter.high;
+        slider.is_logarithmic = control.parameter.is_logarithmic;
+      }
+  return sliders;
+}
+
+bool LabDesk::show_plot(const std::string& pointer) {
+  for (const Parameter& slider : sliders()) {
+    if (slider.pointer != pointer) continue;
+    Json json = branches_.json();
+    use_filed_form(rules(), pointer, branches_.root(), json);  // as moving the slider does
+    plot_.show(json, file_, slider);
+    return true;
+  }
+  return false;
+}
+
+bool LabDesk::toggle_plot(const std::string& pointer) {
+  ++plots_opened_;
+  if (!plot_.shows(pointer)) return show_plot(pointer);
+  plot_.close();
+  return true;
+}
+
+void LabDesk::go_to_point(const CurvePoint& point) {
+  const std::optional<Parameter>& slider = plot_.parameter();
+  if (!slider) return;
+  const Change change{slider->pointer, json_value(*slider, point.value)};
+  Json json = branches_.json();
+  use_filed_form(rules(), change.pointer, branches_.root(), json);
+  if (make_change(change, json)) return;
+  std::string label = fmt::format("{}, {} = {}", slider->group, slider->label, value_text(*slider, point.value));
+  if (point.failing_seed && !point.is_alike) {
+    json["seed"] = *point.failing_seed;
+    label += ", a failing seed";
+  }
+  if (json != branches_.json()) edit(std::move(json), std::move(label));
+}
+
+void LabDesk::show_failing_timing(const CurvePoint& point) { edit(point.failing_timing, counterexample_label); }
 
 void LabDesk::find_failure() {
   if (!has_scenario()) return;

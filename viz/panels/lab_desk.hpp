@@ -15,6 +15,7 @@
 #include "viz/lab/many_runs.hpp"
 #include "viz/lab/parameters.hpp"
 #include "viz/lab/review.hpp"
+#include "viz/lab/slider_plot.hpp"
 #include "viz/lab/view_file.hpp"
 #include "viz/shell/actions.hpp"
 #include "viz/shell/meter.hpp"
@@ -29,7 +30,7 @@ class LabDesk {
   void pump(Model& model);
   bool is_busy() const {
     return runner_.is_busy() || seeds_.is_busy() || odds_worker_.is_busy() || diagnosis_.is_busy() ||
-           reviewer_.is_busy() || wants_counterexample_;
+           reviewer_.is_busy() || plot_.is_busy() || wants_counterexample_;
   }
   bool is_running() const { return runner_.is_busy(); }
 
@@ -59,6 +60,11 @@ class LabDesk {
   bool wants_odds() const { return wants_odds_; }
   const std::optional<SeedSearch>& seed_search() const { return search_; }
   const Diagnosis& diagnosis() const { return diagnosis_; }
+  const SliderPlot& plot() const { return plot_; }
+  /// Counts, so that the panel can scroll to a new one.
+  std::uint64_t plots_opened() const { return plots_opened_; }
+  /// With the ranges that the Lab gives them.
+  std::vector<Parameter> sliders() const;
   const std::string& file() const { return file_; }
   /// The run of the current version; nullptr: it is not there yet, or there is none.
   const Recording* current_run() const { return shows_current_ ? shown_.get() : nullptr; }
@@ -83,6 +89,12 @@ class LabDesk {
   std::uint64_t seed() const;
   void search_violation();
   void show_odds(bool on);
+  /// Shows or hides the failure rate over a slider's range. False: there is no such slider.
+  bool toggle_plot(const std::string& pointer);
+  /// Sets the plotted slider to a point of its curve, and the seed to one that fails there.
+  void go_to_point(const CurvePoint& point);
+  /// Needs: the point fails at another timing.
+  void show_failing_timing(const CurvePoint& point);
   void show_goal(bool on);
   /// In an exercise that lets the lock be changed, this changes nothing that it forbids.
   void choose_lock(Model& model, const std::string& name);
@@ -111,6 +123,7 @@ class LabDesk {
   void refresh(const Model& model);
   void tell_editing(Model& model) const;
   void start_odds();
+  bool show_plot(const std::string& pointer);
   void stop(Model& model);
 
   RecordingPtr shown_;  // the model's, as far as this desk knows
@@ -126,6 +139,7 @@ class LabDesk {
   std::size_t changes_ = 0;
   std::size_t shown_branch_ = 0;  // whose run is on the screen
   std::uint64_t stop_requests_seen_ = 0;
+  std::uint64_t plots_opened_ = 0;
   bool wants_odds_ = false;
   std::optional<Odds> odds_;
   std::optional<SeedSearch> search_;
@@ -143,6 +157,7 @@ class LabDesk {
   Latest<Odds> odds_worker_;
   Reviewer reviewer_;
   Diagnosis diagnosis_;
+  SliderPlot plot_;
 };
 
 }  // namespace lockstep::viz

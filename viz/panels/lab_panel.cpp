@@ -18,7 +18,7 @@ namespace {
 
 class LabPanel final : public Panel {
  public:
-  explicit LabPanel(LabDeskPtr lab) : lab_(std::move(lab)), controls_(lab_, "lab/") {}
+  explicit LabPanel(LabDeskPtr lab) : lab_(std::move(lab)), controls_(lab_, "lab/", true) {}
   std::string_view name() const override { return "lab"; }
   std::string_view title() const override { return "Lab"; }
   Dock dock() const override { return Dock::lower_right; }

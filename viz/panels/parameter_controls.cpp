@@ -3,32 +3,24 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <cmath>
 
 #include "sim/study/variation.hpp"
 #include "viz/panels/controls.hpp"
+#include "viz/panels/failure_plot.hpp"
 
 namespace lockstep::viz {
-namespace {
-
-double position_of(const Parameter& parameter, double value) {
-  if (parameter.high <= parameter.low) return 0;
-  if (parameter.is_logarithmic)
-    return std::log(std::max(value, parameter.low) / parameter.low) / std::log(parameter.high / parameter.low);
-  return (value - parameter.low) / (parameter.high - parameter.low);
-}
-
-double value_at(const Parameter& parameter, double position) {
-  if (parameter.is_logarithmic) return parameter.low * std::pow(parameter.high / parameter.low, position);
-  return parameter.low + position * (parameter.high - parameter.low);
-}
-
-}  // namespace
 
 void ParameterControls::draw(const Parameter& present, Ui& ui) {
   // A range may follow the value, so a slider in the hand keeps the range with which it was taken.
   const bool is_held = held_ && held_->name == present.name;
-  const Parameter parameter = is_held ? *held_ : present;
+  Parameter parameter = is_held ? *held_ : present;
+  // So does one that is the axis of a plot.
+  if (const std::optional<Parameter>& plotted = lab_->plot().parameter();
+      plotted && plotted->pointer == present.pointer && !is_held) {
+    parameter.low = plotted->low;
+    parameter.high = plotted->high;
+    parameter.is_logarithmic = plotted->is_logarithmic;
+  }
   const std::string name = prefix_ + parameter.name;
   const bool edited = lab_->is_edited(parameter);
   const auto change = [&](double value) { return text_of(Change{parameter.pointer, json_value(parameter, value)}); };
@@ -49,8 +41,9 @@ void ParameterControls::draw(const Parameter& present, Ui& ui) {
     return;
   }
   const double shown = parameter.value;
+  const float gutter = has_plots_ ? ui.em(3.4F) : 0;
   const Slid slid = slider(ui, name, parameter.label, value_text(parameter, shown), position_of(parameter, shown),
-                           edited || is_held, parameter.help);
+                           edited || is_held, parameter.help, gutter);
   if (const Threshold* threshold = lab_->diagnosis().threshold(parameter.pointer, lab_->branches().json())) {
     const bool above = threshold->passes > threshold->fails;
     const auto position = [&](std::int64_t at) { return position_of(parameter, number_of(threshold->quantity, at)); };
@@ -60,6 +53,7 @@ void ParameterControls::draw(const Parameter& present, Ui& ui) {
       mark_threshold(ui, name + "/safe", position(*safe), above,
                      (above ? "safe from " : "safe up to ") + amount_text(threshold->quantity, *safe), true);
   }
+  if (has_plots_) draw_plot(parameter, gutter, ui);
   if (slid.changed) {
     const double value = value_at(parameter, slid.position);
     const std::string next = change(value), before = change(shown);
@@ -71,6 +65,26 @@ void ParameterControls::draw(const Parameter& present, Ui& ui) {
     held_.reset();
     ui.ask("lab.end-drag");
   }
+}
+
+void ParameterControls::draw_plot(const Parameter& slider, float gutter, Ui& ui) {
+  const bool is_plotted = lab_->plot().shows(slider.pointer);
+  const float top = ImGui::GetItemRectMin().y;
+  ImGui::SameLine();
+  if (button(ui, prefix_ + slider.name + "/plot", is_plotted ? "Hide" : "Plot", true,
+             "The failure rate over this slider's range (Shift+F)"))
+    ui.ask("lab.plot", slider.pointer);
+  if (!is_plotted) return;
+  draw_failure_plot(lab_->plot(), slider, gutter, ui);
+  const bool is_new = std::exchange(plots_seen_, lab_->plots_opened()) != lab_->plots_opened();
+  // Its caption changes with every run, and a slider below it must stay in the hand.
+  const float high = ImGui::GetCursorScreenPos().y - top;
+  plot_high_ = is_new ? high + ui.em(3) : std::max(plot_high_, high);
+  ImGui::Dummy({1, plot_high_ - high});
+  if (!is_new) return;
+  const float above = top - ImGui::GetWindowPos().y;
+  const float below = above + plot_high_ + ui.em(2) - ImGui::GetWindowHeight();
+  ImGui::SetScrollY(ImGui::GetScrollY() + std::min(above, std::max(below, 0.0F)));
 }
 
 }  // namespace lockstep::viz
