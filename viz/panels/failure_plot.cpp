@@ -44,7 +44,7 @@ class CurvePainter {
         sheet.hatch(column(i), look.danger.faded(0.6), ui_.em(0.45F));
       else if (lacks_verdict(curve_[i]))
         sheet.fill(column(i), look.ink.faded(0.13));
-      if (hovered == i) sheet.fill(column(i), look.accent.faded(0.2));
+      if (hovered == i) sheet.fill(column(i), look.past.faded(0.25));
     }
     paint_axes(sheet);
     sheet.dashed({x(slider_.value), frame_.top - ui_.em(0.5F)}, {x(slider_.value), frame_.bottom}, look.accent,
