@@ -101,8 +101,9 @@ class CurvePainter {
 void draw_plot_caption(const SliderPlot& plot, const Parameter& slider, Ui& ui) {
   const FailureCurve& curve = plot.curve();
   const auto has = [&curve](const auto& is_so) { return std::any_of(curve.begin(), curve.end(), is_so); };
-  std::uint64_t runs = 0;
-  for (const CurvePoint& point : curve) runs = std::max(runs, point.runs);
+  std::uint64_t runs = 0;  // of the last point that can be run, which has the fewest
+  for (const CurvePoint& point : curve)
+    if (point.problem.empty()) runs = point.runs;
   ui.quiet(fmt::format("Failure rate, 95 % intervals; {} runs each, seed {}{}", grouped(runs), plot.seed(),
                        plot.is_busy() ? "\u2026" : "."));
   double zero_bound = 0;
