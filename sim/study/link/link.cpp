@@ -1,59 +1,13 @@
 #include "sim/study/link/link.hpp"
 
-#include <zlib.h>
-
-#include <algorithm>
-#include <vector>
-
 #include "sim/story/format/json_cursor.hpp"
-#include "sim/story/format/limits.hpp"
+#include "sim/study/link/fragment.hpp"
 #include "sim/study/link/untrusted.hpp"
 
 namespace lockstep {
 namespace {
 
-using Bytes = std::vector<unsigned char>;
-
-constexpr std::string_view link_prefix = "#v1.";
-constexpr std::string_view base64url = "ABCDEFGHIJKLMNOPQRSTUVWXYZabcdefghijklmnopqrstuvwxyz0123456789-_";
-constexpr const char* link_too_long = "the link is longer than 256 KiB";
-constexpr const char* view_too_large = "the link's view is larger than 1 MiB";
-
-std::string to_base64url(const Bytes& bytes) {
-  std::string text;
-  unsigned bits = 0, count = 0;
-  for (const unsigned char byte : bytes) {
-    bits = (bits << 8 | byte) & 0xffffU;
-    for (count += 8; count >= 6; count -= 6) text += base64url[bits >> (count - 6) & 63U];
-  }
-  if (count > 0) text += base64url[bits << (6 - count) & 63U];
-  return text;
-}
-
-/// Skips what is no digit.
-Bytes from_base64url(std::string_view text) {
-  Bytes bytes;
-  unsigned bits = 0, count = 0;
-  for (const char digit : text) {
-    const std::size_t value = base64url.find(digit);
-    if (value == std::string_view::npos) continue;
-    bits = (bits << 6 | static_cast<unsigned>(value)) & 0xffffU;
-    count += 6;
-    if (count < 8) continue;
-    count -= 8;
-    bytes.push_back(static_cast<unsigned char>(bits >> count));
-  }
-  return bytes;
-}
-
-/// From the first "#v" that has digits and a dot after it; empty: there is none.
-std::string_view from_fragment(std::string_view text) {
-  for (std::size_t at = text.find("#v"); at != std::string_view::npos; at = text.find("#v", at + 1)) {
-    const std::size_t dot = text.find_first_not_of("0123456789", at + 2);
-    if (dot != std::string_view::npos && dot > at + 2 && text[dot] == '.') return text.substr(at);
-  }
-  return {};
-}
+constexpr FragmentKind view_fragment{.letter = 'v', .content = "view"};
 
 std::string problem_of_linked_view(const Json& view) {
   if (std::string problem = problem_of_view(view); !problem.empty()) return problem;
@@ -67,43 +21,20 @@ std::string problem_of_linked_view(const Json& view) {
 }  // namespace
 
 EncodedLink encode_link(const Json& view) {
-  const std::string text = compact_text(view);
-  if (text.size() > limits::scenario_bytes) return {std::nullopt, view_too_large};
-  const Bytes plain(text.begin(), text.end());
-  uLongf size = compressBound(plain.size());
-  Bytes packed(size);
-  if (compress2(packed.data(), &size, plain.data(), plain.size(), Z_BEST_COMPRESSION) != Z_OK)
-    return {std::nullopt, "not enough memory"};
-  packed.resize(size);
-  std::string fragment = std::string(link_prefix) + to_base64url(packed);
-  if (DecodedLink decoded = decode_link(fragment); !decoded.view) return {std::nullopt, std::move(decoded.problem)};
-  return {std::move(fragment), ""};
+  EncodedLink link = encode_fragment(view_fragment, view);
+  if (!link.fragment) return link;
+  if (DecodedLink decoded = decode_link(*link.fragment); !decoded.view) return {std::nullopt, std::move(decoded.problem)};
+  return link;
 }
 
 DecodedLink decode_link(std::string_view text) {
-  std::string_view link = from_fragment(text);
-  if (link.empty()) return {std::nullopt, "expected a link, which has \"#v1.\" in it"};
-  if (!link.starts_with(link_prefix))
-    return {std::nullopt,
-            "a link of version " + quote(link.substr(2, link.find('.') - 2)) + ", and this program reads 1"};
-  // Mail programs wrap long lines. The compressed stream knows its end, so words after it do no harm.
-  link = link.substr(0, link.find_first_not_of(std::string(base64url) + " \t\r\n", link_prefix.size()));
-  if (link.size() > link_bytes_max) return {std::nullopt, link_too_long};
-  const Bytes packed = from_base64url(link.substr(link_prefix.size()));
-  Bytes plain(limits::scenario_bytes + 1);
-  uLongf size = plain.size();
-  const int status = uncompress(plain.data(), &size, packed.data(), packed.size());
-  if (size > limits::scenario_bytes) return {std::nullopt, view_too_large};
-  if (status != Z_OK) return {std::nullopt, "the link is damaged or cut short"};
-  plain.resize(size);
-  Problems problems;
-  std::optional<Json> view = parse_json(std::string(plain.begin(), plain.end()), problems);
-  if (!view || !problems.empty()) return {std::nullopt, "the link's view: " + first_problem(problems.take())};
-  if (const std::string problem = problem_of_linked_view(*view); !problem.empty())
+  DecodedLink link = decode_fragment(view_fragment, text);
+  if (!link.view) return link;
+  if (const std::string problem = problem_of_linked_view(*link.view); !problem.empty())
     return {std::nullopt, "the link's view: " + problem};
-  return {std::move(view), ""};
+  return link;
 }
 
-bool has_link(std::string_view text) { return !from_fragment(text).empty(); }
+bool has_link(std::string_view text) { return has_fragment(view_fragment, text); }
 
 }  // namespace lockstep
