@@ -317,7 +317,7 @@ class Search {
         begin, end,
         [&](std::size_t i) {
           if (parent.injection.count() == 0 && !is_own_share(i)) return TrialResult();
-          return run_trial(setup, placements[i], static_cast<std::int64_t>(slice << 32 | i));
+          return run_trial(setup, placements[i], static_cast<std::int64_t>(std::uint64_t{slice} << 32 | i));
         },
         [&](std::size_t i, TrialResult&& trial) {
           if (has_enough_) return;
