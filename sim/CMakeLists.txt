@@ -93,6 +93,8 @@ target_link_libraries(lockstep_counterexample PUBLIC lockstep::explore)
 # A view as the fragment of a URL, and homework judged by a search.
 lockstep_library(link OPTIMISE -Og PARTS study/link LINKS lockstep::format ZLIB::ZLIB)
 lockstep_library(grade OPTIMISE -Og PARTS study/grade LINKS lockstep::exercise lockstep::explore lockstep::link)
+# The question of `choose` as a form.
+lockstep_library(choose_form OPTIMISE -Og PARTS study/choose_form LINKS lockstep::explore lockstep::link)
 # A class's homework, as learning platforms export it. The browser has no use for it, and no libzip.
 lockstep_library(classroom OPTIMISE -Og PARTS study/classroom
                  LINKS lockstep::grade $<TARGET_NAME_IF_EXISTS:PkgConfig::LIBZIP>)

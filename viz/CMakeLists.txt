@@ -6,7 +6,8 @@ lockstep_library(viz_story OPTIMISE -O2 PARTS story LINKS lockstep::telling)
 lockstep_library(viz_lab OPTIMISE -Og PARTS lab editor LINKS lockstep::explore lockstep::viz_story)
 
 if(LOCKSTEP_HAS_IMGUI)
-  lockstep_library(viz OPTIMISE -O1 PARTS shell panels headless LINKS lockstep::viz_lab lockstep::course imgui::imgui)
+  lockstep_library(viz OPTIMISE -O1 PARTS shell panels headless LINKS lockstep::viz_lab lockstep::course lockstep::choose_form
+                   imgui::imgui)
 
   # Its command line and its window.
   lockstep_library(viewer OPTIMISE -Og LINKS lockstep::viz lockstep::later_commands)

@@ -13,6 +13,7 @@
 #include "sim/program/run_program.hpp"
 #include "sim/program/scenario_files.hpp"
 #include "sim/story/format/lessons.hpp"
+#include "sim/study/choose_form/form_link.hpp"
 #include "sim/study/course/course.hpp"
 #include "sim/study/link/link.hpp"
 #include "viz/headless/screenshot.hpp"
@@ -84,7 +85,8 @@ int run_viewer(Options& options, const char* called_as) {
     if (!parse_time(options.at)) return refuse("--at: expected a time such as 4.2s, found \"" + options.at + "\"");
     shot.at = options.at;
   }
-  if (!shot.scenario.empty() && !lockstep::has_link(shot.scenario) && !std::filesystem::exists(shot.scenario, error)) {
+  const bool is_link = lockstep::has_link(shot.scenario) || lockstep::choose::has_form_link(shot.scenario);
+  if (!shot.scenario.empty() && !is_link && !std::filesystem::exists(shot.scenario, error)) {
     const lockstep::FoundFiles found =
         lockstep::find_scenarios({shot.scenario}, lockstep::folder_of_this_program(called_as));
     for (const std::string& problem : found.problems) std::cerr << "lockstep-viz: " << problem << "\n";
@@ -119,6 +121,7 @@ int run_viewer(Options& options, const char* called_as) {
   window.catalogue = shot.catalogue;
   window.course = shot.course;
   window.shows_course = shot.shows_course;
+  window.shows_choose = shot.shows_choose;
   if (options.scale != 0) window.scale = options.scale;
   return run_window(window);
 #else
@@ -140,6 +143,7 @@ int lockstep::viz::viewer_main(int argc, char** argv) {
       app.add_option("--course", options.shot.course, "Lesson mode: Lockstep's course, or the one in this folder")
           ->expected(0, 1)
           ->type_name("[FOLDER]");
+  app.add_flag("--choose", options.shot.shows_choose, "Begin with the form \"Which TTL do I need?\"");
   app.add_option("--screenshot", options.shot.out, "Save a screenshot and exit; needs no display")
       ->type_name("OUT.png");
   app.add_option("--size", options.size, "Image size in pixels at scale 1 (default 1600x1000)")

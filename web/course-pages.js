@@ -76,6 +76,7 @@ writeFileSync(
 <script type="module" src="start.js"></script>
 </head>
 <body class="start">
+<header><span>Lockstep</span><a href="choose.html">For engineers: which TTL do I need?</a></header>
 <main>
 ${courses.map(section).join("\n")}
 </main>

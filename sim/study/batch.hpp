@@ -117,6 +117,15 @@ void work_through(Shared<Result>& shared) {
 template <class Result>
 BatchEnd run_batch(std::size_t count, std::size_t jobs, std::function<Result(std::size_t)> work,
                    const std::function<void(std::size_t, Result&&)>& deliver, const BatchWatcher& watcher) {
+#ifdef __EMSCRIPTEN__
+  // A page has no threads.
+  for (std::size_t i = 0; i < count; ++i) {
+    if (watcher.is_interrupted()) return BatchEnd::interrupted;
+    deliver(i, work(i));
+    watcher.progress(i + 1);
+  }
+  return BatchEnd::complete;
+#endif
   using Shared = batch_detail::Shared<Result>;
   const auto shared = std::make_shared<Shared>();
   shared->work = std::move(work);

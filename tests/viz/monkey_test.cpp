@@ -41,6 +41,7 @@ TEST_CASE("five thousand random events leave the viewer whole", "[viz][monkey]")
       viewer.frames(2);
       if (viewer.click("lab/plot", dice.part())) ++plots_seen;
     }
+    viewer.model().shows_choose = false;  // its search takes seconds
     switch (dice.below(9)) {
       case 0:
       case 1: {

@@ -20,6 +20,7 @@ int take_screenshot(const ScreenshotOptions& options) {
   robot.model().course = options.course;
   if (options.shows_course) robot.session().open_course("");
   if (!options.scenario.empty()) robot.open(options.scenario);
+  robot.model().shows_choose |= options.shows_choose;
   if (!options.view.empty() && !robot.perform("view.open", options.view)) {
     std::cerr << "lockstep-viz: --view: this build cannot read view files\n";
     return 2;

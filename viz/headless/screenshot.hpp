@@ -21,6 +21,7 @@ struct ScreenshotOptions {
   std::string catalogue;          ///< the folder of the lessons
   std::string course;             ///< its folder
   bool shows_course = false;
+  bool shows_choose = false;
   Theme theme = Theme::dark;
 };
 

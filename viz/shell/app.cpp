@@ -33,6 +33,7 @@ void Ui::heading(std::string_view text) const {
 
 App::App(const Fonts& fonts) : fonts_(fonts), metrics_(fonts), panels_(make_panels()) {
   add_standard_actions(actions_);
+  actions_.add({"choose.open", "Which TTL do I need?", {}, "", [](Model& m, const std::string&) { m.shows_choose = true; }, ""});
   for (const auto& panel : panels_) {
     Panel* const which = panel.get();
     if (which->dock() != Dock::over)
@@ -119,7 +120,7 @@ void App::tell_key(Chord chord) {
 }
 
 bool App::is_busy() const {
-  return (model.shows_course && course_.is_busy()) ||
+  return (model.shows_course && course_.is_busy()) || (model.shows_choose && choose_.is_busy()) ||
          std::any_of(panels_.begin(), panels_.end(), [](const auto& panel) { return panel->is_busy(); });
 }
 
@@ -220,6 +221,13 @@ void App::draw_course(Ui& ui, float width, float height, double seconds) {
   ImGui::End();
 }
 
+void App::draw_choose(Ui& ui, float width, float height) {
+  told_keys_.clear();
+  begin_whole_window(width, height);
+  choose_.draw(model, ui, width, height);
+  ImGui::End();
+}
+
 void App::draw_window(Ui& ui, float width, float height) {
   const Area window{0, 0, width, height};
   begin_whole_window(width, height);
@@ -287,6 +295,7 @@ void App::frame(float width, float height, double seconds) {
   apply_look(look, fonts_.em());
   marks_.clear();
   Ui ui{fonts_, metrics_, look, marks_, outbox_};
+  if (has_threads && model.shows_choose) return draw_choose(ui, width, height);
   if (model.shows_course) return draw_course(ui, width, height, seconds);
   draw_window(ui, width, height);
   take_keys();

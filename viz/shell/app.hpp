@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "viz/shell/choose_view.hpp"
 #include "viz/shell/course_view.hpp"
 #include "viz/shell/panel.hpp"
 #include "viz/shell/timeline_view.hpp"
@@ -38,6 +39,7 @@ class App {
   /// Work is under way in the background.
   bool is_busy() const;
 
+  ChooseView& choose() { return choose_; }
   CourseView& course() { return course_; }
   TimelineView& timeline() { return timeline_; }
   const TimelineView& timeline() const { return timeline_; }
@@ -49,6 +51,7 @@ class App {
   void do_intents();
   void take_keys();
   void draw_course(Ui& ui, float width, float height, double seconds);
+  void draw_choose(Ui& ui, float width, float height);
   void draw_window(Ui& ui, float width, float height);
   /// Dock::over stands for all places, which share one area in a narrow window.
   void draw_tabs(Ui& ui, Dock place, const Area& area);
@@ -63,6 +66,7 @@ class App {
   bool keys_are_told_ = false;
   TimelineView timeline_;
   CourseView course_;
+  ChooseView choose_;
   std::vector<std::unique_ptr<Panel>> panels_;
   std::string open_tab_[5];     // by place: the panel on top
   bool tab_is_wanted_[5] = {};  // chosen by an action, not by a click

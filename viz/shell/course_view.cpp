@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "viz/lab/view_link.hpp"
+#include "viz/shell/column.hpp"
 #include "viz/shell/draw_sheet.hpp"
 
 namespace lockstep::viz {
@@ -14,18 +15,6 @@ namespace {
 using Test = course::Session::Test;
 
 constexpr double long_ago = 1e9;  // seconds
-
-/// A column that scrolls by itself, until the end of the scope.
-class Column {
- public:
-  Column(const char* name, const Area& area) {
-    ImGui::SetCursorScreenPos({area.left, area.top});
-    ImGui::BeginChild(name, {std::max(1.0F, area.width()), std::max(1.0F, area.height())});
-  }
-  ~Column() { ImGui::EndChild(); }
-  Column(const Column&) = delete;
-  Column& operator=(const Column&) = delete;
-};
 
 void gap(const Ui& ui) { ImGui::Dummy({1, ui.em(0.4F)}); }
 

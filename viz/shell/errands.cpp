@@ -38,6 +38,11 @@ ReadResult read_new_scenario() {
   return read_scenario_json(json, "untitled", "");
 }
 
+bool is_for_choose(const std::string& path, bool is_shown) {
+  if (choose::has_form_link(path) || path.ends_with(".csv") || path.ends_with(".tsv") || path.ends_with(".log")) return true;
+  return is_shown && link_in(path).empty() && view_text(path).empty() && !read_scenario_file(path).scenario;
+}
+
 bool can_be_opened(const std::string& path) {
   std::error_code error;
   return path == new_scenario_path || std::filesystem::exists(path, error);
@@ -83,6 +88,8 @@ Errands::Opened Errands::read_and_run(const std::string& path, const std::string
 }
 
 void Errands::open(const std::string& path) {
+  app_.model.shows_choose = has_threads && is_for_choose(path, app_.model.shows_choose);
+  if (app_.model.shows_choose) return app_.choose().open(path);
   if (is_lua_file_name(path) && app_.model.has_run()) return open_lua(path);
   if (opening_) {
     next_ = path;
@@ -119,7 +126,7 @@ void Errands::work() {
       model.notice = "stopped: " + opened.path;
     }
     if (!opened.view.empty() && model.status == Status::showing) app_.perform("view.apply", opened.view);
-    if (next_) open(*std::exchange(next_, std::nullopt));
+    if (const auto next = std::exchange(next_, std::nullopt); next && !model.shows_choose) open(*next);
   }
   model.opening = opening_ ? meter_->words() : "";
   while (!model.wishes.empty()) {

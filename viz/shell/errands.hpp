@@ -18,7 +18,8 @@ class Errands {
   Errands(App& app, std::function<bool(const std::string&)> save_png) : app_(app), save_png_(std::move(save_png)) {}
 
   /// Begins to read and run the scenario; what is shown stays until that is done. A Lua file becomes the lock
-  /// of the scenario that is open.
+  /// of the scenario that is open. Measurements go to the form "Which TTL do I need?", and so does a system file
+  /// while that is shown.
   void open(const std::string& path);
   /// Lesson mode; an empty folder means the model's course. Returns the course's problems; empty: it is shown.
   std::string open_course(const std::string& folder);

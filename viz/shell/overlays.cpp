@@ -99,13 +99,14 @@ float draw_top_bar(const Model& model, Ui& ui, const Area& area) {
   const ImGuiStyle& style = ImGui::GetStyle();
   const float wide = ui.metrics.width(Face::text, theme) + ui.metrics.width(Face::text, "actions") +
                      ui.metrics.width(Face::text, "?") + 6 * style.FramePadding.x + ui.em(0.7F);
-  const float files_wide = ui.metrics.width(Face::text, "NewOpenEdit") + 6 * style.FramePadding.x + ui.em(1.6F);
+  const float files_wide = ui.metrics.width(Face::text, "NewOpenEditWhich TTL?") + 8 * style.FramePadding.x + ui.em(1.9F);
   ImGui::SameLine(0, ui.em(0.5F));
   const ImVec2 free = ImGui::GetCursorScreenPos();
   ImGui::SetCursorScreenPos({std::max(free.x, right - wide - files_wide), free.y});
   button(ui, "New", "new", "scenario.new", "Build a scenario from nothing (Ctrl+N)");
   button(ui, "Open", "open", "file.choose", "Open a file, or search the catalogue (Ctrl+O)");
   button(ui, "Edit", "edit", "editor.toggle", "Change the lock, clients, nodes and faults (E)", model.is_editing);
+  button(ui, "Which TTL?", "choose", "choose.open", "How many jobs a month run twice, and what is the cheapest fix?");
   ImGui::SameLine(0, ui.em(1));
   button(ui, "actions", "palette", "palette.toggle", "Search all actions (Ctrl+P)");
   button(ui, theme, "theme", "theme.toggle", "Dark or light theme (L)");

@@ -17,6 +17,6 @@ void browser_clear_canvas(std::uint8_t red, std::uint8_t green, std::uint8_t blu
 void browser_copy(const char* text);
 /// Offers a file of the page's file system as a download.
 void browser_download(const char* path);
-/// How far a grade has come.
+/// How far the worker has come: the runs of a grade, or the configurations of `choose`.
 void browser_report_runs(double runs);
 }

@@ -3,6 +3,7 @@
 #include <backends/imgui_impl_opengl3.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/story/format/catalogue.hpp"
 #include "sim/story/format/lessons.hpp"
@@ -72,8 +73,8 @@ void BrowserPage::open_fragment(const std::string& fragment) {
   app_.model.fail("The address names no scenario of the catalogue, and is no link.\n");
 }
 
-std::string BrowserPage::status() const {
-  const Model& model = app_.model;
+std::string BrowserPage::status() {
+  Model& model = app_.model;
   Json status = {{"busy", errands_.is_busy()}, {"notice", model.notice}, {"typing", ImGui::GetIO().WantTextInput}};
   if (model.status == Status::failed) status["problems"] = model.problems;
   if (model.status == Status::showing) {
@@ -85,6 +86,8 @@ std::string BrowserPage::status() const {
     status["unsaved"] = model.has_unsaved_edits;
     status["isOfCatalogue"] = model.shown_path.starts_with(catalogue);
   }
+  // The site has a page of its own for that form.
+  if (std::exchange(model.shows_choose, false)) status["wantsChoose"] = true;
   status["openings"] = model.openings;
   status["draft"] = model.draft;
   status["earlierDrafts"] = model.earlier_drafts;

@@ -28,7 +28,7 @@ class BrowserPage {
 
   App& app() { return app_; }
   /// What is shown, as JSON: for the page's text alternative, and for tests.
-  std::string status() const;
+  std::string status();
 
  private:
   Fonts fonts_;

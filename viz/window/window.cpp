@@ -81,7 +81,8 @@ class Window {
                         letters_for(std::clamp(options_.scale.value_or(scale), 0.5F, 4.0F)));
       glfwSetWindowUserPointer(window_, this);
       glfwSetDropCallback(window_, [](GLFWwindow* w, int count, const char** paths) {
-        if (count > 0) static_cast<Window*>(glfwGetWindowUserPointer(w))->session_->open(paths[0]);
+        const auto* const self = static_cast<Window*>(glfwGetWindowUserPointer(w));
+        for (int i = 0; i < count && (i == 0 || self->app_->model.shows_choose); ++i) self->session_->open(paths[i]);
       });
       glfwSetWindowRefreshCallback(window_, [](GLFWwindow* w) {
         static_cast<Window*>(glfwGetWindowUserPointer(w))->on_screen_.clear();
@@ -113,8 +114,9 @@ class Window {
       session.keep_state_in(state_folder().string());
       if (options_.shows_course) session.open_course("");
       if (!options_.view.empty()) session.open(options_.view);
-      if (!options_.shows_course && is_first_visit()) app.perform("tour.start");
+      if (!options_.shows_course && !options_.shows_choose && is_first_visit()) app.perform("tour.start");
       if (!options_.scenario.empty()) session.open(options_.scenario);
+      app.model.shows_choose |= options_.shows_choose;
       loop(app, session);
       ImGui_ImplOpenGL3_Shutdown();
       ImGui_ImplGlfw_Shutdown();

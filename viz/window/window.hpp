@@ -16,6 +16,7 @@ struct WindowOptions {
   std::string catalogue;  ///< the folder of the lessons
   std::string course;     ///< its folder
   bool shows_course = false;
+  bool shows_choose = false;
   std::optional<float> scale;  ///< instead of what the screen says
   Theme theme = Theme::dark;
 };

@@ -1,4 +1,4 @@
-// What the pages of lessons and assignments share.
+// What the pages share, the viewer aside.
 
 /** @param {string} id */
 export const element = (id) => /** @type {HTMLElement} */ (document.getElementById(id));

@@ -1,4 +1,4 @@
-/** The compiled viewer, as Emscripten exports it. The functions are those of viz/web/exports.cpp and course_exports.cpp. */
+/** The compiled viewer, as Emscripten exports it. The functions are those of viz/web/*exports.cpp. */
 export interface Program {
   _page_start(scale: number, isDark: boolean): number;
   _page_frame(width: number, height: number, seconds: number): number;
@@ -18,7 +18,7 @@ export interface Program {
   };
 }
 
-type TextFunction =
+export type TextFunction =
   | "page_text"
   | "page_clipboard"
   | "page_open_fragment"
@@ -36,7 +36,11 @@ type TextFunction =
   | "course_slide"
   | "course_stage"
   | "course_grade"
-  | "course_link";
+  | "course_link"
+  | "choose_fields"
+  | "choose_open_link"
+  | "choose_take_file"
+  | "choose_answer";
 
 export interface ProgramOptions {
   canvas?: HTMLCanvasElement;
@@ -105,7 +109,34 @@ export interface Status {
   cursor?: number;
   unsaved?: boolean;
   isOfCatalogue?: boolean;
+  wantsChoose?: boolean;
   openings: number;
   draft: string;
   earlierDrafts: string[];
+}
+
+export interface Field {
+  key: string;
+  label: string;
+  help: string;
+  placeholder: string;
+  choices: string[];
+  isMain: boolean;
+  takesFile: boolean;
+}
+
+/** As in a link to the form. */
+export interface Form {
+  system: Record<string, string>;
+  measured: Record<string, object>;
+}
+
+/** If there are problems, it has nothing else. */
+export interface Answer {
+  problems: { key: string; text: string }[];
+  causes: { group: string; text: string; link: string }[];
+  report: string;
+  narrowPlot: string;
+  link: string;
+  linkNote: string;
 }

@@ -69,6 +69,7 @@ function drawFrame() {
   const shown = status();
   const { title, verdict, problems, digest } = shown;
   keepEdits(shown);
+  if (shown.wantsChoose) location.assign("choose.html");
   const description = problems ?? (title === undefined ? "Timeline" : `${title}. ${verdict}`);
   if (description !== canvas.ariaLabel) {
     canvas.ariaLabel = description;
@@ -96,6 +97,7 @@ function perform(action, argument = "") {
 
 /** @param {string} fragment */
 function openFragment(fragment) {
+  if (/^#s\d+\./.test(fragment)) return location.replace(`choose.html${fragment}`);
   element("notice").textContent = "";
   kept.isFromAddress = true;
   program.ccall("page_open_fragment", null, ["string"], [fragment.slice(0, 1 << 20)]);

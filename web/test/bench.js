@@ -33,6 +33,15 @@ const firstFrame = await median(async () => {
 });
 console.log(`first frame with a timeline, empty cache: ${firstFrame.toFixed(0)} ms`);
 
+const form = await browser.newPage();
+await form.goto(`${browser.origin}/choose.html`);
+const answer = async () => {
+  await form.getByRole("button", { name: "Simulate" }).click();
+  await form.locator("#progress").waitFor();
+  await form.locator("#answer").waitFor();
+};
+console.log(`the README's question in the form: ${(await median(() => timed(answer))).toFixed(0)} ms`);
+
 const page = await browser.newPage();
 await new Viewer(page).open(`${browser.origin}/viewer.html#raft-calm`);
 for (const [name, runs] of Object.entries({ fencing: 10_000, "redlock-calm": 200, "raft-calm": 100 })) {

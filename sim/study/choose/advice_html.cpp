@@ -5,6 +5,7 @@
 #include "sim/study/chart_text.hpp"
 #include "sim/study/choose/advice_page.hpp"
 #include "sim/study/choose/advice_tables.hpp"
+#include "sim/study/choose/plot_marks.hpp"
 #include "sim/study/choose/tradeoff_plot.hpp"
 
 namespace lockstep::choose {
@@ -44,12 +45,7 @@ std::string advice_html(const AdvicePage& page) {
                      escaped(advice.answer.substr(cut)));
   out += fmt::format("<h2>{} against recovery time</h2>\n<div class=\"scroll\">{}</div>\n",
                      duplicates_name(page.system), tradeoff_plot(page.system, advice));
-  out +=
-      "<p><small>Lower left is better; both axes are logarithmic. Lines join the TTLs tried with the lock in use; dots "
-      "below a line renew more often; diamonds "
-      "are other locks. Bars are 95 % intervals of the sampling error. Locks that never recover are not "
-      "drawn.</small></p>\n"
-      "<h2>Your options, cheapest first</h2>\n<ol>\n";
+  out += fmt::format("<p><small>{}</small></p>\n<h2>Your options, cheapest first</h2>\n<ol>\n", tradeoff_legend);
   for (const AdviceStep& step : advice.steps)
     out += fmt::format("<li>{}{}\n", step.is_advised ? "<strong>Advised.</strong> " : "", escaped(step.text));
   out += "</ol>\n";

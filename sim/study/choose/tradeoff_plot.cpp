@@ -9,18 +9,19 @@
 #include "sim/study/chart_text.hpp"
 #include "sim/study/choose/advice_tables.hpp"
 #include "sim/study/choose/advice_words.hpp"
+#include "sim/study/choose/plot_marks.hpp"
 #include "sim/study/choose/quantities.hpp"
 
 namespace lockstep::choose {
 namespace {
 
+using Shape = PlotMark::Shape;
+
 constexpr double plot_left = 90;
-constexpr double plot_right = 580;
 constexpr double plot_top = 24;
 constexpr double plot_bottom = 380;
+constexpr double legend_width = 280;
 constexpr double legend_row = 19;
-constexpr std::array series_colours = {"#0072b2", "#d55e00", "#009e73", "#cc79a7", "#e69f00",
-                                       "#56b4e9", "#5b6470", "#7b3294", "#8c510a", "#000000"};
 
 struct Series {
   std::string name;
@@ -50,22 +51,16 @@ std::vector<Series> series_of(const JobSystem& system, const Advice& advice) {
   return all;
 }
 
-std::string plot_line(double x1, double y1, double x2, double y2, std::string_view colour,
-                      std::string_view dashes = "none") {
-  return fmt::format(R"(<line x1="{:.1f}" y1="{:.1f}" x2="{:.1f}" y2="{:.1f}" stroke="{}" stroke-dasharray="{}"/>)", x1,
-                     y1, x2, y2, colour, dashes);
+PlotMark plot_line(double x1, double y1, double x2, double y2, std::size_t ink, Shape shape = Shape::line) {
+  return {.shape = shape, .x = x1, .y = y1, .to_x = x2, .to_y = y2, .ink = ink};
 }
 
-std::string plot_text(double x, double y, std::string_view text, std::string_view anchor = "start") {
-  return fmt::format(
-      R"(<text x="{:.1f}" y="{:.1f}" text-anchor="{}" stroke="#fff" stroke-width="3" paint-order="stroke">{}</text>)",
-      x, y, anchor, escaped(text));
+PlotMark plot_text(double x, double y, std::string text, double anchor = 0) {
+  return {.shape = Shape::text, .x = x, .y = y, .text = std::move(text), .anchor = anchor};
 }
 
-std::string plot_marker(double x, double y, bool is_own, std::string_view colour) {
-  if (is_own) return fmt::format(R"(<circle cx="{:.1f}" cy="{:.1f}" r="3.5" fill="{}"/>)", x, y, colour);
-  return fmt::format(R"(<path d="M{:.1f} {:.1f}l5 5l-5 5l-5 -5z" fill="transparent" stroke="{}" stroke-width="1.5"/>)",
-                     x, y - 5, colour);
+PlotMark plot_marker(double x, double y, bool is_own, std::size_t ink, std::string text = "") {
+  return {.shape = is_own ? Shape::disc : Shape::diamond, .x = x, .y = y, .ink = ink, .text = std::move(text)};
 }
 
 /// Seconds from left to right, duplicates a month from bottom to top.
@@ -74,8 +69,9 @@ struct PlotFrame {
   double slowest = 0;
   double fewest = 0;
   double most = 0;
+  double right = 0;
 
-  double x(double seconds) const { return ChartScale(quickest, slowest, plot_left, plot_right, true)(seconds); }
+  double x(double seconds) const { return ChartScale(quickest, slowest, plot_left, right, true)(seconds); }
   ChartScale vertical() const { return {fewest, most, plot_bottom, plot_top, true}; }
   double y(double count) const { return vertical()(count); }
 };
@@ -95,36 +91,35 @@ PlotFrame frame_of(const JobSystem& system, const std::vector<Series>& all) {
   return frame;
 }
 
-std::string plot_axes(const JobSystem& system, const PlotFrame& frame) {
-  std::string svg;
+void plot_axes(std::vector<PlotMark>& marks, const JobSystem& system, const PlotFrame& frame) {
   for (const double tick : frame.vertical().ticks()) {
     const double y = frame.y(tick);
-    svg += plot_line(plot_left, y, plot_right, y, "#e4e8ec");
-    svg += plot_text(plot_left - 8, y + 4, (tick < 1.5 * frame.fewest ? "≤ " : "") + count_words(tick), "end");
+    marks.push_back(plot_line(plot_left, y, frame.right, y, grid_ink));
+    marks.push_back(plot_text(plot_left - 8, y, (tick < 1.5 * frame.fewest ? "≤ " : "") + count_words(tick), 1));
   }
   double last = 0;
   for (const Duration tick : std::to_array<Duration>(
            {1ms, 10ms, 50ms, 100ms, 200ms, 500ms, 1s,    2s,    3s, 5s, 10s, 15s, 20s, 30s, 45s, 60s,
             90s, 2min, 3min, 5min,  10min, 15min, 20min, 30min, 1h, 2h, 4h,  8h,  12h, 24h, 48h, 168h})) {
     const double x = frame.x(ratio(tick, 1s));
-    if (x <= plot_left || x >= plot_right || x < last + 50) continue;
+    if (x <= plot_left || x >= frame.right || x < last + 50) continue;
     last = x;
-    svg += plot_line(x, plot_top, x, plot_bottom, "#e4e8ec") +
-           plot_text(x, plot_bottom + 22, setting_words(tick), "middle");
+    marks.push_back(plot_line(x, plot_top, x, plot_bottom, grid_ink));
+    marks.push_back(plot_text(x, plot_bottom + 18, setting_words(tick), 0.5));
   }
   const double target = frame.y(system.target());
-  svg += plot_line(plot_left, target, plot_right, target, "#5b6470", "5 4") +
-         plot_text(plot_left + 4, target - 5, "target");
-  if (const double x = frame.x(ratio(system.recover_within.value_or(0s), 1s)); x > plot_left && x < plot_right)
-    svg += plot_line(x, plot_top, x, plot_bottom, "#5b6470", "5 4") +
-           plot_text(x, plot_top - 6, "recovery limit", "middle");
-  svg += plot_text((plot_left + plot_right) / 2, plot_bottom + 44, "Recovery time after the holder dies", "middle");
-  return svg + "<g transform=\"rotate(-90)\">" +
-         plot_text(-(plot_top + plot_bottom) / 2, 12, duplicates_name(system) + " a month", "middle") + "</g>\n";
+  marks.push_back(plot_line(plot_left, target, frame.right, target, text_ink, Shape::dashed));
+  marks.push_back(plot_text(plot_left + 4, target - 9, "target"));
+  if (const double x = frame.x(ratio(system.recover_within.value_or(0s), 1s)); x > plot_left && x < frame.right) {
+    marks.push_back(plot_line(x, plot_top, x, plot_bottom, text_ink, Shape::dashed));
+    marks.push_back(plot_text(x, plot_top + 10, " recovery limit"));
+  }
+  marks.push_back(
+      plot_text((plot_left + frame.right) / 2, plot_bottom + 40, "Recovery time after the holder dies", 0.5));
+  marks.push_back(plot_text(plot_left, plot_top - 14, duplicates_name(system) + " a month"));
 }
 
-std::string plot_series(const Series& series, const PlotFrame& frame, std::string_view colour) {
-  std::string svg;
+void plot_series(std::vector<PlotMark>& marks, const Series& series, const PlotFrame& frame, std::size_t ink) {
   const Findings* before = nullptr;
   for (const Findings* found : series.points) {
     const Option& option = found->option;
@@ -133,43 +128,85 @@ std::string plot_series(const Series& series, const PlotFrame& frame, std::strin
     // The line passes through the first renewal period tried at each TTL.
     if (before == nullptr || before->option.ttl != option.ttl) {
       if (before != nullptr)
-        svg += plot_line(frame.x(recovery_seconds(*before)), frame.y(before->doubled.value), x, y, colour);
+        marks.push_back(plot_line(frame.x(recovery_seconds(*before)), frame.y(before->doubled.value), x, y, ink));
       before = found;
     }
-    svg += fmt::format("<g><title>{}{}{}: {} a month, recovery {}</title>{}{}</g>\n", escaped(series.name),
-                       option.renew ? " every " + setting_words(*option.renew) : "",
-                       has_ttl(option) ? ", TTL " + setting_words(option.ttl) : "", number_words(found->doubled),
-                       recovery_words(*found),
-                       plot_line(x, frame.y(found->doubled.low), x, frame.y(found->doubled.high), colour),
-                       plot_marker(x, y, series.is_own, colour));
+    marks.push_back(plot_line(x, frame.y(found->doubled.low), x, frame.y(found->doubled.high), ink));
+    marks.push_back(plot_marker(x, y, series.is_own, ink,
+                                fmt::format("{}{}{}: {} a month, recovery {}", series.name,
+                                            option.renew ? " every " + setting_words(*option.renew) : "",
+                                            has_ttl(option) ? ", TTL " + setting_words(option.ttl) : "",
+                                            number_words(found->doubled), recovery_words(*found))));
   }
-  return svg;
+}
+
+std::string mark_svg(const PlotMark& mark) {
+  const std::string colour = mark.ink == text_ink   ? "currentColor"
+                             : mark.ink == grid_ink ? "#88919c40"
+                                                    : fmt::format("#{:06x}", series_colours.at(mark.ink));
+  const std::string title = mark.text.empty() ? "" : "<title>" + escaped(mark.text) + "</title>";
+  switch (mark.shape) {
+    case Shape::line:
+    case Shape::dashed:
+      return fmt::format(R"(<line x1="{:.1f}" y1="{:.1f}" x2="{:.1f}" y2="{:.1f}" stroke="{}"{}/>)", mark.x, mark.y,
+                         mark.to_x, mark.to_y, colour, mark.shape == Shape::dashed ? R"( stroke-dasharray="5 4")" : "");
+    case Shape::disc:
+      return fmt::format(R"(<circle cx="{:.1f}" cy="{:.1f}" r="3.5" fill="{}">{}</circle>)", mark.x, mark.y, colour,
+                         title);
+    case Shape::ring:
+      return fmt::format(R"(<circle cx="{:.1f}" cy="{:.1f}" r="8" fill="none" stroke="{}"/>)", mark.x, mark.y, colour);
+    case Shape::diamond:
+      return fmt::format(
+          R"(<path d="M{:.1f} {:.1f}l5 5l-5 5l-5 -5z" fill="transparent" stroke="{}" stroke-width="1.5">{}</path>)",
+          mark.x, mark.y - 5, colour, title);
+    case Shape::text:
+      break;
+  }
+  return fmt::format(R"(<text x="{:.1f}" y="{:.1f}" text-anchor="{}">{}</text>)", mark.x, mark.y + 4,
+                     mark.anchor == 0   ? "start"
+                     : mark.anchor == 1 ? "end"
+                                        : "middle",
+                     escaped(mark.text));
 }
 
 }  // namespace
 
-std::string tradeoff_plot(const JobSystem& system, const Advice& advice) {
+PlotMarks tradeoff_marks(const JobSystem& system, const Advice& advice, double width) {
   const std::vector<Series> all = series_of(system, advice);
-  if (all.empty()) return "";
-  const PlotFrame frame = frame_of(system, all);
-  std::string svg = fmt::format(
-      R"(<svg viewBox="0 0 860 {:.0f}" role="img" aria-label="{} a month against recovery time">)",
-      std::max(plot_bottom + 52, plot_top + legend_row * static_cast<double>(all.size())), duplicates_name(system));
-  svg += plot_axes(system, frame);
-  for (std::size_t i = 0; i < all.size(); ++i) {
-    const char* colour = series_colours.at(i % series_colours.size());
-    const double y = plot_top + legend_row * static_cast<double>(i);
-    svg += plot_series(all[i], frame, colour);
-    svg += plot_marker(plot_right + 24, y, all[i].is_own, colour) + plot_text(plot_right + 36, y + 4, all[i].name);
+  if (all.empty()) return {};
+  const bool has_legend_below = width < 2.5 * legend_width;
+  PlotFrame frame = frame_of(system, all);
+  frame.right = width - (has_legend_below ? 40 : legend_width);
+  std::vector<PlotMark> marks;
+  plot_axes(marks, system, frame);
+  const double legend_left = has_legend_below ? plot_left : frame.right + 24;
+  double legend_y = has_legend_below ? plot_bottom + 68 : plot_top;
+  for (std::size_t i = 0; i < all.size(); ++i, legend_y += legend_row) {
+    const std::size_t ink = i % series_colours.size();
+    plot_series(marks, all[i], frame, ink);
+    marks.push_back(plot_marker(legend_left, legend_y, all[i].is_own, ink));
+    marks.push_back(plot_text(legend_left + 12, legend_y, all[i].name));
   }
   for (const Findings& found : advice.findings) {
     if (!found.recovery || (!found.option.is_present && &found != &advice.findings.front())) continue;
     const double x = frame.x(recovery_seconds(found));
     const double y = frame.y(found.doubled.value);
-    svg += fmt::format(R"(<circle cx="{:.1f}" cy="{:.1f}" r="8" fill="none" stroke="#1c2128"/>)", x, y);
-    svg += plot_text(x + 12, y - 8, found.option.is_present ? "today" : "advised");
+    marks.push_back({.shape = Shape::ring, .x = x, .y = y});
+    marks.push_back(plot_text(x + 12, y - 12, found.option.is_present ? "today" : "advised"));
   }
+  return {std::move(marks), std::max(plot_bottom + 52, legend_y)};
+}
+
+std::string tradeoff_svg(const JobSystem& system, const Advice& advice, double width) {
+  const PlotMarks plot = tradeoff_marks(system, advice, width);
+  if (plot.marks.empty()) return "";
+  std::string svg =
+      fmt::format(R"(<svg viewBox="0 0 {:.0f} {:.0f}" role="img" aria-label="{} a month against recovery time">)",
+                  width, plot.height, duplicates_name(system));
+  for (const PlotMark& mark : plot.marks) svg += mark_svg(mark) + "\n";
   return svg + "</svg>\n";
 }
+
+std::string tradeoff_plot(const JobSystem& system, const Advice& advice) { return tradeoff_svg(system, advice, 860); }
 
 }  // namespace lockstep::choose

@@ -1,0 +1,236 @@
+#include "sim/study/choose_form/form.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <cctype>
+#include <filesystem>
+#include <fstream>
+
+#include "sim/story/format/limits.hpp"
+#include "sim/story/format/reader.hpp"
+
+namespace lockstep::choose {
+namespace {
+
+struct Wording {
+  std::string_view key;
+  std::string_view label;
+  std::string_view placeholder;
+};
+
+constexpr std::size_t main_fields = 7;
+constexpr auto wordings = std::to_array<Wording>({
+    {"lock", "Lock or library", "set-token (Redis SET NX PX)"},
+    {"ttl", "TTL", "30s, or the library's default"},
+    {"renew", "Renewal period", "never, or the library's"},
+    {"jobs", "Job rate", "20/min"},
+    {"takes", "Job duration", "2s..40s, or a CSV file"},
+    {"pause", "Pause duration", "a guess, or a GC log"},
+    {"recover_within", "Recovery time limit", "no limit"},
+    {"tolerate", "Acceptable duplicates", ""},
+    {"pauses", "Pause rate", ""},
+    {"polls", "Retry interval", ""},
+    {"crashes", "Server crash rate", ""},
+    {"partitions", "Partition rate", ""},
+    {"partition", "Partition duration", ""},
+    {"skew", "Clock skew", ""},
+});
+
+Field field_of(const Setting& row) {
+  Field field{.key = std::string(row.name), .label = std::string(row.name), .help = std::string(row.text)};
+  std::replace(field.label.begin(), field.label.end(), '_', ' ');
+  field.label.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(field.label.front())));
+  field.takes_file = row.type == ValueType::distribution;
+  for (const Word& word : row.words) {
+    field.help += fmt::format("{} {} ({})", field.choices.empty() ? ":" : ";", word.name, word.text);
+    field.choices.emplace_back(word.name);
+  }
+  if (row.type == ValueType::flag) field.choices = {"yes", "no"};
+  if (field.key == "lock")
+    for (const Alias& alias : aliases()) field.choices.emplace_back(alias.typed);
+  return field;
+}
+
+std::vector<Field> make_fields() {
+  std::vector<Field> fields;
+  for (const Setting& row : job_system_settings.rows) fields.push_back(field_of(row));
+  auto next = fields.begin();
+  for (const Wording& wording : wordings) {
+    const auto field = std::find_if(next, fields.end(), [&](const Field& one) { return one.key == wording.key; });
+    field->label = wording.label;
+    field->placeholder = wording.placeholder;
+    field->is_main = static_cast<std::size_t>(next - fields.begin()) < main_fields;
+    std::rotate(next++, field, field + 1);
+  }
+  constexpr auto details = std::to_array<std::pair<const char*, const char*>>({
+      {"column", "its column (header or number) or histogram"},
+      {"unit", "the unit of its numbers, such as ms"},
+      {"decimal", "its decimal mark: . or ,"},
+  });
+  for (const auto& [key, file] : {std::pair{"takes", "Job durations"}, std::pair{"pause", "Pauses"}})
+    for (const auto& [detail, help] : details)
+      fields.push_back({.key = fmt::format("{}_{}", key, detail),
+                        .label = fmt::format("{} file: {}", file, detail),
+                        .help = help,
+                        .placeholder = "detected"});
+  return fields;
+}
+
+const Field* find_field(std::string_view key) {
+  const auto& fields = form_fields();
+  const auto found = std::find_if(fields.begin(), fields.end(), [key](const Field& one) { return one.key == key; });
+  return found == fields.end() ? nullptr : &*found;
+}
+
+/// Pauses, if they can be read from it and it is a log, a metric of pauses or named like one.
+std::string key_for_file(const std::string& path) {
+  std::string name = std::filesystem::path(path).filename().string();
+  for (char& letter : name) letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
+  if (name.starts_with("gc") || name.find("pause") != std::string::npos) return "pause";
+  std::string head(std::size_t{4} << 20, '\0');
+  std::ifstream input(path, std::ios::binary);
+  input.read(head.data(), static_cast<std::streamsize>(head.size()));
+  head.resize(input ? head.rfind('\n') + 1 : static_cast<std::size_t>(input.gcount()));
+  const MeasurementsResult pauses = read_measurements_text(head, name, {.wanted = Measured::pauses});
+  return pauses.measurements && pauses.measurements->format != MeasurementFormat::table ? "pause" : "takes";
+}
+
+/// Nothing if it is no system file; the JSON of a Prometheus query is none.
+std::optional<Form> form_of_file(const std::string& path) {
+  const ReadValues read = read_values_of_file(path);
+  if (!read.json || !read.problems.empty() || !read.json->is_object()) return std::nullopt;
+  Form form;
+  for (const auto& [key, value] : read.json->items()) {
+    const Field* const field = find_field(key);
+    if (field == nullptr) return std::nullopt;
+    form.set(key, value.is_string() ? value.get<std::string>() : compact_text(value));
+    const std::filesystem::path beside = std::filesystem::path(directory_of(path)) / form.text_of(key);
+    std::error_code error;
+    if (field->takes_file && std::filesystem::is_regular_file(beside, error)) form.set(key, beside.string());
+  }
+  return form;
+}
+
+/// The sorted values as pairs of a step in nanoseconds and a count.
+Json steps_of(const std::vector<Duration>& values) {
+  Json steps = Json::array();
+  Duration last{0};
+  for (auto at = values.begin(); at != values.end();) {
+    const auto end = std::upper_bound(at, values.end(), *at);
+    steps.push_back((*at - last).count());
+    steps.push_back(end - at);
+    last = *at;
+    at = end;
+  }
+  return steps;
+}
+
+/// Empty: the steps are not valid.
+std::vector<Duration> values_of(const std::vector<std::int64_t>& steps) {
+  std::vector<Duration> values;
+  Duration last{0};
+  if (steps.size() % 2 != 0) return {};
+  for (std::size_t i = 0; i < steps.size(); i += 2) {
+    const std::int64_t count = steps[i + 1];
+    if (steps[i] < 0 || Duration(steps[i]) > limits::any_duration - last || count < 1 ||
+        count > static_cast<std::int64_t>(limits::empirical_values - values.size()))
+      return {};
+    last += Duration(steps[i]);
+    values.insert(values.end(), static_cast<std::size_t>(count), last);
+  }
+  return values;
+}
+
+constexpr std::array<std::string_view, 3> format_names = {"table", "gc_log", "histogram"};
+
+/// Errors: Json::exception.
+std::optional<Measurements> measurements_of(const Json& json) {
+  std::vector<Duration> values = values_of(json.at("steps").get<std::vector<std::int64_t>>());
+  const auto format = std::ranges::find(format_names, json.at("format").get<std::string>()) - format_names.begin();
+  const Duration interval(json.value("interval", std::int64_t{0}));
+  if (values.empty() || format == std::ssize(format_names) || interval < 0s || interval > limits::any_duration)
+    return std::nullopt;
+  return Measurements{.format = static_cast<MeasurementFormat>(format),
+                      .distribution = Distribution::empirical(std::move(values)),
+                      .interval = interval > 0s ? std::optional(interval) : std::nullopt,
+                      .count = json.value("count", std::uint64_t{0}),
+                      .summary = json.value("summary", ""),
+                      .warning = json.value("warning", "")};
+}
+
+}  // namespace
+
+const std::vector<Field>& form_fields() {
+  static const std::vector<Field> fields = make_fields();
+  return fields;
+}
+
+void Form::set(const std::string& key, std::string_view text) {
+  text.remove_prefix(std::min(text.size(), text.find_first_not_of(" \t\r\n")));
+  text = text.substr(0, text.find_last_not_of(" \t\r\n") + 1);
+  if (text == text_of(key)) return;
+  measured.erase(key);
+  values.erase(key);
+  if (!text.empty()) values.emplace(key, text);
+}
+
+std::string Form::text_of(const std::string& key) const {
+  const auto found = values.find(key);
+  return found == values.end() ? "" : found->second;
+}
+
+Form example_form() { return {.values = {{"ttl", "30s"}, {"takes", "2s..40s"}, {"jobs", "20/min"}}}; }
+
+std::string take_file(Form& form, const std::string& path, const std::string& key) {
+  if (std::optional<Form> described = key.empty() ? form_of_file(path) : std::nullopt) {
+    form = std::move(*described);
+    return "";
+  }
+  if (key.empty() && path.ends_with(".json")) {
+    ReadValues read = read_values_of_file(path);
+    const bool is_query = read.json && read.json->contains("data");
+    if (read.json && read.problems.empty()) read.problems = read_system_in(*read.json, directory_of(path)).problems;
+    if (!is_query && !read.problems.empty()) return format_problems(path, read.problems);
+  }
+  const std::string filled = key.empty() ? key_for_file(path) : key;
+  for (const char* detail : {"", "_column", "_unit", "_decimal"}) form.set(filled + detail, "");
+  form.set(filled, path);
+  return "";
+}
+
+Json json_of(const Form& form) {
+  Json json = {{"lockstep_system", 1}, {"system", form.values}, {"measured", Json::object()}};
+  for (const auto& [key, file] : form.measured) {
+    if (!file.measurements) continue;
+    const Measurements& measured = *file.measurements;
+    json["measured"][key] = {{"format", format_names.at(static_cast<std::size_t>(measured.format))},
+                             {"steps", steps_of(*measured.distribution.values())},
+                             {"interval", measured.interval.value_or(0s).count()},
+                             {"count", measured.count},
+                             {"summary", measured.summary},
+                             {"warning", measured.warning}};
+  }
+  return json;
+}
+
+ReadForm read_form(const Json& json) try {
+  if (json.at("lockstep_system") != 1) return {std::nullopt, "/lockstep_system: expected version 1"};
+  Form form;
+  for (const auto& [key, text] : json.at("system").get<std::map<std::string, std::string>>()) {
+    if (find_field(key) == nullptr) return {std::nullopt, "/system: " + quote(key) + " is not a known key"};
+    form.set(key, text);
+  }
+  for (const auto& [key, file] : json.value("measured", std::map<std::string, Json>())) {
+    if (!form.values.contains(key)) continue;
+    std::optional<Measurements> measured = measurements_of(file);
+    if (!measured) return {std::nullopt, "/measured: the durations of " + quote(key) + " are not valid"};
+    form.measured[key].measurements = std::move(measured);
+  }
+  return {std::move(form), ""};
+} catch (const Json::exception&) {
+  return {std::nullopt, "a key is missing or has the wrong type"};
+}
+
+}  // namespace lockstep::choose

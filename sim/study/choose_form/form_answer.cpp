@@ -1,0 +1,97 @@
+#include "sim/study/choose_form/form_answer.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "sim/story/format/write.hpp"
+#include "sim/story/run.hpp"
+#include "sim/study/choose/advice_tables.hpp"
+#include "sim/study/choose/quantities.hpp"
+#include "sim/study/choose/search.hpp"
+#include "sim/study/choose/unused_options.hpp"
+#include "sim/study/explore/race.hpp"
+#include "sim/study/link/link.hpp"
+#include "sim/study/variation.hpp"
+
+namespace lockstep::choose {
+namespace {
+
+constexpr std::array<std::string_view, cause_names.size()> cause_titles = {
+    "The job outlasts the TTL", "A worker pauses", "A lock server crashes", "The holder is partitioned",
+    "A host's clock is behind"};
+
+std::vector<FieldProblem> problems_of(ReadSystem read) {
+  for (const Problem& unused : read.system.unused)
+    if (must_refuse(read.system, unused)) read.problems.push_back(unused);
+  std::vector<FieldProblem> problems;
+  for (const Problem& problem : read.problems) {
+    const std::string& at = problem.pointer;
+    problems.push_back({at.starts_with('/') ? at.substr(1, at.find('/', 1) - 1) : "", message_of(problem)});
+  }
+  return problems;
+}
+
+std::string command_of(const Form& form) {
+  std::string command = "./lockstep choose";
+  for (const auto& [key, text] : form.values) {
+    std::string flag = key;
+    std::replace(flag.begin(), flag.end(), '_', '-');
+    command += fmt::format(" --{} {}", flag, shell_word(text));
+  }
+  return command;
+}
+
+void add_causes(FormAnswer& answer, const Findings& found) {
+  const Option& option = found.option;
+  std::string lock = lock_label(option);
+  if (has_ttl(option)) lock += ", TTL " + setting_words(option.ttl);
+  if (option.renew) lock += ", renewed every " + setting_words(*option.renew);
+  for (std::size_t i = 0; i < cause_names.size(); ++i) {
+    const std::optional<Example>& example = found.example_by_cause.at(i);
+    if (!example) continue;
+    Scenario scenario = story_of_job(answer.system, option, *example, false);
+    scenario.title = fmt::format("{} ({})", cause_titles.at(i), lock);
+    const bool repeats_tick = example->incident == Incident::clock_skew || example->incident == Incident::late_start;
+    if (repeats_tick) scenario.title = fmt::format("A late host runs the tick again, which no check reports ({})", lock);
+    answer.causes.push_back(
+        {fmt::format("{}: {}", option.is_present ? "Today" : "As advised", lock),
+         fmt::format("{}: {} a month", cause_titles.at(i), count_words(found.by_cause.at(i))),
+         encode_link({{"lockstep_view", 1}, {"scenario", to_json(scenario)}}).fragment.value_or("")});
+  }
+}
+
+}  // namespace
+
+std::optional<FormAnswer> answer_form(Form form, TrialOptions options) {
+  for (const auto& [key, file] : form.measured)
+    for (const char* detail : {"_column", "_unit", "_decimal"})
+      if (form.values.contains(key + detail))
+        return FormAnswer{.problems = {{key + detail, "has no effect: the link has the durations, not their file"}}};
+  const Json values = form.values;
+  const ReadSystem read = read_system_with(values, "", form.measured);
+  FormAnswer answer{.problems = problems_of(read), .system = read.system};
+  if (!answer.problems.empty()) return answer;
+  options.find_race = explore::first_race;
+  try {
+    Tried tried = search(answer.system, options);
+    if (tried.is_interrupted) return std::nullopt;
+    answer.advice = advise_on(answer.system, std::move(tried));
+  } catch (const UnsupportedOption& refused) {
+    return FormAnswer{.problems = {{"lock", refused.what()}}};
+  } catch (const TooMuchWork&) {
+    return FormAnswer{.problems = {{"",
+                                    "One job of this system needs more than 5 million simulated events: shorten the job "
+                                    "or the TTL, or make renewals, retries or pauses less frequent."}}};
+  }
+  answer.assumptions = assumptions_of(values, answer.system);
+  answer.command = command_of(form);
+  const std::vector<Findings>& findings = answer.advice.findings;
+  for (const Findings& found : findings)
+    if (found.option.is_present) add_causes(answer, found);
+  if (!findings.front().option.is_present) add_causes(answer, findings.front());
+  answer.link = link_of_form(std::move(form));
+  return answer;
+}
+
+}  // namespace lockstep::choose

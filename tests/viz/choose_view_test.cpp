@@ -1,0 +1,47 @@
+// "Which TTL do I need?", through its controls.
+#include <catch2/catch_test_macros.hpp>
+#include <catch2/matchers/catch_matchers_string.hpp>
+
+#include "tests/viz/support.hpp"
+
+namespace lockstep::viz {
+namespace {
+
+using Catch::Matchers::ContainsSubstring;
+
+TEST_CASE("the TTL form: a mistake, a dropped file, the answer, a timeline and the link") {
+  Viewer viewer;
+  const ChooseView& view = viewer.app().choose();
+  REQUIRE(viewer.click("choose"));
+  REQUIRE(viewer.type("choose/field/recover_within", "soon"));
+  viewer.press("Enter");
+  viewer.settle();
+  REQUIRE(view.answer() != nullptr);
+  CHECK(view.answer()->problems.at(0).key == "recover_within");
+
+  REQUIRE(viewer.double_click("choose/field/recover_within", 0.05F));
+  viewer.press("Backspace");
+  REQUIRE(view.form().text_of("recover_within").empty());
+  for (const char* file : {"jobs.csv", "gc.log"}) viewer.open(std::string(LOCKSTEP_SOURCE_DIR) + "/docs/examples/" + file);
+  REQUIRE(viewer.click("choose/ask"));
+  viewer.settle();
+  REQUIRE(view.answer() != nullptr);
+  const choose::FormAnswer answer = *view.answer();
+  CHECK_THAT(answer.advice.answer, ContainsSubstring("1.3 % of jobs outlast the TTL of 30 s"));
+  CHECK(viewer.app().marks().find("choose/plot") != nullptr);
+  viewer.save_png(artefact("choose-form.png"));
+
+  REQUIRE(viewer.click("choose/cause/1"));
+  viewer.settle();
+  CHECK_FALSE(viewer.model().shows_choose);
+  CHECK_THAT(viewer.model().recording->scenario.title, ContainsSubstring("The job outlasts the TTL"));
+  CHECK_FALSE(viewer.model().recording->run.violations.empty());
+
+  Viewer colleague("", 420, 900);
+  colleague.open("https://example.org/choose.html" + answer.link.fragment);
+  REQUIRE(colleague.app().choose().answer() != nullptr);
+  CHECK(colleague.app().choose().answer()->advice.answer == answer.advice.answer);
+}
+
+}  // namespace
+}  // namespace lockstep::viz

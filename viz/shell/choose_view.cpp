@@ -1,0 +1,220 @@
+#include "viz/shell/choose_view.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <array>
+#include <cmath>
+#include <sstream>
+
+#include "sim/study/batch.hpp"
+#include "sim/study/choose/plot_marks.hpp"
+#include "viz/panels/controls.hpp"
+#include "viz/shell/column.hpp"
+#include "viz/shell/draw_sheet.hpp"
+
+namespace lockstep::viz {
+namespace {
+
+void draw_tradeoff(Ui& ui, const choose::FormAnswer& answer) {
+  using Shape = choose::PlotMark::Shape;
+  const float scale = ui.metrics.height(Face::small) / 13;
+  const float wide = std::clamp(ImGui::GetContentRegionAvail().x, 300 * scale, 860 * scale);
+  const choose::PlotMarks plot = tradeoff_marks(answer.system, answer.advice, static_cast<double>(wide / scale));
+  if (plot.marks.empty()) return;
+  const auto point = [scale](double x, double y) { return Point{static_cast<float>(x) * scale, static_cast<float>(y) * scale}; };
+  const ImVec2 origin = ImGui::GetCursorScreenPos();
+  const ImVec2 pointer = ImGui::GetMousePos();
+  Sheet sheet;
+  std::string hovered;
+  for (const choose::PlotMark& mark : plot.marks) {
+    const Colour colour = mark.ink == choose::text_ink   ? ui.look.ink
+                          : mark.ink == choose::grid_ink ? ui.look.hairline
+                                                         : Colour(choose::series_colours.at(mark.ink));
+    const Point at = point(mark.x, mark.y);
+    if (mark.shape == Shape::line) sheet.line(at, point(mark.to_x, mark.to_y), colour, scale);
+    if (mark.shape == Shape::dashed) sheet.dashed(at, point(mark.to_x, mark.to_y), colour, scale);
+    if (mark.shape == Shape::disc) sheet.disc(at, 3.5F * scale, colour);
+    if (mark.shape == Shape::ring) sheet.ring(at, 8 * scale, colour, scale);
+    if (mark.shape == Shape::diamond) {
+      const std::array corners = {point(mark.x, mark.y - 5), point(mark.x + 5, mark.y), point(mark.x, mark.y + 5),
+                                  point(mark.x - 5, mark.y)};
+      for (std::size_t i = 0; i < corners.size(); ++i)
+        sheet.line(corners.at(i), corners.at((i + 1) % corners.size()), colour, 1.5F * scale);
+    }
+    if (mark.shape == Shape::text) {
+      const float left = at.x - static_cast<float>(mark.anchor) * ui.metrics.width(Face::small, mark.text);
+      sheet.text({left, at.y - ui.metrics.height(Face::small) / 2}, mark.text, Face::small, colour);
+    } else if (!mark.text.empty() && std::hypot(origin.x + at.x - pointer.x, origin.y + at.y - pointer.y) < 7 * scale) {
+      hovered += (hovered.empty() ? "" : "\n") + mark.text;
+    }
+  }
+  draw_sheet(sheet, *ImGui::GetWindowDrawList(), {origin.x, origin.y}, ui.fonts);
+  ImGui::Dummy({wide, static_cast<float>(plot.height) * scale});
+  ui.mark("choose/plot");
+  explain_item(ui, hovered);
+  ui.quiet(choose::tradeoff_legend);
+}
+
+void draw_causes(Model& model, Ui& ui, const std::vector<choose::CauseExample>& causes) {
+  if (!causes.empty()) ui.heading("Causes: click for a timeline");
+  for (std::size_t i = 0; i < causes.size(); ++i) {
+    if (i == 0 || causes[i].group != causes[i - 1].group) ui.words(causes[i].group);
+    const bool has_timeline = !causes[i].link.empty();
+    const RowLook look{.colour = has_timeline ? ui.look.past : ui.look.quiet};
+    if (!row(ui, fmt::format("choose/cause/{}", i + 1), causes[i].text, look) || !has_timeline) continue;
+    model.wishes.push_back({Wish::Action::open, causes[i].link, ""});
+    model.shows_choose = false;
+  }
+}
+
+/// What the terminal prints after the options.
+std::string details_of(const choose::FormAnswer& answer) {
+  std::ostringstream unused;
+  const std::string text = advice_text({.out = unused, .err = unused}, answer.page(), false);
+  const std::size_t options = text.find("\n\n") + 2;
+  return text.substr(text.find("\n\n", options) + 2) + "\n" + answer.command;
+}
+
+}  // namespace
+
+void ChooseView::open(const std::string& link_or_path) {
+  if (!choose::has_form_link(link_or_path)) {
+    notice_ = take_file(form_, link_or_path, hovered_file_field_);
+    return;
+  }
+  choose::ReadForm read = choose::open_form_link(link_or_path);
+  notice_ = read.problem;
+  if (!read.form) return;
+  form_ = std::move(*read.form);
+  ask();
+}
+
+void ChooseView::ask() {
+  asked_ = form_;
+  answer_.reset();
+  notice_.clear();
+  configurations_ = 0;
+  is_asking_ = true;
+  search_.order([form = form_](auto& desk) {
+    choose::TrialOptions options{.jobs = default_jobs()};
+    options.progress = [&desk](std::size_t done, std::size_t /*total*/) { desk.publish({done, nullptr}); };
+    options.is_interrupted = [&desk] { return desk.is_outdated(); };
+    if (std::optional<choose::FormAnswer> answer = answer_form(form, options))
+      desk.publish({0, std::make_shared<const choose::FormAnswer>(std::move(*answer))});
+  });
+}
+
+void ChooseView::take_report() {
+  const std::optional<Report> report = search_.take();
+  if (!report) return;
+  configurations_ = report->configurations;
+  answer_ = report->answer;
+  is_asking_ = answer_ == nullptr;
+  if (answer_ && answer_->problems.empty()) details_ = details_of(*answer_);
+}
+
+void ChooseView::draw_field(Ui& ui, const choose::Field& field) {
+  ui.words(field.label, Face::small, ui.look.ink);
+  const std::string before = form_.text_of(field.key);
+  std::string text = before;
+  text.resize(text.size() + 1024);
+  const bool has_choices = !field.choices.empty();
+  ImGui::SetNextItemWidth(has_choices ? -ImGui::GetFrameHeight() : -1);
+  const bool is_entered = ImGui::InputTextWithHint(("##" + field.key).c_str(), field.placeholder.c_str(), text.data(),
+                                                   text.size(), ImGuiInputTextFlags_EnterReturnsTrue);
+  const bool is_edited = ImGui::IsItemActive() || is_entered;
+  ui.mark("choose/field/" + field.key);
+  if (field.takes_file && ImGui::IsItemHovered()) hovered_file_field_ = field.key;
+  if (!ImGui::IsItemActive()) explain_item(ui, field.help);
+  if (is_edited) form_.set(field.key, std::string_view(text).substr(0, text.find('\0')));
+  if (has_choices) ImGui::SameLine(0, 0);
+  if (has_choices && ImGui::BeginCombo(("##choices/" + field.key).c_str(), "", ImGuiComboFlags_NoPreview)) {
+    for (const std::string& choice : field.choices)
+      if (ImGui::Selectable(choice.c_str())) form_.set(field.key, choice);
+    ImGui::EndCombo();
+  }
+  if (answer_)
+    for (const choose::FieldProblem& problem : answer_->problems)
+      if (problem.key == field.key) ui.words(problem.text, Face::small, ui.look.danger_text);
+  if (is_entered) ask();
+}
+
+void ChooseView::draw_form(Model& model, Ui& ui) {
+  if (button(ui, "choose/viewer", "\u2190 Viewer")) model.shows_choose = false;
+  ui.words("Which TTL do I need?", Face::title, ui.look.ink);
+  ui.quiet("Drop a CSV file of job durations or a GC log onto this window. What you leave empty is guessed.");
+  hovered_file_field_.clear();
+  for (const choose::Field& field : choose::form_fields()) {
+    const bool has_problem = answer_ && std::any_of(answer_->problems.begin(), answer_->problems.end(), [&](const auto& one) {
+                               return one.key == field.key;
+                             });
+    if (field.is_main || shows_all_fields_ || has_problem || form_.values.contains(field.key)) draw_field(ui, field);
+  }
+  ImGui::Dummy({1, ui.em(0.3F)});
+  if (button(ui, "choose/ask", "Simulate (Enter)")) ask();
+  ImGui::SameLine();
+  if (button(ui, "choose/more", shows_all_fields_ ? "Fewer fields" : "More fields")) shows_all_fields_ = !shows_all_fields_;
+  if (!notice_.empty()) ui.words(notice_, Face::small, ui.look.fault);
+}
+
+void ChooseView::draw_result(Model& model, Ui& ui) {
+  if (is_asking_) {
+    ui.words(fmt::format("Simulating\u2026 {} configurations so far", configurations_));
+    if (!button(ui, "choose/stop", "Stop")) return;
+    search_.cancel();
+    is_asking_ = false;
+  }
+  if (!answer_) return ui.quiet("Simulate answers how many jobs a month run twice, and what the cheapest fix is.");
+  if (!answer_->problems.empty()) ui.words("No answer: correct the form.", Face::strong, ui.look.danger_text);
+  for (const choose::FieldProblem& problem : answer_->problems)
+    if (problem.key.empty()) ui.words(problem.text);
+  if (!answer_->problems.empty()) return;
+  if (asked_.values != form_.values)
+    ui.words("The form has changed since this answer. Simulate again.", Face::strong, ui.look.danger_text);
+  const choose::Advice& advice = answer_->advice;
+  const std::size_t first = std::min(advice.answer.find(". "), advice.answer.size() - 1) + 1;
+  ui.words(advice.answer.substr(0, first), Face::title, ui.look.ink);
+  ui.words(advice.answer.substr(std::min(first + 1, advice.answer.size())));
+  if (button(ui, "choose/link", "Copy link")) {
+    ImGui::SetClipboardText(answer_->link.fragment.c_str());
+    notice_ = answer_->link.note;
+    if (!answer_->link.fragment.empty()) notice_ += " Open it with lockstep view 'LINK', or after the site's choose.html.";
+  }
+  ImGui::SameLine();
+  if (button(ui, "choose/settings", "Copy settings"))
+    ImGui::SetClipboardText(fmt::format("{}\n", fmt::join(advice.settings, "\n")).c_str());
+  ui.heading("Settings for " + advice.findings.front().option.lock);
+  for (const std::string& line : advice.settings) ui.words(line, Face::mono, ui.look.ink);
+  for (const std::string& note : advice.notes) ui.quiet(note);
+  draw_causes(model, ui, answer_->causes);
+  ui.heading("Against recovery time");
+  draw_tradeoff(ui, *answer_);
+  ui.heading("Your options, cheapest first");
+  for (const choose::AdviceStep& step : advice.steps)
+    ui.words((step.is_advised ? "Advised. " : "\u2022 ") + step.text, step.is_advised ? Face::strong : Face::text, ui.look.ink);
+  if (chip(ui, "choose/details", "Tables and assumptions", shows_details_)) shows_details_ = !shows_details_;
+  if (!shows_details_) return;
+  const WithFace mono(ui.fonts, Face::mono);
+  ImGui::PushTextWrapPos(0);
+  ImGui::TextUnformatted(details_.c_str());
+  ImGui::PopTextWrapPos();
+}
+
+void ChooseView::draw(Model& model, Ui& ui, float width, float height) {
+  take_report();
+  const float margin = ui.em(1);
+  const float wide = std::min(width - 2 * margin, ui.em(80));
+  const Area page{(width - wide) / 2, margin, (width + wide) / 2, height - margin / 2};
+  const bool is_narrow = wide < ui.em(50);
+  const float middle = is_narrow ? page.right : page.left + ui.em(19);
+  {
+    const Column column("form", {page.left, page.top, middle, page.bottom});
+    draw_form(model, ui);
+    if (is_narrow) return draw_result(model, ui);
+  }
+  const Column column("answer", {middle + 2 * margin, page.top, page.right, page.bottom});
+  draw_result(model, ui);
+}
+
+}  // namespace lockstep::viz

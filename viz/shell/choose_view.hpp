@@ -1,0 +1,50 @@
+// "Which TTL do I need?" in the native viewer: the form of `lockstep choose`, and its answer. It takes the whole window.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <string>
+
+#include "sim/study/choose_form/form_answer.hpp"
+#include "viz/lab/latest.hpp"
+#include "viz/shell/panel.hpp"
+
+namespace lockstep::viz {
+
+class ChooseView {
+ public:
+  /// A link fills the form and asks. A system file fills the form, and a file of measurements one field.
+  void open(const std::string& link_or_path);
+  void draw(Model& model, Ui& ui, float width, float height);
+  bool is_busy() const { return is_asking_; }
+
+  const choose::Form& form() const { return form_; }
+  /// Null until there is one.
+  const choose::FormAnswer* answer() const { return answer_.get(); }
+
+ private:
+  struct Report {
+    std::size_t configurations = 0;
+    std::shared_ptr<const choose::FormAnswer> answer;  ///< null: it is still searching
+  };
+
+  void ask();
+  void take_report();
+  void draw_field(Ui& ui, const choose::Field& field);
+  void draw_form(Model& model, Ui& ui);
+  void draw_result(Model& model, Ui& ui);
+
+  choose::Form form_ = choose::example_form();
+  choose::Form asked_;
+  std::shared_ptr<const choose::FormAnswer> answer_;
+  std::string details_;
+  std::string notice_;
+  std::string hovered_file_field_;
+  std::size_t configurations_ = 0;
+  bool is_asking_ = false;
+  bool shows_all_fields_ = false;
+  bool shows_details_ = false;
+  Latest<Report> search_;
+};
+
+}  // namespace lockstep::viz

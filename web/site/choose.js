@@ -1,0 +1,211 @@
+// "Which TTL do I need?": the form of `lockstep choose` and its answer. Files go to the worker and nowhere else.
+import { Background } from "./background.js";
+import { create, element, setText, showMessage } from "./page.js";
+
+const FILE_BYTES_MAX = 256 << 20;
+
+const background = new Background();
+/** @type {{fields: import("./program").Field[], example: import("./program").Form}} */
+const { fields, example } = await background.call("choose_fields", []);
+let form = example;
+/** By name. @type {Map<string, File>} */
+const files = new Map();
+/** @type {import("./program").Answer | undefined} */
+let answer;
+/** The form that is being answered or has been, as JSON. */
+let asked = "";
+let chooserKey = "";
+/** Files are taken one after the other. */
+let taking = Promise.resolve();
+
+/** @param {string} key */
+const inputOf = (key) => /** @type {HTMLInputElement} */ (element(`field-${key}`));
+
+/** @param {import("./program").Field} field */
+function createField({ key, label, help, placeholder, choices, isMain, takesFile }) {
+  const input = create("input", { id: `field-${key}`, title: help, placeholder: placeholder || " ", spellcheck: false, autocapitalize: "off" });
+  input.setAttribute("aria-describedby", `problem-${key} help-${key}`);
+  if (choices.length > 0) input.setAttribute("list", `choices-${key}`);
+  input.oninput = () => {
+    form.system[key] = inputOf(key).value.trim();
+    if (form.system[key] === "") delete form.system[key];
+    delete form.measured[key];
+    noteChange();
+  };
+  const choose = () => {
+    chooserKey = key;
+    element("file").click();
+  };
+  const field = create(
+    "div",
+    { className: isMain ? "field main" : "field" },
+    create("label", { htmlFor: input.id }, label, create("code", { ariaHidden: "true" }, `--${key.replaceAll("_", "-")}`)),
+    create("div", {}, input, takesFile ? create("button", { type: "button", ariaLabel: `File for ${label}`, onclick: choose }, "File") : ""),
+    create("datalist", { id: `choices-${key}` }, ...choices.map((value) => create("option", { value }))),
+    create("p", { id: `problem-${key}`, className: "problem" }),
+    create("p", { id: `help-${key}`, className: "quiet" }, help),
+  );
+  if (takesFile) field.dataset.fileKey = key;
+  return field;
+}
+
+function noteChange() {
+  const isOutdated = asked !== "" && asked !== JSON.stringify(form) && !answer?.problems.length;
+  setText("outdated", isOutdated ? "The form has changed since. Simulate again." : "");
+}
+
+/** @param {import("./program").Form} next */
+function fill(next) {
+  form = next;
+  for (const { key } of fields) inputOf(key).value = form.system[key] ?? "";
+  noteChange();
+}
+
+/** @param {{key: string, text: string}[]} problems */
+function showProblems(problems) {
+  for (const { key } of fields) {
+    const own = problems.filter((problem) => problem.key === key);
+    setText(`problem-${key}`, own.map(({ text }) => text).join("\n"));
+    inputOf(key).ariaInvalid = String(own.length > 0);
+  }
+  const general = problems.filter(({ key }) => !fields.some((field) => field.key === key));
+  if (problems.length > 0) setText("state", ["No answer: correct the form.", ...general.map(({ text }) => text)].join(" "));
+}
+
+/** The program has escaped all text in the report. @param {import("./program").Answer} shown */
+function showAnswer({ report, narrowPlot, causes }) {
+  element("report").innerHTML = report.slice(report.indexOf("<h1>"));
+  const [headline, rest] = element("report").children;
+  headline.remove();
+  element("lead").replaceChildren(create("h2", {}, headline.textContent ?? ""), rest);
+  const parts = [...element("report").children];
+  element("settings").replaceChildren(...parts.slice(parts.map(({ tagName }) => tagName).lastIndexOf("H2")));
+  element("answer").hidden = false;
+  const plot = element("report").querySelector("svg");
+  if (plot && element("report").clientWidth < 600) plot.outerHTML = narrowPlot;
+  /** @param {import("./program").Answer["causes"][number]} cause */
+  const item = ({ text, link }) => create("li", {}, link ? create("a", { href: `viewer.html${link}`, target: "_blank" }, text) : text);
+  element("causes").replaceChildren(
+    causes.length > 0 ? create("h2", {}, "Causes: each opens a timeline") : "",
+    ...[...new Set(causes.map(({ group }) => group))].flatMap((group) => [
+      create("h3", {}, group),
+      create("ul", {}, ...causes.filter((cause) => cause.group === group).map(item)),
+    ]),
+  );
+}
+
+/** @param {string} state */
+function stop(state) {
+  background.cancel();
+  element("progress").hidden = true;
+  if (!answer) asked = "";
+  noteChange();
+  setText("state", state);
+}
+
+async function ask() {
+  await taking;
+  answer = undefined;
+  stop("Simulating…");
+  asked = JSON.stringify(form);
+  for (const id of ["notice", "shared", "count"]) setText(id, "");
+  showProblems([]);
+  element("answer").hidden = true;
+  element("progress").hidden = false;
+  element("progress").scrollIntoView({ block: "nearest" });
+  history.replaceState(null, "", location.pathname);
+  try {
+    const named = [...files.values()].filter(({ name }) => asked.includes(JSON.stringify(name).slice(1, -1)));
+    const onProgress = (/** @type {number} */ count) => setText("count", `${count} configurations so far`);
+    answer = /** @type {import("./program").Answer} */ (await background.call("choose_answer", [asked], { files: named, onProgress }));
+  } catch (error) {
+    return stop(`No answer. The simulator has stopped: ${error}`);
+  }
+  stop("");
+  showProblems(answer.problems);
+  if (answer.problems.length > 0) return /** @type {HTMLElement | null} */ (document.querySelector('[aria-invalid="true"]'))?.focus();
+  showAnswer(answer);
+  history.replaceState(null, "", answer.link || location.pathname);
+  element("lead").scrollIntoView({ block: "nearest" });
+}
+
+/** A system file comes last, since it replaces the form and may name the others. @param {File[]} dropped @param {string} key */
+async function takeFiles(dropped, key) {
+  if (!element("progress").hidden) stop("Stopped, since the form has changed.");
+  const problems = [];
+  const isJson = (/** @type {File} */ file) => Number(file.name.endsWith(".json"));
+  for (const file of dropped.sort((a, b) => isJson(a) - isJson(b))) {
+    try {
+      if (file.size > FILE_BYTES_MAX) throw new Error("it is larger than 256 MiB");
+      const values = [JSON.stringify(form), file.name, dropped.length === 1 ? key : ""];
+      const taken = await background.call("choose_take_file", values, { files: [file] });
+      files.set(file.name, file);
+      if (asked !== "") asked += " "; // a new file of the same name is a change too
+      fill(taken.form);
+      problems.push(taken.problem);
+    } catch (error) {
+      problems.push(`Cannot read ${file.name}: ${error instanceof Error ? error.message : error}`);
+    }
+  }
+  setText("notice", problems.join("\n").trim());
+}
+
+async function openAddress() {
+  if (location.hash === "") return;
+  stop("");
+  const opened = await background.call("choose_open_link", [location.hash.slice(0, 1 << 20)]);
+  if (opened.form) {
+    fill(opened.form);
+    return ask();
+  }
+  element("answer").hidden = true;
+  setText("state", `This link cannot be opened: ${opened.problem}.`);
+}
+
+async function share() {
+  if (!answer?.link) return setText("shared", answer?.linkNote ?? "");
+  const copying = navigator.clipboard?.writeText(location.origin + location.pathname + answer.link) ?? Promise.reject();
+  const outcome = await copying.then(() => "Copied.", () => "The link is in the address bar.");
+  setText("shared", `${outcome} ${answer.linkNote}`);
+}
+
+function download() {
+  const href = URL.createObjectURL(new Blob([answer?.report ?? ""], { type: "text/html" }));
+  create("a", { href, download: "lock-report.html" }).click();
+  setTimeout(() => URL.revokeObjectURL(href), 60_000);
+}
+
+/** @param {FileList | null | undefined} list @param {string} key */
+function queueFiles(list, key) {
+  const dropped = [...(list ?? [])];
+  if (dropped.length > 0) taking = taking.then(() => takeFiles(dropped, key));
+}
+
+element("fields").append(...fields.map(createField));
+element("form").onsubmit = (event) => {
+  event.preventDefault();
+  ask();
+};
+element("more").onclick = () => {
+  const showsAll = element("form").classList.toggle("all");
+  Object.assign(element("more"), { textContent: showsAll ? "Fewer fields" : "More fields", ariaExpanded: String(showsAll) });
+};
+element("stop").onclick = () => stop("Stopped.");
+element("share").onclick = share;
+element("download").onclick = download;
+const chooser = /** @type {HTMLInputElement} */ (element("file"));
+chooser.onchange = () => {
+  queueFiles(chooser.files, chooserKey);
+  chooser.value = "";
+};
+addEventListener("dragover", (event) => event.preventDefault());
+addEventListener("drop", (event) => {
+  if (!event.dataTransfer?.files.length) return;
+  event.preventDefault();
+  const field = event.target instanceof Element ? event.target.closest("[data-file-key]") : null;
+  queueFiles(event.dataTransfer.files, field?.getAttribute("data-file-key") ?? "");
+});
+addEventListener("hashchange", openAddress);
+fill(form);
+showMessage("");
+openAddress();

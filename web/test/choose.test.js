@@ -1,0 +1,85 @@
+// "Which TTL do I need?" through its real controls, against the terminal's answers.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { after, afterEach, before, test } from "node:test";
+import { Viewer, artefact, native, root, startBrowser } from "./browser.js";
+
+const README_QUESTION = ["--ttl", "30s", "--takes", "2s..40s", "--jobs", "20/min"];
+
+let browser;
+before(async () => (browser = await startBrowser()));
+after(() => browser.close());
+afterEach(() => assert.deepEqual(browser.faults.splice(0), []));
+
+const spaced = (text) => text.replace(/\s+/g, " ").trim();
+
+async function assertAnswers(page, ...options) {
+  await page.locator("#answer").waitFor();
+  const terminal = JSON.parse(native("choose", ...options, "--json"));
+  assert.equal(spaced(await page.locator("#lead").innerText()), terminal.answer);
+  const report = spaced(await page.locator("#answer").innerText());
+  for (const line of [...terminal.steps.map(({ text }) => text), ...terminal.settings]) assert.ok(report.includes(spaced(line)), line);
+}
+
+async function drop(page, selector, name, text) {
+  const dataTransfer = await page.evaluateHandle(([fileName, content]) => {
+    const transfer = new DataTransfer();
+    transfer.items.add(new File([content], fileName));
+    return transfer;
+  }, [name, text]);
+  await page.dispatchEvent(selector, "drop", { dataTransfer });
+}
+
+test("the README's question gets the terminal's answer, with progress, a plot and timelines", async () => {
+  const page = await browser.newPage();
+  await page.goto(browser.origin);
+  await page.getByRole("link", { name: /which TTL/ }).click();
+  await page.getByRole("button", { name: "Simulate" }).click();
+  await page.getByText(/\d+ configurations so far/).waitFor();
+  await assertAnswers(page, ...README_QUESTION);
+  await page.getByRole("img", { name: "Duplicates a month against recovery time" }).waitFor();
+  await page.screenshot({ path: artefact("choose.png"), fullPage: true });
+
+  const address = await page.getByRole("link", { name: /A lock server crashes/ }).evaluate((link) => link.href);
+  await page.getByRole("textbox", { name: "TTL", exact: true }).fill("40s");
+  await page.getByText("The form has changed since").waitFor();
+  const { title, verdict } = await new Viewer(page).open(address);
+  assert.match(title, /A lock server crashes/);
+  assert.match(verdict, /Data corrupted|[Tt]wo holders/);
+});
+
+test("dropped files stay in the browser, and the link answers without them on a phone", async () => {
+  const page = await browser.newPage();
+  await page.goto(`${browser.origin}/choose.html`);
+  await page.getByRole("button", { name: "Simulate" }).waitFor();
+  const requests = [];
+  page.context().on("request", (request) => requests.push(request.url()));
+  for (const name of ["jobs.csv", "gc.log"]) await drop(page, "h1", name, readFileSync(join(root, "docs/examples", name), "utf8"));
+  await page.getByLabel("Job rate").press("Enter");
+  const question = ["--ttl", "30s", "--jobs", "20/min", "--takes", "docs/examples/jobs.csv", "--pause", "docs/examples/gc.log"];
+  await assertAnswers(page, ...question);
+  assert.deepEqual(requests, []);
+
+  const phone = await browser.newPage({ viewport: { width: 390, height: 844 }, colorScheme: "dark" });
+  await phone.goto(page.url());
+  await assertAnswers(phone, ...question);
+  assert.ok(await phone.evaluate(() => document.documentElement.scrollWidth <= innerWidth), "nothing scrolls sideways");
+  await phone.screenshot({ path: artefact("choose-phone.png"), fullPage: true });
+});
+
+test("mistakes are shown at their fields, as text; Stop and a damaged link give no answer", async () => {
+  const page = await browser.newPage();
+  await page.goto(`${browser.origin}/choose.html#s1.eNq`);
+  await page.getByText("This link cannot be opened: the link is damaged or cut short.").waitFor();
+  await page.getByRole("button", { name: "Simulate" }).click();
+  await page.getByRole("button", { name: "Stop" }).click();
+  await page.getByText("Stopped.").waitFor();
+  await page.getByRole("textbox", { name: "TTL", exact: true }).fill("<b>soon</b>");
+  await drop(page, "#field-pause", "notes.txt", "nothing here");
+  await page.getByRole("button", { name: "Simulate" }).click();
+  await page.getByText("No answer: correct the form.").waitFor();
+  assert.match(await page.locator("#problem-ttl").innerText(), /<b>soon<\/b>/);
+  assert.notEqual(await page.locator("#problem-pause").innerText(), "");
+  assert.equal(await page.locator("#answer").isVisible(), false);
+});
