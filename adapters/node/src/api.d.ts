@@ -15,12 +15,7 @@ export interface LeaseEvents {
 
 type Awaitable<T> = T | PromiseLike<T>;
 
-/** A client's lock. `Handle` is whatever the library needs to release it. */
-export interface Lock<Handle> {
-  /** A falsy result is a refusal. */
-  acquire(name: string, lease: LeaseEvents): Awaitable<Handle | false | null | undefined>;
-  /** `false`, `0` and `null` are refusals. */
-  release(handle: Handle): unknown;
+interface OptionalMembers<Handle> {
   /** `false`, `0` and `null` are refusals. An object of the handle's class replaces the handle. */
   extend?(handle: Handle): unknown;
   /** The end of the validity time, as of `Date.now()`, or `Infinity`. By default, the TTL from the last request. */
@@ -30,12 +25,32 @@ export interface Lock<Handle> {
   isRefusal?(error: Error): boolean;
 }
 
+/** A client's lock. `Handle` is whatever the library needs to release it. */
+export interface Lock<Handle> extends OptionalMembers<Handle> {
+  /** A falsy result is a refusal. */
+  acquire(name: string, lease: LeaseEvents): Awaitable<Handle | false | null | undefined>;
+  /** `false`, `0` and `null` are refusals. */
+  release(handle: Handle): unknown;
+  using?: never;
+}
+
+/** The critical section. An abort signal among its arguments is the loss signal; the first other one is the handle. */
+export type Work<Handle> = (...args: (AbortSignal | Handle)[]) => Promise<void>;
+
+/** A lock that is held while a callback runs. With an abort signal, it is valid until that aborts. */
+export interface ScopedLock<Handle> extends OptionalMembers<Handle> {
+  /** Returns the library's promise. To fulfil it without calling `work` is a refusal. */
+  using(name: string, work: Work<Handle>, lease: LeaseEvents): PromiseLike<unknown>;
+  acquire?: never;
+  release?: never;
+}
+
 export interface Options {
   /** What the library puts before a lock's name to make its Redis key. */
   keyPrefix?: string;
 }
 
 /** Serves `lockstep --lock-command`. `setup` is called whenever a client starts: create connections there. */
-export function serve<Handle>(setup: (client: Client) => Awaitable<Lock<Handle>>, options?: Options): void;
+export function serve<Handle>(setup: (client: Client) => Awaitable<Lock<Handle> | ScopedLock<Handle>>, options?: Options): void;
 
 export {};

@@ -1,24 +1,26 @@
 // Runs acquire, release and extend of one client, and turns their results and exceptions into outcomes.
 "use strict";
 const { describe, fail, isBug } = require("./errors");
+const { enter } = require("./scope");
 
-/** @typedef {import("./api").Lock<unknown>} Lock */
+/** @typedef {import("./api").Lock<unknown> | import("./api").ScopedLock<unknown>} Lock */
 /** @typedef {import("./protocol").Result} Result */
-/** @typedef {{handle: unknown, held: boolean}} Lease */
+/** @typedef {{handle: unknown, held: boolean, scope?: import("./scope").Scope}} Lease */
 
-const members = ["acquire", "release", "extend", "validUntil", "fencingToken", "isRefusal"];
+const members = ["acquire", "release", "using", "extend", "validUntil", "fencingToken", "isRefusal"];
 let hasWarned = false;
 
 /** @param {Lock} lock */
 function checked(lock) {
-  if (typeof lock?.acquire !== "function" || typeof lock.release !== "function") {
-    fail("the function given to serve() must return an object with the functions acquire and release");
+  if (typeof lock?.acquire === "function" ? typeof lock.release !== "function" : typeof lock?.using !== "function") {
+    fail("the function given to serve() must return an object with the functions acquire and release, or using");
   }
   const isLiteral = Object.getPrototypeOf(lock) === Object.prototype;
   for (const [name, value] of isLiteral ? Object.entries(lock) : []) {
     if (!members.includes(name)) fail(`the lock has an unknown member "${name}"; known are ${members.join(", ")}`);
     if (value !== undefined && typeof value !== "function") fail(`the lock's ${name} must be a function`);
   }
+  if (isLiteral && lock.using && (lock.acquire || lock.release)) fail("the lock has using, and also acquire or release");
   return lock;
 }
 
@@ -26,11 +28,12 @@ function checked(lock) {
 const isRefused = (result) => result === false || result === 0 || result === null;
 
 /**
+ * A library that passes an abort signal promises the lock until it aborts.
  * @param {Lock} lock
- * @param {unknown} handle
+ * @param {Lease} lease
  */
-function validUntilUs(lock, handle) {
-  if (!lock.validUntil) return undefined;
+function validUntilUs(lock, { handle, scope }) {
+  if (!lock.validUntil) return scope?.signal ? "forever" : undefined;
   const ms = lock.validUntil(handle);
   if (ms === Infinity) return "forever";
   if (!Number.isFinite(ms)) fail(`validUntil must return milliseconds since 1970 or Infinity, not ${ms}`);
@@ -107,22 +110,31 @@ class Calls {
   async #acquire(lock, name, id) {
     /** @type {Lease} */
     const lease = { handle: undefined, held: false };
-    lease.handle = await lock.acquire(name, {
+    const events = {
       renewed: () => {
         if (!lease.held) return;
-        this.#process.actions.push({ do: "renewed", lease: id, valid_until_us: validUntilUs(lock, lease.handle) });
+        this.#process.actions.push({ do: "renewed", lease: id, valid_until_us: validUntilUs(lock, lease) });
       },
       lost: () => {
         if (lease.held) this.#process.actions.push({ do: "lost", lease: id });
         lease.held = false;
       },
-    });
-    if (!lease.handle) return { outcome: "no" };
+    };
+    if (lock.acquire) {
+      lease.handle = await lock.acquire(name, events);
+    } else {
+      lease.scope = await enter(
+        (work) => lock.using(name, work, events),
+        (error) => (error !== undefined && isBug(error) ? fail(describe(error)) : events.lost()),
+      );
+      lease.handle = lease.scope?.handle;
+    }
+    if (!lease.handle && !lease.scope) return { outcome: "no" };
     lease.held = true;
     this.#leases.set(id, lease);
     return {
       outcome: "yes",
-      valid_until_us: validUntilUs(lock, lease.handle),
+      valid_until_us: validUntilUs(lock, lease),
       fencing_token: fencingToken(lock, lease.handle),
     };
   }
@@ -134,7 +146,8 @@ class Calls {
    */
   async #release(lock, lease) {
     lease.held = false;
-    return { outcome: isRefused(await lock.release(lease.handle)) ? "no" : "yes" };
+    const result = await (lease.scope ? lease.scope.leave() : lock.release?.(lease.handle));
+    return { outcome: isRefused(result) ? "no" : "yes" };
   }
 
   /**
@@ -143,11 +156,14 @@ class Calls {
    * @returns {Promise<Result>}
    */
   async #extend(lock, lease) {
+    if (!lock.extend && lease.scope?.signal) {
+      return lease.held ? { outcome: "yes", valid_until_us: validUntilUs(lock, lease) } : { outcome: "no" };
+    }
     if (!lock.extend) fail("the scenario renews the lock, but the lock has no function extend");
     const result = await lock.extend(lease.handle);
     if (isRefused(result)) return { outcome: "no" };
     if (typeof result === "object" && result?.constructor === Object(lease.handle).constructor) lease.handle = result;
-    return { outcome: "yes", valid_until_us: validUntilUs(lock, lease.handle) };
+    return { outcome: "yes", valid_until_us: validUntilUs(lock, lease) };
   }
 
   /**
