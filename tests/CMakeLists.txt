@@ -133,7 +133,7 @@ endforeach()
 
 # The same questions to a real redis-server, where one is installed, and to the simulated one.
 add_executable(redis-differential redis/differential/differential_main.cpp redis/differential/generator.cpp
-                                  redis/differential/real_server.cpp)
+                                  redis/differential/real_server.cpp redis/differential/resp3.cpp)
 target_link_libraries(redis-differential PRIVATE lockstep::redis_argv CLI11::CLI11 fmt::fmt)
 add_test(NAME "redis: random commands get the answers of a real redis-server" COMMAND redis-differential)
 set_tests_properties("redis: random commands get the answers of a real redis-server" PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 600)

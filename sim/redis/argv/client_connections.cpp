@@ -22,6 +22,14 @@ bool is_positive(const RespReply& reply) {
   return reply.kind != Type::nil && reply.kind != Type::nil_array && reply.kind != Type::error;
 }
 
+/// How many values at the front are messages of RESP3, which reach a subscriber while its command blocks.
+std::size_t leading_messages(const std::deque<RespReply>& outbox) {
+  const auto is_message = [](const RespReply& value) {
+    return value.resp3 == RespReply::Resp3::push && value.items.front().text.ends_with("message");
+  };
+  return static_cast<std::size_t>(std::find_if_not(outbox.begin(), outbox.end(), is_message) - outbox.begin());
+}
+
 }  // namespace
 
 Reply ClientConnections::execute(const Request& asked, ProcessId client, MessageId message, WallTime started) {
@@ -40,7 +48,8 @@ Reply ClientConnections::execute(const Request& asked, ProcessId client, Message
   Open& open = found->second;
   if (request.operation == op::connect) return {.outcome = Outcome::yes};
   if (request.operation != op::receive) return run_command(open, command, request, message, started);
-  if (open.blocked.empty() && !open.session->outbox.empty()) return take_output(open, open.session->outbox.size());
+  const std::size_t unread = open.blocked.empty() ? open.session->outbox.size() : leading_messages(open.session->outbox);
+  if (unread > 0) return take_output(open, unread);
   open.receiver = message;
   has_waiters_ = true;
   return no_output_yet;
@@ -61,7 +70,7 @@ Reply ClientConnections::run_command(Open& open, const CommandPayload& command, 
   session.owner = request.token;
   if (!open.blocked.empty()) node_->engine().advance(started);
   const std::uint64_t value_before = value_of_key();
-  const auto earlier_output = static_cast<std::ptrdiff_t>(session.outbox.size());
+  const std::size_t earlier_output = session.outbox.size();
   const std::vector<std::string_view> argv(command.argv.begin(), command.argv.end());
   RespReply result = node_->execute(session, argv, started);
 
@@ -70,7 +79,7 @@ Reply ClientConnections::run_command(Open& open, const CommandPayload& command, 
     reply = {.outcome = Outcome::no, .error = err::readonly};  // on which a client looks for the new master
   } else if (result.kind != RespReply::Type::none) {
     const Outcome outcome = is_positive(result) ? Outcome::yes : Outcome::no;
-    session.outbox.insert(session.outbox.begin() + earlier_output, std::move(result));
+    session.add_reply(std::move(result), earlier_output);
     reply = take_output(open, session.outbox.size());
     reply.outcome = outcome;
     if (const std::uint64_t value = value_of_key(); value != value_before) reply.token = value;
@@ -101,8 +110,13 @@ void ClientConnections::send_output() {
   bool is_any_blocked = false;
   for (auto& [connection, open] : open_) {
     const std::deque<RespReply>& outbox = open.session->outbox;
-    for (; !open.blocked.empty() && !outbox.empty(); open.blocked.pop_front())
-      server_->answer(open.blocked.front(), take_output(open, 1));
+    for (; !open.blocked.empty() && leading_messages(outbox) < outbox.size(); open.blocked.pop_front()) {
+      const std::size_t messages = leading_messages(outbox);
+      const Outcome outcome = is_positive(outbox[messages]) ? Outcome::yes : Outcome::no;
+      Reply reply = take_output(open, messages + 1);
+      reply.outcome = outcome;
+      server_->answer(open.blocked.front(), reply);
+    }
     if (open.receiver && !outbox.empty())
       server_->answer(std::exchange(open.receiver, {}), take_output(open, outbox.size()));
     if (open.session->closed) killed.push_back(connection);

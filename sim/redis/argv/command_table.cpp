@@ -181,7 +181,7 @@ constexpr Spec table[] = {
     {"latency|doctor", 2, Spec::no_script, commands::latency_doctor},
     {"latency|graph", 3, Spec::no_script, commands::latency_graph},
     {"latency|help", 2, 0, commands::help},
-    {"latency|histogram", -2, Spec::no_script, commands::latency_latest},
+    {"latency|histogram", -2, Spec::no_script, commands::latency_histogram},
     {"latency|history", 3, Spec::no_script, commands::latency_latest},
     {"latency|latest", 2, Spec::no_script, commands::latency_latest},
     {"latency|reset", -2, Spec::no_script, commands::latency_reset},

@@ -54,6 +54,7 @@ class Connection {
   std::int64_t written = 0;   ///< offset in the replication stream after its last command
   bool reads_replica = false; ///< READONLY: a replica in a cluster answers its reads
 
+  Protocol protocol = Protocol::resp2;  ///< HELLO
   Tracking tracking;
 
   int asking = 0;  ///< ASKING: how many commands it is still good for, itself included
@@ -73,6 +74,8 @@ class Connection {
   // Subscriptions, in the order in which they were made.
   std::vector<std::string> channels, patterns, shard_channels;
   bool subscribed() const { return !channels.empty() || !patterns.empty() || !shard_channels.empty(); }
+  /// RESP2 cannot tell a message from a reply, so a subscriber may do little else.
+  bool in_subscriber_mode() const { return protocol == Protocol::resp2 && subscribed(); }
 
   std::optional<Wait> wait;
 
@@ -83,6 +86,17 @@ class Connection {
     RespReply first = std::move(outbox.front());
     outbox.pop_front();
     return first;
+  }
+  /// Whether the reply to `command` precedes what else the command sends to this connection. Further confirmations follow
+  /// it; a message that the connection publishes to itself comes first.
+  bool replies_first(std::string_view command) const {
+    if (protocol == Protocol::resp2) return command != "publish" && command != "spublish";
+    return command == "exec" || command.ends_with("subscribe");
+  }
+  /// Puts the reply to the last command into the outbox, which held `earlier` values before that command.
+  void add_reply(RespReply reply, std::size_t earlier) {
+    const bool first = protocol == Protocol::resp2 || replies_first(last_command);
+    outbox.insert(first ? outbox.begin() + static_cast<std::ptrdiff_t>(earlier) : outbox.end(), std::move(reply));
   }
 };
 

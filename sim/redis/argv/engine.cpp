@@ -211,7 +211,7 @@ RespReply Engine::process(Connection& session, std::span<const std::string_view>
         session.multi_doomed = true;
       return std::move(*refusal);
     }
-  if (session.subscribed() && !allowed_while_subscribed(spec->name)) [[unlikely]]
+  if (session.in_subscriber_mode() && !allowed_while_subscribed(spec->name)) [[unlikely]]
     return refuse(session, spec,
                   error(fmt::format("ERR Can't execute '{}': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / "
                                     "QUIT / RESET are allowed in this context",
@@ -237,7 +237,10 @@ RespReply Engine::process(Connection& session, std::span<const std::string_view>
 RespReply Engine::run(Connection& session, const CommandSpec& spec, std::span<const std::string_view> argv,
                       bool scripted) {
   Call call(*this, *data_, session, spec, argv, now_ms(), scripted);
-  return spec.run(call);
+  RespReply reply = spec.run(call);
+  // Each reply of a transaction is in the protocol of its moment: a HELLO may be among the commands.
+  if (reply.kind == RespReply::Type::array && spec.name == "exec") return reply;
+  return in_protocol(session.protocol, std::move(reply));
 }
 
 // --- transactions -----------------------------------------------------------------------------------------------
@@ -310,7 +313,7 @@ RespReply Engine::exec(Call& call) {
     const CommandSpec* spec = find_command(views, container);
     SIM_ASSERT(spec != nullptr, "a queued command was checked when it was queued");
     RespReply reply = run(session, *spec, views, false);
-    const bool reply_first = spec->name != "publish" && spec->name != "spublish";
+    const bool reply_first = session.replies_first(spec->name);
     if (reply_first) sent.push_back(std::move(reply));
     std::move(session.outbox.begin(), session.outbox.end(), std::back_inserter(sent));
     session.outbox.clear();
@@ -384,7 +387,7 @@ void Engine::unblock(Connection& session, RespReply reply) {
   }
   session.wait.reset();
   blocked_.erase(std::find(blocked_.begin(), blocked_.end(), &session));
-  if (reply.kind != RespReply::Type::none) session.outbox.push_back(std::move(reply));
+  if (reply.kind != RespReply::Type::none) session.outbox.push_back(in_protocol(session.protocol, std::move(reply)));
 }
 
 void Engine::key_appeared(Resource key) {

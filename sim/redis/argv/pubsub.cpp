@@ -16,7 +16,12 @@ std::vector<std::string>& list_of(Connection& session, PubSub::Target kind) {
 RespReply confirmation(Connection& session, PubSub::Target kind, std::string_view verb, RespReply name) {
   const std::size_t count =
       kind == PubSub::Target::shard ? session.shard_channels.size() : session.channels.size() + session.patterns.size();
-  return array({bulk(verb), std::move(name), integer(static_cast<std::int64_t>(count))});
+  return in_protocol(session.protocol,
+                     push_message({bulk(verb), std::move(name), integer(static_cast<std::int64_t>(count))}));
+}
+
+void send_message(Connection& session, std::vector<RespReply> items) {
+  session.outbox.push_back(in_protocol(session.protocol, push_message(std::move(items))));
 }
 
 constexpr const char* subscribe_verbs[] = {"subscribe", "psubscribe", "ssubscribe"};
@@ -63,13 +68,13 @@ std::int64_t PubSub::publish(std::string_view channel, std::string_view message)
   std::int64_t receivers = 0;
   if (const std::vector<Connection*>* sessions = of(Target::channel).find(channel))
     for (Connection* session : *sessions) {
-      session->outbox.push_back(array({bulk("message"), bulk(channel), bulk(message)}));
+      send_message(*session, {bulk("message"), bulk(channel), bulk(message)});
       ++receivers;
     }
   of(Target::pattern).each([&](const std::string& pattern, const std::vector<Connection*>& sessions) {
     if (!matches(pattern, channel)) return;
     for (Connection* session : sessions) {
-      session->outbox.push_back(array({bulk("pmessage"), bulk(pattern), bulk(channel), bulk(message)}));
+      send_message(*session, {bulk("pmessage"), bulk(pattern), bulk(channel), bulk(message)});
       ++receivers;
     }
   });
@@ -80,7 +85,7 @@ std::int64_t PubSub::publish(std::string_view channel, std::string_view message)
 std::int64_t PubSub::publish_sharded(std::string_view channel, std::string_view message) {
   const std::vector<Connection*>* sessions = of(Target::shard).find(channel);
   if (sessions == nullptr) return 0;
-  for (Connection* session : *sessions) session->outbox.push_back(array({bulk("smessage"), bulk(channel), bulk(message)}));
+  for (Connection* session : *sessions) send_message(*session, {bulk("smessage"), bulk(channel), bulk(message)});
   return static_cast<std::int64_t>(sessions->size());
 }
 

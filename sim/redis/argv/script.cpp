@@ -280,6 +280,7 @@ RespReply ScriptEngine::run(Call& call, const Script& script, std::size_t keys, 
   session_.acquisition = call.session.acquisition;
   session_.owner = call.session.owner;
   session_.database = call.session.database;
+  session_.protocol = Protocol::resp2;
   read_only_ = read_only;
   memory_full_ = engine_->memory() != nullptr && engine_->memory()->full();
   overrun_ = false;

@@ -47,6 +47,8 @@ class ScriptEngine : public Data::Observer, public LuaHost {
 
   // For the functions that scripts call.
   Engine& engine() { return *engine_; }
+  void set_protocol(Protocol protocol) { session_.protocol = protocol; }  ///< redis.setresp
+  Protocol protocol() const { return session_.protocol; }
   int call_command(lua_State* lua, bool raise);
   /// Counts work that Lua's own count does not see; ends the script when it is too much.
   void charge(lua_State* lua, std::uint64_t steps) final {

@@ -1,4 +1,5 @@
 // Puts random sequences of commands to a real redis-server and to the simulated one, and compares every message.
+// Each sequence runs in RESP2 and in RESP3.
 //
 // A sequence that differs is made shorter as long as it still differs, and printed. Exit status: 0 all agree,
 // 1 something differs, 77 there is no redis-server (CTest calls that "skipped").
@@ -15,6 +16,7 @@
 #include "sim/redis/node.hpp"
 #include "tests/redis/differential/generator.hpp"
 #include "tests/redis/differential/real_server.hpp"
+#include "tests/redis/differential/resp3.hpp"
 
 namespace lockstep::differential {
 namespace {
@@ -44,9 +46,16 @@ RespReply sorted(RespReply reply) {
   return reply;
 }
 
+RespReply without_values(RespReply reply) {
+  for (RespReply& item : reply.items) item = without_values(std::move(item));
+  reply.number = 0;
+  reply.text.clear();
+  return reply;
+}
+
 // Times to live run on while the commands travel: large numbers may differ a little.
 bool alike(const RespReply& a, const RespReply& b) {
-  if (a.kind != b.kind || a.items.size() != b.items.size()) return false;
+  if (a.kind != b.kind || a.resp3 != b.resp3 || a.format != b.format || a.items.size() != b.items.size()) return false;
   if (a.kind == Type::integer) {
     if (a.number == b.number) return true;
     const std::int64_t distance = a.number > b.number ? a.number - b.number : b.number - a.number;
@@ -109,14 +118,16 @@ class Pair {
     const std::vector<std::string_view> argv(command.argv.begin(), command.argv.end());
     RespReply reply = simulated_.execute(self, argv, now);
     if (reply.kind != Type::none)
-      self.outbox.push_front(std::move(reply));
+      self.add_reply(std::move(reply), 0);
     else if (self.wait)
       await_blocked();
 
     for (int connection = 0; connection < static_cast<int>(sessions_.size()); ++connection)
       while (std::optional<RespReply> expected = session(connection).next()) {
         const RespReply got = real_[static_cast<std::size_t>(connection)].read(patience_ms);
-        const bool same = loose ? alike(sorted(got), sorted(*expected)) : alike(got, *expected);
+        const bool same = command.only_types ? without_values(got) == without_values(*expected)
+                          : loose            ? alike(sorted(got), sorted(*expected))
+                                             : alike(got, *expected);
         if (!same) return Difference{number, connection, got, *expected};
       }
     if (!self.in_multi || ends_transaction) loose = false;
@@ -170,7 +181,8 @@ void report(int port, std::uint64_t seed, Theme theme, std::vector<Command> comm
   const Difference last = Pair(port).run(commands).value_or(first);
   fmt::print("seed {}, {}: the servers differ on connection {}\n", seed, name_of(theme), last.connection);
   for (const Command& command : commands) fmt::print("    {}\n", shown(command));
-  fmt::print("  real       {}\n  simulated  {}\n", redis::to_text(last.real), redis::to_text(last.simulated));
+  const auto bytes = [](const RespReply& reply) { return redis::to_text(redis::bulk(redis::to_resp(reply))); };
+  fmt::print("  real       {}\n  simulated  {}\n", bytes(last.real), bytes(last.simulated));
 }
 
 // Keys with short lives, real sleeps between. Times are far enough from every edge, unless the machine stalls: then
@@ -224,16 +236,22 @@ int main(int argc, char** argv) {
     return 77;
   }
   std::size_t commands = 0, different = 0;
+  const auto compare = [&](std::uint64_t seed, Theme theme, std::vector<Command> sequence) {
+    commands += sequence.size();
+    if (const std::optional<Difference> found = Pair(server->port()).run(sequence)) {
+      ++different;
+      report(server->port(), seed, theme, std::move(sequence), *found);
+    }
+  };
   for (std::uint64_t seed = first; seed < first + seeds; ++seed)
     for (int theme = 0; theme < static_cast<int>(Theme::count); ++theme) {
       if (!only.empty() && name_of(static_cast<Theme>(theme)) != only) continue;
-      std::vector<Command> sequence = generate(seed, static_cast<Theme>(theme), length);
-      commands += sequence.size();
-      if (const std::optional<Difference> found = Pair(server->port()).run(sequence)) {
-        ++different;
-        report(server->port(), seed, static_cast<Theme>(theme), std::move(sequence), *found);
-      }
+      const std::vector<Command> sequence = generate(seed, static_cast<Theme>(theme), length);
+      compare(seed, static_cast<Theme>(theme), sequence);
+      compare(seed, static_cast<Theme>(theme), in_resp3(sequence));
     }
+  if (only.empty())
+    for (std::vector<Command>& sequence : resp3_cases()) compare(0, Theme::mixed, std::move(sequence));
   for (int tries = 0; only.empty(); ++tries) {
     std::vector<Command> sequence;
     const std::optional<Difference> found = short_lives(server->port(), sequence);

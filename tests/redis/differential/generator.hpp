@@ -13,6 +13,7 @@ struct Command {
   std::vector<std::string> argv;
   int connection = 0;
   int sleep_ms = 0;  ///< before it is sent
+  bool only_types = false;  ///< the texts and numbers of its reply are the server's own
 };
 
 enum class Theme {

@@ -153,24 +153,31 @@ bool Connection::message(redis::RespReply& reply, int patience_ms) {
     reply = {.kind = type == '+' ? Type::status : Type::error, .text = text};
     return true;
   }
+  using Resp3 = redis::RespReply::Resp3;
+  if (type == '_') return reply = {.kind = Type::nil, .resp3 = Resp3::null}, true;
+  if (type == '#') return reply = redis::boolean_reply(text == "t"), true;
+  if (type == ',') return reply = {.kind = Type::bulk, .text = text, .resp3 = Resp3::real}, true;
+  if (type == '(') return reply = redis::big_number_reply(text), true;
   const std::int64_t number = std::atoll(text.c_str());
   if (type == ':') {
     reply = redis::integer(number);
     return true;
   }
-  if (type == '$') {
+  if (type == '$' || type == '=') {
     if (number < 0) return reply = redis::nil(), true;
     const auto size = static_cast<std::size_t>(number);
     while (buffer_.size() - at_ < size + 2)
       if (!fill(patience_ms)) return false;
-    reply = redis::bulk(buffer_.substr(at_, size));
+    text = buffer_.substr(at_, size);
+    reply = type == '$' ? redis::bulk(text) : redis::verbatim_reply(text.substr(4), text.substr(0, 3));
     at_ += size + 2;
     return true;
   }
-  if (type != '*') return false;
+  if (type != '*' && type != '%' && type != '~' && type != '>') return false;
   if (number < 0) return reply = redis::nil_array(), true;
   reply = redis::array();
-  for (std::int64_t i = 0; i < number; ++i) {
+  if (type != '*') reply.resp3 = type == '%' ? Resp3::map : type == '~' ? Resp3::set : Resp3::push;
+  for (std::int64_t i = 0; i < (type == '%' ? 2 * number : number); ++i) {
     reply.items.emplace_back();
     if (!message(reply.items.back(), patience_ms)) return false;
   }

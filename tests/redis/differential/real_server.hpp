@@ -1,5 +1,5 @@
 // A real redis-server for the length of a test: on a free loopback port, with a folder of its own, without
-// persistence; and connections to it that speak RESP2.
+// persistence; and connections to it that read RESP2 and RESP3.
 #pragma once
 
 #include <optional>

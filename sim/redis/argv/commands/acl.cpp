@@ -36,8 +36,8 @@ RespReply acl_cat(Call& call) {
 
 RespReply acl_getuser(Call& call) {
   if (call.argv[2] != "default") return nil();
-  return array({bulk("flags"), array({bulk("on"), bulk("nopass")}), bulk("passwords"), array(), bulk("commands"),
-                bulk("+@all"), bulk("keys"), bulk("~*"), bulk("channels"), bulk("&*"), bulk("selectors"), array()});
+  return map_reply({bulk("flags"), set_reply({bulk("on"), bulk("nopass")}), bulk("passwords"), array(), bulk("commands"),
+                    bulk("+@all"), bulk("keys"), bulk("~*"), bulk("channels"), bulk("&*"), bulk("selectors"), array()});
 }
 
 RespReply acl_list(Call&) { return array({bulk("user default on nopass ~* &* +@all")}); }

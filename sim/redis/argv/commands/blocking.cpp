@@ -29,13 +29,13 @@ RespReply list_multi_pop_reply(Call& call, const Key& key, End from, std::int64_
 
 RespReply zset_pop_reply(Call& call, const Key& key, End from) {
   const ZsetValue::Item item = pop_items(call, key, from, 1).front();
-  return array({bulk(key.name), bulk(item.member), bulk(double_text(item.score))});
+  return array({bulk(key.name), bulk(item.member), double_reply(item.score)});
 }
 
 RespReply zset_multi_pop_reply(Call& call, const Key& key, End from, std::int64_t count) {
   RespReply popped = array();
   for (const ZsetValue::Item& item : pop_items(call, key, from, count))
-    popped.items.push_back(array({bulk(item.member), bulk(double_text(item.score))}));
+    popped.items.push_back(array({bulk(item.member), double_reply(item.score)}));
   return array({bulk(key.name), std::move(popped)});
 }
 

@@ -58,7 +58,7 @@ RespReply cluster_unmodelled(Call& call) {
 RespReply cluster_info(Call& call) {
   const Cluster* cluster = call.engine.cluster();
   if (cluster == nullptr) return no_cluster();
-  return bulk(
+  return verbatim_reply(
       fmt::format("cluster_state:{}\r\ncluster_slots_assigned:16384\r\ncluster_known_nodes:{}\r\n"
                   "cluster_size:{}\r\ncluster_current_epoch:{}\r\ncluster_my_epoch:{}\r\n",
                   cluster->serves() ? "ok" : "fail", cluster->known_nodes(), cluster->size(), cluster->current_epoch(),
@@ -70,7 +70,7 @@ RespReply cluster_slots(Call& call) {
   if (cluster == nullptr) return no_cluster();
   const Replication& group = *call.engine.replication();
   const auto node = [&](ProcessId id) {
-    return array({bulk(group.name_of(id)), integer(port), bulk(long_id(id.value)), array()});
+    return array({bulk(group.name_of(id)), integer(port), bulk(long_id(id.value)), map_reply()});
   };
   RespReply all = array();
   for (const auto& [range, owner] : cluster->owners().parts()) {
@@ -88,7 +88,7 @@ RespReply cluster_shards(Call& call) {
 
 RespReply cluster_nodes(Call& call) {
   const Cluster* cluster = call.engine.cluster();
-  return cluster == nullptr ? no_cluster() : bulk(cluster->describe());
+  return cluster == nullptr ? no_cluster() : verbatim_reply(cluster->describe());
 }
 
 RespReply cluster_myid(Call& call) {

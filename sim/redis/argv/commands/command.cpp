@@ -12,34 +12,34 @@ namespace lockstep::redis::commands {
 namespace {
 
 RespReply words(std::string_view text, const char* prefix = "") {
-  RespReply found = array();
+  RespReply found = set_reply();
   for_each_word(text, [&](std::string_view word) { found.items.push_back(status(fmt::format("{}{}", prefix, word))); });
   return found;
 }
 
 RespReply describe_begin(const KeyRule& rule) {
   if (rule.begin == KeyRule::Begin::index)
-    return array({bulk("type"), bulk("index"), bulk("spec"), array({bulk("index"), integer(rule.index)})});
+    return map_reply({bulk("type"), bulk("index"), bulk("spec"), map_reply({bulk("index"), integer(rule.index)})});
   if (rule.begin == KeyRule::Begin::keyword)
-    return array({bulk("type"), bulk("keyword"), bulk("spec"),
-                  array({bulk("keyword"), bulk(rule.keyword), bulk("startfrom"), integer(rule.index)})});
-  return array({bulk("type"), bulk("unknown"), bulk("spec"), array()});
+    return map_reply({bulk("type"), bulk("keyword"), bulk("spec"),
+                      map_reply({bulk("keyword"), bulk(rule.keyword), bulk("startfrom"), integer(rule.index)})});
+  return map_reply({bulk("type"), bulk("unknown"), bulk("spec"), map_reply()});
 }
 
 RespReply describe_which(const KeyRule& rule) {
-  if (rule.which == KeyRule::Which::unknown) return array({bulk("type"), bulk("unknown"), bulk("spec"), array()});
+  if (rule.which == KeyRule::Which::unknown) return map_reply({bulk("type"), bulk("unknown"), bulk("spec"), map_reply()});
   const bool range = rule.which == KeyRule::Which::range;
   const auto names = range ? std::array{"lastkey", "keystep", "limit"} : std::array{"keynumidx", "firstkey", "keystep"};
-  RespReply numbers = array();
+  RespReply numbers = map_reply();
   for (std::size_t i = 0; i < names.size(); ++i) {
     numbers.items.push_back(bulk(names[i]));
     numbers.items.push_back(integer(rule.numbers[i]));
   }
-  return array({bulk("type"), bulk(range ? "range" : "keynum"), bulk("spec"), std::move(numbers)});
+  return map_reply({bulk("type"), bulk(range ? "range" : "keynum"), bulk("spec"), std::move(numbers)});
 }
 
 RespReply describe(const KeyRule& rule) {
-  RespReply described = array();
+  RespReply described = map_reply();
   if (!rule.notes.empty()) described.items = {bulk("notes"), bulk(rule.notes)};
   for (RespReply& one : std::array{bulk("flags"), words(rule.flags), bulk("begin_search"), describe_begin(rule),
                                    bulk("find_keys"), describe_which(rule)})
@@ -54,14 +54,14 @@ bool is_subcommand_of(const CommandSpec& spec, const CommandSpec& container) {
 
 RespReply describe(const CommandSpec& spec) {
   const CommandFacts& facts = facts_of(spec);
-  RespReply tips = array(), rules = array(), subcommands = array();
+  RespReply tips = set_reply(), rules = set_reply(), subcommands = array();
   for_each_word(facts.tips, [&](std::string_view tip) { tips.items.push_back(bulk(tip)); });
   for (const KeyRule& rule : key_rules(spec)) rules.items.push_back(describe(rule));
   for (const CommandSpec& one : all_commands())
     if (is_subcommand_of(one, spec)) subcommands.items.push_back(describe(one));
   return array({bulk(spec.name), integer(spec.arity), words(facts.flags), integer(spec.first_key),
                 integer(spec.last_key), integer(spec.key_step), words(facts.categories, "@"), std::move(tips),
-                std::move(rules), std::move(subcommands)});
+                std::move(rules), subcommands.items.empty() ? set_reply() : std::move(subcommands)});
 }
 
 /// The keys of the command behind COMMAND GETKEYS or GETKEYSANDFLAGS, or a problem.
@@ -124,7 +124,7 @@ RespReply command_info(Call& call) {
   return found;
 }
 
-RespReply command_docs(Call&) { return array(); }
+RespReply command_docs(Call&) { return map_reply(); }
 
 RespReply command_getkeys(Call& call) {
   std::vector<FoundKey> keys;

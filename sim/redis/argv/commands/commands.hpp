@@ -155,6 +155,7 @@ RespReply keys(Call& call);
 RespReply lastsave(Call& call);
 RespReply latency_doctor(Call& call);
 RespReply latency_graph(Call& call);
+RespReply latency_histogram(Call& call);
 RespReply latency_latest(Call& call);
 RespReply latency_reset(Call& call);
 RespReply lcs(Call& call);

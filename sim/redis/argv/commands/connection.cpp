@@ -37,11 +37,11 @@ std::string line_of(const Engine& engine, const Connection& session) {
   return fmt::format(
       "id={} addr={} laddr={} fd=8 name={} age={} idle=0 flags={} db={} sub={} psub={} ssub={} "
       "multi={} qbuf=26 qbuf-free=20448 argv-mem=10 multi-mem=0 rbs=1024 rbp=0 obl=0 oll=0 omem=0 tot-mem=22298 "
-      "events=r cmd={} user=default redir=-1 resp=2",
+      "events=r cmd={} user=default redir=-1 resp={}",
       session.id, address_of(session), server_address, session.name, (engine.now_ms() - session.connected_at) / 1000, flags,
       session.database, session.channels.size(), session.patterns.size(), session.shard_channels.size(),
       session.in_multi ? static_cast<int>(session.queued.size()) : -1,
-      session.last_command.empty() ? "NULL" : session.last_command);
+      session.last_command.empty() ? "NULL" : session.last_command, static_cast<int>(session.protocol));
 }
 
 void reset_session(Call& call) {
@@ -53,13 +53,14 @@ void reset_session(Call& call) {
   session.replies_off = false;
   session.skip_replies = 0;
   session.tracking = {};
+  session.protocol = Protocol::resp2;
 }
 
 }  // namespace
 
 RespReply ping(Call& call) {
   if (call.count() > 2) return error("ERR wrong number of arguments for 'ping' command");
-  if (call.session.subscribed()) return array({bulk("pong"), bulk(call.count() == 2 ? call.argv[1] : "")});
+  if (call.session.in_subscriber_mode()) return array({bulk("pong"), bulk(call.count() == 2 ? call.argv[1] : "")});
   return call.count() == 2 ? bulk(call.argv[1]) : status("PONG");
 }
 
@@ -75,7 +76,7 @@ RespReply auth(Call& call) {
 }
 
 RespReply hello(Call& call) {
-  std::int64_t version = 2;
+  auto version = static_cast<std::int64_t>(call.session.protocol);
   std::size_t i = 1;
   if (call.count() > 1) {
     if (Call::Problem problem = call.read_integer(1, version, INT64_MIN, INT64_MAX,
@@ -94,10 +95,10 @@ RespReply hello(Call& call) {
       return error(fmt::format("ERR Syntax error in HELLO option '{}'", call.argv[i]));
     }
   }
-  if (version == 3) return error("NOPROTO unsupported protocol version");  // RESP3 is not modelled
-  return array({bulk("server"), bulk("redis"), bulk("version"), bulk(redis_version), bulk("proto"), integer(2),
-                bulk("id"), integer(static_cast<std::int64_t>(call.session.id)), bulk("mode"), bulk("standalone"),
-                bulk("role"), bulk("master"), bulk("modules"), array()});
+  call.session.protocol = static_cast<Protocol>(version);
+  return map_reply({bulk("server"), bulk("redis"), bulk("version"), bulk(redis_version), bulk("proto"), integer(version),
+                    bulk("id"), integer(static_cast<std::int64_t>(call.session.id)), bulk("mode"), bulk("standalone"),
+                    bulk("role"), bulk("master"), bulk("modules"), array()});
 }
 
 RespReply quit(Call& call) {
@@ -113,7 +114,7 @@ RespReply reset(Call& call) {
 RespReply client_id(Call& call) { return integer(static_cast<std::int64_t>(call.session.id)); }
 RespReply client_getname(Call& call) { return call.session.name.empty() ? nil() : bulk(call.session.name); }
 RespReply client_setname(Call& call) { return set_name(call, call.argv[2]); }
-RespReply client_info(Call& call) { return bulk(line_of(call.engine, call.session) + "\n"); }
+RespReply client_info(Call& call) { return verbatim_reply(line_of(call.engine, call.session) + "\n"); }
 
 RespReply client_list(Call& call) {
   std::vector<std::uint64_t> ids;
@@ -136,7 +137,7 @@ RespReply client_list(Call& call) {
     if (call.count() == 4 && call.word(2, "type")) wanted = call.word(3, type_of(*session));
     if (wanted && !session->closed) lines += line_of(call.engine, *session) + "\n";
   }
-  return bulk(std::move(lines));
+  return verbatim_reply(std::move(lines));
 }
 
 RespReply client_reply(Call& call) {

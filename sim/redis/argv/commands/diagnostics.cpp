@@ -20,11 +20,12 @@ RespReply slowlog_len(Call&) { return integer(0); }
 RespReply slowlog_reset(Call&) { return ok(); }
 RespReply latency_reset(Call&) { return integer(0); }
 RespReply latency_latest(Call&) { return array(); }
+RespReply latency_histogram(Call&) { return map_reply(); }
 RespReply latency_graph(Call& call) {
   return error(fmt::format("ERR No samples available for event '{}'", call.argv[2]));
 }
 RespReply latency_doctor(Call&) {
-  return bulk(
+  return verbatim_reply(
       "I'm sorry, Dave, I can't do that. Latency monitoring is disabled in this Redis instance. You may use \"CONFIG "
       "SET latency-monitor-threshold <milliseconds>.\" in order to enable it. If we weren't in a deep space mission "
       "I'd "
@@ -43,7 +44,7 @@ RespReply memory_usage(Call& call) {
 }
 
 RespReply memory_doctor(Call&) {
-  return bulk(
+  return verbatim_reply(
       "Hi Sam, this instance is empty or is using very little memory, my issues detector can't be used in these "
       "conditions. Please, leave for your mission on Earth and fill it with some data. The new Sam and I will be back "
       "to our programming as soon as I finished rebooting.\n");

@@ -34,9 +34,9 @@ RespReply function_list(Call& call) {
 }
 
 RespReply function_stats(Call&) {
-  return array(
+  return map_reply(
       {bulk("running_script"), nil(), bulk("engines"),
-       array({bulk("LUA"), array({bulk("libraries_count"), integer(0), bulk("functions_count"), integer(0)})})});
+       map_reply({bulk("LUA"), map_reply({bulk("libraries_count"), integer(0), bulk("functions_count"), integer(0)})})});
 }
 
 }  // namespace lockstep::redis::commands

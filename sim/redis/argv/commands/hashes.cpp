@@ -31,7 +31,7 @@ RespReply value_reply(const HashValue& hash, std::string_view field) {
 RespReply list_all(Call& call, bool fields, bool values) {
   const Key key = call.key(call.argv[1]);
   if (key.is_other_than<HashValue>()) return wrong_type();
-  RespReply all = array();
+  RespReply all = fields && values ? map_reply() : array();
   if (key.exists())
     key.as<HashValue>().each([&](const std::string& field, const std::string& value) {
       if (fields) all.items.push_back(bulk(field));
@@ -135,8 +135,10 @@ RespReply hrandfield(Call& call) {
   const HashValue& hash = key.as<HashValue>();
   RespReply chosen = array();
   for (const std::size_t n : picks.choose(call.engine, hash.size())) {
-    chosen.items.push_back(bulk(hash.at(n).first));
-    if (picks.with_values) chosen.items.push_back(bulk(hash.at(n).second));
+    if (picks.with_values)
+      append_pair(call.session.protocol, chosen, bulk(hash.at(n).first), bulk(hash.at(n).second));
+    else
+      chosen.items.push_back(bulk(hash.at(n).first));
   }
   return picks.counted ? chosen : std::move(chosen.items.front());
 }

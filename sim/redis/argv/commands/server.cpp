@@ -91,11 +91,11 @@ RespReply info(Call& call) {
     if (!text.empty()) text += "\r\n";
     text += section.text;
   }
-  return bulk(std::move(text));
+  return verbatim_reply(std::move(text));
 }
 
 RespReply config_get(Call& call) {
-  RespReply found = array();
+  RespReply found = map_reply();
   std::vector<std::string> seen;
   for (std::size_t i = 2; i < call.count(); ++i)
     for (auto& [name, value] : call.engine.config().matching(call.argv[i])) {
@@ -132,6 +132,6 @@ RespReply config_resetstat(Call&) { return ok(); }
 RespReply config_rewrite(Call&) { return error("ERR The server is running without a config file"); }
 
 RespReply lastsave(Call& call) { return integer(call.engine.started_at() / 1000); }
-RespReply lolwut(Call&) { return bulk(fmt::format("Redis ver. {}\n", redis_version)); }
+RespReply lolwut(Call&) { return verbatim_reply(fmt::format("Redis ver. {}\n", redis_version)); }
 
 }  // namespace lockstep::redis::commands

@@ -14,7 +14,7 @@ namespace {
 enum class Algebra : std::uint8_t { intersection, union_of_all, difference };
 
 RespReply members_reply(const SetValue& set) {
-  RespReply members = array();
+  RespReply members = set_reply();
   for (std::string& member : set.members()) members.items.push_back(bulk(std::move(member)));
   return members;
 }
@@ -114,7 +114,7 @@ RespReply scard(Call& call) { return size_reply<SetValue>(call); }
 
 RespReply smembers(Call& call) {
   const Key key = call.key(call.argv[1]);
-  if (!key.exists()) return array();
+  if (!key.exists()) return set_reply();
   if (key.is_other_than<SetValue>()) return wrong_type();
   return members_reply(key.as<SetValue>());
 }
@@ -128,10 +128,10 @@ RespReply spop(Call& call) {
             call.read_integer(2, count, 0, INT64_MAX, "ERR value is out of range, must be positive"))
       return std::move(*problem);
   const Key key = call.key(call.argv[1]);
-  if (!key.exists()) return counted ? array() : nil();
+  if (!key.exists()) return counted ? set_reply() : nil();
   if (key.is_other_than<SetValue>()) return wrong_type();
   SetValue& set = key.as<SetValue>();
-  RespReply popped = array();
+  RespReply popped = set_reply();
   for (; count > 0 && !set.empty(); --count) {
     std::string member = set.at(call.engine.random_below(set.size()));
     set.remove(member);

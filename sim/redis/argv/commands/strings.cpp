@@ -304,7 +304,7 @@ RespReply lcs(Call& call) {
     }
   }
   close();
-  if (want_ranges) return array({bulk("matches"), std::move(ranges), bulk("len"), integer(length)});
+  if (want_ranges) return map_reply({bulk("matches"), std::move(ranges), bulk("len"), integer(length)});
   return bulk(std::move(common));
 }
 

@@ -1,5 +1,6 @@
 // CLIENT TRACKING and its kin. Over RESP2 a server tells a client only through another one, which is not modelled; so
-// tracking can be switched on, and nothing comes of it.
+// tracking can be switched on, and nothing comes of it. Over RESP3 it is refused: a client would trust a cache that is
+// never invalidated.
 // Source: redis/redis 7.0, src/networking.c (clientCommand), src/tracking.c (checkPrefixCollisionsOrReply).
 #include <fmt/format.h>
 
@@ -86,6 +87,8 @@ RespReply client_tracking(Call& call) {
   }
   if (!call.word(2, "on")) return syntax_error();
   if (Call::Problem problem = incompatible(now, wanted)) return std::move(*problem);
+  if (call.session.protocol == Protocol::resp3)
+    return error("ERR CLIENT TRACKING over RESP3 is not modelled by this simulated server");
   if (wanted.broadcast && wanted.prefixes.empty()) wanted.prefixes.emplace_back();
   for (std::string& known : now.prefixes)
     if (std::find(wanted.prefixes.begin(), wanted.prefixes.end(), known) == wanted.prefixes.end())
@@ -113,14 +116,14 @@ RespReply client_getredir(Call& call) { return integer(call.session.tracking.on 
 
 RespReply client_trackinginfo(Call& call) {
   const Tracking& tracking = call.session.tracking;
-  RespReply flags = array({bulk(tracking.on ? "on" : "off")}), prefixes = array();
+  RespReply flags = set_reply({bulk(tracking.on ? "on" : "off")}), prefixes = array();
   if (tracking.broadcast) flags.items.push_back(bulk("bcast"));
   if (tracking.opt_in) flags.items.push_back(bulk("optin"));
   if (tracking.opt_out) flags.items.push_back(bulk("optout"));
   if (tracking.no_loop) flags.items.push_back(bulk("noloop"));
   for (const std::string& prefix : tracking.prefixes) prefixes.items.push_back(bulk(prefix));
-  return array({bulk("flags"), std::move(flags), bulk("redirect"), client_getredir(call), bulk("prefixes"),
-                std::move(prefixes)});
+  return map_reply({bulk("flags"), std::move(flags), bulk("redirect"), client_getredir(call), bulk("prefixes"),
+                    std::move(prefixes)});
 }
 
 }  // namespace lockstep::redis::commands

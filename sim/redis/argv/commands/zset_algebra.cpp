@@ -129,8 +129,10 @@ RespReply zset_reply(Call& call, ZsetAlgebra algebra) {
   RespReply found = array();
   const ZsetValue result = combine(what, algebra);
   for (const ZsetValue::Item& item : result.items()) {
-    found.items.push_back(bulk(item.member));
-    if (what.with_scores) found.items.push_back(bulk(double_text(item.score)));
+    if (what.with_scores)
+      append_pair(call.session.protocol, found, bulk(item.member), double_reply(item.score));
+    else
+      found.items.push_back(bulk(item.member));
   }
   return found;
 }

@@ -89,8 +89,10 @@ RespReply range_generic(Call& call, RangeRequest request, bool unified) {
   RespReply found = array();
   if (!key.exists()) return found;
   for (const ZsetValue::Item& item : select_items(key.as<ZsetValue>(), request)) {
-    found.items.push_back(bulk(item.member));
-    if (request.with_scores) found.items.push_back(bulk(double_text(item.score)));
+    if (request.with_scores)
+      append_pair(call.session.protocol, found, bulk(item.member), double_reply(item.score));
+    else
+      found.items.push_back(bulk(item.member));
   }
   return found;
 }

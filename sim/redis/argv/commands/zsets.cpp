@@ -97,7 +97,7 @@ RespReply add_generic(Call& call, AddOptions options) {
     if (*what != Added::same) call.create_or_get<ZsetValue>(key).set(member, score);
     added += *what == Added::added;
     updated += *what == Added::updated;
-    if (options.increment) reply = bulk(double_text(score));
+    if (options.increment) reply = double_reply(score);
   }
   if (added + updated > 0) call.changed(key);
   if (options.increment || reply.is_error()) return reply;
@@ -115,10 +115,9 @@ RespReply pop_generic(Call& call, End end) {
   if (!key.exists()) return array();
   if (key.is_other_than<ZsetValue>()) return wrong_type();
   RespReply popped = array();
-  for (const ZsetValue::Item& item : pop_items(call, key, end, count)) {
-    popped.items.push_back(bulk(item.member));
-    popped.items.push_back(bulk(double_text(item.score)));
-  }
+  const Protocol layout = call.count() == 3 ? call.session.protocol : Protocol::resp2;  // one pair is never nested
+  for (const ZsetValue::Item& item : pop_items(call, key, end, count))
+    append_pair(layout, popped, bulk(item.member), double_reply(item.score));
   return popped;
 }
 
@@ -134,7 +133,7 @@ RespReply rank_generic(Call& call, bool reverse) {
 
 RespReply score_reply(const Key& key, std::string_view member) {
   const std::optional<double> score = key.exists() ? key.as<ZsetValue>().score(member) : std::nullopt;
-  return score ? bulk(double_text(*score)) : nil();
+  return score ? double_reply(*score) : nil();
 }
 
 }  // namespace
@@ -174,7 +173,7 @@ RespReply zmpop(Call& call) {
     if (!key.exists()) continue;
     RespReply popped = array();
     for (const ZsetValue::Item& item : pop_items(call, key, options.from, options.count))
-      popped.items.push_back(array({bulk(item.member), bulk(double_text(item.score))}));
+      popped.items.push_back(array({bulk(item.member), double_reply(item.score)}));
     return array({bulk(name), std::move(popped)});
   }
   return nil_array();
@@ -189,8 +188,11 @@ RespReply zrandmember(Call& call) {
   const ZsetValue& zset = key.as<ZsetValue>();
   RespReply chosen = array();
   for (const std::size_t n : picks.choose(call.engine, zset.size())) {
-    chosen.items.push_back(bulk(zset.items()[n].member));
-    if (picks.with_values) chosen.items.push_back(bulk(double_text(zset.items()[n].score)));
+    const ZsetValue::Item& item = zset.items()[n];
+    if (picks.with_values)
+      append_pair(call.session.protocol, chosen, bulk(item.member), double_reply(item.score));
+    else
+      chosen.items.push_back(bulk(item.member));
   }
   return picks.counted ? chosen : std::move(chosen.items.front());
 }

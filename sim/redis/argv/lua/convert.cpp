@@ -1,8 +1,9 @@
 #include "sim/redis/argv/lua/convert.hpp"
 
 #include <cmath>
+#include <cstdlib>
 
-#include "sim/redis/number.hpp"
+#include "sim/redis/argv/script.hpp"
 
 namespace lockstep::redis::lua {
 namespace {
@@ -44,7 +45,7 @@ bool field(lua_State* lua, const char* name, int type) {
 }
 
 RespReply convert_pairs(lua_State* lua, bool values, Budget& budget) {
-  RespReply reply = array();
+  RespReply reply = values ? map_reply() : set_reply();
   lua_pushnil(lua);
   while (lua_next(lua, -2) != 0) {
     lua_pushvalue(lua, -2);  // the key, once more, to be consumed
@@ -56,6 +57,22 @@ RespReply convert_pairs(lua_State* lua, bool values, Budget& budget) {
   return reply;
 }
 
+// Like `field`, for a table with a format and a string.
+bool verbatim_field(lua_State* lua, RespReply& reply) {
+  if (!field(lua, "verbatim_string", LUA_TTABLE)) return false;
+  if (field(lua, "format", LUA_TSTRING)) {
+    const std::string format = lua_tostring(lua, -1);
+    lua_pop(lua, 1);
+    if (field(lua, "string", LUA_TSTRING)) {
+      reply = verbatim_reply(string_at(lua, -1), format);
+      lua_pop(lua, 1);
+      return true;
+    }
+  }
+  lua_pop(lua, 1);
+  return false;
+}
+
 RespReply convert_table(lua_State* lua, Budget& budget) {
   RespReply reply;
   if (field(lua, "err", LUA_TSTRING)) {
@@ -63,20 +80,15 @@ RespReply convert_table(lua_State* lua, Budget& budget) {
   } else if (field(lua, "ok", LUA_TSTRING)) {
     reply = status(without_line_ends(string_at(lua, -1)));
   } else if (field(lua, "double", LUA_TNUMBER)) {
-    reply = bulk(double_text(lua_tonumber(lua, -1)));
+    reply = double_reply(lua_tonumber(lua, -1));
+  } else if (field(lua, "big_number", LUA_TSTRING)) {
+    reply = big_number_reply(without_line_ends(string_at(lua, -1)));
+  } else if (verbatim_field(lua, reply)) {
+    // `reply` is set
   } else if (field(lua, "map", LUA_TTABLE)) {
     reply = convert_pairs(lua, true, budget);
   } else if (field(lua, "set", LUA_TTABLE)) {
     reply = convert_pairs(lua, false, budget);
-  } else if (field(lua, "big_number", LUA_TSTRING)) {
-    reply = bulk(without_line_ends(string_at(lua, -1)));
-  } else if (field(lua, "verbatim_string", LUA_TTABLE)) {
-    if (field(lua, "string", LUA_TSTRING)) {
-      reply = bulk(string_at(lua, -1));
-      lua_pop(lua, 1);
-    } else {
-      reply = nil();
-    }
   } else {
     reply = array();
     for (int i = 1;; ++i) {
@@ -102,6 +114,7 @@ RespReply convert_top(lua_State* lua, Budget& budget) {
     case LUA_TSTRING:
       return bulk(string_at(lua, -1));
     case LUA_TBOOLEAN:
+      if (engine_of(lua).protocol() == Protocol::resp3) return boolean_reply(lua_toboolean(lua, -1) != 0);
       return lua_toboolean(lua, -1) != 0 ? integer(1) : nil();
     case LUA_TNUMBER:
       return integer(truncated(lua_tonumber(lua, -1)));
@@ -116,10 +129,48 @@ RespReply convert_top(lua_State* lua, Budget& budget) {
   }
 }
 
+// Replaces the value on top by a table that has it under this name.
+void wrap_as(lua_State* lua, const char* name) {
+  lua_createtable(lua, 0, 1);
+  lua_insert(lua, -2);
+  lua_setfield(lua, -2, name);
+}
+
+void push_pairs(lua_State* lua, const RespReply& reply, bool values) {
+  lua_newtable(lua);
+  for (std::size_t i = 0; i < reply.items.size(); ++i) {
+    push_reply(lua, reply.items[i]);
+    if (values)
+      push_reply(lua, reply.items[++i]);
+    else
+      lua_pushboolean(lua, 1);
+    lua_rawset(lua, -3);
+  }
+  wrap_as(lua, values ? "map" : "set");
+}
+
 }  // namespace
 
 void push_reply(lua_State* lua, const RespReply& reply) {
   luaL_checkstack(lua, 4, "not enough space for a reply");
+  switch (reply.resp3) {
+    case RespReply::Resp3::null:
+      return lua_pushnil(lua);
+    case RespReply::Resp3::real:
+      lua_pushnumber(lua, std::strtod(reply.text.c_str(), nullptr));
+      return wrap_as(lua, "double");
+    case RespReply::Resp3::verbatim:
+      lua_pushlstring(lua, reply.text.data(), reply.text.size());
+      wrap_as(lua, "string");
+      lua_pushlstring(lua, reply.format.data(), reply.format.size());
+      lua_setfield(lua, -2, "format");
+      return wrap_as(lua, "verbatim_string");
+    case RespReply::Resp3::map:
+    case RespReply::Resp3::set:
+      return push_pairs(lua, reply, reply.resp3 == RespReply::Resp3::map);
+    default:  // no command that a script may call answers with a boolean, a big number or a push
+      break;
+  }
   switch (reply.kind) {
     case RespReply::Type::status:
       lua_createtable(lua, 0, 1);

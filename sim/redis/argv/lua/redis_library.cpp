@@ -64,6 +64,7 @@ int setresp(lua_State* lua) {
   if (lua_gettop(lua) != 1) return raise(lua, "redis.setresp() requires one argument.");
   const double version = lua_tonumber(lua, 1);
   if (version != 2 && version != 3) return raise(lua, "RESP version must be 2 or 3.");
+  engine_of(lua).set_protocol(version == 3 ? Protocol::resp3 : Protocol::resp2);
   return 0;
 }
 
