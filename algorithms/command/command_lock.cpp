@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/child/client_crash.hpp"
 #include "sim/trace/abbreviated.hpp"
 
 namespace lockstep {
@@ -17,7 +18,7 @@ void CommandLock::begin(Client& client, LeaseHolder& holder) {
   client_ = &client;
   holder_ = &holder;
   process_ = LockProcess::of_this_thread();
-  number_ = process_->next_client();
+  number_ = process_->add_client(client.name());
   sockets_.emplace(client, static_cast<Sockets::Owner&>(*this));
   timer_.emplace(client.strand(), [this] {
     wake_us_.reset();
@@ -95,18 +96,20 @@ void CommandLock::socket_received(std::int64_t socket, std::string_view bytes) {
 void CommandLock::socket_closed(std::int64_t socket) { send_event("closed", fmt::format(",\"socket\":{}", socket)); }
 
 void CommandLock::send_event(std::string_view event, const std::string& fields) {
+  if (has_crashed_) return;
   const MonotonicTime now = client_->monotonic_now();
   if (std::exchange(last_event_, now) != now) events_at_that_time_ = 0;
   if (++events_at_that_time_ > events_per_instant_max)
     process_->fail(
         fmt::format("keeps a client busy for over {} events without any time passing", events_per_instant_max));
   const protocol::Answer answer = protocol::parse_answer(
-      process_->exchange(fmt::format(R"({{"event":"{}","client":{},"monotonic_us":{},"wall_us":{}{}}})", event, number_,
+      process_->answer_to(number_, event, fmt::format(R"(,"monotonic_us":{},"wall_us":{}{})",
                                      now.since_zero() / 1us, client_->wall_now().since_zero() / 1us, fields)));
   if (!answer.problem.empty()) process_->fail(answer.problem);
   if (event == "start") key_prefix_ = answer.key_prefix;
   set_timer(answer.wake_us);
-  for (const protocol::Action& action : answer.actions) carry_out(action);
+  for (const protocol::Action& action : answer.actions)
+    if (!has_crashed_) carry_out(action);
 }
 
 void CommandLock::set_timer(std::optional<std::int64_t> wake_us) {
@@ -118,7 +121,7 @@ void CommandLock::set_timer(std::optional<std::int64_t> wake_us) {
 LocalTime CommandLock::validity_of(const protocol::Action& action) const {
   if (!action.valid_until_us) return last_write_ + options_.ttl;
   if (*action.valid_until_us == protocol::forever) return LocalTime::never(ClockKind::monotonic);
-  return {ClockKind::wall, *action.valid_until_us * 1us};
+  return {action.validity_clock, *action.valid_until_us * 1us};
 }
 
 void CommandLock::carry_out(const protocol::Action& action) {
@@ -151,6 +154,10 @@ void CommandLock::carry_out(const protocol::Action& action) {
       }
       break;
     }
+    case Kind::crash:
+      has_crashed_ = true;
+      crash_client(*client_, action.text);
+      break;
     case Kind::renewed:
     case Kind::lost: {
       const auto* held = leases_.find_if([&](const HeldLeases::Entry& one) { return one.handle == action.number; });

@@ -53,6 +53,7 @@ class CommandLock final : public Lock, private Sockets::Owner {
   std::shared_ptr<LockProcess> process_;
   std::uint32_t number_ = 0;
   std::string key_prefix_;
+  bool has_crashed_ = false;
 
   std::int64_t last_call_ = 0;
   std::map<std::int64_t, std::weak_ptr<Return>> returns_;   // expired if the program has cancelled the call

@@ -104,9 +104,14 @@ std::string ChildProcess::how_it_ended() {
 }
 
 ChildProcess::Line ChildProcess::exchange(std::string_view input, std::chrono::seconds timeout) {
+  return exchange_lines(input, timeout, 1);
+}
+
+ChildProcess::Line ChildProcess::exchange_lines(std::string_view input, std::chrono::seconds timeout, std::size_t lines) {
   using RealClock = std::chrono::steady_clock;
   constexpr std::chrono::milliseconds slice{100};
   std::string text;
+  std::size_t line_begin = 0;
   for (RealClock::duration waited{0}; waited < timeout;) {
     if (!input.empty())
       input.remove_prefix(
@@ -126,10 +131,14 @@ ChildProcess::Line ChildProcess::exchange(std::string_view input, std::chrono::s
     if (size < 0) continue;
     const std::size_t known = text.size();
     text.append(block.data(), static_cast<std::size_t>(size));
-    const std::size_t end = text.find('\n', known);
-    if (end == text.size() - 1) return {text.substr(0, end), ""};
-    if (end != std::string::npos) return {std::move(text), "wrote several lines where one was expected"};
-    if (text.size() > line_bytes_max) return {std::move(text), "wrote a line of over 4 MB"};
+    for (std::size_t end = text.find('\n', known); end != std::string::npos; end = text.find('\n', line_begin)) {
+      line_begin = end + 1;
+      waited = {};
+      if (--lines > 0) continue;
+      if (end == text.size() - 1) return {text.substr(0, end), ""};
+      return {std::move(text), "wrote several lines where one was expected"};
+    }
+    if (text.size() - line_begin > line_bytes_max) return {std::move(text), "wrote a line of over 4 MB"};
   }
   return {std::move(text), fmt::format("did not answer within {} s of real time", timeout.count())};
 }

@@ -27,6 +27,8 @@ class ChildProcess {
 
   /// Writes `input` and reads one line, within `timeout` of real time.
   Line exchange(std::string_view input, std::chrono::seconds timeout);
+  /// The same for so many lines, which it joins with line feeds.
+  Line exchange_lines(std::string_view input, std::chrono::seconds timeout, std::size_t lines);
   /// The end of what it has written to its standard error.
   const std::string& error_output() const { return error_output_; }
 

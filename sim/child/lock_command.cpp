@@ -10,6 +10,8 @@
 #include <vector>
 
 #include "sim/child/child_process.hpp"
+#include "sim/child/client_crash.hpp"
+#include "sim/child/known_answers.hpp"
 #include "sim/child/protocol.hpp"
 #include "sim/kernel/lock_error.hpp"
 #include "sim/kernel/random.hpp"
@@ -20,16 +22,14 @@ namespace {
 
 /// What all threads share.
 struct LockCommand {
-  struct KnownAnswer {
-    std::uint64_t history = 0, answer = 0;
-  };
-  static constexpr std::size_t known_answers_max = std::size_t{1} << 16;
-
   std::string command;
   std::atomic<bool> is_unused = false;
+  std::atomic<bool> is_isolated = false;
+  std::atomic<bool> has_diverged = false;
+  std::atomic<std::uint64_t> runs = 0;
   std::mutex mutex;
   std::vector<std::unique_ptr<ChildProcess>> idle;
-  std::vector<KnownAnswer> known_answers;  // by history; a later one replaces an earlier one
+  KnownAnswers known_answers;
 };
 
 LockCommand& the_lock_command() {
@@ -61,13 +61,17 @@ std::string indented_lines(std::string_view text) {
 void set_lock_command(std::string command) {
   LockCommand& shared = the_lock_command();
   shared.is_unused = !command.empty();
-  shared.known_answers.assign(command.empty() ? 0 : LockCommand::known_answers_max, {});
+  shared.is_isolated = shared.has_diverged = false;
+  shared.runs = 0;
+  shared.known_answers.clear();
+  if (!command.empty()) add_client_crash_check();
   shared.command = std::move(command);
   shared.idle.clear();
 }
 
 const std::string& lock_command() { return the_lock_command().command; }
 bool is_first_use_of_lock_command() { return the_lock_command().is_unused.exchange(false); }
+bool has_lock_command_diverged() { return the_lock_command().has_diverged; }
 
 std::shared_ptr<LockProcess> LockProcess::of_this_thread() {
   thread_local std::weak_ptr<LockProcess> in_use;
@@ -80,14 +84,22 @@ LockProcess::LockProcess() {
   LockCommand& shared = the_lock_command();
   if (shared.command.empty())
     fail_lock("this scenario needs its lock as an option, such as --lock-command 'node my-lock.js'");
-  if (const std::lock_guard guard(shared.mutex); !shared.idle.empty()) {
+  runs_before_ = shared.runs++;
+  if (!shared.is_isolated) take_child();
+}
+
+/// The second run repeats the first in a new process, which shows what differs between invocations.
+void LockProcess::take_child() {
+  LockCommand& shared = the_lock_command();
+  if (const std::lock_guard guard(shared.mutex); !shared.idle.empty() && runs_before_ != 1) {
     child_ = std::move(shared.idle.back());
     shared.idle.pop_back();
   }
   if (child_ == nullptr) {
     child_ = std::make_unique<ChildProcess>(shared.command);
-    if (const std::string problem = protocol::problem_of_greeting(read_answer("", true)); !problem.empty())
-      fail(problem);
+    const std::string greeting = read_answers("", 1, true);
+    if (const std::string problem = protocol::problem_of_greeting(greeting); !problem.empty()) fail(problem);
+    shared.is_isolated = protocol::greets_as_isolated(greeting);
   }
   if (const protocol::Answer answer = protocol::parse_answer(exchange(R"({"event":"reset"})")); !answer.problem.empty())
     fail(answer.problem);
@@ -100,9 +112,15 @@ LockProcess::~LockProcess() {
   shared.idle.push_back(std::move(child_));
 }
 
-std::string LockProcess::read_answer(std::string_view input, bool is_starting) {
-  ChildProcess::Line line = child_->exchange(input, answer_timeout(is_starting));
+std::uint32_t LockProcess::add_client(std::string_view name) {
+  clients_.push_back({.name = std::string(name)});
+  return static_cast<std::uint32_t>(clients_.size());
+}
+
+std::string LockProcess::read_answers(std::string_view input, std::size_t lines, bool is_starting) {
+  ChildProcess::Line line = child_->exchange_lines(input, answer_timeout(is_starting), lines);
   if (line.failure.empty()) return std::move(line.text);
+  if (lines > 1) line.text.erase(0, line.text.rfind('\n', line.text.size() - 2) + 1);
   if (!line.text.empty()) line.failure += fmt::format(", with the output \"{}\"", abbreviated(line.text, 100));
   if (line.failure.starts_with("did not answer"))
     line.failure += is_starting ? "; does it start a Lockstep adapter?" : "; is there a loop that never waits?";
@@ -110,26 +128,45 @@ std::string LockProcess::read_answer(std::string_view input, bool is_starting) {
 }
 
 std::string LockProcess::exchange(std::string event) {
+  if (child_ == nullptr) take_child();
   history_ = random::mix(history_ ^ random::hash(event));
-  event += '\n';
-  std::string answer = read_answer(event, false);
-  const LockCommand::KnownAnswer now{history_, random::hash(answer)};
+  return send({{std::move(event), history_}}, "the adapter");
+}
+
+std::string LockProcess::answer_to(std::uint32_t client, std::string_view event, std::string_view fields) {
   LockCommand& shared = the_lock_command();
-  std::unique_lock guard(shared.mutex);
-  const LockCommand::KnownAnswer before =
-      std::exchange(shared.known_answers[history_ % shared.known_answers.size()], now);
-  guard.unlock();
-  if (before.history == now.history && before.answer != now.answer)
-    fail(
-        fmt::format("is not deterministic: the same events got another answer than in an earlier run. Does it use real "
-                    "time, unseeded randomness, or state that outlives a run?\nevent:  {}\nanswer: {}",
-                    abbreviated(event, 200), abbreviated(answer, 300)));
+  Conversation& own = clients_.at(client - 1);
+  std::uint64_t& history = shared.is_isolated ? own.history : history_;
+  history = random::mix(random::mix(history ^ random::hash(event)) ^ random::hash(fields)) + (shared.is_isolated ? 0 : client);
+  own.unsent.push_back({fmt::format(R"({{"event":"{}","client":{}{}}})", event, client, fields), history});
+  if (shared.is_isolated && runs_before_ > 1)
+    if (std::optional<std::string> known = shared.known_answers.find(history)) return std::move(*known);
+  if (child_ == nullptr) take_child();
+  return send(std::exchange(own.unsent, {}), own.name);
+}
+
+std::string LockProcess::send(const std::vector<Event>& events, std::string_view client) {
+  LockCommand& shared = the_lock_command();
+  std::string input;
+  for (const Event& event : events) (input += event.line) += '\n';
+  const std::string answers = read_answers(input, events.size(), false);
+  std::string answer;
+  std::size_t begin = 0;
+  for (const Event& event : events) {
+    const std::size_t end = std::min(answers.find('\n', begin), answers.size());
+    answer = answers.substr(begin, end - begin);
+    begin = end + 1;
+    if (const std::optional<std::string> earlier = shared.known_answers.add(event.history, answer)) {
+      shared.has_diverged = true;
+      fail(difference_words(client, event.line, *earlier, answer));
+    }
+  }
   return answer;
 }
 
 void LockProcess::fail(std::string_view what) {
   std::string message = fmt::format("the lock command `{}` {}", lock_command(), indented_lines(what));
-  if (!child_->error_output().empty())
+  if (child_ != nullptr && !child_->error_output().empty())
     message += "\n  Its last error output:\n  " + indented_lines(child_->error_output());
   child_.reset();
   fail_lock(message);

@@ -13,6 +13,11 @@ namespace {
 
 using Value = nlohmann::json;
 
+std::string one_line(std::string text) {
+  std::replace_if(text.begin(), text.end(), [](unsigned char c) { return c < ' ' || c == 0x7f; }, ' ');
+  return abbreviated(text, 300);
+}
+
 /// Reads the fields of one line and keeps its first problem.
 class AnswerReader {
  public:
@@ -98,6 +103,7 @@ class AnswerReader {
     if (kind == "write") return {Kind::write, whole(object, "socket"), bytes(object)};
     if (kind == "close") return {Kind::close, whole(object, "socket")};
     if (kind == "lost") return {Kind::lost, whole(object, "lease")};
+    if (kind == "crash") return {Kind::crash, 0, one_line(text(object, "reason"))};
     Action action{kind == "renewed" ? Kind::renewed : Kind::end_call};
     if (kind == "renewed") {
       action.number = whole(object, "lease");
@@ -107,9 +113,13 @@ class AnswerReader {
       action.outcome = outcome == "yes" ? Outcome::yes : outcome == "no" ? Outcome::no : Outcome::unknown;
       if (action.outcome == Outcome::unknown && outcome != "unknown") expected("the outcome yes, no or unknown");
     } else {
-      expected("the action connect, write, close, return, renewed or lost");
+      expected("the action connect, write, close, return, renewed, lost or crash");
     }
     if (!field(object, "valid_until_us").is_null()) action.valid_until_us = time(object, "valid_until_us");
+    if (!field(object, "valid_until_monotonic_us").is_null()) {
+      action.valid_until_us = time(object, "valid_until_monotonic_us");
+      action.validity_clock = ClockKind::monotonic;
+    }
     if (!field(object, "fencing_token").is_null()) action.fencing_token = whole(object, "fencing_token");
     return action;
   }
@@ -145,6 +155,11 @@ std::string problem_of_greeting(std::string_view line) {
   AnswerReader reader(line);
   reader.read_greeting();
   return std::move(reader.problem);
+}
+
+bool greets_as_isolated(std::string_view line) {
+  const Value greeting = Value::parse(line, nullptr, false);
+  return greeting.contains("isolated") && greeting["isolated"] == true;
 }
 
 std::string json_of_text(std::string_view text) { return json_string(text, false); }

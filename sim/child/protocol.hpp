@@ -15,14 +15,15 @@ namespace lockstep::protocol {
 inline constexpr std::int64_t forever = std::int64_t{1} << 52;
 
 struct Action {
-  enum class Kind : std::uint8_t { connect, write, close, end_call, renewed, lost };
+  enum class Kind : std::uint8_t { connect, write, close, end_call, renewed, lost, crash };
 
   Kind kind{};
   std::int64_t number = 0;  ///< of its socket, call or lease
-  std::string text;         ///< the host, or the bytes
+  std::string text;         ///< the host, the bytes, or the reason of a crash
   Outcome outcome = Outcome::none;
   std::optional<std::int64_t> valid_until_us;
   std::int64_t fencing_token = 0;
+  ClockKind validity_clock = ClockKind::wall;
 };
 
 struct Answer {
@@ -36,6 +37,8 @@ struct Answer {
 Answer parse_answer(std::string_view line);
 /// As Answer::problem, of the child's first line.
 std::string problem_of_greeting(std::string_view line);
+/// Whether it promises that a client's answers depend on that client's events alone.
+bool greets_as_isolated(std::string_view line);
 
 /// As JSON strings, in quotes.
 std::string json_of_text(std::string_view text);
