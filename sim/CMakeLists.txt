@@ -61,6 +61,7 @@ lockstep_library(format OPTIMISE -Og PARTS story/format
 lockstep_library(measurements OPTIMISE -O1 PARTS story/format/measurements LINKS lockstep::format Libcsv::Libcsv)
 lockstep_library(story OPTIMISE -O2 PARTS story LINKS lockstep::format Threads::Threads)
 target_sources(lockstep_story PRIVATE ${per_run})
+target_compile_definitions(lockstep_story PRIVATE LOCKSTEP_INSTALLED_CATALOGUE="${installed_catalogue}")
 
 # What a run comes to: its index, the causes of its violations, and the verdict.
 set(causality ${CMAKE_CURRENT_SOURCE_DIR}/analysis/index/causality.cpp)
