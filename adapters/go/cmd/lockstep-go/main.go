@@ -1,0 +1,68 @@
+// Command lockstep-go compiles a lock file to WebAssembly and runs it for Lockstep's option --lock-command.
+package main
+
+import (
+	"flag"
+	"fmt"
+	"os"
+	"runtime"
+
+	"lockstep.invalid/lockstep.git/adapters/go/internal/build"
+	"lockstep.invalid/lockstep.git/adapters/go/internal/host"
+	"lockstep.invalid/lockstep.git/adapters/go/lockstep"
+)
+
+const usage = `Usage:
+  lockstep run SCENARIO --lock-command 'go tool lockstep-go PACKAGE [ARGUMENT...]'
+  go tool lockstep-go -build PACKAGE...    only compile, so that the next start is quick
+  go tool lockstep-go -version
+`
+
+func main() {
+	onlyBuild, version := flag.Bool("build", false, ""), flag.Bool("version", false, "")
+	flag.Usage = func() { fmt.Fprint(os.Stderr, usage) }
+	flag.Parse()
+	switch {
+	case *version:
+		fmt.Println("lockstep-go", lockstep.Version)
+	case flag.NArg() == 0, !*onlyBuild && isTerminal(os.Stdin):
+		flag.Usage()
+		os.Exit(2)
+	case *onlyBuild:
+		for _, pkg := range flag.Args() {
+			if _, err := load([]string{pkg}); err != nil {
+				fmt.Fprintln(os.Stderr, "lockstep-go:", err)
+				os.Exit(1)
+			}
+		}
+	default:
+		program, err := load(flag.Args())
+		if err == nil {
+			runtime.GOMAXPROCS(1) // one process runs at a time, and idle threads would spin
+			err = program.Serve(os.Stdin, os.Stdout)
+		}
+		if err != nil {
+			fmt.Println(host.ErrorLine(err))
+			os.Exit(1)
+		}
+	}
+}
+
+// load takes the package and its arguments.
+func load(args []string) (*host.Program, error) {
+	folder, err := build.Open(args[0])
+	if err != nil {
+		return nil, err
+	}
+	defer folder.Close()
+	module, err := folder.Build()
+	if err != nil {
+		return nil, err
+	}
+	return host.Load(module, folder.MachineCode(module), args, os.Stderr)
+}
+
+func isTerminal(file *os.File) bool {
+	info, err := file.Stat()
+	return err == nil && info.Mode()&os.ModeCharDevice != 0
+}

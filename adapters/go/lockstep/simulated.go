@@ -1,0 +1,42 @@
+//go:build lockstep
+
+// The boundary to the host, and to what internal/build adds to the standard library.
+
+package lockstep
+
+import (
+	"net"
+	"runtime"
+	"unsafe"
+)
+
+func init() { net.LockstepDial, net.LockstepLookup = dial, lookup }
+
+func requireSimulator() {}
+
+func runMain() { runtime.LockstepMain() }
+
+// step handles an event and runs all goroutines until they wait. It returns the time of the next timer, or 0.
+//
+//go:wasmexport lockstep_step
+func step(size int32) int64 {
+	event := make([]byte, size)
+	hostEvent(unsafe.Pointer(&event[0]))
+	deliver(string(event))
+	return runtime.LockstepIdle()
+}
+
+//go:wasmexport lockstep_variables
+func variables() uint32 { return uint32(runtime.LockstepVariables()) }
+
+//go:wasmimport lockstep event
+func hostEvent(buffer unsafe.Pointer)
+
+//go:wasmimport lockstep act
+func hostAct(json string)
+
+//go:wasmimport lockstep write
+func hostWrite(socket int64, data string)
+
+//go:wasmimport lockstep fail
+func hostFail(message string)
