@@ -23,14 +23,14 @@ done
 
 refuses() {
   cat >bad.py <<LOCK
-import lockstep_adapter, socket, subprocess, threading
+import lockstep_adapter, socket, subprocess
 class Lock:
     def __init__(self, client): $1
 lockstep_adapter.serve(Lock)
 LOCK
   is_refused "$python bad.py" "bad.py:3: $2"
 }
-refuses 'threading.Thread().start()' "a thread is not allowed"
+refuses 'socket.socketpair()' "a real socket is not allowed (socketpair). --lock-command simulates Redis only"
 refuses 'subprocess.run("true")' "a child process is not allowed"
 refuses 'socket.socket(socket.AF_UNIX).connect("own.sock")' "a real socket to own.sock is not allowed"
 refuses 'None.key' "AttributeError"

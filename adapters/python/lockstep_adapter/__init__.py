@@ -4,19 +4,23 @@ Importing this package takes over the process: its clocks, randomness, sockets a
 """
 
 import atexit
-import os
 import sys
-from typing import Any, Callable, NoReturn
+from typing import Any, Awaitable, Callable, NoReturn
 
-from . import channel, clocks, errors, guards, patching, randomness, sockets, waiting
-from .api import Client, Lease, Lock, Node
+from . import hash_seed  # noqa: F401 (first, because it restarts the interpreter)
+from . import (addresses, channel, clocks, errors, event_loop, exits, guards, imports, native_state, patching, polling,
+               randomness, sockets, threads, waiting)
+from .api import Client, Lease, Lock, Node, ScopedLock
+from .memory import Memory
 from .session import Session
 
-__all__ = ["Client", "Lease", "Lock", "Node", "serve"]
+__all__ = ["Client", "Lease", "Lock", "Node", "ScopedLock", "serve"]
+
+_memory = Memory()
 
 
 def serve(
-    setup: Callable[[Client], Lock[Any]],
+    setup: Callable[[Client], Lock[Any] | ScopedLock | Awaitable[Lock[Any] | ScopedLock]],
     *,
     key_prefix: str | None = None,
     refusals: type[Exception] | tuple[type[Exception], ...] = (),
@@ -32,18 +36,17 @@ def serve(
     if channel.is_terminal():
         print(f"Run this file through Lockstep: lockstep run SCENARIO --lock-command 'python3 {sys.argv[0]}'")
         channel.exit_now(2)
-    Session(setup, key_prefix, refusals).run()
+    Session(_memory, setup, key_prefix, refusals).run()
 
 
 def _take_over() -> None:
-    # The order of a set of strings depends on a seed that can only be fixed before the interpreter starts.
-    if "PYTHONHASHSEED" not in os.environ and os.path.isfile(sys.argv[0]):
-        os.execve(sys.executable, [sys.executable, *sys.orig_argv[1:]], {**os.environ, "PYTHONHASHSEED": "0"})
     channel.reserve_standard_streams()
     sys.excepthook = lambda kind, error, traceback: errors.fail(errors.describe(error))
     atexit.register(errors.fail, "the file ended without calling serve()")
-    for module in (clocks, randomness, waiting, sockets, guards):
+    for module in (clocks, randomness, addresses, native_state, waiting, threads, sockets, polling, event_loop, exits,
+                   guards):
         module.install()
+    imports.install(_memory)
     patching.rebind_imported_names()
 
 

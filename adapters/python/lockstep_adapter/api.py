@@ -1,7 +1,8 @@
 """The types that a lock file sees."""
 
+from contextlib import AbstractAsyncContextManager, AbstractContextManager
 from dataclasses import dataclass
-from typing import Callable, NamedTuple, Protocol, TypeVar
+from typing import Any, Awaitable, Callable, NamedTuple, Protocol, TypeVar
 
 Handle = TypeVar("Handle")
 
@@ -26,21 +27,30 @@ class Lease:
     """The lock to acquire. A library that renews it by itself reports with `renewed()` and `lost()`."""
 
     name: str
-    renewed: Callable[[], None]
-    lost: Callable[[], None]
+    renewed: Callable[..., None]
+    lost: Callable[..., None]
 
 
 class Lock(Protocol[Handle]):
-    """A client's lock. `Handle` is whatever the library needs to release it.
+    """A client's lock. `Handle` is whatever the library needs to release it. Methods may be `async def`.
 
     Optional methods, each given the handle:
     extend: False and 0 are refusals. An object of the handle's class replaces the handle.
     valid_until: the end of the validity time, as of time.time(), or math.inf.
+    valid_until_monotonic: the same, as of time.monotonic().
+    is_lost: whether the library has marked the lock as lost. Asked after every event, and must not wait.
     fencing_token: a positive integer.
     """
 
-    def acquire(self, lease: Lease, /) -> Handle | None:
+    def acquire(self, lease: Lease, /) -> Handle | None | Awaitable[Handle | None]:
         """None, False and 0 are refusals."""
 
     def release(self, handle: Handle, /) -> object:
         """False and 0 are refusals."""
+
+
+class ScopedLock(Protocol):
+    """A lock for `with` or `async with`. It has the optional methods of `Lock`."""
+
+    def hold(self, lease: Lease, /) -> AbstractContextManager[Any] | AbstractAsyncContextManager[Any]:
+        """Entering acquires and leaving releases. The handle is what `as` would name, or else the context manager."""

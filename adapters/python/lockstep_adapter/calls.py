@@ -2,34 +2,46 @@
 
 import inspect
 import math
+from asyncio import CancelledError
 from dataclasses import dataclass
 from typing import Any, Callable
 
-from .api import Lease
+from .api import Client, Lease
 from .channel import Message
-from .errors import describe, fail, is_bug
+from .clocks import UPTIME_US
+from .errors import describe, fail, is_bug, is_from_lock_file
+from .event_loop import complete
+from .exits import end_by
 from .process import Process
+from .scopes import Scope
 
 Refusals = type[Exception] | tuple[type[Exception], ...]
 
 
 @dataclass
 class _Grant:
+    number: int
     handle: object = None
+    scope: Scope | None = None
     held: bool = False
 
 
 def _is_refused(result: object) -> bool:
-    if inspect.iscoroutine(result):
-        fail(f"{result.__qualname__} is a coroutine, and asyncio is not supported")
     return isinstance(result, int) and not result
+
+
+def _is_async(owner: object) -> bool:
+    methods = [getattr(owner, name, None) for name in ("acquire", "release", "extend", "hold")]
+    return any(inspect.iscoroutinefunction(method) or inspect.isasyncgenfunction(getattr(method, "__wrapped__", None))
+               for method in methods if method)
 
 
 class Calls:
     _has_warned = False
 
-    def __init__(self, process: Process, setup: Callable[[], object], refusals: Refusals) -> None:
+    def __init__(self, process: Process, client: Client, setup: Callable[[Client], object], refusals: Refusals) -> None:
         self._process = process
+        self._client = client
         self._setup = setup
         self._refusals = refusals
         self._lock: Any = None
@@ -38,15 +50,20 @@ class Calls:
 
     def start(self) -> None:
         """A setup that fails because a node is down is repeated by the next call."""
+        async def on_event_loop() -> object:
+            return self._setup(self._client)
+
         self._is_starting = True
         try:
-            lock = self._setup()
-        except (Exception, SystemExit) as error:
-            if is_bug(error) or not self._process.disturbed:
+            lock = complete(on_event_loop() if _is_async(self._setup) else self._setup(self._client))
+        except BaseException as error:
+            self._examine(error)
+            if not self._process.disturbed:
                 fail(describe(error))
         else:
-            if not all(callable(getattr(lock, name, None)) for name in ("acquire", "release")):
-                fail("the lock given to serve() must have the methods acquire and release")
+            if not any(all(callable(getattr(lock, name, None)) for name in names)
+                       for names in (["acquire", "release"], ["hold"])):
+                fail("the lock given to serve() must have the methods acquire and release, or hold")
             self._lock = lock
         self._is_starting = False
 
@@ -58,9 +75,8 @@ class Calls:
             result = self._dispatch(call)
         except self._refusals:
             result = {"outcome": "no"}
-        except (Exception, SystemExit) as error:
-            if is_bug(error):
-                fail(describe(error))
+        except BaseException as error:
+            self._examine(error)
             if not self._process.disturbed and not Calls._has_warned:
                 Calls._has_warned = True
                 print(f'lockstep_adapter: {call["event"]} raised, which counts as "unknown" (see refusals):',
@@ -68,61 +84,96 @@ class Calls:
             result = {"outcome": "unknown"}
         self._process.actions.append({"do": "return", "call": call["call"], **result})
 
+    def watch_for_losses(self) -> None:
+        if hasattr(self._lock, "is_lost") and not self._process.has_ended:
+            for grant in self._grants.values():
+                if grant.held and self._ask("is_lost", grant):
+                    self._report_loss(grant)
+
+    def _examine(self, error: BaseException) -> None:
+        """Returns if the exception is one that a program would catch, as the failure of a request."""
+        if self._process.has_ended:
+            raise error
+        if isinstance(error, CancelledError) or not is_bug(error):
+            return
+        # Before the first reply, or if Redis rejects a command, the lock file has misused the library.
+        is_misuse = not self._process.has_received or type(error).__name__ in ("ResponseError", "DataError")
+        if isinstance(error, Exception) and is_from_lock_file(error) or is_misuse:
+            fail(describe(error))
+        end_by(error)
+
     def _dispatch(self, call: Message) -> Message:
         if self._lock is None:
             return {"outcome": "unknown"}
         if call["event"] == "acquire":
-            return self._acquire(call["lock"], call["call"])
-        grant = self._grants[call["lease"]]
-        return self._release(grant) if call["event"] == "release" else self._extend(grant)
+            return self._acquire(call["lock"], _Grant(call["call"]))
+        if call["event"] == "release":
+            return self._release(self._grants.pop(call["lease"]))
+        return self._extend(self._grants[call["lease"]])
 
-    def _acquire(self, name: str, number: int) -> Message:
-        grant = _Grant()
+    def _report_renewal(self, grant: _Grant) -> None:
+        if grant.held:
+            self._process.actions.append({"do": "renewed", "lease": grant.number, **self._validity(grant)})
 
-        def renewed() -> None:
-            if grant.held:
-                self._process.actions.append({"do": "renewed", "lease": number, **self._validity(grant)})
+    def _report_loss(self, grant: _Grant) -> None:
+        if grant.held:
+            self._process.actions.append({"do": "lost", "lease": grant.number})
+        grant.held = False
 
-        def lost() -> None:
-            if grant.held:
-                self._process.actions.append({"do": "lost", "lease": number})
-            grant.held = False
-
-        grant.handle = self._lock.acquire(Lease(name, renewed, lost))
+    def _acquire(self, name: str, grant: _Grant) -> Message:
+        lease = Lease(name, lambda *_: self._report_renewal(grant), lambda *_: self._report_loss(grant))
+        if hasattr(self._lock, "acquire"):
+            grant.handle = complete(self._lock.acquire(lease))
+        else:
+            grant.scope = Scope(lease)
+            grant.handle = grant.scope.enter(self._lock.hold, _is_async(self._lock))
         if grant.handle is None or _is_refused(grant.handle):
             return {"outcome": "no"}
+        result = {"outcome": "yes", **self._validity(grant), **self._fencing_token(grant)}
         grant.held = True
-        self._grants[number] = grant
-        return {"outcome": "yes", **self._validity(grant), **self._fencing_token(grant)}
+        self._grants[grant.number] = grant
+        return result
 
     def _release(self, grant: _Grant) -> Message:
         grant.held = False
-        return {"outcome": "no" if _is_refused(self._lock.release(grant.handle)) else "yes"}
+        try:
+            if grant.scope:
+                grant.scope.leave()
+                return {"outcome": "yes"}
+            return {"outcome": "no" if _is_refused(complete(self._lock.release(grant.handle))) else "yes"}
+        finally:
+            grant.handle = grant.scope = None
 
     def _extend(self, grant: _Grant) -> Message:
         if not hasattr(self._lock, "extend"):
             fail("the scenario renews the lock, but the lock has no method extend")
-        result = self._lock.extend(grant.handle)
+        handle = grant.handle
+        result = complete(self._lock.extend(handle))
         if _is_refused(result):
             return {"outcome": "no"}
-        if isinstance(result, type(grant.handle)) and not isinstance(result, (int, str, bytes)):
-            grant.handle = result
+        if isinstance(result, type(handle)) and not isinstance(result, (int, str, bytes)):
+            handle = result
+        grant.handle = handle
         return {"outcome": "yes", **self._validity(grant)}
 
+    def _ask(self, method: str, grant: _Grant) -> Any:
+        return complete(getattr(self._lock, method)(grant.handle))
+
     def _validity(self, grant: _Grant) -> Message:
-        if not hasattr(self._lock, "valid_until"):
-            return {}
-        seconds = self._lock.valid_until(grant.handle)
-        if seconds == math.inf:
-            return {"valid_until_us": "forever"}
-        if not isinstance(seconds, (int, float)) or not math.isfinite(seconds):
-            fail(f"valid_until must return seconds since 1970 or math.inf, not {seconds!r}")
-        return {"valid_until_us": round(seconds * 1e6)}
+        for method, origin_us in (("valid_until_monotonic", UPTIME_US), ("valid_until", 0)):
+            if hasattr(self._lock, method):
+                seconds = self._ask(method, grant)
+                if seconds == math.inf:
+                    return {"valid_until_us": "forever"}
+                if not isinstance(seconds, (int, float)) or not math.isfinite(seconds):
+                    fail(f"{method} must return a time in seconds or math.inf, not {seconds!r}")
+                return {f"{method}_us": round(seconds * 1e6) - origin_us}
+        return {}
 
     def _fencing_token(self, grant: _Grant) -> Message:
         if not hasattr(self._lock, "fencing_token"):
             return {}
-        token = self._lock.fencing_token(grant.handle)
+        token = self._ask("fencing_token", grant)
         if type(token) is not int or token < 1:
             fail(f"fencing_token must return a positive integer, not {token!r}")
         return {"fencing_token": token}

@@ -3,6 +3,7 @@
 import json
 import os
 import sys
+from os import _exit
 from typing import Any, Iterator, NoReturn
 
 Message = dict[str, Any]
@@ -43,4 +44,4 @@ def send(message: Message) -> None:
 def exit_now(status: int) -> NoReturn:
     """Exits without an exception, which a library could catch."""
     sys.stderr.flush()
-    os._exit(status)
+    _exit(status)

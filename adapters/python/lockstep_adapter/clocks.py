@@ -3,10 +3,15 @@
 import datetime
 import time
 from datetime import datetime as real_datetime
-from typing import Any
+from typing import Any, Callable
 
 from .patching import replace
 from .process import Running
+
+# No real monotonic clock reads 0, which libraries take for "not started".
+UPTIME_US = 86_400_000_000
+
+_real_strftime = time.strftime
 
 
 def _wall_ns() -> int:
@@ -14,7 +19,7 @@ def _wall_ns() -> int:
 
 
 def _monotonic_ns() -> int:
-    return Running.process.monotonic_us * 1000
+    return (UPTIME_US + Running.process.monotonic_us) * 1000
 
 
 def _wall() -> float:
@@ -22,11 +27,16 @@ def _wall() -> float:
 
 
 def _monotonic() -> float:
-    return Running.process.monotonic_us / 1e6
+    return (UPTIME_US + Running.process.monotonic_us) / 1e6
 
 
 def _clock_ns(clock: int) -> int:
     return _wall_ns() if clock == time.CLOCK_REALTIME else _monotonic_ns()
+
+
+def _by_default_now(convert: Callable[[float], object]) -> Callable[..., object]:
+    # A plain function would become a method as a class attribute, such as logging.Formatter.converter.
+    return staticmethod(lambda seconds=None: convert(_wall() if seconds is None else seconds))
 
 
 class _AcceptsRealDatetimes(type):
@@ -56,4 +66,10 @@ def install() -> None:
         perf_counter_ns=_monotonic_ns,
         clock_gettime=lambda clock: _clock_ns(clock) / 1e9,
         clock_gettime_ns=_clock_ns,
+        process_time=lambda: 0.0,
+        thread_time=lambda: 0.0,
+        gmtime=_by_default_now(time.gmtime),
+        localtime=_by_default_now(time.localtime),
+        ctime=_by_default_now(time.ctime),
+        strftime=lambda format, moment=None: _real_strftime(format, moment or time.localtime()),
     )

@@ -1,11 +1,16 @@
 """Tells bugs from failed requests, and reports bugs with their place."""
 
 import os
+import re
+import sys
 import sysconfig
 import traceback
 from typing import NoReturn
 
 from . import channel
+from .patching import is_standard
+
+REDIS_ONLY = "--lock-command simulates Redis only"
 
 _ADAPTER = (os.path.dirname(__file__) + os.sep, "<frozen")
 _STANDARD_LIBRARY = sysconfig.get_path("stdlib") + os.sep
@@ -35,6 +40,25 @@ def refuse(text: str) -> NoReturn:
     fail(_place(traceback.extract_stack()) + text)
 
 
+def _origin(error: BaseException | None) -> tuple[dict[str, object], int]:
+    """The globals and the line of the innermost frame outside the standard library."""
+    frames = traceback.walk_tb(error.__traceback__) if error else reversed(list(traceback.walk_stack(sys._getframe())))
+    places = [(frame.f_globals, line) for frame, line in frames if not is_standard(frame.f_globals.get("__name__"))]
+    return places[-1] if places else (vars(sys.modules["__main__"]), 0)
+
+
+def is_from_lock_file(error: BaseException) -> bool:
+    return _origin(error)[0].get("__name__") == "__main__"
+
+
+def crash_reason(text: str, error: BaseException | None = None) -> str:
+    """One line, with neither an address nor a folder of this machine. Without an error, the place is the caller's."""
+    names, line = _origin(error)
+    depth = str(names.get("__package__") or "").count(".") + (2 if names.get("__package__") else 1)
+    file = "/".join(str(names.get("__file__")).split(os.sep)[-depth:])
+    return f"{file}:{line}: " + re.sub(r" at 0x[0-9a-f]+", "", " ".join(text.split()))
+
+
 def is_bug(error: BaseException) -> bool:
     """Whether no fault of the network or a server explains the exception."""
     kind = type(error)
@@ -45,3 +69,10 @@ def is_bug(error: BaseException) -> bool:
         text = str(error).rpartition("caused error: ")[2]
         return not text.startswith(("OOM", "BUSY", "MISCONF", "NOREPLICAS", "MASTERDOWN", "UNBLOCKED"))
     return kind.__name__ == "DataError" or isinstance(error, (TypeError, AttributeError, LookupError))
+
+
+def report_background_error(error: BaseException) -> None:
+    """An exception ends only its thread or asyncio task, not the process."""
+    if isinstance(error, Exception) and is_bug(error) and is_from_lock_file(error):
+        fail(describe(error))
+    print("lockstep_adapter: a thread or task ended with", crash_reason(f"{type(error).__name__}: {error}", error))

@@ -1,6 +1,5 @@
 """Refuses what would run outside virtual time. This catches mistakes; it is no sandbox for hostile code."""
 
-import _thread
 import multiprocessing.process
 import signal
 import socket
@@ -8,16 +7,25 @@ import ssl
 import sys
 from typing import Callable, NoReturn
 
-from .errors import refuse
+from .errors import REDIS_ONLY, refuse
 from .patching import replace
 
-_THREAD = "a thread is not allowed: it would run outside virtual time"
 _CHILD = "a child process is not allowed: it would run outside virtual time"
-_SOCKET = "a real socket is not allowed: connect to the client's nodes"
-_DNS = "a DNS query is not allowed: connect to the client's nodes by name"
+_SOCKET = f"a real socket is not allowed: connect to the client's nodes. {REDIS_ONLY}"
+_DNS = f"a DNS query is not allowed: connect to the client's nodes by name. {REDIS_ONLY}"
+
+# These open their sockets in native code, out of sight of the other guards.
+_NATIVE_CLIENTS = {
+    "grpc": ["insecure_channel", "secure_channel"],
+    "grpc.aio": ["insecure_channel", "secure_channel"],
+    "psycopg": ["connect"],
+    "psycopg2": ["connect"],
+    "MySQLdb": ["connect"],
+}
 
 _AUDIT_EVENTS = {
     **dict.fromkeys(["subprocess.Popen", "os.system", "os.fork", "os.forkpty", "os.exec", "os.posix_spawn"], _CHILD),
+    **dict.fromkeys(["os.kill", "os.killpg", "signal.pthread_kill"], "a real signal is not allowed"),
     **dict.fromkeys(["socket.__new__", "socket.connect", "socket.bind", "socket.sendto"], _SOCKET),
     **dict.fromkeys(["socket.getaddrinfo", "socket.gethostbyname", "socket.gethostbyaddr", "socket.getnameinfo"], _DNS),
 }
@@ -32,11 +40,16 @@ def _refusing(reason: str) -> Callable[..., NoReturn]:
     return lambda *args, **kwargs: refuse(reason)
 
 
+def guard_module(name: str, module: object) -> None:
+    for function in _NATIVE_CLIENTS.get(name, []):
+        replace(module, **{function: _refusing(f"{name} is the client of another service. {REDIS_ONLY}")})
+
+
 def install() -> None:
     sys.addaudithook(_audit)
-    replace(_thread, start_new_thread=_refusing(_THREAD), start_joinable_thread=_refusing(_THREAD))
     timer = _refusing("a timer signal is not allowed: it would fire in real time")
     replace(signal, alarm=timer, setitimer=timer)
-    replace(socket, socketpair=_refusing("a real socket is not allowed (socketpair), so asyncio is not supported"))
-    replace(ssl.SSLContext, wrap_socket=_refusing("TLS is not allowed: the simulated nodes use plain TCP"))
+    replace(socket, socketpair=_refusing(f"a real socket is not allowed (socketpair). {REDIS_ONLY}"))
+    tls = _refusing("TLS is not allowed: the simulated nodes use plain TCP")
+    replace(ssl.SSLContext, wrap_socket=tls, wrap_bio=tls)
     replace(multiprocessing.process.BaseProcess, start=_refusing(_CHILD))

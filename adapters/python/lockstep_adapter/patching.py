@@ -2,14 +2,22 @@
 
 import sys
 
+real_id = id
+
 _replaced: dict[int, tuple[object, object]] = {}
+
+
+def is_standard(module: object) -> bool:
+    """Whether the module of this name belongs to the interpreter or the adapter, and so to no client."""
+    package = str(module).partition(".")[0]
+    return package in sys.stdlib_module_names or package in ("lockstep_adapter", "greenlet")
 
 
 def replace(owner: object, **replacements: object) -> None:
     for name, replacement in replacements.items():
         if hasattr(owner, name):
             original = getattr(owner, name)
-            _replaced[id(original)] = (original, replacement)
+            _replaced[real_id(original)] = (original, replacement)
             setattr(owner, name, replacement)
 
 
@@ -19,5 +27,5 @@ def rebind_imported_names() -> None:
             continue
         names = getattr(module, "__dict__", {})
         for key, value in list(names.items()):
-            if id(value) in _replaced:
-                names[key] = _replaced[id(value)][1]
+            if real_id(value) in _replaced:
+                names[key] = _replaced[real_id(value)][1]

@@ -1,87 +1,147 @@
-"""One simulated process: its clocks, random numbers, sockets and tasks."""
+"""One simulated process: its clocks, random numbers and sockets, and the scheduler of its threads."""
 
 import math
+import sys
+from asyncio import _get_running_loop, _set_running_loop
+from collections import deque
+from functools import cached_property
 from random import Random
-from typing import TYPE_CHECKING, Callable, NamedTuple
+from typing import TYPE_CHECKING, Any, Callable, NoReturn
 
 from .channel import Message
 from .errors import fail, refuse
 
 try:
-    from greenlet import getcurrent, greenlet
+    from greenlet import GreenletExit, getcurrent, greenlet
 except ImportError:
     fail("lockstep_adapter needs greenlet: apt-get install python3-greenlet, or pip install greenlet")
 
 if TYPE_CHECKING:
     from .sockets import VirtualSocket
 
+MAIN_THREAD = 1
 
-class _Wait(NamedTuple):
-    is_over: Callable[[], bool]
-    deadline_us: float
+_scheduler = getcurrent()
+# Tasks that catch BaseException in a loop. Freeing one would run it again.
+_unstoppable: list[greenlet] = []
 
 
 class Process:
-    """Each call of the lock is a task, a greenlet, that runs until it blocks."""
+    """Each call of the lock and each thread is a task, a greenlet, that runs until it blocks."""
 
     def __init__(self, name: str, seed: int, hosts: list[str]) -> None:
         self.name = name
+        self.seed = seed
         self.pid = 2 + seed % 4194300
         self.hosts = hosts
-        self.random = Random(seed)
         self.monotonic_us = 0
         self.wall_us = 0
         self.actions: list[Message] = []
         self.sockets: dict[int, "VirtualSocket"] = {}
         self.sockets_opened = 0
+        self.thread = MAIN_THREAD
+        # What the replacements of the standard library keep for this process, each under a key of its own.
+        self.storage: dict[object, Any] = {}
+        self.addresses: dict[int, tuple[Callable[[], object], int]] = {}
+        self.addresses_given = 0
         # Whether a timer has fired or a connection has failed, either of which can explain an exception.
         self.disturbed = False
-        self._waits: dict[greenlet, _Wait] = {}
+        self.has_received = False
+        self.has_ended = False
+        self._new: deque[Callable[[], object]] = deque()
+        self._waits: dict[greenlet, tuple[Callable[[], object], float]] = {}
 
-    def spawn(self, task: Callable[[], None]) -> None:
-        greenlet(task).switch()
+    @cached_property
+    def random(self) -> Random:
+        return Random(self.seed)
 
-    def wait(self, is_over: Callable[[], bool], seconds: float | None) -> bool:
+    def spawn(self, task: Callable[[], object]) -> None:
+        """The task starts, as the main thread, when the current one blocks."""
+        self._new.append(task)
+
+    def wait(self, is_over: Callable[[], object], seconds: float | None) -> bool:
         """Blocks the current task. Returns False on a timeout."""
         if is_over():
             return True
         if seconds is not None and seconds <= 0:
             return False
         task = getcurrent()
-        if task.parent is None:
+        if self is loader:
             refuse("the file waits outside any client: do that in the lock given to serve()")
+        if task is _scheduler:
+            if self.has_ended:  # in a finalizer
+                raise GreenletExit
+            refuse("is_lost must not wait: it may only read what the library already knows")
         deadline_us = math.inf if seconds is None else self.monotonic_us + max(1, seconds * 1e6)
-        self._waits[task] = _Wait(is_over, round(deadline_us) if deadline_us < 2**62 else math.inf)
+        self._waits[task] = (is_over, round(deadline_us) if deadline_us < 2**62 else math.inf)
+        # The interpreter keeps these for each real thread.
+        thread, loop, hooks = self.thread, _get_running_loop(), sys.get_asyncgen_hooks()
+        if loop:
+            _set_running_loop(None)
+            sys.set_asyncgen_hooks(None, None)
         try:
-            task.parent.switch()
+            _scheduler.switch()
         finally:
             self._waits.pop(task, None)
-        return is_over()
+            self.thread = thread
+            if loop:
+                _set_running_loop(loop)
+                sys.set_asyncgen_hooks(*hooks)
+        return bool(is_over())
 
     def resume(self, *, timers: bool) -> None:
-        """Runs tasks until all are blocked."""
-        while True:
-            for task, wait in self._waits.items():
-                if wait.is_over() or (timers and wait.deadline_us <= self.monotonic_us):
-                    task.switch()
-                    break
-            else:
+        """Runs tasks until all are blocked: new ones first, then the one that has waited longest."""
+        while not self.has_ended:
+            task = greenlet(self._begin) if self._new else self._ready(self.monotonic_us if timers else -math.inf)
+            if task is None:
                 return
+            task.switch()
+
+    def _begin(self) -> None:
+        self.thread = MAIN_THREAD
+        try:
+            self._new.popleft()()
+        except BaseException:
+            if not self.has_ended:
+                raise
+
+    def _ready(self, now_us: float) -> greenlet | None:
+        for task, (is_over, deadline_us) in self._waits.items():
+            if deadline_us <= now_us or is_over():
+                return task
+        return None
 
     def wake_us(self) -> int | None:
-        earliest = min((wait.deadline_us for wait in self._waits.values()), default=math.inf)
-        return None if earliest == math.inf else int(earliest)
+        earliest = math.inf
+        for _, deadline_us in self._waits.values():
+            if deadline_us < earliest:
+                earliest = deadline_us
+        return None if earliest == math.inf or self.has_ended else int(earliest)
 
-    def end(self) -> None:
+    def crash(self, reason: str) -> NoReturn:
+        """Ends the process at once: no `finally` block reaches the network."""
+        if self is loader or getcurrent() is _scheduler and not self.has_ended:
+            fail(reason)
+        if not self.has_ended:
+            self.actions.append({"do": "crash", "reason": reason})
+            self.has_ended = True
+            self.wait(lambda: False, None)
+        raise GreenletExit
+
+    def free(self) -> None:
         """Unwinds the tasks, which would otherwise never be freed. A `finally` block may block again."""
-        for _ in range(1000):
-            if not self._waits:
-                return
-            next(iter(self._waits)).throw()
-        fail("the lock catches BaseException and goes on, so its client cannot be stopped: catch Exception")
+        self.has_ended = True
+        for task in list(self._waits):
+            for _ in range(20):
+                if not task.dead:
+                    task.throw()
+            if not task.dead:
+                _unstoppable.append(task)
+            _set_running_loop(None)
+        self._new.clear()
 
 
-# Stands in while the user's file is loaded.
+# Stands in while modules are imported.
 loader = Process("localhost", 0, [])
 
 

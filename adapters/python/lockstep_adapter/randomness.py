@@ -3,14 +3,15 @@
 import os
 import random
 import socket
-import threading
 import uuid
 from typing import Any, Callable
 
 from .patching import replace
-from .process import Running
+from .process import Running, loader
 
 _real_seed = random.Random.seed
+# Generators that a module has created without a seed.
+_unseeded: list[random.Random] = []
 
 
 def _urandom(size: int, flags: int = 0) -> bytes:
@@ -18,7 +19,15 @@ def _urandom(size: int, flags: int = 0) -> bytes:
 
 
 def _seed(self: random.Random, a: Any = None, version: int = 2) -> None:
+    if Running.process is loader:
+        _unseeded[:] = [other for other in _unseeded if other is not self] + ([self] if a is None else [])
     _real_seed(self, _urandom(16) if a is None else a, version)
+
+
+def seed_generators() -> None:
+    """Seeds them as the start of the running process would have."""
+    for number, generator in enumerate(_unseeded):
+        _real_seed(generator, f"{Running.process.seed} {number}")
 
 
 def _forward(name: str) -> Callable[..., Any]:
@@ -36,8 +45,3 @@ def install() -> None:
         uuid1=lambda node=None, clock_seq=None: uuid.UUID(bytes=_urandom(16), version=1),
         getnode=lambda: Running.process.pid,
     )
-    # A thread's identifier is an address, which differs from one start of the interpreter to the next.
-    main_thread = threading.current_thread()
-    setattr(main_thread, "_ident", 1)
-    getattr(threading, "_active")[1] = main_thread
-    replace(threading, get_ident=lambda: 1)

@@ -1,59 +1,82 @@
 """The event loop: one event, all that follows from it at that instant, one answer."""
 
 import gc
-from typing import Callable, NoReturn
+import os
+import sys
+import warnings
+from gc import collect
+from typing import Any, Callable, NoReturn
 
-from . import channel
+from . import channel, randomness
 from .api import Client, Node
 from .calls import Calls, Refusals
 from .channel import Message
 from .errors import fail
-from .process import Process, Running, loader
+from .memory import Memory
+from .process import Process, Running
 
 
 class Session:
-    def __init__(self, setup: Callable[[Client], object], key_prefix: str | None, refusals: Refusals) -> None:
+    def __init__(self, memory: Memory, setup: Callable[[Client], object], key_prefix: str | None,
+                 refusals: Refusals) -> None:
+        self._memory = memory
+        self._modules = 0
         self._setup = setup
         self._key_prefix = key_prefix
         self._refusals = refusals
         self._clients: dict[int, tuple[Process, Calls]] = {}
 
     def run(self) -> NoReturn:
-        # Finalizers close sockets, so cycles are collected between runs only.
-        gc.collect()
-        gc.freeze()
+        # When finalizers run must not depend on other clients, so cycles are collected between runs only.
         gc.disable()
-        channel.send({"protocol": 1})
+        collect()
+        self._memory.take_snapshot(self._setup, os.environ)
+        gc.freeze()
+        sys.unraisablehook = _report_unraisable
+        for found in self._memory.heap.opaque:
+            print(f"lockstep_adapter: all clients share {found!r}, whose state is out of reach")
+        channel.send({"protocol": 1} if self._memory.heap.opaque else {"protocol": 1, "isolated": True})
         for event in channel.events():
             channel.send(self._reset() if event["event"] == "reset" else self._answer(event))
         channel.exit_now(0)
 
     def _reset(self) -> Message:
-        while self._clients:
-            Running.process = self._clients.popitem()[1][0]
-            Running.process.end()
-        Running.process = loader
-        gc.collect()
+        if not self._clients:
+            return {}
+        with warnings.catch_warnings():
+            warnings.simplefilter("ignore")  # about coroutines and connections that the end of the run cut short
+            while self._clients:
+                Running.process = self._clients.popitem()[1][0]
+                Running.process.free()
+            Running.process = Process("ended", 0, [])
+            Running.process.has_ended = True
+            collect()
+            self._memory.discard_changes()
+        if len(sys.modules) != self._modules:
+            self._modules = len(sys.modules)
+            gc.freeze()
         return {}
 
     def _add_client(self, event: Message) -> None:
         nodes = [Node(node["host"], node["port"]) for node in event["nodes"]]
         client = Client(event["name"], event["ttl_ms"] / 1000, event["ttl_ms"], nodes)
         process = Process(client.name, event["seed"], [node.host for node in nodes])
-        self._clients[event["client"]] = (process, Calls(process, lambda: self._setup(client), self._refusals))
+        self._clients[event["client"]] = (process, Calls(process, client, self._setup, self._refusals))
 
     def _answer(self, event: Message) -> Message:
         kind = event["event"]
         if kind == "start":
             self._add_client(event)
         process, calls = self._clients[event["client"]]
-        Running.process = process
+        if process is not Running.process:
+            self._memory.switch_to(process)
         process.monotonic_us = event["monotonic_us"]
         process.wall_us = event["wall_us"]
         process.disturbed |= kind in ("timer", "closed")
         answer: Message = {}
 
         if kind == "start":
+            randomness.seed_generators()
             process.spawn(calls.start)
             if self._key_prefix is not None:
                 answer["key_prefix"] = self._key_prefix
@@ -64,6 +87,7 @@ class Session:
         elif kind != "timer":
             fail(f"unknown event {kind}: the adapter is older than Lockstep")
         process.resume(timers=kind == "timer")
+        calls.watch_for_losses()
 
         answer["actions"], process.actions = process.actions, []
         if (wake_us := process.wake_us()) is not None:
@@ -71,11 +95,17 @@ class Session:
         return answer
 
 
+def _report_unraisable(unraisable: Any) -> None:
+    if not Running.process.has_ended:
+        sys.__unraisablehook__(unraisable)
+
+
 def _deliver(process: Process, event: Message) -> None:
     socket = process.sockets.get(event["socket"])
     if socket is None:
         return
     if event["event"] == "data":
+        process.has_received = True
         socket.on_data(event["bytes"].encode("latin-1"))
     elif event["event"] == "connected":
         socket.on_connected()

@@ -3,19 +3,26 @@
 import errno
 import io
 import socket
-from typing import Any, NoReturn
+from select import POLLIN, POLLOUT
+from typing import Any, Iterable, NoReturn
 
-from .errors import refuse
+from .errors import REDIS_ONLY, refuse
 from .patching import replace
 from .process import Running, loader
+
+# Beyond any real descriptor, so that native code which is given one fails.
+FIRST_DESCRIPTOR = 1 << 30
 
 
 def _check_address(host: object, address: str) -> None:
     hosts = Running.process.hosts
+    if Running.process.has_ended:  # in a finalizer
+        raise SystemExit
     if Running.process is loader:
         refuse("a connection is opened outside any client: create it in the lock given to serve()")
     if host not in hosts:
-        refuse(f"a real socket to {address} is not allowed: connect to the client's nodes ({', '.join(hosts)})")
+        refuse(f"a real socket to {address} is not allowed: connect to the client's nodes ({', '.join(hosts)}). "
+               + REDIS_ONLY)
 
 
 class VirtualSocket:
@@ -25,9 +32,9 @@ class VirtualSocket:
                  fileno: int | None = None) -> None:
         if fileno is not None or type != socket.SOCK_STREAM:
             refuse("a real socket is not allowed: only TCP connections to the client's nodes are simulated")
-        self.family = family
+        self.family, self.type, self.proto = family, type, proto
         self._owner = Running.process
-        self._id = 0
+        self._id = self._owner.sockets_opened = self._owner.sockets_opened + 1
         self._peer = ("", 0)
         self._timeout = socket.getdefaulttimeout()
         self._received = b""
@@ -49,13 +56,15 @@ class VirtualSocket:
     def connect(self, address: tuple[str, int] | str) -> None:
         host, port = address[:2] if isinstance(address, tuple) else (None, None)
         _check_address(host, f"{host}:{port}" if host is not None else str(address))
-        if self._timeout == 0:
-            refuse("a non-blocking connect is not supported")
         self._peer = (str(host), int(port or 0))
-        owner = self._owner = Running.process
-        self._id = owner.sockets_opened = owner.sockets_opened + 1
+        owner = Running.process
+        if self._owner is not owner:  # created at import
+            self._owner = owner
+            self._id = owner.sockets_opened = owner.sockets_opened + 1
         owner.sockets[self._id] = self
         owner.actions.append({"do": "connect", "socket": self._id, "host": host})
+        if self._timeout == 0:
+            raise BlockingIOError(errno.EINPROGRESS, "Operation now in progress")
         if not owner.wait(lambda: self._is_connected or self._is_ended, self._timeout):
             self.shutdown()
             raise TimeoutError("timed out")
@@ -63,7 +72,7 @@ class VirtualSocket:
             raise ConnectionRefusedError(errno.ECONNREFUSED, "Connection refused")
 
     def _check_usable(self) -> None:
-        if self._owner is not Running.process:
+        if self._owner is not Running.process and not Running.process.has_ended:
             refuse("a connection is shared between clients or runs: create it in the lock given to serve()")
         if not self._is_connected or (self._is_closed and not self._files):
             raise OSError(errno.EBADF, "Bad file descriptor")
@@ -76,6 +85,9 @@ class VirtualSocket:
 
     def sendall(self, data: bytes, flags: int = 0) -> None:
         self.send(data)
+
+    def sendmsg(self, buffers: Iterable[bytes]) -> int:
+        return self.send(b"".join(buffers))
 
     def recv(self, size: int, flags: int = 0) -> bytes:
         self._check_usable()
@@ -134,6 +146,10 @@ class VirtualSocket:
     def setsockopt(self, *option: object) -> None:
         """Options have no effect."""
 
+    def getsockopt(self, level: int, option: int) -> int:
+        is_refused = self._is_ended and not self._is_connected
+        return errno.ECONNREFUSED if (level, option) == (socket.SOL_SOCKET, socket.SO_ERROR) and is_refused else 0
+
     def getpeername(self) -> tuple[str, int]:
         return self._peer
 
@@ -145,8 +161,11 @@ class VirtualSocket:
             raise OSError(errno.EADDRNOTAVAIL, "a real socket is not allowed under Lockstep")
         refuse("a real socket is not allowed (bind)")
 
-    def fileno(self) -> NoReturn:
-        refuse("a simulated socket has no file descriptor: select and poll are not supported")
+    def fileno(self) -> int:
+        return -1 if self._is_closed and not self._files else FIRST_DESCRIPTOR + self._id
+
+    def readiness(self) -> int:
+        return (POLLIN if self._received or self._is_ended else 0) | (POLLOUT if self._is_connected else 0)
 
 
 _real_makefile: Any = socket.socket.makefile
@@ -158,4 +177,10 @@ def _getaddrinfo(host: str, port: int, *args: object, **kwargs: object) -> list[
 
 
 def install() -> None:
-    replace(socket, socket=VirtualSocket, getaddrinfo=_getaddrinfo)
+    replace(
+        socket,
+        socket=VirtualSocket,
+        getaddrinfo=_getaddrinfo,
+        getdefaulttimeout=lambda: Running.process.storage.get("timeout", loader.storage.get("timeout")),
+        setdefaulttimeout=lambda seconds: Running.process.storage.update(timeout=seconds),
+    )

@@ -1,5 +1,6 @@
 """Sleeping and blocking in virtual time. Events, conditions, semaphores and queues build on threading.Lock."""
 
+import queue
 import threading
 import time
 
@@ -42,3 +43,5 @@ class _Lock:
 def install() -> None:
     replace(time, sleep=_sleep)
     replace(threading, Lock=_Lock, _allocate_lock=_Lock)
+    setattr(threading, "_CRLock", None)
+    replace(queue, SimpleQueue=getattr(queue, "_PySimpleQueue"))

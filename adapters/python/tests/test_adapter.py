@@ -57,7 +57,7 @@ class AdapterTest(unittest.TestCase):
     def started(self, methods):
         body = textwrap.indent(textwrap.dedent(methods).strip(), "    ")
         child = Child(self, f"{HEADER}class Lock(Base):\n{body}\nserve(Lock, key_prefix='p:', refusals=Taken)")
-        self.assertEqual(child.hello, {"protocol": 1})
+        self.assertEqual(child.hello, {"protocol": 1, "isolated": True})
         self.assertEqual(child.start()["key_prefix"], "p:")
         return child
 
@@ -96,7 +96,7 @@ class AdapterTest(unittest.TestCase):
                 print(imported_early(), time.time_ns(), datetime.datetime.utcnow())
                 os.write(1, b"raw")""")
         child.acquire(us=1500000)
-        self.assertEqual(child.finish(), "1.5 1700000001500000000 2023-11-14 22:13:21.500000\nraw")
+        self.assertEqual(child.finish(), "86401.5 1700000001500000000 2023-11-14 22:13:21.500000\nraw")
 
     def test_calls_overlap_and_report_renewal_and_loss(self):
         child = self.started("""
@@ -165,13 +165,12 @@ class AdapterTest(unittest.TestCase):
     def test_what_would_run_outside_virtual_time_is_an_error_that_cannot_be_caught(self):
         # Were a guard broken, the sockets would only reach a path in the test's own folder.
         for code, message in [
-            ("threading.Thread().start()", "a thread is not allowed"),
             ("subprocess.run('true')", "a child process is not allowed"),
             ("os.system('true')", "a child process is not allowed"),
             ("socket.socket(socket.AF_UNIX).connect('own.sock')", "a real socket to own.sock is not allowed"),
             ("socket.socket(socket.AF_UNIX).bind('own.sock')", "a real socket is not allowed"),
             ("_socket.socket()", "a real socket is not allowed"),
-            ("asyncio.new_event_loop()", "a real socket is not allowed (socketpair), so asyncio"),
+            ("socket.socketpair()", "a real socket is not allowed (socketpair). --lock-command simulates Redis only"),
         ]:
             with self.subTest(code):
                 child = self.started(f"def acquire(self, lease):\n try: {code}\n except BaseException: pass")

@@ -1,0 +1,113 @@
+"""asyncio's own event loop and transports, on simulated sockets."""
+
+import asyncio
+import socket
+from asyncio.selector_events import BaseSelectorEventLoop
+from typing import Any, Callable
+
+from .addresses import numbered_hash
+from .errors import report_background_error
+from .exits import end_by
+from .native_state import next_number
+from .patching import replace
+from .polling import Selector
+from .process import MAIN_THREAD, Running
+
+
+class _Future(asyncio.Future[Any]):
+    __hash__ = numbered_hash
+
+
+class _Task(asyncio.Task[Any]):
+    __hash__ = numbered_hash
+
+
+class _Loop(BaseSelectorEventLoop):
+    def __init__(self, selector: object = None) -> None:
+        self._waiter = Selector()
+        super().__init__(self._waiter)
+        self._clock_resolution = 1e-6
+
+    def _make_self_pipe(self) -> None:
+        """Other threads interrupt the selector instead."""
+
+    _close_self_pipe = _make_self_pipe
+
+    def _write_to_self(self) -> None:
+        self._waiter.interrupt()
+
+    def create_future(self) -> _Future:
+        return _Future(loop=self)
+
+    def create_task(self, coro: Any, *, name: Any = None, **options: Any) -> Any:
+        name = name or f"Task-{next_number('task name')}"
+        if self.get_task_factory() or self.is_closed():
+            return super().create_task(coro, name=name, **options)
+        return _Task(coro, loop=self, name=name, **options)
+
+    async def getaddrinfo(self, host: Any, port: Any, **options: Any) -> Any:
+        return socket.getaddrinfo(host, port)
+
+    def default_exception_handler(self, context: dict[str, Any]) -> None:
+        if "exception" in context and not Running.process.has_ended:
+            report_background_error(context["exception"])
+
+    def __del__(self) -> None:
+        """There is nothing real to close."""
+
+
+class _Policy(asyncio.DefaultEventLoopPolicy):
+    def new_event_loop(self) -> _Loop:
+        return _Loop()
+
+    def set_event_loop(self, loop: asyncio.AbstractEventLoop | None) -> None:
+        Running.process.storage[_Loop, Running.process.thread] = loop
+
+    def get_event_loop(self) -> asyncio.AbstractEventLoop:
+        process = Running.process
+        loop: asyncio.AbstractEventLoop | None = process.storage.get((_Loop, process.thread))
+        if loop is None:
+            if process.thread != MAIN_THREAD:
+                raise RuntimeError("There is no current event loop in this thread.")
+            self.set_event_loop(loop := _Loop())
+        return loop
+
+
+_policy = _Policy()
+
+
+def _run(loop: asyncio.AbstractEventLoop) -> None:
+    try:
+        loop.run_forever()
+    except (SystemExit, KeyboardInterrupt) as error:
+        end_by(error)
+
+
+def start_task(work: Callable[[], Any]) -> "asyncio.Task[Any]":
+    """Runs the work on the client's event loop, which starts with its first task and runs on between calls."""
+    process = Running.process
+    if _run not in process.storage:
+        process.storage[_run] = _policy.get_event_loop()
+        process.spawn(lambda: _run(process.storage[_run]))
+
+    async def run() -> Any:
+        return await work()
+
+    loop: _Loop = process.storage[_run]
+    loop._write_to_self()
+    task: asyncio.Task[Any] = loop.create_task(run())
+    return task
+
+
+def complete(result: Any) -> Any:
+    """Blocks until the result of an `async def` is there. Any other result is complete."""
+    if not hasattr(type(result), "__await__"):
+        return result
+    task = start_task(lambda: result)
+    Running.process.wait(task.done, None)
+    return task.result()
+
+
+def install() -> None:
+    asyncio.set_event_loop_policy(_policy)
+    replace(asyncio, SelectorEventLoop=_Loop)

@@ -1,0 +1,42 @@
+"""Runs each import outside any client, so that the first client to need a module does not differ from later ones."""
+
+import functools
+import sys
+from types import ModuleType
+from typing import Any
+
+from . import guards
+from .memory import Memory
+from .patching import replace
+from .process import Running, loader
+
+
+def _adjust(name: str, module: ModuleType) -> None:
+    if name == "importlib.metadata":
+        # redis-py searches the disk for its own version whenever it creates a connection.
+        replace(module, version=functools.cache(module.version))
+    guards.guard_module(name, module)
+
+
+def install(memory: Memory) -> None:
+    bootstrap: Any = sys.modules["_frozen_importlib"]
+    real_import = bootstrap._find_and_load_unlocked
+
+    def find_and_load(name: str, *arguments: object) -> ModuleType:
+        process, modules = Running.process, len(sys.modules)
+        if process is not loader:
+            memory.switch_to(loader)
+            loader.random.seed(name)
+        try:
+            module: ModuleType = real_import(name, *arguments)
+            _adjust(name, module)
+            return module
+        finally:
+            if process is not loader:
+                if len(sys.modules) != modules:
+                    memory.take_snapshot()
+                memory.switch_to(process)
+
+    bootstrap._find_and_load_unlocked = find_and_load
+    for name, module in list(sys.modules.items()):
+        _adjust(name, module)
