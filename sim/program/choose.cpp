@@ -19,6 +19,7 @@
 #include "sim/story/format/units.hpp"
 #include "sim/story/format/vocabulary.hpp"
 #include "sim/story/format/write.hpp"
+#include "sim/story/program_name.hpp"
 #include "sim/study/batch.hpp"
 #include "sim/study/choose/advice_page.hpp"
 #include "sim/study/choose/search.hpp"
@@ -81,7 +82,7 @@ std::string flag_of(std::string key) {
 }
 
 std::string command_for(const ChooseOptions& options) {
-  std::string command = "./lockstep choose";
+  std::string command = program_name() + " choose";
   if (!options.file.empty()) command += " " + shell_word(options.file);
   for (const auto& [key, text] : options.settings)
     if (!text.empty()) command += fmt::format(" {} {}", flag_of(key), shell_word(text));
@@ -143,7 +144,7 @@ int show(const choose::JobSystem& system, const choose::Advice& advice, const Ch
                    "Mutual exclusion holds, so no check below reports it.\n\n";
   console.out << full_report(console, summarise_with_cause(story, run(story)), {});
   if (options.save.empty())
-    console.out << "To edit or draw it: add --save run.json, then ./lockstep export run.json --out run.svg\n";
+    console.out << "To edit or draw it: add --save run.json, then " << program_name() << " export run.json --out run.svg\n";
   return as_expected;
 }
 

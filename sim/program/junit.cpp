@@ -2,13 +2,14 @@
 
 #include <fmt/format.h>
 
+#include "sim/story/program_name.hpp"
 #include "sim/study/junit_writer.hpp"
 #include "sim/study/variation.hpp"
 
 namespace lockstep {
 
 std::string replay_command_of(const Summary& summary, const std::string& changes) {
-  return fmt::format("./lockstep run {}{} --seed {}", shell_word(summary.file), changes + lock_command_flag(), summary.seed);
+  return program_name() + fmt::format(" run {}{} --seed {}", shell_word(summary.file), changes + lock_command_flag(), summary.seed);
 }
 
 std::string junit_xml(const std::vector<Summary>& summaries, const std::string& changes, bool with_times) {

@@ -1,5 +1,6 @@
 // `lockstep run`: scenarios in, verdicts out.
 #include "sim/story/format/lessons.hpp"
+#include "sim/story/program_name.hpp"
 #include "sim/story/run.hpp"
 
 #include <fmt/format.h>
@@ -99,9 +100,9 @@ class Hint {
     interest_ = interest;
     file_ = summary.file;
   }
-  std::string page() const { return fmt::format("Full report: ./lockstep run {}{}\n", file_, lock_command_flag()); }
+  std::string page() const { return fmt::format("Full report: {} run {}{}\n", program_name(), file_, lock_command_flag()); }
   std::string picture(const std::string& changes) const {
-    return fmt::format("Timeline:    ./lockstep export {}{}\n", file_, changes + lock_command_flag());
+    return fmt::format("Timeline:    {} export {}{}\n", program_name(), file_, changes + lock_command_flag());
   }
 
  private:

@@ -14,6 +14,7 @@
 #include "sim/story/build.hpp"
 #include "sim/story/format/units.hpp"
 #include "sim/story/lock_keys.hpp"
+#include "sim/story/program_name.hpp"
 
 namespace lockstep {
 namespace {
@@ -79,7 +80,7 @@ class Audience : public Recorder::Watcher {
 Run simulate(const Scenario& scenario, const RunOptions& options, bool has_user_lock = false) {
   Run result;
   result.seed = options.seed.value_or(scenario.seed);
-  set_replay_hint("./lockstep run " + scenario.file + options.changes + " --seed " + std::to_string(result.seed));
+  set_replay_hint(program_name() + " run " + scenario.file + options.changes + " --seed " + std::to_string(result.seed));
 
   BuiltWorld built(scenario, result.seed, true, options.oracle);
   World& world = built.world();

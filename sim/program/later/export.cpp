@@ -12,6 +12,7 @@
 #include "sim/program/export_run.hpp"
 #include "sim/program/output_file.hpp"
 #include "sim/story/format/suggestion.hpp"
+#include "sim/story/program_name.hpp"
 
 namespace lockstep {
 namespace {
@@ -118,7 +119,7 @@ int export_command(const ExportOptions& options, const CommandContext& context) 
     return become_viewer(context, "export", arguments_of(options), "--out timeline.svg writes the same timeline as SVG");
 
   set_replay_hint(
-      fmt::format("./lockstep run {} --seed {}", scenario->file + lock_command_flag(), parsed.options.seed.value_or(scenario->seed)));
+      program_name() + fmt::format(" run {} --seed {}", scenario->file + lock_command_flag(), parsed.options.seed.value_or(scenario->seed)));
   const Run done = run(*scenario, parsed.options);
   const std::string content = wanted.format == ExportFormat::png
                                   ? context.draw_png(*scenario, done, wanted.occasion)

@@ -9,6 +9,7 @@
 #include "sim/program/run_options.hpp"
 #include "sim/program/scenario_files.hpp"
 #include "sim/report/progress.hpp"
+#include "sim/story/program_name.hpp"
 
 namespace lockstep {
 namespace {
@@ -67,10 +68,11 @@ int choose_failure(const FailureArguments& arguments, const CommandContext& cont
   });
   int status = expectation_failed;
   if (chosen != failures.end())
-    status = work({scenario, *source, *chosen, "./lockstep run " + input, arguments.json, arguments.out});
+    status = work({scenario, *source, *chosen, program_name() + " run " + input, arguments.json, arguments.out});
   else
-    console.err << fmt::format("Nothing to {}: this run has no {}. To search for one: ./lockstep explore {}\n",
-                               arguments.command, arguments.check.empty() ? "violation" : arguments.check, input);
+    console.err << fmt::format("Nothing to {}: this run has no {}. To search for one: {} explore {}\n",
+                               arguments.command, arguments.check.empty() ? "violation" : arguments.check,
+                               program_name(), input);
   for (auto other = failures.begin(); other != failures.end(); ++other)
     if (other != chosen)
       console.err << fmt::format("The run has another failure ({}): select it with --check {}\n", name_of(other->check),

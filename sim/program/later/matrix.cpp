@@ -18,6 +18,7 @@
 #include "sim/story/format/lua_file_name.hpp"
 #include "sim/story/format/user_lock.hpp"
 #include "sim/story/format/write.hpp"
+#include "sim/story/program_name.hpp"
 #include "sim/story/run.hpp"
 #include "sim/study/batch.hpp"
 #include "sim/study/variation.hpp"
@@ -94,7 +95,8 @@ int show(const Options& options, const Console& console) {
   }
   console.out << full_report(console, summarise_with_cause(*story, run(*story)), {});
   if (options.save.empty())
-    console.out << "To edit or draw it: add --save scenario.json, then ./lockstep export scenario.json --out timeline.svg\n";
+    console.out << "To edit or draw it: add --save scenario.json, then " << program_name()
+                << " export scenario.json --out timeline.svg\n";
   return as_expected;
 }
 
@@ -146,7 +148,8 @@ int matrix_command(const Options& options, const CommandContext& context) {
                       : "\nAssumed: the holder does not watch for the loss of its lock, and continues, unless the library has\n"
                         "an obligatory callback. --watch assumes that it does.\n")
               << "Each cell is the worst found over the fault's program points and lengths, in " << runs << " runs in all.\n";
-  console.out << "\nThe run behind a cell: ./lockstep matrix --show " << shell_word(cells->front().lock + "/holder-pause")
+  console.out << "\nThe run behind a cell: " << program_name() << " matrix --show "
+              << shell_word(cells->front().lock + "/holder-pause")
               << lock_command_flag() << (options.majority ? " --majority" : "")
               << (options.fenced ? " --fenced" : "") << (options.watches ? " --watch" : "") << "\n";
   return as_expected;

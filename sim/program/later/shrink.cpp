@@ -11,6 +11,7 @@
 #include "sim/report/programs.hpp"
 #include "sim/report/text_page.hpp"
 #include "sim/story/format/write.hpp"
+#include "sim/story/program_name.hpp"
 
 namespace lockstep {
 namespace {
@@ -33,7 +34,7 @@ std::string shrunk_page(const Console& console, const Shrunk& shrunk, const Fail
   for (const SettingLine& line : lines) page.hanging(fmt::format("{:<8} ", line.name), line.text);
   page.raw("");
   page.raw(out.empty() ? "To save it: add --out FILE.json"
-                       : "Saved. Next: ./lockstep explain " + shell_word(out) + lock_command_flag());
+                       : "Saved. Next: " + program_name() + " explain " + shell_word(out) + lock_command_flag());
   return page.take();
 }
 

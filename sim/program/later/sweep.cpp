@@ -17,6 +17,7 @@
 #include "sim/story/format/suggestion.hpp"
 #include "sim/story/format/units.hpp"
 #include "sim/story/format/vocabulary.hpp"
+#include "sim/story/program_name.hpp"
 #include "sim/study/batch.hpp"
 #include "sim/study/ranks/ranks.hpp"
 #include "sim/study/sweep/journal.hpp"
@@ -297,8 +298,8 @@ int sweep_command(const SweepOptions& options, const CommandContext& context) {
   if (request->shard.n > 1) {
     if (!end.stopped && !options.output->quiet)
       console.out << fmt::format(
-          "Shard {}/{} is done: {} runs are in {}. When all shards are done: ./lockstep merge JOURNAL...\n", request->shard.k,
-          request->shard.n, schedule.runs_done(), plain(options.journal));
+          "Shard {}/{} is done: {} runs are in {}. When all shards are done: {} merge JOURNAL...\n", request->shard.k,
+          request->shard.n, schedule.runs_done(), plain(options.journal), program_name());
     if (end.stopped)
       console.err << fmt::format("{}: {} runs are in {}; run the same command to resume\n",
                                  was_interrupted ? "interrupted" : "the time budget ran out", schedule.runs_done(),

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <boost/algorithm/string/predicate.hpp>
 #include <cctype>
 #include <filesystem>
 #include <fstream>
@@ -22,12 +23,12 @@ struct Wording {
 
 constexpr std::size_t main_fields = 7;
 constexpr auto wordings = std::to_array<Wording>({
-    {"lock", "Lock or library", "set-token (Redis SET NX PX)"},
-    {"ttl", "TTL", "30s, or the library's default"},
-    {"renew", "Renewal period", "never, or the library's"},
-    {"jobs", "Job rate", "20/min"},
-    {"takes", "Job duration", "2s..40s, or a CSV file"},
-    {"pause", "Pause duration", "a guess, or a GC log"},
+    {"lock", "Lock or library", "Redis SET NX PX, or another"},
+    {"ttl", "TTL", "such as 30s"},
+    {"renew", "Renewal period", "such as 10s, or never"},
+    {"jobs", "Job rate", "such as 20/min or nightly"},
+    {"takes", "Job duration", "such as 2s..40s, or a CSV file"},
+    {"pause", "Pause duration", "such as 0..2s, or a GC log"},
     {"recover_within", "Recovery time limit", "no limit"},
     {"tolerate", "Acceptable duplicates", ""},
     {"pauses", "Pause rate", ""},
@@ -84,16 +85,17 @@ const Field* find_field(std::string_view key) {
   return found == fields.end() ? nullptr : &*found;
 }
 
-/// Pauses, if they can be read from it and it is a log, a metric of pauses or named like one.
+std::string name_of_file(const std::string& path) { return std::filesystem::path(path).filename().string(); }
+
+/// Pauses, if it is a log or a metric of pauses, or its name or header says so.
 std::string key_for_file(const std::string& path) {
-  std::string name = std::filesystem::path(path).filename().string();
-  for (char& letter : name) letter = static_cast<char>(std::tolower(static_cast<unsigned char>(letter)));
-  if (name.starts_with("gc") || name.find("pause") != std::string::npos) return "pause";
   std::string head(std::size_t{4} << 20, '\0');
   std::ifstream input(path, std::ios::binary);
   input.read(head.data(), static_cast<std::streamsize>(head.size()));
   head.resize(input ? head.rfind('\n') + 1 : static_cast<std::size_t>(input.gcount()));
-  const MeasurementsResult pauses = read_measurements_text(head, name, {.wanted = Measured::pauses});
+  const std::string words = name_of_file(path) + " " + head.substr(0, std::min<std::size_t>(head.find('\n'), 500));
+  if (boost::istarts_with(words, "gc") || boost::icontains(words, "pause")) return "pause";
+  const MeasurementsResult pauses = read_measurements_text(head, path, {.wanted = Measured::pauses});
   return pauses.measurements && pauses.measurements->format != MeasurementFormat::table ? "pause" : "takes";
 }
 
@@ -111,6 +113,15 @@ std::optional<Form> form_of_file(const std::string& path) {
     if (field->takes_file && std::filesystem::is_regular_file(beside, error)) form.set(key, beside.string());
   }
   return form;
+}
+
+/// Of a JSON file that is neither a system file nor the result of a query.
+std::string problems_of_json(const std::string& path) {
+  if (!path.ends_with(".json")) return "";
+  ReadValues read = read_values_of_file(path);
+  if (read.json && read.json->contains("data")) return "";
+  if (read.json && read.problems.empty()) read.problems = read_system_in(*read.json, directory_of(path)).problems;
+  return read.problems.empty() ? "" : format_problems(name_of_file(path), read.problems);
 }
 
 /// The sorted values as pairs of a step in nanoseconds and a count.
@@ -183,21 +194,43 @@ std::string Form::text_of(const std::string& key) const {
 
 Form example_form() { return {.values = {{"ttl", "30s"}, {"takes", "2s..40s"}, {"jobs", "20/min"}}}; }
 
-std::string take_file(Form& form, const std::string& path, const std::string& key) {
-  if (std::optional<Form> described = key.empty() ? form_of_file(path) : std::nullopt) {
-    form = std::move(*described);
-    return "";
+TakenFiles take_files(Form& form, const std::vector<std::string>& paths, const std::string& key) {
+  TakenFiles taken;
+  std::map<std::string, std::vector<std::string>> by_field;
+  std::optional<Form> described;
+  for (const std::string& path : paths) {
+    if (paths.size() == 1 && !key.empty()) {
+      by_field[key].push_back(path);
+    } else if (std::optional<Form> system = described ? std::nullopt : form_of_file(path)) {
+      described = std::move(system);
+      taken.notice += name_of_file(path) + " fills the form.\n";
+    } else if (const std::string problems = problems_of_json(path); !problems.empty()) {
+      taken = {taken.notice + problems, true};
+    } else {
+      by_field[key_for_file(path)].push_back(path);
+    }
   }
-  if (key.empty() && path.ends_with(".json")) {
-    ReadValues read = read_values_of_file(path);
-    const bool is_query = read.json && read.json->contains("data");
-    if (read.json && read.problems.empty()) read.problems = read_system_in(*read.json, directory_of(path)).problems;
-    if (!is_query && !read.problems.empty()) return format_problems(path, read.problems);
+  if (described) form = std::move(*described);
+  for (auto& [filled, files] : by_field) {
+    const std::string before = form.text_of(filled);
+    const std::string& label = find_field(filled)->label;
+    const auto is_named = [&](const auto& value) { return std::ranges::count(files, value.second) > 0; };
+    if (described && files.size() == 1 && std::ranges::any_of(form.values, is_named)) continue;
+    if (files.size() > 1) {
+      std::ranges::transform(files, files.begin(), name_of_file);
+      taken.notice += fmt::format("Not taken: {}. {} takes one file: join them, or drop each onto its field.\n",
+                                  fmt::join(files, ", "), label);
+      taken.has_problem = true;
+      continue;
+    }
+    for (const char* detail : {"", "_column", "_unit", "_decimal"}) form.set(filled + detail, "");
+    form.set(filled, files.front());
+    const bool replaces = !before.empty() && before != files.front();
+    taken.notice += fmt::format("{} fills {}{}.\n", name_of_file(files.front()), label,
+                                replaces ? ", instead of " + name_of_file(before) : "");
   }
-  const std::string filled = key.empty() ? key_for_file(path) : key;
-  for (const char* detail : {"", "_column", "_unit", "_decimal"}) form.set(filled + detail, "");
-  form.set(filled, path);
-  return "";
+  if (taken.notice.ends_with('\n')) taken.notice.pop_back();
+  return taken;
 }
 
 Json json_of(const Form& form) {

@@ -36,9 +36,13 @@ struct Form {
 /// The question of the README.
 Form example_form();
 
-/// A system file replaces the form. A file of measurements fills the field `key`; if that is empty, the one that its
-/// content and name suggest. Returns the file's problems; empty: it was taken.
-std::string take_file(Form& form, const std::string& path, const std::string& key);
+struct TakenFiles {
+  std::string notice;  ///< a line for each file: where it went, or why it was not taken
+  bool has_problem = false;
+};
+/// A system file replaces the form. A file of measurements fills the field that its content and name suggest, or `key`
+/// if that is given and the file comes alone. Of several files for one field none is taken.
+TakenFiles take_files(Form& form, const std::vector<std::string>& paths, const std::string& key);
 
 /// The "system" and "measured" of a link: docs/reference/links.md.
 Json json_of(const Form& form);

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "sim/story/format/write.hpp"
+#include "sim/story/program_name.hpp"
 #include "sim/story/run.hpp"
 #include "sim/study/choose/advice_tables.hpp"
 #include "sim/study/choose/quantities.hpp"
@@ -33,13 +34,33 @@ std::vector<FieldProblem> problems_of(ReadSystem read) {
 }
 
 std::string command_of(const Form& form) {
-  std::string command = "./lockstep choose";
+  std::string command = program_name() + " choose";
   for (const auto& [key, text] : form.values) {
     std::string flag = key;
     std::replace(flag.begin(), flag.end(), '_', '-');
     command += fmt::format(" --{} {}", flag, shell_word(text));
   }
   return command;
+}
+
+/// The view of a duplicate: from the first grant to the end of the first two critical sections.
+Json view_of(Scenario scenario) {
+  const Run whole = run(scenario);
+  // The viewer would name a fault that never fires.
+  Scenario shorter = scenario;
+  for (std::size_t i = whole.fault_begins.size(); i-- > 0 && i < shorter.faults.size();)
+    if (whole.fault_begins[i] == TrueTime::max()) shorter.faults.erase(shorter.faults.begin() + static_cast<std::ptrdiff_t>(i));
+  if (run(shorter).trace.digest() == whole.trace.digest()) scenario = std::move(shorter);
+  Json view = {{"lockstep_view", 1}, {"scenario", to_json(scenario)}};
+  const std::span<const Holding> holds = whole.history.beliefs();
+  if (holds.size() < 2) return view;
+  const TrueTime begin = holds[0].begin;
+  const TrueTime end = std::max(holds[0].end, holds[1].end);
+  const auto margin = static_cast<double>((end - begin).count()) / 8;
+  view["place"] = {{"cursor", holds[1].begin.ns()},
+                   {"begin", std::max(static_cast<double>(begin.ns()) - margin, -margin / 4)},
+                   {"end", static_cast<double>(end.ns()) + margin}};
+  return view;
 }
 
 void add_causes(FormAnswer& answer, const Findings& found) {
@@ -51,13 +72,14 @@ void add_causes(FormAnswer& answer, const Findings& found) {
     const std::optional<Example>& example = found.example_by_cause.at(i);
     if (!example) continue;
     Scenario scenario = story_of_job(answer.system, option, *example, false);
-    scenario.title = fmt::format("{} ({})", cause_titles.at(i), lock);
+    const bool is_pooled = answer.system.pooled && terms_of(algorithm_of(option)).belongs_to_session;
+    const std::string_view cause = is_pooled ? "The pooler gives two workers one session" : cause_titles.at(i);
     const bool repeats_tick = example->incident == Incident::clock_skew || example->incident == Incident::late_start;
-    if (repeats_tick) scenario.title = fmt::format("A late host runs the tick again, which no check reports ({})", lock);
-    answer.causes.push_back(
-        {fmt::format("{}: {}", option.is_present ? "Today" : "As advised", lock),
-         fmt::format("{}: {} a month", cause_titles.at(i), count_words(found.by_cause.at(i))),
-         encode_link({{"lockstep_view", 1}, {"scenario", to_json(scenario)}}).fragment.value_or("")});
+    scenario.title = repeats_tick ? fmt::format("{}, and runs the tick again after the release: no check sees this duplicate", cause)
+                                  : fmt::format("{}: one job of your system. The Lab varies this job alone", cause);
+    answer.causes.push_back({fmt::format("{}: {}", option.is_present ? "Today" : "As advised", lock),
+                             fmt::format("{}: {} a month", cause, count_words(found.by_cause.at(i))),
+                             encode_link(view_of(std::move(scenario))).fragment.value_or("")});
   }
 }
 
@@ -80,9 +102,10 @@ std::optional<FormAnswer> answer_form(Form form, TrialOptions options) {
   } catch (const UnsupportedOption& refused) {
     return FormAnswer{.problems = {{"lock", refused.what()}}};
   } catch (const TooMuchWork&) {
-    return FormAnswer{.problems = {{"",
-                                    "One job of this system needs more than 5 million simulated events: shorten the job "
-                                    "or the TTL, or make renewals, retries or pauses less frequent."}}};
+    return FormAnswer{
+        .problems = {{"",
+                      "One job of this system needs more than 5 million simulated events: shorten the job "
+                      "or the TTL, or make renewals, retries or pauses less frequent."}}};
   }
   answer.assumptions = assumptions_of(values, answer.system);
   answer.command = command_of(form);

@@ -7,6 +7,7 @@
 #include "algorithms/user/user_locks.hpp"
 #include "sim/analysis/expectations.hpp"
 #include "sim/analysis/verdict.hpp"
+#include "sim/story/program_name.hpp"
 #include "sim/study/exercise/changes.hpp"
 #include "sim/study/exercise/duties.hpp"
 #include "sim/study/variation.hpp"
@@ -111,8 +112,8 @@ Judgement feedback(const std::optional<Exercise>& exercise, Json values, Scenari
     return {neutral, conclusion};  // nobody set a task
   if (!objection.empty()) return {Result::same, conclusion + " This does not solve the exercise: " + objection + "."};
   if (!exercise->fault_model.empty())
-    return {neutral, fmt::format("{} This is one run. To test the exercise's fault model: ./lockstep grade {} FILE",
-                                 conclusion, shell_word(exercise->scenario.file))};
+    return {neutral, fmt::format("{} This is one run. To test the exercise's fault model: {} grade {} FILE", conclusion,
+                                 program_name(), shell_word(exercise->scenario.file))};
   if (!exercise->is_goal_stated) return by_outcome;
   if (!exercise->is_fix) return {Result::broken, "You have solved the exercise. " + conclusion};
   return {Result::mended, "You have met the goal in this run. " + conclusion};

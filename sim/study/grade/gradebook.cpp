@@ -7,6 +7,7 @@
 #include <boost/algorithm/string/replace.hpp>
 
 #include "sim/report/table.hpp"
+#include "sim/story/program_name.hpp"
 #include "sim/study/junit_writer.hpp"
 #include "sim/study/variation.hpp"
 
@@ -43,13 +44,14 @@ std::string text_cell(const std::string& text) {
 junit::Case junit_case(const GradebookRow& row) {
   using Outcome = junit::Case::Outcome;
   const GradeResult result = row.grade.result;
-  return {printable(row.file.student),
-          result == GradeResult::pass   ? Outcome::pass
-          : result == GradeResult::fail ? Outcome::failure
-                                        : Outcome::error,
-          printable(row.grade.reason),
-          row.counterexample_file.empty() ? "" : "./lockstep run " + shell_word(printable(row.counterexample_file)),
-          std::string(word_of(result))};
+  return {
+      printable(row.file.student),
+      result == GradeResult::pass   ? Outcome::pass
+      : result == GradeResult::fail ? Outcome::failure
+                                    : Outcome::error,
+      printable(row.grade.reason),
+      row.counterexample_file.empty() ? "" : program_name() + " run " + shell_word(printable(row.counterexample_file)),
+      std::string(word_of(result))};
 }
 
 }  // namespace

@@ -8,6 +8,7 @@
 #include "sim/report/table.hpp"
 #include "sim/report/text_page.hpp"
 #include "sim/story/format/units.hpp"
+#include "sim/story/program_name.hpp"
 #include "sim/study/chart_text.hpp"
 #include "sim/study/plain_numbers.hpp"
 #include "sim/study/sweep/warnings.hpp"
@@ -72,7 +73,7 @@ ComparedRow row_of(std::string_view what, const PairedNumbers& all, const Compar
 }
 
 std::string replay(const Comparison& comparison, const ComparedSide& side, std::uint64_t replication) {
-  return "./lockstep run " + shell_word(side.file) + lock_command_flag() + changes_of(side) +
+  return program_name() + " run " + shell_word(side.file) + lock_command_flag() + changes_of(side) +
          (comparison.until ? " --until " + format_duration(*comparison.until) : "") +
          fmt::format(" --seed {}", replication_seed(comparison.seed, replication));
 }
@@ -198,7 +199,7 @@ std::string words_of_pairing(const Comparison& comparison) {
 }
 
 std::string command_of(const Comparison& comparison) {
-  std::string text = "./lockstep compare " + shell_word(comparison.sides[0].file) + lock_command_flag();
+  std::string text = program_name() + " compare " + shell_word(comparison.sides[0].file) + lock_command_flag();
   if (comparison.sides[1].file != comparison.sides[0].file) text += " " + shell_word(comparison.sides[1].file);
   for (const ComparedSide& side : comparison.sides) {
     std::string changes;

@@ -8,6 +8,7 @@
 #include "sim/story/format/reader.hpp"
 #include "sim/story/format/units.hpp"
 #include "sim/story/format/vocabulary.hpp"
+#include "sim/story/program_name.hpp"
 #include "sim/study/sweep_engine/seeds.hpp"
 #include "sim/study/sweep_engine/value_list.hpp"
 
@@ -266,7 +267,7 @@ SweepPoints points_of(const SweepPlan& plan, void (*adapt)(Json& scenario)) {
 }
 
 std::string command_of(const SweepPlan& plan) {
-  std::string text = "./lockstep sweep " + shell_word(plan.file) + lock_command_flag() + fmt::format(" --runs {}", plan.runs);
+  std::string text = program_name() + " sweep " + shell_word(plan.file) + lock_command_flag() + fmt::format(" --runs {}", plan.runs);
   for (const Change& change : plan.changes) text += " --with " + shell_word(text_of(change));
   for (const Variation& variation : plan.vary) text += " --vary " + shell_word(variation.text);
   for (const std::string& question : plan.questions) text += " --estimate " + shell_word(question);
@@ -291,7 +292,7 @@ std::string changes_of(const SweepPoint& point) {
 
 std::string replay_command(const SweepPlan& plan, const SweepPoint& point, std::uint64_t replication,
                            std::string_view command) {
-  std::string text = fmt::format("./lockstep {} {}", command, shell_word(plan.file)) + lock_command_flag() + changes_of(point);
+  std::string text = program_name() + fmt::format(" {} {}", command, shell_word(plan.file)) + lock_command_flag() + changes_of(point);
   if (plan.until) text += " --until " + format_duration(*plan.until);
   return text + fmt::format(" --seed {}", replication_seed(point.scenario.seed, replication));
 }

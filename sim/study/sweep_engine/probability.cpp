@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/story/program_name.hpp"
 #include "sim/study/sweep_engine/crew.hpp"
 #include "sim/study/sweep_engine/figures.hpp"
 #include "sim/study/sweep_engine/seeds.hpp"
@@ -52,7 +53,8 @@ std::vector<JudgedExpectation> judge_probabilities(const Scenario& scenario, con
     const SweepReport report = report_of(plan, points, schedule, "");
     if (const std::string gap = report.verdict(0).reason; !gap.empty()) one.found += ", but " + gap;
     if (!one.held && !check.examples.empty())
-      one.found += fmt::format("; one of them: ./lockstep run {}{} --seed {}", shell_word(scenario.file) + lock_command_flag(),
+      one.found += fmt::format("; one of them: {} run {}{} --seed {}", program_name(),
+                               shell_word(scenario.file) + lock_command_flag(),
                                options.changes, replication_seed(points.front().scenario.seed, check.examples.front()));
     judged.push_back(std::move(one));
   }
