@@ -8,6 +8,7 @@
 #include "sim/program/commands.hpp"
 #include "sim/story/format/problem.hpp"
 #include "sim/story/format/suggestion.hpp"
+#include "sim/story/program_name.hpp"
 #include "sim/story/run.hpp"
 
 namespace lockstep {
@@ -28,12 +29,12 @@ constexpr const char* program_examples =
     "  lockstep check my-scenario.json                         validate a file\n"
     "  lockstep list algorithms                                the available locks\n\n"
     "Exit status: 0 all as expected, 1 an expectation failed, 2 bad input or usage,\n"
-    "3 internal error, 130 interrupted.\n"
-    "`./lockstep test`, in the source folder, builds and runs the tests.";
+    "3 internal error, 130 interrupted.";
+constexpr const char* about_tests = "\n`./lockstep test`, in the source folder, builds and runs the tests.";
 
 /// To every command that reads and runs scenarios.
 void add_lock_command(CLI::App& command) {
-  for (const char* other : {"choose", "list", "schema", "merge", "grade", "course"})
+  for (const char* other : {"choose", "list", "schema", "merge", "grade", "course", "generate"})
     if (command.get_name() == other) return;
   command.add_option_function<std::string>("--lock-command", set_lock_command,
                                            "Use a real Redis client library as the lock, such as 'node my-lock.js'")
@@ -46,7 +47,7 @@ struct Commands {
   std::vector<std::pair<CLI::App*, Action>> actions;
 
   explicit Commands(const CommandContext& context) {
-    app.footer(program_examples);
+    app.footer(std::string(program_examples) + (is_installed() ? "" : about_tests));
     app.set_version_flag("--version", std::string("lockstep ") + LOCKSTEP_VERSION);
     app.require_subcommand(1);
     for (const AddCommand add : context.commands) {

@@ -43,5 +43,6 @@ Action add_shrink(CLI::App& app, const CommandContext& context);
 Action add_explain(CLI::App& app, const CommandContext& context);
 Action add_grade(CLI::App& app, const CommandContext& context);
 Action add_course(CLI::App& app, const CommandContext& context);
+Action add_generate(CLI::App& app, const CommandContext& context);
 
 }  // namespace lockstep
