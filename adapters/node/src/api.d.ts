@@ -48,9 +48,13 @@ export interface ScopedLock<Handle> extends OptionalMembers<Handle> {
 export interface Options {
   /** What the library puts before a lock's name to make its Redis key. */
   keyPrefix?: string;
+  /** The CommonJS packages that all clients share, with their dependencies. By default, the Redis clients. */
+  shared?: string[];
 }
 
+export type Setup<Handle> = (client: Client) => Awaitable<Lock<Handle> | ScopedLock<Handle>>;
+
 /** Serves `lockstep --lock-command`. `setup` is called whenever a client starts: create connections there. */
-export function serve<Handle>(setup: (client: Client) => Awaitable<Lock<Handle> | ScopedLock<Handle>>, options?: Options): void;
+export function serve<Handle>(setup: Setup<Handle>, options?: Options): void;
 
 export {};

@@ -2,9 +2,15 @@
 "use strict";
 const { readSync, writeSync } = require("node:fs");
 const { Readable } = require("node:stream");
+const { StringDecoder } = require("node:string_decoder");
 
 const chunk = Buffer.allocUnsafe(65536);
-let unread = Buffer.alloc(0);
+const decoder = new StringDecoder();
+const { exit: realExit } = process;
+/** @type {string[]} lines, of which the last is incomplete */
+let unread = [""];
+let next = 0;
+let unsent = "";
 
 /**
  * Retries a system call on a descriptor that was left non-blocking.
@@ -16,30 +22,44 @@ function blocking(call) {
       return call();
     } catch (error) {
       const { code } = /** @type {NodeJS.ErrnoException} */ (error);
-      if (code === "EPIPE") process.exit(1);
+      if (code === "EPIPE") realExit(1);
       if (code !== "EAGAIN" && code !== "EINTR") throw error;
       Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 0.1);
     }
   }
 }
 
-/** @returns {import("./protocol").Event | undefined} undefined at the end of the input */
-function receive() {
-  let end;
-  while ((end = unread.indexOf(10)) < 0) {
-    const size = blocking(() => readSync(0, chunk, 0, chunk.length, null));
-    if (size === 0) return undefined;
-    unread = Buffer.concat([unread, chunk.subarray(0, size)]);
-  }
-  const line = unread.toString("utf8", 0, end);
-  unread = unread.subarray(end + 1);
-  return JSON.parse(line);
+function flush() {
+  const bytes = Buffer.from(unsent);
+  unsent = "";
+  for (let sent = 0; sent < bytes.length; ) sent += blocking(() => writeSync(1, bytes, sent));
 }
 
-/** @param {import("./protocol").Answer | {protocol: number}} message */
+/** @returns {import("./protocol").Event | undefined} undefined at the end of the input */
+function receive() {
+  while (next === unread.length - 1) {
+    const size = blocking(() => readSync(0, chunk, 0, chunk.length, null));
+    if (size === 0) return undefined;
+    unread = (unread[next] + decoder.write(chunk.subarray(0, size))).split("\n");
+    next = 0;
+  }
+  return JSON.parse(unread[next++]);
+}
+
+/**
+ * Events that came together are answered with one write.
+ * @param {import("./protocol").Answer | {protocol: number, isolated?: boolean}} message
+ */
 function send(message) {
-  const line = Buffer.from(`${JSON.stringify(message)}\n`);
-  for (let sent = 0; sent < line.length; ) sent += blocking(() => writeSync(1, line, sent));
+  unsent += `${JSON.stringify(message)}\n`;
+  if (next === unread.length - 1) flush();
+}
+
+/** @param {number} status */
+function exit(status) {
+  flush();
+  process.removeAllListeners("exit");
+  return realExit(status);
 }
 
 /** Keeps the lock's own input and output out of the protocol. */
@@ -48,4 +68,4 @@ function reserveStandardStreams() {
   Object.defineProperty(process, "stdin", { value: Readable.from([]) });
 }
 
-module.exports = { receive, send, reserveStandardStreams };
+module.exports = { exit, receive, send, reserveStandardStreams };

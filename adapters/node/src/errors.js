@@ -2,7 +2,11 @@
 "use strict";
 const path = require("node:path");
 const { fileURLToPath } = require("node:url");
-const { send } = require("./channel");
+const { exit, send } = require("./channel");
+const { running } = require("./running");
+
+/** Unwinds the code of a client that has crashed. */
+class Ended extends Error {}
 
 /**
  * Reports an error to Lockstep and exits, so that no library can catch it and retry.
@@ -10,8 +14,23 @@ const { send } = require("./channel");
  * @returns {never}
  */
 function fail(text) {
+  if (running.process?.hasCrashed) throw new Ended();
   send({ error: text });
-  process.exit(1);
+  return exit(1);
+}
+
+/** @param {{file: string}} frame */
+const isOwn = ({ file }) => !file.includes("/node_modules/");
+
+/**
+ * The frames outside Node.js and the adapter, the innermost first.
+ * @param {unknown} error
+ */
+function framesOf(error) {
+  const stack = error instanceof Error ? (error.stack ?? "") : "";
+  return [...stack.matchAll(/^ +at .*?(?<=[( ])((?:file:\/\/)?\/.*?):(\d+):\d+\)?$/gm)]
+    .map(([, file, line]) => ({ file: file.startsWith("file:") ? fileURLToPath(file) : file, line }))
+    .filter(({ file }) => path.dirname(file) !== __dirname);
 }
 
 /**
@@ -19,11 +38,8 @@ function fail(text) {
  * @param {unknown} error
  */
 function placeOf(error) {
-  const stack = error instanceof Error ? (error.stack ?? "") : "";
-  const frames = [...stack.matchAll(/^ +at .*?(?<=[( ])((?:file:\/\/)?\/.*?):(\d+):\d+\)?$/gm)]
-    .map(([, file, line]) => ({ file: file.startsWith("file:") ? fileURLToPath(file) : file, line }))
-    .filter(({ file }) => path.dirname(file) !== __dirname);
-  const frame = frames.find(({ file }) => !file.includes("/node_modules/")) ?? frames[0];
+  const frames = framesOf(error);
+  const frame = frames.find(isOwn) ?? frames[0];
   if (!frame) return "";
   const relative = path.relative(".", frame.file);
   return `${relative.startsWith("..") ? frame.file : relative}:${frame.line}: `;
@@ -55,13 +71,17 @@ function isBug(error) {
   return code === "ERR_ASSERTION" || code === "MODULE_NOT_FOUND" || /^(ERR|WRONGTYPE) /.test(error.message);
 }
 
-/** An uncaught exception ends a real process, unless the program has a handler of its own. */
-function reportUncaught() {
-  process.on("uncaughtException", (error, origin) => {
-    if (process.listenerCount("uncaughtException") > 1 && !isBug(error)) return;
-    const kind = origin === "unhandledRejection" ? "an unhandled rejection" : "an uncaught exception";
-    fail(isBug(error) ? describe(error) : `${describe(error)} (${kind}, which would end the process)`);
-  });
+/**
+ * Whether the exception is a bug that arose in the user's own code, and not in a library.
+ * @param {unknown} error
+ */
+function isOwnBug(error) {
+  const [innermost] = framesOf(error);
+  return isBug(error) && innermost !== undefined && isOwn(innermost);
 }
 
-module.exports = { fail, refuse, describe, isBug, reportUncaught };
+/** @param {string[]} [hosts] */
+const redisOnly = (hosts) =>
+  `--lock-command simulates Redis only, reached with net.connect to the client's nodes${hosts ? ` (${hosts.join(", ")})` : ""}`;
+
+module.exports = { Ended, describe, fail, isBug, isOwnBug, placeOf, redisOnly, refuse };

@@ -1,44 +1,66 @@
 // Refuses what would run outside virtual time. This catches mistakes; it is no sandbox for hostile code.
 "use strict";
 const childProcess = require("node:child_process");
+const crypto = require("node:crypto");
 const dgram = require("node:dgram");
 const dns = require("node:dns");
+const fs = require("node:fs");
+const http = require("node:http");
+const http2 = require("node:http2");
+const https = require("node:https");
 const net = require("node:net");
 const tls = require("node:tls");
 const workerThreads = require("node:worker_threads");
-const { refuse } = require("./errors");
+const zlib = require("node:zlib");
+const { redisOnly, refuse } = require("./errors");
+const { loader, running } = require("./process");
+
+const isLoading = () => running.process === loader;
+
+/** tsx compiles TypeScript in another thread or process. */
+const isTranspiling = () => isLoading() && /node_modules.(esbuild|tsx)\b/.test(new Error().stack ?? "");
 
 /**
- * @param {object} owner
- * @param {string[]} names
+ * @param {Record<string, any>} owner
+ * @param {RegExp} pattern of the functions' names
  * @param {string} reason
+ * @param {() => boolean} [isAllowed]
  */
-function forbid(owner, names, reason) {
-  for (const name of names) {
+function forbid(owner, pattern, reason, isAllowed) {
+  for (const name of Object.getOwnPropertyNames(owner).filter((name) => pattern.test(name))) {
+    const original = isAllowed && owner[name];
     Object.defineProperty(owner, name, {
-      value: function () {
-        refuse(`${reason} (${name})`);
+      value: function (/** @type {unknown[]} */ ...args) {
+        if (!isAllowed?.()) refuse(reason.replace("%s", name));
+        return new.target ? new original(...args) : original.apply(this, args);
       },
     });
   }
 }
 
 function installGuards() {
-  const realSocket = "a real socket is not allowed: use net.connect with the client's nodes";
-  forbid(workerThreads, ["Worker"], "a thread is not allowed: it would run outside virtual time");
-  forbid(
-    childProcess,
-    ["spawn", "spawnSync", "exec", "execSync", "execFile", "execFileSync", "fork"],
-    "a child process is not allowed: it would run outside virtual time",
-  );
-  forbid(net.Socket.prototype, ["connect"], realSocket);
-  forbid(net.Server.prototype, ["listen"], realSocket);
-  forbid(dgram, ["createSocket", "Socket"], realSocket);
-  forbid(globalThis, ["fetch"], realSocket);
-  forbid(tls, ["connect"], "TLS is not allowed: the simulated nodes use plain TCP");
+  const outside = "is not allowed: it would run outside virtual time (%s)";
+  forbid(workerThreads, /^Worker$/, `a thread ${outside}`, isTranspiling);
+  forbid(childProcess, /^(spawn|exec|fork)/, `a child process ${outside}`, isTranspiling);
+  for (const owner of [workerThreads, globalThis]) {
+    forbid(owner, /^(Message|Broadcast)Channel$/, `a message port ${outside}`, isLoading);
+  }
+  forbid(zlib, /^create/, `a compressing stream ${outside}. Use a function such as zlib.gzip`, isLoading);
+  forbid(fs.promises, /^(open|opendir|glob)$/, `a file handle ${outside}. Use a function such as readFile`, isLoading);
+  for (const owner of [fs, fs.promises]) forbid(owner, /^watch/, `watching a file ${outside}`);
+  for (const owner of [crypto, Object.getPrototypeOf(crypto.subtle)]) {
+    forbid(owner, /^generate(Key|Prime)/, "%s is not allowed: its result does not follow from the seed. Use randomBytes");
+  }
+
+  const realSocket = `a real socket is not allowed (%s): ${redisOnly()}`;
+  forbid(net.Socket.prototype, /^connect$/, realSocket);
+  forbid(net.Server.prototype, /^listen$/, realSocket);
+  forbid(dgram, /^(createSocket|Socket)$/, realSocket);
+  for (const owner of [http, https, http2]) forbid(owner, /^(request|get|connect)$/, `HTTP is not allowed: ${redisOnly()}`);
+  forbid(globalThis, /^(fetch|WebSocket)$/, `HTTP is not allowed (%s): ${redisOnly()}`);
+  forbid(tls, /^connect$/, `TLS is not allowed: ${redisOnly()}`);
   for (const owner of [dns, dns.promises, dns.Resolver.prototype, dns.promises.Resolver.prototype]) {
-    const queries = Object.keys(owner).filter((name) => /^(lookup|resolve|reverse)/.test(name));
-    forbid(owner, queries, "a DNS query is not allowed: connect to the client's nodes by name");
+    forbid(owner, /^(lookupService|resolve|reverse)/, `a DNS query is not allowed (%s): ${redisOnly()}`);
   }
 }
 

@@ -1,10 +1,13 @@
 "use strict";
 const { createHash } = require("node:crypto");
+const { Immediates } = require("./immediates");
+const { running } = require("./running");
 const { Timers } = require("./timers");
 
-/** What one simulated process has for itself: clocks, random numbers and sockets. */
+/** What one simulated process has for itself. */
 class Process {
   timers = new Timers();
+  immediates = new Immediates();
   wallUs = 0;
   /** @type {import("./protocol").Action[]} */
   actions = [];
@@ -13,6 +16,13 @@ class Process {
   socketsOpened = 0;
   /** Whether a timer has fired or a connection has failed, either of which can explain an exception. */
   disturbed = false;
+  hasCrashed = false;
+  /** @type {import("./modules").Modules | undefined} */
+  modules;
+  /** @type {import("./globals").Globals | undefined} */
+  globals;
+  /** @type {((setup: import("./api").Setup<unknown>) => void) | undefined} */
+  onServe;
   #draws = 0;
 
   /** @param {Pick<import("./protocol").Start, "name" | "seed" | "nodes">} start */
@@ -26,12 +36,28 @@ class Process {
   randomBytes(size) {
     return createHash("shake128", { outputLength: size }).update(`${this.seed} ${this.#draws++}`).digest();
   }
+
+  /**
+   * Callbacks that Node.js has already queued still run, but their actions are dropped.
+   * @param {string} reason
+   */
+  crash(reason) {
+    if (this.hasCrashed) return;
+    this.hasCrashed = true;
+    this.actions.push({ do: "crash", reason: reason.replace(/\s*\n\s*/g, " ") });
+  }
+
+  /** @returns {import("./protocol").Answer} */
+  takeAnswer() {
+    const { actions } = this;
+    this.actions = [];
+    if (this.hasCrashed) return { actions: actions.slice(0, actions.findIndex((action) => action.do === "crash") + 1) };
+    return { actions, wake_us: this.timers.earliestUs };
+  }
 }
 
-/** Stands in while the user's file is loaded. Its timers never fire, and it has no nodes. */
+/** Stands in while Node.js itself loads a file. Its timers never fire, and it has no nodes. */
 const loader = new Process({ name: "localhost", seed: 0, nodes: [] });
-
-/** The process whose event is being handled. */
-const running = { process: loader };
+running.process = loader;
 
 module.exports = { Process, loader, running };

@@ -39,7 +39,8 @@ export type Action =
   | { do: "close"; socket: number }
   | ({ do: "return"; call: number } & Result)
   | { do: "renewed"; lease: number; valid_until_us?: number | "forever" }
-  | { do: "lost"; lease: number };
+  | { do: "lost"; lease: number }
+  | { do: "crash"; reason: string };
 
 export interface Answer {
   actions?: Action[];

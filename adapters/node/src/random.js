@@ -50,6 +50,24 @@ function withCallback(draw) {
   };
 }
 
+/**
+ * @template {WeakKey} T
+ * @extends {WeakRef<T>}
+ */
+class StrongRef extends WeakRef {
+  #target;
+
+  /** @param {T} target */
+  constructor(target) {
+    super(target);
+    this.#target = target;
+  }
+
+  deref() {
+    return this.#target;
+  }
+}
+
 function installRandom() {
   Math.random = random;
   Object.assign(crypto, {
@@ -63,6 +81,10 @@ function installRandom() {
   Object.assign(crypto.webcrypto, { getRandomValues: randomFillSync, randomUUID });
   os.hostname = () => running.process.name;
   Object.defineProperty(process, "pid", { get: () => 2 + (running.process.seed % 4194300) });
+  Object.defineProperty(process, "ppid", { value: 1 });
+  // The language lets a collector keep every object, and only that is the same in every run.
+  FinalizationRegistry.prototype.register = () => {};
+  globalThis.WeakRef = StrongRef;
 }
 
 module.exports = { installRandom };

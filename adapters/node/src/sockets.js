@@ -2,7 +2,8 @@
 "use strict";
 const net = require("node:net");
 const { Duplex } = require("node:stream");
-const { refuse } = require("./errors");
+const { nodeAt } = require("./dns");
+const { redisOnly, refuse } = require("./errors");
 const { loader, running } = require("./process");
 
 /** @typedef {(error?: Error | null) => void} Done */
@@ -144,10 +145,9 @@ function connect(...args) {
   if (running.process === loader) {
     refuse("a connection is opened outside any client: create it in the function given to serve()");
   }
-  if (path || !hosts.includes(host)) {
-    refuse(`a real socket to ${path || `${host}:${port}`} is not allowed: connect to the client's nodes (${hosts.join(", ")})`);
-  }
-  const socket = new VirtualSocket(host, port);
+  const node = path ? undefined : nodeAt(host);
+  if (!node) refuse(`a real socket to ${path || `${host}:${port}`} is not allowed: ${redisOnly(hosts)}`);
+  const socket = new VirtualSocket(node, port);
   const listener = args.at(-1);
   if (typeof listener === "function") socket.once("connect", () => listener.call(socket));
   if (timeout) socket.setTimeout(timeout);

@@ -1,5 +1,8 @@
 "use strict";
-const { createClock } = require("./fake-timers");
+const { dependency } = require("./dependencies");
+
+/** @type {typeof import("@sinonjs/fake-timers")} */
+const { createClock } = dependency("@sinonjs/fake-timers");
 
 /** @typedef {NodeJS.Timeout} Timeout */
 

@@ -1,0 +1,131 @@
+// The modules of one client: require and import, on code that is compiled once.
+"use strict";
+const Module = require("node:module");
+const { fileURLToPath } = require("node:url");
+const { running } = require("./process");
+const { Source } = require("./sources");
+
+/**
+ * `evaluated` is a promise if a top-level await holds the module up.
+ * @typedef {{exports?: any, namespace?: any, evaluated?: Promise<unknown>}} Instance
+ */
+
+class Modules {
+  /** @type {Record<string, Instance>} */
+  #cache = Object.create(null);
+  /** @type {Instance | undefined} */
+  #main;
+  #entry;
+
+  /** @param {Source} entry */
+  constructor(entry) {
+    this.#entry = entry;
+  }
+
+  /** Runs the program. */
+  start() {
+    return this.#load(this.#entry).evaluated;
+  }
+
+  /** @param {Source} source */
+  requireFrom(source) {
+    const require = (/** @type {string} */ specifier) => {
+      const wanted = source.resolve(specifier, "require");
+      const { exports, namespace } = this.#load(wanted);
+      if (wanted.compiled.kind !== "module") return exports;
+      return "module.exports" in namespace ? namespace["module.exports"] : namespace;
+    };
+    const { resolve, extensions } = source.nativeRequire;
+    return Object.assign(require, { resolve, extensions, cache: this.#cache, main: this.#main });
+  }
+
+  /** @param {Source} source */
+  #importFrom(source) {
+    return async (/** @type {string | URL} */ specifier) => {
+      await undefined; // The importer ends first.
+      const instance = this.#import(source.resolve(String(specifier), "import"));
+      await instance.evaluated;
+      return instance.namespace;
+    };
+  }
+
+  /** @param {Source} source */
+  #import(source) {
+    const instance = this.#load(source);
+    instance.namespace ??= { ...instance.exports, default: instance.exports };
+    return instance;
+  }
+
+  /**
+   * @param {Source} source
+   * @returns {Instance}
+   */
+  #load(source) {
+    const { compiled, file } = source;
+    if (compiled.kind === "shared") return compiled;
+    if (file in this.#cache) return this.#cache[file];
+    try {
+      return compiled.kind === "module" ? this.#runModule(source, compiled) : this.#runScript(source, compiled.evaluate);
+    } catch (error) {
+      delete this.#cache[file];
+      throw error;
+    }
+  }
+
+  /**
+   * @param {Source} source
+   * @param {Function} evaluate
+   */
+  #runScript(source, evaluate) {
+    const { file, folder } = source;
+    const isMain = source === this.#entry;
+    const require = this.requireFrom(source);
+    const parent = isMain ? null : (this.#main ?? {});
+    const module = { id: file, filename: file, path: folder, exports: {}, loaded: false, parent, children: [], require };
+    if (isMain) this.#main = require.main = module;
+    this.#cache[file] = module;
+    evaluate.call(module.exports, module, module.exports, require, file, folder, this.#importFrom(source));
+    module.loaded = true;
+    return module;
+  }
+
+  /**
+   * @param {Source} source
+   * @param {Extract<import("./sources").Compiled, {kind: "module"}>} compiled
+   */
+  #runModule(source, { evaluate, requests }) {
+    const { url, file: filename, folder: dirname } = source;
+    const resolve = (/** @type {string} */ specifier) => source.resolve(specifier, "import").url;
+    /** @type {Instance & {imports: object[], meta: object}} */
+    const module = { imports: [], meta: { url, filename, dirname, resolve, main: source === this.#entry } };
+    this.#cache[filename] = module;
+    const steps = evaluate(module, this.#importFrom(source))();
+    steps.next();
+    const { namespace } = module;
+    if ("default" in namespace && !("__esModule" in namespace)) Object.defineProperty(namespace, "__esModule", { value: true });
+    const waits = [];
+    for (const { specifier, exportsAll } of requests) {
+      const other = this.#import(source.resolve(specifier, "import"));
+      module.imports.push(other.namespace);
+      if (other.evaluated) waits.push(other.evaluated);
+      for (const name of exportsAll ? Object.keys(other.namespace) : []) {
+        if (name === "default" || name in namespace) continue;
+        Object.defineProperty(namespace, name, { enumerable: true, get: () => other.namespace[name] });
+      }
+    }
+    const last = waits.length > 0 ? Promise.all(waits).then(() => steps.next()) : steps.next();
+    if (last instanceof Promise) module.evaluated = last;
+    return module;
+  }
+}
+
+function installCreateRequire() {
+  const { createRequire } = Module;
+  Module.createRequire = (from) => {
+    const file = String(from).startsWith("file:") ? fileURLToPath(from) : String(from);
+    const require = running.process.modules?.requireFrom(Source.of(file)) ?? createRequire(from);
+    return /** @type {NodeJS.Require} */ (require);
+  };
+}
+
+module.exports = { Modules, installCreateRequire };

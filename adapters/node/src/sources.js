@@ -1,0 +1,158 @@
+// Finds and compiles each file once, for all clients.
+"use strict";
+const fs = require("node:fs");
+const Module = require("node:module");
+const path = require("node:path");
+const { fileURLToPath, pathToFileURL } = require("node:url");
+const vm = require("node:vm");
+const { locate, missing } = require("./dependencies");
+const { asLoader } = require("./globals");
+const { rewriteModule, rewriteScript } = require("./rewrite");
+
+/**
+ * @typedef {{kind: "shared", exports: any, namespace?: object}
+ *   | {kind: "commonjs", evaluate: Function}
+ *   | {kind: "module", evaluate: Function, requests: {specifier: string, exportsAll: boolean}[]}} Compiled
+ */
+
+/** Evaluated only once, since that takes far longer than a run. Their state is in the connections that they create. */
+const redisClients = ["ioredis", "iovalkey", "redis-errors", "redis", "@redis/client"];
+
+const { createRequire } = Module;
+/** @type {Map<string, Source>} */
+const sources = new Map();
+let sharedPackages = redisClients;
+/** @type {((specifier: string, parent: string) => string) | undefined} */
+let resolveImport;
+
+/** @param {string[] | undefined} shared */
+async function prepareSources(shared) {
+  sharedPackages = shared ?? redisClients;
+  const resolver = locate("import-meta-resolve");
+  if (resolver) resolveImport = (await import(pathToFileURL(resolver).href)).resolve;
+}
+
+/**
+ * The manifests above a file, the nearest first.
+ * @param {string} file
+ * @returns {{name?: string, type?: string}[]}
+ */
+function manifestsOf(file) {
+  const folder = path.dirname(file);
+  if (folder === file || path.basename(folder) === "node_modules") return [];
+  const manifest = path.join(folder, "package.json");
+  return [...(fs.existsSync(manifest) ? [require(manifest)] : []), ...manifestsOf(folder)];
+}
+
+/**
+ * A file's code, after whatever hook is registered for its extension, such as that of tsx.
+ * @param {string} file
+ */
+function read(file) {
+  const extension = path.extname(file);
+  const hook = /^\.[cm]?js$/.test(extension) ? undefined : require.extensions[extension];
+  let code = fs.readFileSync(file, "utf8").replace(/^\uFEFF/, "");
+  if (hook) hook(Object.assign(new Module(file), { _compile: (/** @type {string} */ text) => (code = text) }), file);
+  else if (/^\.[cm]?ts$/.test(extension)) code = Module.stripTypeScriptTypes(code, { mode: "transform" });
+  return { code, isTranspiled: Boolean(hook) };
+}
+
+/**
+ * @param {string} filename
+ * @returns {Compiled}
+ */
+function compile(filename) {
+  const extension = path.extname(filename);
+  const isBuiltIn = !path.isAbsolute(filename);
+  const manifests = isBuiltIn ? [] : manifestsOf(filename);
+  const isShared = sharedPackages.includes(manifests.find(({ name }) => name)?.name ?? "");
+  const isModule = /^\.m[jt]s$/.test(extension) || (/^\.[jt]s$/.test(extension) && manifests[0]?.type === "module");
+  if (isBuiltIn || extension === ".node" || path.dirname(filename) === __dirname || (isShared && !isModule)) {
+    return { kind: "shared", exports: require(filename) };
+  }
+  const { code, isTranspiled } = read(filename);
+  if (extension === ".json") {
+    return { kind: "commonjs", evaluate: (/** @type {NodeJS.Module} */ module) => (module.exports = JSON.parse(code)) };
+  }
+  if (!isModule || isTranspiled) {
+    const parameters = ["module", "exports", "require", "__filename", "__dirname", "$import"];
+    try {
+      return { kind: "commonjs", evaluate: vm.compileFunction(rewriteScript(code), parameters, { filename }) };
+    } catch (error) {
+      if (!/\b(import|export|await)\b/.test(String(error))) throw error; // Otherwise a module, told by its syntax.
+    }
+  }
+  const { code: body, requests } = rewriteModule(code);
+  return { kind: "module", requests, evaluate: vm.compileFunction(body, ["$module", "$import"], { filename }) };
+}
+
+class Source {
+  /** @type {Compiled | undefined} */
+  #compiled;
+  /** @type {NodeJS.Require | undefined} */
+  #require;
+  /** @type {Record<"require" | "import", Map<string, Source | Error>>} */
+  #resolved = { require: new Map(), import: new Map() };
+
+  /** @param {string} file a path, or the name of a built-in module */
+  constructor(file) {
+    this.file = file;
+    this.folder = path.dirname(file);
+    this.url = path.isAbsolute(file) ? pathToFileURL(file).href : file;
+  }
+
+  /** @param {string} file */
+  static of(file) {
+    if (!sources.has(file)) sources.set(file, new Source(file));
+    return /** @type {Source} */ (sources.get(file));
+  }
+
+  get compiled() {
+    return (this.#compiled ??= asLoader(() => compile(this.file)));
+  }
+
+  get nativeRequire() {
+    return (this.#require ??= createRequire(this.file));
+  }
+
+  /**
+   * @param {string} specifier
+   * @param {"require" | "import"} way
+   */
+  resolve(specifier, way) {
+    let found = this.#resolved[way].get(specifier);
+    if (!found) {
+      try {
+        found = Source.of(asLoader(() => this.#find(specifier, way)));
+      } catch (error) {
+        found = /** @type {Error} */ (error);
+      }
+      this.#resolved[way].set(specifier, found);
+    }
+    if (found instanceof Source) return found;
+    throw found;
+  }
+
+  /**
+   * Transpiled code requires what was written as an import, and the hooks of tsx resolve only for require.
+   * @param {string} specifier
+   * @param {"require" | "import"} way
+   * @returns {string}
+   */
+  #find(specifier, way) {
+    if (Module.isBuiltin(specifier)) return specifier;
+    const imported = () => {
+      return fs.realpathSync(fileURLToPath((resolveImport ?? missing("import-meta-resolve"))(specifier, this.url)));
+    };
+    try {
+      return way === "import" ? imported() : this.nativeRequire.resolve(specifier);
+    } catch (error) {
+      const { code } = /** @type {NodeJS.ErrnoException} */ (error);
+      if (way === "import") return this.nativeRequire.resolve(specifier);
+      if (code === "ERR_PACKAGE_PATH_NOT_EXPORTED" && /\.[cm]?tsx?$/.test(this.file)) return imported();
+      throw error;
+    }
+  }
+}
+
+module.exports = { Source, prepareSources };
