@@ -4,14 +4,19 @@ import (
 	"context"
 	"encoding/binary"
 	"math/rand/v2"
-	"slices"
 
 	"github.com/tetratelabs/wazero"
 	"github.com/tetratelabs/wazero/api"
 )
 
-// bootNs is added to the monotonic clock, since Go's runtime takes 0 for a broken clock.
-const bootNs = 1_000_000_000
+// uptimeNs is added to the monotonic clock, which Go's runtime needs to be positive.
+const uptimeNs = 2_000_000_000
+
+// origin is all that the initialization of a process depends on.
+type origin struct {
+	seed   uint32
+	wallUs int64 // when the monotonic clock is 0
+}
 
 // instance is a WebAssembly instance. Creating one is slow, so it plays one client's process after another.
 type instance struct {
@@ -21,11 +26,10 @@ type instance struct {
 	globals []api.MutableGlobal
 	step    api.Function
 
-	random              rand.ChaCha8
-	monotonicUs, wallUs int64
-	event               []byte
-	answer              answer
-	printed             []byte // during this event
+	random  rand.ChaCha8
+	input   input
+	answer  answer
+	printed []byte // during this event
 }
 
 func (p *Program) instantiate() (*instance, error) {
@@ -33,8 +37,8 @@ func (p *Program) instantiate() (*instance, error) {
 	config := wazero.NewModuleConfig().WithName("").WithStartFunctions().WithArgs(p.args...).
 		WithEnv("GOGC", "400"). // most processes end before their first collection
 		WithStdout(in).WithStderr(in).WithRandSource(&in.random).
-		WithNanotime(func() int64 { return bootNs + in.monotonicUs*1000 }, 1).
-		WithWalltime(func() (int64, int32) { return in.wallUs / 1e6, int32(in.wallUs % 1e6 * 1000) }, 1)
+		WithNanotime(func() int64 { return uptimeNs + in.input.monotonicUs*1000 }, 1).
+		WithWalltime(func() (int64, int32) { return in.input.wallUs / 1e6, int32(in.input.wallUs % 1e6 * 1000) }, 1)
 	var err error
 	if in.module, err = p.runtime.InstantiateModule(context.Background(), p.module, config); err != nil {
 		return nil, err
@@ -61,14 +65,15 @@ func (in *instance) text(args []uint64) []byte {
 	return text
 }
 
-// boot starts Go's runtime and initializes the packages, with the clocks and the seed of the event start.
-// It returns the address below which memory stays constant.
-func (in *instance) boot(start *event) (uint32, error) {
+// boot starts Go's runtime and initializes the packages. It returns the address below which memory stays constant.
+// This happens in the second before the run, so that one snapshot serves whenever the client starts. The instant
+// depends on the seed, since some packages seed a generator from the clock.
+func (in *instance) boot(o origin) (uint32, error) {
 	var seed [32]byte
-	binary.LittleEndian.PutUint32(seed[:], start.Seed)
+	binary.LittleEndian.PutUint32(seed[:], o.seed)
 	in.random.Seed(seed)
-	in.begin(start)
-	defer in.flush()
+	earlierUs := int64(o.seed % 1e6)
+	in.begin(input{monotonicUs: -earlierUs, wallUs: o.wallUs - earlierUs})
 	if _, err := in.module.ExportedFunction("_initialize").Call(context.Background()); err != nil {
 		return 0, err
 	}
@@ -80,26 +85,24 @@ func (in *instance) boot(start *event) (uint32, error) {
 }
 
 // handle runs the process until it has nothing left to do at the time of the event.
-func (in *instance) handle(e *event) error {
+func (in *instance) handle(e input) error {
 	in.begin(e)
-	defer in.flush()
-	in.event = e.appendForGuest(in.event[:0])
-	stack := []uint64{uint64(len(in.event))}
+	stack := []uint64{uint64(len(e.text))}
 	if err := in.step.CallWithStack(context.Background(), stack); err != nil {
 		return err
 	}
 	if wakeNs := int64(stack[0]); wakeNs != 0 {
-		in.answer.wakeUs = max((wakeNs-bootNs-1)/1000, e.MonotonicUs) + 1
+		in.answer.wakeUs = max((wakeNs-uptimeNs-1)/1000, e.monotonicUs) + 1
 	}
 	return nil
 }
 
-func (in *instance) begin(e *event) {
+func (in *instance) begin(e input) {
 	in.program.running = in
-	in.monotonicUs, in.wallUs = e.MonotonicUs, e.WallUs
-	in.answer, in.printed = answer{}, in.printed[:0]
+	in.input, in.answer, in.printed = e, answer{}, in.printed[:0]
 }
 
+// flush passes on what the process has printed during the event.
 func (in *instance) flush() {
 	if len(in.printed) > 0 {
 		in.program.output.Write(in.printed)
@@ -112,16 +115,15 @@ type snapshot struct {
 	memory  []byte // from that address on
 	globals []uint64
 	random  rand.ChaCha8
-	answer  answer // to the last event
 }
 
-func (in *instance) save(from uint32) *snapshot {
+// save overwrites s.
+func (in *instance) save(s *snapshot, from uint32) {
 	memory, _ := in.memory.Read(from, in.memory.Size()-from)
-	s := &snapshot{from: from, memory: slices.Clone(memory), random: in.random, answer: in.answer}
+	*s = snapshot{from: from, memory: append(s.memory[:0], memory...), random: in.random}
 	for _, global := range in.globals {
 		s.globals = append(s.globals, global.Get())
 	}
-	return s
 }
 
 func (in *instance) restore(s *snapshot) {
@@ -134,5 +136,5 @@ func (in *instance) restore(s *snapshot) {
 	for i, global := range in.globals {
 		global.Set(s.globals[i])
 	}
-	in.random, in.answer = s.random, s.answer
+	in.random = s.random
 }

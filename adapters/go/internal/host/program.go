@@ -60,7 +60,7 @@ func (p *Program) provideImports(ctx context.Context) error {
 		call := func(_ context.Context, args []uint64) { function(p.running, args) }
 		imports.NewFunctionBuilder().WithGoFunction(api.GoFunc(call), params, nil).Export(name)
 	}
-	define("event", func(in *instance, args []uint64) { in.memory.Write(uint32(args[0]), in.event) }, i32)
+	define("event", func(in *instance, args []uint64) { in.memory.WriteString(uint32(args[0]), in.input.text) }, i32)
 	define("act", func(in *instance, args []uint64) { in.answer.add(in.text(args)) }, i32, i32)
 	define("write", func(in *instance, args []uint64) { in.answer.write(args[0], in.text(args[1:])) }, i64, i32, i32)
 	define("fail", func(in *instance, args []uint64) { panic(mistake(in.text(args))) }, i32, i32)

@@ -25,10 +25,15 @@ type event struct {
 	Lock, Bytes         string
 }
 
-// appendForGuest writes the event as lockstep/process.go reads it. JSON would be slow there.
-func (e *event) appendForGuest(text []byte) []byte {
+// input is all that a process learns of an event.
+type input struct {
+	monotonicUs, wallUs int64
+	text                string // as lockstep/process.go reads it; JSON would be slow there
+}
+
+func (e *event) input() input {
 	id := e.TTLMs + e.Call + e.Socket // no event has two of them
-	text = fmt.Appendf(text, "%s %d %d %d %s", e.Event, e.MonotonicUs, id, e.Lease, e.Lock)
+	text := fmt.Appendf(nil, "%s %d %d %d %s", e.Event, e.MonotonicUs, id, e.Lease, e.Lock)
 	for _, character := range e.Bytes {
 		text = append(text, byte(character))
 	}
@@ -38,7 +43,7 @@ func (e *event) appendForGuest(text []byte) []byte {
 		}
 		text = fmt.Appendf(text, "\n%s", e.Name)
 	}
-	return text
+	return input{e.MonotonicUs, e.WallUs, string(text)}
 }
 
 // answer is a line to Lockstep.
@@ -66,13 +71,13 @@ func (a *answer) crash(reason string) {
 	a.add(fmt.Appendf(nil, `{"do":"crash","reason":%s}`, quoted(reason)))
 }
 
-func (a answer) line() []byte {
+func (a answer) line() string {
 	line := append([]byte(`{"actions":[`), a.actions...)
 	line = append(line, ']')
 	if a.wakeUs != 0 {
 		line = strconv.AppendInt(append(line, `,"wake_us":`...), a.wakeUs, 10)
 	}
-	return append(line, "}\n"...)
+	return string(line) + "}\n"
 }
 
 // ErrorLine is the line that makes Lockstep print the error and stop.

@@ -1,109 +1,121 @@
 package host
 
 import (
-	"bufio"
-	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 )
 
-// startedMax bounds the snapshots of started processes. Each takes a few megabytes.
-const startedMax = 32
-
-// session gives each client a process.
+// session gives each client a process. It runs one only for an event that is new after the client's history.
 type session struct {
-	program *Program
-	clients map[int64]*instance
-	spare   []*instance
-	blank   *snapshot            // before Go's runtime has started
-	started map[string]*snapshot // by the event start, which the runs of a search mostly share
+	program   *Program
+	histories histories
+	clients   map[int64]*client
+	spare     []*instance
+	blank     *snapshot // before Go's runtime has started
+	variables uint32    // the address below which memory is constant
 }
 
-// Serve answers Lockstep's events until the input ends or the lock fails.
-func (p *Program) Serve(input io.Reader, output io.Writer) error {
-	s := session{program: p, clients: map[int64]*instance{}, started: map[string]*snapshot{}}
-	reader, writer := bufio.NewReaderSize(input, 1<<16), bufio.NewWriter(output)
-	defer writer.Flush()
-	writer.WriteString(`{"protocol":1,"isolated":true}` + "\n")
-	for {
-		if reader.Buffered() == 0 {
-			if err := writer.Flush(); err != nil {
-				return err
-			}
-		}
-		line, err := reader.ReadBytes('\n')
-		if err == io.EOF {
-			return nil
-		} else if err != nil {
-			return err
-		}
-		var e event
-		if err := json.Unmarshal(line, &e); err != nil {
-			return fmt.Errorf("cannot read an event: %w", err)
-		}
-		answer, err := s.handle(&e)
-		if err != nil {
-			return err
-		}
-		writer.Write(answer.line())
-	}
+type client struct {
+	history  *history
+	instance *instance // nil until it is needed
+	executed *history  // what the instance has seen of it
 }
 
-func (s *session) handle(e *event) (answer, error) {
+// handle returns the line that answers the event.
+func (s *session) handle(e *event) (string, error) {
 	switch e.Event {
 	case "reset":
-		for _, in := range s.clients {
-			s.spare = append(s.spare, in)
+		for _, c := range s.clients {
+			if c.instance != nil {
+				s.spare = append(s.spare, c.instance)
+			}
 		}
 		clear(s.clients)
-		return answer{}, nil
+		s.histories.trim()
+		return "{}\n", nil
 	case "start":
-		return s.start(e)
+		s.clients[e.Client] = &client{history: s.histories.root(origin{e.Seed, e.WallUs - e.MonotonicUs})}
 	}
-	in := s.clients[e.Client]
-	if in == nil {
-		return answer{}, fmt.Errorf("an event %q for the unknown client %d", e.Event, e.Client)
+	c := s.clients[e.Client]
+	if c == nil {
+		return "", fmt.Errorf("an event %q for the unknown client %d", e.Event, e.Client)
 	}
-	if err := in.handle(e); err != nil {
-		reason, err := crashReason(err, string(in.printed))
-		if err != nil {
-			return answer{}, err
+	next := s.histories.after(c.history, e.input())
+	if next.answer == "" {
+		if err := s.catchUp(c); err != nil {
+			return "", err
 		}
-		in.answer.crash(reason)
-		delete(s.clients, e.Client) // its exit has closed the instance
+		if err := s.execute(c, next); err != nil {
+			return "", err
+		}
 	}
-	return in.answer, nil
+	c.history = next
+	return next.answer, nil
 }
 
-func (s *session) start(e *event) (answer, error) {
-	in, err := s.freeInstance()
+// execute finds the answer to a new event.
+func (s *session) execute(c *client, next *history) error {
+	in := c.instance
+	err := in.handle(next.input)
+	in.flush()
 	if err != nil {
-		return answer{}, err
-	}
-	s.clients[e.Client] = in
-	key := string(e.appendForGuest(fmt.Appendf(nil, "%d %d ", e.Seed, e.WallUs)))
-	if known := s.started[key]; known != nil {
-		in.restore(known)
-		return in.answer, nil
-	}
-	in.restore(s.blank)
-	variables, err := in.boot(e)
-	if err == nil {
-		err = in.handle(e)
-	}
-	if err != nil { // nothing has happened to the client yet, so no fault is to blame
-		reason, err := crashReason(err, string(in.printed))
-		if err == nil {
-			err = errors.New(reason)
+		if c.history.parent == nil {
+			return failureOfStart(err, in)
 		}
-		return answer{}, err
+		reason, err := crashReason(err, string(in.printed))
+		if err != nil {
+			return err
+		}
+		in.answer.crash(reason)
+		c.instance = nil // the exit has closed it
 	}
-	if len(s.started) == startedMax {
-		clear(s.started)
+	c.executed, next.answer = next, in.answer.line()
+	return nil
+}
+
+// catchUp brings the client's instance to the end of its history, from the nearest snapshot.
+func (s *session) catchUp(c *client) (err error) {
+	if c.instance == nil {
+		if c.instance, err = s.freeInstance(); err != nil {
+			return err
+		}
 	}
-	s.started[key] = in.save(variables)
-	return in.answer, nil
+	in, from := c.instance, c.history
+	var missed []*history
+	for ; from != c.executed && from.snapshot == nil && from.parent != nil; from = from.parent {
+		missed = append(missed, from)
+	}
+	switch {
+	case from == c.executed:
+	case from.snapshot != nil:
+		in.restore(s.histories.use(from))
+	default:
+		in.restore(s.blank)
+		s.variables, err = in.boot(from.origin)
+		in.flush()
+		if err != nil {
+			return failureOfStart(err, in)
+		}
+		in.save(s.histories.use(from), s.variables)
+	}
+	for i := len(missed) - 1; i >= 0; i-- {
+		if err := in.handle(missed[i].input); err != nil || in.answer.line() != missed[i].answer {
+			return errors.Join(fmt.Errorf("a bug in lockstep-go: the replay of %q differs", missed[i].input.text), err)
+		}
+	}
+	if len(missed) >= replayMax {
+		in.save(s.histories.use(c.history), s.variables)
+	}
+	return nil
+}
+
+// failureOfStart is no crash: nothing has happened to the client yet, so no fault is to blame.
+func failureOfStart(err error, in *instance) error {
+	reason, err := crashReason(err, string(in.printed))
+	if err != nil {
+		return err
+	}
+	return errors.New(reason)
 }
 
 func (s *session) freeInstance() (*instance, error) {
@@ -114,7 +126,8 @@ func (s *session) freeInstance() (*instance, error) {
 	}
 	in, err := s.program.instantiate()
 	if err == nil && s.blank == nil {
-		s.blank = in.save(0)
+		s.blank = new(snapshot)
+		in.save(s.blank, 0)
 	}
 	return in, err
 }
