@@ -19,6 +19,7 @@
 #include "sim/story/format/typed_values.hpp"
 #include "sim/story/format/units.hpp"
 #include "sim/story/format/write.hpp"
+#include "sim/story/program_name.hpp"
 #include "sim/study/batch.hpp"
 #include "sim/study/explore/report.hpp"
 #include "sim/study/ranks/ranks.hpp"
@@ -70,8 +71,8 @@ class ExploreCommand {
     if (search && !arguments_.journal.empty())
       write(arguments_.journal, explore::shard_text(*search, program_version()));
     if (search && !arguments_.shard.empty()) {
-      console_.out << fmt::format("Shard {} is in {}. For the report: ./lockstep explore --merge JOURNAL...\n",
-                                  arguments_.shard, quote(arguments_.journal));
+      console_.out << fmt::format("Shard {} is in {}. For the report: {} explore --merge JOURNAL...\n",
+                                  arguments_.shard, quote(arguments_.journal), program_name());
       status = as_expected;
     } else if (search) {
       status = report(*search);
@@ -198,6 +199,7 @@ class ExploreCommand {
                                 so_far.runs(), so_far.violations()));
     };
     explore::Result result = explore::search(*scenario, options);
+    if (stopwatch.seconds() >= budget_s_ || context_.is_interrupted()) seconds_until_stop_ = stopwatch.seconds();
     if (result.menu.empty()) {
       problems_.push_back("--faults: none of these fits the scenario: " + explore::menu_text(options_.menu));
       return std::nullopt;
@@ -221,7 +223,7 @@ class ExploreCommand {
     search.options.required_faults = options_.required_faults;
     search.options.counts_own_only = options_.counts_own_only;
     explore::finish(result, search.scenario, search.options);
-    const explore::Report report{search, replays_, arguments_.out};
+    const explore::Report report{search, replays_, arguments_.out, seconds_until_stop_};
     for (const explore::Finding& finding : result.findings)
       write(report.file_of(finding), file_text(to_json(finding.scenario)));
     for (std::size_t i = 0; i < result.incidents.size(); ++i)
@@ -244,6 +246,7 @@ class ExploreCommand {
   ParsedRunOptions run_;
   explore::Options options_;
   double budget_s_ = 0;
+  double seconds_until_stop_ = 0;
   std::vector<explore::Replay> replays_;
   std::vector<std::string> problems_;
 };

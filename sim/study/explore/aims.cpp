@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "sim/study/explore/handshakes.hpp"
 #include "sim/trace/clock_history.hpp"
 
 namespace lockstep::explore {
@@ -57,8 +58,9 @@ std::set<Arrival> first_requests(const Run& run, std::string_view client, Durati
   std::set<Arrival> requests;
   int bursts = 0;
   TrueTime last{};
+  Handshakes handshakes(run.trace);
   for (const Fact& fact : run.trace.facts()) {
-    if (!is_request_arrival(fact, run.trace) || run.trace.name_of(fact.peer) != client) continue;
+    if (handshakes.has(fact) || !is_request_arrival(fact, run.trace) || run.trace.name_of(fact.peer) != client) continue;
     if (bursts == 0 || fact.at - last > gap) ++bursts;
     if (bursts > 2 || requests.size() == requests_max) break;
     last = fact.at;
@@ -69,9 +71,10 @@ std::set<Arrival> first_requests(const Run& run, std::string_view client, Durati
 
 std::vector<Duration> leads_of(const Run& run, std::string_view client, Duration start, std::size_t count) {
   std::vector<Duration> leads;
+  Handshakes handshakes(run.trace);
   for (const Fact& fact : run.trace.facts()) {
     if (leads.size() == count) break;
-    if (is_request_arrival(fact, run.trace) && run.trace.role_of(fact.process) != Role::store &&
+    if (!handshakes.has(fact) && is_request_arrival(fact, run.trace) && run.trace.role_of(fact.process) != Role::store &&
         run.trace.name_of(fact.peer) == client)
       leads.push_back(fact.at.since_zero() - start);
   }
@@ -83,8 +86,10 @@ std::set<Arrival> racing_events(const Run& run, TrueTime until, Duration gap) {
   constexpr std::size_t events_max = 40;
   std::set<Arrival> events;
   std::map<ProcessId, std::pair<int, TrueTime>> bursts;  // how many since the last handover, and the last request
+  Handshakes handshakes(run.trace);
   for (const Fact& fact : run.trace.facts()) {
     if (fact.at > until || events.size() >= events_max) break;
+    if (handshakes.has(fact)) continue;
     if (fact.kind == FactKind::granted || fact.kind == FactKind::release_started) bursts.erase(fact.process);
     if (fact.kind == FactKind::key_expired || fact.kind == FactKind::key_deleted) events.insert({fact.at.since_zero()});
     if (!is_request_arrival(fact, run.trace)) continue;

@@ -7,6 +7,7 @@
 #include "sim/analysis/needed_faults.hpp"
 #include "sim/analysis/waits.hpp"
 #include "sim/check/words.hpp"
+#include "sim/child/lock_command.hpp"
 #include "sim/kernel/defect.hpp"
 #include "sim/story/format/number_bound.hpp"
 #include "sim/story/format/user_lock.hpp"
@@ -184,6 +185,7 @@ Finding finding_of(analysis::NoProgress proof) {
 
 void finish(Result& result, const Scenario& scenario, const Options& options) {
   if (result.findings.empty()) return;
+  if (has_lock_command_diverged()) return result.reduce();  // no run can be repeated, so they stay as they were found
   Scenario base = scenario;
   base.duration = result.horizon;
   const Reference reference(base, options);

@@ -5,6 +5,8 @@
 #include <set>
 #include <tuple>
 
+#include "sim/redis/operations.hpp"
+#include "sim/study/explore/handshakes.hpp"
 #include "sim/trace/clock_history.hpp"
 #include "sim/trace/raft_facts.hpp"
 #include "sim/trace/store_operations.hpp"
@@ -57,7 +59,10 @@ class PointFinder {
   }
 
   std::vector<Point> find() {
+    Handshakes handshakes(trace_);
     for (const Fact& fact : trace_.facts()) {
+      // A connection that fails to come about stands for all faults of its handshake.
+      is_handshake_ = handshakes.has(fact) && !(fact.kind == FactKind::message_sent && fact.operation == redis::op::connect);
       if (!fact.process || fact.kind == FactKind::write_started) continue;
       const bool is_client = trace_.role_of(fact.process) == Role::client;
       while (!joining_.empty() && fact.at - last_[joining_.front().value].at > 20ms) {
@@ -96,6 +101,7 @@ class PointFinder {
                     .operation = is_message ? fact.operation : no_operation};
     const Counted counted{trigger.process, trigger.fact, trigger.operation, trigger.resource};
     trigger.nth = ++counts_[counted];
+    if (is_handshake_) return;
 
     if (is_client && last.trigger && fact.at - last.at > 1us && *rank <= 2 && fact.kind != FactKind::write_started)
       add({.at = fact.at - 1us,
@@ -181,6 +187,7 @@ class PointFinder {
   std::map<Counted, std::uint64_t> counts_;
   std::map<Repeat, Repeats> repeats_;
   int handovers_ = 0;
+  bool is_handshake_ = false;
   std::vector<Point> points_;
 };
 

@@ -14,6 +14,7 @@
 #include "sim/story/format/user_lock.hpp"
 #include "sim/story/format/warnings.hpp"
 #include "sim/story/format/write.hpp"
+#include "sim/story/program_name.hpp"
 #include "sim/study/junit_writer.hpp"
 #include "sim/study/variation.hpp"
 
@@ -184,6 +185,7 @@ std::vector<std::string> Report::summary() const {
   std::vector<std::string> lines = {headline_of(search, found)};
   if (search.result.no_progress.empty() || search.result.runs() > 0)
     lines.insert(lines.end(), {timing_text(search.result), coverage_text(search.result)});
+  if (std::string rest = remaining_text(search.result, seconds); !rest.empty()) lines.push_back(std::move(rest));
   if (const std::string idle = found.not_exercised_text(); !idle.empty())
     lines.push_back("Not exercised: " + idle + ".");
   return lines;
@@ -231,7 +233,8 @@ std::string Report::text(const Console& console) const {
   if (folder.empty()) return page + "\nTo save these as scenarios for run, view, shrink and explain, add --out DIR.\n";
   const Finding& first = search.result.findings.front();
   return fmt::format("{}\n{} {}\n", page,
-                     first.is_violation ? "Thresholds and remedies: ./lockstep explain" : "The run: ./lockstep run",
+                     first.is_violation ? "Thresholds and remedies: " + program_name() + " explain"
+                                        : "The run: " + program_name() + " run",
                      plain(shell_word(file_of(first)) + lock_command_flag()));
 }
 
@@ -282,7 +285,7 @@ std::string Report::junit_xml() const {
                            one.is_shared() && search.options.counts_own_only ? Outcome::skipped : Outcome::failure,
                            titles_of(one) + ": " + one.failure.cause + blame,
                            folder.empty() ? compact_text(changes_of(one.scenario, search.scenario))
-                                          : "./lockstep run " + shell_word(file_of(one)) + lock_command_flag()});
+                                          : program_name() + " run " + shell_word(file_of(one)) + lock_command_flag()});
   }
   for (std::size_t i = 0; i < result.incidents.size(); ++i)
     suite.cases.push_back({fmt::format("no verdict {}", i + 1), Outcome::error, result.incidents[i].what,

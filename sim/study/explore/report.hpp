@@ -14,6 +14,7 @@ struct Report {
   const Exploration& search;
   std::vector<Replay> replays;
   std::string folder;  ///< of the saved counterexamples; empty: they were not saved
+  double seconds = 0;  ///< that the search had run when its budget ended; zero: it did not end so
 
   /// Empty if nothing was saved.
   std::string file_of(const Finding& finding) const;

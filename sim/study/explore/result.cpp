@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 #include <tuple>
 #include <utility>
 
@@ -96,6 +97,7 @@ void Result::merge(Result other) {
   for (std::size_t i = 0; i < other.coverage.size(); ++i) coverage[i].add(other.coverage[i]);
   races.add(other.races);
   retimed.add(other.retimed);
+  common.add(other.common);
 }
 
 void Result::sort() {
@@ -163,6 +165,8 @@ std::string coverage_text(const Result& result) {
   std::string text = !fails_with_one && result.is_complete(1) ? "No violation with one fault from this menu: "
                                                               : "Single faults from this menu: ";
   Coverage singles = result.coverage.front();
+  if (result.common.parents > 0 && !singles.is_complete())
+    text.insert(0, fmt::format("Single pauses, crashes and partitions, at the scenario's timing: {}. ", level_text(result.common)));
   if (singles.is_complete() && !result.retimed.is_complete()) {
     text +=
         fmt::format("{}, at the scenario's timing; at others: {}.", level_text(singles), level_text(result.retimed));
@@ -178,6 +182,30 @@ std::string coverage_text(const Result& result) {
                         level_text(level, result.is_complete(faults), share));
   }
   return text;
+}
+
+std::string remaining_text(const Result& result, double seconds_so_far) {
+  const auto left_of = [](const Coverage& level) { return 1 - share_of(level); };
+  const auto whole_of = [](const Coverage& level) { return static_cast<double>(level.runs) / share_of(level); };
+  if (result.coverage.empty() || seconds_so_far <= 0) return "";
+  const Coverage& singles = result.coverage.front();
+  std::string_view what = "single faults";
+  double runs = 0;
+  if (!result.races.is_complete() && result.races.done > 0) {
+    what = "races alone";
+    runs = whole_of(result.races) * left_of(result.races);
+  } else if (!result.is_complete(1) && singles.done > 0) {
+    const double timings = static_cast<double>(result.retimed.parents) * left_of(result.retimed);
+    runs = whole_of(singles) * (left_of(singles) + timings);
+  } else if (result.coverage.size() > 1 && result.coverage[1].done > 0) {
+    what = "pairs";
+    runs = whole_of(result.coverage[1]) * left_of(result.coverage[1]);
+  }
+  const double seconds = runs * seconds_so_far / static_cast<double>(std::max<std::uint64_t>(result.runs(), 1));
+  if (seconds <= 0) return "";
+  const auto [unit, name] = seconds < 100 ? std::pair(1.0, "s") : seconds < 6000 ? std::pair(60.0, "min") : std::pair(3600.0, "h");
+  return fmt::format("At this speed, completing the {} would take about {:.0f} {} more: raise --budget.", what,
+                     std::ceil(seconds / unit), name);
 }
 
 std::string timing_text(const Result& result) {

@@ -79,6 +79,8 @@ struct Result {
   Coverage retimed{};                 ///< single faults at other timings; `parents` counts those timings
   std::string reference{};            ///< the lock that was compared; empty: none
   bool is_reference = false;          ///< that is the scenario's lock itself
+  /// Of the single faults, the pauses, crashes and partitions at the scenario's timing; no parents: not counted apart.
+  Coverage common{};
 
   void add(Finding finding);
   void add(Incident incident);
@@ -108,6 +110,8 @@ inline bool is_injected(const FaultSpec& fault) { return fault.name.starts_with(
 
 /// "No violation with one fault from this menu: complete, 8 212 runs. Pairs: 31 %, 90 417 runs."
 std::string coverage_text(const Result& result);
+/// "Completing the single faults would take about 3 min more."; empty: they and the pairs are complete, or not begun.
+std::string remaining_text(const Result& result, double seconds_so_far);
 /// "Timing: starts from 0s to 40s and one-way delays from 1ms to 3ms. Races: complete, 312 runs."
 std::string timing_text(const Result& result);
 

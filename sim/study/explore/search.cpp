@@ -4,6 +4,7 @@
 // A parent is extended in stages, so that many parents get their likeliest second faults before any gets all of them.
 // Results are taken in the order in which trials were planned, whichever thread ran them.
 #include <algorithm>
+#include <array>
 #include <atomic>
 #include <map>
 #include <set>
@@ -11,6 +12,8 @@
 
 #include "algorithms/registry.hpp"
 #include "sim/analysis/programs.hpp"
+#include "sim/child/lock_command.hpp"
+#include "sim/story/format/user_lock.hpp"
 #include "sim/study/batch.hpp"
 #include "sim/study/explore/course.hpp"
 #include "sim/study/explore/reference.hpp"
@@ -86,6 +89,18 @@ Scenario with_horizon(Scenario scenario, const Options& options) {
   return scenario;
 }
 
+/// Runs of a real library are too slow for all single faults, so these kinds come first.
+constexpr std::array common_kinds = {FaultKind::stop, FaultKind::crash, FaultKind::partition};
+
+/// Returns how many they are; zero, and the order stays, unless there are some of each kind and others besides.
+std::size_t put_common_kinds_first(std::vector<Placement>& placements) {
+  const auto kind_of = [](const Placement& one) { return one.target->item->kind; };
+  const auto is_common = [&](const Placement& one) { return std::ranges::count(common_kinds, kind_of(one)) > 0; };
+  const auto is_placed = [&](FaultKind kind) { return std::ranges::count(placements, kind, kind_of) > 0; };
+  if (!std::ranges::all_of(common_kinds, is_placed) || std::ranges::all_of(placements, is_common)) return 0;
+  return static_cast<std::size_t>(std::stable_partition(placements.begin(), placements.end(), is_common) - placements.begin());
+}
+
 /// A second fault of a kind must not prolong or multiply one that is in force, beyond the kind's bound.
 bool exceeds_bound(const Placement& placement, const Injection& parent, const Run& parent_run) {
   const FaultSpec& next = placement.target->fault;
@@ -152,17 +167,13 @@ class Search {
         result_.add(std::move(finding));
     }
     has_enough_ = never_grants || has_first();
-    if (options_.timing.has_races) search_races();
-    if (!waiting_.empty()) enqueue({});
-    for (std::size_t i = 1; i < timings_.size() && !waiting_.empty(); ++i)
-      waiting_.front().emplace(std::tuple(std::uint64_t{1} << 32, 0, result_.retimed.parents++), Parent{.timing = i});
-    while (!should_stop()) {
-      Queue* queue = next_queue();
-      if (queue == nullptr) break;
-      auto parent = queue->extract(queue->begin());
-      if (!extend(parent.mapped())) continue;
-      std::get<0>(parent.key()) += 2;
-      queue->insert(std::move(parent));
+    try {
+      if (options_.timing.has_races) search_races();
+      search_faults();
+    } catch (const RunError& error) {
+      if (!has_lock_command_diverged()) throw;
+      ++result_.races.incidents;
+      result_.add(Incident{false, error.what(), base_, {0}});
     }
     result_.sort();
     return std::move(result_);
@@ -178,7 +189,23 @@ class Search {
   /// By how often its behaviour was seen before, its copies, and its arrival.
   using Queue = std::map<std::tuple<std::uint64_t, std::size_t, std::uint64_t>, Parent>;
 
-  bool should_stop() const { return has_enough_ || (options_.should_stop && options_.should_stop()); }
+  bool should_stop() const {
+    return has_enough_ || has_lock_command_diverged() || (options_.should_stop && options_.should_stop());
+  }
+
+  void search_faults() {
+    if (!waiting_.empty()) enqueue({});
+    for (std::size_t i = 1; i < timings_.size() && !waiting_.empty(); ++i)
+      waiting_.front().emplace(std::tuple(std::uint64_t{1} << 32, 0, result_.retimed.parents++), Parent{.timing = i});
+    while (!should_stop()) {
+      Queue* queue = next_queue();
+      if (queue == nullptr) break;
+      auto parent = queue->extract(queue->begin());
+      if (!extend(parent.mapped())) continue;
+      std::get<0>(parent.key()) += 2;
+      queue->insert(std::move(parent));
+    }
+  }
 
   bool has_first() {
     if (options_.stops_at_first && options_.counts_own_only && result_.own_failures() > 0) reference_.confirm(result_);
@@ -300,8 +327,12 @@ class Search {
              (one.target->isolates && !options_.timing.is_free()) || exceeds_bound(one, parent.injection, parent_run) ||
              (options_.allows && !options_.allows(one, parent_run.trace));
     });
-    const auto likely = static_cast<std::size_t>(std::count_if(
-        placements.begin(), placements.end(), [](const Placement& one) { return one.rank() <= likely_rank; }));
+    const bool is_first_fault = parent.injection.count() == 0 && parent.timing == 0;
+    const std::size_t common =
+        is_first_fault && slices == 1 && base_.algorithm.name == command_algorithm ? put_common_kinds_first(placements) : 0;
+    const auto is_likely = [](const Placement& one) { return one.rank() <= likely_rank; };
+    const std::size_t likely = common > 0 ? common : static_cast<std::size_t>(std::ranges::count_if(placements, is_likely));
+    if (common > 0) result_.common.parents = 1;
     const std::size_t begin = parent.stage == 1 ? likely : 0, end = parent.stage == 0 ? likely : placements.size();
 
     const auto advance = [&](std::size_t placed) {
@@ -323,6 +354,9 @@ class Search {
           if (has_enough_) return;
           is_whole = is_whole && trial.is_whole;
           if (is_whole) advance(i + 1);
+          if (is_whole && i < common) result_.common.done = (i + 1) * Coverage::whole / common;
+          for (const Coverage& made : trial.result.coverage)
+            if (i < common) result_.common.add(made);
           take(std::move(trial), level);
         });
     if (placements.empty()) advance(0);

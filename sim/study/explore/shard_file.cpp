@@ -81,6 +81,7 @@ Exploration read_shard(const Json& json) {
   for (const Json& level : json.at("coverage")) result.coverage.push_back(coverage_from(level));
   result.races = coverage_from(json.value("races", json_of(Coverage())));
   result.retimed = coverage_from(json.value("retimed", json_of(Coverage())));
+  result.common = coverage_from(json.value("common", json_of(Coverage())));
   Timing& timing = shard.options.timing;
   timing.moves_starts = read_freedom(search.value("starts", Json(false)), timing.starts);
   timing.varies_delays = read_freedom(search.value("delays", Json(false)), timing.delays);
@@ -148,6 +149,7 @@ std::string shard_text(const Exploration& shard, const std::string& engine) {
                {"retimed", json_of(result.retimed)},
                {"findings", Json::array()},
                {"incidents", Json::array()}};
+  if (result.common.parents > 0) json["common"] = json_of(result.common);
   for (const NumberExpectation& one : shard.options.expectations) json["search"]["expectations"].push_back(one.text);
   if (shard.options.against) {
     Scenario theirs = shard.scenario;
@@ -206,7 +208,7 @@ std::optional<Exploration> merge_shards(const std::vector<ShardText>& shards, st
   }
   if (!whole || !problems.empty()) return std::nullopt;
   Result& result = whole->result;
-  for (Coverage* level : {&result.races, &result.retimed})
+  for (Coverage* level : {&result.races, &result.retimed, &result.common})
     level->parents = level->parents * whole->options.shard.n / seen.size();
   if (!result.coverage.empty()) result.coverage.front().parents += whole->options.shard.n - seen.size();
   whole->result.sort();

@@ -1,0 +1,26 @@
+// The messages with which a real client library sets up a connection. They touch no key, so a search does not aim at them.
+#pragma once
+
+#include <set>
+
+#include "sim/trace/trace.hpp"
+
+namespace lockstep::explore {
+
+class Handshakes {
+ public:
+  explicit Handshakes(const Trace& trace) : trace_(&trace) {}
+
+  /// Whether it sends or delivers such a message. Needs: it is asked about every fact, in order.
+  bool has(const Fact& fact);
+
+ private:
+  bool is_setup_request(const Fact& sent) const;
+
+  const Trace* trace_;
+  bool has_sockets_ = false;
+  std::set<MessageId> messages_;
+  std::set<ProcessId> answering_;  // servers whose next message replies to one
+};
+
+}  // namespace lockstep::explore
