@@ -32,6 +32,6 @@ size=1366x768
 shot editor fencing --theme light --gui-script "$script"
 printf 'do lab.plot /algorithm/ttl\nwait\n' >"$script"
 shot plot etcd-pause --theme light --gui-script "$script"
-printf 'click choose/ask\nwait\nhover choose/plot 1 1\n' >"$script"
+printf 'click choose/example\nclick choose/ask\nwait\nhover choose/plot 1 1\n' >"$script"
 size=1280x900
 shot choose fencing --choose --theme light --gui-script "$script"

@@ -49,21 +49,36 @@ TEST_CASE("the form gets all its problems at once, each at its field") {
 }
 
 TEST_CASE("a dropped file finds its field") {
+  using Values = decltype(Form::values);
   Form form;
-  CHECK(take_file(form, example("jobs.csv"), "").empty());
   const std::string log = written("worker-1.txt", "");
   std::filesystem::copy_file(example("gc.log"), log, std::filesystem::copy_options::overwrite_existing);
-  CHECK(take_file(form, log, "").empty());
-  CHECK(form.values == decltype(form.values){{"takes", example("jobs.csv")}, {"pause", log}});
+  CHECK_FALSE(take_files(form, {example("jobs.csv"), log}, "").has_problem);
+  CHECK(form.values == Values{{"takes", example("jobs.csv")}, {"pause", log}});
 
   const std::string table = written("stops.csv", "ms\n5\n7\n");
-  CHECK(take_file(form, table, "pause").empty());
-  CHECK(form.text_of("pause") == table);
+  CHECK(take_files(form, {table}, "pause").notice == "stops.csv fills Pause duration, instead of worker-1.txt.");
+  const std::string headed = written("stw.csv", "time,pause_ms\n1,5\n");
+  take_files(form, {headed}, "");
+  CHECK(form.text_of("pause") == headed);
 
-  CHECK(take_file(form, written("system.json", R"({"ttl": "5s", "hosts": 3, "takes": "stops.csv",})"), "").empty());
-  CHECK(form.values == decltype(form.values){{"ttl", "5s"}, {"hosts", "3"}, {"takes", table}});
-  CHECK_THAT(take_file(form, written("typo.json", R"({"tll": "5s"})"), ""), ContainsSubstring("/tll"));
+  take_files(form, {written("system.json", R"({"ttl": "5s", "hosts": 3, "pause": "stops.csv",})"), table}, "");
+  CHECK(form.values == Values{{"ttl", "5s"}, {"hosts", "3"}, {"pause", table}});
+  CHECK_THAT(take_files(form, {written("typo.json", R"({"tll": "5s"})")}, "").notice, ContainsSubstring("/tll"));
   CHECK(form.text_of("ttl") == "5s");
+}
+
+TEST_CASE("of two files for one field, neither hides the other") {
+  Form form;
+  const TakenFiles taken = take_files(form, {written("gc.log.0", ""), written("gc.log.1", "")}, "");
+  CHECK(taken.has_problem);
+  CHECK_THAT(taken.notice, ContainsSubstring("gc.log.0, gc.log.1"));
+  CHECK(form.values.empty());
+}
+
+TEST_CASE("behind a pooler, the pooler is the cause") {
+  const FormAnswer answer = answer_of({.values = {{"lock", "sql-advisory"}, {"pooled", "yes"}, {"takes", "5s"}}});
+  CHECK_THAT(answer.causes.at(0).text, ContainsSubstring("pooler"));
 }
 
 TEST_CASE("the timeline of each cause has two holders") {

@@ -13,6 +13,7 @@ TEST_CASE("the TTL form: a mistake, a dropped file, the answer, a timeline and t
   Viewer viewer;
   const ChooseView& view = viewer.app().choose();
   REQUIRE(viewer.click("choose"));
+  REQUIRE(viewer.click("choose/example"));
   REQUIRE(viewer.type("choose/field/recover_within", "soon"));
   viewer.press("Enter");
   viewer.settle();
@@ -22,7 +23,8 @@ TEST_CASE("the TTL form: a mistake, a dropped file, the answer, a timeline and t
   REQUIRE(viewer.double_click("choose/field/recover_within", 0.05F));
   viewer.press("Backspace");
   REQUIRE(view.form().text_of("recover_within").empty());
-  for (const char* file : {"jobs.csv", "gc.log"}) viewer.open(std::string(LOCKSTEP_SOURCE_DIR) + "/docs/examples/" + file);
+  const std::string examples = std::string(LOCKSTEP_SOURCE_DIR) + "/docs/examples/";
+  viewer.session().open_dropped({examples + "jobs.csv", examples + "gc.log"});
   REQUIRE(viewer.click("choose/ask"));
   viewer.settle();
   REQUIRE(view.answer() != nullptr);
@@ -35,6 +37,7 @@ TEST_CASE("the TTL form: a mistake, a dropped file, the answer, a timeline and t
   viewer.settle();
   CHECK_FALSE(viewer.model().shows_choose);
   CHECK_THAT(viewer.model().recording->scenario.title, ContainsSubstring("The job outlasts the TTL"));
+  viewer.save_png(artefact("choose-timeline.png"));
   CHECK_FALSE(viewer.model().recording->run.violations.empty());
 
   Viewer colleague("", 420, 900);

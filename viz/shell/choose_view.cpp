@@ -78,12 +78,12 @@ std::string details_of(const choose::FormAnswer& answer) {
 
 }  // namespace
 
-void ChooseView::open(const std::string& link_or_path) {
-  if (!choose::has_form_link(link_or_path)) {
-    notice_ = take_file(form_, link_or_path, hovered_file_field_);
-    return;
-  }
-  choose::ReadForm read = choose::open_form_link(link_or_path);
+void ChooseView::take_files(const std::vector<std::string>& paths) {
+  notice_ = choose::take_files(form_, paths, hovered_file_field_).notice;
+}
+
+void ChooseView::open_link(const std::string& link) {
+  choose::ReadForm read = choose::open_form_link(link);
   notice_ = read.problem;
   if (!read.form) return;
   form_ = std::move(*read.form);
@@ -115,7 +115,9 @@ void ChooseView::take_report() {
 }
 
 void ChooseView::draw_field(Ui& ui, const choose::Field& field) {
-  ui.words(field.label, Face::small, ui.look.ink);
+  std::string flag = field.key;
+  std::ranges::replace(flag, '_', '-');
+  ui.words(fmt::format("{}  (--{})", field.label, flag), Face::small, ui.look.ink);
   const std::string before = form_.text_of(field.key);
   std::string text = before;
   text.resize(text.size() + 1024);
@@ -134,7 +136,7 @@ void ChooseView::draw_field(Ui& ui, const choose::Field& field) {
       if (ImGui::Selectable(choice.c_str())) form_.set(field.key, choice);
     ImGui::EndCombo();
   }
-  if (answer_)
+  if (answer_ && asked_.text_of(field.key) == form_.text_of(field.key))
     for (const choose::FieldProblem& problem : answer_->problems)
       if (problem.key == field.key) ui.words(problem.text, Face::small, ui.look.danger_text);
   if (is_entered) ask();
@@ -155,6 +157,7 @@ void ChooseView::draw_form(Model& model, Ui& ui) {
   if (button(ui, "choose/ask", "Simulate (Enter)")) ask();
   ImGui::SameLine();
   if (button(ui, "choose/more", shows_all_fields_ ? "Fewer fields" : "More fields")) shows_all_fields_ = !shows_all_fields_;
+  if (form_.values.empty() && button(ui, "choose/example", "Fill in an example")) form_ = choose::example_form();
   if (!notice_.empty()) ui.words(notice_, Face::small, ui.look.fault);
 }
 
@@ -176,7 +179,7 @@ void ChooseView::draw_result(Model& model, Ui& ui) {
   const std::size_t first = std::min(advice.answer.find(". "), advice.answer.size() - 1) + 1;
   ui.words(advice.answer.substr(0, first), Face::title, ui.look.ink);
   ui.words(advice.answer.substr(std::min(first + 1, advice.answer.size())));
-  if (button(ui, "choose/link", "Copy link")) {
+  if (button(ui, "choose/link", "Copy link", asked_.values == form_.values)) {
     ImGui::SetClipboardText(answer_->link.fragment.c_str());
     notice_ = answer_->link.note;
     if (!answer_->link.fragment.empty()) notice_ += " Open it with lockstep view 'LINK', or after the site's choose.html.";

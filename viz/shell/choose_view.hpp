@@ -4,6 +4,7 @@
 #include <memory>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "sim/study/choose_form/form_answer.hpp"
 #include "viz/lab/latest.hpp"
@@ -13,8 +14,9 @@ namespace lockstep::viz {
 
 class ChooseView {
  public:
-  /// A link fills the form and asks. A system file fills the form, and a file of measurements one field.
-  void open(const std::string& link_or_path);
+  /// Fills the form and asks.
+  void open_link(const std::string& link);
+  void take_files(const std::vector<std::string>& paths);
   void draw(Model& model, Ui& ui, float width, float height);
   bool is_busy() const { return is_asking_; }
 
@@ -34,7 +36,7 @@ class ChooseView {
   void draw_form(Model& model, Ui& ui);
   void draw_result(Model& model, Ui& ui);
 
-  choose::Form form_ = choose::example_form();
+  choose::Form form_;
   choose::Form asked_;
   std::shared_ptr<const choose::FormAnswer> answer_;
   std::string details_;

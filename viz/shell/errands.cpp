@@ -89,7 +89,8 @@ Errands::Opened Errands::read_and_run(const std::string& path, const std::string
 
 void Errands::open(const std::string& path) {
   app_.model.shows_choose = has_threads && is_for_choose(path, app_.model.shows_choose);
-  if (app_.model.shows_choose) return app_.choose().open(path);
+  if (app_.model.shows_choose)
+    return choose::has_form_link(path) ? app_.choose().open_link(path) : app_.choose().take_files({path});
   if (is_lua_file_name(path) && app_.model.has_run()) return open_lua(path);
   if (opening_) {
     next_ = path;
@@ -103,6 +104,14 @@ void Errands::open(const std::string& path) {
   opening_ = run_in_background([path, catalogue = app_.model.catalogue, meter = meter_] {
     return read_and_run(path, catalogue, *meter);
   });
+}
+
+void Errands::open_dropped(const std::vector<std::string>& paths) {
+  const auto is_measured = [this](const std::string& path) { return is_for_choose(path, app_.model.shows_choose); };
+  if (paths.empty()) return;
+  if (!is_measured(paths.front())) return open(paths.front());
+  app_.model.shows_choose = true;
+  app_.choose().take_files(paths);
 }
 
 void Errands::work() {

@@ -6,6 +6,7 @@
 #include <future>
 #include <optional>
 #include <string>
+#include <vector>
 
 #include "viz/shell/app.hpp"
 #include "viz/shell/meter.hpp"
@@ -21,6 +22,8 @@ class Errands {
   /// of the scenario that is open. Measurements go to the form "Which TTL do I need?", and so does a system file
   /// while that is shown.
   void open(const std::string& path);
+  /// The form takes them all; of others, the first is opened.
+  void open_dropped(const std::vector<std::string>& paths);
   /// Lesson mode; an empty folder means the model's course. Returns the course's problems; empty: it is shown.
   std::string open_course(const std::string& folder);
   /// From now on progress and drafts are kept in this folder; the drafts that it has are offered.

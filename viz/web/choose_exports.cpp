@@ -37,10 +37,10 @@ const char* choose_open_link(const char* link) {
   return json_text({{"form", read.form ? json_of(*read.form) : Json()}, {"problem", read.problem}});
 }
 
-const char* choose_take_file(const char* form_text, const char* path, const char* key) {
+const char* choose_take_files(const char* form_text, const char* paths, const char* key) {
   Form form = form_in(form_text);
-  const std::string problem = take_file(form, path, key);
-  return json_text({{"form", json_of(form)}, {"problem", problem}});
+  const TakenFiles taken = take_files(form, Json::parse(paths).get<std::vector<std::string>>(), key);
+  return json_text({{"form", json_of(form)}, {"notice", taken.notice}, {"hasProblem", taken.has_problem}});
 }
 
 const char* choose_answer(const char* form_text) {

@@ -81,8 +81,7 @@ class Window {
                         letters_for(std::clamp(options_.scale.value_or(scale), 0.5F, 4.0F)));
       glfwSetWindowUserPointer(window_, this);
       glfwSetDropCallback(window_, [](GLFWwindow* w, int count, const char** paths) {
-        const auto* const self = static_cast<Window*>(glfwGetWindowUserPointer(w));
-        for (int i = 0; i < count && (i == 0 || self->app_->model.shows_choose); ++i) self->session_->open(paths[i]);
+        static_cast<Window*>(glfwGetWindowUserPointer(w))->session_->open_dropped({paths, paths + count});
       });
       glfwSetWindowRefreshCallback(window_, [](GLFWwindow* w) {
         static_cast<Window*>(glfwGetWindowUserPointer(w))->on_screen_.clear();

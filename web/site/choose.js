@@ -7,7 +7,8 @@ const FILE_BYTES_MAX = 256 << 20;
 const background = new Background();
 /** @type {{fields: import("./program").Field[], example: import("./program").Form}} */
 const { fields, example } = await background.call("choose_fields", []);
-let form = example;
+/** @type {import("./program").Form} */
+let form = { ...example, system: {} };
 /** By name. @type {Map<string, File>} */
 const files = new Map();
 /** @type {import("./program").Answer | undefined} */
@@ -30,6 +31,8 @@ function createField({ key, label, help, placeholder, choices, isMain, takesFile
     form.system[key] = inputOf(key).value.trim();
     if (form.system[key] === "") delete form.system[key];
     delete form.measured[key];
+    setText(`problem-${key}`, "");
+    inputOf(key).ariaInvalid = "false";
     noteChange();
   };
   const choose = () => {
@@ -52,6 +55,8 @@ function createField({ key, label, help, placeholder, choices, isMain, takesFile
 function noteChange() {
   const isOutdated = asked !== "" && asked !== JSON.stringify(form) && !answer?.problems.length;
   setText("outdated", isOutdated ? "The form has changed since. Simulate again." : "");
+  element("share").toggleAttribute("disabled", isOutdated);
+  element("example").hidden = Object.keys(form.system).length > 0;
 }
 
 /** @param {import("./program").Form} next */
@@ -108,7 +113,7 @@ async function ask() {
   answer = undefined;
   stop("Simulating…");
   asked = JSON.stringify(form);
-  for (const id of ["notice", "shared", "count"]) setText(id, "");
+  for (const id of ["shared", "count"]) setText(id, "");
   showProblems([]);
   element("answer").hidden = true;
   element("progress").hidden = false;
@@ -129,25 +134,22 @@ async function ask() {
   element("lead").scrollIntoView({ block: "nearest" });
 }
 
-/** A system file comes last, since it replaces the form and may name the others. @param {File[]} dropped @param {string} key */
+/** @param {File[]} dropped @param {string} key */
 async function takeFiles(dropped, key) {
   if (!element("progress").hidden) stop("Stopped, since the form has changed.");
-  const problems = [];
-  const isJson = (/** @type {File} */ file) => Number(file.name.endsWith(".json"));
-  for (const file of dropped.sort((a, b) => isJson(a) - isJson(b))) {
-    try {
-      if (file.size > FILE_BYTES_MAX) throw new Error("it is larger than 256 MiB");
-      const values = [JSON.stringify(form), file.name, dropped.length === 1 ? key : ""];
-      const taken = await background.call("choose_take_file", values, { files: [file] });
-      files.set(file.name, file);
-      if (asked !== "") asked += " "; // a new file of the same name is a change too
-      fill(taken.form);
-      problems.push(taken.problem);
-    } catch (error) {
-      problems.push(`Cannot read ${file.name}: ${error instanceof Error ? error.message : error}`);
-    }
+  const names = dropped.map(({ name }) => name);
+  let taken;
+  try {
+    if (dropped.some(({ size }) => size > FILE_BYTES_MAX)) throw new Error("a file may have at most 256 MiB");
+    taken = await background.call("choose_take_files", [JSON.stringify(form), JSON.stringify(names), key], { files: dropped });
+    for (const file of dropped) files.set(file.name, file);
+    if (asked !== "") asked += " "; // a new file of the same name is a change too
+    fill(taken.form);
+  } catch (error) {
+    taken = { notice: `Cannot read ${names.join(", ")}: ${error instanceof Error ? error.message : error}`, hasProblem: true };
   }
-  setText("notice", problems.join("\n").trim());
+  setText("notice", taken.notice);
+  element("notice").className = taken.hasProblem ? "problem" : "";
 }
 
 async function openAddress() {
@@ -189,6 +191,10 @@ element("form").onsubmit = (event) => {
 element("more").onclick = () => {
   const showsAll = element("form").classList.toggle("all");
   Object.assign(element("more"), { textContent: showsAll ? "Fewer fields" : "More fields", ariaExpanded: String(showsAll) });
+};
+element("example").onclick = () => {
+  fill(structuredClone(example));
+  element("ask").focus();
 };
 element("stop").onclick = () => stop("Stopped.");
 element("share").onclick = share;

@@ -39,7 +39,7 @@ export type TextFunction =
   | "course_link"
   | "choose_fields"
   | "choose_open_link"
-  | "choose_take_file"
+  | "choose_take_files"
   | "choose_answer";
 
 export interface ProgramOptions {

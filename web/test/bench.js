@@ -35,6 +35,7 @@ console.log(`first frame with a timeline, empty cache: ${firstFrame.toFixed(0)} 
 
 const form = await browser.newPage();
 await form.goto(`${browser.origin}/choose.html`);
+await form.getByRole("button", { name: "Fill in an example" }).click();
 const answer = async () => {
   await form.getByRole("button", { name: "Simulate" }).click();
   await form.locator("#progress").waitFor();

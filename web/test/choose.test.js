@@ -35,6 +35,7 @@ test("the README's question gets the terminal's answer, with progress, a plot an
   const page = await browser.newPage();
   await page.goto(browser.origin);
   await page.getByRole("link", { name: /which TTL/ }).click();
+  await page.getByRole("button", { name: "Fill in an example" }).click();
   await page.getByRole("button", { name: "Simulate" }).click();
   await page.getByText(/\d+ configurations so far/).waitFor();
   await assertAnswers(page, ...README_QUESTION);
@@ -44,6 +45,7 @@ test("the README's question gets the terminal's answer, with progress, a plot an
   const address = await page.getByRole("link", { name: /A lock server crashes/ }).evaluate((link) => link.href);
   await page.getByRole("textbox", { name: "TTL", exact: true }).fill("40s");
   await page.getByText("The form has changed since").waitFor();
+  assert.ok(await page.getByRole("button", { name: "Copy link" }).isDisabled());
   const { title, verdict } = await new Viewer(page).open(address);
   assert.match(title, /A lock server crashes/);
   assert.match(verdict, /Data corrupted|[Tt]wo holders/);
@@ -56,8 +58,10 @@ test("dropped files stay in the browser, and the link answers without them on a 
   const requests = [];
   page.context().on("request", (request) => requests.push(request.url()));
   for (const name of ["jobs.csv", "gc.log"]) await drop(page, "h1", name, readFileSync(join(root, "docs/examples", name), "utf8"));
+  await page.getByText("gc.log fills Pause duration.").waitFor();
+  await page.getByLabel("Job rate").fill("20/min");
   await page.getByLabel("Job rate").press("Enter");
-  const question = ["--ttl", "30s", "--jobs", "20/min", "--takes", "docs/examples/jobs.csv", "--pause", "docs/examples/gc.log"];
+  const question = ["--jobs", "20/min", "--takes", "docs/examples/jobs.csv", "--pause", "docs/examples/gc.log"];
   await assertAnswers(page, ...question);
   assert.deepEqual(requests, []);
 

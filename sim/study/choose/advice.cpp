@@ -46,7 +46,7 @@ std::vector<Findings> ranked(const JobSystem& system, const std::vector<Findings
 }
 
 std::string sensitivity(const JobSystem& system, const Findings& advised) {
-  if (advised.doubled.value < least_shown) return "Clock steps, evictions and two kinds of fault in one job are not simulated.";
+  if (advised.doubled.value < least_shown) return "At so low a rate, what is not simulated may matter more.";
   constexpr const char* events[] = {"overruns", "long pauses", "server crashes", "partitions", "large clock skews"};
   const Cause cause = main_cause(advised);
   const double most = system.shape == Workload::leader ? HUGE_VAL : system.jobs_a_month();
