@@ -2,8 +2,11 @@
 #include "sim/study/explore/reference.hpp"
 
 #include <algorithm>
+#include <set>
 
 #include "algorithms/registry.hpp"
+#include "algorithms/user/user_locks.hpp"
+#include "sim/redis/operations.hpp"
 #include "algorithms/user/user_locks.hpp"
 #include "sim/service/list/services.hpp"
 #include "sim/story/format/algorithm_options.hpp"
@@ -54,6 +57,21 @@ void add_guarantees(const Scenario& base, LockOptions& reference) {
       reference.extension = {std::chrono::floor<std::chrono::milliseconds>(fact.at - hold.granted.at)};
 }
 
+/// A real library does not declare whether it needs a majority, but its keys show it.
+LockOptions as_observed(const Scenario& base) {
+  if (base.algorithm.name != command_algorithm) return base.algorithm;
+  Scenario calm = base;
+  calm.faults.clear();
+  const Run done = run(calm);
+  std::set<ProcessId> asked;
+  for (const Fact& fact : done.trace.facts()) {
+    if (fact.kind == FactKind::release_started) break;
+    if (fact.kind == FactKind::message_sent && fact.operation == redis::op::lock_command && done.trace.role_of(fact.peer) == Role::node)
+      asked.insert(fact.peer);
+  }
+  return asked.size() > 1 ? defaults_of(*find_algorithm("redlock")) : base.algorithm;
+}
+
 }  // namespace
 
 std::vector<LockOptions> usual_references(const LockOptions& lock) {
@@ -79,7 +97,7 @@ Reference::Reference(const Scenario& base, const Options& options) : options_(op
   if (options.against)
     adopt(*options.against);
   else if (std::none_of(base.clients.begin(), base.clients.end(), has_other_lock))
-    for (const LockOptions& lock : usual_references(base.algorithm))
+    for (const LockOptions& lock : usual_references(as_observed(base)))
       if (adopt(lock)) break;
 }
 

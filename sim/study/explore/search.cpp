@@ -11,9 +11,9 @@
 #include <tuple>
 
 #include "algorithms/registry.hpp"
+#include "algorithms/user/user_locks.hpp"
 #include "sim/analysis/programs.hpp"
 #include "sim/child/lock_command.hpp"
-#include "sim/story/format/user_lock.hpp"
 #include "sim/study/batch.hpp"
 #include "sim/study/explore/course.hpp"
 #include "sim/study/explore/reference.hpp"
