@@ -1,9 +1,34 @@
-# cmake --install: the programs, scenarios, documentation, adapters and examples, and the C++ library (docs/library.md).
+# cmake --install: the programs with scenarios, documentation, adapters and examples (component `programs`), the C++ library
+# (`library`, see docs/library.md), and the programs that test Lockstep itself (`tests`).
 include(CMakePackageConfigHelpers)
 
+set(data_folder ${CMAKE_INSTALL_DATADIR}/lockstep)
 set(package_folder ${CMAKE_INSTALL_LIBDIR}/cmake/lockstep)
 
-foreach(program lockstep lockstep-viz conformance redis-conformance)
+set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME programs)
+foreach(program lockstep lockstep-viz)
+  if(TARGET ${program})
+    install(TARGETS ${program} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
+  endif()
+endforeach()
+
+# Side by side as in the source tree, so that the links between them work.
+set(staging ${PROJECT_BINARY_DIR}/staging)
+install(CODE "set(SOURCE [[${PROJECT_SOURCE_DIR}]])
+              set(STAGING [[${staging}]])
+              set(PROGRAM [[$<TARGET_FILE:lockstep>]])")
+install(SCRIPT cmake/StageInstallation.cmake)
+install(DIRECTORY ${staging}/data/ DESTINATION ${data_folder} USE_SOURCE_PERMISSIONS)
+install(FILES ${staging}/bash DESTINATION ${CMAKE_INSTALL_DATADIR}/bash-completion/completions RENAME lockstep)
+install(FILES ${staging}/zsh DESTINATION ${CMAKE_INSTALL_DATADIR}/zsh/site-functions RENAME _lockstep)
+install(FILES ${staging}/man DESTINATION ${CMAKE_INSTALL_MANDIR}/man1 RENAME lockstep.1)
+install(CODE "file(REMOVE_RECURSE [[${staging}]])")  # after sudo, it would be in the way of the next installation
+file(RELATIVE_PATH docs_link "/${CMAKE_INSTALL_DOCDIR}" "/${data_folder}/docs")
+file(CREATE_LINK ${docs_link} ${PROJECT_BINARY_DIR}/manual SYMBOLIC)
+install(FILES ${PROJECT_BINARY_DIR}/manual DESTINATION ${CMAKE_INSTALL_DOCDIR})
+
+set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME tests)
+foreach(program conformance redis-conformance)
   if(TARGET ${program})
     install(TARGETS ${program} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
   endif()
@@ -12,6 +37,7 @@ if(TARGET lockstep-bench)
   install(TARGETS lockstep-bench RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR} OPTIONAL)  # quick-tests does not build it
 endif()
 
+set(CMAKE_INSTALL_DEFAULT_COMPONENT_NAME library)
 get_property(libraries GLOBAL PROPERTY LOCKSTEP_LIBRARIES)
 install(TARGETS ${libraries} EXPORT lockstepTargets ARCHIVE DESTINATION ${CMAKE_INSTALL_LIBDIR})
 install(EXPORT lockstepTargets NAMESPACE lockstep:: DESTINATION ${package_folder})
@@ -23,15 +49,6 @@ foreach(header ${headers})
   install(FILES ${header} DESTINATION ${CMAKE_INSTALL_INCLUDEDIR}/lockstep/${folder})
 endforeach()
 install(DIRECTORY include/lockstep DESTINATION ${CMAKE_INSTALL_INCLUDEDIR})
-
-# Side by side as in the source tree, so that the links between them work.
-install(FILES README.md CONTRIBUTING.md DESTINATION ${CMAKE_INSTALL_DATADIR}/lockstep)
-install(DIRECTORY assignments courses scenarios docs DESTINATION ${CMAKE_INSTALL_DATADIR}/lockstep)
-install(DIRECTORY adapters examples DESTINATION ${CMAKE_INSTALL_DATADIR}/lockstep OPTIONAL USE_SOURCE_PERMISSIONS
-        REGEX "/(node_modules|__pycache__|build|venv|[^/]*\\.egg-info|\\.[^/]*)$" EXCLUDE)
-file(RELATIVE_PATH docs_link "/${CMAKE_INSTALL_DOCDIR}" "/${CMAKE_INSTALL_DATADIR}/lockstep/docs")
-file(CREATE_LINK ${docs_link} ${PROJECT_BINARY_DIR}/manual SYMBOLIC)
-install(FILES ${PROJECT_BINARY_DIR}/manual DESTINATION ${CMAKE_INSTALL_DOCDIR})
 
 configure_package_config_file(cmake/lockstepConfig.cmake.in ${CMAKE_CURRENT_BINARY_DIR}/lockstepConfig.cmake
                               INSTALL_DESTINATION ${package_folder})

@@ -14,7 +14,10 @@ anchors() {
 }
 
 echo README.md >linked
-for page in $(pages); do
+# Those that come with the adapters and examples need no link from another.
+other_pages() { (cd "$source_folder" && find adapters examples \( -name node_modules -o -name '*venv' \) -prune -o -name '*.md' -print); }
+
+for page in $(pages) $(other_pages); do
   prose "$source_folder/$page" | grep -o '\]([^) ]*)' | sed 's/^..//; s/.$//' | while IFS= read -r link; do
     case $link in
       *://* | mailto:*) continue ;;
