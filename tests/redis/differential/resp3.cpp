@@ -147,6 +147,8 @@ std::vector<Command> in_resp3(const std::vector<Command>& commands) {
   for (int connection = 0; connection < connection_count; ++connection)
     result.push_back(parse_command("HELLO 3", connection));
   for (Command command : commands) {
+    // Without a function, Redis's pcall calls what lies below its stack. Only RESP3 can tell the result from nil.
+    if (command.argv.size() > 1 && command.argv[1].find("pcall()") != std::string::npos) continue;
     const bool is_script = command.argv.size() > 1 && command.argv[0] == "EVAL" && !command.argv[1].starts_with("#!");
     if (is_script && result.size() % 2 == 0) command.argv[1].insert(0, "redis.setresp(3) ");
     result.push_back(std::move(command));
