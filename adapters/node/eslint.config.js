@@ -8,4 +8,5 @@ module.exports = [
     languageOptions: { sourceType: "commonjs", globals: globals.node },
     rules: { eqeqeq: "error", "no-var": "error", "prefer-const": "error" },
   },
+  { files: ["**/*.mjs"], languageOptions: { sourceType: "module" } },
 ];

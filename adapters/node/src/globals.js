@@ -83,7 +83,9 @@ function installGlobals(onUncaught) {
   const current = () => /** @type {Globals} */ (running.process.globals);
   Object.defineProperty(process, "env", {
     get: () => (current().env ??= { ...initial.env }),
-    set: (value) => (current().env = value),
+    set(value) {
+      current().env = value;
+    },
   });
   for (const name of /** @type {const} */ (["run", "enterWith"])) {
     const original = AsyncLocalStorage.prototype[name];

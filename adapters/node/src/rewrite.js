@@ -46,7 +46,7 @@ function edited(source, edits) {
 
 /**
  * The names that a declaration or a pattern binds.
- * @param {Node | null} node
+ * @param {Node | null} [node]
  * @returns {string[]}
  */
 function namesOf(node) {
@@ -95,7 +95,7 @@ function rewriteModule(source) {
     } else if (node.type === "ExportAllDeclaration") {
       if (node.exported) exports.push([nameOf(node.exported), from]);
     } else if (node.type === "ExportNamedDeclaration") {
-      for (const name of namesOf(node.declaration ?? null)) exports.push([name, name]);
+      for (const name of namesOf(node.declaration)) exports.push([name, name]);
       for (const { local, exported } of node.specifiers) {
         exports.push([nameOf(exported), node.source ? member(nameOf(local)) : nameOf(local)]);
       }
@@ -110,7 +110,7 @@ function rewriteModule(source) {
     edits.push([node.start, "declaration" in node && node.declaration ? node.declaration.start : node.end, ";"]);
   }
   const head = `with (${getters(imports)}) return ${awaits ? "async " : ""}function* () { "use strict";`;
-  return { requests, code: `${head} $module.namespace = ${getters(exports)}; yield; ${edited(source, edits)}\n}` };
+  return { requests, code: `${head} $module.namespace = ${getters(exports.sort())}; yield; ${edited(source, edits)}\n}` };
 }
 
 /**

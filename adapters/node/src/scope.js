@@ -19,10 +19,10 @@ const isSignal = (value) => typeof value?.aborted === "boolean" && typeof value.
 function enter(using, lost) {
   return new Promise((resolve, reject) => {
     let hasEntered = false;
-    let hasEnded = false;
+    let isRefused = false;
     /** @type {import("./api").Work<unknown>} */
     const work = (...args) => {
-      if (hasEnded) fail("using ended before it called its callback: return the library's promise");
+      if (isRefused) fail("using ended before it called its callback: await the library's promise");
       const signal = args.find(isSignal);
       if (signal?.aborted) return Promise.resolve();
       hasEntered = true;
@@ -30,10 +30,10 @@ function enter(using, lost) {
       const handle = args.find((arg) => arg !== signal);
       return new Promise((end) => resolve({ handle, signal, leave: () => (end(), ended) }));
     };
-    const ended = (async () => using(work))();
+    const ended = Promise.resolve(using(work) ?? fail("using must return the library's promise"));
     ended.then(
       () => {
-        hasEnded = true;
+        isRefused = !hasEntered;
         if (hasEntered) lost();
         else resolve(undefined);
       },

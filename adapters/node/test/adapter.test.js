@@ -1,54 +1,7 @@
-// Each test starts a lock file as Lockstep would, and plays the simulator by hand.
 "use strict";
 const assert = require("node:assert/strict");
-const { spawn } = require("node:child_process");
-const fs = require("node:fs");
-const os = require("node:os");
-const path = require("node:path");
-const readline = require("node:readline");
 const { test } = require("node:test");
-
-const adapter = path.join(__dirname, "..");
-const header = `const { serve } = require(${JSON.stringify(adapter)}); const net = require("net");`;
-const epochUs = 1_700_000_000_000_000;
-const returned = (outcome, more = {}) => ({ do: "return", call: 1, outcome, ...more });
-
-function launch(t, source, name = "lock.js") {
-  const folder = fs.mkdtempSync(path.join(os.tmpdir(), "lockstep adapter "));
-  fs.writeFileSync(path.join(folder, name), source);
-  const child = spawn(process.execPath, [name], { cwd: folder });
-  t.after(() => {
-    child.kill();
-    fs.rmSync(folder, { recursive: true });
-  });
-  let stderr = "";
-  child.stderr.on("data", (text) => (stderr += text));
-  const closed = new Promise((resolve) => child.on("close", resolve));
-  const lines = readline.createInterface(child.stdout)[Symbol.asyncIterator]();
-  const read = async () => JSON.parse((await lines.next()).value);
-  const send = (event, fields = {}, us = 0) => {
-    child.stdin.write(`${JSON.stringify({ event, client: 1, monotonic_us: us, wall_us: epochUs + us, ...fields })}\n`);
-    return read();
-  };
-  return {
-    read,
-    send,
-    start: (fields) => send("start", { name: "alice", seed: 7, ttl_ms: 5000, nodes: [{ host: "n1", port: 6379 }], ...fields }),
-    acquire: (fields, us) => send("acquire", { call: 1, lock: "job", ...fields }, us),
-    async finish() {
-      child.stdin.end();
-      return { status: await closed, stderr };
-    },
-  };
-}
-
-/** A started client of a lock with these members, which stand on line 2 of the file. */
-async function started(t, members) {
-  const child = launch(t, `${header}\nserve((client) => ({ release() {}, ${members} }));`);
-  assert.deepEqual(await child.read(), { protocol: 1 });
-  assert.deepEqual(await child.start(), { actions: [] });
-  return child;
-}
+const { adapter, epochUs, header, launch, returned, started } = require("./support");
 
 test("a grant carries its validity and fencing token, and extend replaces the handle", async (t) => {
   const child = await started(t, `acquire: () => ({ end: Date.now() + client.ttlMs }), extend: () => ({ end: Infinity }),
@@ -103,6 +56,36 @@ test("immediates and file reads end within their event", async (t) => {
   assert.deepEqual((await child.acquire()).actions, [returned("yes")]);
 });
 
+test("work on the thread pool ends within its event, in the order in which it began", async (t) => {
+  const child = await started(t, `async acquire() { const crypto = require("crypto"), fs = require("fs"), order = [];
+    const { promisify } = require("util");
+    await Promise.all([
+      promisify(crypto.pbkdf2)("a", "b", 50000, 2, "sha1").then((key) => key.length),
+      crypto.subtle.digest("SHA-1", new Uint8Array(2e7)).then((hash) => hash.byteLength),
+      crypto.subtle.digest("SHA-256", new Uint8Array(1)).then((hash) => hash.byteLength),
+      promisify(require("zlib").gzip)("a").then((bytes) => bytes[0]),
+      promisify(fs.stat)("missing").catch((error) => error.code),
+      require("events").once(fs.createReadStream(__filename, "utf8"), "data").then(([text]) => text.slice(0, 5)),
+    ].map((work) => work.then((result) => order.push(result))));
+    console.log(order.join()); return true; }`);
+  assert.deepEqual((await child.acquire()).actions, [returned("yes")]);
+  assert.equal((await child.finish()).stderr, "2,20,32,31,ENOENT,const\n");
+});
+
+test("a node's name resolves to an address that leads to it", async (t) => {
+  const child = await started(t, `acquire: async () => net.connect(6379, (await require("dns").promises.lookup("n2")).address)`);
+  await child.start({ client: 2, nodes: [{ host: "n1", port: 6379 }, { host: "n2", port: 6379 }] });
+  assert.deepEqual((await child.acquire({ client: 2 })).actions[0], { do: "connect", socket: 1, host: "n2" });
+});
+
+test("events that come together get one answer each", async (t) => {
+  const child = await started(t, `acquire: (name) => name === "jöb"`);
+  const line = (lock) => `${JSON.stringify({ event: "acquire", client: 1, monotonic_us: 0, wall_us: 0, call: 1, lock })}\n`;
+  const names = Array.from({ length: 3000 }, (_, i) => (i % 3 ? "jöb" : "other"));
+  child.write(names.map(line).join(""));
+  for (const name of names) assert.deepEqual((await child.read()).actions, [returned(name === "jöb" ? "yes" : "no")]);
+});
+
 test("randomness depends on the seed alone, and prints go to standard error", async (t) => {
   const child = await started(t, `acquire() { const crypto = require("crypto");
     console.log(JSON.stringify([Math.random(), crypto.randomBytes(9).toString("hex"), crypto.randomUUID(), crypto.randomInt(1e9),
@@ -153,7 +136,11 @@ for (const [code, message] of [
   [`net.createServer().listen("own.sock")`, "a real socket is not allowed"],
   [`require("dgram").createSocket("udp4")`, "a real socket is not allowed"],
   [`require("tls").connect({ path: "own.sock" })`, "TLS is not allowed"],
-  [`Promise.reject(new Error("late"))`, "Error: late (an unhandled rejection"],
+  [`require("http").get({ socketPath: "own.sock" })`, "HTTP is not allowed: --lock-command simulates Redis only"],
+  [`require("zlib").createGzip()`, "a compressing stream is not allowed"],
+  [`require("fs").promises.open(__filename)`, "a file handle is not allowed"],
+  [`require("crypto").generateKeySync("aes", { length: 128 })`, "generateKeySync is not allowed"],
+  [`new MessageChannel()`, "a message port is not allowed"],
 ]) {
   test(`${code} is an error that cannot be caught`, async (t) => {
     const child = await started(t, `acquire() { try { ${code}; } catch {} }`);
@@ -163,7 +150,7 @@ for (const [code, message] of [
 }
 
 test("a connection that two clients share is an error", async (t) => {
-  const child = await started(t, `acquire: () => (globalThis.shared ??= net.connect(client.nodes[0])).write("a")`);
+  const child = await started(t, `acquire: () => (net.shared ??= net.connect(client.nodes[0])).write("a")`);
   await child.acquire();
   await child.send("connected", { socket: 1 });
   await child.start({ client: 2 });
