@@ -7,6 +7,10 @@ export PYTHONPATH="$source_folder/adapters/python" PYTHONDONTWRITEBYTECODE=1
 
 needs_node() { command -v node >/dev/null && [ -d "$node_examples/node_modules/ioredis" ] || exit 77; }
 needs_python() { "$python" -c 'import greenlet, redis' 2>/dev/null || exit 77; }
+needs_go() {
+  PATH=$source_folder/build/go/bin:$PATH
+  (cd "$source_folder/examples/go" && GOTOOLCHAIN=local GOPROXY=off go list -deps ./... tool) >/dev/null 2>&1 || exit 77
+}
 not_under_sanitizers() { case "${CXXFLAGS:-}" in *sanitize*) exit 77 ;; esac; }
 
 # two_workers NODES ALGORITHM: prints a scenario without faults.

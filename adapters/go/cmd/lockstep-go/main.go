@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"os"
 	"runtime"
+	"time"
 
 	"lockstep.invalid/lockstep.git/adapters/go/internal/build"
 	"lockstep.invalid/lockstep.git/adapters/go/internal/host"
@@ -36,7 +37,11 @@ func main() {
 			}
 		}
 	default:
+		hint := time.AfterFunc(5*time.Second, func() { // Lockstep shows it if it gives up waiting
+			fmt.Fprintln(os.Stderr, "lockstep-go: compiling; to do that beforehand, run go tool lockstep-go -build", flag.Arg(0))
+		})
 		program, err := load(flag.Args())
+		hint.Stop()
 		if err == nil {
 			runtime.GOMAXPROCS(1) // one process runs at a time, and idle threads would spin
 			err = program.Serve(os.Stdin, os.Stdout)

@@ -1,0 +1,49 @@
+# go get installs the adapter from a module zip and from a git URL, as docs/reference/go-adapter.md says.
+. "$(dirname "$0")/support.sh"
+. "$here/adapters_support.sh"
+needs_go
+not_under_sanitizers
+command -v git >/dev/null || exit 77
+module=lockstep.invalid/lockstep.git/adapters/go
+version=$(sed -n 's/^project(lockstep VERSION \([0-9.]*\).*/\1/p' "$source_folder/CMakeLists.txt")
+work=$PWD
+
+# A module cache of its own, filled from the usual one: nothing is downloaded, and nothing is left there.
+known=file://$(go env GOMODCACHE)/cache/download
+export GOMODCACHE="$work/modules" GOFLAGS="-modcacherw -trimpath" GOSUMDB=off GOTOOLCHAIN=local
+
+installs() {
+  rm -rf "$GOMODCACHE" project
+  mkdir project
+  cd project || exit 1
+  step go mod init project
+  step go get -tool "$module/cmd/lockstep-go@$1"
+  says go.mod "$module v$version"
+  step go tool lockstep-go -version
+  says log "lockstep-go $version"
+  cd "$work" || exit 1
+}
+
+rm -rf proxy
+step "$source_folder/adapters/go/pack.sh" proxy
+export GOPROXY="file://$work/proxy,$known"
+installs "v$version"
+
+rm -rf clone
+mkdir -p clone/adapters
+cp -R "$source_folder/adapters/go" clone/adapters
+step git -C clone init
+step git -C clone add .
+step git -C clone -c user.name=test -c user.email=test@lockstep.invalid commit -m "The adapter"
+step git -C clone tag "adapters/go/v$version"
+export GOPROXY="$known" GOPRIVATE=lockstep.invalid/lockstep.git GIT_CONFIG_GLOBAL="$work/gitconfig"
+rm -f gitconfig
+git config --global protocol.allow never
+git config --global protocol.file.allow always
+git config --global "url.file://$work/clone.insteadOf" https://lockstep.invalid/lockstep
+installs HEAD
+
+cd project || exit 1
+cp "$source_folder/adapters/go/testdata/probe/main.go" .
+step go tool lockstep-go -build .
+renews_and_releases "go tool lockstep-go . watchdog" itself
