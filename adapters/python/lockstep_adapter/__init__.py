@@ -4,6 +4,7 @@ Importing this package takes over the process: its clocks, randomness, sockets a
 """
 
 import atexit
+import os
 import sys
 from typing import Any, Awaitable, Callable, NoReturn
 
@@ -12,6 +13,7 @@ from . import (addresses, channel, clocks, errors, event_loop, exits, guards, im
                randomness, sockets, threads, waiting)
 from .api import Client, Lease, Lock, Node, ScopedLock
 from .memory import Memory
+from .process import IMPORT_AS
 from .session import Session
 
 __all__ = ["Client", "Lease", "Lock", "Node", "ScopedLock", "serve"]
@@ -36,6 +38,12 @@ def serve(
     if channel.is_terminal():
         print(f"Run this file through Lockstep: lockstep run SCENARIO --lock-command 'python3 {sys.argv[0]}'")
         channel.exit_now(2)
+    if randomness.drawn_at_import and not IMPORT_AS:
+        print(f"lockstep_adapter: {randomness.drawn_at_import[0]}an import draws an identity, so each client gets an "
+              "interpreter of its own, which is slower")
+        guards.lift()
+        relay = os.path.join(os.path.dirname(__file__), "relay.py")
+        channel.hand_over([sys.executable, "-I", relay, sys.executable, *sys.orig_argv[1:]])
     Session(_memory, setup, key_prefix, refusals).run()
 
 

@@ -10,8 +10,12 @@ from concurrent.futures import Future
 from threading import Thread
 from typing import Any
 
-from .patching import real_id
+from .patching import is_library_class, real_id
 from .process import Running, loader
+
+_KNOWN_TO_GC = 1 << 14
+# Instances from the import that defined their class. They may be keys of a dictionary already.
+_hashed_by_address: dict[int, object] = {}
 
 
 def _id(target: object, /) -> int:
@@ -36,7 +40,9 @@ def _inherited(target: object, name: str, own: object) -> Any:
 
 def numbered_hash(self: object) -> int:
     method = _inherited(self, "__hash__", numbered_hash)
-    return _id(self) >> 4 if method is object.__hash__ else int(method(self))
+    if method is object.__hash__ and real_id(self) not in _hashed_by_address:
+        return _id(self) >> 4
+    return int(method(self))
 
 
 def _repr(self: object) -> str:
@@ -46,14 +52,20 @@ def _repr(self: object) -> str:
     return f"<{type(self).__module__}.{type(self).__qualname__} object at {_id(self):#x}>"
 
 
-def hide_in(classes: list[type]) -> None:
-    """A class keeps its hash if it has instances already: they may be keys of a dictionary."""
-    in_use = {base for kind in set(map(type, gc.get_objects())) for base in kind.__mro__} if classes else set()
-    for kind in classes:
-        if getattr(kind, "__hash__") is object.__hash__ and kind not in in_use:
-            type.__setattr__(kind, "__hash__", numbered_hash)
-        if getattr(kind, "__repr__") is object.__repr__:
+def hide_in_new_classes() -> None:
+    objects = gc.get_objects()
+    kinds = set(map(type, objects))
+    metaclasses = {kind for kind in kinds if issubclass(kind, type)}
+    rehashed = set()
+    for kind in [found for found in objects if type(found) in metaclasses and is_library_class(found)]:
+        if kind.__repr__ is object.__repr__:
             type.__setattr__(kind, "__repr__", _repr)
+        if kind.__hash__ is object.__hash__ and kind.__flags__ & _KNOWN_TO_GC:
+            rehashed.add(kind)
+    for kind in rehashed:
+        type.__setattr__(kind, "__hash__", numbered_hash)
+    if in_use := {kind for kind in kinds if not rehashed.isdisjoint(kind.__mro__)}:
+        _hashed_by_address.update({real_id(found): found for found in objects if type(found) in in_use})
 
 
 def install() -> None:

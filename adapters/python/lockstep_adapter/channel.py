@@ -10,7 +10,10 @@ Message = dict[str, Any]
 
 _input = os.dup(0)
 _output = os.dup(1)
-_encode = json.JSONEncoder(separators=(",", ":")).encode
+_folder = os.getcwd()
+_encode = json.JSONEncoder(separators=(",", ":"), check_circular=False).encode
+_decode = json.JSONDecoder().raw_decode
+_unsent = bytearray()
 
 
 def reserve_standard_streams() -> None:
@@ -27,21 +30,40 @@ def is_terminal() -> bool:
 
 
 def events() -> Iterator[Message]:
-    with open(_input, encoding="utf-8") as lines:
+    """Answers to events that arrived together leave together."""
+    rest = b""
+    while True:
+        _flush()
+        if not (block := os.read(_input, 65536)):
+            return
+        *lines, rest = (rest + block).split(b"\n")
         for line in lines:
-            yield json.loads(line)
+            yield _decode(line.decode())[0]
 
 
 def send(message: Message) -> None:
-    line = (_encode(message) + "\n").encode()
+    _unsent.extend((_encode(message) + "\n").encode())
+
+
+def _flush() -> None:
     try:
-        while line:
-            line = line[os.write(_output, line):]
+        while _unsent:
+            del _unsent[:os.write(_output, _unsent)]
     except BrokenPipeError:
-        exit_now(1)
+        _exit(1)
+
+
+def hand_over(command: list[str]) -> NoReturn:
+    """Becomes another program, which speaks the protocol instead."""
+    os.dup2(_input, 0)
+    os.dup2(_output, 1)
+    sys.stderr.flush()
+    os.chdir(_folder)
+    os.execv(command[0], command)
 
 
 def exit_now(status: int) -> NoReturn:
     """Exits without an exception, which a library could catch."""
     sys.stderr.flush()
+    _flush()
     _exit(status)

@@ -35,9 +35,13 @@ def describe(error: BaseException) -> str:
     return f"{_place(traceback.extract_tb(error.__traceback__))}{type(error).__name__}: {error}"
 
 
+def place_of_caller() -> str:
+    return _place(traceback.extract_stack())
+
+
 def refuse(text: str) -> NoReturn:
     """Fails at the place that called into the adapter."""
-    fail(_place(traceback.extract_stack()) + text)
+    fail(place_of_caller() + text)
 
 
 def _origin(error: BaseException | None) -> tuple[dict[str, object], int]:
@@ -45,6 +49,10 @@ def _origin(error: BaseException | None) -> tuple[dict[str, object], int]:
     frames = traceback.walk_tb(error.__traceback__) if error else reversed(list(traceback.walk_stack(sys._getframe())))
     places = [(frame.f_globals, line) for frame, line in frames if not is_standard(frame.f_globals.get("__name__"))]
     return places[-1] if places else (vars(sys.modules["__main__"]), 0)
+
+
+def module_of_caller() -> object:
+    return _origin(None)[0].get("__name__")
 
 
 def is_from_lock_file(error: BaseException) -> bool:

@@ -40,6 +40,10 @@ def _refusing(reason: str) -> Callable[..., NoReturn]:
     return lambda *args, **kwargs: refuse(reason)
 
 
+def lift() -> None:
+    _AUDIT_EVENTS.clear()
+
+
 def guard_module(name: str, module: object) -> None:
     for function in _NATIVE_CLIENTS.get(name, []):
         replace(module, **{function: _refusing(f"{name} is the client of another service. {REDIS_ONLY}")})

@@ -5,21 +5,17 @@ import gc
 import io
 import logging
 import sys
+from dataclasses import Field
 from importlib.machinery import ModuleSpec, SourceFileLoader
 from types import BuiltinFunctionType, CodeType, FrameType, FunctionType, ModuleType, WrapperDescriptorType
 from typing import Any, Iterable
 
-from .patching import is_standard, real_id
+from .patching import is_library_class, is_standard, real_id
 from .regions import Region, Table, regions_of
 
 _ATOMS = {str, bytes, int, float, bool, type(None), CodeType, FrameType}
-_SHARED = (io.IOBase, logging.Filterer, logging.Manager, ModuleSpec, SourceFileLoader)
-_HEAP_TYPE, _IMMUTABLE_TYPE = 1 << 9, 1 << 8
+_SHARED = (Field, io.IOBase, logging.Filterer, logging.Manager, ModuleSpec, SourceFileLoader)
 _NATIVE_CACHE = functools._lru_cache_wrapper
-
-
-def _is_library_class(kind: type) -> bool:
-    return kind.__flags__ & (_HEAP_TYPE | _IMMUTABLE_TYPE) == _HEAP_TYPE and not is_standard(kind.__module__)
 
 
 @functools.cache
@@ -35,10 +31,9 @@ class Heap:
         self.opaque: list[object] = []
         self._seen: dict[int, object] = {}
 
-    def explore(self, roots: Iterable[object]) -> tuple[list[Region], list[type]]:
-        """Returns the regions and the libraries' classes that no earlier call has."""
+    def explore(self, roots: Iterable[object]) -> list[Region]:
+        """Returns the regions that no earlier call has."""
         regions: list[Region] = []
-        classes: list[type] = []
         pending: list[Any] = list(roots)
         for name, module in list(sys.modules.items()):
             if issubclass(type(module), ModuleType):
@@ -57,9 +52,8 @@ class Heap:
             if issubclass(kind, ModuleType) or _is_shared(kind):
                 continue
             if issubclass(kind, type):
-                if not _is_library_class(found):
+                if not is_library_class(found):
                     continue
-                classes.append(found)
                 pending += found.__bases__
             elif kind is _NATIVE_CACHE:
                 if not is_standard(found.__module__):
@@ -81,4 +75,4 @@ class Heap:
                 pending.append(kind)
             else:
                 pending += gc.get_referents(found)
-        return regions, classes
+        return regions

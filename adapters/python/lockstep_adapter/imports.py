@@ -5,9 +5,9 @@ import sys
 from types import ModuleType
 from typing import Any
 
-from . import guards
+from . import addresses, guards
 from .memory import Memory
-from .patching import replace
+from .patching import is_standard, replace
 from .process import Running, loader
 
 
@@ -21,17 +21,23 @@ def _adjust(name: str, module: ModuleType) -> None:
 def install(memory: Memory) -> None:
     bootstrap: Any = sys.modules["_frozen_importlib"]
     real_import = bootstrap._find_and_load_unlocked
+    depth = 0
 
     def find_and_load(name: str, *arguments: object) -> ModuleType:
+        nonlocal depth
         process, modules = Running.process, len(sys.modules)
         if process is not loader:
             memory.switch_to(loader)
-            loader.random.seed(name)
+            loader.random.seed(f"{loader.seed} {name}")
+        depth += 1
         try:
             module: ModuleType = real_import(name, *arguments)
             _adjust(name, module)
             return module
         finally:
+            depth -= 1
+            if depth == 0 and any(not is_standard(new) for new in list(sys.modules)[modules:]):
+                addresses.hide_in_new_classes()
             if process is not loader:
                 if len(sys.modules) != modules:
                     memory.take_snapshot()

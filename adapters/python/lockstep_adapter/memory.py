@@ -4,56 +4,24 @@ A fork for each client would cost several times as much as a whole run. Instead,
 the last one has changed is put aside and undone. Few regions ever change, so the others are checked all at once.
 """
 
-import ctypes
-import gc
-from itertools import chain
 from typing import Any
 
-from . import addresses
+from .errors import fail
 from .heap import Heap
 from .patching import real_id
 from .process import Process, Running, loader
 from .regions import Region
+from .watch import Watch
 
 # For each region, a client's contents and the initial ones that they replaced.
 _Changes = list[tuple[Region, Any, Any]]
-
-_SEPARATOR = (object(),)
-_WORD = ctypes.sizeof(ctypes.c_void_p)
-
-
-def _pointers(items: list[object]) -> bytes:
-    """The list's array, to compare by identity at the speed of memcmp."""
-    array = ctypes.c_void_p.from_address(real_id(items) + object.__basicsize__ + _WORD).value
-    return ctypes.string_at(array or 0, len(items) * _WORD)
-
-
-class _Watch:
-    """Tells whether any of many regions has changed."""
-
-    def __init__(self, regions: list[Region]) -> None:
-        self.regions = regions
-        self._empty = [region.target for region in regions if type(region.target) is dict and not region.initial]
-        others = [region for region in regions if type(region.target) is not dict or region.initial]
-        self._probes = tuple(probe for region in others for probe in (*region.probes, _SEPARATOR))
-        self._keys = [region.keys for region in others if region.keys]
-        self._referents = self._look()  # kept, so that no address is reused
-        self._expected = _pointers(self._referents)
-
-    def _look(self) -> list[object]:
-        referents = gc.get_referents(*self._probes)
-        referents += chain.from_iterable(self._keys)
-        return referents
-
-    def has_changed(self) -> bool:
-        return any(self._empty) or _pointers(self._look()) != self._expected
 
 
 class Memory:
     def __init__(self) -> None:
         self.heap = Heap()
         self._changing: list[Region] = []
-        self._still = _Watch([])
+        self._still = Watch([])
 
     def take_snapshot(self, *roots: object) -> None:
         """Makes the present state the initial one. Called after imports, while no client's changes are in place."""
@@ -62,12 +30,9 @@ class Memory:
             if not region.is_initial(contents := region.read()):
                 region.initial = contents
                 pending += region.children()
-        regions, classes = self.heap.explore(pending)
-        addresses.hide_in(classes)
-        for region in regions:
-            region.initial = region.read()
+        regions = self.heap.explore(pending)
         self._changing += [region for region in regions if not region.probes]
-        self._still = _Watch(self._still.regions + [region for region in regions if region.probes])
+        self._still = Watch(self._still.regions + [region for region in regions if region.probes])
 
     def switch_to(self, process: Process) -> None:
         if Running.process is not loader:
@@ -78,8 +43,11 @@ class Memory:
 
     def discard_changes(self) -> None:
         """Dropping a client's objects runs finalizers, which may make further changes."""
-        while self._undo():
-            pass
+        for _ in range(100):
+            if not self._undo():
+                break
+        else:
+            fail("the finalizers of a client keep changing module state after its end")
         Running.process = loader
 
     def _undo(self) -> _Changes:
@@ -90,9 +58,10 @@ class Memory:
             region.write(initial)
         if is_stale:
             # Regions of one object change each other's probes.
-            changed = {real_id(probe) for region, _, _ in changes for probe in region.probes}
+            touched = [region for region, _, _ in changes] + self._still.touched()
+            changed = {real_id(probe) for region in touched for probe in region.probes}
             still: list[Region] = []
             for region in suspects:
                 (still if changed.isdisjoint(map(real_id, region.probes)) else self._changing).append(region)
-            self._still = _Watch(still)
+            self._still = Watch(still)
         return changes

@@ -4,6 +4,7 @@ import sys
 
 real_id = id
 
+_HEAP_TYPE, _IMMUTABLE_TYPE = 1 << 9, 1 << 8
 _replaced: dict[int, tuple[object, object]] = {}
 
 
@@ -11,6 +12,10 @@ def is_standard(module: object) -> bool:
     """Whether the module of this name belongs to the interpreter or the adapter, and so to no client."""
     package = str(module).partition(".")[0]
     return package in sys.stdlib_module_names or package in ("lockstep_adapter", "greenlet")
+
+
+def is_library_class(kind: type) -> bool:
+    return kind.__flags__ & (_HEAP_TYPE | _IMMUTABLE_TYPE) == _HEAP_TYPE and not is_standard(kind.__module__)
 
 
 def replace(owner: object, **replacements: object) -> None:

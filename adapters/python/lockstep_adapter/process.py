@@ -1,7 +1,9 @@
 """One simulated process: its clocks, random numbers and sockets, and the scheduler of its threads."""
 
 import math
+import os
 import sys
+import zlib
 from asyncio import _get_running_loop, _set_running_loop
 from collections import deque
 from functools import cached_property
@@ -142,7 +144,8 @@ class Process:
 
 
 # Stands in while modules are imported.
-loader = Process("localhost", 0, [])
+IMPORT_AS = os.environ.get("LOCKSTEP_IMPORT_AS", "")  # set by relay.py
+loader = Process(IMPORT_AS.rpartition(" ")[0] or "localhost", zlib.crc32(IMPORT_AS.encode()), [])
 
 
 class Running:

@@ -3,25 +3,43 @@
 import os
 import random
 import socket
+import sys
 import uuid
+from inspect import CO_OPTIMIZED
 from typing import Any, Callable
 
+from .errors import module_of_caller, place_of_caller
 from .patching import replace
-from .process import Running, loader
+from .process import Process, Running, loader
 
 _real_seed = random.Random.seed
 # Generators that a module has created without a seed.
 _unseeded: list[random.Random] = []
+# The places at which an import has drawn something that tells real processes apart.
+drawn_at_import: list[str] = []
+
+
+def _asking() -> Process:
+    # The number that redis-py draws for a connection pool only labels its metrics.
+    if Running.process is loader and module_of_caller() not in ("redis.connection", "redis.asyncio.connection"):
+        drawn_at_import.append(place_of_caller())
+    return Running.process
+
+
+def _getpid() -> int:
+    # A function that asks during an import, such as a connection pool's constructor, wants to notice a fork.
+    is_in_function = Running.process is not loader or sys._getframe(1).f_code.co_flags & CO_OPTIMIZED
+    return (Running.process if is_in_function else _asking()).pid
 
 
 def _urandom(size: int, flags: int = 0) -> bytes:
-    return Running.process.random.randbytes(size)
+    return _asking().random.randbytes(size)
 
 
 def _seed(self: random.Random, a: Any = None, version: int = 2) -> None:
     if Running.process is loader:
         _unseeded[:] = [other for other in _unseeded if other is not self] + ([self] if a is None else [])
-    _real_seed(self, _urandom(16) if a is None else a, version)
+    _real_seed(self, Running.process.random.randbytes(16) if a is None else a, version)
 
 
 def seed_generators() -> None:
@@ -31,17 +49,17 @@ def seed_generators() -> None:
 
 
 def _forward(name: str) -> Callable[..., Any]:
-    return lambda *args, **kwargs: getattr(Running.process.random, name)(*args, **kwargs)
+    return lambda *args, **kwargs: getattr(_asking().random, name)(*args, **kwargs)
 
 
 def install() -> None:
     functions = [name for name in random.__all__ if hasattr(random.Random, name)]
     replace(random, **{name: _forward(name) for name in functions})
     replace(random.Random, seed=_seed)
-    replace(os, urandom=_urandom, getrandom=_urandom, getpid=lambda: Running.process.pid)
-    replace(socket, gethostname=lambda: Running.process.name, getfqdn=lambda name="": name or Running.process.name)
+    replace(os, urandom=_urandom, getrandom=_urandom, getpid=_getpid)
+    replace(socket, gethostname=lambda: _asking().name, getfqdn=lambda name="": name or _asking().name)
     replace(
         uuid,
         uuid1=lambda node=None, clock_seq=None: uuid.UUID(bytes=_urandom(16), version=1),
-        getnode=lambda: Running.process.pid,
+        getnode=lambda: _asking().pid,
     )

@@ -2,6 +2,7 @@
 
 import gc
 import marshal
+import sys
 from _random import Random
 from collections import OrderedDict, deque
 from contextlib import suppress
@@ -82,6 +83,8 @@ class Table(Region):
     def write(self, contents: Any) -> None:
         if not _identical(self._kind.keys(self.target), contents):
             self._kind.clear(self.target)
+        if self._kind is dict:
+            return dict.update(self.target, contents)
         for key, value in contents.items():
             self._kind.__setitem__(self.target, key, value)
 
@@ -190,4 +193,5 @@ def regions_of(target: Any) -> Iterator[Region]:
             attributes = object.__getattribute__(target, "__dict__")
             if type(attributes) is dict:
                 # Since Python 3.13 an instance may hold the values of its dictionary.
-                yield Table(attributes, target) if kind.__module__ != "builtins" else Table(attributes)
+                is_inline = sys.version_info >= (3, 13) and kind.__dictoffset__ < 0
+                yield Table(attributes, target) if is_inline else Table(attributes)

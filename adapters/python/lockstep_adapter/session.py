@@ -7,7 +7,7 @@ import warnings
 from gc import collect
 from typing import Any, Callable, NoReturn
 
-from . import channel, randomness
+from . import addresses, channel, randomness
 from .api import Client, Node
 from .calls import Calls, Refusals
 from .channel import Message
@@ -30,6 +30,7 @@ class Session:
         # When finalizers run must not depend on other clients, so cycles are collected between runs only.
         gc.disable()
         collect()
+        addresses.hide_in_new_classes()
         self._memory.take_snapshot(self._setup, os.environ)
         gc.freeze()
         sys.unraisablehook = _report_unraisable
