@@ -48,8 +48,11 @@ export interface ScopedLock<Handle> extends OptionalMembers<Handle> {
 export interface Options {
   /** What the library puts before a lock's name to make its Redis key. */
   keyPrefix?: string;
-  /** The CommonJS packages that all clients share, with their dependencies. By default, the Redis clients. */
-  shared?: string[];
+  /**
+   * The CommonJS packages that all clients share, with their dependencies. By default, the Redis clients.
+   * With "all", no file is evaluated twice.
+   */
+  shared?: string[] | "all";
 }
 
 export type Setup<Handle> = (client: Client) => Awaitable<Lock<Handle> | ScopedLock<Handle>>;

@@ -41,7 +41,9 @@ function serve(setup, { keyPrefix, shared, ...others } = {}) {
   if (isServing) refuse("serve() is called twice");
   if (typeof setup !== "function") refuse("serve() takes a function that returns the lock of one client");
   for (const name of Object.keys(others)) refuse(`serve() has no option "${name}", only keyPrefix and shared`);
-  if (shared !== undefined && !Array.isArray(shared)) refuse("the option shared is an array of package names");
+  if (shared !== undefined && shared !== "all" && !Array.isArray(shared)) {
+    refuse('the option shared is an array of package names, or "all"');
+  }
   if (isatty(0)) {
     console.error(`Run this file through Lockstep: lockstep run SCENARIO --lock-command 'node ${process.argv[1]}'`);
     exit(2);

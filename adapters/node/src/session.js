@@ -43,7 +43,7 @@ class Session {
   /** @type {Event | undefined} the event that is not answered yet */
   #event;
   #immediatesRun = 0;
-  #entry = findEntry();
+  #entry;
   #setup;
   #options;
 
@@ -54,10 +54,11 @@ class Session {
   constructor(setup, options) {
     this.#setup = setup;
     this.#options = options;
+    this.#entry = options.shared === "all" ? undefined : findEntry();
   }
 
   async run() {
-    await prepareSources(this.#options.shared);
+    if (this.#options.shared !== "all") await prepareSources(this.#options.shared);
     await loaded();
     send({ protocol: 1, isolated: this.#entry && true });
     realSetImmediate(this.#turn);

@@ -6,18 +6,20 @@ const path = require("node:path");
 const { fileURLToPath, pathToFileURL } = require("node:url");
 const vm = require("node:vm");
 const { locate, missing } = require("./dependencies");
+const { fail } = require("./errors");
 const { asLoader } = require("./globals");
 const { rewriteModule, rewriteScript } = require("./rewrite");
 
 /**
  * @typedef {{kind: "shared", exports: any, namespace?: object}
- *   | {kind: "commonjs", evaluate: Function}
+ *   | {kind: "commonjs", evaluate: Function, module?: Module}
  *   | {kind: "module", evaluate: Function, requests: {specifier: string, exportsAll: boolean}[]}} Compiled
  */
 
 /** Evaluated only once, since that takes far longer than a run. Their state is in the connections that they create. */
 const redisClients = ["ioredis", "iovalkey", "redis-errors", "redis", "@redis/client"];
 
+const parameters = ["module", "exports", "require", "__filename", "__dirname", "$import"];
 const { createRequire } = Module;
 /** @type {Map<string, Source>} */
 const sources = new Map();
@@ -53,8 +55,21 @@ function read(file) {
   const hook = /^\.[cm]?js$/.test(extension) ? undefined : require.extensions[extension];
   let code = fs.readFileSync(file, "utf8").replace(/^\uFEFF/, "");
   if (hook) hook(Object.assign(new Module(file), { _compile: (/** @type {string} */ text) => (code = text) }), file);
-  else if (/^\.[cm]?ts$/.test(extension)) code = Module.stripTypeScriptTypes(code, { mode: "transform" });
+  else if (/^\.[cm]?ts$/.test(extension)) code = Module.stripTypeScriptTypes(code);
   return { code, isTranspiled: Boolean(hook) };
+}
+
+/**
+ * Node.js applies a source map only to a module of its own, and while that lives. The other name keeps the map apart
+ * from that of the same file as an ES module.
+ * @param {string} code
+ * @param {string} filename
+ * @returns {Compiled}
+ */
+function compileWithSourceMap(code, filename) {
+  const module = /** @type {Module & {_compile(code: string, filename: string): void}} */ (new Module(filename));
+  module._compile(`module.exports = function (${parameters}) {${code}\n}`, `${filename}.cjs`);
+  return { kind: "commonjs", evaluate: module.exports, module };
 }
 
 /**
@@ -74,8 +89,8 @@ function compile(filename) {
   if (extension === ".json") {
     return { kind: "commonjs", evaluate: (/** @type {NodeJS.Module} */ module) => (module.exports = JSON.parse(code)) };
   }
-  if (!isModule || isTranspiled) {
-    const parameters = ["module", "exports", "require", "__filename", "__dirname", "$import"];
+  if (isTranspiled) return compileWithSourceMap(rewriteScript(code), filename);
+  if (!isModule) {
     try {
       return { kind: "commonjs", evaluate: vm.compileFunction(rewriteScript(code), parameters, { filename }) };
     } catch (error) {
@@ -108,7 +123,16 @@ class Source {
   }
 
   get compiled() {
-    return (this.#compiled ??= asLoader(() => compile(this.file)));
+    return (this.#compiled ??= asLoader(() => this.#compile()));
+  }
+
+  #compile() {
+    try {
+      return compile(this.file);
+    } catch (error) {
+      if (!/\.[cm]?tsx?$/.test(this.file)) throw error;
+      fail(`${this.file} cannot be compiled for each client: ${error}\nRun it with tsx and without a top-level await, or compile it first`);
+    }
   }
 
   get nativeRequire() {

@@ -8,12 +8,12 @@ const serving = (token, options = "{}") =>
   `serve(() => ({ acquire: async () => ${token}, release() {}, fencingToken: (token) => token }), ${options});`;
 
 /** The fencing tokens of four acquires by two clients in turn, and of one in the next run. */
-async function tokens(child) {
+async function tokens(child, greeting = { protocol: 1, isolated: true }) {
   const token = async (client) => {
     const answer = await child.acquire({ client });
     return answer.error ?? answer.actions[0].fencing_token;
   };
-  assert.deepEqual(await child.read(), { protocol: 1, isolated: true });
+  assert.deepEqual(await child.read(), greeting);
   for (const client of [1, 2]) assert.deepEqual(await child.start({ client }), { actions: [] });
   const found = [await token(1), await token(2), await token(1), await token(2)];
   await child.send("reset");
@@ -52,6 +52,11 @@ for (const [what, name, source] of [
 test("a shared package is evaluated once", async (t) => {
   const source = `${header} ${serving(`require("counter").next()`, `{ shared: ["counter"] }`)}`;
   assert.deepEqual(await tokens(launch(t, source, "lock.js", libraries)), [1, 2, 3, 4, 5]);
+});
+
+test("clients that share everything are not announced as isolated", async (t) => {
+  const source = `${header} let n = 0; ${serving("++n", `{ shared: "all" }`)}`;
+  assert.deepEqual(await tokens(launch(t, source), { protocol: 1 }), [1, 2, 3, 4, 5]);
 });
 
 test("a module that is deleted from require.cache is evaluated again", async (t) => {

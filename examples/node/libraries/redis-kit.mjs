@@ -1,0 +1,11 @@
+// withLock renews the lock by itself, and has no loss signal.
+import { serve } from "lockstep-adapter";
+import { createClient } from "redis";
+import { Redlock } from "@redis-kit/lock";
+
+serve(async ({ nodes, ttlMs }) => {
+  const clients = nodes.map((socket) => createClient({ socket }).on("error", () => {}));
+  await Promise.all(clients.map((client) => client.connect()));
+  const redlock = new Redlock(clients);
+  return { using: (name, work) => redlock.withLock(name, ttlMs, work), validUntil: () => Infinity };
+});
