@@ -9,8 +9,8 @@ import sys
 from typing import Any, Awaitable, Callable, NoReturn
 
 from . import hash_seed  # noqa: F401 (first, because it restarts the interpreter)
-from . import (addresses, channel, clocks, errors, event_loop, exits, guards, imports, native_state, patching, polling,
-               randomness, sockets, threads, waiting)
+from . import (addresses, channel, clocks, errors, event_loop, exits, guards, imports, logs, native_state, patching,
+               polling, randomness, sockets, threads, waiting)
 from .api import Client, Lease, Lock, Node, ScopedLock
 from .memory import Memory
 from .process import IMPORT_AS
@@ -52,7 +52,7 @@ def _take_over() -> None:
     sys.excepthook = lambda kind, error, traceback: errors.fail(errors.describe(error))
     atexit.register(errors.fail, "the file ended without calling serve()")
     for module in (clocks, randomness, addresses, native_state, waiting, threads, sockets, polling, event_loop, exits,
-                   guards):
+                   logs, guards):
         module.install()
     imports.install(_memory)
     patching.rebind_imported_names()

@@ -138,8 +138,7 @@ class Calls:
         grant.held = False
         try:
             if grant.scope:
-                grant.scope.leave()
-                return {"outcome": "yes"}
+                return {"outcome": "yes" if grant.scope.leave() else "no"}
             return {"outcome": "no" if _is_refused(complete(self._lock.release(grant.handle))) else "yes"}
         finally:
             grant.handle = grant.scope = None

@@ -14,6 +14,7 @@ class Scope:
     def __init__(self, lease: Lease) -> None:
         self._lease = lease
         self._handle: object = None
+        self._is_cancelled = False
         self._leave: Callable[[], object] = lambda: None
 
     def enter(self, hold: Callable[[Lease], Any], is_async: bool) -> object:
@@ -36,8 +37,11 @@ class Scope:
             self.leave()
         return self._handle
 
-    def leave(self) -> None:
-        self._leave()
+    def leave(self) -> bool:
+        """False if the library has ended the block already."""
+        if not self._is_cancelled:
+            self._leave()
+        return not self._is_cancelled
 
     def _set_handle(self, value: object, manager: object) -> None:
         self._handle = manager if value is None or value is True else value
@@ -55,5 +59,6 @@ class Scope:
             try:
                 await end.wait()
             except asyncio.CancelledError:
+                self._is_cancelled = True
                 self._lease.lost()
                 raise

@@ -46,11 +46,12 @@ class Session:
             return {}
         with warnings.catch_warnings():
             warnings.simplefilter("ignore")  # about coroutines and connections that the end of the run cut short
-            while self._clients:
-                Running.process = self._clients.popitem()[1][0]
+            for number in self._clients:
+                Running.process = self._clients[number][0]
                 Running.process.free()
             Running.process = Process("ended", 0, [])
             Running.process.has_ended = True
+            self._clients.clear()
             collect()
             self._memory.discard_changes()
         if len(sys.modules) != self._modules:

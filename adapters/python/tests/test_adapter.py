@@ -1,66 +1,9 @@
-"""Each test starts a lock file as Lockstep would, and plays the simulator by hand."""
+"""Calls, clocks, randomness, sockets and guards."""
 
-import json
-import os
-import subprocess
-import sys
-import tempfile
-import textwrap
-import unittest
-from pathlib import Path
-
-EPOCH_US = 1_700_000_000_000_000
-HEADER = """from time import monotonic as imported_early
-from lockstep_adapter import serve
-import asyncio, datetime, math, os, queue, random, secrets, socket, subprocess, threading, time, uuid, _socket
-class Taken(Exception): pass
-class Base:
-    def __init__(self, client): self.client = client
-    def release(self, handle): pass
-"""
-FIRST_LINE = HEADER.count("\n") + 2
+from support import EPOCH_US, FIRST_LINE, HEADER, Child, ChildTest, returned
 
 
-def returned(outcome, call=1, **more):
-    return {"do": "return", "call": call, "outcome": outcome, **more}
-
-
-class Child:
-    def __init__(self, test, source):
-        folder = tempfile.TemporaryDirectory()
-        test.addCleanup(folder.cleanup)
-        Path(folder.name, "lock.py").write_text(source)
-        environment = {**os.environ, "PYTHONPATH": str(Path(__file__).resolve().parents[1])}
-        environment.pop("PYTHONHASHSEED", None)
-        self.process = subprocess.Popen([sys.executable, "lock.py"], cwd=folder.name, env=environment, text=True,
-                                        stdin=subprocess.PIPE, stdout=subprocess.PIPE, stderr=subprocess.PIPE)
-        test.addCleanup(self.process.__exit__, None, None, None)
-        test.addCleanup(self.process.kill)
-        self.hello = json.loads(self.process.stdout.readline())
-
-    def send(self, event, us=0, **fields):
-        message = {"event": event, "client": 1, "monotonic_us": us, "wall_us": EPOCH_US + us, **fields}
-        print(json.dumps(message), file=self.process.stdin, flush=True)
-        return json.loads(self.process.stdout.readline())
-
-    def start(self, seed=7, **fields):
-        return self.send("start", name="alice", seed=seed, ttl_ms=5000, nodes=[{"host": "n1", "port": 6379}], **fields)
-
-    def acquire(self, lock="job", **fields):
-        return self.send("acquire", call=1, lock=lock, **fields)
-
-    def finish(self):
-        return self.process.communicate()[1]
-
-
-class AdapterTest(unittest.TestCase):
-    def started(self, methods):
-        body = textwrap.indent(textwrap.dedent(methods).strip(), "    ")
-        child = Child(self, f"{HEADER}class Lock(Base):\n{body}\nserve(Lock, key_prefix='p:', refusals=Taken)")
-        self.assertEqual(child.hello, {"protocol": 1, "isolated": True})
-        self.assertEqual(child.start()["key_prefix"], "p:")
-        return child
-
+class AdapterTest(ChildTest):
     def test_a_grant_carries_validity_and_token_and_extend_replaces_the_handle(self):
         child = self.started("""
             def acquire(self, lease): return [time.time() + self.client.ttl]
@@ -185,3 +128,40 @@ class AdapterTest(unittest.TestCase):
         ]:
             with self.subTest(source):
                 self.assertIn(message, Child(self, HEADER + source).hello["error"])
+
+    def test_validity_may_be_on_the_monotonic_clock(self):
+        child = self.started("""
+            def acquire(self, lease): return time.monotonic() + 2
+            def valid_until_monotonic(self, end): return end""")
+        self.assertEqual(child.acquire(us=5)["actions"], [returned("yes", valid_until_monotonic_us=2000005)])
+
+    def test_a_native_client_of_another_service_is_told_that_this_is_for_redis(self):
+        child = self.started("def acquire(self, lease): import grpc; grpc.insecure_channel('n1')",
+                             grpc="def insecure_channel(target): pass")
+        self.assertIn("another service. --lock-command simulates Redis only", child.acquire()["error"])
+
+    def test_what_ends_a_real_process_crashes_only_that_client(self):
+        child = self.started("""
+            def acquire(self, lease):
+                link = socket.create_connection(self.client.nodes[0])
+                link.recv(1)
+                try: library.run(lease.name)
+                finally: link.close()""", "import library\n", library="""\
+            import os, signal, sys, _thread
+            def run(code): eval(compile(code, __file__, "eval"))""")
+        for number, (code, reason) in enumerate([
+            ("os._exit(3)", "os._exit(3)"),
+            ("os.kill(os.getpid(), signal.SIGTERM)", "the process sent itself SIGTERM"),
+            ("_thread.interrupt_main()", "KeyboardInterrupt (the main thread was interrupted)"),
+            ("sys.exit(1)", "SystemExit: 1 (an uncaught exception)"),
+            ("{}[object()]", "KeyError: <object object> (an uncaught exception)"),
+        ], start=2):
+            with self.subTest(code):
+                child.start(client=number)
+                child.acquire(code, client=number)
+                child.send("connected", socket=1, client=number)
+                unwinds = [{"do": "close", "socket": 1}] if "uncaught" in reason else []
+                self.assertEqual(child.send("data", socket=1, bytes="x", client=number),
+                                 {"actions": unwinds + [{"do": "crash", "reason": f"library.py:1: {reason}"}]})
+        self.assertEqual(child.send("reset"), {})
+        self.assertEqual(child.finish(), "")
