@@ -88,7 +88,8 @@ LockProcess::LockProcess() {
   if (!shared.is_isolated) take_child();
 }
 
-/// The second run repeats the first in a new process, which shows what differs between invocations.
+/// The second run repeats the first in a new process, which shows what differs between invocations. The third
+/// repeats it in a used one, which shows state that outlives a run.
 void LockProcess::take_child() {
   LockCommand& shared = the_lock_command();
   if (const std::lock_guard guard(shared.mutex); !shared.idle.empty() && runs_before_ != 1) {
@@ -139,7 +140,7 @@ std::string LockProcess::answer_to(std::uint32_t client, std::string_view event,
   std::uint64_t& history = shared.is_isolated ? own.history : history_;
   history = random::mix(random::mix(history ^ random::hash(event)) ^ random::hash(fields)) + (shared.is_isolated ? 0 : client);
   own.unsent.push_back({fmt::format(R"({{"event":"{}","client":{}{}}})", event, client, fields), history});
-  if (shared.is_isolated && runs_before_ > 1)
+  if (shared.is_isolated && runs_before_ > 2)
     if (std::optional<std::string> known = shared.known_answers.find(history)) return std::move(*known);
   if (child_ == nullptr) take_child();
   return send(std::exchange(own.unsent, {}), own.name);

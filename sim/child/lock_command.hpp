@@ -14,7 +14,7 @@ namespace lockstep {
 /// Empty: none. Needs: no run is under way.
 void set_lock_command(std::string command);
 const std::string& lock_command();
-/// True once after set_lock_command(). The first run is done twice, to find a lock that is not deterministic.
+/// True once after set_lock_command(). The first run is done three times, to find a lock that is not deterministic.
 bool is_first_use_of_lock_command();
 /// It has given two different answers to the same events, so no further run of it can be trusted.
 bool has_lock_command_diverged();

@@ -141,7 +141,8 @@ Run run(const Scenario& scenario, const RunOptions& options) {
   const DefectsThrow defects_throw;  // a lock can violate a precondition of the simulator
   try {
     if (user_lock->name == command_algorithm && is_first_use_of_lock_command())
-      simulate(scenario, {.seed = options.seed, .until = options.until, .events_max = options.events_max});
+      for (int repeat = 0; repeat < 2; ++repeat)
+        simulate(scenario, {.seed = options.seed, .until = options.until, .events_max = options.events_max});
     return simulate(scenario, options, true);
   } catch (const RunError&) {
     throw;

@@ -3,7 +3,7 @@
 # shellcheck source=tests/scripts/support.sh
 . "$(dirname "$0")/support.sh"
 scenario=$source_folder/docs/examples/two-workers.json
-rm -rf found pids marker
+rm -rf found crashes pids marker ./*.events
 
 # SET NX PX and a plain DEL, with a new socket for each call. Its number is the call's, twice, and one more for a release.
 cat >lock.sh <<'LOCK'
@@ -50,6 +50,47 @@ says err "--lock-command"
 status 2 "$lockstep" run "$1" --with '/algorithm/command="touch marker"'
 [ ! -e marker ] || fail "a scenario has started a program"
 status 2 "$lockstep" run etcd-waiter --lock-command 'touch marker' --with /nodes/service=etcd
+
+# An adapter that isolates its clients gets fewer events for the same result.
+sed 's/"protocol":1/&,"isolated":true/' lock.sh >isolated.sh
+for lock in lock isolated; do
+  status 1 "$lockstep" explore "$scenario" --lock-command "tee -a $lock.events | sh $lock.sh" --faults pause@alice \
+    --max-faults 1 --timing fixed --jobs 1 --budget 10min
+  mv out $lock.out
+done
+cmp lock.out isolated.out || fail "known answers have changed the result"
+[ $((3 * $(wc -l <isolated.events))) -lt $((2 * $(wc -l <lock.events))) ] || fail "known answers were not used"
+
+# A library that crashes its process is a finding, and its counterexample can be run.
+sed '/^  case/a *closed*) act '\''{"do":"crash","reason":"lock.js:3: unhandled rejection"}'\'' ;;' lock.sh >crash.sh
+status 1 "$lockstep" explore "$scenario" --lock-command 'sh crash.sh' --faults crash@n1 --max-faults 1 --timing fixed --first --out crashes
+says out "client crash"
+status 0 "$lockstep" run crashes/*client_crash* --lock-command 'sh crash.sh'
+says out "unhandled"
+
+# A wall clock that steps ahead ends a validity time on that clock only.
+for clock in '' _monotonic; do
+  sed 's/"do":"return",/&"valid_until'"$clock"'_us":'"$([ -n "$clock" ] && echo 9000000 || echo 1700000009000000)"',/' lock.sh >valid.sh
+  status 0 "$lockstep" run "$scenario" --lock-command 'sh valid.sh' --json \
+    --with '/faults=[{"at":"1s","step_clock":"alice","by":"1h"}]; /clients/alice/on_expiry=check_before_write'
+  mv out "valid$clock.out"
+done
+says valid.out '"abandoned":1'
+says valid_monotonic.out '"abandoned":0'
+
+# A difference between runs ends a search at once, is told in words, and costs no finding.
+# shellcheck disable=SC2016  # they are for the lock
+sed 's/^while read -r line; do/&\n  case $line in *reset*) runs=$((runs + 1)) ;; esac/; s/^      act .{"do":"write"/      [ "$runs" -lt 60 ] || bytes=$(printf %s "$bytes" | sed s,10000,20000,)\n&/' \
+  lock.sh >drifting.sh
+status 1 "$lockstep" explore "$scenario" --lock-command 'sh drifting.sh' --faults pause --timing fixed --jobs 1 --budget 10min
+says out "two holders"
+says err "in one run sent on socket 2: SET job 1 NX PX 10000"
+says err "in another sent on socket 2: SET job 1 NX PX 20000"
+# So is one between two processes.
+# shellcheck disable=SC2016
+sed 's/\\n$1\\r\\n1\\r/\\n$9\\r\\n'\''$(printf %09d $$)'\''\\r/' lock.sh >by_pid.sh
+status 2 "$lockstep" run "$scenario" --lock-command 'sh by_pid.sh'
+says err "not deterministic"
 
 # fails MESSAGE COMMAND: the command also starts a process of its own.
 fails() {
