@@ -69,6 +69,8 @@ lockstep_script_test(released_library)
 set_tests_properties("program: install" "program: library" "program: package" "program: released_programs"
                      "program: released_library" "program: installed_program" PROPERTIES RESOURCE_LOCK installation)
 lockstep_script_test(node_adapter)
+lockstep_script_test(node_clients)
+lockstep_script_test(node_package)
 lockstep_script_test(python_adapter)
 lockstep_script_test(go_adapter)
 lockstep_script_test(go_install LONG)

@@ -40,3 +40,11 @@ refuses 'new (require("worker_threads").Worker)("", { eval: true })' "a thread i
 refuses 'require("child_process").execSync("true")' "a child process is not allowed"
 refuses 'require("net").connect({ path: "own.sock" })' "a real socket to own.sock is not allowed"
 refuses 'null.key' "TypeError"
+
+# A scoped lock renews by itself, and an unhandled rejection is a finding.
+sed '/^    release\|^    extend\|^    validUntil/d; s/acquire: .*/using: (name, work) => redlock.using([name], ttlMs, work),/' \
+  "$node_examples/redlock-5.js" >scoped.js
+renews_and_releases "node scoped.js" itself
+sed 's/^  return {/  redis.on("close", () => Promise.reject(new Error("closed")));\n&/' fixed.js >crashes.js
+search 1 calm.json --faults crash@servers --check client_crash --first --lock-command "node crashes.js"
+says out "crashes.js:8: Error: closed (an unhandled rejection)"
