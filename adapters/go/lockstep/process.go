@@ -11,6 +11,7 @@ import (
 var process = struct {
 	client      Client
 	monotonicUs int64
+	wakeUs      int64 // of the next timer, or 0
 	serving     bool
 	disturbed   bool // a timer has fired or a connection has failed
 	calls       chan call
@@ -26,6 +27,9 @@ func deliver(event string) {
 	}
 	kind, id, text := words[0], number(2), words[4]
 	process.monotonicUs = number(1)
+	if process.wakeUs != 0 && process.monotonicUs >= process.wakeUs { // after a pause, at any kind of event
+		process.disturbed = true
+	}
 	switch kind {
 	case "start":
 		nodes, name, _ := strings.Cut(text, "\n")
@@ -39,9 +43,7 @@ func deliver(event string) {
 			fail("main waits for something before it calls lockstep.Serve; do that in the function given to Serve")
 		}
 		process.calls <- call{kind: kind, id: id, lease: number(3), lock: text}
-	case "timer":
-		process.disturbed = true
-	default:
+	case "connected", "data", "closed":
 		process.sockets[id-1].deliver(kind, text)
 	}
 }

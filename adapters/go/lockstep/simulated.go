@@ -16,14 +16,18 @@ func requireSimulator() {}
 
 func runMain() { runtime.LockstepMain() }
 
-// step handles an event and runs all goroutines until they wait. It returns the time of the next timer, or 0.
+// step handles an event and runs all goroutines until they wait. It returns wake_us, or 0.
 //
 //go:wasmexport lockstep_step
 func step(size int32) int64 {
 	event := make([]byte, size)
 	hostEvent(unsafe.Pointer(&event[0]))
 	deliver(string(event))
-	return runtime.LockstepIdle()
+	process.wakeUs = 0
+	if ns := runtime.LockstepIdle(); ns != 0 {
+		process.wakeUs = process.monotonicUs + (ns-1)/1000 + 1
+	}
+	return process.wakeUs
 }
 
 //go:wasmexport lockstep_variables

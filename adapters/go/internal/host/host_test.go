@@ -161,6 +161,15 @@ func TestTimeoutsAndBrokenConnectionsAreUnknown(t *testing.T) {
 	}
 }
 
+func TestASetupThatAPauseMakesFailIsRepeated(t *testing.T) {
+	p := newProbe(t, "connecting-setup")
+	p.expect(p.start(1, 1), `"do":"connect","socket":1`)
+	p.send(1, 0, "connected", `,"socket":1`)
+	p.expect(p.acquire(1, 5000000), `"do":"close","socket":1`, `"do":"connect","socket":2`)
+	p.expect(p.reply(5000000, 2, ":1\r\n"), `"do":"connect","socket":3`)
+	p.expect(p.reply(5000000, 3, ":1\r\n"), `"outcome":"yes"`)
+}
+
 func TestAProcessThatEndsCrashesAndTheOthersLiveOn(t *testing.T) {
 	for mode, reason := range map[string]string{
 		"panic":         `: panic: no reply"}`,

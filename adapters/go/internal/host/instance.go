@@ -91,9 +91,7 @@ func (in *instance) handle(e input) error {
 	if err := in.step.CallWithStack(context.Background(), stack); err != nil {
 		return err
 	}
-	if wakeNs := int64(stack[0]); wakeNs != 0 {
-		in.answer.wakeUs = max((wakeNs-uptimeNs-1)/1000, e.monotonicUs) + 1
-	}
+	in.answer.wakeUs = int64(stack[0])
 	return nil
 }
 

@@ -48,6 +48,11 @@ func main() {
 			return lockstep.Lock[*handle]{}, errors.New("no configuration")
 		}
 		l := &lock{client: client, mode: mode}
+		if mode == "connecting-setup" {
+			if _, err := l.eval(&handle{}, "1"); err != nil {
+				return lockstep.Lock[*handle]{}, err
+			}
+		}
 		return lockstep.Lock[*handle]{
 			Acquire: l.acquire,
 			Release: func(_ context.Context, h *handle) error {
