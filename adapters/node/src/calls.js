@@ -156,9 +156,6 @@ class Calls {
    * @returns {Promise<Result>}
    */
   async #extend(lock, lease) {
-    if (!lock.extend && lease.scope?.signal) {
-      return lease.held ? { outcome: "yes", valid_until_us: validUntilUs(lock, lease) } : { outcome: "no" };
-    }
     if (!lock.extend) fail("the scenario renews the lock, but the lock has no function extend");
     const result = await lock.extend(lease.handle);
     if (isRefused(result)) return { outcome: "no" };

@@ -52,7 +52,7 @@ function manifestsOf(file) {
  */
 function read(file) {
   const extension = path.extname(file);
-  const hook = /^\.[cm]?js$/.test(extension) ? undefined : require.extensions[extension];
+  const hook = /^\.[cm]?js$/.test(extension) ? undefined : require.extensions[extension.replace(/^\.[cm]ts$/, ".ts")];
   let code = fs.readFileSync(file, "utf8").replace(/^\uFEFF/, "");
   if (hook) hook(Object.assign(new Module(file), { _compile: (/** @type {string} */ text) => (code = text) }), file);
   else if (/^\.[cm]?ts$/.test(extension)) code = Module.stripTypeScriptTypes(code);

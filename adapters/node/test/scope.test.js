@@ -11,14 +11,11 @@ async function scoped(t, members) {
 }
 
 const sleep = "await new Promise((resolve) => setTimeout(resolve, 10))";
-const forever = returned("yes", { valid_until_us: "forever" });
 
 test("a scope is valid until its signal aborts, and its release waits for the library", async (t) => {
   const child = await scoped(t, `async using(name, work) { await work(AbortSignal.timeout(50)); ${sleep}; }`);
-  assert.deepEqual((await child.acquire()).actions, [forever]);
-  assert.deepEqual((await child.send("extend", { call: 1, lease: 1 })).actions, [forever]);
+  assert.deepEqual((await child.acquire()).actions, [returned("yes", { valid_until_us: "forever" })]);
   assert.deepEqual((await child.send("timer", {}, 50000)).actions, [{ do: "lost", lease: 1 }]);
-  assert.deepEqual((await child.send("extend", { call: 1, lease: 1 }, 50000)).actions, [returned("no")]);
   assert.deepEqual(await child.send("release", { call: 1, lease: 1 }, 50000), { actions: [], wake_us: 60000 });
   assert.deepEqual((await child.send("timer", {}, 60000)).actions, [returned("yes")]);
 });
