@@ -48,7 +48,8 @@ Reply ClientConnections::execute(const Request& asked, ProcessId client, Message
   Open& open = found->second;
   if (request.operation == op::connect) return {.outcome = Outcome::yes};
   if (request.operation != op::receive) return run_command(open, command, request, message, started);
-  const std::size_t unread = open.blocked.empty() ? open.session->outbox.size() : leading_messages(open.session->outbox);
+  const std::size_t unread =
+      open.blocked.empty() ? open.session->outbox.size() : leading_messages(open.session->outbox);
   if (unread > 0) return take_output(open, unread);
   open.receiver = message;
   has_waiters_ = true;

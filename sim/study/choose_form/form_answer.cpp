@@ -49,7 +49,8 @@ Json view_of(Scenario scenario) {
   // The viewer would name a fault that never fires.
   Scenario shorter = scenario;
   for (std::size_t i = whole.fault_begins.size(); i-- > 0 && i < shorter.faults.size();)
-    if (whole.fault_begins[i] == TrueTime::max()) shorter.faults.erase(shorter.faults.begin() + static_cast<std::ptrdiff_t>(i));
+    if (whole.fault_begins[i] == TrueTime::max())
+      shorter.faults.erase(shorter.faults.begin() + static_cast<std::ptrdiff_t>(i));
   if (run(shorter).trace.digest() == whole.trace.digest()) scenario = std::move(shorter);
   Json view = {{"lockstep_view", 1}, {"scenario", to_json(scenario)}};
   const std::span<const Holding> holds = whole.history.beliefs();
@@ -75,8 +76,9 @@ void add_causes(FormAnswer& answer, const Findings& found) {
     const bool is_pooled = answer.system.pooled && terms_of(algorithm_of(option)).belongs_to_session;
     const std::string_view cause = is_pooled ? "The pooler gives two workers one session" : cause_titles.at(i);
     const bool repeats_tick = example->incident == Incident::clock_skew || example->incident == Incident::late_start;
-    scenario.title = repeats_tick ? fmt::format("{}, and runs the tick again after the release: no check sees this duplicate", cause)
-                                  : fmt::format("{}: one job of your system. The Lab varies this job alone", cause);
+    scenario.title =
+        repeats_tick ? fmt::format("{}, and runs the tick again after the release: no check sees this duplicate", cause)
+                     : fmt::format("{}: one job of your system. The Lab varies this job alone", cause);
     answer.causes.push_back({fmt::format("{}: {}", option.is_present ? "Today" : "As advised", lock),
                              fmt::format("{}: {} a month", cause, count_words(found.by_cause.at(i))),
                              encode_link(view_of(std::move(scenario))).fragment.value_or("")});
