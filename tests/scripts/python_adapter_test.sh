@@ -5,6 +5,30 @@ needs_python
 
 renews_and_releases "$python '$python_examples/redis_py_lock.py'"
 one_digest "$python '$python_examples/redis_py_lock.py'" 100
+renews_and_releases "$python '$python_examples/redis_asyncio_lock.py'"
+one_digest "$python '$python_examples/redis_asyncio_lock.py'" 20
+
+# A thread renews the lock, and a pool in the module belongs to one client.
+cat >renewing.py <<'LOCK'
+from lockstep_adapter import serve
+from contextlib import contextmanager
+import redis, threading
+shared = redis.Redis("n1")
+class Lock:
+    def __init__(self, client): self.ttl = client.ttl
+    @contextmanager
+    def hold(self, lease):
+        with shared.lock(lease.name, timeout=self.ttl, thread_local=False) as lock:
+            done = threading.Event()
+            def renew():
+                while not done.wait(self.ttl / 3): lock.reacquire(); lease.renewed()
+            threading.Thread(target=renew).start()
+            yield
+            done.set()
+serve(Lock, refusals=redis.exceptions.LockError)
+LOCK
+renews_and_releases "$python renewing.py" itself
+one_digest "$python renewing.py" 20
 
 two_workers 1 '{"name": "set-token", "ttl": "1s", "retry_delay": "5s"}' >calm.json
 runs_cleanly calm.json "$python '$python_examples/setnx_expire.py'"

@@ -5,6 +5,7 @@ from dataclasses import dataclass
 from typing import Any, Awaitable, Callable, NamedTuple, Protocol, TypeVar
 
 Handle = TypeVar("Handle")
+Manager = AbstractContextManager[Any] | AbstractAsyncContextManager[Any]
 
 
 class Node(NamedTuple):
@@ -52,5 +53,5 @@ class Lock(Protocol[Handle]):
 class ScopedLock(Protocol):
     """A lock for `with` or `async with`. It has the optional methods of `Lock`."""
 
-    def hold(self, lease: Lease, /) -> AbstractContextManager[Any] | AbstractAsyncContextManager[Any]:
+    def hold(self, lease: Lease, /) -> Manager | Awaitable[Manager]:
         """Entering acquires and leaving releases. The handle is what `as` would name, or else the context manager."""

@@ -18,4 +18,4 @@ def install() -> None:
     replace(logging.Logger, handle=_handle)
     if "LOCKSTEP_LOCK_OUTPUT" not in os.environ:
         # Libraries log a traceback for each failed request, and formatting one takes as long as a run.
-        logging.lastResort = logging.NullHandler(logging.CRITICAL)
+        setattr(logging, "lastResort", logging.NullHandler())
