@@ -75,7 +75,10 @@ class Session {
       }
       if (!this.#settle()) return;
       const answer = this.#event.event === "reset" ? {} : running.process.takeAnswer();
-      if (this.#event.event === "start") answer.key_prefix = this.#options.keyPrefix;
+      if (this.#event.event === "start") {
+        if (running.process.onServe && !running.process.hasCrashed) fail("the file did not call serve() when it ran for a client");
+        answer.key_prefix = this.#options.keyPrefix;
+      }
       this.#event = undefined;
       send(answer);
     }
@@ -112,7 +115,7 @@ class Session {
     const current = client.process;
     switchTo(current);
     current.wallUs = event.wall_us;
-    current.timers.advanceTo(event.monotonic_us);
+    current.timers.nowUs = event.monotonic_us;
 
     switch (event.event) {
       case "start": {
@@ -152,7 +155,10 @@ class Session {
   #runLockFile(client) {
     return new Promise((resolve, reject) => {
       if (!this.#entry) return resolve(this.#setup);
-      client.onServe = resolve;
+      client.onServe = (setup) => {
+        client.onServe = undefined;
+        resolve(setup);
+      };
       client.modules = new Modules(this.#entry);
       client.modules.start()?.catch(reject);
     }).catch((error) => fail(describe(error)));

@@ -13,7 +13,7 @@ class VirtualSocket extends Duplex {
   connecting = true;
   #owner = running.process;
   #id = ++this.#owner.socketsOpened;
-  /** @type {NodeJS.Timeout | undefined} */
+  /** @type {import("./timers").Timeout | undefined} */
   #idleTimer;
 
   /**

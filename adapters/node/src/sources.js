@@ -131,7 +131,7 @@ class Source {
       return compile(this.file);
     } catch (error) {
       if (!/\.[cm]?tsx?$/.test(this.file)) throw error;
-      fail(`${this.file} cannot be compiled for each client: ${error}\nRun it with tsx and without a top-level await, or compile it first`);
+      fail(`${this.file} cannot be compiled for each client: ${error}\nRun it with tsx and without a top-level await, or pass { shared: "all" } to serve()`);
     }
   }
 

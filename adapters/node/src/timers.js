@@ -1,15 +1,58 @@
 "use strict";
-const { dependency } = require("./dependencies");
+const { AsyncResource } = require("node:async_hooks");
 
-/** @type {typeof import("@sinonjs/fake-timers")} */
-const { createClock } = dependency("@sinonjs/fake-timers");
+class Timeout extends AsyncResource {
+  dueUs = 0;
+  isCleared = false;
+  #timers;
 
-/** @typedef {NodeJS.Timeout} Timeout */
+  /**
+   * @param {Timers} timers
+   * @param {number} id
+   * @param {number} delayUs
+   * @param {() => void} fire
+   */
+  constructor(timers, id, delayUs, fire) {
+    super("Timeout");
+    this.#timers = timers;
+    this.id = id;
+    this.delayUs = delayUs;
+    this.fire = fire;
+  }
 
-/** The timers of one process, on its monotonic clock. */
+  refresh() {
+    if (!this.isCleared) this.#timers.schedule(this);
+    return this;
+  }
+
+  close() {
+    this.#timers.clear(this);
+    return this;
+  }
+
+  ref() {
+    return this;
+  }
+
+  unref() {
+    return this;
+  }
+
+  hasRef() {
+    return true;
+  }
+
+  [Symbol.toPrimitive]() {
+    return this.id;
+  }
+}
+
+/** The timers of one process, on its monotonic clock. Even their ids do not depend on other processes. */
 class Timers {
-  #clock = createClock(0);
   nowUs = 0;
+  #created = 0;
+  /** @type {Timeout[]} the earliest first */
+  #pending = [];
 
   /**
    * As in Node.js, an interval counts from its last call: it does not catch up after a pause.
@@ -21,40 +64,46 @@ class Timers {
   add(callback, delay, args, repeats) {
     if (typeof callback !== "function") throw new TypeError("The callback of a timer must be a function");
     const ms = Number(delay);
-    const fire = () => {
-      this.advanceTo(this.nowUs); // next() has set the clock back to when the timer was due
+    /** @type {Timeout} */
+    const timeout = new Timeout(this, ++this.#created, (ms >= 1 && ms < 2 ** 31 ? Math.trunc(ms) : 1) * 1000, () => {
       if (repeats) timeout.refresh();
       callback.apply(timeout, args);
-    };
-    const timeout = /** @type {Timeout} */ (this.#clock.setTimeout(fire, ms >= 1 && ms < 2 ** 31 ? ms : 1));
-    return timeout;
+    });
+    return timeout.refresh();
   }
 
-  /** @param {Timeout | undefined} timeout */
-  clear(timeout) {
-    this.#clock.clearTimeout(/** @type {never} */ (timeout));
+  /** @param {Timeout} timeout */
+  schedule(timeout) {
+    this.#remove(timeout);
+    const dueUs = (timeout.dueUs = this.nowUs + timeout.delayUs);
+    this.#pending.splice(this.#pending.findLastIndex((other) => other.dueUs <= dueUs) + 1, 0, timeout);
   }
 
-  /**
-   * Moves the clock without firing anything.
-   * @param {number} us
-   */
-  advanceTo(us) {
-    this.nowUs = us;
-    this.#clock.now = us / 1000;
+  /** @param {unknown} which a timer or its id */
+  clear(which) {
+    const timeout = which instanceof Timeout ? which : which && this.#pending.find(({ id }) => id === Number(which));
+    if (!(timeout instanceof Timeout)) return;
+    timeout.isCleared = true;
+    this.#remove(timeout);
+  }
+
+  /** @param {Timeout} timeout */
+  #remove(timeout) {
+    const index = this.#pending.indexOf(timeout);
+    if (index >= 0) this.#pending.splice(index, 1);
   }
 
   get earliestUs() {
-    const due = this.#clock.timerHeap?.peek()?.callAt;
-    return due === undefined ? undefined : Math.round(due * 1000);
+    return this.#pending.at(0)?.dueUs;
   }
 
   /** Fires the earliest timer if it is due, and says whether it was. */
   fireNext() {
     if ((this.earliestUs ?? Infinity) > this.nowUs) return false;
-    this.#clock.next();
+    const [timeout] = this.#pending.splice(0, 1);
+    timeout.runInAsyncScope(timeout.fire);
     return true;
   }
 }
 
-module.exports = { Timers };
+module.exports = { Timeout, Timers };

@@ -34,6 +34,16 @@ test("timers follow the monotonic clock, and an interval does not catch up after
   assert.deepEqual((await child.send("timer", {}, 4e6)).actions, []);
 });
 
+test("a timer can be refreshed and cleared, also by an id that is the client's own", async (t) => {
+  const child = await started(t, `acquire(name, lease) { const [a, b, c] = [10, 20, 30].map((ms) => setTimeout(lease.lost, ms));
+    clearTimeout(+a); b.close().refresh(); setTimeout(() => c.refresh(), 25); return +c; }, fencingToken: (id) => id`);
+  await child.start({ client: 2 });
+  for (const client of [1, 2]) {
+    assert.deepEqual(await child.acquire({ client }), { actions: [returned("yes", { fencing_token: 3 })], wake_us: 25000 });
+  }
+  assert.deepEqual(await child.send("timer", {}, 25000), { actions: [], wake_us: 55000 });
+});
+
 for (const wait of [
   `require("timers/promises").setTimeout(30)`,
   `require("timers/promises").scheduler.wait(30)`,
@@ -168,6 +178,12 @@ for (const [source, message] of [
     assert.match((await launch(t, source).read()).error, message);
   });
 }
+
+test("a file that does not serve when it runs for a client is an error", async (t) => {
+  const child = launch(t, `${header} if (!net.hasServed) serve(() => {}); net.hasServed = true;`);
+  await child.read();
+  assert.match((await child.start()).error, /did not call serve/);
+});
 
 test("a misspelt member is an error", async (t) => {
   const child = launch(t, `${header} serve(() => ({ acquire() {}, release() {}, validUntill() {} }));`);
