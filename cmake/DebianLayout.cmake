@@ -2,3 +2,6 @@
 set(share "${CPACK_TEMPORARY_DIRECTORY}/programs${CPACK_PACKAGING_INSTALL_PREFIX}/share")
 execute_process(COMMAND gzip -9n "${share}/man/man1/lockstep.1" COMMAND_ERROR_IS_FATAL ANY)
 file(RENAME "${share}/zsh/site-functions" "${share}/zsh/vendor-completions")
+if(EXISTS "${share}/../bin/lockstep-viz")
+  file(CREATE_LINK lockstep.1.gz "${share}/man/man1/lockstep-viz.1.gz" SYMBOLIC)
+endif()

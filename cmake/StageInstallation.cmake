@@ -34,6 +34,7 @@ foreach(name README.md CONTRIBUTING.md adapters assignments courses docs example
     file(COPY "${SOURCE}/${name}" DESTINATION "${STAGING}/data" REGEX "/(${generated}|${hidden})$" EXCLUDE)
   endif()
 endforeach()
+execute_process(COMMAND chmod -R u=rwX,go=rX "${STAGING}/data" COMMAND_ERROR_IS_FATAL ANY)  # whatever the clone's umask
 file(GLOB_RECURSE pages RELATIVE "${STAGING}/data" "${STAGING}/data/*.md")
 foreach(page IN LISTS pages)
   lockstep_adapt_page("${page}")
