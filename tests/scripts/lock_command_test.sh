@@ -67,6 +67,9 @@ status 1 "$lockstep" explore "$scenario" --lock-command 'sh crash.sh' --faults c
 says out "client crash"
 status 0 "$lockstep" run crashes/*client_crash* --lock-command 'sh crash.sh'
 says out "unhandled"
+status 0 "$lockstep" sweep crashes/*client_crash* --lock-command 'sh crash.sh' --runs 2 --journal crashes/journal
+status 0 "$lockstep" merge crashes/journal
+says out "Client crash in"
 
 # A wall clock that steps ahead ends a validity time on that clock only.
 for clock in '' _monotonic; do

@@ -3,6 +3,8 @@
 #include <map>
 #include <set>
 
+#include "algorithms/registry.hpp"
+#include "algorithms/user/user_locks.hpp"
 #include "sim/analysis/waits.hpp"
 #include "sim/check/conclusion.hpp"
 #include "sim/kernel/defect.hpp"
@@ -71,8 +73,31 @@ class Reference::Comparison {
     if (finding.expectation) missing_.set();
   }
 
+  /// Most real libraries wait for a reply without a timeout, so a slow acquire leaves little of the lease to any of them.
   bool is_shared() {
-    if (reproduces(reference_.with_reference(own_))) return true;
+    return is_shared_by(false) || (own_.algorithm.name == command_algorithm &&
+                                   finding_.failure.mechanism == Mechanism::expired_when_granted && is_shared_by(true));
+  }
+
+  /// Whether these findings of the reference have the same checks.
+  bool is_among(const std::vector<Finding>& theirs, bool needs_same_mechanism = true) {
+    for (const Finding& one : theirs)
+      if (!needs_same_mechanism || one.failure.mechanism == finding_.failure.mechanism) note(one);
+    return missing_.none();
+  }
+
+ private:
+  Scenario with_reference(bool has_no_timeout) const {
+    Scenario theirs = reference_.with_reference(own_);
+    if (!has_no_timeout) return theirs;
+    theirs.algorithm.node_timeout = own_.duration;
+    // Redlock prescribes a check of the time that the acquire took. The recipe for one node has none.
+    if (!reference_.options_.against) theirs.algorithm.check_elapsed = find_algorithm(theirs.algorithm.name)->majority;
+    return theirs;
+  }
+
+  bool is_shared_by(bool has_no_timeout) {
+    if (reproduces(with_reference(has_no_timeout))) return true;
     drop_needless_faults();
     const Run failing = run(own_);
     std::vector<std::size_t> triggered;
@@ -84,19 +109,11 @@ class Reference::Comparison {
     begins_ = failing.fault_begins;
     triggered.resize(std::min(triggered.size(), faults_max));
     points_max_ = triggered.size() <= 1 ? 24 : triggered.size() == 2 ? 9 : 4;
-    if (place(reference_.with_reference(own_), triggered)) return true;
+    if (place(with_reference(has_no_timeout), triggered)) return true;
     if (std::any_of(own_.faults.begin(), own_.faults.end(), is_injected)) return false;
     return is_among(reference_.races());
   }
 
-  /// Whether these findings of the reference have the same checks.
-  bool is_among(const std::vector<Finding>& theirs, bool needs_same_mechanism = true) {
-    for (const Finding& one : theirs)
-      if (!needs_same_mechanism || one.failure.mechanism == finding_.failure.mechanism) note(one);
-    return missing_.none();
-  }
-
- private:
   void drop_needless_faults() {
     for (std::size_t i = own_.faults.size(); i-- > 0;) {
       if (!is_injected(own_.faults[i])) continue;

@@ -7,6 +7,7 @@
 #include <set>
 
 #include "algorithms/registry.hpp"
+#include "algorithms/user/user_locks.hpp"
 #include "sim/report/table.hpp"
 #include "sim/report/text_page.hpp"
 #include "sim/story/format/settings.hpp"
@@ -161,7 +162,8 @@ void write_scope(TextPage& page, const Exploration& search, const analysis::Verd
     page.hanging("reference  ", result.reference.empty() ? "none has this lock's guarantees; choose one with --against"
                                 : result.is_reference
                                     ? "this is the reference lock; compare another with --against"
-                                    : result.reference + ", under the same faults at about the same points");
+                                    : result.reference + ", under the same faults at about the same points" +
+                                          (lock.name == command_algorithm ? "; for a late reply to an acquire, also without a timeout" : ""));
   page.hanging("lock loss  ", describe_lock_loss(as_run));
 }
 

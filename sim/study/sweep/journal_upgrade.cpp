@@ -1,5 +1,6 @@
 #include "sim/study/sweep/journal_upgrade.hpp"
 
+#include "sim/child/client_crash.hpp"
 #include "sim/study/sweep_engine/plan.hpp"
 
 namespace lockstep {
@@ -30,6 +31,8 @@ Json stored_check_names(const std::array<bool, check_slots>& unrecorded) {
 CheckNumbers stored_check_numbers(const Json& head, const Json& tally) {
   CheckNumbers numbers;
   for (const Json& name : head.value("checks", released_check_names(tally))) {
+    // `merge` reads the journals of a real library without --lock-command.
+    if (name == client_crash_check && !hit_named(std::string(client_crash_check))) add_client_crash_check();
     numbers.push_back(name.is_string() ? hit_named(name.get<std::string>()) : std::nullopt);
   }
   return numbers;
