@@ -10,6 +10,7 @@ Redlock::Redlock(const LockOptions& options, const LockPlace& place)
     : options_(options),
       nodes_(place.nodes),
       majority_(nodes_.size() / 2 + 1),
+      vote_timeout_(options.node_timeout),
       own_(options.own.as<RedlockOptions>()),
       enough_(own_.majority_is_enough ? majority_ : nodes_.size()),
       drift_(drift_allowance(options)) {}
@@ -25,9 +26,10 @@ Task<AcquireResult> Redlock::acquire(Client& client, Resource resource) {
   const Request set = redis::set_nx_px(resource, owner, options_.ttl);
   Votes votes;                                                          // Step 2
   if (own_.sequential)
-    votes = co_await ask_in_turn(client, set, enough_);
+    votes = co_await ask_in_turn(client, set, enough_, vote_timeout_);
   else
-    votes.count(co_await client.ask_all(nodes_, set, options_.node_timeout, enough_));
+    votes.count(co_await client.ask_all(nodes_, set, vote_timeout_, enough_));
+  missed_reply_ = votes.missing() && votes.yes < enough_;
   const LocalTime end = client.now(options_.clock);                     // Step 3
   // Deviation: validity_from = reply leaves out what the replies took.
   const bool from_reply = options_.validity_from == ValidityFrom::reply;
@@ -61,6 +63,7 @@ Task<Outcome> Redlock::unlock_all(Client& client, Lease lease, Duration timeout)
     votes = co_await ask_in_turn(client, compare_and_delete, nodes_.size(), timeout);
   else
     votes.count(co_await client.ask_all(nodes_, compare_and_delete, timeout));
+  missed_reply_ = votes.missing();
   if (votes.yes >= majority_) co_return Outcome::yes;
   co_return votes.unknown > 0 ? Outcome::unknown : Outcome::no;
 }
@@ -77,6 +80,7 @@ Task<AcquireResult> Redlock::extend(Client& client, Lease lease) {
     votes = co_await ask_in_turn(client, prolong, enough_, holder_timeout());
   else
     votes.count(co_await client.ask_all(nodes_, prolong, holder_timeout(), enough_));
+  missed_reply_ = votes.missing() && votes.yes < enough_;
   const LocalTime end = client.now(options_.clock);
   const Duration left = validity(end - start);
   if (votes.yes < majority_) co_return votes.refused > nodes_.size() - majority_ ? Outcome::no : Outcome::unknown;

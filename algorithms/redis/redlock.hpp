@@ -49,6 +49,7 @@ class Redlock : public Lock {
     std::uint32_t counted = 0;
     std::uint64_t granted = 0;  ///< a bit for each node that has said yes, in the order of nodes_ (there are at most 32)
 
+    bool missing() const { return yes + refused < counted; }  ///< a node was silent, or gave an error
     /// The next ones, in that order.
     void count(std::span<const Reply> replies);
   };
@@ -59,14 +60,16 @@ class Redlock : public Lock {
   Task<void> unlock_granted(Client& client, Lease lease, Votes votes);
   /// What is left of the TTL after `elapsed`, less the allowance for clock drift.
   Duration validity(Duration elapsed) const { return options_.ttl - elapsed - drift_; }
+  Duration holder_timeout() const { return own_.holder_timeout.value_or(options_.node_timeout); }
 
   const LockOptions& options_;
   const std::vector<NodeId>& nodes_;
   std::size_t majority_;
+  Duration vote_timeout_;      ///< of step 2; as published, node_timeout
+  bool missed_reply_ = false;  ///< the last round has waited in vain for the vote of a node
 
  private:
   Task<Outcome> unlock_all(Client& client, Lease lease, Duration timeout);
-  Duration holder_timeout() const { return own_.holder_timeout.value_or(options_.node_timeout); }
 
   const RedlockOptions& own_;
   Attempts attempts_;

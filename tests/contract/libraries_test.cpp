@@ -125,6 +125,21 @@ TEST_CASE("redsync's timeout of 5 % of the TTL does not apply to a renewal", "[l
             .number("abandoned") == 1);
 }
 
+TEST_CASE("redsync waits for a silent node for the driver's timeout, and then for 5 % of the TTL", "[libraries]") {
+  const auto grants = [](const char* fault) {
+    Json json = two_workers(R"({"nodes": {"count": 3}, "algorithm": {"name": "redsync", "ttl": "10s"},
+      "clients": {"bob": null, "alice": {"starts": "1s", "does": [{"acquire": "a"}, {"acquire": "b"}]}}})");
+    json["faults"] = Json::array({Json::parse(fault)});
+    const auto result = run(parse(json), {});
+    std::vector<Duration> times;
+    for (const Fact& fact : result.trace.facts())
+      if (fact.kind == FactKind::granted) times.push_back(fact.at.since_zero());
+    return times;
+  };
+  CHECK(grants(R"({"at": "0s", "partition": [["alice"], ["n1"]]})") == std::vector<Duration>{6s, 6500ms});
+  CHECK(grants(R"({"at": "0s", "crash": "n1"})") == std::vector<Duration>{1400ms, 1800ms});
+}
+
 TEST_CASE("PostgreSQL serves its waiters in order, however long they wait", "[libraries]") {
   for (const char* lock : {"sql-advisory", "sql-for-update"}) {
     Json json = two_workers(R"({"nodes": {"service": "sql"},

@@ -69,7 +69,7 @@ TEST_CASE("redlock-rb takes a lock again that it extends too late", "[run][redlo
   CHECK_FALSE(extended(false));
 }
 
-TEST_CASE("redsync waits for a server for 5 % of the TTL, unless it is told otherwise", "[reader][redlock-clients]") {
+TEST_CASE("redsync's node_timeout is 5 % of the TTL, unless it is told otherwise", "[reader][redlock-clients]") {
   const auto timeout = [](const std::string& options) {
     return scenario_of(R"({"algorithm": {"name": "redsync")" + options + "}}").algorithm.node_timeout;
   };

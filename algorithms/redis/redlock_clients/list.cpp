@@ -6,6 +6,7 @@
 #include "algorithms/redis/redlock_clients/redlock_net.hpp"
 #include "algorithms/redis/redlock_clients/redlock_py.hpp"
 #include "algorithms/redis/redlock_clients/redlock_rb.hpp"
+#include "algorithms/redis/redlock_clients/redsync.hpp"
 
 namespace lockstep::redlock_clients {
 namespace {
@@ -26,7 +27,7 @@ const LockOptions& node_redlock_defaults() {
   return options;
 }
 
-/// Its limit of 5 % of the TTL is for acquiring only. Unlock and Extend have the read timeout of go-redis.
+/// node_timeout is its limit of 5 % of the TTL, holder_timeout the read timeout of go-redis.
 const LockOptions& redsync_defaults() {
   static const LockOptions options{.ttl = 8s,
                                    .node_timeout = 400ms,
@@ -34,7 +35,7 @@ const LockOptions& redsync_defaults() {
                                    .retry_delay = Distribution::uniform(50ms, 250ms),
                                    .keeps_token = true,
                                    .own = Values(redlock_settings, RedlockOptions{.drift_constant = 0ms,
-                                                                                  .holder_timeout = 3s,
+                                                                                  .holder_timeout = 5s,
                                                                                   .extends_expired = true})};
   return options;
 }
@@ -87,17 +88,17 @@ std::vector<Algorithm> locks() {
      .version = "redlock 5.0.0-beta.2",
      .if_server_dies = ServerDeath::resends},
     {.name = "redsync",
-     .summary = "Redlock for Go: an acquire times out after 5 % of the TTL",
+     .summary = "Redlock for Go: its timeout of 5 % of the TTL only bounds connecting",
      .source = "go-redsync/redsync 4",
      .service = "redis",
      .options = redis::with_common({"ttl", "clock", "check_elapsed", "owner_token", "extension"}),
      .defaults = redsync_defaults(),
      .timeout_of_ttl = 0.05,
-     .make = make_on_all<Redlock>,
+     .make = make_on_all<Redsync>,
      .page = page_of_redsync,
      .majority = true,
      .drift_allowance = Redlock::drift_allowance,
-     .version = "redsync 4.17, go-redis 9.7",
+     .version = "redsync 4.18, go-redis 9.24",
      .if_server_dies = ServerDeath::fails},
     {.name = "redlock-rb",
      .summary = "Redlock for Ruby: contacts servers sequentially; renewing an expired lock reacquires it",

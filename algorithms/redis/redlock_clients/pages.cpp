@@ -44,7 +44,7 @@ Page page_of_node_redlock() {
 
 Page page_of_redsync() {
   return redlock("redsync 4", "go-redsync/redsync, mutex.go",
-                 {"Generate a random value and read the time. SET NX PX on all servers in parallel, within 5 % of the expiry.",
+                 {"Generate a random value and read the time. SET NX PX on all servers in parallel; 5 % of the expiry to connect, 5 s to reply.",
                   "With a majority, we hold the lock until now + expiry - elapsed - 1 %, if that is in the future.",
                   "If not: delete the key on all servers, where the value is ours; wait 50 to 250 ms, and go to 1 (32 attempts).",
                   "Extend(): PEXPIRE where the value is ours; a majority must confirm in time."});
