@@ -110,4 +110,5 @@ def complete(result: Any) -> Any:
 
 def install() -> None:
     asyncio.set_event_loop_policy(_policy)
+    setattr(getattr(asyncio.tasks, "_GatheringFuture"), "__hash__", numbered_hash)
     replace(asyncio, SelectorEventLoop=_Loop)

@@ -5,13 +5,15 @@ import sys
 real_id = id
 
 _HEAP_TYPE, _IMMUTABLE_TYPE = 1 << 9, 1 << 8
+# Importing distutils may bring in all of setuptools, which is larger than any client library.
+_TOOLS = ("lockstep_adapter", "greenlet", "setuptools", "pkg_resources")
 _replaced: dict[int, tuple[object, object]] = {}
 
 
 def is_standard(module: object) -> bool:
-    """Whether the module of this name belongs to the interpreter or the adapter, and so to no client."""
+    """Whether the module of this name belongs to the interpreter or its tools, and so to no client."""
     package = str(module).partition(".")[0]
-    return package in sys.stdlib_module_names or package in ("lockstep_adapter", "greenlet")
+    return package in sys.stdlib_module_names or package in _TOOLS
 
 
 def is_library_class(kind: type) -> bool:

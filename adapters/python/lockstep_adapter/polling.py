@@ -42,8 +42,9 @@ class Poll:
         return [(number, events) for number, wanted in self._wanted.items() if (events := _readiness(number) & wanted)]
 
     def poll(self, milliseconds: float | None = None) -> list[tuple[int, int]]:
-        seconds = None if milliseconds is None or milliseconds < 0 else milliseconds / 1000
-        Running.process.wait(lambda: self.is_interrupted or self._ready(), seconds)
+        if milliseconds != 0:
+            seconds = None if milliseconds is None or milliseconds < 0 else milliseconds / 1000
+            Running.process.wait(lambda: self.is_interrupted or self._ready(), seconds)
         self.is_interrupted = False
         return self._ready()
 

@@ -1,6 +1,7 @@
 """Threads and thread-local data. A thread runs until it blocks, and all calls of the lock count as the main thread."""
 
 import _thread
+import os
 import threading
 from threading import Thread
 from typing import Any, Callable
@@ -101,6 +102,8 @@ def _enter(local: _Local) -> _Local:
 def install() -> None:
     vars(_main).update(_ident=MAIN_THREAD, _native_id=MAIN_THREAD)
     replace(Thread, start=_start, join=_join, is_alive=_is_alive)
+    # The size of a pool must not depend on the machine.
+    replace(os, cpu_count=lambda: 8, process_cpu_count=lambda: 8)
     replace(_thread, start_new_thread=_start_function)
     replace(
         threading,
