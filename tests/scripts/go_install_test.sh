@@ -1,4 +1,4 @@
-# go get installs the adapter from a module zip and from a git URL, as docs/reference/go-adapter.md says.
+# go get installs the adapter from a folder, a module zip and a git URL, as docs/reference/go-adapter.md says.
 . "$(dirname "$0")/support.sh"
 . "$here/adapters_support.sh"
 needs_go
@@ -23,6 +23,14 @@ installs() {
   says log "lockstep-go $version"
   cd "$work" || exit 1
 }
+
+rm -rf "$GOMODCACHE" project
+mkdir project
+step go -C project mod init project
+step go -C project mod edit -replace "$module=$source_folder/adapters/go"
+step env GOPROXY="$known" go -C project get -tool "$module/cmd/lockstep-go"
+step go -C project list tool
+says log "$module/cmd/lockstep-go"
 
 rm -rf proxy
 step "$source_folder/adapters/go/pack.sh" proxy

@@ -113,11 +113,14 @@ func validityField(until time.Time) string {
 		fail("ValidUntil returned the zero time")
 	case until.Equal(Forever):
 		return `,"valid_until_us":"forever"`
-	case until != until.Round(0): // Round strips the monotonic reading
+	case isMonotonic(until):
 		return fmt.Sprintf(`,"valid_until_monotonic_us":%d`, process.monotonicUs+time.Until(until).Microseconds())
 	}
 	return fmt.Sprintf(`,"valid_until_us":%d`, until.UnixMicro())
 }
+
+// isMonotonic tells whether the time has a monotonic reading, which Round strips.
+func isMonotonic(t time.Time) bool { return t != t.Round(0) }
 
 func (s *server[H]) outcome(kind string, err error) string {
 	switch {

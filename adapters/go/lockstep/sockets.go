@@ -51,12 +51,13 @@ func dial(ctx context.Context, deadline time.Time, network, address string) (net
 	if !strings.HasPrefix(network, "tcp") || remote == nil || port != strconv.Itoa(remote.Port) {
 		refuseAddress("a connection to " + address)
 	}
-	s := &socket{id: int64(len(process.sockets) + 1), remote: remote, changed: make(chan struct{})}
+	s := &socket{id: int64(len(process.sockets) + 1), remote: remote}
 	if err := ctx.Err(); err != nil {
 		return nil, s.failure("dial", err)
 	}
 	process.sockets = append(process.sockets, s)
 	act(`"do":"connect","socket":%d,"host":%q`, s.id, name)
+	defer context.AfterFunc(ctx, s.notify)()
 	for !s.connected {
 		var err error
 		switch {
@@ -71,7 +72,7 @@ func dial(ctx context.Context, deadline time.Time, network, address string) (net
 			s.Close()
 			return nil, s.failure("dial", err)
 		}
-		s.wait(deadline, ctx.Done())
+		s.wait(deadline)
 	}
 	return s, nil
 }
@@ -84,7 +85,7 @@ type socket struct {
 	ended, closed               bool // by the node, by us
 	received                    bytes.Buffer
 	readDeadline, writeDeadline time.Time
-	changed                     chan struct{} // closed and replaced at every change
+	changed                     chan struct{} // closed at the next change; nil if nobody waits
 }
 
 func (s *socket) deliver(kind, data string) {
@@ -100,30 +101,29 @@ func (s *socket) deliver(kind, data string) {
 }
 
 func (s *socket) notify() {
-	close(s.changed)
-	s.changed = make(chan struct{})
+	if s.changed != nil {
+		close(s.changed)
+		s.changed = nil
+	}
 }
 
-func (s *socket) wait(deadline time.Time, cancelled <-chan struct{}) {
+// wait returns at the next change, or at the deadline.
+func (s *socket) wait(deadline time.Time) {
+	if s.changed == nil {
+		s.changed = make(chan struct{})
+	}
 	changed := s.changed
-	var expired <-chan time.Time
 	if !deadline.IsZero() {
-		timer := time.NewTimer(time.Until(deadline))
-		defer timer.Stop()
-		expired = timer.C
+		defer time.AfterFunc(time.Until(deadline), s.notify).Stop()
 	}
-	select {
-	case <-changed:
-	case <-expired:
-	case <-cancelled:
-	}
+	<-changed
 }
 
 func hasPassed(deadline time.Time) bool { return !deadline.IsZero() && time.Until(deadline) <= 0 }
 
 // onMonotonicClock fixes a deadline as the runtime does, so that a later step of the wall clock does not move it.
 func onMonotonicClock(deadline time.Time) time.Time {
-	if deadline.IsZero() {
+	if deadline.IsZero() || isMonotonic(deadline) {
 		return deadline
 	}
 	return time.Now().Add(time.Until(deadline))
@@ -147,7 +147,7 @@ func (s *socket) Read(buffer []byte) (int, error) {
 		case s.ended:
 			return 0, io.EOF
 		}
-		s.wait(s.readDeadline, nil)
+		s.wait(s.readDeadline)
 	}
 }
 
