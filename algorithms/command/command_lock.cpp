@@ -2,7 +2,7 @@
 
 #include <fmt/format.h>
 
-#include "sim/child/client_crash.hpp"
+#include "sim/model/client_exit.hpp"
 #include "sim/trace/abbreviated.hpp"
 
 namespace lockstep {

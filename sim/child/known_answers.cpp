@@ -7,22 +7,22 @@
 #include <utility>
 #include <vector>
 
-#include "algorithms/command/resp_parser.hpp"
 #include "sim/child/protocol.hpp"
 #include "sim/trace/abbreviated.hpp"
 
 namespace lockstep {
 namespace {
 
-std::string written_words(const std::string& bytes) {
-  RespParser parser;
-  parser.add(bytes);
-  std::vector<std::string> commands;
-  while (std::optional<std::vector<std::string>> argv = parser.next()) {
-    for (std::string& argument : *argv) argument = abbreviated(argument, 60);
-    commands.push_back(fmt::format("{}", fmt::join(*argv, " ")));
+/// Without RESP's lengths.
+std::string written_words(std::string_view bytes) {
+  std::string words;
+  while (!bytes.empty()) {
+    const std::string_view line = bytes.substr(0, bytes.find("\r\n"));
+    bytes.remove_prefix(std::min(bytes.size(), line.size() + 2));
+    if (line.starts_with('*') && !words.empty()) words += ';';
+    if (!line.starts_with('*') && !line.starts_with('$')) words += ' ' + abbreviated(line, 60);
   }
-  return commands.empty() ? abbreviated(bytes, 200) : fmt::format("{}", fmt::join(commands, "; "));
+  return words;
 }
 
 std::string action_words(const protocol::Action& action) {
@@ -32,7 +32,7 @@ std::string action_words(const protocol::Action& action) {
     case Kind::connect:
       return fmt::format("connected socket {} to {}", action.number, action.text);
     case Kind::write:
-      return fmt::format("sent on socket {}: {}", action.number, written_words(action.text));
+      return fmt::format("sent on socket {}:{}", action.number, written_words(action.text));
     case Kind::close:
       return fmt::format("closed socket {}", action.number);
     case Kind::end_call:

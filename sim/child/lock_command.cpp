@@ -10,7 +10,7 @@
 #include <vector>
 
 #include "sim/child/child_process.hpp"
-#include "sim/child/client_crash.hpp"
+#include "sim/check/client_crash.hpp"
 #include "sim/child/known_answers.hpp"
 #include "sim/child/protocol.hpp"
 #include "sim/kernel/lock_error.hpp"

@@ -8,6 +8,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "sim/analysis/failure.hpp"
 #include "sim/story/format/reader.hpp"
 #include "sim/story/run.hpp"
 #include "sim/study/choose_form/form_answer.hpp"
@@ -35,7 +36,7 @@ ReadForm opened(const std::string& json) {
 
 TEST_CASE("the form has a field for every setting of a system") {
   for (const Setting& row : job_system_settings.rows)
-    CHECK(std::ranges::count(form_fields(), row.name, &Field::key) == 1);
+    CHECK(std::count_if(form_fields().begin(), form_fields().end(), [&](const Field& one) { return one.key == row.name; }) == 1);
 }
 
 TEST_CASE("the form gets all its problems at once, each at its field") {
@@ -43,7 +44,7 @@ TEST_CASE("the form gets all its problems at once, each at its field") {
   std::vector<std::string> keys;
   keys.reserve(answer.problems.size());
   for (const FieldProblem& problem : answer.problems) keys.push_back(problem.key);
-  std::ranges::sort(keys);
+  std::sort(keys.begin(), keys.end());
   CHECK(keys == std::vector<std::string>{"lock", "takes", "ttl"});
   CHECK(answer_of({.values = {{"pooled", "yes"}}}).problems.at(0).key == "pooled");
 }
@@ -90,7 +91,7 @@ TEST_CASE("the timeline of each cause has two holders") {
     INFO(cause.group << ", " << cause.text);
     const Json view = decode_link(cause.link).view.value();
     const Run shown = run(read_scenario_json(view.at("scenario"), "link", "").scenario.value());
-    CHECK(std::ranges::count(shown.violations, Check::mutual_exclusion, &Violation::check) > 0);
+    CHECK(violated_checks(shown)[static_cast<std::size_t>(Check::mutual_exclusion)]);
   }
 }
 
@@ -121,7 +122,9 @@ TEST_CASE("a link to the form rounds a large sample up, and says so") {
   CHECK(link.fragment.size() < 8000);
   CHECK_THAT(link.note, ContainsSubstring("rounded up"));
   const auto sample = [](const Form& of) { return *of.measured.at("takes").measurements.value().distribution.values(); };
-  CHECK(std::ranges::equal(sample(form), sample(open_form_link(link.fragment).form.value()),
+  const auto exact_values = sample(form);
+  const auto linked_values = sample(open_form_link(link.fragment).form.value());
+  CHECK(std::equal(exact_values.begin(), exact_values.end(), linked_values.begin(), linked_values.end(),
                            [](Duration exact, Duration linked) { return exact <= linked && linked <= exact + exact / 100; }));
 }
 

@@ -15,11 +15,11 @@ struct Layer {
 };
 
 inline const std::vector<std::string_view> user_lock_includes = {
-    "algorithms/", "sim/lock/", "sim/lua/", "sim/child/", "sim/model/client.hpp", "sim/model/lease.hpp",
+    "algorithms/", "sim/lock/", "sim/lua/", "sim/child/", "sim/model/client.hpp", "sim/model/client_exit.hpp", "sim/model/lease.hpp",
     "sim/redis/command_payloads.hpp", "sim/redis/argv/lua/", "sim/redis/argv/sha1.hpp", "sim/etcd/api.hpp",
     "sim/etcd/payloads.hpp", "sim/etcd/requests.hpp", "sim/zookeeper/operations.hpp", "sim/zookeeper/payloads.hpp",
     "sim/trace/abbreviated.hpp", "sim/kernel/combinators.hpp", "sim/kernel/lock_error.hpp", "sim/kernel/random.hpp",
-    "sim/kernel/time.hpp"};
+    "sim/kernel/time.hpp", "sim/trace/fact.hpp", "sim/trace/payload.hpp"};
 inline constexpr std::string_view user_lock_rule = "a user's lock sees the Client view, payloads, and what runs its code";
 
 inline const std::vector<Layer>& layers() {
@@ -47,7 +47,8 @@ inline const std::vector<Layer>& layers() {
        {"sim/raft/", "sim/service/", "sim/model/", "sim/trace/", "sim/kernel/"},
        "Raft does not know what its commands mean"},
       {"sim/lua/", {"sim/lua/", "sim/kernel/assert.hpp"}, "a Lua state does not know what its scripts are for"},
-      {"sim/child/", {"sim/child/", "sim/trace/", "sim/kernel/"}, "a child process does not know the simulated world"},
+      {"sim/child/", {"sim/child/", "sim/check/client_crash.hpp", "sim/trace/", "sim/kernel/"},
+       "a child process does not know the simulated world"},
       {"sim/redis/",
        {"sim/redis/", "sim/lua/", "sim/service/", "sim/model/", "sim/trace/", "sim/kernel/"},
        "a Redis server does not know what a lock is"},

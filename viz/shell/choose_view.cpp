@@ -116,7 +116,7 @@ void ChooseView::take_report() {
 
 void ChooseView::draw_field(Ui& ui, const choose::Field& field) {
   std::string flag = field.key;
-  std::ranges::replace(flag, '_', '-');
+  std::replace(flag.begin(), flag.end(), '_', '-');
   ui.words(fmt::format("{}  (--{})", field.label, flag), Face::small, ui.look.ink);
   const std::string before = form_.text_of(field.key);
   std::string text = before;

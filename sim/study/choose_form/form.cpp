@@ -159,7 +159,7 @@ constexpr std::array<std::string_view, 3> format_names = {"table", "gc_log", "hi
 /// Errors: Json::exception.
 std::optional<Measurements> measurements_of(const Json& json) {
   std::vector<Duration> values = values_of(json.at("steps").get<std::vector<std::int64_t>>());
-  const auto format = std::ranges::find(format_names, json.at("format").get<std::string>()) - format_names.begin();
+  const auto format = std::find(format_names.begin(), format_names.end(), json.at("format").get<std::string>()) - format_names.begin();
   const Duration interval(json.value("interval", std::int64_t{0}));
   if (values.empty() || format == std::ssize(format_names) || interval < 0s || interval > limits::any_duration)
     return std::nullopt;
@@ -214,10 +214,11 @@ TakenFiles take_files(Form& form, const std::vector<std::string>& paths, const s
   for (auto& [filled, files] : by_field) {
     const std::string before = form.text_of(filled);
     const std::string& label = find_field(filled)->label;
-    const auto is_named = [&](const auto& value) { return std::ranges::count(files, value.second) > 0; };
-    if (described && files.size() == 1 && std::ranges::any_of(form.values, is_named)) continue;
+    const std::string first = files.front();
+    const auto is_named = [&first](const auto& value) { return value.second == first; };
+    if (described && files.size() == 1 && std::any_of(form.values.begin(), form.values.end(), is_named)) continue;
     if (files.size() > 1) {
-      std::ranges::transform(files, files.begin(), name_of_file);
+      std::transform(files.begin(), files.end(), files.begin(), name_of_file);
       taken.notice += fmt::format("Not taken: {}. {} takes one file: join them, or drop each onto its field.\n",
                                   fmt::join(files, ", "), label);
       taken.has_problem = true;

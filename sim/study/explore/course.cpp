@@ -5,7 +5,7 @@
 #include <set>
 
 #include "sim/analysis/programs.hpp"
-#include "sim/child/client_crash.hpp"
+#include "sim/check/client_crash.hpp"
 
 namespace lockstep::explore {
 namespace {

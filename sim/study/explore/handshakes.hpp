@@ -15,10 +15,8 @@ class Handshakes {
   bool has(const Fact& fact);
 
  private:
-  bool is_setup_request(const Fact& sent) const;
-
   const Trace* trace_;
-  bool has_sockets_ = false;
+  Operation connect_ = no_operation;  // until the first; only a real library has them
   std::set<MessageId> messages_;
   std::set<ProcessId> answering_;  // servers whose next message replies to one
 };

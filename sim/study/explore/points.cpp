@@ -5,7 +5,7 @@
 #include <set>
 #include <tuple>
 
-#include "sim/redis/operations.hpp"
+#include "algorithms/command/requests.hpp"
 #include "sim/study/explore/handshakes.hpp"
 #include "sim/trace/clock_history.hpp"
 #include "sim/trace/raft_facts.hpp"
@@ -62,7 +62,7 @@ class PointFinder {
     Handshakes handshakes(trace_);
     for (const Fact& fact : trace_.facts()) {
       // A connection that fails to come about stands for all faults of its handshake.
-      is_handshake_ = handshakes.has(fact) && !(fact.kind == FactKind::message_sent && fact.operation == redis::op::connect);
+      is_handshake_ = handshakes.has(fact) && !is_connect_request(fact);
       if (!fact.process || fact.kind == FactKind::write_started) continue;
       const bool is_client = trace_.role_of(fact.process) == Role::client;
       while (!joining_.empty() && fact.at - last_[joining_.front().value].at > 20ms) {

@@ -4,9 +4,9 @@
 #include <algorithm>
 #include <set>
 
+#include "algorithms/command/requests.hpp"
 #include "algorithms/registry.hpp"
 #include "algorithms/user/user_locks.hpp"
-#include "sim/redis/operations.hpp"
 #include "algorithms/user/user_locks.hpp"
 #include "sim/service/list/services.hpp"
 #include "sim/story/format/algorithm_options.hpp"
@@ -66,7 +66,7 @@ LockOptions as_observed(const Scenario& base) {
   std::set<ProcessId> asked;
   for (const Fact& fact : done.trace.facts()) {
     if (fact.kind == FactKind::release_started) break;
-    if (fact.kind == FactKind::message_sent && fact.operation == redis::op::lock_command && done.trace.role_of(fact.peer) == Role::node)
+    if (is_lock_request(fact) && done.trace.role_of(fact.peer) == Role::node)
       asked.insert(fact.peer);
   }
   return asked.size() > 1 ? defaults_of(*find_algorithm("redlock")) : base.algorithm;

@@ -94,10 +94,15 @@ constexpr std::array common_kinds = {FaultKind::stop, FaultKind::crash, FaultKin
 
 /// Returns how many they are; zero, and the order stays, unless there are some of each kind and others besides.
 std::size_t put_common_kinds_first(std::vector<Placement>& placements) {
-  const auto kind_of = [](const Placement& one) { return one.target->item->kind; };
-  const auto is_common = [&](const Placement& one) { return std::ranges::count(common_kinds, kind_of(one)) > 0; };
-  const auto is_placed = [&](FaultKind kind) { return std::ranges::count(placements, kind, kind_of) > 0; };
-  if (!std::ranges::all_of(common_kinds, is_placed) || std::ranges::all_of(placements, is_common)) return 0;
+  std::set<FaultKind> placed;
+  const auto is_common = [&placed](const Placement& one) {
+    const std::optional<FaultKind> kind = one.target->item->kind;
+    if (!kind || std::count(common_kinds.begin(), common_kinds.end(), *kind) == 0) return false;
+    placed.insert(*kind);
+    return true;
+  };
+  if (std::count_if(placements.begin(), placements.end(), is_common) == std::ssize(placements) || placed.size() < common_kinds.size())
+    return 0;
   return static_cast<std::size_t>(std::stable_partition(placements.begin(), placements.end(), is_common) - placements.begin());
 }
 
@@ -331,7 +336,7 @@ class Search {
     const std::size_t common =
         is_first_fault && slices == 1 && base_.algorithm.name == command_algorithm ? put_common_kinds_first(placements) : 0;
     const auto is_likely = [](const Placement& one) { return one.rank() <= likely_rank; };
-    const std::size_t likely = common > 0 ? common : static_cast<std::size_t>(std::ranges::count_if(placements, is_likely));
+    const std::size_t likely = common > 0 ? common : static_cast<std::size_t>(std::count_if(placements.begin(), placements.end(), is_likely));
     if (common > 0) result_.common.parents = 1;
     const std::size_t begin = parent.stage == 1 ? likely : 0, end = parent.stage == 0 ? likely : placements.size();
 

@@ -1,6 +1,6 @@
 #include "sim/study/sweep/journal_upgrade.hpp"
 
-#include "sim/child/client_crash.hpp"
+#include "sim/check/client_crash.hpp"
 #include "sim/study/sweep_engine/plan.hpp"
 
 namespace lockstep {

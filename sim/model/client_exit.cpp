@@ -1,18 +1,13 @@
-#include "sim/child/client_crash.hpp"
-
-#include <fmt/format.h>
+#include "sim/model/client_exit.hpp"
 
 #include <memory>
 #include <utility>
 
-#include "sim/check/user_checks.hpp"
-#include "sim/check/words.hpp"
 #include "sim/model/client_process.hpp"
 
 namespace lockstep {
 namespace {
 
-/// The `extra` of a `crashed` fact, unless a fault caused it.
 struct CrashReason : Payload {
   explicit CrashReason(std::string words) : reason(std::move(words)) {}
   std::string text() const override { return reason; }
@@ -47,24 +42,7 @@ class Exit : public Waiter {
 
 Task<void> exit_process(ClientProcess* process, PayloadId reason) { co_await Exit(*process, reason); }
 
-std::vector<Violation> find_client_crashes(const Trace& trace, const History& /*history*/) {
-  std::vector<Violation> violations;
-  for (std::size_t i = 0; i < trace.facts().size(); ++i)
-    if (const Fact& fact = trace.facts()[i]; fact.kind == FactKind::crashed && fact.extra != 0)
-      violations.push_back({.at = fact.at,
-                            .clients = {fact.process},
-                            .text = fmt::format("the lock's code crashed {}'s process at {}: {}.", trace.name_of(fact.process),
-                                                words_of(fact.at), trace.payload(fact.extra).text()),
-                            .fact = i});
-  return violations;
-}
-
 }  // namespace
-
-void add_client_crash_check() {
-  add_user_check({std::string(client_crash_check), "client crash",
-                  "the lock's code ended its process, as by an uncaught exception", find_client_crashes});
-}
 
 void crash_client(Client& client, std::string reason) {
   const PayloadId payload = client.add_payload(std::make_shared<CrashReason>(std::move(reason)));

@@ -1,0 +1,30 @@
+#include "sim/check/client_crash.hpp"
+
+#include <fmt/format.h>
+
+#include "sim/check/user_checks.hpp"
+#include "sim/check/words.hpp"
+
+namespace lockstep {
+namespace {
+
+std::vector<Violation> find_client_crashes(const Trace& trace, const History& /*history*/) {
+  std::vector<Violation> violations;
+  for (std::size_t i = 0; i < trace.facts().size(); ++i)
+    if (const Fact& fact = trace.facts()[i]; fact.kind == FactKind::crashed && fact.extra != 0)
+      violations.push_back({.at = fact.at,
+                            .clients = {fact.process},
+                            .text = fmt::format("the lock's code crashed {}'s process at {}: {}.", trace.name_of(fact.process),
+                                                words_of(fact.at), trace.payload(fact.extra).text()),
+                            .fact = i});
+  return violations;
+}
+
+}  // namespace
+
+void add_client_crash_check() {
+  add_user_check({std::string(client_crash_check), "client crash",
+                  "the lock's code ended its process, as by an uncaught exception", find_client_crashes});
+}
+
+}  // namespace lockstep
