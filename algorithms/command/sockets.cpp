@@ -51,7 +51,8 @@ std::string Sockets::write(std::int64_t number, std::string_view bytes) {
     tasks_.start(send(number, std::move(*argv)));
   }
   return socket->parser.problem().empty() ? ""
-                                          : "writes something that is no Redis command: " + socket->parser.problem();
+                                          : "writes something that is no Redis command: " + socket->parser.problem() +
+                                                ". --lock-command simulates Redis only";
 }
 
 Task<void> Sockets::send(std::int64_t number, std::vector<std::string> argv) {
