@@ -4,7 +4,8 @@ import { createClient } from "redis";
 import { Redlock } from "@redis-kit/lock";
 
 serve(async ({ nodes, ttlMs }) => {
-  const clients = nodes.map((socket) => createClient({ socket }).on("error", () => {}));
+  // createClient builds a class of all commands whenever its options differ from the last ones; duplicate does not.
+  const clients = nodes.map((socket) => createClient().duplicate({ socket }).on("error", () => {}));
   await Promise.all(clients.map((client) => client.connect()));
   const redlock = new Redlock(clients);
   return { using: (name, work) => redlock.withLock(name, ttlMs, work), validUntil: () => Infinity };
