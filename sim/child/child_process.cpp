@@ -13,6 +13,7 @@
 #include <cstdio>
 #include <cstdlib>
 #include <cstring>
+#include <utility>
 
 #include "sim/kernel/lock_error.hpp"
 
@@ -83,7 +84,13 @@ bool ChildProcess::read_error_output() {
   const ssize_t size = read(errors_.reading_end(), block.data(), block.size());
   if (size == 0) errors_.close_end(0);
   if (size <= 0) return false;
-  show_lock_output({block.data(), static_cast<std::size_t>(size)});
+  const std::string_view text(block.data(), static_cast<std::size_t>(size));
+  if (!has_answered_ && text.starts_with("lockstep: ")) {
+    has_shown_progress_ = true;
+    std::fwrite(text.data(), 1, text.size(), stderr);
+    return true;
+  }
+  show_lock_output(text);
   error_output_.append(block.data(), static_cast<std::size_t>(size));
   if (error_output_.size() > error_output_max) error_output_.erase(0, error_output_.size() - error_output_max);
   return true;
@@ -123,6 +130,7 @@ ChildProcess::Line ChildProcess::exchange_lines(std::string_view input, std::chr
     poll(watched.data(), watched.size(), slice.count());
     if (watched[1].revents != 0) read_error_output();
     waited += std::min<RealClock::duration>(RealClock::now() - began, 2 * slice);  // time under Ctrl-Z does not count
+    if (std::exchange(has_shown_progress_, false)) waited = {};
     if (watched[0].revents == 0) continue;
 
     std::array<char, 16384> block;
@@ -133,6 +141,7 @@ ChildProcess::Line ChildProcess::exchange_lines(std::string_view input, std::chr
     text.append(block.data(), static_cast<std::size_t>(size));
     for (std::size_t end = text.find('\n', known); end != std::string::npos; end = text.find('\n', line_begin)) {
       line_begin = end + 1;
+      has_answered_ = true;
       waited = {};
       if (--lines > 0) continue;
       if (end == text.size() - 1) return {text.substr(0, end), ""};

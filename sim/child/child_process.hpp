@@ -55,6 +55,8 @@ class ChildProcess {
   Pipe lifeline_;  // closes when this process ends in any way; then a guard kills the child's group
   int id_ = 0;
   std::string error_output_;
+  bool has_answered_ = false;
+  bool has_shown_progress_ = false;  // since the last look
 };
 
 /// Writes a lock's own output to standard error if the environment variable LOCKSTEP_LOCK_OUTPUT is set.

@@ -40,7 +40,7 @@ LockCommand& the_lock_command() {
 std::chrono::seconds answer_timeout(bool is_starting) {
   static const char* const given = std::getenv("LOCKSTEP_LOCK_TIMEOUT");
   const long seconds = given == nullptr ? 0 : std::strtol(given, nullptr, 10);
-  return std::chrono::seconds(seconds > 0 ? std::min(seconds, 1'000'000L) : is_starting ? 30 : 10);
+  return std::chrono::seconds(seconds > 0 ? std::min(seconds, 1'000'000L) : is_starting ? 120 : 10);
 }
 
 /// Indented, and without control characters.

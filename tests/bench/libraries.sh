@@ -20,12 +20,12 @@ echo '| Library | Runs | Runs per CPU-second | Races | Pauses, crashes, partitio
 echo '| --- | ---: | ---: | --- | --- | ---: | ---: |'
 for table in "$root"/examples/*/libraries/setups.tsv; do
   cd "$(dirname "$table")"
-  tail -n +2 "$table" | while IFS=$'\t' read -r name command options; do
+  tail -n +2 "$table" | while IFS=$'\t' read -r name command; do
     [[ $name =~ $pattern ]] || continue
-    read -ra own_options <<<"$options"
+    "$lockstep" run "$root/docs/examples/two-workers.json" --lock-command "$command" >"$page" </dev/null || true # may compile
     # With `exec`, the child is Lockstep's own, so its CPU time is counted.
     read -r real user system < <({ time "$lockstep" explore "$root/docs/examples/two-workers.json" --max-faults 1 \
-      --lock-command "exec $command" "${own_options[@]}" "$@" >"$page" 2>&1 </dev/null || true; } 2>&1)
+      --lock-command "exec $command" "$@" >"$page" 2>&1 </dev/null || true; } 2>&1)
     verdict=$(sed -n '2,/^$/p' "$page" | tr -s ' \n' ' ')
     common=$(part "partitions, at the scenario's timing: ([^,.]*)")
     runs=$(sed -E "s/Single pauses[^.]*\\.//; s/([0-9]) ([0-9]{3})/\\1\\2/g" <<<"$verdict" |

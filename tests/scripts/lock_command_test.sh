@@ -115,6 +115,8 @@ fails "not deterministic" "$greets; n=0; while echo \"{\\\"n\\\":\$((n += 1))}\"
 export LOCKSTEP_LOCK_TIMEOUT=1
 fails "did not answer within 1 s" "$greets; sleep 600"
 unset LOCKSTEP_LOCK_TIMEOUT
+status 0 "$lockstep" run "$scenario" --lock-command 'echo "lockstep: compiling" >&2; sleep 1; sh lock.sh'
+says err "lockstep: compiling"
 
 # Nor when Lockstep itself is killed.
 "$lockstep" run "$scenario" --lock-command 'echo $$ >>pids; touch marker; exec sleep 600' >out 2>err &

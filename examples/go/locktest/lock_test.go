@@ -7,7 +7,6 @@ import (
 )
 
 func TestNoUpdateIsLostWhenAWorkerPauses(t *testing.T) {
-	run(t, "go", "tool", "lockstep-go", "-build", "../redislock")
 	run(t, "lockstep", "explore", "../../../docs/examples/two-workers.json", "--with", "/nodes/count=1",
 		"--faults", "pause", "--max-faults", "1", "--check", "lost_update", "--first",
 		"--lock-command", "go tool lockstep-go ../redislock")

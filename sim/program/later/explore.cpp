@@ -8,6 +8,7 @@
 #include <fstream>
 #include <iterator>
 
+#include "sim/child/lock_command.hpp"
 #include "sim/program/commands.hpp"
 #include "sim/program/later/shard_option.hpp"
 #include "sim/program/later/timing_options.hpp"
@@ -186,6 +187,7 @@ class ExploreCommand {
           });
         });
 
+    if (!lock_command().empty()) lockstep::run(*scenario);  // its start, which may compile, is not part of the budget
     const Stopwatch stopwatch;
     Progress progress(console_.err, console_.err_is_terminal && is_first, 1, "s");
     explore::Options options = options_;

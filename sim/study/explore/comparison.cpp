@@ -32,6 +32,11 @@ bool strikes_waiter(const Scenario& scenario) {
                      });
 }
 
+bool has_endless_lease(const Run& run) {
+  return std::any_of(run.trace.facts().begin(), run.trace.facts().end(),
+                     [](const Fact& fact) { return fact.kind == FactKind::granted && fact.value == never_ends; });
+}
+
 /// Too few pairs of faults can be tried on the reference to repeat a coincidence. So if several faults together make a
 /// lease expire or a key get lost, it is enough that the reference violates these checks elsewhere in the search.
 bool is_likely_limit(const Finding& finding, const Result& result) {
@@ -71,6 +76,11 @@ class Reference::Comparison {
       : reference_(reference), finding_(finding), own_(finding.scenario), missing_(finding.failure.checks) {
     if ((missing_ & reference.options_.checks).any()) missing_ &= reference.options_.checks;
     if (finding.expectation) missing_.set();
+    // A library that renews without saying so states no validity time, so its leases overlap whenever its holders do.
+    const auto has = [this](Check check) { return missing_[static_cast<std::size_t>(check)]; };
+    if (own_.algorithm.name == command_algorithm && has(Check::lease_overlap) && has(Check::mutual_exclusion) &&
+        has_endless_lease(run(own_)))
+      missing_.reset(static_cast<std::size_t>(Check::lease_overlap));
   }
 
   /// Most real libraries wait for a reply without a timeout, so a slow acquire leaves little of the lease to any of them.

@@ -37,11 +37,9 @@ func main() {
 			}
 		}
 	default:
-		hint := time.AfterFunc(5*time.Second, func() { // Lockstep shows it if it gives up waiting
-			fmt.Fprintln(os.Stderr, "lockstep-go: compiling; to do that beforehand, run go tool lockstep-go -build", flag.Arg(0))
-		})
+		stop := showProgress(flag.Arg(0))
 		program, err := load(flag.Args())
-		hint.Stop()
+		stop()
 		if err == nil {
 			runtime.GOMAXPROCS(1) // one process runs at a time, and idle threads would spin
 			err = program.Serve(os.Stdin, os.Stdout)
@@ -50,6 +48,26 @@ func main() {
 			fmt.Println(host.ErrorLine(err))
 			os.Exit(1)
 		}
+	}
+}
+
+// showProgress writes lines that Lockstep passes on to its user, and that keep it waiting.
+func showProgress(pkg string) (stop func()) {
+	done, ended := make(chan struct{}), make(chan struct{})
+	go func() {
+		defer close(ended)
+		for began, wait := time.Now(), 3*time.Second; ; wait = 15 * time.Second {
+			select {
+			case <-done:
+				return
+			case <-time.After(wait):
+				fmt.Fprintf(os.Stderr, "lockstep: compiling %s, %.0f s\n", pkg, time.Since(began).Seconds())
+			}
+		}
+	}()
+	return func() {
+		close(done)
+		<-ended
 	}
 }
 
