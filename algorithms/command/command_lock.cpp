@@ -103,8 +103,9 @@ void CommandLock::send_event(std::string_view event, const std::string& fields) 
     process_->fail(
         fmt::format("keeps a client busy for over {} events without any time passing", events_per_instant_max));
   const protocol::Answer answer = protocol::parse_answer(
-      process_->answer_to(number_, event, fmt::format(R"(,"monotonic_us":{},"wall_us":{}{})",
-                                     now.since_zero() / 1us, client_->wall_now().since_zero() / 1us, fields)));
+      process_->answer_to(number_, event,
+                          fmt::format(R"(,"monotonic_us":{},"wall_us":{}{})", now.since_zero() / 1us,
+                                      client_->wall_now().since_zero() / 1us, fields)));
   if (!answer.problem.empty()) process_->fail(answer.problem);
   if (event == "start") key_prefix_ = answer.key_prefix;
   set_timer(answer.wake_us);

@@ -15,14 +15,15 @@ bool is_connect_request(const Fact& fact) {
 }
 
 bool is_lock_request(const Fact& fact) {
-  return fact.kind == FactKind::message_sent && fact.operation == redis::op::lock_command && fact.outcome == Outcome::none;
+  return fact.kind == FactKind::message_sent && fact.operation == redis::op::lock_command &&
+         fact.outcome == Outcome::none;
 }
 
 bool is_setup_request(const Payload& request) {
   constexpr std::array<std::string_view, 6> setup = {"hello", "client", "info", "select", "auth", "ping"};
   const std::vector<std::string>& argv = dynamic_cast<const redis::CommandPayload&>(request).argv;
-  return argv.empty() ||
-         std::any_of(setup.begin(), setup.end(), [&argv](std::string_view name) { return boost::iequals(argv.front(), name); });
+  return argv.empty() || std::any_of(setup.begin(), setup.end(),
+                                     [&argv](std::string_view name) { return boost::iequals(argv.front(), name); });
 }
 
 }  // namespace lockstep

@@ -12,11 +12,12 @@ std::vector<Violation> find_client_crashes(const Trace& trace, const History& /*
   std::vector<Violation> violations;
   for (std::size_t i = 0; i < trace.facts().size(); ++i)
     if (const Fact& fact = trace.facts()[i]; fact.kind == FactKind::crashed && fact.extra != 0)
-      violations.push_back({.at = fact.at,
-                            .clients = {fact.process},
-                            .text = fmt::format("the lock's code crashed {}'s process at {}: {}.", trace.name_of(fact.process),
-                                                words_of(fact.at), trace.payload(fact.extra).text()),
-                            .fact = i});
+      violations.push_back(
+          {.at = fact.at,
+           .clients = {fact.process},
+           .text = fmt::format("the lock's code crashed {}'s process at {}: {}.", trace.name_of(fact.process),
+                               words_of(fact.at), trace.payload(fact.extra).text()),
+           .fact = i});
   return violations;
 }
 

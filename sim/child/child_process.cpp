@@ -114,7 +114,8 @@ ChildProcess::Line ChildProcess::exchange(std::string_view input, std::chrono::s
   return exchange_lines(input, timeout, 1);
 }
 
-ChildProcess::Line ChildProcess::exchange_lines(std::string_view input, std::chrono::seconds timeout, std::size_t lines) {
+ChildProcess::Line ChildProcess::exchange_lines(std::string_view input, std::chrono::seconds timeout,
+                                                std::size_t lines) {
   using RealClock = std::chrono::steady_clock;
   constexpr std::chrono::milliseconds slice{100};
   std::string text;

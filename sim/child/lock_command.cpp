@@ -9,8 +9,8 @@
 #include <utility>
 #include <vector>
 
-#include "sim/child/child_process.hpp"
 #include "sim/check/client_crash.hpp"
+#include "sim/child/child_process.hpp"
 #include "sim/child/known_answers.hpp"
 #include "sim/child/protocol.hpp"
 #include "sim/kernel/lock_error.hpp"
@@ -138,7 +138,8 @@ std::string LockProcess::answer_to(std::uint32_t client, std::string_view event,
   LockCommand& shared = the_lock_command();
   Conversation& own = clients_.at(client - 1);
   std::uint64_t& history = shared.is_isolated ? own.history : history_;
-  history = random::mix(random::mix(history ^ random::hash(event)) ^ random::hash(fields)) + (shared.is_isolated ? 0 : client);
+  history = random::mix(random::mix(history ^ random::hash(event)) ^ random::hash(fields)) +
+            (shared.is_isolated ? 0 : client);
   own.unsent.push_back({fmt::format(R"({{"event":"{}","client":{}{}}})", event, client, fields), history});
   if (shared.is_isolated && runs_before_ > 2)
     if (std::optional<std::string> known = shared.known_answers.find(history)) return std::move(*known);

@@ -38,7 +38,8 @@ class LockProcess {
   /// The answer to a line. The same lines since the reset must always get the same answer.
   std::string exchange(std::string event);
   /// The answer to an event of a client; `fields` are its other members, each with a comma in front. If the adapter
-  /// isolates its clients, the child is asked only when this client's events are new, and then gets those it has missed.
+  /// isolates its clients, the child is asked only when this client's events are new, and then gets those it has
+  /// missed.
   std::string answer_to(std::uint32_t client, std::string_view event, std::string_view fields);
   /// Ends the run with "the lock command ... " and `what`, and the child with it.
   [[noreturn]] void fail(std::string_view what);

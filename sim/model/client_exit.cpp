@@ -17,7 +17,8 @@ struct CrashReason : Payload {
 /// `co_await` it last. A coroutine cannot destroy its own frame, so an event does.
 class Exit : public Waiter {
  public:
-  Exit(ClientProcess& process, PayloadId reason) : Waiter(process.strand(), &Exit::due), process_(&process), reason_(reason) {}
+  Exit(ClientProcess& process, PayloadId reason)
+      : Waiter(process.strand(), &Exit::due), process_(&process), reason_(reason) {}
 
   static bool await_ready() noexcept { return false; }
   void await_suspend(std::coroutine_handle<> /*caller*/) { strand().simulator().arm(*this, Duration(0)); }

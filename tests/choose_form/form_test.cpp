@@ -36,7 +36,8 @@ ReadForm opened(const std::string& json) {
 
 TEST_CASE("the form has a field for every setting of a system") {
   for (const Setting& row : job_system_settings.rows)
-    CHECK(std::count_if(form_fields().begin(), form_fields().end(), [&](const Field& one) { return one.key == row.name; }) == 1);
+    CHECK(std::count_if(form_fields().begin(), form_fields().end(),
+                        [&](const Field& one) { return one.key == row.name; }) == 1);
 }
 
 TEST_CASE("the form gets all its problems at once, each at its field") {
@@ -121,15 +122,21 @@ TEST_CASE("a link to the form rounds a large sample up, and says so") {
   const FormLink link = link_of_form(form);
   CHECK(link.fragment.size() < 8000);
   CHECK_THAT(link.note, ContainsSubstring("rounded up"));
-  const auto sample = [](const Form& of) { return *of.measured.at("takes").measurements.value().distribution.values(); };
+  const auto sample = [](const Form& of) {
+    return *of.measured.at("takes").measurements.value().distribution.values();
+  };
   const auto exact_values = sample(form);
   const auto linked_values = sample(open_form_link(link.fragment).form.value());
   CHECK(std::equal(exact_values.begin(), exact_values.end(), linked_values.begin(), linked_values.end(),
-                           [](Duration exact, Duration linked) { return exact <= linked && linked <= exact + exact / 100; }));
+                   [](Duration exact, Duration linked) { return exact <= linked && linked <= exact + exact / 100; }));
 }
 
 TEST_CASE("a link to the form of version 1 keeps opening") {
-  const Form form = open_form_link("#s1.eJxFTMsKg0AQ-5ecB_FBL_srRWTU6cVdLM4oyLL_3qlFmksS8siI67SoyXvQ0ykhNIRbZphFBHS1gmC8iLrjatIDhZCEdd9kvoq_MOO1bonNa8ZjFJ99zz15Puob1FL3N01fSvkADNYqPg").form.value();
+  const Form form =
+      open_form_link(
+          "#s1.eJxFTMsKg0AQ-5ecB_FBL_srRWTU6cVdLM4oyLL_3qlFmksS8siI67SoyXvQ0ykhNIRbZphFBHS1gmC8iLrjatIDhZCEdd9kvoq_"
+          "MOO1bonNa8ZjFJ99zz15Puob1FL3N01fSvkADNYqPg")
+          .form.value();
   CHECK(form.text_of("ttl") == "30s");
   CHECK(*form.measured.at("takes").measurements.value().distribution.values() == std::vector<Duration>{5s, 5s, 8s});
 }

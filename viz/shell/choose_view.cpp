@@ -22,7 +22,9 @@ void draw_tradeoff(Ui& ui, const choose::FormAnswer& answer) {
   const float wide = std::clamp(ImGui::GetContentRegionAvail().x, 300 * scale, 860 * scale);
   const choose::PlotMarks plot = tradeoff_marks(answer.system, answer.advice, static_cast<double>(wide / scale));
   if (plot.marks.empty()) return;
-  const auto point = [scale](double x, double y) { return Point{static_cast<float>(x) * scale, static_cast<float>(y) * scale}; };
+  const auto point = [scale](double x, double y) {
+    return Point{static_cast<float>(x) * scale, static_cast<float>(y) * scale};
+  };
   const ImVec2 origin = ImGui::GetCursorScreenPos();
   const ImVec2 pointer = ImGui::GetMousePos();
   Sheet sheet;
@@ -148,15 +150,15 @@ void ChooseView::draw_form(Model& model, Ui& ui) {
   ui.quiet("Drop a CSV file of job durations or a GC log onto this window. What you leave empty is guessed.");
   hovered_file_field_.clear();
   for (const choose::Field& field : choose::form_fields()) {
-    const bool has_problem = answer_ && std::any_of(answer_->problems.begin(), answer_->problems.end(), [&](const auto& one) {
-                               return one.key == field.key;
-                             });
+    const bool has_problem = answer_ && std::any_of(answer_->problems.begin(), answer_->problems.end(),
+                                                    [&](const auto& one) { return one.key == field.key; });
     if (field.is_main || shows_all_fields_ || has_problem || form_.values.contains(field.key)) draw_field(ui, field);
   }
   ImGui::Dummy({1, ui.em(0.3F)});
   if (button(ui, "choose/ask", "Simulate (Enter)")) ask();
   ImGui::SameLine();
-  if (button(ui, "choose/more", shows_all_fields_ ? "Fewer fields" : "More fields")) shows_all_fields_ = !shows_all_fields_;
+  if (button(ui, "choose/more", shows_all_fields_ ? "Fewer fields" : "More fields"))
+    shows_all_fields_ = !shows_all_fields_;
   if (form_.values.empty() && button(ui, "choose/example", "Fill in an example")) form_ = choose::example_form();
   if (!notice_.empty()) ui.words(notice_, Face::small, ui.look.fault);
 }
@@ -182,7 +184,8 @@ void ChooseView::draw_result(Model& model, Ui& ui) {
   if (button(ui, "choose/link", "Copy link", asked_.values == form_.values)) {
     ImGui::SetClipboardText(answer_->link.fragment.c_str());
     notice_ = answer_->link.note;
-    if (!answer_->link.fragment.empty()) notice_ += " Open it with lockstep view 'LINK', or after the site's choose.html.";
+    if (!answer_->link.fragment.empty())
+      notice_ += " Open it with lockstep view 'LINK', or after the site's choose.html.";
   }
   ImGui::SameLine();
   if (button(ui, "choose/settings", "Copy settings"))
@@ -195,7 +198,8 @@ void ChooseView::draw_result(Model& model, Ui& ui) {
   draw_tradeoff(ui, *answer_);
   ui.heading("Your options, cheapest first");
   for (const choose::AdviceStep& step : advice.steps)
-    ui.words((step.is_advised ? "Advised. " : "\u2022 ") + step.text, step.is_advised ? Face::strong : Face::text, ui.look.ink);
+    ui.words((step.is_advised ? "Advised. " : "\u2022 ") + step.text, step.is_advised ? Face::strong : Face::text,
+             ui.look.ink);
   if (chip(ui, "choose/details", "Tables and assumptions", shows_details_)) shows_details_ = !shows_details_;
   if (!shows_details_) return;
   const WithFace mono(ui.fonts, Face::mono);

@@ -1,4 +1,5 @@
-// "Which TTL do I need?" in the native viewer: the form of `lockstep choose`, and its answer. It takes the whole window.
+// "Which TTL do I need?" in the native viewer: the form of `lockstep choose`, and its answer. It takes the whole
+// window.
 #pragma once
 
 #include <memory>

@@ -1,4 +1,5 @@
-// What the page "Which TTL do I need?" calls in its worker: web/site/program.d.ts declares the functions and their JSON.
+// What the page "Which TTL do I need?" calls in its worker: web/site/program.d.ts declares the functions and their
+// JSON.
 #include "sim/study/choose/plot_marks.hpp"
 #include "sim/study/choose_form/form_answer.hpp"
 #include "viz/web/browser.hpp"
@@ -48,7 +49,8 @@ const char* choose_answer(const char* form_text) {
   options.progress = [](std::size_t done, std::size_t /*total*/) { browser_report_runs(static_cast<double>(done)); };
   const FormAnswer answer = answer_form(form_in(form_text), options).value();
   Json json = {{"problems", Json::array()}, {"causes", Json::array()}};
-  for (const FieldProblem& problem : answer.problems) json["problems"].push_back({{"key", problem.key}, {"text", problem.text}});
+  for (const FieldProblem& problem : answer.problems)
+    json["problems"].push_back({{"key", problem.key}, {"text", problem.text}});
   if (!answer.problems.empty()) return json_text(json);
   for (const CauseExample& cause : answer.causes)
     json["causes"].push_back({{"group", cause.group}, {"text", cause.text}, {"link", cause.link}});

@@ -15,8 +15,10 @@ inline constexpr std::size_t text_ink = series_colours.size();
 inline constexpr std::size_t grid_ink = text_ink + 1;
 
 inline constexpr std::string_view tradeoff_legend =
-    "Lower left is better; both axes are logarithmic. Lines join the TTLs tried with the lock in use; dots below a line "
-    "renew more often; diamonds are other locks. Bars are 95 % intervals of the sampling error. Locks that never recover "
+    "Lower left is better; both axes are logarithmic. Lines join the TTLs tried with the lock in use; dots below a "
+    "line "
+    "renew more often; diamonds are other locks. Bars are 95 % intervals of the sampling error. Locks that never "
+    "recover "
     "are not drawn.";
 
 /// In pixels, for letters of 12.

@@ -159,7 +159,8 @@ constexpr std::array<std::string_view, 3> format_names = {"table", "gc_log", "hi
 /// Errors: Json::exception.
 std::optional<Measurements> measurements_of(const Json& json) {
   std::vector<Duration> values = values_of(json.at("steps").get<std::vector<std::int64_t>>());
-  const auto format = std::find(format_names.begin(), format_names.end(), json.at("format").get<std::string>()) - format_names.begin();
+  const auto format =
+      std::find(format_names.begin(), format_names.end(), json.at("format").get<std::string>()) - format_names.begin();
   const Duration interval(json.value("interval", std::int64_t{0}));
   if (values.empty() || format == std::ssize(format_names) || interval < 0s || interval > limits::any_duration)
     return std::nullopt;

@@ -40,7 +40,8 @@ FormLink link_of_form(Form form) {
   std::erase_if(form.measured, [](const auto& file) { return !file.second.measurements; });
   EncodedLink link = encode_fragment(system_fragment, json_of(form));
   std::string note = "The link carries the form.";
-  if (!form.measured.empty()) note = "The link carries the form and the durations read from your files, but not the files.";
+  if (!form.measured.empty())
+    note = "The link carries the form and the durations read from your files, but not the files.";
   if (!form.measured.empty() && (!link.fragment || link.fragment->size() > exact_link_bytes_max)) {
     for (auto& [key, file] : form.measured)
       if (file.measurements) round_up_to_three_digits(*file.measurements);

@@ -60,7 +60,8 @@ std::set<Arrival> first_requests(const Run& run, std::string_view client, Durati
   TrueTime last{};
   Handshakes handshakes(run.trace);
   for (const Fact& fact : run.trace.facts()) {
-    if (handshakes.has(fact) || !is_request_arrival(fact, run.trace) || run.trace.name_of(fact.peer) != client) continue;
+    if (handshakes.has(fact) || !is_request_arrival(fact, run.trace) || run.trace.name_of(fact.peer) != client)
+      continue;
     if (bursts == 0 || fact.at - last > gap) ++bursts;
     if (bursts > 2 || requests.size() == requests_max) break;
     last = fact.at;
@@ -74,8 +75,8 @@ std::vector<Duration> leads_of(const Run& run, std::string_view client, Duration
   Handshakes handshakes(run.trace);
   for (const Fact& fact : run.trace.facts()) {
     if (leads.size() == count) break;
-    if (!handshakes.has(fact) && is_request_arrival(fact, run.trace) && run.trace.role_of(fact.process) != Role::store &&
-        run.trace.name_of(fact.peer) == client)
+    if (!handshakes.has(fact) && is_request_arrival(fact, run.trace) &&
+        run.trace.role_of(fact.process) != Role::store && run.trace.name_of(fact.peer) == client)
       leads.push_back(fact.at.since_zero() - start);
   }
   if (leads.empty()) leads.emplace_back(0);

@@ -83,7 +83,8 @@ class Reference::Comparison {
       missing_.reset(static_cast<std::size_t>(Check::lease_overlap));
   }
 
-  /// Most real libraries wait for a reply without a timeout, so a slow acquire leaves little of the lease to any of them.
+  /// Most real libraries wait for a reply without a timeout, so a slow acquire leaves little of the lease to any of
+  /// them.
   bool is_shared() {
     return is_shared_by(false) || (own_.algorithm.name == command_algorithm &&
                                    finding_.failure.mechanism == Mechanism::expired_when_granted && is_shared_by(true));

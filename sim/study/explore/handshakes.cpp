@@ -14,7 +14,8 @@ bool Handshakes::has(const Fact& fact) {
   } else if (fact.kind == FactKind::command_executed && messages_.contains(fact.message)) {
     answering_.insert(fact.process);
   }
-  return (fact.kind == FactKind::message_sent || fact.kind == FactKind::message_delivered) && messages_.contains(fact.message);
+  return (fact.kind == FactKind::message_sent || fact.kind == FactKind::message_delivered) &&
+         messages_.contains(fact.message);
 }
 
 }  // namespace lockstep::explore

@@ -1,4 +1,5 @@
-// The messages with which a real client library sets up a connection. They touch no key, so a search does not aim at them.
+// The messages with which a real client library sets up a connection. They touch no key, so a search does not aim at
+// them.
 #pragma once
 
 #include <set>

@@ -7,7 +7,6 @@
 #include "algorithms/command/requests.hpp"
 #include "algorithms/registry.hpp"
 #include "algorithms/user/user_locks.hpp"
-#include "algorithms/user/user_locks.hpp"
 #include "sim/service/list/services.hpp"
 #include "sim/story/format/algorithm_options.hpp"
 #include "sim/story/format/reader.hpp"
@@ -55,6 +54,10 @@ void add_guarantees(const Scenario& base, LockOptions& reference) {
     if (fact.kind == FactKind::extended && to.uses("extension") && !reference.extension &&
         fact.at - hold.granted.at >= 1ms)
       reference.extension = {std::chrono::floor<std::chrono::milliseconds>(fact.at - hold.granted.at)};
+  // A real library that renews without saying so.
+  if (base.algorithm.name == command_algorithm && hold.valid_to == TrueTime::max() && to.uses("extension") &&
+      !reference.extension)
+    reference.extension = {ttl / 3};
 }
 
 /// A real library does not declare whether it needs a majority, but its keys show it.
@@ -66,8 +69,7 @@ LockOptions as_observed(const Scenario& base) {
   std::set<ProcessId> asked;
   for (const Fact& fact : done.trace.facts()) {
     if (fact.kind == FactKind::release_started) break;
-    if (is_lock_request(fact) && done.trace.role_of(fact.peer) == Role::node)
-      asked.insert(fact.peer);
+    if (is_lock_request(fact) && done.trace.role_of(fact.peer) == Role::node) asked.insert(fact.peer);
   }
   return asked.size() > 1 ? defaults_of(*find_algorithm("redlock")) : base.algorithm;
 }

@@ -166,7 +166,8 @@ std::string coverage_text(const Result& result) {
                                                               : "Single faults from this menu: ";
   Coverage singles = result.coverage.front();
   if (result.common.parents > 0 && !singles.is_complete())
-    text.insert(0, fmt::format("Single pauses, crashes and partitions, at the scenario's timing: {}. ", level_text(result.common)));
+    text.insert(0, fmt::format("Single pauses, crashes and partitions, at the scenario's timing: {}. ",
+                               level_text(result.common)));
   if (singles.is_complete() && !result.retimed.is_complete()) {
     text +=
         fmt::format("{}, at the scenario's timing; at others: {}.", level_text(singles), level_text(result.retimed));
@@ -203,7 +204,9 @@ std::string remaining_text(const Result& result, double seconds_so_far) {
   }
   const double seconds = runs * seconds_so_far / static_cast<double>(std::max<std::uint64_t>(result.runs(), 1));
   if (seconds <= 0) return "";
-  const auto [unit, name] = seconds < 100 ? std::pair(1.0, "s") : seconds < 6000 ? std::pair(60.0, "min") : std::pair(3600.0, "h");
+  const auto [unit, name] = seconds < 100    ? std::pair(1.0, "s")
+                            : seconds < 6000 ? std::pair(60.0, "min")
+                                             : std::pair(3600.0, "h");
   return fmt::format("At this speed, completing the {} would take about {:.0f} {} more: raise --budget.", what,
                      std::ceil(seconds / unit), name);
 }

@@ -101,9 +101,11 @@ std::size_t put_common_kinds_first(std::vector<Placement>& placements) {
     placed.insert(*kind);
     return true;
   };
-  if (std::count_if(placements.begin(), placements.end(), is_common) == std::ssize(placements) || placed.size() < common_kinds.size())
+  if (std::count_if(placements.begin(), placements.end(), is_common) == std::ssize(placements) ||
+      placed.size() < common_kinds.size())
     return 0;
-  return static_cast<std::size_t>(std::stable_partition(placements.begin(), placements.end(), is_common) - placements.begin());
+  return static_cast<std::size_t>(std::stable_partition(placements.begin(), placements.end(), is_common) -
+                                  placements.begin());
 }
 
 /// A second fault of a kind must not prolong or multiply one that is in force, beyond the kind's bound.
@@ -333,10 +335,12 @@ class Search {
              (options_.allows && !options_.allows(one, parent_run.trace));
     });
     const bool is_first_fault = parent.injection.count() == 0 && parent.timing == 0;
-    const std::size_t common =
-        is_first_fault && slices == 1 && base_.algorithm.name == command_algorithm ? put_common_kinds_first(placements) : 0;
+    const std::size_t common = is_first_fault && slices == 1 && base_.algorithm.name == command_algorithm
+                                   ? put_common_kinds_first(placements)
+                                   : 0;
     const auto is_likely = [](const Placement& one) { return one.rank() <= likely_rank; };
-    const std::size_t likely = common > 0 ? common : static_cast<std::size_t>(std::count_if(placements.begin(), placements.end(), is_likely));
+    const std::size_t likely =
+        common > 0 ? common : static_cast<std::size_t>(std::count_if(placements.begin(), placements.end(), is_likely));
     if (common > 0) result_.common.parents = 1;
     const std::size_t begin = parent.stage == 1 ? likely : 0, end = parent.stage == 0 ? likely : placements.size();
 

@@ -23,7 +23,8 @@ std::string problem_of_linked_view(const Json& view) {
 EncodedLink encode_link(const Json& view) {
   EncodedLink link = encode_fragment(view_fragment, view);
   if (!link.fragment) return link;
-  if (DecodedLink decoded = decode_link(*link.fragment); !decoded.view) return {std::nullopt, std::move(decoded.problem)};
+  if (DecodedLink decoded = decode_link(*link.fragment); !decoded.view)
+    return {std::nullopt, std::move(decoded.problem)};
   return link;
 }
 
