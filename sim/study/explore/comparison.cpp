@@ -83,11 +83,12 @@ class Reference::Comparison {
       missing_.reset(static_cast<std::size_t>(Check::lease_overlap));
   }
 
-  /// Most real libraries wait for a reply without a timeout, so a slow acquire leaves little of the lease to any of
-  /// them.
+  /// Most real libraries wait for a reply without a timeout. With any of them, a late one blocks the acquire or leaves
+  /// little of the lease.
   bool is_shared() {
-    return is_shared_by(false) || (own_.algorithm.name == command_algorithm &&
-                                   finding_.failure.mechanism == Mechanism::expired_when_granted && is_shared_by(true));
+    const bool is_of_late_reply =
+        finding_.failure.mechanism == Mechanism::expired_when_granted || analysis::is_wait(finding_.failure.check);
+    return is_shared_by(false) || (own_.algorithm.name == command_algorithm && is_of_late_reply && is_shared_by(true));
   }
 
   /// Whether these findings of the reference have the same checks.

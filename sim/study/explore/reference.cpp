@@ -54,10 +54,13 @@ void add_guarantees(const Scenario& base, LockOptions& reference) {
     if (fact.kind == FactKind::extended && to.uses("extension") && !reference.extension &&
         fact.at - hold.granted.at >= 1ms)
       reference.extension = {std::chrono::floor<std::chrono::milliseconds>(fact.at - hold.granted.at)};
-  // A real library that renews without saying so.
-  if (base.algorithm.name == command_algorithm && hold.valid_to == TrueTime::max() && to.uses("extension") &&
-      !reference.extension)
-    reference.extension = {ttl / 3};
+  // A real library may renew without saying so. The reference keeps time to notice a failed renewal.
+  if (base.algorithm.name != command_algorithm || hold.valid_to != TrueTime::max() || !to.uses("extension")) return;
+  for (const Fact& fact : done.trace.facts())
+    if ((fact.kind == FactKind::key_retimed || fact.kind == FactKind::key_set) && !reference.extension &&
+        fact.at - hold.granted.at >= ttl / 20 && fact.at - hold.granted.at < ttl)
+      reference.extension = {
+          std::chrono::floor<std::chrono::milliseconds>(std::min(fact.at - hold.granted.at, ttl / 5 * 4))};
 }
 
 /// A real library does not declare whether it needs a majority, but its keys show it.
