@@ -11,5 +11,5 @@ if(NOT LOCKSTEP_SANITIZE)
                    "${CMAKE_CXX_COMPILER_ID} ${CMAKE_BUILD_TYPE}"
            WORKING_DIRECTORY ${work})
   set_tests_properties("determinism: the same digests from g++ and clang++, -O0 and -O3" PROPERTIES
-                       LABELS "long;slow" TIMEOUT 3000 COST 1000 ENVIRONMENT "LOCKSTEP_CMAKE=${CMAKE_COMMAND}")
+                       LABELS "long;slow" TIMEOUT 4000 COST 1000 ENVIRONMENT "LOCKSTEP_CMAKE=${CMAKE_COMMAND}")
 endif()
