@@ -1,6 +1,6 @@
 //go:build lockstep
 
-// The boundary to the host, and to what internal/build adds to the standard library.
+// The boundary to the host, and to what internal/compile adds to the standard library.
 
 package lockstep
 

@@ -8,7 +8,7 @@ import (
 	"runtime"
 	"time"
 
-	"lockstep.invalid/lockstep.git/adapters/go/internal/build"
+	"lockstep.invalid/lockstep.git/adapters/go/internal/compile"
 	"lockstep.invalid/lockstep.git/adapters/go/internal/host"
 	"lockstep.invalid/lockstep.git/adapters/go/lockstep"
 )
@@ -73,7 +73,7 @@ func showProgress(pkg string) (stop func()) {
 
 // load takes the package and its arguments.
 func load(args []string) (*host.Program, error) {
-	folder, err := build.Open(args[0])
+	folder, err := compile.Open(args[0])
 	if err != nil {
 		return nil, err
 	}

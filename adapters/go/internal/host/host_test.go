@@ -8,11 +8,11 @@ import (
 	"sync"
 	"testing"
 
-	"lockstep.invalid/lockstep.git/adapters/go/internal/build"
+	"lockstep.invalid/lockstep.git/adapters/go/internal/compile"
 )
 
 var loadProbe = sync.OnceValues(func() (*Program, error) {
-	folder, err := build.Open("../../testdata/probe")
+	folder, err := compile.Open("../../testdata/probe")
 	if err != nil {
 		return nil, err
 	}

@@ -1,0 +1,93 @@
+// Package compile compiles a lock's package to WebAssembly, against a standard library with a few hooks.
+package compile
+
+import (
+	"bytes"
+	"crypto/sha256"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"syscall"
+)
+
+// Folder is where one package is built and cached. One process at a time has it open.
+type Folder struct {
+	pkg, path string
+	lock      *os.File
+}
+
+// Open waits until no other process builds the package, so that children that start together compile it once.
+func Open(pkg string) (*Folder, error) {
+	cache, err := os.UserCacheDir()
+	if err != nil {
+		return nil, err
+	}
+	here, err := os.Getwd()
+	if err != nil {
+		return nil, err
+	}
+	path := filepath.Join(cache, "lockstep-go", digest([]byte(here+"\x00"+filepath.Clean(pkg))))
+	if err := os.MkdirAll(path, 0o755); err != nil {
+		return nil, err
+	}
+	lock, err := os.Open(path)
+	if err != nil {
+		return nil, err
+	}
+	return &Folder{pkg, path, lock}, syscall.Flock(int(lock.Fd()), syscall.LOCK_EX)
+}
+
+// Close lets the next process in.
+func (f *Folder) Close() error { return f.lock.Close() }
+
+// Build returns the WebAssembly module. The go command decides what is out of date.
+func (f *Folder) Build() ([]byte, error) {
+	goroot, err := f.goroot()
+	if err != nil {
+		return nil, err
+	}
+	overlay, err := writeOverlay(goroot, f.path)
+	if err != nil {
+		return nil, err
+	}
+	module := filepath.Join(f.path, "lock.wasm")
+	command := exec.Command(filepath.Join(goroot, "bin", "go"), "build", "-buildmode=c-shared", "-tags=lockstep",
+		"-trimpath", "-buildvcs=false", "-ldflags=-s", "-overlay", overlay, "-o", module, f.pkg)
+	command.Env = append(os.Environ(), "GOOS=wasip1", "GOARCH=wasm", "CGO_ENABLED=0", "GOTOOLCHAIN=local", "GOROOT="+goroot)
+	if output, err := command.CombinedOutput(); err != nil {
+		return nil, fmt.Errorf("cannot compile %s for wasip1: %w\n%s", f.pkg, err, bytes.TrimSpace(output))
+	}
+	return os.ReadFile(module)
+}
+
+// goroot links to the toolchain: one that go has downloaded is in the module cache, where overlays do not apply.
+func (f *Folder) goroot() (string, error) {
+	output, err := exec.Command("go", "env", "GOROOT").Output()
+	if err != nil {
+		return "", fmt.Errorf("go env GOROOT: %w", err)
+	}
+	link := filepath.Join(f.path, "goroot")
+	if err := os.Remove(link); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return "", err
+	}
+	return link, os.Symlink(strings.TrimSpace(string(output)), link)
+}
+
+// MachineCode names the folder for the module's machine code, and deletes that of the package's earlier versions.
+func (f *Folder) MachineCode(module []byte) string {
+	all := filepath.Join(f.path, "machine-code")
+	path := filepath.Join(all, digest(module))
+	if _, err := os.Stat(path); err != nil {
+		os.RemoveAll(all)
+	}
+	return path
+}
+
+func digest(data []byte) string {
+	sum := sha256.Sum256(data)
+	return fmt.Sprintf("%x", sum[:12])
+}
