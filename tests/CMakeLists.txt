@@ -1,5 +1,5 @@
 # One test program per folder here, named after the layer it tests. A case with the tag [long] gets the label
-# `long`, which ./lockstep test leaves out unless it is given --all.
+# `long`, which ./lockstep test leaves out unless it is given --all. One with [exhaustive] gets both labels.
 lockstep_require(Catch2 "libcatch2-dev (on Debian 12 from bookworm-backports)" 3)
 list(APPEND CMAKE_MODULE_PATH ${Catch2_DIR})
 if(CMAKE_UNITY_BUILD)
@@ -24,9 +24,11 @@ function(lockstep_tests folder)
   target_link_libraries(test-${folder} PRIVATE ${TESTS_LINKS} lockstep::core Catch2::Catch2WithMain)
   target_precompile_headers(test-${folder} REUSE_FROM test_headers)
   target_compile_definitions(test-${folder} PRIVATE LOCKSTEP_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
-  catch_discover_tests(test-${folder} TEST_PREFIX "${folder}: " DISCOVERY_MODE PRE_TEST TEST_SPEC "~[long]")
+  catch_discover_tests(test-${folder} TEST_PREFIX "${folder}: " DISCOVERY_MODE PRE_TEST TEST_SPEC "~[long]~[exhaustive]")
   catch_discover_tests(test-${folder} TEST_PREFIX "${folder}: " DISCOVERY_MODE PRE_TEST TEST_SPEC "[long]"
                        PROPERTIES LABELS long)
+  catch_discover_tests(test-${folder} TEST_PREFIX "${folder}: " DISCOVERY_MODE PRE_TEST TEST_SPEC "[exhaustive]"
+                       PROPERTIES LABELS long LABELS exhaustive)
 endfunction()
 
 lockstep_tests(kernel LINKS lockstep::kernel)

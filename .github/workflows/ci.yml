@@ -1,11 +1,13 @@
-# Tests every push and pull request. When main has passed, publishes the site with GitHub Pages; in the repository's
-# settings, Pages must use GitHub Actions.
+# Tests every push and pull request, and exhaustively once a week. When main has passed, publishes the site with GitHub
+# Pages; in the repository's settings, Pages must use GitHub Actions.
 name: Test and publish
 
 on:
   push:
   pull_request:
   workflow_dispatch:
+  schedule:
+    - cron: "17 3 * * 0"
 
 permissions:
   contents: read
@@ -16,7 +18,7 @@ concurrency:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 120
+    timeout-minutes: 180
     container:
       image: debian:12
       options: --init # some tests check that no process is left behind, so orphans must be reaped
@@ -27,7 +29,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
         with:
           init-shell: none
-      - run: .ci/run
+      - run: .ci/run ${{ github.event_name == 'schedule' && '--exhaustive' || '' }}
 
   build:
     needs: test

@@ -52,7 +52,7 @@ void check_causes(std::uint64_t rounds, std::size_t single_searches, std::size_t
 
 TEST_CASE("the causes of a sample of counterexamples are true") { check_causes(1, 2, 15); }
 
-TEST_CASE("the causes of counterexamples for every lock and kind of fault are true", "[long]") {
+TEST_CASE("the causes of counterexamples for every lock and kind of fault are true", "[exhaustive]") {
   check_causes(8, 3, 28);
 }
 

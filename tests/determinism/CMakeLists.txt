@@ -2,14 +2,24 @@
 add_executable(digests digests.cpp)
 target_link_libraries(digests PRIVATE lockstep::story)
 
-if(NOT LOCKSTEP_SANITIZE)
-  set(work ${CMAKE_CURRENT_BINARY_DIR}/compilers)
-  file(MAKE_DIRECTORY ${work})
-  # It begins first (COST) and takes what the other tests leave of the processors (nice).
-  add_test(NAME "determinism: the same digests from g++ and clang++, -O0 and -O3"
-           COMMAND nice -n 10 sh ${CMAKE_CURRENT_SOURCE_DIR}/compilers_test.sh $<TARGET_FILE:digests> ${PROJECT_SOURCE_DIR}
-                   "${CMAKE_CXX_COMPILER_ID} ${CMAKE_BUILD_TYPE}"
-           WORKING_DIRECTORY ${work})
-  set_tests_properties("determinism: the same digests from g++ and clang++, -O0 and -O3" PROPERTIES
-                       LABELS "long;slow" TIMEOUT 4000 COST 1000 ENVIRONMENT "LOCKSTEP_CMAKE=${CMAKE_COMMAND}")
+if(LOCKSTEP_SANITIZE)
+  return()
 endif()
+
+# compilers_test(NAME LABEL COMPILER LEVEL [viewer])
+function(compilers_test name label compiler level)
+  add_test(NAME "determinism: ${name}"
+           COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/compilers_test.sh $<TARGET_FILE:digests> ${PROJECT_SOURCE_DIR}
+                   ${compiler} ${level} ${ARGN})
+  set_tests_properties("determinism: ${name}" PROPERTIES LABELS "long;${label}" TIMEOUT 4000 COST 1000
+                       RESOURCE_LOCK ${compiler}${level} SKIP_RETURN_CODE 77 ENVIRONMENT "LOCKSTEP_CMAKE=${CMAKE_COMMAND}")
+endfunction()
+
+compilers_test("the same digests from g++ -O0" slow g++ -O0)
+compilers_test("the same digests from clang++ -O0" slow clang++ -O0)
+# The build for browsers is one of an optimising clang++ too, and .ci/web compares its digests.
+compilers_test("the same digests from clang++ -O3" "slow;exhaustive" clang++ -O3)
+if(NOT CMAKE_CXX_COMPILER_ID STREQUAL "GNU" OR NOT CMAKE_BUILD_TYPE STREQUAL "Release")
+  compilers_test("the same digests from g++ -O3" "slow;exhaustive" g++ -O3)
+endif()
+compilers_test("random input to the viewer under the sanitizers" "slow;exhaustive" clang++ -O0 viewer)

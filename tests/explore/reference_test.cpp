@@ -69,7 +69,7 @@ TEST_CASE("a lock's own mistake comes first, and its correct twin has none", "[e
   for (const Pair& pair : pairs()) check_pair(pair, pair.menu);
 }
 
-TEST_CASE("the same among all kinds of fault", "[explore][long]") {
+TEST_CASE("the same among all kinds of fault", "[explore][exhaustive]") {
   // The etcd twin keeps its key over a timeout, and may then return an expired lease where etcd-mutex gives up.
   // After a partition, the separate PEXPIRE renews a rival's key, which is listed before the crash.
   for (const Pair& pair : pairs())

@@ -60,7 +60,7 @@ TEST_CASE("pairs in the order of time find what pairs in any order find", "[expl
   check_against_brute_force(on_one_node("set-token"), with_menu("pause<=1500ms", 2), {.time_order = false});
 }
 
-TEST_CASE("pairs of all lengths find nothing more than those whose courses differ", "[explore][long]") {
+TEST_CASE("pairs of all lengths find nothing more than those whose courses differ", "[explore][exhaustive]") {
   for (const char* lock : {"set-get-del", "setnx-getset"})
     check_against_brute_force(on_one_node(lock), with_menu("pause<=3s,crash<=3s", 2), {.same_course = false});
 }

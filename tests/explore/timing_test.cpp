@@ -41,7 +41,7 @@ TEST_CASE("aimed start times find what all start times find", "[explore]") {
   check_against_all_starts(with_lua("token-reuse"), with_menu("partition<=9s"), 330ms, 12s);
 }
 
-TEST_CASE("the same with every kind of fault", "[explore][long]") {
+TEST_CASE("the same with every kind of fault", "[explore][exhaustive]") {
   for (const char* lock : {"get-then-del", "blind-renewal", "setnx-then-expire", "token-reuse"})
     check_against_all_starts(with_lua(lock), with_menu("default"), 410ms, 12s);
 }

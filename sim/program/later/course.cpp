@@ -55,7 +55,8 @@ void print_lesson(const course::Lesson& lesson, const CommandContext& context) {
   do {
     const grading::Grade grade = grade_choices(lesson, choices);
     out << (is_pass(grade) ? "pass  " : "fail  ") << labels_of(lesson, choices)
-        << (is_pass(grade) ? "" : ": " + plain(grade.sentence)) << std::endl;
+        << (is_pass(grade) ? "" : ": " + plain(grade.sentence)) << '\n'
+        << std::flush;
   } while (advance(lesson, choices) && !(context.is_interrupted && context.is_interrupted()));
 }
 

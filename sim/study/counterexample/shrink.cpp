@@ -319,7 +319,7 @@ class Shrinker {
   /// A distribution becomes a constant first.
   void round(const Field& field, bool also_smaller = false) {
     const auto set = [&](Scenario& s, std::int64_t ns) { field(s) = Distribution::constant(Duration(ns)); };
-    if (const Distribution drawn = field(best_); !drawn.is_constant())
+    if (const Distribution& drawn = field(best_); !drawn.is_constant())
       try_values({drawn.quantile(0.5).count(), drawn.quantile(0.9).count(), drawn.quantile(0.999).count()}, set);
     if (field(best_).is_constant())
       try_values(rounder_values(field(best_).base().count(), 1'000'000, also_smaller), set);

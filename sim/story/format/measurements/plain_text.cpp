@@ -36,7 +36,7 @@ std::string with_plain_spacing(std::string_view rest) {
     const char* const end = rest.data() + rest.size();
     const char* special = rest.data();
     while (special != end && ((*special >= ' ' && *special <= '~') || *special == '\n')) ++special;
-    text.append(rest.data(), special);
+    text += rest.substr(0, static_cast<std::size_t>(special - rest.data()));
     rest.remove_prefix(static_cast<std::size_t>(special - rest.data()));
     if (rest.empty()) break;
     switch (const char32_t character = take_character(rest)) {
