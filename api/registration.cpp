@@ -6,7 +6,9 @@
 #include "algorithms/redis/common.hpp"
 #include "algorithms/registry.hpp"
 #include "api/source.hpp"
+#include "sim/check/client_crash.hpp"
 #include "sim/check/user_checks.hpp"
+#include "sim/child/lock_command.hpp"
 #include "sim/service/list/services.hpp"
 #include "sim/story/format/vocabulary.hpp"
 
@@ -123,6 +125,9 @@ void register_check(const std::string& name, const std::string& description, Che
     throw InputError(fmt::format("at most {} checks can be registered", user_checks_max));
 }
 
-void unregister_checks() { remove_user_checks(); }
+void unregister_checks() {
+  remove_user_checks();
+  if (!lock_command().empty()) add_client_crash_check();
+}
 
 }  // namespace lockstep

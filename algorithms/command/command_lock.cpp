@@ -74,6 +74,7 @@ Task<AcquireResult> CommandLock::extend(Client&, Lease lease) {
 
 std::shared_ptr<CommandLock::Return> CommandLock::start_call(std::string_view event, const std::string& fields) {
   auto result = std::make_shared<Return>(client_->strand());
+  result->acquires = event == "acquire";
   returns_[++last_call_] = result;
   send_event(event, fmt::format(",\"call\":{}{}", last_call_, fields));
   return result;
@@ -119,8 +120,9 @@ void CommandLock::set_timer(std::optional<std::int64_t> wake_us) {
   timer_->set(std::max<Duration>(*wake_us * 1us - client_->monotonic_now().since_zero(), 0ns));
 }
 
-LocalTime CommandLock::validity_of(const protocol::Action& action) const {
-  if (!action.valid_until_us) return last_write_ + options_.ttl;
+LocalTime CommandLock::validity_of(const protocol::Action& action, bool acquires) const {
+  if (!action.valid_until_us)
+    return (acquires ? sockets_->last_lock_request().value_or(last_write_) : last_write_) + options_.ttl;
   if (*action.valid_until_us == protocol::forever) return LocalTime::never(ClockKind::monotonic);
   return {action.validity_clock, *action.valid_until_us * 1us};
 }
@@ -149,7 +151,7 @@ void CommandLock::carry_out(const protocol::Action& action) {
       if (!entry) process_->fail(fmt::format("returns from call {}, which is not under way", action.number));
       if (const std::shared_ptr<Return> result = entry.mapped().lock()) {
         result->outcome = action.outcome;
-        result->valid_until = validity_of(action);
+        result->valid_until = validity_of(action, result->acquires);
         result->fencing = FencingToken(static_cast<std::uint64_t>(action.fencing_token));
         result->completion.complete();
       }
@@ -164,7 +166,7 @@ void CommandLock::carry_out(const protocol::Action& action) {
       const auto* held = leases_.find_if([&](const HeldLeases::Entry& one) { return one.handle == action.number; });
       if (held != nullptr && action.kind == Kind::lost) reports_.report_loss(*client_, *holder_, held->lease.resource);
       if (held != nullptr && action.kind == Kind::renewed)
-        reports_.report_renewal(*client_, *holder_, held->lease.resource, validity_of(action));
+        reports_.report_renewal(*client_, *holder_, held->lease.resource, validity_of(action, false));
       break;
     }
   }

@@ -28,6 +28,7 @@ class CommandLock final : public Lock, private Sockets::Owner {
   struct Return {
     explicit Return(Strand& strand) : completion(strand) {}
     Completion completion;
+    bool acquires = false;
     Outcome outcome = Outcome::unknown;
     LocalTime valid_until{};
     FencingToken fencing{};
@@ -44,7 +45,7 @@ class CommandLock final : public Lock, private Sockets::Owner {
   void send_event(std::string_view event, const std::string& fields);
   void carry_out(const protocol::Action& action);
   void set_timer(std::optional<std::int64_t> wake_us);
-  LocalTime validity_of(const protocol::Action& action) const;
+  LocalTime validity_of(const protocol::Action& action, bool acquires) const;
 
   const LockOptions& options_;
   const std::vector<NodeId>& nodes_;

@@ -38,6 +38,9 @@ class Sockets {
 
   void close(std::int64_t number);
 
+  /// When the client last sent a command that can create a lock's key.
+  std::optional<LocalTime> last_lock_request() const { return last_lock_request_; }
+
  private:
   struct Socket {
     NodeId node{};
@@ -60,6 +63,7 @@ class Sockets {
   Client* client_;
   Owner* owner_;
   std::map<std::int64_t, Socket> open_;
+  std::optional<LocalTime> last_lock_request_;
   Background tasks_;
 };
 

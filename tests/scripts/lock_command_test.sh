@@ -67,6 +67,8 @@ status 1 "$lockstep" explore "$scenario" --lock-command 'sh crash.sh' --faults c
 says out "client crash"
 status 0 "$lockstep" run crashes/*client_crash* --lock-command 'sh crash.sh'
 says out "unhandled"
+status 0 "$lockstep" explain crashes/*client_crash* --lock-command 'sh crash.sh'
+says out "Cause (uncaught_exception)"
 status 0 "$lockstep" sweep crashes/*client_crash* --lock-command 'sh crash.sh' --runs 2 --journal crashes/journal
 status 0 "$lockstep" merge crashes/journal
 says out "Client crash in"
@@ -89,7 +91,12 @@ status 1 "$lockstep" explore "$scenario" --lock-command 'sh drifting.sh' --fault
 says out "two holders"
 says err "in one run sent on socket 2: SET job 1 NX PX 10000"
 says err "in another sent on socket 2: SET job 1 NX PX 20000"
-# So is one between two processes.
+# Pauses, crashes and partitions come before the other faults.
+sed 's/-lt 60/-lt 300/' drifting.sh >later.sh
+status 1 "$lockstep" explore "$scenario" --lock-command 'sh later.sh' --timing fixed --jobs 1 --budget 10min --against none
+percent() { tr -s ' \n' ' ' <out | sed "s/.*$1: \([0-9]*\) %.*/\1/"; }
+[ "$(percent "scenario's timing")" -gt $((2 * $(percent "this menu"))) ] || fail "the common faults did not come first"
+# Two processes that differ are refused too.
 # shellcheck disable=SC2016
 sed 's/\\n$1\\r\\n1\\r/\\n$9\\r\\n'\''$(printf %09d $$)'\''\\r/' lock.sh >by_pid.sh
 status 2 "$lockstep" run "$scenario" --lock-command 'sh by_pid.sh'

@@ -48,3 +48,19 @@ renews_and_releases "node scoped.js" itself
 sed 's/^  return {/  redis.on("close", () => Promise.reject(new Error("closed")));\n&/' fixed.js >crashes.js
 search 1 calm.json --faults crash@servers --check client_crash --first --lock-command "node crashes.js"
 says out "crashes.js:8: Error: closed (an unhandled rejection)"
+
+# A correct holder that carries on after a failed renewal, while its lease is valid, is not blamed for a restart.
+search 0 "$node_examples/libraries/long-job.json" --with /nodes/count=1 --faults crash@servers --timing fixed --own-only \
+  --lock-command "node '$node_examples/libraries/scoped-recipe.js'"
+says out '"mechanism":"lost_in_restart"'
+
+# The TTL counts from SET, whatever follows it. Faults are aimed at other commands, but not at those of a handshake.
+for command in get ping; do
+  sed "s/^  return {/  const set = redis.set.bind(redis);\\
+  redis.set = async (...all) => [await set(...all), await redis.$command('x'), await redis.$command('x')][0];\\n&/" \
+    fixed.js >$command.js
+  search 1 calm.json --faults pause --timing fixed --against none --lock-command "node $command.js"
+  if grep lease_overlap out; then fail "the lease of $command.js outlasts its key"; fi
+  tr -d ' \n' <err | sed 's/.*complete,\([0-9]*\)runs.*/\1/' >$command.runs
+done
+[ "$(cat ping.runs)" -lt "$(cat get.runs)" ] || fail "faults were aimed at PING"

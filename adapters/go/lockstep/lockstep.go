@@ -47,7 +47,7 @@ type Lock[H any] struct {
 
 	// Extend is needed if the scenario renews the lock.
 	Extend func(ctx context.Context, handle H) error
-	// ValidUntil is optional. By default a lease is valid for the TTL from the client's last request.
+	// ValidUntil is optional. By default a lease is valid for the TTL from the request that set or renewed the key.
 	ValidUntil func(handle H) time.Time
 	// FencingToken is optional, and must return a positive number.
 	FencingToken func(handle H) int64

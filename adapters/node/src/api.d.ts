@@ -18,7 +18,7 @@ type Awaitable<T> = T | PromiseLike<T>;
 interface OptionalMembers<Handle> {
   /** `false`, `0` and `null` are refusals. An object of the handle's class replaces the handle. */
   extend?(handle: Handle): unknown;
-  /** The end of the validity time, as of `Date.now()`, or `Infinity`. By default, the TTL from the last request. */
+  /** The end of the validity time, as of `Date.now()`, or `Infinity`. By default, the TTL from the lock request. */
   validUntil?(handle: Handle): number;
   fencingToken?(handle: Handle): number;
   /** Whether an exception means "no". Otherwise the outcome is unknown, or it is a bug such as a `TypeError`. */

@@ -15,8 +15,9 @@ async function withLock(redis, key, ttlMs, work) {
     clearTimeout(deadline);
     deadline = setTimeout(() => controller.abort(), end - performance.now());
   };
-  await hold(() => redis.set(key, token, "PX", ttlMs, "NX"));
-  if (controller.signal.aborted) return;
+  let isSet = false;
+  await hold(async () => (isSet = Boolean(await redis.set(key, token, "PX", ttlMs, "NX"))));
+  if (controller.signal.aborted) return isSet && redis.eval(RELEASE, 1, key, token); // granted too late, or refused
   const renewal = setInterval(() => hold(() => redis.eval(RENEW, 1, key, token, ttlMs)).catch(() => {}), ttlMs / 3);
   try {
     await work(controller.signal);

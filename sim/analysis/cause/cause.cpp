@@ -1,6 +1,7 @@
 #include "sim/analysis/cause/cause.hpp"
 
 #include "sim/analysis/cause/cause_index.hpp"
+#include "sim/check/client_crash.hpp"
 #include "sim/service/list/words.hpp"
 #include "sim/trace/raft_facts.hpp"
 #include "sim/trace/store_operations.hpp"
@@ -52,7 +53,7 @@ class ViolationCause {
       case Check::raft_safety:
         return raft();
       default:
-        return unknown();
+        return is_client_crash(violation_.check) ? Cause{Mechanism::uncaught_exception, unknown().evidence} : unknown();
     }
   }
 

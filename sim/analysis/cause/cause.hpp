@@ -79,6 +79,8 @@ enum class Mechanism : std::uint8_t {
   self_blocked,
   // Fencing tokens, continued.
   non_atomic_token,
+  // A real library.
+  uncaught_exception,
   count
 };
 inline constexpr std::size_t mechanism_count = static_cast<std::size_t>(Mechanism::count);

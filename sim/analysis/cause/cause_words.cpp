@@ -68,6 +68,7 @@ std::string_view name_of(Mechanism mechanism) {
       "discarded_grant",
       "self_blocked",
       "non_atomic_token",
+      "uncaught_exception",
   };
   static_assert(std::size(names) == mechanism_count);
   return names[static_cast<std::size_t>(mechanism)];

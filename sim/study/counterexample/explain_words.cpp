@@ -126,6 +126,8 @@ std::string summary_of(const Explanation& explanation) {
       (remedy.effect == Effect::other_failure ? different : inconclusive).push_back(remedy.what);
     }
   }
+  if (explanation.failure.mechanism == Mechanism::uncaught_exception)
+    return "Handle this error in the library or around it; the lock's settings were not varied.";
   std::string text;
   if (!has_remedy && explanation.is_complete)
     text = explanation.remedies.empty() ? "No remedy was tried: none of the known ones fits this lock and cause."

@@ -52,6 +52,7 @@ class RemedyList {
         algorithm_(*find_algorithm(lock_.name)) {}
 
   std::vector<std::vector<Experiment>> take() {
+    if (is({Mechanism::uncaught_exception})) return {};  // no setting catches an exception
     if (corrupts_data(failure_.checks)) add_fencing();
     if (is({Mechanism::unprotected_access})) add_atomic_updates();
     if (algorithm_.uses("ttl")) add_ttl();

@@ -4,7 +4,6 @@
 #include <set>
 
 #include "algorithms/registry.hpp"
-#include "algorithms/user/user_locks.hpp"
 #include "sim/analysis/waits.hpp"
 #include "sim/check/conclusion.hpp"
 #include "sim/kernel/defect.hpp"
@@ -30,11 +29,6 @@ bool strikes_waiter(const Scenario& scenario) {
                               involves(victims, done.trace.name_of(one.client)) &&
                               std::any_of(done.history.beliefs().begin(), done.history.beliefs().end(), holds);
                      });
-}
-
-bool has_endless_lease(const Run& run) {
-  return std::any_of(run.trace.facts().begin(), run.trace.facts().end(),
-                     [](const Fact& fact) { return fact.kind == FactKind::granted && fact.value == never_ends; });
 }
 
 /// Too few pairs of faults can be tried on the reference to repeat a coincidence. So if several faults together make a
@@ -78,17 +72,18 @@ class Reference::Comparison {
     if (finding.expectation) missing_.set();
     // A library that renews without saying so states no validity time, so its leases overlap whenever its holders do.
     const auto has = [this](Check check) { return missing_[static_cast<std::size_t>(check)]; };
-    if (own_.algorithm.name == command_algorithm && has(Check::lease_overlap) && has(Check::mutual_exclusion) &&
-        has_endless_lease(run(own_)))
+    if (reference.library_ && reference.library_->has_endless_lease && has(Check::mutual_exclusion))
       missing_.reset(static_cast<std::size_t>(Check::lease_overlap));
   }
 
-  /// Most real libraries wait for a reply without a timeout. With any of them, a late one blocks the acquire or leaves
-  /// little of the lease.
   bool is_shared() {
+    if (is_shared_by(Variant::as_set)) return true;
+    if (!reference_.library_) return false;
     const bool is_of_late_reply =
         finding_.failure.mechanism == Mechanism::expired_when_granted || analysis::is_wait(finding_.failure.check);
-    return is_shared_by(false) || (own_.algorithm.name == command_algorithm && is_of_late_reply && is_shared_by(true));
+    const bool leaves_early = std::any_of(own_.clients.begin(), own_.clients.end(), leaves_on_failed_renewal);
+    return (is_of_late_reply && is_shared_by(Variant::without_timeout)) ||
+           (reference_.library_->has_endless_lease && leaves_early && is_shared_by(Variant::until_expiry));
   }
 
   /// Whether these findings of the reference have the same checks.
@@ -99,17 +94,31 @@ class Reference::Comparison {
   }
 
  private:
-  Scenario with_reference(bool has_no_timeout) const {
+  /// What a real library may do unlike the reference without being wrong.
+  enum class Variant : std::uint8_t {
+    as_set,
+    without_timeout,  // a late reply then blocks the acquire or leaves little of the lease
+    until_expiry,     // the holder carries on after a failed renewal while its lease is valid
+  };
+
+  static bool leaves_on_failed_renewal(const ClientSpec& client) { return client.on_failed_renewal == OnNews::act; }
+
+  Scenario with_reference(Variant variant) const {
     Scenario theirs = reference_.with_reference(own_);
-    if (!has_no_timeout) return theirs;
+    for (ClientSpec& client : theirs.clients) {
+      if (variant != Variant::until_expiry || !leaves_on_failed_renewal(client)) continue;
+      client.on_failed_renewal = OnNews::ignore;
+      client.on_expiry = OnExpiry::abort;
+    }
+    if (variant != Variant::without_timeout) return theirs;
     theirs.algorithm.node_timeout = own_.duration;
     // Redlock prescribes a check of the time that the acquire took. The recipe for one node has none.
     if (!reference_.options_.against) theirs.algorithm.check_elapsed = find_algorithm(theirs.algorithm.name)->majority;
     return theirs;
   }
 
-  bool is_shared_by(bool has_no_timeout) {
-    if (reproduces(with_reference(has_no_timeout))) return true;
+  bool is_shared_by(Variant variant) {
+    if (reproduces(with_reference(variant))) return true;
     drop_needless_faults();
     const Run failing = run(own_);
     std::vector<std::size_t> triggered;
@@ -121,7 +130,7 @@ class Reference::Comparison {
     begins_ = failing.fault_begins;
     triggered.resize(std::min(triggered.size(), faults_max));
     points_max_ = triggered.size() <= 1 ? 24 : triggered.size() == 2 ? 9 : 4;
-    if (place(with_reference(has_no_timeout), triggered)) return true;
+    if (place(with_reference(variant), triggered)) return true;
     if (std::any_of(own_.faults.begin(), own_.faults.end(), is_injected)) return false;
     return is_among(reference_.races());
   }

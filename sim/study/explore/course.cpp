@@ -66,7 +66,7 @@ bool has_idle_tail(const Scenario& scenario, const Run& plain) {
            !analysis::has_step(client.does, StepKind::loop);
   };
   for (const std::size_t i : check_numbers())
-    if (is_user_check(static_cast<Check>(i)) && name_of(static_cast<Check>(i)) != client_crash_check) return false;
+    if (is_user_check(static_cast<Check>(i)) && !is_client_crash(static_cast<Check>(i))) return false;
   if (scenario.jobs || !scenario.faults.empty() || plain.history.lock_facts().empty() ||
       !std::all_of(scenario.clients.begin(), scenario.clients.end(), ends_with_release))
     return false;

@@ -2,9 +2,7 @@
 #include "sim/study/explore/reference.hpp"
 
 #include <algorithm>
-#include <set>
 
-#include "algorithms/command/requests.hpp"
 #include "algorithms/registry.hpp"
 #include "algorithms/user/user_locks.hpp"
 #include "sim/service/list/services.hpp"
@@ -34,19 +32,11 @@ LockOptions with_settings_of(const LockOptions& own, LockOptions reference) {
 }
 
 /// Adds what a lock does of its own accord, which a critical section of two TTLs shows: renewals and fencing tokens.
-void add_guarantees(const Scenario& base, LockOptions& reference) {
+void add_guarantees(const Scenario& base, const std::optional<RealLibrary>& library, LockOptions& reference) {
   const Algorithm& to = *find_algorithm(reference.name);
   const Duration ttl = std::min<Duration>(reference.ttl, 1h);
   if (base.clients.empty() || base.jobs) return;
-  Scenario probe = base;
-  probe.faults.clear();
-  probe.duration = 2 * ttl + 1s;
-  probe.arrivals.clear();
-  for (ClientSpec& client : probe.clients) client.starts = Distribution::constant(probe.duration);
-  probe.clients.front().starts = {};
-  probe.clients.front().does = {{.kind = StepKind::acquire, .name = "probe"},
-                                {.kind = StepKind::work, .duration = Distribution::constant(probe.duration)}};
-  const Run done = run(probe);
+  const Run done = run_long_critical_section(base, ttl);
   if (done.history.beliefs().empty()) return;
   const Acquisition& hold = done.history.acquisitions()[done.history.beliefs().front().acquisition];
   if (hold.fencing && to.uses("fencing")) reference.fencing = true;
@@ -55,26 +45,9 @@ void add_guarantees(const Scenario& base, LockOptions& reference) {
         fact.at - hold.granted.at >= 1ms)
       reference.extension = {std::chrono::floor<std::chrono::milliseconds>(fact.at - hold.granted.at)};
   // A real library may renew without saying so. The reference keeps time to notice a failed renewal.
-  if (base.algorithm.name != command_algorithm || hold.valid_to != TrueTime::max() || !to.uses("extension")) return;
-  for (const Fact& fact : done.trace.facts())
-    if ((fact.kind == FactKind::key_retimed || fact.kind == FactKind::key_set) && !reference.extension &&
-        fact.at - hold.granted.at >= ttl / 20 && fact.at - hold.granted.at < ttl)
-      reference.extension = {
-          std::chrono::floor<std::chrono::milliseconds>(std::min(fact.at - hold.granted.at, ttl / 5 * 4))};
-}
-
-/// A real library does not declare whether it needs a majority, but its keys show it.
-LockOptions as_observed(const Scenario& base) {
-  if (base.algorithm.name != command_algorithm) return base.algorithm;
-  Scenario calm = base;
-  calm.faults.clear();
-  const Run done = run(calm);
-  std::set<ProcessId> asked;
-  for (const Fact& fact : done.trace.facts()) {
-    if (fact.kind == FactKind::release_started) break;
-    if (is_lock_request(fact) && done.trace.role_of(fact.peer) == Role::node) asked.insert(fact.peer);
-  }
-  return asked.size() > 1 ? defaults_of(*find_algorithm("redlock")) : base.algorithm;
+  if (library && library->renews_after && to.uses("extension") && !reference.extension)
+    reference.extension = {
+        std::chrono::floor<std::chrono::milliseconds>(std::min(*library->renews_after, ttl / 5 * 4))};
 }
 
 }  // namespace
@@ -96,13 +69,15 @@ std::vector<LockOptions> usual_references(const LockOptions& lock) {
 
 Reference::Reference(const Scenario& base, const Options& options) : options_(options), base_(base) {
   if (!options.compares) return;
+  library_ = observe_real_library(base);
   const auto has_other_lock = [&base](const ClientSpec& client) {
     return base.algorithm_of(client).name != base.algorithm.name;
   };
   if (options.against)
     adopt(*options.against);
   else if (std::none_of(base.clients.begin(), base.clients.end(), has_other_lock))
-    for (const LockOptions& lock : usual_references(as_observed(base)))
+    for (const LockOptions& lock : usual_references(
+             library_ && library_->needs_majority ? defaults_of(*find_algorithm("redlock")) : base.algorithm))
       if (adopt(lock)) break;
 }
 
@@ -114,7 +89,7 @@ bool Reference::adopt(const LockOptions& lock) {
   is_jittered_ = find_algorithm(lock.name)->majority && !options_.against;
   if (is_itself_ && !is_jittered_) return true;
   try {
-    add_guarantees(base_, *lock_ = with_settings_of(base_.algorithm, lock));
+    add_guarantees(base_, library_, *lock_ = with_settings_of(base_.algorithm, lock));
     Scenario theirs = with_reference(base_);
     const Run plain = run(theirs);
     blocks_ = analysis::find_blocking_lock(theirs).has_value();

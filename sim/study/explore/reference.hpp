@@ -5,6 +5,7 @@
 #include <optional>
 
 #include "sim/study/explore/explore.hpp"
+#include "sim/study/explore/real_library.hpp"
 #include "sim/study/explore/retiming.hpp"
 
 namespace lockstep::explore {
@@ -45,6 +46,7 @@ class Reference {
 
   const Options& options_;
   Scenario base_;
+  std::optional<RealLibrary> library_;
   std::optional<LockOptions> lock_;
   std::optional<Retiming> retiming_;
   bool is_itself_ = false, is_jittered_ = false, blocks_ = false, has_idle_tail_ = false;
