@@ -61,11 +61,13 @@ Task<void> Sockets::send(std::int64_t number, std::vector<std::string> argv) {
   socket->replies.emplace_back();
   const std::shared_ptr<LockCall> call = owner_->call_of(argv);
   const Request request = call->redis_command(*client_, std::move(argv), socket->connection, false);
-  if (request.operation == redis::op::lock_command) last_lock_request_ = client_->now(ClockKind::monotonic);
+  const LocalTime sent = client_->now(ClockKind::monotonic);
   const Reply reply = co_await client_->ask(socket->node, request, Client::no_timeout);
   socket = find(number);
   if (socket == nullptr) co_return;
   call->note_redis_reply(reply);
+  const bool is_refused = call->first_write == "set" && reply.no();  // what a script's reply means is not known
+  if (request.operation == redis::op::lock_command && !is_refused) last_lock_request_ = sent;
   socket->replies[static_cast<std::size_t>(index - socket->first_unanswered)] = reply;
   std::string bytes;
   bool stays_open = true;

@@ -38,7 +38,7 @@ class Sockets {
 
   void close(std::int64_t number);
 
-  /// When the client last sent a command that can create a lock's key.
+  /// When the client sent the last answered command that may have created a lock's key.
   std::optional<LocalTime> last_lock_request() const { return last_lock_request_; }
 
  private:

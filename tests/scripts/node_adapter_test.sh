@@ -53,6 +53,10 @@ says out "crashes.js:8: Error: closed (an unhandled rejection)"
 search 0 "$node_examples/libraries/long-job.json" --with /nodes/count=1 --faults crash@servers --timing fixed --own-only \
   --lock-command "node '$node_examples/libraries/scoped-recipe.js'"
 says out '"mechanism":"lost_in_restart"'
+# Nor is one with atomic tokens for a late reply.
+search 0 "$node_examples/libraries/fenced.json" --faults pause --timing fixed --own-only \
+  --lock-command "node '$node_examples/libraries/atomic-token.js'"
+says out '"mechanism":"expired_when_granted"'
 
 # The TTL counts from SET, whatever follows it. Faults are aimed at other commands, but not at those of a handshake.
 for command in get ping; do

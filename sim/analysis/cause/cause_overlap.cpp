@@ -166,7 +166,9 @@ class LateHolder {
                 .at = expired_}}};
     if (fault.fault->hits(who_)) return {Mechanism::slowed_past_expiry, {fault.evidence, expiry()}};
     if (is_at_store(fault)) return store_wait().value_or(Cause{Mechanism::slow_store, {fault.evidence, expiry()}});
-    if (fault.effect.end <= *hold_.granted)
+    const bool delays_acquire = fault.request != nullptr && fault.request->life.begin < *hold_.granted &&
+                                fault.fault->span.end <= *hold_.granted;
+    if (fault.effect.end <= *hold_.granted || delays_acquire)
       return {Mechanism::expired_when_granted, {fault.evidence, late_return(), expiry()}};
     Evidence effect{.pattern = ", so {who} could not renew", .who = who_};
     // The fault need not have prevented the renewal: a reply was late, or the other nodes would have sufficed.
@@ -178,8 +180,18 @@ class LateHolder {
                 .whom = fault.request->server,
                 .at = fault.request->life.begin,
                 .until = fault.request->life.end};
+    else if (run_.nodes_asked(hold_) == 0 && has_majority_without(fault.evidence))
+      effect.pattern = "{who} did not renew in time on the other nodes, which were a majority";
     return {fault.evidence.who ? Mechanism::renewal_cut_off : Mechanism::renewal_unanswered,
             {fault.evidence, effect, expiry()}};
+  }
+
+  /// The fault is one server's, and the holder had its key on a majority of independent nodes without that one.
+  bool has_majority_without(const Evidence& fault) const {
+    if (fault.who || fault.group.size() != 1 || run_.is_replicated()) return false;
+    std::int64_t others = 0;
+    for (const KeyLease* key : run_.keys_of(hold_, *hold_.granted)) others += key->node != fault.group.front() ? 1 : 0;
+    return others * 2 > run_.node_count();
   }
 
   /// Whether the holder would have finished in time without this delay. Ordinary latency is not blamed.

@@ -76,14 +76,50 @@ class Reference::Comparison {
       missing_.reset(static_cast<std::size_t>(Check::lease_overlap));
   }
 
+  /// What a real library may do unlike the reference without being wrong.
+  enum class Variant : std::uint8_t {
+    as_set,
+    without_timeout,  // a late reply then blocks the acquire or leaves little of the lease
+    without_token,    // besides, since the reference checks the elapsed time again after drawing one
+    until_expiry,     // the holder carries on after a failed renewal while its lease is valid
+  };
+
+  /// Those that bear on this finding.
+  std::vector<Variant> variants() const {
+    std::vector<Variant> all = {Variant::as_set};
+    if (!reference_.library_) return all;
+    if (finding_.failure.mechanism == Mechanism::expired_when_granted || analysis::is_wait(finding_.failure.check))
+      all.push_back(Variant::without_timeout);
+    // A token that is wrong violates token_order too, which this variant cannot share.
+    if (finding_.failure.mechanism == Mechanism::expired_when_granted && reference_.lock_->fencing)
+      all.push_back(Variant::without_token);
+    if (reference_.library_->has_endless_lease &&
+        std::any_of(own_.clients.begin(), own_.clients.end(), leaves_on_failed_renewal))
+      all.push_back(Variant::until_expiry);
+    return all;
+  }
+
+  Scenario with_reference(const Scenario& scenario, Variant variant) const {
+    Scenario theirs = reference_.with_reference(scenario);
+    for (ClientSpec& client : theirs.clients) {
+      if (variant != Variant::until_expiry || !leaves_on_failed_renewal(client)) continue;
+      client.on_failed_renewal = OnNews::ignore;
+      client.on_expiry = OnExpiry::abort;
+    }
+    if (variant == Variant::as_set || variant == Variant::until_expiry) return theirs;
+    theirs.algorithm.node_timeout = scenario.duration;
+    // Redlock prescribes a check of the time that the acquire took. The recipe for one node has none.
+    if (reference_.options_.against || find_algorithm(theirs.algorithm.name)->majority) return theirs;
+    theirs.algorithm.check_elapsed = false;
+    if (variant == Variant::without_timeout) return theirs;
+    theirs.algorithm.fencing = false;
+    for (StoreSpec& store : theirs.stores) store.checks_fencing_token = false;
+    return theirs;
+  }
+
   bool is_shared() {
-    if (is_shared_by(Variant::as_set)) return true;
-    if (!reference_.library_) return false;
-    const bool is_of_late_reply =
-        finding_.failure.mechanism == Mechanism::expired_when_granted || analysis::is_wait(finding_.failure.check);
-    const bool leaves_early = std::any_of(own_.clients.begin(), own_.clients.end(), leaves_on_failed_renewal);
-    return (is_of_late_reply && is_shared_by(Variant::without_timeout)) ||
-           (reference_.library_->has_endless_lease && leaves_early && is_shared_by(Variant::until_expiry));
+    const std::vector<Variant> all = variants();
+    return std::any_of(all.begin(), all.end(), [this](Variant variant) { return is_shared_by(variant); });
   }
 
   /// Whether these findings of the reference have the same checks.
@@ -94,31 +130,10 @@ class Reference::Comparison {
   }
 
  private:
-  /// What a real library may do unlike the reference without being wrong.
-  enum class Variant : std::uint8_t {
-    as_set,
-    without_timeout,  // a late reply then blocks the acquire or leaves little of the lease
-    until_expiry,     // the holder carries on after a failed renewal while its lease is valid
-  };
-
   static bool leaves_on_failed_renewal(const ClientSpec& client) { return client.on_failed_renewal == OnNews::act; }
 
-  Scenario with_reference(Variant variant) const {
-    Scenario theirs = reference_.with_reference(own_);
-    for (ClientSpec& client : theirs.clients) {
-      if (variant != Variant::until_expiry || !leaves_on_failed_renewal(client)) continue;
-      client.on_failed_renewal = OnNews::ignore;
-      client.on_expiry = OnExpiry::abort;
-    }
-    if (variant != Variant::without_timeout) return theirs;
-    theirs.algorithm.node_timeout = own_.duration;
-    // Redlock prescribes a check of the time that the acquire took. The recipe for one node has none.
-    if (!reference_.options_.against) theirs.algorithm.check_elapsed = find_algorithm(theirs.algorithm.name)->majority;
-    return theirs;
-  }
-
   bool is_shared_by(Variant variant) {
-    if (reproduces(with_reference(variant))) return true;
+    if (reproduces(with_reference(own_, variant))) return true;
     drop_needless_faults();
     const Run failing = run(own_);
     std::vector<std::size_t> triggered;
@@ -130,7 +145,7 @@ class Reference::Comparison {
     begins_ = failing.fault_begins;
     triggered.resize(std::min(triggered.size(), faults_max));
     points_max_ = triggered.size() <= 1 ? 24 : triggered.size() == 2 ? 9 : 4;
-    if (place(with_reference(variant), triggered)) return true;
+    if (place(with_reference(own_, variant), triggered)) return true;
     if (std::any_of(own_.faults.begin(), own_.faults.end(), is_injected)) return false;
     return is_among(reference_.races());
   }
@@ -363,9 +378,14 @@ bool Reference::fails_elsewhere(const Finding& finding, std::size_t faults, bool
     runs = so_far.runs();
     is_found = comparison.is_among(so_far.findings, faults >= options.menu.size());
   };
-  search(with_reference(base_), options);
-  runs = 0;
-  if (!is_found && !timing_changes(timed, base_).empty()) search(with_reference(timed), options);
+  for (const Comparison::Variant variant : comparison.variants()) {
+    const auto search_in = [&](const Scenario& scenario) {
+      runs = 0;
+      if (!is_found) search(comparison.with_reference(scenario, variant), options);
+    };
+    search_in(base_);
+    if (!timing_changes(timed, base_).empty()) search_in(timed);
+  }
   return is_found;
 }
 
