@@ -102,7 +102,10 @@ void Result::merge(Result other) {
 
 void Result::sort() {
   const auto key = [this](const Finding& one) {
-    const bool names_mistake = !reference.empty() && !one.is_shared() && is_protocol_error(one.failure.mechanism);
+    const Mechanism mechanism = one.failure.mechanism;
+    const bool names_mistake = !reference.empty() && !one.is_shared() &&
+                               (is_protocol_error(mechanism) || mechanism == Mechanism::non_atomic_token ||
+                                mechanism == Mechanism::uncaught_exception);
     return std::tuple(one.only_blocks, part_of(one), one.size.front(), one.blame == Blame::scenario, !names_mistake,
                       one.size, one.failure.check, one.failure.mechanism, one.name());
   };
