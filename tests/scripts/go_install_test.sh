@@ -27,8 +27,8 @@ installs() {
 rm -rf "$GOMODCACHE" project
 mkdir project
 step go -C project mod init project
-step go -C project mod edit -replace "$module=$source_folder/adapters/go"
-step env GOPROXY="$known" go -C project get -tool "$module/cmd/lockstep-go"
+step go -C project mod edit -replace "$module=$source_folder/adapters/go" -tool "$module/cmd/lockstep-go"
+step env GOPROXY="$known" go -C project mod tidy
 step go -C project list tool
 says log "$module/cmd/lockstep-go"
 

@@ -31,6 +31,14 @@ for lock in no-return hangs; do
   search 1 calm.json --faults 'pause<=1ms' --check data --first --lock-command "node $lock.js"
   says err "makes no progress"
 done
+sed 's/redis.del(name)/redis.del("another")/' "$node_examples/plain-del.js" >leaves-key.js
+search 1 calm.json --faults 'pause<=1ms' --own-only --timing fixed --lock-command "node leaves-key.js"
+says err "leaves its key"
+
+# A TTL that is not the scenario's is pointed out, and the runs are long enough for it.
+sed 's/"PX", ttlMs/"PX", 120000/' "$node_examples/plain-del.js" >own-ttl.js
+search 1 calm.json --faults pause@alice --timing fixed --check foreign_release --first --lock-command "node own-ttl.js"
+says err "has a TTL of 2min"
 
 refuses() {
   printf 'require("lockstep-adapter").serve(() => ({ release() {},\n  acquire: () => %s }));\n' "$1" >bad.js
@@ -53,7 +61,13 @@ says out "crashes.js:8: Error: closed (an unhandled rejection)"
 search 0 "$node_examples/libraries/long-job.json" --with /nodes/count=1 --faults crash@servers --timing fixed --own-only \
   --lock-command "node '$node_examples/libraries/scoped-recipe.js'"
 says out '"mechanism":"lost_in_restart"'
-# Nor is one with atomic tokens for a late reply.
+# One that renews, but neither says so nor reports a loss, is blamed for a partition.
+sed 's/^  return { using.*/  return { using: (name, work) => withLock(redis, name, ttlMs, () => work()) };/' \
+  "$node_examples/libraries/scoped-recipe.js" >silent.js
+search 1 "$node_examples/libraries/long-job.json" --with /nodes/count=1 --faults partition --timing fixed --own-only --first \
+  --lock-command "node silent.js"
+says err "Unlike the reference lock set-token"
+# One with atomic tokens is not blamed for a late reply.
 search 0 "$node_examples/libraries/fenced.json" --faults pause --timing fixed --own-only \
   --lock-command "node '$node_examples/libraries/atomic-token.js'"
 says out '"mechanism":"expired_when_granted"'

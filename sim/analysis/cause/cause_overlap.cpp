@@ -1,6 +1,7 @@
 // Why two clients had one lock: which of them had lost it, and what kept that one from renewing or finishing in time.
 #include <utility>
 
+#include "algorithms/command/requests.hpp"
 #include "sim/analysis/cause/cause_index.hpp"
 #include "sim/service/list/words.hpp"
 
@@ -14,6 +15,19 @@ std::optional<TrueTime> lapse_before(const Hold& hold, TrueTime at) {
   for (const TimeSpan& lapse : hold.lapses)
     if (lapse.begin <= at && at <= lapse.end) expired = std::min(hold.valid_until, lapse.begin);
   return expired;
+}
+
+/// A real library has renewed its key without reporting it, so the validity time that it stated says nothing.
+bool renews_silently(const CauseIndex& run, const Hold& hold, TrueTime at) {
+  if (!hold.extended.empty() || !hold.not_extended.empty()) return false;
+  const auto is_renewed = [&hold](const KeyLease* key) {
+    return !key->retimed.empty() && key->retimed.back() > *hold.granted && key->life.end > hold.valid_until;
+  };
+  const std::vector<const KeyLease*> keys = run.keys_of(hold, at);
+  if (std::none_of(keys.begin(), keys.end(), is_renewed)) return false;
+  const auto requests = run.sent_by(hold.client, {TrueTime(), *hold.granted});
+  return std::any_of(requests.begin(), requests.end(),
+                     [](const Fact* request) { return is_connect_request(*request); });
 }
 
 /// A holder whose lease or session ended at `expired`, and which was still in the critical section at `at`.
@@ -370,13 +384,20 @@ std::optional<Cause> unnoticed_loss(const CauseIndex& run, const Hold& first, co
   return Cause{is_session ? Mechanism::session_ended : Mechanism::lease_overestimated, {end}};
 }
 
+/// A real library that has only begun to connect has nothing on the server.
+bool may_have_locked(const CauseIndex& run, const Hold& hold, TrueTime at) {
+  const auto requests = run.sent_by(hold.client, {hold.asked, at});
+  return std::any_of(requests.begin(), requests.end(),
+                     [](const Fact* request) { return !is_on_socket(*request) || is_lock_request(*request); });
+}
+
 /// No key was lost. Servers record none for some holders, such as all readers but the first.
 Cause granted_anyway(const CauseIndex& run, const Hold& first, const Hold& second, TrueTime at) {
   const std::vector<const KeyLease*> keys = run.keys_of(first, at), others = run.keys_of(second, at);
   if (keys.empty()) {
     for (const Condition* crash : run.conditions({first.asked, at}))
       if (crash->lost_memory && crash->span.begin >= first.asked && crash->span.end <= at && run.node_count() == 1 &&
-          run.has_role(crash->process, Role::node))
+          run.has_role(crash->process, Role::node) && may_have_locked(run, first, crash->span.begin))
         return {Mechanism::lost_in_restart,
                 {run.crash_as(*crash, "{who} {detail} at {at} and lost its data while {whom} held the lock",
                               first.client)}};
@@ -435,8 +456,9 @@ Cause cause_of_overlap(const CauseIndex& run, const Hold& one, const Hold& other
   for (const Hold* suspect : suspects)
     // A later holder whose clock jumped ahead only takes its own lease for expired.
     if (const std::optional<TrueTime> expired = lapse_before(*suspect, at);
-        expired && (suspect == &first || run.clock_gain(suspect->client, run.trace.facts()[suspect->grant_fact].clock,
-                                                        {suspect->asked, at}) < 1s))
+        expired && !renews_silently(run, *suspect, at) &&
+        (suspect == &first ||
+         run.clock_gain(suspect->client, run.trace.facts()[suspect->grant_fact].clock, {suspect->asked, at}) < 1s))
       return completed(lapsed_lease(run, *suspect, rival_of(suspect), *expired, at), suspect);
   for (const Hold* suspect : suspects)
     if (std::optional<Cause> cause = unnoticed_loss(run, *suspect, rival_of(suspect), at))

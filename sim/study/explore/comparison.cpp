@@ -93,7 +93,7 @@ class Reference::Comparison {
     // A token that is wrong violates token_order too, which this variant cannot share.
     if (finding_.failure.mechanism == Mechanism::expired_when_granted && reference_.lock_->fencing)
       all.push_back(Variant::without_token);
-    if (reference_.library_->has_endless_lease &&
+    if (reference_.library_->renews_after && !own_.algorithm.extension &&
         std::any_of(own_.clients.begin(), own_.clients.end(), leaves_on_failed_renewal))
       all.push_back(Variant::until_expiry);
     return all;
@@ -379,6 +379,8 @@ bool Reference::fails_elsewhere(const Finding& finding, std::size_t faults, bool
     is_found = comparison.is_among(so_far.findings, faults >= options.menu.size());
   };
   for (const Comparison::Variant variant : comparison.variants()) {
+    // Elsewhere that one outlasts its lease while it waits for a store, which would excuse a missing loss signal.
+    if (variant == Comparison::Variant::until_expiry) continue;
     const auto search_in = [&](const Scenario& scenario) {
       runs = 0;
       if (!is_found) search(comparison.with_reference(scenario, variant), options);

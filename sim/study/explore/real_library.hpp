@@ -2,6 +2,8 @@
 #pragma once
 
 #include <optional>
+#include <string>
+#include <vector>
 
 #include "sim/story/run.hpp"
 
@@ -11,8 +13,12 @@ struct RealLibrary {
   bool needs_majority = false;
   /// It states no end of the validity time, and reports a loss when it sees fit.
   bool has_endless_lease = false;
-  /// With an endless lease: how long after the grant it first renews its key.
+  /// How long after the grant it first renews its key.
   std::optional<Duration> renews_after{};
+  /// Of its key, which need not be the scenario's.
+  std::optional<Duration> ttl{};
+  /// Sentences about what is likely a mistake in the lock file or the scenario.
+  std::vector<std::string> warnings{};
 };
 
 /// Nothing: the scenario's lock is not that of --lock-command.

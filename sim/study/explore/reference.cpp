@@ -50,6 +50,12 @@ void add_guarantees(const Scenario& base, const std::optional<RealLibrary>& libr
         std::chrono::floor<std::chrono::milliseconds>(std::min(*library->renews_after, ttl / 5 * 4))};
 }
 
+/// Such a reference would share every failure.
+bool has_two_holders_without_faults(Scenario scenario) {
+  scenario.faults.clear();
+  return violated_checks(run(scenario))[static_cast<std::size_t>(Check::mutual_exclusion)];
+}
+
 }  // namespace
 
 std::vector<LockOptions> usual_references(const LockOptions& lock) {
@@ -93,7 +99,10 @@ bool Reference::adopt(const LockOptions& lock) {
     Scenario theirs = with_reference(base_);
     const Run plain = run(theirs);
     blocks_ = analysis::find_blocking_lock(theirs).has_value();
-    if (!blocks_ || options_.against || analysis::find_blocking_lock(base_)) {
+    const bool is_worse =
+        (blocks_ && !analysis::find_blocking_lock(base_)) ||
+        (library_ && has_two_holders_without_faults(theirs) && !has_two_holders_without_faults(base_));
+    if (!is_worse || options_.against) {
       has_idle_tail_ = has_idle_tail(theirs, plain);
       Timing timing = options_.timing;
       timing.moves_starts = true;  // the reference's retries have another phase

@@ -187,6 +187,8 @@ std::string Report::file_of_incident(std::size_t index) const {
 std::vector<std::string> Report::summary() const {
   const analysis::Verdict found = verdict();
   std::vector<std::string> lines = {headline_of(search, found)};
+  if (lines.front().starts_with("the ")) lines.front().front() = 'T';
+  for (const std::string& warning : search.result.warnings) lines.push_back("Warning: " + warning);
   if (search.result.no_progress.empty() || search.result.runs() > 0)
     lines.insert(lines.end(), {timing_text(search.result), coverage_text(search.result)});
   if (std::string rest = remaining_text(search.result, seconds); !rest.empty()) lines.push_back(std::move(rest));

@@ -81,6 +81,7 @@ struct Result {
   bool is_reference = false;          ///< that is the scenario's lock itself
   /// Of the single faults, the pauses, crashes and partitions at the scenario's timing; no parents: not counted apart.
   Coverage common{};
+  std::vector<std::string> warnings{};  ///< RealLibrary::warnings
 
   void add(Finding finding);
   void add(Incident incident);

@@ -11,7 +11,6 @@
 #include <tuple>
 
 #include "algorithms/registry.hpp"
-#include "algorithms/user/user_locks.hpp"
 #include "sim/analysis/programs.hpp"
 #include "sim/child/lock_command.hpp"
 #include "sim/study/batch.hpp"
@@ -50,10 +49,10 @@ bool outlasts_its_lease(const Acquisition& one, const Scenario& scenario, const 
 }
 
 /// Long enough for a lease to expire after the last step, and for an orphaned lock to exceed its bound.
-Duration horizon_of(const Scenario& scenario, const Options& options) {
+Duration horizon_of(const Scenario& scenario, const Options& options, const std::optional<RealLibrary>& library) {
   if (options.horizon) return *options.horizon;
   if (scenario.jobs) return scenario.duration;  // a longer run has other jobs
-  Duration wait{0};
+  Duration wait = library && library->ttl ? 2 * std::min<Duration>(*library->ttl, 1h) : 0s;
   bool ends = true;
   for (const ClientSpec& client : scenario.clients) {
     const LockOptions& lock = scenario.algorithm_of(client);
@@ -82,8 +81,8 @@ Duration horizon_of(const Scenario& scenario, const Options& options) {
   return longer.duration;
 }
 
-Scenario with_horizon(Scenario scenario, const Options& options) {
-  scenario.duration = horizon_of(scenario, options);
+Scenario with_horizon(Scenario scenario, const Options& options, const std::optional<RealLibrary>& library) {
+  scenario.duration = horizon_of(scenario, options, library);
   scenario.expect = {};
   scenario.lesson = scenario.exercise = scenario.answer = "";
   return scenario;
@@ -135,7 +134,8 @@ class Search {
  public:
   Search(const Scenario& scenario, const Options& options)
       : options_(options),
-        base_(with_horizon(scenario, options)),
+        library_(observe_real_library(scenario)),
+        base_(with_horizon(scenario, options, library_)),
         base_run_(run(base_)),
         known_(findings_in(base_, base_run_, options)),
         targets_(base_, base_run_.trace, options.menu),
@@ -153,6 +153,7 @@ class Search {
     result_.observed = analysis::Observations(base_run_);
     result_.timing = retiming_.text();
     result_.keeps_starts = retiming_.lacks_movers();
+    if (library_) result_.warnings = library_->warnings;
     result_.reference = reference_.name();
     result_.is_reference = reference_.is_itself();
     for (Finding& finding : known_) finding.blame = reference_.blame_for(finding);
@@ -335,9 +336,7 @@ class Search {
              (options_.allows && !options_.allows(one, parent_run.trace));
     });
     const bool is_first_fault = parent.injection.count() == 0 && parent.timing == 0;
-    const std::size_t common = is_first_fault && slices == 1 && base_.algorithm.name == command_algorithm
-                                   ? put_common_kinds_first(placements)
-                                   : 0;
+    const std::size_t common = is_first_fault && slices == 1 && library_ ? put_common_kinds_first(placements) : 0;
     const auto is_likely = [](const Placement& one) { return one.rank() <= likely_rank; };
     const std::size_t likely =
         common > 0 ? common : static_cast<std::size_t>(std::count_if(placements.begin(), placements.end(), is_likely));
@@ -391,6 +390,7 @@ class Search {
   }
 
   const Options& options_;
+  const std::optional<RealLibrary> library_;
   const Scenario base_;
   const Run base_run_;
   std::vector<Finding> known_;
