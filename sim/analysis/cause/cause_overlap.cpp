@@ -1,7 +1,6 @@
 // Why two clients had one lock: which of them had lost it, and what kept that one from renewing or finishing in time.
 #include <utility>
 
-#include "algorithms/command/requests.hpp"
 #include "sim/analysis/cause/cause_index.hpp"
 #include "sim/service/list/words.hpp"
 
@@ -17,6 +16,13 @@ std::optional<TrueTime> lapse_before(const Hold& hold, TrueTime at) {
   return expired;
 }
 
+/// Only those open sockets.
+bool is_real_library(const CauseIndex& run, const Hold& hold) {
+  const auto requests = run.sent_by(hold.client, {TrueTime(), *hold.granted});
+  return std::any_of(requests.begin(), requests.end(),
+                     [](const Fact* request) { return name_of(request->operation) == "TCP connect"; });
+}
+
 /// A real library has renewed its key without reporting it, so the validity time that it stated says nothing.
 bool renews_silently(const CauseIndex& run, const Hold& hold, TrueTime at) {
   if (!hold.extended.empty() || !hold.not_extended.empty()) return false;
@@ -24,10 +30,7 @@ bool renews_silently(const CauseIndex& run, const Hold& hold, TrueTime at) {
     return !key->retimed.empty() && key->retimed.back() > *hold.granted && key->life.end > hold.valid_until;
   };
   const std::vector<const KeyLease*> keys = run.keys_of(hold, at);
-  if (std::none_of(keys.begin(), keys.end(), is_renewed)) return false;
-  const auto requests = run.sent_by(hold.client, {TrueTime(), *hold.granted});
-  return std::any_of(requests.begin(), requests.end(),
-                     [](const Fact* request) { return is_connect_request(*request); });
+  return std::any_of(keys.begin(), keys.end(), is_renewed) && is_real_library(run, hold);
 }
 
 /// A holder whose lease or session ended at `expired`, and which was still in the critical section at `at`.
@@ -388,7 +391,8 @@ std::optional<Cause> unnoticed_loss(const CauseIndex& run, const Hold& first, co
 bool may_have_locked(const CauseIndex& run, const Hold& hold, TrueTime at) {
   const auto requests = run.sent_by(hold.client, {hold.asked, at});
   return std::any_of(requests.begin(), requests.end(),
-                     [](const Fact* request) { return !is_on_socket(*request) || is_lock_request(*request); });
+                     [](const Fact* request) { return words_of(request->operation).use == Use::locking; }) ||
+         !is_real_library(run, hold);
 }
 
 /// No key was lost. Servers record none for some holders, such as all readers but the first.
