@@ -16,7 +16,7 @@ std::optional<TrueTime> lapse_before(const Hold& hold, TrueTime at) {
   return expired;
 }
 
-/// Only those open sockets.
+/// Only a real library opens sockets.
 bool is_real_library(const CauseIndex& run, const Hold& hold) {
   const auto requests = run.sent_by(hold.client, {TrueTime(), *hold.granted});
   return std::any_of(requests.begin(), requests.end(),

@@ -126,9 +126,9 @@ std::string summary_of(const Explanation& explanation) {
       (remedy.effect == Effect::other_failure ? different : inconclusive).push_back(remedy.what);
     }
   }
-  if (explanation.failure.mechanism == Mechanism::uncaught_exception)
-    return "Handle this error in the library or around it; the lock's settings were not varied.";
-  std::string text;
+  const bool is_uncaught = explanation.failure.mechanism == Mechanism::uncaught_exception;
+  std::string text = is_uncaught ? "Handle this error, in the library or around it." : "";
+  has_remedy = has_remedy || is_uncaught;
   if (!has_remedy && explanation.is_complete)
     text = explanation.remedies.empty() ? "No remedy was tried: none of the known ones fits this lock and cause."
                                         : "No remedy was found among those tried.";
