@@ -159,13 +159,14 @@ void write_scope(TextPage& page, const Exploration& search, const analysis::Verd
                   as_run.faults.empty() ? "" : ", its own " + count_of(as_run.faults.size(), "fault"), as_run.seed,
                   result.is_shuffled ? "; program points in random order, since there are many" : ""));
   if (search.options.compares && result.violations() > 0)
-    page.hanging(
-        "reference  ",
-        result.reference.empty() ? "none has this lock's guarantees; choose one with --against"
-        : result.is_reference
-            ? "this is the reference lock; compare another with --against"
-            : result.reference + ", under the same faults at about the same points" +
-                  (lock.name == command_algorithm ? "; for a late reply to an acquire, also without a timeout" : ""));
+    page.hanging("reference  ", result.reference.empty() ? "none has this lock's guarantees; choose one with --against"
+                                : result.is_reference
+                                    ? "this is the reference lock; compare another with --against"
+                                    : result.reference + ", under the same faults at about the same points" +
+                                          (lock.name == command_algorithm
+                                               ? "; where that applies, also without a timeout for an acquire, "
+                                                 "or working on until expiry after a failed renewal"
+                                               : ""));
   page.hanging("lock loss  ", describe_lock_loss(as_run));
 }
 
