@@ -60,6 +60,8 @@ struct Algorithm {
   /// Used instead of `make` if set; it may capture. Runs on several threads call it at once.
   std::function<std::unique_ptr<Lock>(const LockOptions& options, const LockPlace& place)> factory = {};
   bool grants_once = false;  ///< no lock: after a release it refuses everybody, on purpose
+  /// The release of its library that it was compared with on real servers (docs/validation.md); empty: none.
+  std::string_view confirmed_with = {};
 
   bool uses(std::string_view option) const;
 };

@@ -66,15 +66,19 @@ void FaultInjector::saw(const Fact& fact) {
   for (const std::size_t index : watching_) {
     Armed& armed = faults_[index];
     if (!matches(*armed.fault.when, fact)) continue;
-    if (++armed.matched != armed.fault.when->nth) continue;
-    const Duration after = armed.delays.duration(armed.fault.after);
-    const bool at_once = after == Duration(0) && !ends_process(armed.fault.kind);
-    Action action{index, false, armed.fault.processes};
-    if (at_once)
-      begin(action);
-    else
-      schedule(after, std::move(action));
+    if (++armed.matched == armed.fault.when->nth) trigger(index);
   }
+}
+
+void FaultInjector::trigger(std::size_t index) {
+  Armed& armed = faults_[index];
+  const Duration after = armed.delays.duration(armed.fault.after);
+  const bool at_once = after == Duration(0) && !ends_process(armed.fault.kind);
+  Action action{index, false, armed.fault.processes};
+  if (at_once)
+    begin(action);
+  else
+    schedule(after, std::move(action));
 }
 
 void FaultInjector::schedule_next(std::size_t index, Duration from_now) {

@@ -34,6 +34,8 @@ class FaultInjector : public Recorder::Watcher {
   TrueTime first_begin(std::size_t index) const { return faults_[index].first_begin; }
 
   void saw(const Fact& fact) override;
+  /// As if the fact that this fault waits for had just been recorded.
+  void trigger(std::size_t index);
 
  private:
   struct Armed {  // a fault and what it draws from

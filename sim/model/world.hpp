@@ -54,6 +54,7 @@ class World : private ChoiceContext {
   void add_faults(std::vector<Fault> faults);
   /// Needs: a fault was added.
   const FaultInjector& faults() const { return *faults_; }
+  FaultInjector& faults() { return *faults_; }
 
   /// Makes the order within an instant a choice: drawn from the seed, or first come first served unless an oracle or a
   /// record says otherwise. Before running.

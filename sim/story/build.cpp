@@ -101,6 +101,7 @@ struct BuiltWorld::Parts {
   Fault resolve(const FaultSpec& spec);
 
   const Scenario& scenario;
+  Substitutes substitutes;
   Hosts hosts;
   ByName<ProcessId> processes;
   ByName<Resource> resources;
@@ -115,8 +116,13 @@ struct BuiltWorld::Parts {
 };
 
 BuiltWorld::BuiltWorld(const Scenario& scenario, std::uint64_t seed, bool traced, Oracle* oracle)
+    : BuiltWorld(scenario, seed, traced, oracle, {}) {}
+
+BuiltWorld::BuiltWorld(const Scenario& scenario, std::uint64_t seed, bool traced, Oracle* oracle,
+                       const Substitutes& substitutes)
     : parts_(std::make_unique<Parts>(scenario, seed, traced)) {
   Parts& parts = *parts_;
+  parts.substitutes = substitutes;
   Choices& choices = parts.world.choices();
   choices.set_overrides(scenario.choices);
   if (oracle != nullptr) {
@@ -136,7 +142,7 @@ BuiltWorld::~BuiltWorld() = default;
 World& BuiltWorld::world() { return parts_->world; }
 
 void BuiltWorld::Parts::add_servers() {
-  installation = service_of(scenario).install(scenario, world);
+  installation = (substitutes.install != nullptr ? substitutes.install : service_of(scenario).install)(scenario, world);
   for (std::size_t i = 0; i < scenario.nodes.size(); ++i) {
     const NodeSpec& node = scenario.nodes[i];
     const NodeId id = world.add_server(
@@ -277,7 +283,7 @@ void BuiltWorld::Parts::add_clients() {
     if (auto router = installation->router(spec.name)) client.set_router(std::move(router));
     steps.push_back(bind(spec.does));
     const LockOptions& lock = scenario.algorithm_of(spec);
-    const Algorithm* algorithm = find_algorithm(lock.name);
+    const Algorithm* algorithm = substitutes.lock != nullptr ? substitutes.lock : find_algorithm(lock.name);
     if (algorithm == nullptr) throw RunError("there is no lock \"" + lock.name + "\"");
     if (const ServerDeath death = server_death_of(scenario, spec, *algorithm); death != ServerDeath::unnoticed)
       world.network().tell_of_deaths(client.id(), death, spec.reconnect, spec.name);

@@ -8,12 +8,22 @@
 
 namespace lockstep {
 
+struct Algorithm;
+class Installation;
+
+/// What a world has instead of the scenario's lock and the service on its nodes.
+struct Substitutes {
+  const Algorithm* lock = nullptr;
+  std::unique_ptr<Installation> (*install)(const Deployment&, World&) = nullptr;
+};
+
 /// A world and what its clients' programs need to stay alive with it.
 class BuiltWorld {
  public:
   /// `oracle` answers the choices that the scenario does not, those of the wiring included; nullptr: the seed does.
   /// Needs: a scenario without problems, which outlives this, as does the oracle.
   BuiltWorld(const Scenario& scenario, std::uint64_t seed, bool traced, Oracle* oracle = nullptr);
+  BuiltWorld(const Scenario& scenario, std::uint64_t seed, bool traced, Oracle* oracle, const Substitutes& substitutes);
   ~BuiltWorld();
 
   World& world();

@@ -83,6 +83,7 @@ struct Run {
   std::vector<Choice> choices;  ///< with an oracle: the answers that were not the usual ones
   Bounds bounds{};              ///< by which it was checked
   std::vector<TrueTime> fault_begins{};  ///< when each of the scenario's faults first fired; TrueTime::max(): never
+  bool is_real = false;  ///< of `lockstep confirm`: the lock and its servers were real processes
 };
 
 /// Runs a validated scenario once.

@@ -14,7 +14,8 @@
 //   144 - 191  SQL databases
 //   192 - 207  Raft: messages between its servers
 //   208 - 215  Chubby
-//   216 - 223  WLock
+//   216 - 220  WLock
+//   221 - 223  real servers: wire_operations.hpp
 //   224 - 255  Redis: what lock libraries send
 #pragma once
 

@@ -6,6 +6,7 @@
 #include "sim/raft/words.hpp"
 #include "sim/service/list/services.hpp"
 #include "sim/trace/store_operations.hpp"
+#include "sim/trace/wire_operations.hpp"
 
 namespace lockstep {
 namespace {
@@ -21,12 +22,18 @@ constexpr OperationWords store_operations[] = {
     {store::op::decrement,    "decrement",        Use::request, "decrement {resource} if positive"},
     {store::op::raise_fence,  "raise fence",      Use::request, "raise the fence of {resource} to {token:number}"},
 };
+constexpr OperationWords wire_operations[] = {
+    {wire::op::lock_request,  "lock request",     Use::message, "a request about {resource}"},
+    {wire::op::lock_reply,    "lock reply",       Use::message, "a reply about {resource}"},
+    {wire::op::other_data,    "TCP data",         Use::routine},
+};
 // clang-format on
 
 /// The rows of all services by number, so that a long trace is told quickly.
 struct Rows {
   Rows() {
     add(store_operations);
+    add(wire_operations);
     add(raft::words);
     for (const LockService* service : lock_services()) {
       add(*service->words);
@@ -104,7 +111,7 @@ bool is_routine(Operation operation) { return words_of(operation).use == Use::ro
 std::vector<Operation> all_operations() {
   std::vector<Operation> all;
   for (const OperationWords* row : rows().operations)
-    if (row != nullptr) all.push_back(row->operation);
+    if (row != nullptr && !wire::op::all.has(row->operation)) all.push_back(row->operation);
   return all;
 }
 

@@ -23,7 +23,7 @@ bool is_message(Operation operation);
 /// Whether it does so all the time: pictures leave it out.
 bool is_routine(Operation operation);
 
-/// All that there are, in the order of their numbers.
+/// All that a simulation has, in the order of their numbers.
 std::vector<Operation> all_operations();
 std::vector<FactKind> all_fact_kinds();
 
