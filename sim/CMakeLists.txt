@@ -83,6 +83,9 @@ if(LOCKSTEP_SANITIZE)
   set_target_properties(lockstep_picture PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)
 endif()
 
+# A run on real servers as a file, and beside its simulation. The browser has no use for it.
+lockstep_library(real_runs OPTIMISE -Og PARTS report/real LINKS lockstep::exports)
+
 # The failures of a run by root cause, shrunk and explained.
 lockstep_library(counterexample OPTIMISE -Og PARTS study/counterexample LINKS lockstep::studies)
 
@@ -108,7 +111,7 @@ lockstep_library(sweeps OPTIMISE -Og FOLDERS study/sweep study/matrix study/rank
 
 # All other commands.
 lockstep_library(later_commands OPTIMISE -Og PARTS program/later LINKS lockstep::commands lockstep::course lockstep::sweeps
-                 lockstep::classroom)
+                 lockstep::real_runs lockstep::classroom)
 add_executable(lockstep program/lockstep_main.cpp)
 target_link_libraries(lockstep PRIVATE lockstep::later_commands)
 lockstep_optimise(-Og lockstep lockstep-plain)

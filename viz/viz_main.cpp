@@ -12,6 +12,8 @@
 #include "sim/program/commands.hpp"
 #include "sim/program/run_program.hpp"
 #include "sim/program/scenario_files.hpp"
+#include "sim/report/real/parting.hpp"
+#include "sim/report/real/run_file.hpp"
 #include "sim/story/format/lessons.hpp"
 #include "sim/study/choose_form/form_link.hpp"
 #include "sim/study/course/course.hpp"
@@ -30,7 +32,7 @@ namespace {
 
 struct Options {
   lockstep::viz::ScreenshotOptions shot;
-  std::string size, theme = "dark", at, html;
+  std::string size, theme = "dark", at, html, real;
   bool key_table = false;
   float scale = 0;
 };
@@ -51,6 +53,20 @@ int run_export(const std::vector<std::string>& arguments, const char* called_as)
                                                 .commands = lockstep::all_commands(),
                                                 .export_run = lockstep::export_run,
                                                 .draw_png = lockstep::viz::still_png});
+}
+
+/// False: it has said what is wrong.
+bool read_real_run(const std::string& path, lockstep::viz::ScreenshotOptions& shot) {
+  using namespace lockstep;
+  const auto scenarios = read_scenarios({shot.scenario}, standard_console());
+  if (!scenarios) return false;
+  real::ReadRun read = real::read_run_file(path, scenarios->front());
+  if (!read.run) {
+    refuse(read.problem);
+    return false;
+  }
+  shot.real = {std::make_shared<const picture::Recording>(scenarios->front(), std::move(*read.run)), real::parting_of};
+  return true;
 }
 
 int run_viewer(Options& options, const char* called_as) {
@@ -93,6 +109,11 @@ int run_viewer(Options& options, const char* called_as) {
     if (!found.problems.empty() || found.files.empty()) return 2;
     shot.scenario = found.files.front();
   }
+  if (!options.real.empty()) {
+    if (shot.scenario.empty() || is_link || !shot.view.empty())
+      return refuse("--real needs the scenario file that confirm --out wrote beside it, and no link or view file");
+    if (!read_real_run(options.real, shot)) return 2;
+  }
   shot.catalogue = lockstep::catalogue_folder(lockstep::folder_of_this_program(called_as));
   if (shot.course.empty()) shot.course = (std::filesystem::path(shot.catalogue) / "../courses/locks").lexically_normal();
   if (shot.shows_course)
@@ -116,6 +137,7 @@ int run_viewer(Options& options, const char* called_as) {
   WindowOptions window;
   window.scenario = shot.scenario;
   window.view = shot.view;
+  window.real = shot.real;
   window.font = shot.font;
   window.theme = shot.theme;
   window.catalogue = shot.catalogue;
@@ -153,6 +175,8 @@ int lockstep::viz::viewer_main(int argc, char** argv) {
       ->type_name("S");
   app.add_option("--at", options.at, "Initial cursor time")->type_name("TIME");
   app.add_option("--view,--open", options.shot.view, "Open a saved view file")->type_name("FILE");
+  app.add_option("--real", options.real, "Compare with this real run of the scenario, from lockstep confirm --out")
+      ->type_name("FILE");
   app.add_option("--theme", options.theme, "dark or light")->type_name("NAME");
   app.add_option("--font", options.shot.font, "A font file to use instead of Inter")->type_name("FILE");
   app.add_option("--gui-script", options.shot.script, "Play named actions and gestures from a file, without a window")

@@ -91,6 +91,22 @@ bool is_relevant(Check check, CheckStatus status, const Scenario& scenario) {
   }
 }
 
+/// What a real run cannot show has not held.
+void exclude_unobserved(const Run& run, const Observations& observed, Verdict& verdict) {
+  const std::span<const Fact> facts = run.trace.facts();
+  const bool lacks_validity = std::any_of(facts.begin(), facts.end(), [](const Fact& fact) {
+    return (fact.kind == FactKind::granted || fact.kind == FactKind::extended) && fact.value == never_ends;
+  });
+  for (CheckVerdict& one : verdict.checks) {
+    if (one.status == CheckStatus::violated) continue;
+    if (one.check == Check::lease_overlap && lacks_validity)
+      one.reason = "the library gave no validity time";
+    else if (one.check == Check::raft_safety || (one.check == Check::foreign_release && !observed.has(Observation::lock_key)))
+      one.reason = "not observed on these real servers";
+    if (!one.reason.empty()) one.status = CheckStatus::not_exercised;
+  }
+}
+
 /// "bob and carol never acquired "job"", "bob is still waiting ...".
 void add_unserved_clients(const Scenario& scenario, const Run& run, std::vector<std::string>& caveats) {
   const std::vector<const Acquisition*> unserved = unserved_attempts(scenario, run);
@@ -187,6 +203,7 @@ Verdict verdict_of(const Scenario& scenario, const Run& run) {
   const Observations observed(run);
   Verdict verdict = verdict_of(
       scenario, Basis{.violated = violated_checks(run), .observed = observed, .has_failure = !run.violations.empty()});
+  if (run.is_real) exclude_unobserved(run, observed, verdict);
   if (observed.lacks_grant())
     verdict.caveats = {std::string(no_grant)};
   else
@@ -197,7 +214,9 @@ Verdict verdict_of(const Scenario& scenario, const Run& run) {
                                           words_of(run.trace.end() - hung->release_started.at)));
   add_unfired_faults(scenario, run, verdict.caveats);
 
-  verdict.conclusion = conclusion_of(run.trace, run.history, run.violations);
+  // With the history, it names the cause of a stuck lock, for which a real run has too few facts.
+  verdict.conclusion =
+      run.is_real ? conclusion_of(run.trace, run.violations) : conclusion_of(run.trace, run.history, run.violations);
   if (run.violations.empty() && !verdict.caveats.empty()) {
     const bool is_bare = verdict.conclusion == "No violation.";
     verdict.conclusion.pop_back();

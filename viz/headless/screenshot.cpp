@@ -17,6 +17,7 @@ int take_screenshot(const ScreenshotOptions& options) {
   Robot robot(pixels(options.width), pixels(options.height), options.scale, find_fonts(options.font));
   robot.model().theme = options.theme;
   robot.model().catalogue = options.catalogue;
+  robot.model().real = options.real;
   robot.model().course = options.course;
   if (options.shows_course) robot.session().open_course("");
   if (!options.scenario.empty()) robot.open(options.scenario);

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "sim/report/picture/look.hpp"
+#include "viz/shell/model.hpp"
 #include "viz/shell/picture_names.hpp"
 
 namespace lockstep::viz {
@@ -22,6 +23,7 @@ struct ScreenshotOptions {
   std::string course;             ///< its folder
   bool shows_course = false;
   bool shows_choose = false;
+  RealRun real;
   Theme theme = Theme::dark;
 };
 

@@ -1,5 +1,5 @@
-// A second run under the first, on the same axis: the run before, another algorithm under the same weather, or another
-// seed; and where the two part.
+// A second run under the first, on the same axis: the run before, another algorithm under the same weather, another
+// seed, or the real run; and where the two part.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -57,6 +57,17 @@ class ComparePanel final : public Panel {
               "",
               [this](Model& model, const std::string& argument) { with_seed(model, argument); },
               "[SEED]"});
+    list.add({"compare.real",
+              "Compare with the real run",
+              {},
+              "",
+              [this](Model& model, const std::string&) {
+                if (model.real.recording == nullptr)
+                  model.notice = "no real run: open one with lockstep view --real";
+                else
+                  open("real", model.real.recording, "real run");
+              },
+              ""});
     list.add({"compare.close",
               "Close the comparison",
               {},
@@ -69,7 +80,9 @@ class ComparePanel final : public Panel {
     if (model.recording != shown_) {
       shown_ = model.recording;
       // Against the run before: it moves on with the edits. Another scenario: nothing to compare with.
-      if (model.ghost == nullptr)
+      if (model.ghost == nullptr && model.real.recording != nullptr)
+        open("real", model.real.recording, "real run");
+      else if (model.ghost == nullptr)
         is_open_ = false;
       else if (kind_ == "before")
         other_ = model.ghost;
@@ -82,7 +95,10 @@ class ComparePanel final : public Panel {
         model.notice = made->problem;
     }
     if (changed_ && is_open_ && other_ != nullptr && model.has_run()) {
-      difference_ = compare(told(*other_), told(*model.recording), kind_ == "before" ? "before" : "below");
+      if (kind_ == "real")
+        difference_ = {.turn = model.real.parting(model.trace(), other_->trace())};
+      else
+        difference_ = compare(told(*other_), told(*model.recording), kind_ == "before" ? "before" : "below");
       changed_ = false;
     }
   }
@@ -121,14 +137,28 @@ class ComparePanel final : public Panel {
     return names;
   }
 
+  static void draw_verdict(const char* whose, const Recording& recording, Ui& ui) {
+    ui.words(whose + recording.conclusion, Face::strong, recording.verdict.passed() ? ui.look.ink : ui.look.danger_text);
+  }
+
   void draw_choice(const Model& model, Ui& ui) {
-    ui.words(fmt::format("Violations below ({}): {}; above: {}", label_, other_ ? other_->run.violations.size() : 0,
-                         model.recording->run.violations.size()),
-             Face::strong, ui.look.ink);
+    if (kind_ == "real") {
+      draw_verdict("Above, simulated: ", *model.recording, ui);
+      draw_verdict("Below, real run: ", *other_, ui);
+    } else {
+      ui.words(fmt::format("Violations below ({}): {}; above: {}", label_, other_ ? other_->run.violations.size() : 0,
+                           model.recording->run.violations.size()),
+               Face::strong, ui.look.ink);
+    }
+    if (model.real.recording != nullptr) {
+      if (chip(ui, "compare/real", "real run", kind_ == "real")) ui.ask("compare.real");
+      beside(ui, "previous run");
+    }
     if (chip(ui, "compare/before", "previous run", kind_ == "before")) ui.ask("compare.before");
     beside(ui, "another seed");
     if (chip(ui, "compare/seed", "another seed", kind_ == "seed")) ui.ask("compare.seed");
     for (const std::string& algorithm : choices(model.recording->scenario.algorithm.name)) {
+      if (kind_ == "real") break;  // the lanes need the room
       beside(ui, "\u2713 " + algorithm);
       if (chip(ui, "compare/" + algorithm, algorithm, kind_ == algorithm)) ui.ask("compare.algorithm", algorithm);
     }

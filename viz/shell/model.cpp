@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <iterator>
 #include <utility>
 
 #include "sim/analysis/index/wording.hpp"
@@ -37,6 +38,14 @@ Scale best_scale(const Recording& recording) {
 
 void Model::rebuild_axis() {
   axis = recording->scene.axis(scale);
+  if (real.recording == nullptr || hides_end()) return;
+  // With room for the events of both runs.
+  const Scene &one = recording->scene, &other = real.recording->scene;
+  const auto instants = scale == Scale::compressed ? &Scene::beats : &Scene::points;
+  std::vector<std::int64_t> both;
+  std::set_union((one.*instants).begin(), (one.*instants).end(), (other.*instants).begin(), (other.*instants).end(),
+                 std::back_inserter(both));
+  axis = Axis(scale, 0, std::max(one.end, other.end), both, std::max(one.typical_flight, other.typical_flight));
 }
 
 /// Another part of the same run.
@@ -78,12 +87,14 @@ void Model::show(RecordingPtr next) {
   whole = nullptr;
   recording = std::move(next);
   drop_ghost();
+  if (real.recording != nullptr && real.recording->scenario.file != recording->scenario.file) real = {};
   status = Status::showing;
   problems.clear();
   ++version;
   scale = best_scale(*recording);
   rebuild_axis();
-  view.fit_story(axis, axis.position(static_cast<double>(recording->scene.last_act)));
+  const std::int64_t last_act = std::max(recording->scene.last_act, real.recording ? real.recording->scene.last_act : 0);
+  view.fit_story(axis, axis.position(static_cast<double>(last_act)));
   if (is_editing) begin_editing();
   scroll = 0;
   lane.reset();

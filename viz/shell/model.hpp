@@ -45,6 +45,13 @@ struct FolderEntry {
   bool is_folder = false;
 };
 
+/// A run of `lockstep confirm`, to be shown below the simulation.
+struct RealRun {
+  RecordingPtr recording;  ///< null: there is none
+  /// Where the two part, in a sentence. A pointer, so that the browser's module does without the function.
+  std::string (*parting)(const Trace& simulated, const Trace& real) = nullptr;
+};
+
 enum class Status : std::uint8_t { empty, loading, showing, failed };
 
 struct Model {
@@ -57,6 +64,7 @@ struct Model {
   RecordingPtr whole;                           ///< while its end is hidden: the run that `recording` begins; else null
   RecordingPtr ghost;                           ///< an earlier run behind it; may be null
   std::optional<std::size_t> first_difference;  ///< the fact at which the recording leaves the ghost
+  RealRun real;                                 ///< until another scenario is shown
 
   // Where the reader is.
   Scale scale = Scale::linear;

@@ -109,11 +109,13 @@ class Window {
       session_ = &session;
       app.model.theme = options_.theme;
       app.model.catalogue = options_.catalogue;
+      app.model.real = options_.real;
       app.model.course = options_.course;
       session.keep_state_in(state_folder().string());
       if (options_.shows_course) session.open_course("");
       if (!options_.view.empty()) session.open(options_.view);
-      if (!options_.shows_course && !options_.shows_choose && is_first_visit()) app.perform("tour.start");
+      if (!options_.shows_course && !options_.shows_choose && !options_.real.recording && is_first_visit())
+        app.perform("tour.start");
       if (!options_.scenario.empty()) session.open(options_.scenario);
       app.model.shows_choose |= options_.shows_choose;
       loop(app, session);

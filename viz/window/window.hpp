@@ -5,6 +5,7 @@
 #include <string>
 
 #include "sim/report/picture/look.hpp"
+#include "viz/shell/model.hpp"
 #include "viz/shell/picture_names.hpp"
 
 namespace lockstep::viz {
@@ -18,6 +19,7 @@ struct WindowOptions {
   bool shows_course = false;
   bool shows_choose = false;
   std::optional<float> scale;  ///< instead of what the screen says
+  RealRun real;
   Theme theme = Theme::dark;
 };
 

@@ -14,7 +14,8 @@ namespace lockstep::exports {
 
 class Narrator {
  public:
-  explicit Narrator(const Trace& trace);
+  /// `is_real`: the trace is of a real run, in which a lease without an end may have one that nobody was told.
+  explicit Narrator(const Trace& trace, bool is_real = false);
 
   /// Needs: `index` is below the number of facts.
   std::string phrase(std::size_t index) const;
@@ -42,6 +43,7 @@ class Narrator {
   std::string reading(ClockKind clock, std::int64_t value) const;
 
   const Trace& trace_;
+  bool is_real_;
   TokenNames tokens_;
   WallNames wall_;
   std::map<std::pair<MessageId, ProcessId>, std::size_t> sent_;  // by number and sender

@@ -11,6 +11,7 @@
 #include "sim/program/scenario_files.hpp"
 #include "sim/program/export_run.hpp"
 #include "sim/program/output_file.hpp"
+#include "sim/report/real/run_file.hpp"
 #include "sim/story/format/suggestion.hpp"
 #include "sim/story/program_name.hpp"
 
@@ -32,6 +33,7 @@ constexpr const char* export_examples =
     "  lockstep export fencing --for slide --out slide.png   large type, 16:9, key events only\n"
     "  lockstep export fencing --for handout                 A4, black on white\n"
     "  lockstep export fencing --format text | less\n"
+    "  lockstep export out/scenario.json --real out/real.jsonl --out real.html\n"
     "  lockstep export scenario.json --format perfetto --out scenario.json.trace --until 5s";
 
 struct ExportOptions {
@@ -39,6 +41,7 @@ struct ExportOptions {
   std::string format;
   std::string out;
   std::string occasion;
+  std::string real;
   std::shared_ptr<RunOptionTexts> run;
 };
 
@@ -98,6 +101,7 @@ std::vector<std::string> arguments_of(const ExportOptions& options) {
   add("--format", options.format);
   add("--out", options.out);
   add("--for", options.occasion);
+  add("--real", options.real);
   add("--seed", options.run->seed);
   add("--until", options.run->until);
   for (const std::string& change : options.run->with) add("--with", change);
@@ -110,17 +114,24 @@ int export_command(const ExportOptions& options, const CommandContext& context) 
   if (!parsed.error.empty()) return refuse(console, "export", parsed.error);
   const Wanted wanted = wanted_by(options);
   if (!wanted.error.empty()) return refuse(console, "export", wanted.error);
+  if (!options.real.empty() && (parsed.options.seed || parsed.options.until || !parsed.changes.empty()))
+    return refuse(console, "export", "--seed, --until and --with change a simulation; the run of --real is over");
 
   const std::optional<Scenario> scenario = read_one_scenario(options.path, context, parsed.changes);
   if (!scenario) return bad_input;
   if (!options.out.empty() && is_same_file(options.out, scenario->file))
     return refuse(console, "export", "--out would overwrite the scenario " + quote(options.out));
+  if (!options.out.empty() && !options.real.empty() && is_same_file(options.out, options.real))
+    return refuse(console, "export", "--out would overwrite the real run " + quote(options.out));
   if (wanted.format == ExportFormat::png && !context.draw_png)
     return become_viewer(context, "export", arguments_of(options), "--out timeline.svg writes the same timeline as SVG");
 
   set_replay_hint(
       program_name() + fmt::format(" run {} --seed {}", scenario->file + lock_command_flag(), parsed.options.seed.value_or(scenario->seed)));
-  const Run done = run(*scenario, parsed.options);
+  const real::ReadRun read = options.real.empty() ? real::ReadRun{run(*scenario, parsed.options), ""}
+                                                  : real::read_run_file(options.real, *scenario);
+  if (!read.run) return refuse(console, "export", read.problem);
+  const Run& done = *read.run;
   const std::string content = wanted.format == ExportFormat::png
                                   ? context.draw_png(*scenario, done, wanted.occasion)
                                   : export_run(*scenario, done, wanted.format, wanted.occasion);
@@ -135,7 +146,7 @@ int export_command(const ExportOptions& options, const CommandContext& context) 
     return as_expected;
   }
   // Who asks for nothing in particular gets a picture to look at.
-  const std::string file = scenario->name + (options.occasion.empty() ? "" : "-" + options.occasion) + ".svg";
+  const std::string file = scenario->name + (done.is_real ? "-real" : "") + (options.occasion.empty() ? "" : "-" + options.occasion) + ".svg";
   if (const std::optional<std::string> failed = write_file(file, content)) return refuse(console, "export", *failed);
   console.out << "Wrote the timeline to " << file << " (open it in a browser). Other formats: --out " << scenario->name
               << ".png, .html, .mmd, ...\n";
@@ -156,6 +167,8 @@ Action add_export(CLI::App& app, const CommandContext& context) {
       ->type_name("F");
   command->add_option("--out", options->out, "Write to this file instead of standard output")->type_name("OUT");
   command->add_option("--for", options->occasion, "Layout of the timeline: page, slide or handout")->type_name("WHAT");
+  command->add_option("--real", options->real, "Export this real run of the scenario, from confirm --out, instead")
+      ->type_name("FILE");
   options->run = add_run_options(*command);
   return [options, context] { return export_command(*options, context); };
 }

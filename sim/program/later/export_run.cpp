@@ -3,30 +3,46 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <stdexcept>
 
 #include "sim/report/exports/formats.hpp"
 #include "sim/report/picture/still.hpp"
+#include "sim/report/real/run_file.hpp"
 #include "sim/report/summary.hpp"
 #include "sim/report/telling/page_html.hpp"
 
 namespace lockstep {
+namespace {
 
-std::string export_run(const Scenario& scenario, const Run& run, ExportFormat format, picture::Occasion occasion) {
+/// The check of mutual exclusion takes a lease without a known end for one that has not expired, and says so.
+Run without_claims_about_unknown_leases(Run run) {
+  const std::span<const Acquisition> all = run.history.acquisitions();
+  if (std::any_of(all.begin(), all.end(), [](const Acquisition& one) { return one.granted && one.valid_until == never_ends; }))
+    for (Violation& violation : run.violations)
+      if (const std::size_t at = violation.text.rfind("; neither lease had expired"); at != std::string::npos)
+        violation.text = violation.text.substr(0, at) + ".";
+  return run;
+}
+
+std::string exported(const Scenario& scenario, const Run& run, ExportFormat format, picture::Occasion occasion) {
+  const std::string& title = scenario.title.empty() ? scenario.name : scenario.title;
   const ExportInput input{
       .trace = run.trace,
       .history = run.history,
       .violations = run.violations,
-      .title = scenario.title.empty() ? scenario.name : scenario.title,
+      .title = run.is_real ? "Real run: " + title : title,
       .question = scenario.question,
-      .subtitle = fmt::format("{}, seed {}, algorithm {}", scenario.name, run.seed, scenario.algorithm.name),
+      .subtitle = run.is_real ? scenario.name + ", with a real library and real servers"
+                              : fmt::format("{}, seed {}, algorithm {}", scenario.name, run.seed, scenario.algorithm.name),
       .conclusion = analysis::verdict_of(scenario, run).conclusion,
-      .cause = format == ExportFormat::text ? summarise_with_cause(scenario, run).cause : ""};
+      .cause = format == ExportFormat::text && !run.is_real ? summarise_with_cause(scenario, run).cause : "",
+      .is_real = run.is_real};
   switch (format) {
     case ExportFormat::text:
       return export_text(input);
     case ExportFormat::jsonl:
-      return export_jsonl(input);
+      return run.is_real ? real::run_file_text(input, scenario, run) : export_jsonl(input);
     case ExportFormat::perfetto:
       return export_perfetto(input);
     case ExportFormat::mermaid:
@@ -43,6 +59,13 @@ std::string export_run(const Scenario& scenario, const Run& run, ExportFormat fo
       return export_csv(input);
   }
   throw std::logic_error("a PNG is drawn by the viewer");
+}
+
+}  // namespace
+
+std::string export_run(const Scenario& scenario, const Run& run, ExportFormat format, picture::Occasion occasion) {
+  if (run.is_real) return exported(scenario, without_claims_about_unknown_leases(run), format, occasion);
+  return exported(scenario, run, format, occasion);
 }
 
 }  // namespace lockstep

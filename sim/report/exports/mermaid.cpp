@@ -21,6 +21,7 @@
 #include "sim/check/words.hpp"
 #include "sim/report/exports/formats.hpp"
 #include "sim/service/list/words.hpp"
+#include "sim/trace/wire_operations.hpp"
 
 namespace lockstep {
 namespace {
@@ -95,12 +96,14 @@ struct Line {
 class Diagram {
  public:
   Diagram(const ExportInput& input, const MermaidLimits& limits)
-      : input_(input), trace_(input.trace), limits_(limits), story_(input.trace, input.history), narrator_(input.trace) {
+      : input_(input), trace_(input.trace), limits_(limits), story_(input.trace, input.history),
+        narrator_(input.trace, input.is_real) {
     find_choir();
   }
 
   std::string write() {
     add_requests();
+    add_wire_messages();
     add_notes();
     std::stable_sort(lines_.begin(), lines_.end(),
                      [](const Line& a, const Line& b) { return std::tie(a.at, a.order) < std::tie(b.at, b.order); });
@@ -244,6 +247,18 @@ class Diagram {
     votes.resize(lines_.size());
     for (const auto& [round, at] : rounds)
       lines_[at].text += fmt::format(": {} of {} succeeded", votes[at].second, votes[at].first);
+  }
+
+  /// Those of a real run stand alone: which request a reply answers, and how, is not known.
+  void add_wire_messages() {
+    for (const Trip& trip : story_.trips) {
+      if (!wire::op::all.has(trip.operation)) continue;
+      const char* arrow = trip.arrivals.empty() ? "-x" : trip.operation == wire::op::lock_reply ? "-->>" : "->>";
+      Line line = line_of(trip, arrow, trip.arrivals.empty() || is_late(trip) ? Need::turn : Need::message);
+      if (trip.arrivals.empty()) line.text += trip.lost ? " (lost)" : " (still in flight)";
+      if (is_late(trip)) line.text += fmt::format(" (in flight for {})", short_length(trip.arrivals.front() - trip.sent));
+      lines_.push_back(std::move(line));
+    }
   }
 
   Line line_of(const Trip& trip, const char* arrow, Need need) const {

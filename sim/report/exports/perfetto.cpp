@@ -19,6 +19,7 @@
 #include "sim/analysis/index/story.hpp"
 #include "sim/report/exports/formats.hpp"
 #include "sim/service/list/words.hpp"
+#include "sim/trace/wire_operations.hpp"
 
 namespace lockstep {
 namespace {
@@ -60,12 +61,13 @@ constexpr std::string_view title_of(Row row) {
 class Writer {
  public:
   explicit Writer(const ExportInput& input)
-      : input_(input), trace_(input.trace), story_(input.trace, input.history), narrator_(input.trace) {}
+      : input_(input), trace_(input.trace), story_(input.trace, input.history), narrator_(input.trace, input.is_real) {}
 
   std::string write() {
     add_processes();
     add_conditions();
     add_requests();
+    add_wire_messages();
     add_holds();
     add_keys();
     add_marks();
@@ -219,6 +221,17 @@ class Writer {
       // A reply that comes after its client gave up ends nowhere inside the request's slice.
       if (reply.arrivals.front() <= request.life.end)
         flow(server, reply.sent, client, reply.arrivals.front(), fmt::format("{}: {}", text, name_of(reply.outcome)));
+    }
+  }
+
+  /// Of a real run, each on the track of its sender for as long as it is in flight.
+  void add_wire_messages() {
+    for (const Trip& trip : story_.trips) {
+      if (!wire::op::all.has(trip.operation)) continue;
+      const TimeSpan flight{trip.sent, trip.arrivals.empty() ? trip.lost.value_or(story_.end) : trip.arrivals.front()};
+      const Spot sender = place(trip.from.value, Row::requests, flight);
+      slice(sender, flight, narrator_.phrase(trip.sent_fact), "message", "");
+      if (trip.lost) instant(sender, *trip.lost, "message lost", "loss", 't');
     }
   }
 

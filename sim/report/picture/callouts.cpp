@@ -16,6 +16,8 @@ class CalloutFinder {
  public:
   CalloutFinder(const Run& run, const exports::Story& story, const Violation* headline, const Cause* cause)
       : run_(run), trace_(run.trace), story_(story), headline_(headline) {
+    if (run.is_real)  // no cause says whose faults matter
+      for (std::uint32_t id = 1; id <= trace_.processes().size(); ++id) named_.insert(ProcessId(id));
     if (cause == nullptr) return;
     for (const Evidence& evidence : cause->evidence) {
       named_.insert({evidence.who, evidence.whom});

@@ -33,19 +33,29 @@ Cause cause_in(const Scenario& scenario, const Run& run, const exports::Story& s
                                                                      : cause_of(run.trace, story, violation);
 }
 
+/// A real run says so, and has no lesson or exercise: those are about the simulation.
+Scenario as_shown(Scenario scenario, const Run& run) {
+  if (!run.is_real) return scenario;
+  scenario.title = "Real run: " + (scenario.title.empty() ? scenario.name : scenario.title);
+  scenario.lesson.clear();
+  scenario.exercise.clear();
+  return scenario;
+}
+
 }  // namespace
 
 Recording::Recording(Scenario of, Run recorded)
-    : scenario(std::move(of)),
+    : scenario(as_shown(std::move(of), recorded)),
       run(std::move(recorded)),
       story(run.trace, run.history),
-      narrator(run.trace),
+      narrator(run.trace, run.is_real),
       causality(run.trace),
-      scene(run.trace, story, run.violations, scenario),
+      scene(run.trace, story, run.violations, scenario, run.is_real),
       verdict(analysis::verdict_of(scenario, run)),
       conclusion(verdict.conclusion),
       headline(headline_of(run.violations)),
-      cause(headline ? std::optional(cause_in(scenario, run, story, run.violations[*headline])) : std::nullopt),
+      cause(headline && !run.is_real ? std::optional(cause_in(scenario, run, story, run.violations[*headline]))
+                                     : std::nullopt),
       reason(cause ? describe(run.trace, *cause) : ""),
       callouts(callouts_of(run, story, headline, cause)),
       folding(folded_lanes(*this)) {}

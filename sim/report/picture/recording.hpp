@@ -29,7 +29,7 @@ struct Recording {
   const analysis::Verdict verdict;
   const std::string conclusion;               ///< one sentence, with what became of the data
   const std::optional<std::size_t> headline;  ///< the violation to tell first
-  const std::optional<Cause> cause;           ///< of that violation
+  const std::optional<Cause> cause;           ///< of that violation; a real run has too few facts for one
   const std::string reason;                   ///< why it could happen; may be empty
   const std::vector<Callout> callouts;
   const Folding folding;                      ///< the lanes of the whole run: those that are alike as one, a crowd left out

@@ -137,8 +137,9 @@ class Scene {
  public:
   /// `scenario`: for what servers are in their groups at the start, and what the lock keeps back of its leases.
   Scene(const Trace& trace, const exports::Story& story, std::span<const Violation> violations,
-        const Scenario& scenario);
+        const Scenario& scenario, bool real = false);
 
+  bool is_real;  ///< of a real run, which does not show what the servers know
   std::int64_t end = 1;  ///< ns; at least 1
   std::int64_t last_act = 0;  ///< ns; afterwards no client does anything and nothing is broken any more
   std::vector<Lane> lanes;

@@ -170,14 +170,14 @@ void SceneBuilder::build() {
   add_strips();
   find_owners();
   add_keys();
-  add_roles();
+  if (!scene_.is_real) add_roles();
   add_disk_marks();
   add_states();
   add_conditions();
   add_faults();
   add_arrows();
   add_rounds();
-  add_doubts();
+  if (!scene_.is_real) add_doubts();
   add_flags();
   find_last_act();
 }

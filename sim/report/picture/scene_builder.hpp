@@ -26,6 +26,7 @@ class SceneBuilder {
   // what of many messages matters: scene_messages.cpp
   void weigh_messages();
   void fold_tries();
+  void fold_wire_tries();
   void find_beats();
   bool is_folded(MessageId message) const { return message.value < folded_.size() && folded_[message.value] != 0; }
   void add_timer(std::size_t index);

@@ -6,6 +6,7 @@
 
 #include "sim/report/picture/scene_builder.hpp"
 #include "sim/service/list/words.hpp"
+#include "sim/trace/wire_operations.hpp"
 
 namespace lockstep::picture {
 namespace {
@@ -62,6 +63,7 @@ void SceneBuilder::weigh_messages() {
   std::sort(felt_touches.begin(), felt_touches.end());
 
   fold_tries();
+  if (scene_.is_real) fold_wire_tries();
   const auto touched = [](const std::vector<Touch>& touches, const exports::Exchange& exchange) {
     return exchange.executed && std::binary_search(touches.begin(), touches.end(),
                                                    Touch{exchange.server, exchange.client, *exchange.executed});
@@ -87,7 +89,7 @@ void SceneBuilder::weigh_messages() {
     is_odd_[i] = trip.lost || trip.ignored || trip.arrivals.size() > 1 || is_slow ? 1 : 0;
     if (is_routine(trip.operation)) folded_[trip.message.value] = 1;
     if (is_folded(trip.message) || is_summed_up[i] != 0 || weights_[i] != Weight::calm) continue;
-    if (is_message(trip.operation) && !trip.lost) continue;
+    if (is_message(trip.operation) && !wire::op::all.has(trip.operation) && !trip.lost) continue;
     if (is_odd_[i] != 0) weights_[i] = Weight::notable;
   }
 }
@@ -124,10 +126,39 @@ void SceneBuilder::fold_tries() {
   std::sort(touches_.begin(), touches_.end());
 }
 
+/// The same for a real run, where only the time tells which acquisition a request serves.
+void SceneBuilder::fold_wire_tries() {
+  std::map<std::pair<ProcessId, Resource>, const exports::Hold*> latest;
+  std::map<std::tuple<AcquisitionId, ProcessId, Operation>, std::vector<std::size_t>> all;  // trips, by server
+  auto next = story_.holds.begin();
+  for (std::size_t i = 0; i < story_.trips.size(); ++i) {
+    const exports::Trip& trip = story_.trips[i];
+    for (; next != story_.holds.end() && next->asked <= trip.sent; ++next) latest[{next->client, next->resource}] = &*next;
+    const bool is_request = trip.operation == wire::op::lock_request;
+    const exports::Hold* hold = latest[{is_request ? trip.from : trip.to, trip.resource}];
+    if (!wire::op::all.has(trip.operation) || hold == nullptr || trip.sent >= hold->wait(TrueTime::max()).end) continue;
+    all[{hold->acquisition, is_request ? trip.to : trip.from, trip.operation}].push_back(i);
+  }
+  for (const auto& [what, tries] : all)
+    for (std::size_t t = 0; t < tries.size(); ++t) {
+      const exports::Trip& trip = story_.trips[tries[t]];
+      const bool is_request = trip.operation == wire::op::lock_request;
+      if (t >= tries_first && t + tries_last < tries.size()) {
+        folded_[trip.message.value] = 1;
+        scene_.folded += is_request ? 1 : 0;
+      } else if (is_request) {
+        weights_[tries[t]] = Weight::notable;
+        is_try_[tries[t]] = 1;
+      }
+    }
+}
+
 void SceneBuilder::find_beats() {
   std::vector<char> is_between_servers(folded_.size(), 0);
   for (const Fact& fact : trace_.facts())
-    if (fact.kind == FactKind::message_sent && is_message(fact.operation)) is_between_servers[fact.message.value] = 1;
+    if (fact.kind == FactKind::message_sent && is_message(fact.operation) &&
+        fact.operation != wire::op::lock_request && fact.operation != wire::op::lock_reply)
+      is_between_servers[fact.message.value] = 1;
   const auto is_quiet = [&](MessageId message) { return is_folded(message) || is_between_servers[message.value] != 0; };
   const auto is_beat = [&](const Fact& fact) {
     switch (fact.kind) {

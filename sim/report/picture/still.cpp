@@ -172,10 +172,11 @@ class StillPainter {
       write("Exercise: " + scenario.exercise, Face::text, look_.ink, margin());
       y_ += em(0.4F);
     }
-    std::string words = options_.has_heading && !is_slide()
-                            ? fmt::format("{}, seed {}, algorithm {}", scenario.name, recording_.run.seed,
-                                          title_of_lock(scenario.algorithm))
-                            : "";
+    std::string words = !options_.has_heading || is_slide() ? ""
+                        : recording_.run.is_real
+                            ? scenario.name + ", with a real library and real servers"
+                            : fmt::format("{}, seed {}, algorithm {}", scenario.name, recording_.run.seed,
+                                          title_of_lock(scenario.algorithm));
     for (const std::string& phrase : excerpt_.left_out) words += (words.empty() ? "" : " \u00b7 ") + phrase;
     write(words, Face::small, look_.quiet, margin());
   }

@@ -186,7 +186,7 @@ void NarrationWriter::tell_grant(const Hold& hold) {
     text += fmt::format(" on {} of {} nodes", votes->second.yes, votes->second.asked.size());
   if (*hold.granted - hold.asked >= 1ms) text += fmt::format(" after {}", short_length(*hold.granted - hold.asked));
   if (fact.value == never_ends) {
-    text += ", with no expiry";
+    text += told_.is_real ? ", with no known expiry" : ", with no expiry";
   } else {
     const Duration left = Duration(fact.value) - told_.story.clocks.read(hold.client, fact.clock, fact.at);
     text += left > Duration(0) ? fmt::format(", valid for {} on its {} clock", short_length(left),
@@ -241,6 +241,7 @@ void NarrationWriter::tell_end(const Hold& hold) {
             fmt::format("{} tries to release {} after {}, but {}.", who, lock,
                         short_length(hold.belief().length()),
                         *hold.release == Outcome::no ? "no longer owns the lock"
+                        : told_.is_real              ? "gets an error or no reply, so the outcome is unknown"
                                                      : "gets no reply, so the outcome is unknown"),
             fact);
       }

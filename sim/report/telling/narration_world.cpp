@@ -14,6 +14,7 @@
 #include "sim/report/telling/narration_writer.hpp"
 #include "sim/service/list/words.hpp"
 #include "sim/trace/store_operations.hpp"
+#include "sim/trace/wire_operations.hpp"
 
 namespace lockstep::picture {
 
@@ -269,6 +270,8 @@ void NarrationWriter::tell_losses() {
     const exports::Trip& trip = *row.first;
     std::string text = fmt::format("{}'s {} to {} ({}) is lost", told_.name(trip.from),
                                    trip.is_reply ? "reply" : "request", told_.name(trip.to), name_of(trip.operation));
+    if (wire::op::all.has(trip.operation))
+      text = fmt::format("{}'s {} to {} is lost", told_.name(trip.from), name_of(trip.operation), told_.name(trip.to));
     if (row.more == 1) text += fmt::format(", and so is another one {} later", short_length(row.last - *trip.lost));
     if (row.more > 1)
       text += fmt::format(", and so are {} more in the next {}", row.more, short_length(row.last - *trip.lost));
@@ -276,7 +279,8 @@ void NarrationWriter::tell_losses() {
   };
   constexpr Duration pause = 5s;  // after that it is news again
   for (const exports::Trip& trip : told_.story.trips) {
-    if (!trip.lost || trip.operation == no_operation || is_message(trip.operation) || !shows(*trip.lost)) continue;
+    if (!trip.lost || trip.operation == no_operation || !shows(*trip.lost)) continue;
+    if (is_message(trip.operation) && !wire::op::all.has(trip.operation)) continue;
     const auto [row, is_new] = open.try_emplace({trip.from, trip.to, trip.is_reply}, Row{&trip, 0, *trip.lost});
     if (is_new) continue;
     if (*trip.lost - row->second.last > pause) {
@@ -295,7 +299,8 @@ void NarrationWriter::tell_violations() {
   std::copy_if(told_.violations.begin(), told_.violations.end(), std::back_inserter(shown),
                [this](const Violation& one) { return shows(one.at); });
   if (shown.empty()) return;
-  const std::vector<Cause> causes = causes_of(told_.trace, told_.story, shown);
+  const std::vector<Cause> causes =
+      told_.is_real ? std::vector<Cause>(shown.size()) : causes_of(told_.trace, told_.story, shown);
   std::set<std::string> stated;  // a consequence does not repeat its cause
   for (std::size_t i = 0; i < shown.size(); ++i) {
     const Violation& violation = shown[i];

@@ -102,7 +102,8 @@ std::string page_html(const Recording& recording, Occasion occasion) {
   if (!scenario.lesson.empty()) out += fmt::format("<h2>Lesson</h2>\n<p>{}</p>\n", xml_text(scenario.lesson));
   if (!scenario.exercise.empty()) out += fmt::format("<h2>Exercise</h2>\n<p>{}</p>\n", xml_text(scenario.exercise));
   if (!scenario.source.empty()) out += fmt::format("<p class=\"source\">Source: {}</p>\n", xml_text(scenario.source));
-  out += "<details><summary>Settings of this run</summary>\n<table>\n";
+  const bool is_real = recording.run.is_real;
+  out += fmt::format("<details><summary>Settings of {}</summary>\n<table>\n", is_real ? "the simulation" : "this run");
   for (const SettingLine& setting : settings_of(scenario))
     out += fmt::format("<tr><td>{}</td><td>{}</td></tr>\n", xml_text(setting.name), xml_text(setting.text));
   Json for_students = to_json(scenario);
@@ -110,6 +111,9 @@ std::string page_html(const Recording& recording, Occasion occasion) {
   out += fmt::format(
       "</table>\n</details>\n<details><summary>The scenario file</summary>\n<pre><code>{}</code></pre>\n</details>\n",
       markup::xml_escaped(file_text(for_students)));
+  if (is_real)
+    return out + "<footer>Lockstep, with a real library and real servers. Each real run differs.</footer>\n" +
+           markup::html_foot;
   out += fmt::format(
       "<footer>Lockstep, seed {}, digest <code>{}</code>. The same file and seed give the same run.</footer>\n",
       recording.run.seed, to_hex(story.trace.digest()));

@@ -20,6 +20,7 @@ struct Told {
   const exports::Narrator& narrator;
   std::span<const Violation> violations;
   bool goes_on = false;  ///< the trace is only the beginning of a run
+  bool is_real = false;  ///< see Run::is_real
 
   std::span<const Fact> facts() const { return trace.facts(); }
   std::string_view name(ProcessId process) const { return trace.name_of(process); }
@@ -45,7 +46,7 @@ struct Told {
 
 inline Told told(const Recording& recording) {
   return {recording.run.trace, recording.story, recording.narrator, recording.run.violations,
-          recording.trace().end() < TrueTime(recording.scenario.duration)};
+          recording.trace().end() < TrueTime(recording.scenario.duration), recording.run.is_real};
 }
 
 }  // namespace lockstep::picture
