@@ -1,5 +1,5 @@
 # Sourced by the launchers beside it. Builds a worker once, in the user's cache folder, and starts it.
-# A launcher sets $here to this folder and $port to its algorithm. With --build, it only builds.
+# A launcher sets $here to this folder and $port to its algorithm. With --build, it only builds and prints the folder.
 set -eu
 mode=${1:-}
 
@@ -48,7 +48,7 @@ cache_for() {
 build_java() {
   cp "$here/java/pom.xml" "$cache" && rm -rf "$cache/lib" &&
     mvn -B -q -f "$cache/pom.xml" dependency:copy-dependencies -DoutputDirectory=lib &&
-    javac -Xlint:all,-path -cp "$cache/lib/*" -d "$cache/classes" "$here"/java/src/*.java &&
+    javac -cp "$cache/lib/*" -d "$cache/classes" "$here"/java/src/*.java &&
     jar cf "$cache/new.jar" -C "$cache/classes" . && mv "$cache/new.jar" "$cache/workers.jar"
 }
 
@@ -61,7 +61,7 @@ java_worker() {
     need mvn "apt install maven"
   fi
   once "$cache/workers.jar" "the Java workers" build_java
-  [ "$mode" != --build ] || exit 0
+  [ "$mode" != --build ] || exec echo "$cache"
   exec java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -XX:-UsePerfData -Xshare:auto \
     -Dorg.slf4j.simpleLogger.defaultLogLevel=warn -cp "$cache/workers.jar:$cache/lib/*" "$1"
 }
@@ -74,6 +74,6 @@ go_worker() {
   cache_for go "$here"/go/go.* "$here"/go/*.go
   [ -e "$cache/worker" ] || need go "install Go 1.26 or newer, such as the package go of conda-forge"
   once "$cache/worker" "the Go worker" build_go
-  [ "$mode" != --build ] || exit 0
+  [ "$mode" != --build ] || exec echo "$cache"
   exec "$cache/worker"
 }

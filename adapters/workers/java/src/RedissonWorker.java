@@ -28,7 +28,7 @@ final class RedissonWorker extends Worker {
         Config config = new Config().setLockWatchdogTimeout(300).setNettyThreads(1);
         config.useSingleServer().setAddress(ADDRESS).setConnectionMinimumIdleSize(1);
         RedissonClient client = Redisson.create(config);
-        RLock lock = client.getLock("warm-up-" + CLIENT);
+        RLock lock = client.getLock(SPARE_LOCK);
         long anotherThread = Long.MAX_VALUE;
         lock.lockAsync(anotherThread).toCompletableFuture().join();
         lock.tryLock(300, TimeUnit.MILLISECONDS);

@@ -13,6 +13,8 @@ import java.util.concurrent.TimeUnit;
 abstract class Worker {
     static final long FOREVER = TimeUnit.DAYS.toMillis(36_500);
     static final String CLIENT = env("CLIENT", "client");
+    /** For warming up. It leaves out the client's name, which may contain that of a lock. */
+    static final String SPARE_LOCK = "warm-up-of-" + CLIENT.hashCode();
     static final String NODES = env("NODES", "");
     static final long TTL = millis(env("TTL_MS", "forever"));
     /** For settings that are an int: no run lasts a day. */
@@ -48,7 +50,7 @@ abstract class Worker {
     final synchronized void tell(String event, String words) {
         live.forEach(number -> System.out.println((event + " " + number + " " + words).strip()));
         if (event.equals("lost")) {
-            live.clear();
+            forgetAll();
         }
     }
 
@@ -77,6 +79,7 @@ abstract class Worker {
                 case "extend" -> reply(call[1], leases.get(call[2]).extend());
                 case "release" -> reply(call[1], ended(call[2]).release());
                 case "close" -> {
+                    forgetAll();
                     close();
                     reply(call[1], true);
                 }
@@ -100,6 +103,10 @@ abstract class Worker {
     private synchronized Lease ended(String number) {
         live.remove(number);
         return leases.get(number);
+    }
+
+    private synchronized void forgetAll() {
+        live.clear();
     }
 
     private static void reply(String call, boolean yes) {
