@@ -8,11 +8,8 @@ from typing import Any, Callable
 
 from .api import Client, Lease
 from .channel import Message
-from .clocks import UPTIME_US
 from .errors import describe, fail, is_bug, is_from_lock_file
-from .event_loop import complete
-from .exits import end_by
-from .process import Process
+from .runtime import Runtime
 from .scopes import Scope
 
 Refusals = type[Exception] | tuple[type[Exception], ...]
@@ -39,8 +36,10 @@ def _is_async(owner: object) -> bool:
 class Calls:
     _has_warned = False
 
-    def __init__(self, process: Process, client: Client, setup: Callable[[Client], object], refusals: Refusals) -> None:
-        self._process = process
+    def __init__(self, runtime: Runtime, client: Client, setup: Callable[[Client], object], refusals: Refusals) -> None:
+        self._runtime = runtime
+        self._complete = runtime.complete
+        self._process = runtime.state
         self._client = client
         self._setup = setup
         self._refusals = refusals
@@ -55,7 +54,7 @@ class Calls:
 
         self._is_starting = True
         try:
-            lock = complete(on_event_loop() if _is_async(self._setup) else self._setup(self._client))
+            lock = self._complete(on_event_loop() if _is_async(self._setup) else self._setup(self._client))
         except BaseException as error:
             self._examine(error)
             if not self._process.disturbed:
@@ -68,7 +67,7 @@ class Calls:
         self._is_starting = False
 
     def run(self, call: Message) -> None:
-        self._process.wait(lambda: not self._is_starting, None)
+        self._runtime.wait(lambda: not self._is_starting)
         if self._lock is None:
             self.start()
         try:
@@ -81,8 +80,8 @@ class Calls:
                 Calls._has_warned = True
                 print(f'lockstep_adapter: {call["event"]} raised, which counts as "unknown" (see refusals):',
                       describe(error))
-            result = {"outcome": "unknown"}
-        self._process.actions.append({"do": "return", "call": call["call"], **result})
+            result = {"outcome": "unknown", **self._runtime.details(error)}
+        self._runtime.act({"do": "return", "call": call["call"], **result})
 
     def watch_for_losses(self) -> None:
         if hasattr(self._lock, "is_lost") and not self._process.has_ended:
@@ -100,7 +99,7 @@ class Calls:
         is_misuse = not self._process.has_received or type(error).__name__ in ("ResponseError", "DataError")
         if isinstance(error, Exception) and is_from_lock_file(error) or is_misuse:
             fail(describe(error))
-        end_by(error)
+        self._runtime.crash(error)
 
     def _dispatch(self, call: Message) -> Message:
         if self._lock is None:
@@ -113,19 +112,19 @@ class Calls:
 
     def _report_renewal(self, grant: _Grant) -> None:
         if grant.held:
-            self._process.actions.append({"do": "renewed", "lease": grant.number, **self._validity(grant)})
+            self._runtime.act({"do": "renewed", "lease": grant.number, **self._validity(grant)})
 
     def _report_loss(self, grant: _Grant) -> None:
         if grant.held:
-            self._process.actions.append({"do": "lost", "lease": grant.number})
+            self._runtime.act({"do": "lost", "lease": grant.number})
         grant.held = False
 
     def _acquire(self, name: str, grant: _Grant) -> Message:
         lease = Lease(name, lambda *_: self._report_renewal(grant), lambda *_: self._report_loss(grant))
         if hasattr(self._lock, "acquire"):
-            grant.handle = complete(self._lock.acquire(lease))
+            grant.handle = self._complete(self._lock.acquire(lease))
         else:
-            grant.scope = Scope(lease)
+            grant.scope = Scope(self._runtime, lease)
             grant.handle = grant.scope.enter(self._lock.hold, _is_async(self._lock))
         if grant.handle is None or _is_refused(grant.handle):
             return {"outcome": "no"}
@@ -139,7 +138,7 @@ class Calls:
         try:
             if grant.scope:
                 return {"outcome": "yes" if grant.scope.leave() else "no"}
-            return {"outcome": "no" if _is_refused(complete(self._lock.release(grant.handle))) else "yes"}
+            return {"outcome": "no" if _is_refused(self._complete(self._lock.release(grant.handle))) else "yes"}
         finally:
             grant.handle = grant.scope = None
 
@@ -147,7 +146,7 @@ class Calls:
         if not hasattr(self._lock, "extend"):
             fail("the scenario renews the lock, but the lock has no method extend")
         handle = grant.handle
-        result = complete(self._lock.extend(handle))
+        result = self._complete(self._lock.extend(handle))
         if _is_refused(result):
             return {"outcome": "no"}
         if isinstance(result, type(handle)) and not isinstance(result, (int, str, bytes)):
@@ -156,10 +155,10 @@ class Calls:
         return {"outcome": "yes", **self._validity(grant)}
 
     def _ask(self, method: str, grant: _Grant) -> Any:
-        return complete(getattr(self._lock, method)(grant.handle))
+        return self._complete(getattr(self._lock, method)(grant.handle))
 
     def _validity(self, grant: _Grant) -> Message:
-        for method, origin_us in (("valid_until_monotonic", UPTIME_US), ("valid_until", 0)):
+        for method, origin_us in (("valid_until_monotonic", self._runtime.monotonic_origin_us), ("valid_until", 0)):
             if hasattr(self._lock, method):
                 seconds = self._ask(method, grant)
                 if seconds == math.inf:

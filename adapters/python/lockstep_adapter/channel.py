@@ -1,4 +1,4 @@
-"""Lines of JSON on the original standard input and output."""
+"""Lines on the original standard input and output: JSON in a simulation, words in a worker."""
 
 import json
 import os
@@ -7,6 +7,8 @@ from os import _exit
 from typing import Any, Iterator, NoReturn
 
 Message = dict[str, Any]
+
+IS_WORKER = bool(os.environ.get("LOCKSTEP_WORKER"))
 
 _input = os.dup(0)
 _output = os.dup(1)
@@ -30,19 +32,31 @@ def is_terminal() -> bool:
 
 
 def events() -> Iterator[Message]:
+    return (_decode(line)[0] for line in lines())
+
+
+def lines() -> Iterator[str]:
     """Answers to events that arrived together leave together."""
     rest = b""
     while True:
         _flush()
         if not (block := os.read(_input, 65536)):
             return
-        *lines, rest = (rest + block).split(b"\n")
-        for line in lines:
-            yield _decode(line.decode())[0]
+        *complete, rest = (rest + block).split(b"\n")
+        for line in complete:
+            yield line.decode()
 
 
 def send(message: Message) -> None:
     _unsent.extend((_encode(message) + "\n").encode())
+
+
+def say(text: str) -> None:
+    """Writes a worker's line at once, from any thread: a pipe does not interleave short writes."""
+    try:
+        os.write(_output, " ".join(text.split())[:1000].encode(errors="replace") + b"\n")
+    except BrokenPipeError:
+        _exit(1)
 
 
 def _flush() -> None:

@@ -5,7 +5,7 @@ import re
 import sys
 import sysconfig
 import traceback
-from typing import NoReturn
+from typing import Any, NoReturn
 
 from . import channel
 from .patching import is_standard
@@ -17,7 +17,10 @@ _STANDARD_LIBRARY = sysconfig.get_path("stdlib") + os.sep
 
 
 def fail(text: str) -> NoReturn:
-    channel.send({"error": text})
+    if channel.IS_WORKER:
+        channel.say(f"error {text}")
+    else:
+        channel.send({"error": text})
     channel.exit_now(1)
 
 
@@ -84,3 +87,8 @@ def report_background_error(error: BaseException) -> None:
     if isinstance(error, Exception) and is_bug(error) and is_from_lock_file(error):
         fail(describe(error))
     print("lockstep_adapter: a thread or task ended with", crash_reason(f"{type(error).__name__}: {error}", error))
+
+
+def report_thread_error(arguments: Any) -> None:
+    if not isinstance(arguments.exc_value, SystemExit):
+        report_background_error(arguments.exc_value)

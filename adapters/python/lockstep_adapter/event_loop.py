@@ -99,15 +99,6 @@ def start_task(work: Callable[[], Any]) -> "asyncio.Task[Any]":
     return task
 
 
-def complete(result: Any) -> Any:
-    """Blocks until the result of an `async def` is there. Any other result is complete."""
-    if not hasattr(type(result), "__await__"):
-        return result
-    task = start_task(lambda: result)
-    Running.process.wait(task.done, None)
-    return task.result()
-
-
 def install() -> None:
     asyncio.set_event_loop_policy(_policy)
     setattr(getattr(asyncio.tasks, "_GatheringFuture"), "__hash__", numbered_hash)

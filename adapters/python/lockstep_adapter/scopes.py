@@ -4,14 +4,14 @@ import asyncio
 from typing import Any, Callable
 
 from .api import Lease
-from .event_loop import complete, start_task
-from .process import Running
+from .runtime import Runtime
 
 
 class Scope:
     """The block of one lease. That of `async with` is a task of its own, which a library may cancel."""
 
-    def __init__(self, lease: Lease) -> None:
+    def __init__(self, runtime: Runtime, lease: Lease) -> None:
+        self._runtime = runtime
         self._lease = lease
         self._handle: object = None
         self._is_cancelled = False
@@ -22,12 +22,12 @@ class Scope:
         async def make() -> Any:
             return [hold(self._lease)]
 
-        manager = complete(make())[0] if is_async else hold(self._lease)
+        manager = self._runtime.complete(make())[0] if is_async else hold(self._lease)
         if asyncio.iscoroutine(manager):
-            manager = complete(manager)
+            manager = self._runtime.complete(manager)
         if hasattr(manager, "__aenter__") and (is_async or not hasattr(manager, "__enter__")):
-            task = start_task(lambda: self._stay(manager))
-            Running.process.wait(lambda: self._handle is not None or task.done(), None)
+            task = self._runtime.start_task(lambda: self._stay(manager))
+            self._runtime.wait(lambda: self._handle is not None or task.done())
             if self._handle is None:
                 task.result()
         else:
@@ -51,7 +51,7 @@ class Scope:
 
         def leave() -> None:
             loop.call_soon_threadsafe(end.set)
-            complete(task)
+            self._runtime.complete(task)
 
         self._leave = leave
         async with manager as value:

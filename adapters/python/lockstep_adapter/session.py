@@ -11,9 +11,32 @@ from . import addresses, channel, randomness
 from .api import Client, Node
 from .calls import Calls, Refusals
 from .channel import Message
+from .clocks import UPTIME_US
 from .errors import fail
+from .event_loop import start_task
+from .exits import end_by
 from .memory import Memory
 from .process import Process, Running
+from .runtime import Runtime
+
+
+class _Simulated(Runtime):
+    monotonic_origin_us = UPTIME_US
+
+    def __init__(self, process: Process) -> None:
+        self.state = self._process = process
+
+    def act(self, action: Message) -> None:
+        self._process.actions.append(action)
+
+    def wait(self, is_over: Callable[[], object]) -> None:
+        Running.process.wait(is_over, None)
+
+    def start_task(self, work: Callable[[], Any]) -> Any:
+        return start_task(work)
+
+    def crash(self, error: BaseException) -> NoReturn:
+        end_by(error)
 
 
 class Session:
@@ -63,7 +86,7 @@ class Session:
         nodes = [Node(node["host"], node["port"]) for node in event["nodes"]]
         client = Client(event["name"], event["ttl_ms"] / 1000, event["ttl_ms"], nodes)
         process = Process(client.name, event["seed"], [node.host for node in nodes])
-        self._clients[event["client"]] = (process, Calls(process, client, self._setup, self._refusals))
+        self._clients[event["client"]] = (process, Calls(_Simulated(process), client, self._setup, self._refusals))
 
     def _answer(self, event: Message) -> Message:
         kind = event["event"]

@@ -6,7 +6,7 @@ import threading
 from threading import Thread
 from typing import Any, Callable
 
-from .errors import refuse, report_background_error
+from .errors import refuse, report_thread_error
 from .native_state import next_number
 from .patching import replace
 from .process import MAIN_THREAD, Running, loader
@@ -41,11 +41,6 @@ def _start(self: Any) -> None:
         del alive[self._ident]
 
     process.spawn(run)
-
-
-def _excepthook(arguments: Any) -> None:
-    if not isinstance(arguments.exc_value, SystemExit):
-        report_background_error(arguments.exc_value)
 
 
 def _is_alive(self: Thread) -> bool:
@@ -112,6 +107,6 @@ def install() -> None:
         current_thread=lambda: _alive().get(Running.process.thread, _main),
         enumerate=lambda: list(_alive().values()),
         active_count=lambda: len(_alive()),
-        excepthook=_excepthook,
+        excepthook=report_thread_error,
         local=_Local,
     )
