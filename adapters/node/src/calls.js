@@ -81,12 +81,18 @@ class Calls {
     return this.#starting;
   }
 
+  /** Resolves when the first setup has ended, in either way. */
+  async started() {
+    await this.#starting?.catch(() => {});
+  }
+
   /** @param {import("./protocol").Call} call */
   async run(call) {
     /** @type {Lock | undefined} */
     let lock;
     /** @type {Result} */
     let result;
+    let failure;
     try {
       lock = await this.#lock();
       if (call.event === "acquire") {
@@ -96,9 +102,10 @@ class Calls {
         result = await (call.event === "release" ? this.#release(lock, lease) : this.#extend(lock, lease));
       }
     } catch (error) {
+      failure = error;
       result = { outcome: this.#outcomeOf(error, lock, call.event) };
     }
-    this.#process.actions.push({ do: "return", call: call.call, ...result });
+    this.#process.report({ do: "return", call: call.call, ...result }, failure);
   }
 
   /**
@@ -113,10 +120,10 @@ class Calls {
     const events = {
       renewed: () => {
         if (!lease.held) return;
-        this.#process.actions.push({ do: "renewed", lease: id, valid_until_us: validUntilUs(lock, lease) });
+        this.#process.report({ do: "renewed", lease: id, valid_until_us: validUntilUs(lock, lease) });
       },
       lost: () => {
-        if (lease.held) this.#process.actions.push({ do: "lost", lease: id });
+        if (lease.held) this.#process.report({ do: "lost", lease: id });
         lease.held = false;
       },
     };

@@ -1,9 +1,10 @@
-// Lines of JSON on standard input and output. Both are synchronous: nothing else may run between two events.
+// Lines on standard input and output. Both are synchronous: nothing else may run between two events of a simulation.
 "use strict";
 const { readSync, writeSync } = require("node:fs");
 const { Readable } = require("node:stream");
 const { StringDecoder } = require("node:string_decoder");
 
+const isWorker = Boolean(process.env.LOCKSTEP_WORKER);
 const chunk = Buffer.allocUnsafe(65536);
 const decoder = new StringDecoder();
 const { exit: realExit } = process;
@@ -55,6 +56,12 @@ function send(message) {
   if (next === unread.length - 1) flush();
 }
 
+/** @param {string} text a line of a worker */
+function say(text) {
+  unsent += `${text.replace(/\s+/g, " ").trim()}\n`;
+  flush();
+}
+
 /** @param {number} status */
 function exit(status) {
   flush();
@@ -68,4 +75,4 @@ function reserveStandardStreams() {
   Object.defineProperty(process, "stdin", { value: Readable.from([]) });
 }
 
-module.exports = { exit, receive, send, reserveStandardStreams };
+module.exports = { exit, isWorker, receive, say, send, reserveStandardStreams };

@@ -2,7 +2,7 @@
 "use strict";
 const path = require("node:path");
 const { fileURLToPath } = require("node:url");
-const { exit, send } = require("./channel");
+const { exit, isWorker, say, send } = require("./channel");
 const { running } = require("./running");
 
 /** Unwinds the code of a client that has crashed. */
@@ -15,7 +15,8 @@ class Ended extends Error {}
  */
 function fail(text) {
   if (running.process?.hasCrashed) throw new Ended();
-  send({ error: text });
+  if (isWorker) say(`error ${text}`);
+  else send({ error: text });
   return exit(1);
 }
 

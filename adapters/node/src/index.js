@@ -1,38 +1,21 @@
-// Loading this module takes over the process: its clocks, randomness, sockets and standard streams.
+// Loading this module takes over the process: its sockets and standard streams, and in a simulation its clocks and randomness.
 "use strict";
 const { syncBuiltinESMExports } = require("node:module");
 const { isatty } = require("node:tty");
-const { exit, reserveStandardStreams } = require("./channel");
-const { installExits, onUncaught } = require("./crashes");
-const { installLookup } = require("./dns");
+const { exit, isWorker, reserveStandardStreams } = require("./channel");
 const { describe, fail, refuse } = require("./errors");
-const { installGlobals } = require("./globals");
-const { installGuards } = require("./guards");
-const { installCreateRequire } = require("./modules");
 const { running } = require("./process");
-const { installRandom } = require("./random");
-const { Session } = require("./session");
-const { installSockets } = require("./sockets");
-const { installThreadPool } = require("./thread-pool");
-const { installTime } = require("./time");
+const mode = isWorker ? require("./worker") : require("./simulation");
 
 reserveStandardStreams();
-installTime();
-installThreadPool();
-installRandom();
-installSockets();
-installLookup();
-installGuards();
-installExits();
-installCreateRequire();
-installGlobals(onUncaught);
+mode.install();
 syncBuiltinESMExports();
 process.once("beforeExit", () => fail("the file ended without calling serve()"));
 
 let isServing = false;
 
 /**
- * The first call starts the session. Each client then runs the lock file again, and gets here with its own `setup`.
+ * The first call starts the session. Each simulated client then runs the lock file again, and gets here with its own `setup`.
  * @param {import("./api").Setup<unknown>} setup
  * @param {import("./api").Options} options
  */
@@ -49,7 +32,7 @@ function serve(setup, { keyPrefix, shared, ...others } = {}) {
     exit(2);
   }
   isServing = true;
-  new Session(setup, { keyPrefix, shared }).run().catch((error) => fail(describe(error)));
+  mode.run(setup, { keyPrefix, shared }).catch((error) => fail(describe(error)));
 }
 
 module.exports = { serve };

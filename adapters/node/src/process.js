@@ -4,7 +4,7 @@ const { Immediates } = require("./immediates");
 const { running } = require("./running");
 const { Timers } = require("./timers");
 
-/** What one simulated process has for itself. */
+/** What the process of one client has for itself. */
 class Process {
   timers = new Timers();
   immediates = new Immediates();
@@ -30,6 +30,11 @@ class Process {
     this.name = name;
     this.seed = seed;
     this.hosts = nodes.map((node) => node.host);
+  }
+
+  /** @type {(report: import("./protocol").Report, error?: unknown) => void} */
+  report(report) {
+    this.actions.push(report);
   }
 
   /** @param {number} size */

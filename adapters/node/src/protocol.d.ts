@@ -14,7 +14,7 @@ export type Start = ClientEvent & {
   nodes: { host: string; port: number }[];
 };
 
-export type Call = ClientEvent & { call: number } & (
+export type Call = { call: number } & (
   | { event: "acquire"; lock: string }
   | { event: "release" | "extend"; lease: number }
 );
@@ -22,7 +22,7 @@ export type Call = ClientEvent & { call: number } & (
 export type Event =
   | { event: "reset" }
   | Start
-  | Call
+  | (ClientEvent & Call)
   | (ClientEvent & { event: "timer" })
   | (ClientEvent & { event: "connected" | "closed"; socket: number })
   | (ClientEvent & { event: "data"; socket: number; bytes: string });
@@ -33,13 +33,16 @@ export interface Result {
   fencing_token?: number;
 }
 
+export type Report =
+  | ({ do: "return"; call: number } & Result)
+  | { do: "renewed"; lease: number; valid_until_us?: number | "forever" }
+  | { do: "lost"; lease: number };
+
 export type Action =
   | { do: "connect"; socket: number; host: string }
   | { do: "write"; socket: number; bytes: string }
   | { do: "close"; socket: number }
-  | ({ do: "return"; call: number } & Result)
-  | { do: "renewed"; lease: number; valid_until_us?: number | "forever" }
-  | { do: "lost"; lease: number }
+  | Report
   | { do: "crash"; reason: string };
 
 export interface Answer {

@@ -1,0 +1,32 @@
+// Takes over the process for a simulation: its clocks, randomness and sockets.
+"use strict";
+const { installExits, onUncaught } = require("./crashes");
+const { installLookup } = require("./dns");
+const { installGlobals } = require("./globals");
+const { installGuards } = require("./guards");
+const { installCreateRequire } = require("./modules");
+const { installRandom } = require("./random");
+const { Session } = require("./session");
+const { installSockets } = require("./sockets");
+const { installThreadPool } = require("./thread-pool");
+const { installTime } = require("./time");
+
+function install() {
+  installTime();
+  installThreadPool();
+  installRandom();
+  installSockets();
+  installLookup();
+  installGuards();
+  installExits();
+  installCreateRequire();
+  installGlobals(onUncaught);
+}
+
+/**
+ * @param {import("./api").Setup<unknown>} setup
+ * @param {import("./api").Options} options
+ */
+const run = (setup, options) => new Session(setup, options).run();
+
+module.exports = { install, run };
