@@ -2,6 +2,7 @@ module lockstep.invalid/lockstep.git/adapters/go
 
 go 1.25.0
 
-require github.com/tetratelabs/wazero v1.12.0
-
-require golang.org/x/sys v0.44.0 // indirect
+require (
+	github.com/tetratelabs/wazero v1.12.0
+	golang.org/x/sys v0.44.0
+)

@@ -7,6 +7,7 @@ import (
 	"os"
 	"strings"
 	"sync"
+	"sync/atomic"
 	"time"
 )
 
@@ -23,7 +24,7 @@ type server[H any] struct {
 	starting sync.Mutex
 	lock     *Lock[H]
 	leases   map[int64]*Lease
-	warned   bool
+	warned   atomic.Bool
 }
 
 // ready sets the lock up, unless that is done.
@@ -35,7 +36,7 @@ func (s *server[H]) ready() bool {
 	}
 	lock, err := s.setup(process.client)
 	switch {
-	case err != nil && !process.disturbed:
+	case err != nil && !process.disturbed.Load():
 		fail("the function given to Serve failed without any fault: %v", err)
 	case err != nil:
 		return false
@@ -46,13 +47,22 @@ func (s *server[H]) ready() bool {
 	return true
 }
 
+func (s *server[H]) start() {
+	defer examinePanic(true)
+	s.ready()
+	reportReady()
+}
+
 func (s *server[H]) run(c call) {
+	defer examinePanic(false)
 	end := func(outcome, fields string) { act(`"do":"return","call":%d,"outcome":%q%s`, c.id, outcome, fields) }
 	if !s.ready() {
 		end("unknown", "")
 		return
 	}
+	leasing.Lock()
 	lease := s.leases[c.lease]
+	leasing.Unlock()
 	var fields string
 	var err error
 	switch {
@@ -62,7 +72,9 @@ func (s *server[H]) run(c call) {
 	case lease == nil:
 		fail("%s of the unknown lease %d", c.kind, c.lease)
 	case c.kind == "release":
+		leasing.Lock()
 		lease.held = false
+		leasing.Unlock()
 		err = lease.release()
 	case s.lock.Extend == nil:
 		fail("the scenario renews the lock, but the Lock has no function Extend")
@@ -71,11 +83,17 @@ func (s *server[H]) run(c call) {
 			fields = lease.validity()
 		}
 	}
-	end(s.outcome(c.kind, err), fields)
+	outcome := s.outcome(c.kind, err)
+	if outcome == "unknown" {
+		fields = reasonField(err)
+	}
+	leasing.Lock()
+	defer leasing.Unlock()
+	end(outcome, fields)
 	if c.kind == "acquire" && err == nil {
 		lease.held = true
 		if lease.lost { // the signal came before Acquire returned
-			lease.Lost()
+			lease.reportLoss()
 		}
 	}
 }
@@ -95,7 +113,9 @@ func (s *server[H]) acquire(lease *Lease) (string, error) {
 		}
 		return validityField(s.lock.ValidUntil(handle))
 	}
+	leasing.Lock()
 	s.leases[lease.id] = lease
+	leasing.Unlock()
 	if s.lock.FencingToken == nil {
 		return lease.validity(), nil
 	}
@@ -130,8 +150,7 @@ func (s *server[H]) outcome(kind string, err error) string {
 		return "no"
 	case isRejectedCommand(err):
 		fail("%s returned the error of a command that Redis rejects: %v", kind, err)
-	case !process.disturbed && !s.warned:
-		s.warned = true
+	case !process.disturbed.Load() && !s.warned.Swap(true):
 		fmt.Fprintf(os.Stderr, "lockstep-go: the error of %s counts as \"unknown\" (see IsRefusal): %v\n", kind, err)
 	}
 	return "unknown"

@@ -4,12 +4,15 @@
 // once for each client of each run, with virtual clocks, seeded randomness and connections to simulated nodes:
 //
 //	lockstep explore scenario.json --lock-command 'go tool lockstep-go ./mylock'
+//
+// For `lockstep confirm` it compiles the same file natively, and runs it against real servers.
 package lockstep
 
 import (
 	"cmp"
 	"context"
 	"errors"
+	"sync"
 	"time"
 )
 
@@ -67,15 +70,27 @@ type Lease struct {
 	extend   func() error
 }
 
+// leasing guards the table of leases and their flags. No code of the lock runs under it.
+var leasing sync.Mutex
+
 // Renewed reports that the library has renewed the lease by itself. It does nothing unless the lease is held.
 func (l *Lease) Renewed() {
-	if l.held {
+	leasing.Lock()
+	held := l.held
+	leasing.Unlock()
+	if held {
 		act(`"do":"renewed","lease":%d%s`, l.id, l.validity())
 	}
 }
 
 // Lost reports the library's loss signal. It does nothing once the release has begun.
 func (l *Lease) Lost() {
+	leasing.Lock()
+	defer leasing.Unlock()
+	l.reportLoss()
+}
+
+func (l *Lease) reportLoss() {
 	if l.held {
 		act(`"do":"lost","lease":%d`, l.id)
 	}
@@ -85,13 +100,13 @@ func (l *Lease) Lost() {
 // Serve calls setup, and then serves the simulator's calls. It does not return. If setup fails because of a fault,
 // the next call repeats it.
 func Serve[H any](setup func(client Client) (Lock[H], error)) {
-	requireSimulator()
 	if process.serving {
 		fail("Serve is called twice")
 	}
 	process.serving = true
+	beginServing()
 	server := &server[H]{setup: setup, leases: map[int64]*Lease{}}
-	go server.ready()
+	go server.start()
 	for call := range process.calls {
 		go server.run(call)
 	}

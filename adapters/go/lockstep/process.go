@@ -4,16 +4,17 @@ import (
 	"fmt"
 	"strconv"
 	"strings"
+	"sync/atomic"
 	"time"
 )
 
-// process is the state of this client. It needs no mutex: WebAssembly has one thread, and no time slices.
+// process is the state of this client. A simulation has one thread and no time slices; a worker has real threads.
 var process = struct {
 	client      Client
 	monotonicUs int64
 	wakeUs      int64 // of the next timer, or 0
 	serving     bool
-	disturbed   bool // a timer has fired or a connection has failed
+	disturbed   atomic.Bool // a timer has fired or a connection has failed
 	calls       chan call
 	sockets     []*socket // by number, from 1
 }{calls: make(chan call, 64)}
@@ -28,7 +29,7 @@ func deliver(event string) {
 	kind, id, text := words[0], number(2), words[4]
 	process.monotonicUs = number(1)
 	if process.wakeUs != 0 && process.monotonicUs >= process.wakeUs { // after a pause, at any kind of event
-		process.disturbed = true
+		process.disturbed.Store(true)
 	}
 	switch kind {
 	case "start":

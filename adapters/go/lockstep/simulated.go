@@ -12,7 +12,11 @@ import (
 
 func init() { net.LockstepDial, net.LockstepLookup = dial, lookup }
 
-func requireSimulator() {}
+// Only a worker has work to do in these.
+func beginServing()            {}
+func reportReady()             {}
+func examinePanic(bool)        {}
+func reasonField(error) string { return "" }
 
 func runMain() { runtime.LockstepMain() }
 

@@ -95,7 +95,8 @@ func (s *socket) deliver(kind, data string) {
 	case "data":
 		s.received.WriteString(data)
 	case "closed":
-		s.ended, process.disturbed = true, true
+		s.ended = true
+		process.disturbed.Store(true)
 	}
 	s.notify()
 }

@@ -1,4 +1,5 @@
 // Command lockstep-go compiles a lock file to WebAssembly and runs it for Lockstep's option --lock-command.
+// For `lockstep confirm` it compiles the file natively instead.
 package main
 
 import (
@@ -36,6 +37,9 @@ func main() {
 				os.Exit(1)
 			}
 		}
+	case os.Getenv("LOCKSTEP_WORKER") != "":
+		becomeWorker(flag.Args())
+		os.Exit(1)
 	default:
 		stop := showProgress(flag.Arg(0))
 		program, err := load(flag.Args())

@@ -1,4 +1,4 @@
-// Package compile compiles a lock's package to WebAssembly, against a standard library with a few hooks.
+// Package compile compiles a lock's package to WebAssembly or natively, against a standard library with a few hooks.
 package compile
 
 import (
@@ -10,6 +10,8 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"runtime"
+	"slices"
 	"strings"
 	"syscall"
 )
@@ -44,24 +46,56 @@ func Open(pkg string) (*Folder, error) {
 // Close lets the next process in.
 func (f *Folder) Close() error { return f.lock.Close() }
 
-// Build returns the WebAssembly module. The go command decides what is out of date.
+// target is a way to compile a package.
+type target struct {
+	name, output string
+	additions    string // a pattern
+	hooks        []hook
+	flags, env   []string
+}
+
+var (
+	simulation = target{"wasip1", "lock.wasm", "overlay/*.go.txt", simulationHooks,
+		[]string{"-buildmode=c-shared", "-tags=lockstep"}, []string{"GOOS=wasip1", "GOARCH=wasm"}}
+	worker = target{runtime.GOOS, "worker", "overlay/worker/*.go.txt", workerHooks, []string{"-tags=lockstep_worker"}, nil}
+)
+
+// Build returns the WebAssembly module.
 func (f *Folder) Build() ([]byte, error) {
-	goroot, err := f.goroot()
+	module, err := f.build(simulation)
 	if err != nil {
 		return nil, err
-	}
-	overlay, err := writeOverlay(goroot, f.path)
-	if err != nil {
-		return nil, err
-	}
-	module := filepath.Join(f.path, "lock.wasm")
-	command := exec.Command(filepath.Join(goroot, "bin", "go"), "build", "-buildmode=c-shared", "-tags=lockstep",
-		"-trimpath", "-buildvcs=false", "-ldflags=-s", "-overlay", overlay, "-o", module, f.pkg)
-	command.Env = append(os.Environ(), "GOOS=wasip1", "GOARCH=wasm", "CGO_ENABLED=0", "GOTOOLCHAIN=local", "GOROOT="+goroot)
-	if output, err := command.CombinedOutput(); err != nil {
-		return nil, fmt.Errorf("cannot compile %s for wasip1: %w\n%s", f.pkg, err, bytes.TrimSpace(output))
 	}
 	return os.ReadFile(module)
+}
+
+// BuildWorker returns the path of the native program.
+func (f *Folder) BuildWorker() (string, error) { return f.build(worker) }
+
+// build lets the go command decide what is out of date.
+func (f *Folder) build(target target) (string, error) {
+	goroot, err := f.goroot()
+	if err != nil {
+		return "", err
+	}
+	overlay, err := writeOverlay(goroot, f.path, target)
+	if err != nil {
+		return "", err
+	}
+	// A go command that is killed leaves its files behind, so they are kept where the next build removes them.
+	work := filepath.Join(f.path, "work")
+	if err := errors.Join(os.RemoveAll(work), os.Mkdir(work, 0o755)); err != nil {
+		return "", err
+	}
+	path := filepath.Join(f.path, target.output)
+	command := exec.Command(filepath.Join(goroot, "bin", "go"), slices.Concat([]string{"build"}, target.flags,
+		[]string{"-trimpath", "-buildvcs=false", "-ldflags=-s", "-overlay", overlay, "-o", path, f.pkg})...)
+	command.Env = slices.Concat(os.Environ(), target.env,
+		[]string{"CGO_ENABLED=0", "GOTOOLCHAIN=local", "GOROOT=" + goroot, "GOTMPDIR=" + work})
+	if output, err := command.CombinedOutput(); err != nil {
+		return "", fmt.Errorf("cannot compile %s for %s: %w\n%s", f.pkg, target.name, err, bytes.TrimSpace(output))
+	}
+	return path, nil
 }
 
 // goroot links to the toolchain: one that go has downloaded is in the module cache, where overlays do not apply.

@@ -4,6 +4,7 @@ import (
 	"embed"
 	"encoding/json"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
@@ -11,11 +12,25 @@ import (
 
 // additions has one new file for each of some packages of the standard library.
 //
-//go:embed overlay/*.go.txt
+//go:embed overlay
 var additions embed.FS
 
-// hooks are statements that go at the start of functions of the standard library.
-var hooks = []struct{ file, function, statement string }{
+// hook is a statement that goes at the start of a function of the standard library.
+type hook struct{ file, function, statement string }
+
+var (
+	lookupHost   = hook{"net/lookup.go", "(r *Resolver) LookupHost", "return []string{LockstepLookup(host).String()}, nil"}
+	lookupIPAddr = hook{"net/lookup.go", "(r *Resolver) lookupIPAddr", "return []IPAddr{{IP: LockstepLookup(host)}}, nil"}
+)
+
+// workerHooks lead the names of the nodes to real servers, and change nothing else.
+var workerHooks = []hook{
+	lookupHost,
+	lookupIPAddr,
+	{"net/sock_posix.go", "socket", "if raddr != nil { raddr = LockstepRedirect(raddr).(sockaddr) }"},
+}
+
+var simulationHooks = []hook{
 	// Return to the host when all goroutines wait.
 	{"runtime/lock_wasip1.go", "beforeIdle", "return lockstepBeforeIdle(), false"},
 	// A snapshot may have been restored into a larger memory.
@@ -27,22 +42,22 @@ var hooks = []struct{ file, function, statement string }{
 	{"syscall/syscall_wasip1.go", "Getpid", "return lockstepPid()"},
 	{"os/sys.go", "Hostname", "return lockstepHostname(), nil"},
 	{"net/dial.go", "(d *Dialer) DialContext", "return LockstepDial(ctx, d.deadline(ctx, time.Now()), network, address)"},
-	{"net/lookup.go", "(r *Resolver) LookupHost", "return []string{LockstepLookup(host).String()}, nil"},
-	{"net/lookup.go", "(r *Resolver) lookupIPAddr", "return []IPAddr{{IP: LockstepLookup(host)}}, nil"},
+	lookupHost,
+	lookupIPAddr,
 	// Any other connection would reach Go's in-memory network and be refused, as if the node were down.
 	{"net/net_fake.go", "socket", `if raddr != nil { lockstepFail("a connection to " + raddr.String() + ` +
 		`" does not come from net.Dial or a net.Dialer, which are all that Lockstep simulates") }`},
 }
 
 // writeOverlay writes the changed files of the standard library to dir, and returns the file for go build -overlay.
-func writeOverlay(goroot, dir string) (string, error) {
+func writeOverlay(goroot, dir string, target target) (string, error) {
 	sources := map[string]string{}
-	entries, _ := additions.ReadDir("overlay")
-	for _, entry := range entries {
-		source, _ := additions.ReadFile("overlay/" + entry.Name())
-		sources[strings.TrimSuffix(entry.Name(), ".go.txt")+"/lockstep.go"] = string(source)
+	files, _ := fs.Glob(additions, target.additions)
+	for _, file := range files {
+		source, _ := additions.ReadFile(file)
+		sources[strings.TrimSuffix(filepath.Base(file), ".go.txt")+"/lockstep.go"] = string(source)
 	}
-	for _, hook := range hooks {
+	for _, hook := range target.hooks {
 		if sources[hook.file] == "" {
 			source, err := os.ReadFile(filepath.Join(goroot, "src", hook.file))
 			if err != nil {

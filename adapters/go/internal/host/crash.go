@@ -7,13 +7,11 @@ import (
 	"strings"
 
 	"github.com/tetratelabs/wazero/sys"
+
+	"lockstep.invalid/lockstep.git/adapters/go/internal/panics"
 )
 
-var (
-	lastWords = regexp.MustCompile(`(?m)(?:panic|fatal error): .*$`)
-	frame     = regexp.MustCompile(`(?m)^(\S+)\(.*\)\n\t(\S+:\d+)`)
-	inRuntime = regexp.MustCompile(`^(runtime|internal|sync|log)/`)
-)
+var lastWords = regexp.MustCompile(`(?m)(?:panic|fatal error): .*$`)
 
 // crashReason says in one line why a call into the process failed with err, given what it has printed.
 // It returns an error instead if the lock file is at fault.
@@ -24,18 +22,11 @@ func crashReason(err error, printed string) (string, error) {
 	// A message can span lines, and a panic in a deferred call is indented below the first.
 	report, stack, hasStack := strings.Cut(printed, "\ngoroutine ")
 	if messages := lastWords.FindAllString(report, -1); hasStack && messages != nil {
-		message := messages[len(messages)-1]
-		for _, match := range frame.FindAllStringSubmatch(stack, -1) {
-			function, place := match[1], match[2]
-			if inRuntime.MatchString(place) {
-				continue
-			}
-			if strings.HasPrefix(function, "main.") && strings.HasPrefix(message, "panic: runtime error") {
-				return "", errors.New(place + ": " + message)
-			}
-			return place + ": " + message, nil
+		located, isBug := panics.Locate(messages[len(messages)-1], stack)
+		if isBug {
+			return "", errors.New(located)
 		}
-		return message, nil
+		return located, nil
 	}
 	exit := new(sys.ExitError)
 	if !errors.As(err, &exit) {
