@@ -99,8 +99,8 @@ TEST_CASE("the real runs of the catalogue are drawn without the servers' state, 
     CHECK_FALSE(picture::Recording(scenario, real).scene.has_service_state);
     const real::ReadRun back = read_back(export_run(scenario, real, ExportFormat::jsonl), scenario);
     CAPTURE(back.problem);
-    CHECK((back.run && export_run(scenario, *back.run, ExportFormat::html) ==
-                           export_run(scenario, real, ExportFormat::html)));
+    CHECK((back.run &&
+           export_run(scenario, *back.run, ExportFormat::html) == export_run(scenario, real, ExportFormat::html)));
     ++count;
   }
   CHECK(count > 50);
@@ -143,7 +143,8 @@ TEST_CASE("a damaged file of a real run is refused with place and cause") {
       {text.substr(text.find('\n') + 1), "line 1: expected the header"},
       {export_run(scenario, simulated, ExportFormat::jsonl), "line 1: this is the trace of a simulation"},
       {replaced(text, "\"version\":1", "\"version\":2"), "later release"},
-      {replaced(text, "\"process_id\":1", "\"process_id\":99"), "line 2: \"process_id\": expected an integer from 0 to"},
+      {replaced(text, "\"process_id\":1", "\"process_id\":99"),
+       "line 2: \"process_id\": expected an integer from 0 to"},
       {replaced(text, "\"process_id\":1", "\"process_id\":2"), "line 2: \"process\": expected"},
       {replaced(text, "\"message\":0", "\"message\":99999999999"), "line 2: \"message\""},
       {replaced(text, "\"at_ns\":0,\"kind\"", "\"at_ns\":7,\"kind\""), "line 3: the event"},
@@ -155,7 +156,8 @@ TEST_CASE("a damaged file of a real run is refused with place and cause") {
       {with_kind(FactKind::acquire_started, FactKind::granted), "has not started"},
       {with_kind(FactKind::message_sent, FactKind::message_lost), "was not sent"},
   };
-  for (const auto& [damaged, message] : cases) CHECK_THAT(read_back(damaged, scenario).problem, ContainsSubstring(message));
+  for (const auto& [damaged, message] : cases)
+    CHECK_THAT(read_back(damaged, scenario).problem, ContainsSubstring(message));
 
   Scenario longer = scenario;
   longer.duration *= 2;

@@ -24,8 +24,8 @@ inline Run real_looking(const Run& simulated, bool has_keys, bool tells_validity
   for (Fact fact : from.facts()) {
     const bool is_about_server = is_server(fact.process) || is_server(fact.peer);
     const bool is_key = fact.kind >= FactKind::key_set && fact.kind <= FactKind::memory_lost;
-    const bool is_fault = fact.kind <= FactKind::restarted ||
-                          (fact.kind >= FactKind::link_cut && fact.kind <= FactKind::link_changed);
+    const bool is_fault =
+        fact.kind <= FactKind::restarted || (fact.kind >= FactKind::link_cut && fact.kind <= FactKind::link_changed);
     if (is_about_server && fact.kind >= FactKind::message_sent && fact.kind <= FactKind::message_lost) {
       if (!is(fact.process, Role::client) && !is(fact.peer, Role::client)) continue;
       Fact& sent = on_wire[{fact.message, fact.kind == FactKind::message_delivered ? fact.peer : fact.process}];

@@ -179,19 +179,20 @@ class ComparePanel final : public Panel {
       wide = above->area.width();
     }
     // The event of the second run at the cursor's time; its own facts carry other numbers.
-    const TimelineInput input{.recording = *other_,
-                              .axis = model.axis,
-                              .look = ui.look,
-                              .metrics = ui.metrics,
-                              .view = model.view,
-                              .width = wide,
-                              .height = high,
-                              .scroll = model.scroll * ui.em(),
-                              .own_time = model.own_time,
-                              .details = model.shows_details,
-                              .overview = false,
-                              .cursor = model.cursor.at,
-                              .messages = model.shows_messages};
+    TimelineInput input{.recording = *other_,
+                        .axis = model.axis,
+                        .look = ui.look,
+                        .metrics = ui.metrics,
+                        .view = model.view,
+                        .width = wide,
+                        .height = high,
+                        .scroll = model.scroll * ui.em(),
+                        .own_time = model.own_time,
+                        .details = model.shows_details,
+                        .overview = false,
+                        .cursor = model.cursor.at,
+                        .messages = model.shows_messages};
+    if (kind_ == "real" && model.shown_folding() != nullptr) input.folding = &other_->folding;
     ImDrawList& list = *ImGui::GetWindowDrawList();
     list.PushClipRect(at, {at.x + wide, at.y + high}, false);
     draw_sheet(paint_timeline(input).sheet, list, {at.x, at.y}, ui.fonts);

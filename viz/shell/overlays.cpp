@@ -130,8 +130,8 @@ void draw_headline(const Model& model, Ui& ui, const Area& area) {
       : is_cut_short(*model.recording)
           ? fmt::format("truncated at {} s of {} s: too many events",
                         exports::seconds(model.trace().end().ns(), 3), exports::seconds(scenario.duration.count(), 1))
-          : fmt::format("{}, {}, seed {}{}", scenario.name, title_of_lock(scenario.algorithm), run.seed,
-                        model.odds.empty() ? "" : "; " + model.odds);
+          : fmt::format("{}{}, {}, seed {}{}", model.real.recording ? "simulated: " : "", scenario.name,
+                        title_of_lock(scenario.algorithm), run.seed, model.odds.empty() ? "" : "; " + model.odds);
   const bool is_narrow = wide < ui.em(48);
   const float side_wide = is_narrow ? 0 : ui.metrics.width(Face::small, side);
   const auto text = [&](Face face, float x, float y, const std::string& words, Colour colour) {

@@ -9,6 +9,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 #include <span>
 #include <tuple>
 #include <utility>
@@ -145,6 +146,10 @@ class Diagram {
     is_in_choir_.assign(trace_.processes().size() + 1, false);
     for (const Trip& trip : story_.trips)
       if (trip.round != 0 && !trip.is_reply) is_in_choir_.at(trip.to.value) = true;
+    std::set<ProcessId> real_servers;  // their rounds cannot be told
+    for (const Trip& trip : story_.trips)
+      if (trip.operation == wire::op::lock_request) real_servers.insert(trip.to);
+    for (const ProcessId server : real_servers) is_in_choir_.at(server.value) = real_servers.size() > 2;
     for (std::uint32_t id = 1; id < is_in_choir_.size() && !choir_; ++id)
       if (is_in_choir_[id]) choir_ = ProcessId(id);
   }
@@ -249,12 +254,14 @@ class Diagram {
       lines_[at].text += fmt::format(": {} of {} succeeded", votes[at].second, votes[at].first);
   }
 
-  /// Those of a real run stand alone: which request a reply answers, and how, is not known.
+  /// Of a real run. What a reply says is not known, so only one that is lost or late is told.
   void add_wire_messages() {
     for (const Trip& trip : story_.trips) {
       if (!wire::op::all.has(trip.operation)) continue;
-      const char* arrow = trip.arrivals.empty() ? "-x" : trip.operation == wire::op::lock_reply ? "-->>" : "->>";
-      Line line = line_of(trip, arrow, trip.arrivals.empty() || is_late(trip) ? Need::turn : Need::message);
+      const bool is_reply = trip.operation == wire::op::lock_reply, is_odd = trip.arrivals.empty() || is_late(trip);
+      const char* arrow = trip.arrivals.empty() ? "-x" : is_reply ? "-->>" : "->>";
+      if (is_reply && !is_odd) continue;
+      Line line = line_of(trip, arrow, is_odd ? Need::turn : Need::message);
       if (trip.arrivals.empty()) line.text += trip.lost ? " (lost)" : " (still in flight)";
       if (is_late(trip)) line.text += fmt::format(" (in flight for {})", short_length(trip.arrivals.front() - trip.sent));
       lines_.push_back(std::move(line));

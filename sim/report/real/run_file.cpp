@@ -84,8 +84,11 @@ using Names = std::map<std::string, Value, std::less<>>;
 template <class Value>
 Value named(const Names<Value>& names, const Json& name, const char* key) {
   const auto found = name.is_string() ? names.find(name.get_ref<const std::string&>()) : names.end();
-  if (found == names.end()) refuse_value(key, "one that this real run can have", name);
-  return found->second;
+  if (found != names.end()) return found->second;
+  constexpr std::size_t listed_max = 6;
+  std::string all;
+  for (const auto& entry : names) all += (all.empty() ? "one of " : ", ") + quote(entry.first);
+  refuse_value(key, names.size() <= listed_max ? all : "a name that a real run can have there", name);
 }
 
 template <class Value>
@@ -104,7 +107,8 @@ Json object_in(std::string_view line) {
   Problems problems;
   std::optional<Json> json = parse_json(line, problems);
   if (json && json->is_object() && problems.empty()) return std::move(*json);
-  if (problems.empty()) throw BadLine("expected one JSON object on each line");
+  if (problems.empty() || problems.kept().front().found == "an empty file")
+    throw BadLine("expected one JSON object on each line, and no comment");
   const Problem& problem = problems.kept().front();
   if (problem.found.starts_with("the end of the file"))
     throw BadLine("expected one whole JSON object on each line: is the file truncated or reformatted?");
@@ -132,9 +136,10 @@ void check_scenario(const Json& stored, const Scenario& scenario) {
   if (const ReadResult read = read_scenario_json(stored, scenario.file, directory_of(scenario.file)); read.scenario)
     difference = first_difference(to_json(*read.scenario), scenario);
   if (difference)
-    throw BadLine(fmt::format("this is a run of another scenario than {}: they differ at {}. Use the scenario.json "
-                              "that was written with it, and --lock-command only if its lock is \"command\"",
-                              scenario.file, quote(*difference)));
+    throw BadLine(
+        fmt::format("this is a run of another scenario than {}: they differ at {}. Use the scenario.json "
+                    "that was written with it, and --lock-command only if its lock is \"command\"",
+                    scenario.file, quote(*difference)));
 }
 
 class RunFileReader {
@@ -243,13 +248,14 @@ class RunFileReader {
     Names<ViolationCase> cases;
     for (const std::string_view name : case_names) cases.emplace(name, static_cast<ViolationCase>(cases.size()));
     const std::int64_t end = run_.trace.end().ns(), at = number_at(object, "at_ns", 0, end);
-    Violation violation{.check = named_at(checks, object, "check"),
-                        .at = TrueTime(Duration(at)),
-                        .lasted = Duration(number_at(object, "lasted_ns", 0, end - at)),
-                        .resource = named_at(resources_, object, "resource"),
-                        .text = text_at(object, "text"),
-                        .fact = static_cast<std::size_t>(number_at(object, "fact", 0, std::ssize(run_.trace.facts()) - 1)),
-                        .which = named_at(cases, object, "case")};
+    Violation violation{
+        .check = named_at(checks, object, "check"),
+        .at = TrueTime(Duration(at)),
+        .lasted = Duration(number_at(object, "lasted_ns", 0, end - at)),
+        .resource = named_at(resources_, object, "resource"),
+        .text = text_at(object, "text"),
+        .fact = static_cast<std::size_t>(number_at(object, "fact", 0, std::ssize(run_.trace.facts()) - 1)),
+        .which = named_at(cases, object, "case")};
     for (const Json& client : array_at(object, "clients"))
       violation.clients.push_back(named(processes_, client, "clients"));
     return violation;
