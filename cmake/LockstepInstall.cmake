@@ -11,6 +11,9 @@ foreach(program lockstep lockstep-viz)
     install(TARGETS ${program} RUNTIME DESTINATION ${CMAKE_INSTALL_BINDIR})
   endif()
 endforeach()
+if(TARGET lockstep-clock)
+  install(TARGETS lockstep-clock LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR}/lockstep)
+endif()
 
 # Side by side as in the source tree, so that the links between them work.
 set(staging ${PROJECT_BINARY_DIR}/staging)

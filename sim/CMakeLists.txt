@@ -116,9 +116,24 @@ add_executable(lockstep program/lockstep_main.cpp)
 target_link_libraries(lockstep PRIVATE lockstep::later_commands)
 lockstep_optimise(-Og lockstep lockstep-plain)
 
+# Runs on real servers. The program `lockstep` alone has them, and only on Linux.
+if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
+  lockstep_library(confirm OPTIMISE -Og PARTS confirm LINKS lockstep::later_commands $<BUILD_INTERFACE:CLI11::CLI11>)
+  file(RELATIVE_PATH installed_shim "/${CMAKE_INSTALL_BINDIR}" "/${CMAKE_INSTALL_LIBDIR}/lockstep")
+  target_compile_definitions(lockstep_confirm PRIVATE LOCKSTEP_INSTALLED_SHIM="${installed_shim}")
+  target_link_libraries(lockstep PRIVATE lockstep::confirm)
+  target_compile_definitions(lockstep PRIVATE LOCKSTEP_WITH_CONFIRM)
+
+  add_library(lockstep-clock MODULE confirm/shim/clock_shim.cpp)
+  set_target_properties(lockstep-clock PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+  target_compile_options(lockstep-clock PRIVATE -fno-sanitize=all -fno-exceptions)  # it is loaded into other programs
+  target_link_options(lockstep-clock PRIVATE -fno-sanitize=all -Wl,--as-needed)
+  add_dependencies(lockstep lockstep-clock)
+endif()
+
 # A sweep's journal knows from which sources its program was built.
 file(GLOB_RECURSE deciding CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/sim/*.?pp ${PROJECT_SOURCE_DIR}/algorithms/*.?pp)
-list(FILTER deciding EXCLUDE REGEX "/sim/(report/(exports|picture)|program)/")
+list(FILTER deciding EXCLUDE REGEX "/sim/(report/(exports|picture)|program|confirm)/")
 set(script ${PROJECT_SOURCE_DIR}/cmake/SourceFingerprint.cmake)
 set(header ${CMAKE_CURRENT_BINARY_DIR}/study/sweep/source_fingerprint.hpp)
 add_custom_command(OUTPUT ${header}

@@ -37,7 +37,9 @@ void add_lock_command(CLI::App& command) {
   for (const char* other : {"choose", "list", "schema", "merge", "grade", "course", "generate"})
     if (command.get_name() == other) return;
   command.add_option_function<std::string>("--lock-command", set_lock_command,
-                                           "Use a real Redis client library as the lock, such as 'node my-lock.js'")
+                                           command.get_name() == "confirm"
+                                               ? "The real lock: a lock file, such as 'node my-lock.js', or a worker"
+                                               : "Use a real Redis client library as the lock, such as 'node my-lock.js'")
       ->type_name("COMMAND")
       ->check([](const std::string& text) { return text.empty() ? "expected a command" : ""; });
 }

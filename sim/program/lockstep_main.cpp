@@ -1,7 +1,14 @@
 // The program `lockstep`.
+#include <algorithm>
+
+#include "sim/confirm/command.hpp"
 #include "sim/program/commands.hpp"
 #include "sim/program/run_program.hpp"
 
 int main(int argc, char** argv) {
-  return lockstep::run_program(argc, argv, lockstep::all_commands(), lockstep::export_run);
+  std::vector<lockstep::AddCommand> commands = lockstep::all_commands();
+#ifdef LOCKSTEP_WITH_CONFIRM
+  commands.insert(std::find(commands.begin(), commands.end(), lockstep::add_explain) + 1, lockstep::add_confirm);
+#endif
+  return lockstep::run_program(argc, argv, std::move(commands), lockstep::export_run);
 }

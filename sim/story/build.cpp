@@ -283,7 +283,7 @@ void BuiltWorld::Parts::add_clients() {
     if (auto router = installation->router(spec.name)) client.set_router(std::move(router));
     steps.push_back(bind(spec.does));
     const LockOptions& lock = scenario.algorithm_of(spec);
-    const Algorithm* algorithm = substitutes.lock != nullptr ? substitutes.lock : find_algorithm(lock.name);
+    const Algorithm* algorithm = substitutes.lock ? substitutes.lock(lock.name) : find_algorithm(lock.name);
     if (algorithm == nullptr) throw RunError("there is no lock \"" + lock.name + "\"");
     if (const ServerDeath death = server_death_of(scenario, spec, *algorithm); death != ServerDeath::unnoticed)
       world.network().tell_of_deaths(client.id(), death, spec.reconnect, spec.name);

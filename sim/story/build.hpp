@@ -1,6 +1,7 @@
 // A scenario as plain data -> a world, wired and ready to run.
 #pragma once
 
+#include <functional>
 #include <memory>
 
 #include "sim/model/world.hpp"
@@ -13,7 +14,7 @@ class Installation;
 
 /// What a world has instead of the scenario's lock and the service on its nodes.
 struct Substitutes {
-  const Algorithm* lock = nullptr;
+  std::function<const Algorithm*(const std::string& name)> lock;
   std::unique_ptr<Installation> (*install)(const Deployment&, World&) = nullptr;
 };
 

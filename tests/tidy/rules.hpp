@@ -145,7 +145,7 @@ inline const std::vector<Forbidden>& forbidden_names() {
       {"system_clock", core, "Simulator::now, or a process's own clocks"},
       {"steady_clock", core, "Simulator::now, or a process's own clocks"},
       {"high_resolution_clock", core, "Simulator::now, or a process's own clocks"},
-      {"gettimeofday", everywhere, "Simulator::now"},
+      {"gettimeofday", everywhere, "Simulator::now", "sim/confirm/shim/clock_shim.cpp"},
       {"clock_gettime", core, "Simulator::now"},
       {"random_device", everywhere, "a Stream of Choices, by name"},
       {"mt19937", everywhere, "a Stream of Choices, by name"},

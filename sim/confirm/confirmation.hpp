@@ -1,0 +1,47 @@
+// Real runs of a scenario, and whether they agree with its simulation.
+#pragma once
+
+#include "sim/confirm/real_run.hpp"
+
+namespace lockstep::confirm {
+
+struct JudgedRun {
+  RealRun real;
+  CheckSet violated;
+  std::string not_counted;  ///< why it says nothing about the simulation; empty: it counts
+  std::string difference;   ///< the first one; there may be one although the verdicts agree
+  bool agrees = false;
+};
+
+enum class Result : std::uint8_t {
+  confirmed,  ///< most runs have exactly the simulation's violations, and none has another
+  agreed,     ///< neither has a violation, and the same clients got the lock
+  differs,
+  inconclusive  ///< too few runs count
+};
+std::string_view name_of(Result result);
+
+struct Confirmation {
+  Result result = Result::inconclusive;
+  std::size_t wanted = 0;  ///< runs that count
+  CheckSet predicted;      ///< the simulation's violations that a real run can show
+  CheckSet unobserved;
+  std::vector<JudgedRun> runs;  ///< those that do not count too
+
+  std::size_t counted() const;
+  std::size_t agreeing() const;
+  /// Of those that count.
+  std::size_t runs_violating(Check check) const;
+  /// The run to show: one that agrees if the result says so, else one that differs if there is any.
+  const JudgedRun& typical() const;
+};
+
+JudgedRun judge(const Plan& plan, RealRun real);
+Result result_of(const Confirmation& confirmation);
+
+/// Until so many runs count, or too many have not. `begin` is told of each, with how many count so far.
+/// Errors: CannotEnact, Interrupted.
+Confirmation confirm(const Plan& plan, std::size_t runs, const Surroundings& surroundings,
+                     const std::function<void(std::size_t)>& begin);
+
+}  // namespace lockstep::confirm

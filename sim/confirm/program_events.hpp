@@ -1,0 +1,31 @@
+// What the clients' programs do. A simulated and a real run have these facts in common.
+#pragma once
+
+#include <string>
+
+#include "sim/trace/trace.hpp"
+
+namespace lockstep::confirm {
+
+/// A client enters another phase of an acquisition.
+inline bool is_phase_change(const Fact& fact) {
+  return fact.kind == FactKind::acquire_started || fact.kind == FactKind::granted || fact.kind == FactKind::refused ||
+         fact.kind == FactKind::release_started || fact.kind == FactKind::released;
+}
+
+inline bool is_store_access(const Fact& fact) {
+  return fact.kind == FactKind::store_read || fact.kind == FactKind::store_written ||
+         fact.kind == FactKind::store_rejected;
+}
+
+/// Whether the same fact is recorded in a real run, by the same code.
+bool is_recorded_alike(const Trace& trace, const Fact& fact);
+
+/// The clients in the order of their grants, up to this time.
+std::vector<ProcessId> order_of_grants(const Trace& trace, TrueTime until = TrueTime::max());
+
+/// A sentence about the first grant, refusal, release or write that only one of them has, or has at another time.
+/// Empty: there is none.
+std::string first_difference(const Trace& simulated, const Trace& real);
+
+}  // namespace lockstep::confirm

@@ -1,0 +1,33 @@
+// The wall clock of a real process, shifted by the library in shim/.
+#pragma once
+
+#include <string_view>
+
+#include "sim/confirm/process_tree.hpp"
+#include "sim/kernel/time.hpp"
+
+namespace lockstep::confirm {
+
+/// The library, beside the program or where it is installed. Errors: CannotEnact.
+std::filesystem::path find_clock_shim(const std::string& program_folder);
+
+class WallClock {
+ public:
+  /// Keeps its files in `folder`, where an unprivileged server can read them.
+  WallClock(const std::filesystem::path& shim, const std::filesystem::path& folder, Duration offset);
+  WallClock(const WallClock&) = delete;
+  WallClock& operator=(const WallClock&) = delete;
+  ~WallClock();
+
+  void set(Duration offset);
+  /// Makes a process go by this clock.
+  void add_to(std::vector<std::string>& environment) const;
+  /// Errors: CannotEnact, if these processes read the clock in another way. `name` is theirs in the scenario.
+  void check_use(const ProcessTree& processes, std::string_view name) const;
+
+ private:
+  std::filesystem::path shim_, file_;
+  std::int64_t* offset_ns_ = nullptr;
+};
+
+}  // namespace lockstep::confirm
