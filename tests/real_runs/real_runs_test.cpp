@@ -73,6 +73,21 @@ TEST_CASE("every export of a real run says that it is one, and gives no cause") 
   }));
 }
 
+TEST_CASE("a real library's loss signal is not told as the moment at which the lease expired") {
+  const Scenario scenario = story("gc-pause");
+  Run real = edited(real_looking(run(scenario), false, false), [acquisition = AcquisitionId()](Fact& fact) mutable {
+    if (fact.kind == FactKind::granted && !acquisition) acquisition = fact.acquisition;
+    if (fact.kind != FactKind::resumed) return;
+    fact.kind = FactKind::extension_failed;
+    fact.outcome = Outcome::no;
+    fact.acquisition = acquisition;
+  });
+  real.history = History(real.trace);
+  const std::string page = export_run(scenario, real, ExportFormat::html);
+  CHECK(page.find("can no longer rely on its lock") != std::string::npos);
+  CHECK(page.find("lease expires on its own clock while") == std::string::npos);
+}
+
 TEST_CASE("a check that a real run cannot observe has not held") {
   const Scenario scenario = story("gc-pause");
   const auto status = [&](const Run& of, Check check) {

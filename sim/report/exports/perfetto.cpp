@@ -259,7 +259,7 @@ class Writer {
         args += "," + arg("valid until (true time)", seconds(hold.valid_until.ns(), 9) + " s");
       const Spot where = place(hold.client.value, Row::believes, hold.belief());
       slice(where, hold.belief(), fmt::format("holds {}", lock), "belief", args);
-      for (const TimeSpan& lapse : hold.lapses) slice(where, lapse, "lease expired", "overrun", "");
+      for (const TimeSpan& lapse : hold.lapses) slice(where, lapse, input_.is_real ? "lease expired or lost" : "lease expired", "overrun", "");
     }
   }
 

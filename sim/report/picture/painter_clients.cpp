@@ -108,9 +108,13 @@ void Painter::paint_hold(const Item& item, float x0, float x1, const Area& row) 
     wrong = part;
     wrong_words = std::move(words);
   };
-  for (const TimeSpan& lapse : hold.lapses)
+  for (const TimeSpan& lapse : hold.lapses) {
+    // A real lease may have expired long before its library said so.
+    const bool is_reported = scene_.is_real && std::count(hold.not_extended.begin(), hold.not_extended.end(), lapse.begin) > 0;
+    const std::string what = is_reported ? "reported lost" : "lease expired";
     doubt(lapse.begin.ns(), lapse.end.ns(),
-          {fmt::format("lease expired, overrun by {}", exports::short_length(lapse.length())), "lease expired"});
+          {fmt::format("{}, overrun by {}", what, exports::short_length(lapse.length())), what});
+  }
   const Track& doubts = scene_.lane(hold.client)->doubts;
   for (std::size_t d = doubts.first_after(hold.granted->ns());
        d < doubts.items().size() && doubts.items()[d].begin < hold.believed_until.ns() && hold.lapses.empty(); ++d) {

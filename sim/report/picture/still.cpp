@@ -177,6 +177,8 @@ class StillPainter {
                             ? scenario.name + ", with a real library and real servers"
                             : fmt::format("{}, seed {}, algorithm {}", scenario.name, recording_.run.seed,
                                           title_of_lock(scenario.algorithm));
+    if (recording_.run.is_real && recording_.story.keys.empty() && !words.empty())
+      words += ", whose lock records were not observed";
     for (const std::string& phrase : excerpt_.left_out) words += (words.empty() ? "" : " \u00b7 ") + phrase;
     write(words, Face::small, look_.quiet, margin());
   }

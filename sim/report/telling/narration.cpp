@@ -141,6 +141,8 @@ void NarrationWriter::tell_hold(const Hold& hold) {
   if (hold.lapses.empty() && hold.end == Hold::End::released && !hold.release) return;
   for (const TimeSpan& lapse : hold.lapses) {
     if (lapse.is_empty() || lapse.begin <= *hold.granted) continue;  // over from the beginning: the grant says so
+    if (told_.is_real && std::count(hold.not_extended.begin(), hold.not_extended.end(), lapse.begin) > 0)
+      continue;  // the library's loss signal, which is told below; when the lease expired is not known
     const bool notices = hold.end == Hold::End::abandoned && lapse.end == hold.believed_until;
     add(lapse.begin, hold.client, Tone::turn,
         fmt::format("{}'s lease expires on its own clock while {} is still in the critical section{}.", who, who,
