@@ -109,8 +109,10 @@ std::optional<std::string> obstacle_to_saving(const std::string& folder, const s
 std::optional<std::string> save(const std::string& folder, const Plan& plan, const Run& real) {
   std::error_code error;
   std::filesystem::create_directory(folder, error);
+  Scenario labelled = plan.scenario;
+  labelled.title = "Simulated: " + (labelled.title.empty() ? labelled.name : labelled.title);
   const std::array<std::string, saved_files.size()> contents = {
-      file_text(to_json(plan.scenario)), export_run(plan.scenario, plan.simulated, ExportFormat::svg),
+      file_text(to_json(plan.scenario)), export_run(labelled, plan.simulated, ExportFormat::svg),
       export_run(plan.scenario, real, ExportFormat::svg), export_run(plan.scenario, real, ExportFormat::jsonl)};
   for (std::size_t i = 0; i < contents.size(); ++i)
     if (auto problem = write_file(std::filesystem::path(folder) / saved_files[i], contents[i])) return problem;

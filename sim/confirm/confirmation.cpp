@@ -8,6 +8,7 @@
 #include "sim/check/words.hpp"
 #include "sim/confirm/error.hpp"
 #include "sim/confirm/program_events.hpp"
+#include "sim/report/real/parting.hpp"
 
 namespace lockstep::confirm {
 namespace {
@@ -55,19 +56,25 @@ const JudgedRun& Confirmation::typical() const {
                            [&rank](const JudgedRun& a, const JudgedRun& b) { return rank(a) < rank(b); });
 }
 
-JudgedRun judge(const Plan& plan, RealRun real) {
-  JudgedRun judged{std::move(real), {}, "", ""};
+JudgedRun judge(const Plan& plan, RealRun enacted) {
+  JudgedRun judged{std::move(enacted), {}, "", ""};
   const Run& run = judged.real.run;
   const CheckSet predicted = violated_checks(plan.simulated) & ~judged.real.unobserved;
   judged.violated = violated_checks(run);
-  judged.difference = first_difference(plan.simulated.trace, run.trace);
   judged.agrees = judged.violated == predicted && (predicted.any() || serves_same_clients(plan.simulated, run));
+  judged.difference = real::first_difference(plan.simulated.trace, run.trace);
+  if (judged.difference.empty() && !judged.agrees)
+    judged.difference = real::first_difference(plan.simulated.trace, run.trace, 1s);
   if (judged.real.longest_gap > gap_max)
     judged.not_counted = fmt::format("Lockstep itself did not run for {}; is the machine overloaded?",
                                      words_of(judged.real.longest_gap));
   else if (predicted.any() ||
            judged.violated.none())  // a violation counts against a safe simulation wherever the fault came
     judged.not_counted = missed_point(plan.scenario, plan.points, plan.simulated, run);
+  if (judged.not_counted.empty() && !judged.agrees && (judged.violated & ~predicted).none() &&
+      judged.real.slowest_restart > gap_max)
+    judged.not_counted =
+        fmt::format("a server was down for {} longer than the scenario says", words_of(judged.real.slowest_restart));
   return judged;
 }
 

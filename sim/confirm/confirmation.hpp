@@ -36,7 +36,7 @@ struct Confirmation {
   const JudgedRun& typical() const;
 };
 
-JudgedRun judge(const Plan& plan, RealRun real);
+JudgedRun judge(const Plan& plan, RealRun enacted);
 Result result_of(const Confirmation& confirmation);
 
 /// Until so many runs count, or too many have not. `begin` is told of each, with how many count so far.

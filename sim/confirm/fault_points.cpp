@@ -17,12 +17,20 @@ using Stage = FaultPoint::Stage;
 
 /// Requests this close together follow from each other. After a longer gap a timer has fired.
 constexpr Duration burst_gap = 60ms;
-/// A client may be in any phase that it has in the simulation within so much of the fault.
+/// A client that the fault is not aimed at may be in any phase that it has in the simulation within so much of the
+/// fault.
 constexpr Duration phase_tolerance = 10ms;
 
 bool is_like(const Fact& a, const Fact& b) {
   return std::tie(a.kind, a.process, a.peer, a.resource, a.operation) ==
          std::tie(b.kind, b.process, b.peer, b.resource, b.operation);
+}
+
+bool concerns(const FaultSpec& fault, std::string_view name) {
+  const auto is_in = [name](const std::vector<std::string>& names) {
+    return std::count(names.begin(), names.end(), name) > 0;
+  };
+  return is_in(fault.processes) || std::any_of(fault.groups.begin(), fault.groups.end(), is_in);
 }
 
 class PointFinder {
@@ -40,11 +48,34 @@ class PointFinder {
         is_sending && fault.kind == FaultKind::stop && has(fault.processes, trace_.name_of(trigger.process));
     if (is_clients && fault.after == Distribution() && (halts_client || ends_process(fault.kind)))
       if (const auto last = last_request_of_instant(*index)) return at_request(*last, Stage::sent, true);
-    if (is_recorded_alike(trace_, trigger)) return at_fact(*index);
+    if (is_recorded_alike(trace_, trigger)) {
+      FaultPoint point = at_fact(*index);
+      // A lock that is paused as it is called still reads its clock and makes its request, which leaves after the
+      // pause.
+      if (fault.kind == FaultKind::stop && fault.after == Distribution() && trigger.kind == FactKind::acquire_started &&
+          has(fault.processes, trace_.name_of(trigger.process)) && begins_with_lock_request(*index))
+        point.request = {.client = trigger.process, .node = {}, .names_lock = true, .stage = Stage::written};
+      return point;
+    }
     if (is_sending) return at_request(*index, Stage::sent, fault.when->peer.empty());
     if (const std::optional<FaultPoint> point = at_message_beside(*index, is_clients)) return point;
     FaultPoint point = at_fact(anchor_before(*index, trigger.process));
     point.delay = trigger.at - point.anchor.at;
+    return point;
+  }
+
+  /// A fault at a time that closely follows a step of its client follows that step.
+  std::optional<FaultPoint> find_by_time(const FaultSpec& fault) const {
+    if (!fault.at || !fault.at->is_constant()) return std::nullopt;
+    const TrueTime at(fault.at->base());
+    std::optional<FaultPoint> point;
+    for (std::size_t i = 0; i < facts_.size() && facts_[i].at < at; ++i)
+      if (is_phase_change(facts_[i]) && at - facts_[i].at < burst_gap &&
+          (!point || concerns(fault, trace_.name_of(facts_[i].process)) ||
+           !concerns(fault, trace_.name_of(point->client)))) {
+        point = at_fact(i);
+        point->delay = at - facts_[i].at;
+      }
     return point;
   }
 
@@ -75,6 +106,12 @@ class PointFinder {
         return i;
     }
     return std::nullopt;
+  }
+
+  bool begins_with_lock_request(std::size_t call) const {
+    for (const Fact& fact : facts_.subspan(call))
+      if (is_request(fact) && fact.process == facts_[call].process) return names_lock(fact);
+    return false;
   }
 
   /// The last one that names a lock, or else the last one.
@@ -147,6 +184,12 @@ class PointFinder {
     }
     FaultPoint point = at_fact(anchor);
     point.delay = std::max<Duration>(first - point.anchor.at - burst_gap / 2, 0s);
+    // What matters about a waiter's attempt is that it is the first after a release, not how soon it comes.
+    if (point.anchor.kind == FactKind::release_started && point.anchor.process != request.process &&
+        names_lock(request) && std::none_of(&facts_[anchor], &facts_[index], [&](const Fact& fact) {
+          return is_request(fact) && fact.process == request.process && fact.at < first;
+        }))
+      point.delay = std::min<Duration>(point.delay, 2ms);
     point.client = request.process;
     point.request = {request.process, to_any_node ? ProcessId() : request.peer, names_lock(request), burst.size(),
                      stage};
@@ -183,20 +226,14 @@ std::string progress_text(const Progress& progress) {
   return progress.first > 1 ? fmt::format("{} after {} grants", phase, progress.first) : std::string(phase);
 }
 
-bool concerns(const FaultSpec& fault, std::string_view name) {
-  const auto is_in = [name](const std::vector<std::string>& names) {
-    return std::count(names.begin(), names.end(), name) > 0;
-  };
-  return is_in(fault.processes) || std::any_of(fault.groups.begin(), fault.groups.end(), is_in);
-}
-
 }  // namespace
 
 std::vector<FaultPoint> fault_points(const Scenario& scenario, const Run& simulated) {
   std::vector<FaultPoint> points;
   for (std::size_t i = 0; i < scenario.faults.size(); ++i) {
-    if (!scenario.faults[i].when) continue;
-    if (const std::optional<FaultPoint> point = PointFinder(simulated).find(scenario.faults[i]))
+    const FaultSpec& fault = scenario.faults[i];
+    const PointFinder finder(simulated);
+    if (const std::optional<FaultPoint> point = fault.when ? finder.find(fault) : finder.find_by_time(fault))
       points.emplace_back(*point).fault = i;
   }
   return points;
@@ -220,15 +257,17 @@ std::string missed_point(const Scenario& scenario, const std::vector<FaultPoint>
         std::find_if(points.begin(), points.end(), [i](const FaultPoint& one) { return one.fault == i; });
     for (std::uint32_t id = 1; id <= real.trace.processes().size(); ++id) {
       const ProcessId client(id);
+      const bool is_aimed_at =
+          concerns(fault, real.trace.name_of(client)) || (point != points.end() && point->client == client);
+      const Duration tolerance = is_aimed_at ? 0ns : phase_tolerance;
       const std::vector<Progress> allowed =
-          progress_of(simulated.trace, client, planned - phase_tolerance, planned + phase_tolerance);
+          progress_of(simulated.trace, client, planned - tolerance, planned + tolerance);
       const Progress progress = progress_of(real.trace, client, began, began).back();
       if (std::count(allowed.begin(), allowed.end(), progress) > 0) continue;
       // Of the others only the holder matters: who else is waiting by then depends on the libraries' random delays.
       const bool should_hold = std::all_of(allowed.begin(), allowed.end(),
                                            [](const Progress& one) { return one.second == FactKind::granted; });
-      if (should_hold || concerns(fault, real.trace.name_of(client)) ||
-          (point != points.end() && point->client == client))
+      if (should_hold || is_aimed_at)
         return fmt::format("{} came when {} was {}, not {}", name, real.trace.name_of(client), progress_text(progress),
                            progress_text(progress_of(simulated.trace, client, planned, planned).back()));
     }
@@ -270,6 +309,12 @@ void FaultTriggers::follow_request(Waiting& waiting, const Fact& fact) {
     waiting.request = fact.message;
     reach(waiting, Stage::sent);
   }
+}
+
+void FaultTriggers::written(ProcessId client) {
+  for (Waiting& waiting : waiting_)
+    if (waiting.point.request && waiting.point.client == client && waiting.from != TrueTime::max())
+      reach(waiting, Stage::written);
 }
 
 void FaultTriggers::executed(MessageId request) {

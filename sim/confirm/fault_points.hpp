@@ -13,7 +13,7 @@
 namespace lockstep::confirm {
 
 struct FaultPoint {
-  enum class Stage : std::uint8_t { sent, delivered, executed, replied, reply_delivered };
+  enum class Stage : std::uint8_t { written, sent, delivered, executed, replied, reply_delivered };
   struct Request {
     ProcessId client, node;  ///< no node: any
     bool names_lock = false;
@@ -29,7 +29,7 @@ struct FaultPoint {
   ProcessId client{};  ///< whose progress triggers it, if anybody's
 };
 
-/// Of the faults with a "when" that the simulation triggers.
+/// Of the faults with a "when" that the simulation triggers, and of those whose time is that of a step.
 std::vector<FaultPoint> fault_points(const Scenario& scenario, const Run& simulated);
 
 /// Empty if each fault found the clients as in the simulation; else a sentence about the first that did not.
@@ -42,6 +42,8 @@ class FaultTriggers {
   FaultTriggers(const std::vector<FaultPoint>& points, std::function<void(std::size_t fault)> trigger);
 
   void saw(const Fact& fact);
+  /// A client has written a request about a lock, which has not left yet.
+  void written(ProcessId client);
   void executed(MessageId request);
   void poll(TrueTime now);
 

@@ -1,7 +1,7 @@
 // What the clients' programs do. A simulated and a real run have these facts in common.
 #pragma once
 
-#include <string>
+#include <vector>
 
 #include "sim/trace/trace.hpp"
 
@@ -23,9 +23,5 @@ bool is_recorded_alike(const Trace& trace, const Fact& fact);
 
 /// The clients in the order of their grants, up to this time.
 std::vector<ProcessId> order_of_grants(const Trace& trace, TrueTime until = TrueTime::max());
-
-/// A sentence about the first grant, refusal, release or write that only one of them has, or has at another time.
-/// Empty: there is none.
-std::string first_difference(const Trace& simulated, const Trace& real);
 
 }  // namespace lockstep::confirm

@@ -1,5 +1,6 @@
 #include "sim/confirm/proxy.hpp"
 
+#include <algorithm>
 #include <boost/asio/write.hpp>
 
 #include "sim/trace/wire_operations.hpp"
@@ -15,6 +16,7 @@ struct Proxy::Listener {
   ReservedPort port;
   Tcp::acceptor acceptor;
   Tcp::socket plug;  // fills the backlog, so that the kernel drops each SYN as a partition does
+  Tcp::endpoint plug_address;
   State state = State::refusing;
 };
 
@@ -79,6 +81,7 @@ void Proxy::update(Listener& listener) {
   listener.acceptor.listen(wanted == State::silent ? 0 : Tcp::acceptor::max_listen_connections);
   if (wanted == State::accepting) return accept(listener);
   listener.plug.async_connect(listener.port.address(), [](IoError) {});
+  listener.plug_address = listener.plug.local_endpoint();
 }
 
 void Proxy::accept(Listener& listener) {
@@ -87,11 +90,11 @@ void Proxy::accept(Listener& listener) {
     if (error && error != boost::asio::error::connection_aborted)
       throw CannotEnact("the proxy cannot accept a connection: " + error.message());
     if (listener.state == Listener::State::accepting) accept(listener);
-    if (error) return;
+    if (error || socket.remote_endpoint(error) == listener.plug_address) return;
     const auto connection = std::make_shared<Connection>(
         Connection{listener.link, {Connection::End(std::move(socket)), Connection::End(Tcp::socket(pacer_.io()))}});
     Tcp::socket& upstream = connection->ends[server_side].socket;
-    upstream.async_connect(listener.link.server, [this, connection, &upstream](IoError failure) {
+    upstream.async_connect(hosts_[listener.link.node].address, [this, connection, &upstream](IoError failure) {
       if (failure) return;
       clients_by_port_[upstream.local_endpoint(failure).port()] = connection->link.client;
       std::erase_if(connections_, [](const ConnectionPtr& old) {
@@ -125,6 +128,7 @@ void Proxy::take(const ConnectionPtr& connection, Side from, std::string bytes) 
   if (from == client_side) {
     chunk.lock = lock_named_in(chunk.bytes, locks_);
     has_carried_requests_ = has_carried_requests_ || !chunk.bytes.empty();
+    if (chunk.lock) on_written(connection->link.client);
     if (hosts_[connection->link.node].is_powerless && !connection->retransmits_at) {
       connection->backoff = retransmission_timeout_;
       connection->retransmits_at = world_.simulator().now() + connection->backoff;
@@ -133,12 +137,12 @@ void Proxy::take(const ConnectionPtr& connection, Side from, std::string bytes) 
     const Chunk request = std::exchange(connection->unanswered, {});
     chunk.lock = request.lock;
     chunk.answers = request.id;
-    if (on_executed) on_executed(request.id);
+    on_executed(request.id);
   }
   const Host& sender = hosts_[connection->process(from)];
   if (sender.is_powerless) return;
-  // A signal comes too late to stop a server between a command and its reply.
-  if (from == server_side && sender.is_paused) return connection->ends[from].unsent.push_back(std::move(chunk));
+  // A signal comes too late to stop a process just before it writes.
+  if (sender.is_paused) return connection->ends[from].unsent.push_back(std::move(chunk));
   send(connection, from, std::move(chunk));
 }
 
@@ -233,9 +237,16 @@ void Proxy::saw(const Fact& fact) {
   for (Listener& listener : listeners_) update(listener);
 }
 
-void Proxy::server_is_ready(ProcessId node) {
+void Proxy::server_is_ready(ProcessId node, const Tcp::endpoint& address) {
   hosts_[node].is_down = false;
+  hosts_[node].address = address;
   for (Listener& listener : listeners_) update(listener);
+}
+
+bool Proxy::holds_output_of(ProcessId process) const {
+  return std::any_of(connections_.begin(), connections_.end(), [process](const ConnectionPtr& connection) {
+    return connection->link.client == process && !connection->ends[client_side].unsent.empty();
+  });
 }
 
 /// The first retransmission after the reboot gets a reset.

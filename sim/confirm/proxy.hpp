@@ -19,12 +19,13 @@ class Proxy final : private Endpoint {
     ProcessId client;
     std::uint32_t life = 0;
     ProcessId node;
-    Tcp::endpoint server;
   };
 
   Proxy(Pacer& pacer, World& world, std::vector<NamedLock> locks, Duration retransmission_timeout);
   ~Proxy() override;
 
+  /// Called with a client whose request about a lock is about to leave.
+  std::function<void(ProcessId)> on_written;
   /// Called with a request when the server has answered it, before the answer leaves.
   std::function<void(MessageId)> on_executed;
 
@@ -32,8 +33,10 @@ class Proxy final : private Endpoint {
   std::string add(const Link& link);
   /// Follows the pauses, crashes and partitions of the world. Before a process is resumed, it gets what has arrived.
   void saw(const Fact& fact);
-  /// The real server takes connections again.
-  void server_is_ready(ProcessId node);
+  /// The real server takes connections, there.
+  void server_is_ready(ProcessId node, const Tcp::endpoint& address);
+  /// Whether it keeps back what this paused process has written.
+  bool holds_output_of(ProcessId process) const;
   void poll();
 
   /// Whose connection a server sees at this port; nobody if it is none of the proxy's.
@@ -48,6 +51,7 @@ class Proxy final : private Endpoint {
   enum Side : std::uint8_t { client_side, server_side };
   struct Host {
     bool is_paused = false, is_down = false, is_powerless = false;
+    Tcp::endpoint address{};
   };
   /// Bytes on their way from one side to the other; none: the end of the connection.
   struct Chunk {

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <boost/algorithm/string/erase.hpp>
 #include <csignal>
 
 #include "algorithms/registry.hpp"
@@ -23,8 +24,10 @@ namespace {
 constexpr Duration quiet_time = 500ms;
 /// A validity time is known to within a line's way through a pipe.
 constexpr Duration lease_precision = 25ms;
+constexpr std::size_t spares_max = 2;
 
-std::size_t count_facts(const Trace& trace, bool (*is_counted)(const Fact&)) {
+template <class Predicate>
+std::size_t count_facts(const Trace& trace, Predicate is_counted) {
   return static_cast<std::size_t>(std::count_if(trace.facts().begin(), trace.facts().end(), is_counted));
 }
 
@@ -38,9 +41,36 @@ std::size_t place_in_injector(const Scenario& scenario, std::size_t fault) {
   return place;
 }
 
+/// The checks order grants by when the server made its record, however late the client hears of it. Where records are
+/// not watched, that is when the last reply about the lock left. The facts keep their places.
+Trace with_grants_at_servers(const Run& run) {
+  std::map<std::size_t, AcquisitionId> granting;
+  for (const Acquisition& one : run.history.acquisitions())
+    for (std::size_t i = one.granted.fact; one.granted && i > one.started.fact; --i) {
+      const Fact& fact = run.trace.facts()[i];
+      if (fact.kind != FactKind::message_sent || fact.operation != wire::op::lock_reply || fact.peer != one.client ||
+          fact.resource != one.resource)
+        continue;
+      granting[i] = one.id;
+      break;
+    }
+  Trace trace = run.trace;
+  trace.rewrite([&granting, index = std::size_t{0}](Fact& fact) mutable {
+    if (const auto found = granting.find(index++); found != granting.end()) {
+      fact.kind = FactKind::key_set;
+      fact.acquisition = found->second;
+    }
+  });
+  return trace;
+}
+
 Scenario for_real_processes(const Plan& plan) {
   Scenario scenario = plan.scenario;
-  for (const FaultPoint& point : plan.points) scenario.faults[point.fault].when->nth = UINT64_MAX;
+  for (const FaultPoint& point : plan.points) {  // FaultTriggers triggers these
+    FaultSpec& fault = scenario.faults[point.fault];
+    fault.at.reset();
+    fault.when = {.fact = fault.when ? fault.when->fact : FactKind::ended, .nth = UINT64_MAX};
+  }
   for (ClientSpec& client : scenario.clients) client.if_server_dies = ServerDeath::unnoticed;  // the proxy tells it
   return scenario;
 }
@@ -62,6 +92,7 @@ class Enactment final : private Recorder::Watcher {
       if (plan.simulated.history.is_lock(Resource(id)))
         locks_.push_back({std::string(world().trace().name_of(Resource(id))), Resource(id)});
     proxy_.emplace(pacer_, world(), locks_, scenario_.network.retransmission_timeout);
+    proxy_->on_written = [this](ProcessId client) { triggers_.written(client); };
     proxy_->on_executed = [this](MessageId request) { triggers_.executed(request); };
   }
 
@@ -69,6 +100,8 @@ class Enactment final : private Recorder::Watcher {
     start_servers();
     start_workers();
     if (scenario_.algorithm.name != command_algorithm) warm_up();
+    const RealClock::time_point settled = RealClock::now() + 200ms;  // libraries connect in the background
+    wait_until([settled] { return RealClock::now() >= settled; });
     // As in the model, ZooKeeper's ticks are counted from time zero.
     if (const Duration tick = expiry_tick(scenario_); tick > 0ns) {
       const RealClock::time_point zero((RealClock::now().time_since_epoch() / tick + 1) * tick);
@@ -92,6 +125,9 @@ class Enactment final : private Recorder::Watcher {
  private:
   struct Node {
     std::unique_ptr<RealServer> server;
+    std::vector<std::unique_ptr<RealServer>>
+        spares;  // ready and empty, since a restart without data cannot wait for a JVM
+    std::vector<std::unique_ptr<RealServer>> replaced;
     std::unique_ptr<KeyWatch> keys;
     TrueTime restarted{};
   };
@@ -129,21 +165,37 @@ class Enactment final : private Recorder::Watcher {
       const ProcessId id(i + 1);
       const NodeSpec& spec = scenario_.nodes[i];
       Node& node = nodes_[id];
-      const ServerStart start{scenario_, spec, plan_.server, fmt::format("data-{}", number_), {}};
-      node.server =
-          std::make_unique<RealServer>(pacer_, start, folder_, folder_.make(fmt::format("node-{}", id.value), true),
-                                       clock_for(world().process(id), spec.clock));
-      if (runs_on_redis(scenario_)) node.keys = std::make_unique<KeyWatch>(pacer_, world(), *proxy_, id, locks_);
-      node.server->on_ready = [this, id, &node] {
-        if (node.keys) node.keys->connect(node.server->address());
-        proxy_->server_is_ready(id);
-        result_.server_version = node.server->version();
-        result_.slowest_restart = std::max(result_.slowest_restart, now() - node.restarted);
+      const WallClock* const clock = clock_for(world().process(id), spec.clock);
+      const auto start = [&](std::size_t copy) {
+        const ServerStart settings{scenario_, spec, plan_.server, fmt::format("data-{}", number_), {}};
+        auto server = std::make_unique<RealServer>(
+            pacer_, settings, folder_, folder_.make(fmt::format("node-{}-{}", id.value, copy), true), clock);
+        all_servers_.push_back(server.get());
+        return server;
       };
+      node.server = start(0);
+      node.server->on_ready = [this, id] { connect_to_server(id); };
+      if (runs_on_redis(scenario_)) node.keys = std::make_unique<KeyWatch>(pacer_, world(), *proxy_, id, locks_);
+      for (std::size_t copy = std::min(restarts_of(id, Outcome::no), spares_max); !node.keys && copy > 0; --copy)
+        node.spares.push_back(start(copy));
     }
-    wait_until([this] {
-      return std::all_of(nodes_.begin(), nodes_.end(),
-                         [](const auto& entry) { return entry.second.server->is_ready(); });
+    wait_until(
+        [this] { return std::all_of(all_servers_.begin(), all_servers_.end(), std::mem_fn(&RealServer::is_ready)); });
+  }
+
+  void connect_to_server(ProcessId id) {
+    const Node& node = nodes_.at(id);
+    if (node.keys) node.keys->connect(node.server->address());
+    proxy_->server_is_ready(id, node.server->address());
+    result_.server_version = node.server->version();
+    result_.slowest_restart = std::max(result_.slowest_restart, now() - node.restarted);
+  }
+
+  /// In the simulation. `with_data`: Outcome::none for all.
+  std::size_t restarts_of(ProcessId process, Outcome with_data) const {
+    return count_facts(plan_.simulated.trace, [=](const Fact& fact) {
+      return fact.kind == FactKind::restarted && fact.process == process &&
+             (with_data == Outcome::none || fact.outcome == with_data);
     });
   }
 
@@ -153,15 +205,12 @@ class Enactment final : private Recorder::Watcher {
       const ClientSpec& spec = scenario_.clients[i];
       const ClientProcess& client = *world().clients()[i];
       const WallClock* const clock = clock_for(client, spec.clock);
-      const auto facts = plan_.simulated.trace.facts();
-      const auto restarts = std::count_if(facts.begin(), facts.end(), [&client](const Fact& fact) {
-        return fact.kind == FactKind::restarted && fact.process == client.id();
-      });
+      const std::size_t restarts = restarts_of(client.id(), Outcome::none);
       for (std::uint32_t life = 0; life <= restarts; ++life) {
         std::vector<std::string> addresses;
         for (const auto& [id, node] : nodes_)
           if (spec.nodes.empty() || std::count(spec.nodes.begin(), spec.nodes.end(), world().trace().name_of(id)) > 0)
-            addresses.push_back(proxy_->add({client.id(), life, id, node.server->address()}));
+            addresses.push_back(proxy_->add({client.id(), life, id}));
         Launch launch{.script = plan_.command,
                       .environment = worker_environment(spec.name, addresses, locks_, scenario_.algorithm_of(spec),
                                                         folder_.make("workers", false))};
@@ -211,20 +260,25 @@ class Enactment final : private Recorder::Watcher {
   void wait_until(Condition holds) {
     while (!holds()) {
       pacer_.step();
-      for (auto& [id, node] : nodes_) node.server->poll();
+      for (RealServer* server : all_servers_) server->poll();
       for (Worker* worker : all_workers_) worker->poll();
       proxy_->poll();
+      std::erase_if(resuming_, [this](const auto& entry) {
+        if (now() >= entry.second) entry.first->processes().signal(SIGCONT);
+        return now() >= entry.second;
+      });
       if (pacer_.has_begun()) triggers_.poll(now());
       surroundings_.show_progress(pacer_.has_begun() ? std::optional(now().since_zero()) : std::nullopt);
     }
   }
 
   void saw(const Fact& fact) override {
+    const bool holds_request = fact.kind == FactKind::resumed && proxy_->holds_output_of(fact.process);
     proxy_->saw(fact);
     if (const auto clock = clocks_.find(fact.process); clock != clocks_.end() && fact.kind == FactKind::wall_clock_set)
       clock->second.set(Duration(fact.value) - Process::unix_epoch_of_start - fact.at.since_zero());
     if (const auto node = nodes_.find(fact.process); node != nodes_.end()) do_to_server(node->second, fact);
-    if (workers_.contains(fact.process)) do_to_worker(fact);
+    if (workers_.contains(fact.process)) do_to_worker(fact, holds_request);
     triggers_.saw(fact);
   }
 
@@ -234,7 +288,12 @@ class Enactment final : private Recorder::Watcher {
     if (fact.kind == FactKind::crashed) node.server->crash(static_cast<Ending>(fact.value));
     if (fact.kind == FactKind::restarted) {
       node.restarted = fact.at;
-      node.server->restart(fact.outcome == Outcome::yes);
+      if (fact.outcome == Outcome::yes || node.spares.empty())
+        return node.server->restart(fact.outcome == Outcome::yes);
+      node.replaced.push_back(std::exchange(node.server, std::move(node.spares.back())));
+      node.spares.pop_back();
+      node.server->on_ready = node.replaced.back()->on_ready;
+      node.server->on_ready();
     }
     if (fact.kind == FactKind::memory_lost && node.keys) node.keys->forget();
     if ((fact.kind == FactKind::key_set || fact.kind == FactKind::key_retimed) && fact.peer)
@@ -242,11 +301,16 @@ class Enactment final : private Recorder::Watcher {
           .last_key_write = fact.at;
   }
 
-  void do_to_worker(const Fact& fact) {
+  void do_to_worker(const Fact& fact, bool holds_request) {
     const Process& client = world().process(fact.process);
     Worker& worker = worker_of(client.id(), client.life() - (client.alive() ? 0 : 1));
-    if (fact.kind == FactKind::stopped) worker.processes().signal(SIGSTOP);
-    if (fact.kind == FactKind::resumed) worker.processes().signal(SIGCONT);
+    if (fact.kind == FactKind::stopped) {
+      resuming_.erase(&worker);
+      worker.processes().signal(SIGSTOP);
+    }
+    // The library takes its request for sent before the pause. Unless the reply is there, it finds its timeout over.
+    if (holds_request) resuming_[&worker] = fact.at + 2 * scenario_.network.one_way_delay.expected() + 20ms;
+    if (fact.kind == FactKind::resumed && !holds_request) worker.processes().signal(SIGCONT);
     if (fact.kind == FactKind::crashed) worker.kill();
     if (fact.kind == FactKind::message_sent && fact.operation == wire::op::lock_request) worker.last_request = fact.at;
   }
@@ -268,12 +332,15 @@ class Enactment final : private Recorder::Watcher {
            .is_real = true};
     run.trace.append({.at = now(), .kind = FactKind::ended});
     run.history = History(run.trace);
-    run.violations = check_all(run.trace, run.history, run.bounds);
+    run.violations = check_all(runs_on_redis(scenario_) ? run.trace : with_grants_at_servers(run), run.bounds);
     const bool expects_overlap = violated_checks(plan_.simulated)[static_cast<std::size_t>(Check::lease_overlap)];
     std::erase_if(run.violations, [&](const Violation& one) {
       return result_.unobserved[static_cast<std::size_t>(one.check)] ||
              (one.check == Check::lease_overlap && !expects_overlap && one.lasted < lease_precision);
     });
+    if (hides_validity())  // then nobody knows that
+      for (Violation& one : run.violations)
+        boost::erase_first(one.text, "; neither lease had expired on its owner's clock");
   }
 
   /// The counterexample has happened, or the programs have done all that they do in the simulation.
@@ -301,7 +368,9 @@ class Enactment final : private Recorder::Watcher {
   std::map<ProcessId, WallClock> clocks_;
   std::map<ProcessId, Node> nodes_;
   std::map<ProcessId, std::vector<std::unique_ptr<Worker>>> workers_;  // by life
+  std::vector<RealServer*> all_servers_;
   std::vector<Worker*> all_workers_;
+  std::map<Worker*, TrueTime> resuming_;
   bool has_spare_workers_ = true;
   std::optional<Proxy> proxy_;
   RealRun result_;

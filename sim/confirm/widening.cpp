@@ -23,6 +23,17 @@ struct Quantity {
   bool may_be_negative = false;
 };
 
+/// Nobody starts before time zero: all else comes later instead.
+void set_start(Scenario& scenario, std::size_t client, Duration to) {
+  const auto put_off = [by = std::max(-to, 0ns)](Distribution& time) {
+    if (time.is_constant()) time = Distribution::constant(time.base() + by);
+  };
+  for (ClientSpec& other : scenario.clients) put_off(other.starts);
+  for (FaultSpec& fault : scenario.faults)
+    if (fault.at && *fault.at != Distribution()) put_off(*fault.at);
+  scenario.clients[client].starts = Distribution::constant(std::max(to, 0ns));
+}
+
 std::vector<Quantity> quantities_of(const Scenario& scenario, bool fails) {
   std::vector<Quantity> all;
   for (std::size_t i = 0; fails && i < scenario.faults.size(); ++i) {
@@ -43,7 +54,7 @@ std::vector<Quantity> quantities_of(const Scenario& scenario, bool fails) {
   for (std::size_t i = scenario.clients.size(); i-- > 0 && !scenario.jobs && scenario.arrivals.empty();)
     if (const ClientSpec& client = scenario.clients[i]; client.starts.is_constant())
       all.push_back({client.name + "'s start", client.starts.base(), fails ? time_margin : order_margin,
-                     [i](Scenario& in, Duration to) { in.clients[i].starts = Distribution::constant(to); }});
+                     [i](Scenario& in, Duration to) { set_start(in, i, to); }, true});
   return all;
 }
 
@@ -71,7 +82,8 @@ class Widener {
   /// Returns the least room that is left to any quantity.
   Duration center(Scenario& scenario) const {
     Duration least = Duration::max();
-    for (const Quantity& quantity : quantities_of(scenario, fails())) {
+    for (std::size_t i = 0; i < quantities_of(scenario, fails()).size(); ++i) {
+      const Quantity quantity = quantities_of(scenario, fails())[i];
       const Duration below = room(scenario, quantity, -1), above = room(scenario, quantity, 1);
       const Duration wanted = std::min(quantity.margin, (below + above) / 2);
       Duration value = quantity.value + std::max(wanted - below, 0ns) - std::max(wanted - above, 0ns);
@@ -81,8 +93,7 @@ class Widener {
       const bool is_moved =
           value != quantity.value && (value >= 0ns || quantity.may_be_negative) && keeps_result(moved);
       if (is_moved) scenario = std::move(moved);
-      // A start at zero cannot be earlier; the others' room says how close it is to them.
-      if (is_moved || quantity.value != 0ns) least = std::min(least, is_moved ? wanted : std::min(below, above));
+      least = std::min(least, is_moved ? wanted : std::min(below, above));
     }
     return least;
   }
@@ -95,12 +106,12 @@ class Widener {
   }
 
   /// How far it can move in this direction, up to twice its margin. Zero is no edge.
-  Duration room(Scenario scenario, const Quantity& quantity, int direction) const {
+  Duration room(const Scenario& scenario, const Quantity& quantity, int direction) const {
     const auto keeps = [&](Duration by) {
       const Duration value = quantity.value + direction * by;
-      quantity.set(scenario,
-                   quantity.may_be_negative ? value : std::max(value, std::min<Duration>(quantity.value, 1us)));
-      return keeps_result(scenario);
+      Scenario moved = scenario;
+      quantity.set(moved, quantity.may_be_negative ? value : std::max(value, std::min<Duration>(quantity.value, 1us)));
+      return keeps_result(moved);
     };
     const Duration limit = 2 * quantity.margin;
     Duration good{0}, bad = limit / 256;

@@ -44,10 +44,12 @@ std::vector<Entry> list_algorithms(const CommandContext&) {
     for (const std::string_view option : algorithm.options) entry.more["options"].push_back(option);
     constexpr const char* deaths[] = {"unnoticed", "fails", "resends", "by_lock", "fails"};
     entry.more["version"] = algorithm.version.empty() ? Json() : Json(algorithm.version);
+    entry.more["confirmed_with"] = algorithm.confirmed_with.empty() ? Json() : Json(algorithm.confirmed_with);
     entry.more["loss_signal"] = name_of(algorithm.loss_signal);
     entry.more["reentrant"] = algorithm.is_reentrant;
     entry.more["if_server_dies"] = deaths[static_cast<std::size_t>(algorithm.if_server_dies)];
     entry.detail = (algorithm.version.empty() ? "a recipe" : "models " + std::string(algorithm.version)) +
+                   (algorithm.confirmed_with.empty() ? "" : "; confirmed with " + std::string(algorithm.confirmed_with)) +
                    "; loss signal: " + describe_loss_signal(algorithm);
     entries.push_back(std::move(entry));
   }

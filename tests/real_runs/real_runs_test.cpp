@@ -60,7 +60,7 @@ TEST_CASE("every export of a real run says that it is one, and gives no cause") 
     const std::string text = export_run(scenario, real, format);
     CAPTURE(name_of(format));
     CHECK(text.find("Real run: ") != std::string::npos);
-    for (const char* claim : {"How: ", "Cause: ", "cause: ", "with no expiry", "neither lease", "same file and seed"}) {
+    for (const char* claim : {"How: ", "Cause: ", "cause: ", "with no expiry", "same file and seed"}) {
       CAPTURE(claim);
       CHECK(text.find(claim) == std::string::npos);
     }

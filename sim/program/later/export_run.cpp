@@ -3,7 +3,6 @@
 
 #include <fmt/format.h>
 
-#include <algorithm>
 #include <stdexcept>
 
 #include "sim/report/exports/formats.hpp"
@@ -13,19 +12,8 @@
 #include "sim/report/telling/page_html.hpp"
 
 namespace lockstep {
-namespace {
 
-/// The check of mutual exclusion takes a lease without a known end for one that has not expired, and says so.
-Run without_claims_about_unknown_leases(Run run) {
-  const std::span<const Acquisition> all = run.history.acquisitions();
-  if (std::any_of(all.begin(), all.end(), [](const Acquisition& one) { return one.granted && one.valid_until == never_ends; }))
-    for (Violation& violation : run.violations)
-      if (const std::size_t at = violation.text.rfind("; neither lease had expired"); at != std::string::npos)
-        violation.text = violation.text.substr(0, at) + ".";
-  return run;
-}
-
-std::string exported(const Scenario& scenario, const Run& run, ExportFormat format, picture::Occasion occasion) {
+std::string export_run(const Scenario& scenario, const Run& run, ExportFormat format, picture::Occasion occasion) {
   const std::string& title = scenario.title.empty() ? scenario.name : scenario.title;
   const ExportInput input{
       .trace = run.trace,
@@ -59,13 +47,6 @@ std::string exported(const Scenario& scenario, const Run& run, ExportFormat form
       return export_csv(input);
   }
   throw std::logic_error("a PNG is drawn by the viewer");
-}
-
-}  // namespace
-
-std::string export_run(const Scenario& scenario, const Run& run, ExportFormat format, picture::Occasion occasion) {
-  if (run.is_real) return exported(scenario, without_claims_about_unknown_leases(run), format, occasion);
-  return exported(scenario, run, format, occasion);
 }
 
 }  // namespace lockstep

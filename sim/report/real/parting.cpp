@@ -36,9 +36,8 @@ std::string deed_words(const Trace& trace, const Fact& fact) {
     case FactKind::release_started:
       return with("{0} releases {1}");
     case FactKind::released:
-      if (fact.outcome == Outcome::yes) return with("{0}'s release of {1} succeeds");
-      return with(fact.outcome == Outcome::no ? "{0} learns that it no longer owned {1}"
-                                              : "{0}'s release of {1} has an unknown outcome");
+      // Few libraries tell whether the lock was still theirs.
+      return with(fact.outcome == Outcome::unknown ? "{0}'s release of {1} fails" : "{0}'s release of {1} returns");
     case FactKind::store_written:
       return fact.operation == store::op::raise_fence ? "" : with("{0} accepts {2}'s write to {1}");
     case FactKind::store_rejected:
@@ -66,9 +65,12 @@ Sequences sequences_of(const Trace& trace) {
 
 std::string with_time(const Deed& deed) { return fmt::format("{} at {}", deed.words, words_of(deed.at)); }
 
-}  // namespace
+struct Parting {
+  std::string difference;
+  bool is_cut_short = false;
+};
 
-std::string parting_of(const Trace& simulated, const Trace& real) {
+Parting find_parting(const Trace& simulated, const Trace& real, Duration tolerance) {
   Sequences expected = sequences_of(simulated), found = sequences_of(real);
   for (const auto& sequence : found) expected.try_emplace(sequence.first);
   TrueTime first = TrueTime::max();
@@ -77,7 +79,9 @@ std::string parting_of(const Trace& simulated, const Trace& real) {
   for (const auto& [name, ones] : expected) {
     const std::vector<Deed>& others = found[name];
     const auto [one, other] = std::mismatch(ones.begin(), ones.end(), others.begin(), others.end(),
-                                            [](const Deed& a, const Deed& b) { return a.words == b.words; });
+                                            [tolerance](const Deed& a, const Deed& b) {
+                                              return a.words == b.words && std::chrono::abs(a.at - b.at) <= tolerance;
+                                            });
     const bool has_one = one != ones.end(), has_other = other != others.end();
     const TrueTime at = std::min(has_one ? one->at : TrueTime::max(), has_other ? other->at : TrueTime::max());
     if (at >= first) continue;
@@ -91,6 +95,17 @@ std::string parting_of(const Trace& simulated, const Trace& real) {
     else
       difference = has_one ? "only in the simulation " + with_time(*one) : "only in the real run " + with_time(*other);
   }
+  return {difference, is_cut_short};
+}
+
+}  // namespace
+
+std::string first_difference(const Trace& simulated, const Trace& real, Duration tolerance) {
+  return find_parting(simulated, real, tolerance).difference;
+}
+
+std::string parting_of(const Trace& simulated, const Trace& real) {
+  const auto [difference, is_cut_short] = find_parting(simulated, real, Duration::max());
   if (!difference.empty()) return "The runs diverge: " + difference + ".";
   const std::string until =
       is_cut_short ? ", until the shorter one ends at " + words_of(std::min(simulated.end(), real.end())) : "";

@@ -25,7 +25,7 @@ constexpr OperationWords store_operations[] = {
 constexpr OperationWords wire_operations[] = {
     {wire::op::lock_request,  "lock request",     Use::message, "a request about {resource}"},
     {wire::op::lock_reply,    "lock reply",       Use::message, "a reply about {resource}"},
-    {wire::op::other_data,    "TCP data",         Use::routine},
+    {wire::op::other_data,    "TCP data",         Use::routine, "TCP data"},
 };
 // clang-format on
 
