@@ -76,9 +76,13 @@ def sides_of(lockstep: Path, scenario: Json, check: str, scratch: Path) -> tuple
                                                              for one in around)
 
     steady = [step for step in steps if is_steady(step)]
-    safe = min((step for step in steady if check not in counts[step]), key=lambda s: abs(s - given), default=None)
-    near = given if safe is None else safe
-    return key, min((step for step in steady if check in counts[step]), key=lambda s: abs(s - near), default=None), safe
+
+    def nearest(to: float, fails: bool) -> int | None:
+        fitting = sorted((abs(step - to), step) for step in steady if (check in counts[step]) == fails)
+        return fitting[0][1] if fitting else None
+
+    safe = nearest(given, False)
+    return key, nearest(given if safe is None else safe, True), safe
 
 
 def cases_of_cause(lockstep: Path, port: str, file: Path, folder: Path) -> list[Case]:

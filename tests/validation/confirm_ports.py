@@ -67,7 +67,8 @@ def print_table(results: list[tuple[Case, Json]]) -> bool:
     enacted = [(case, result) for case, result in results if result["result"] != "refused"]
     agreeing = sum(agrees(result) for _, result in enacted)
     unsafe = sum(is_unsafe(case, result) for case, result in enacted)
-    print(f"{agreeing} of {len(enacted)} cases agree. In {unsafe}, a real run has a violation that the simulation lacks.")
+    print(f"{agreeing} of {len(enacted)} cases agree.",
+          f"In {unsafe}, a real run has a violation that the simulation lacks.")
     print("Servers:", ", ".join(sorted({result["server"] for _, result in enacted})) + ".\n")
     print("| Port | Check and cause | Fault | Failing side | Safe side |\n| --- | --- | --- | --- | --- |")
     for (port, cause), group in groupby(results, lambda one: (one[0].port, one[0].cause)):
