@@ -22,15 +22,23 @@ constexpr ObjectSettings queue_settings =
     describes<QueueOptions>("queue_options", "Options of the sequential znode queue", queue_rows);
 
 Task<AcquireResult> ZooKeeperMutex::acquire(Client& client, Resource resource) {
+  for (;;) {
+    const std::optional<AcquireResult> result = co_await queue_up(client, resource);
+    if (result) co_return *result;
+    if (!co_await session_->allows_retry(client)) co_return Outcome::no;
+  }
+}
+
+Task<std::optional<AcquireResult>> ZooKeeperMutex::queue_up(Client& client, Resource resource) {
   co_await session_->connected(client);
   const OwnerToken session = session_->id(), guid = client.new_owner_token();
   const Reply created =
       co_await create_own_node(client, *session_, resource, part_, guid, own_.finds_own_node);                 // Step 1
-  if (!created.yes()) co_return Outcome::no;
+  if (!created.yes()) co_return std::nullopt;
   const Numbered ours{part_, static_cast<std::int32_t>(created.value)};
   for (;;) {
     const Reply before = co_await session_->ask(client, zookeeper::node_before(session, resource, ours));      // Step 2
-    if (before.no()) co_return Outcome::no;
+    if (before.no()) co_return std::nullopt;
     if (before.yes() && before.value < 0) break;                                                               // Step 3
     if (before.yes()) {
       const Numbered next{static_cast<Part>(before.version), static_cast<std::int32_t>(before.value)};
@@ -43,7 +51,7 @@ Task<AcquireResult> ZooKeeperMutex::acquire(Client& client, Resource resource) {
       if (gone->yes() && !own_.looks_again) break;  // Deviation: whoever was before us need not have had the lock
       if (!gone->unknown()) continue;
     }
-    if (co_await session_->connected_again(client, session) != Outcome::yes) co_return Outcome::no;
+    if (co_await session_->connected_again(client, session) != Outcome::yes) co_return std::nullopt;
   }
   const auto czxid = static_cast<std::uint64_t>(created.version);
   co_return Lease{.resource = resource,

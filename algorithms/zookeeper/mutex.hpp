@@ -10,7 +10,7 @@
 //   Unlock   delete our node
 //
 // Whoever has waited long enough, as with Curator's acquire(time, unit), deletes his node, too. Without a connection he waits
-// until there is one again.
+// until there is one again. If a waiter's node is gone with its session, Curator begins again with step 1.
 //
 // So clients are served in the order in which they came, and each deletion wakes up one of them. The guid is there for a
 // create whose answer is lost with the connection: on the next one the client looks for it among the children.
@@ -26,6 +26,7 @@
 #pragma once
 
 #include <memory>
+#include <optional>
 
 #include "algorithms/zookeeper/session.hpp"
 #include "sim/zookeeper/requests.hpp"
@@ -51,6 +52,9 @@ class ZooKeeperMutex : public Lock {
   Task<void> end(Client& client) override { return session_->close(client); }
 
  private:
+  /// Steps 1 to 5. Nothing: our node is gone.
+  Task<std::optional<AcquireResult>> queue_up(Client& client, Resource resource);
+
   std::shared_ptr<ZooKeeperSession> session_;
   zookeeper::Part part_;
   QueueOptions own_;

@@ -35,8 +35,25 @@ Task<Outcome> ZooKeeperSession::connected_again(Client& client, OwnerToken sessi
 Task<Reply> ZooKeeperSession::ask(Client& client, Request request) {
   constexpr Reply lost{.outcome = Outcome::unknown};
   if (!is_connected_) co_return lost;
+  const LocalTime sent = client.now(options_.clock);
+  if (request.operation != zookeeper::op::next_event) last_sent_ = client.monotonic_now();  // which is no packet
   const Reply reply = co_await client.ask(server(), request, Client::no_timeout);
-  co_return reply.error == ReplyError::closed ? lost : reply;
+  if (reply.error == ReplyError::closed) co_return lost;
+  if (is_connected_) note_reply(client, sent);
+  co_return reply;
+}
+
+void ZooKeeperSession::note_reply(Client& client, LocalTime sent) {
+  last_heard_ = client.monotonic_now();
+  if (sent + timeout_ - valid_until_ <= Duration(0)) return;  // a watch that was set before the last ping
+  valid_until_ = sent + timeout_;
+  holder_->leases_extended(valid_until_);
+}
+
+Task<bool> ZooKeeperSession::allows_retry(Client& client) const {
+  if (library_ != Library::curator) co_return false;
+  co_await client.sleep_for(client.random_delay(options_.retry_delay));
+  co_return true;
 }
 
 Task<void> ZooKeeperSession::live(Client& client) {
@@ -49,8 +66,13 @@ Task<void> ZooKeeperSession::live(Client& client) {
     is_connected_ = false;
     hearing_.reset();
     client.close_connection(server());
-    co_await client.sleep_for(socket_cleanup);
-    holder_->leases_in_doubt();
+    // A client that expires its session cleans up twice, and reports no disconnection first.
+    const bool expires = is_silent_too_long(client);
+    co_await client.sleep_for(expires ? 2 * socket_cleanup : socket_cleanup);
+    if (expires)
+      end();
+    else
+      holder_->leases_in_doubt();
     ++server_;
   }
 }
@@ -69,6 +91,7 @@ Task<void> ZooKeeperSession::connect(Client& client) {
     if (left_since(lost, client) <= Duration(0) || is_silent_too_long(client)) end();
     const Duration patience = options_.ttl / static_cast<std::int64_t>(servers_.size());
     const LocalTime sent = client.now(options_.clock);
+    last_sent_ = client.monotonic_now();
     const Reply reply = co_await client.ask(server(), zookeeper::connect(id_, options_.ttl),
                                             std::min(patience, left_since(lost, client)));
     if (reply.yes()) {
@@ -82,6 +105,8 @@ Task<void> ZooKeeperSession::connect(Client& client) {
       end();
       hurries = true;  // to get a new session from the same server
     } else {
+      // A server without a quorum accepts the connection before it closes it, and that counts as hearing from it.
+      if (reply.unknown() && reply.error == ReplyError::closed) last_heard_ = client.monotonic_now();
       co_await client.sleep_for(std::min(socket_cleanup, left_since(lost, client)));
       if (is_silent_too_long(client)) end();
       ++server_;
@@ -97,7 +122,7 @@ Duration ZooKeeperSession::left_since(MonotonicTime lost, Client& client) const 
 
 /// The client looks only before and after an attempt to connect, so one that hangs delays the expiry.
 bool ZooKeeperSession::is_silent_too_long(Client& client) const {
-  return library_ == Library::plain && id_ && client.monotonic_now() - last_heard_ >= timeout_ * 4 / 3;
+  return id_ && client.monotonic_now() - last_heard_ >= timeout_ * 4 / 3;
 }
 
 void ZooKeeperSession::end() {
@@ -109,17 +134,21 @@ Task<void> ZooKeeperSession::stay_connected(Client& client) {
   hearing_ = hear_of_the_end(client);
   hearing_.start();
   while (is_connected_) {
-    Sleep pause = client.sleep_for(std::min<Duration>(timeout_ / 3, 10s));
-    next_ping_ = &pause;
-    co_await pause;
-    next_ping_ = nullptr;
-    if (!is_connected_) co_return;
+    const MonotonicTime now = client.monotonic_now();
+    const Duration to_read_timeout = timeout_ * 2 / 3 - (now - last_heard_), to_ping = timeout_ / 3 - (now - last_sent_);
+    if (to_read_timeout <= Duration(0)) co_return;
+    if (to_ping > Duration(0)) {
+      Sleep pause = client.sleep_for(std::min(to_ping, to_read_timeout));
+      next_ping_ = &pause;
+      co_await pause;
+      next_ping_ = nullptr;
+      continue;
+    }
     const LocalTime sent = client.now(options_.clock);
-    const Reply reply = co_await client.ask(server(), zookeeper::ping(id_), timeout_ / 3);
-    if (!reply.yes()) co_return;
-    valid_until_ = sent + timeout_;
-    last_heard_ = client.monotonic_now();
-    holder_->leases_extended(valid_until_);
+    last_sent_ = now;
+    const Reply reply = co_await client.ask(server(), zookeeper::ping(id_), to_read_timeout);
+    if (reply.error == ReplyError::closed) co_return;
+    if (reply.yes()) note_reply(client, sent);
   }
 }
 

@@ -1,12 +1,13 @@
 // A client's session with ZooKeeper, as its libraries have it: a connection to one server of the ensemble, which is kept
 // alive in the background for as long as the client's program runs. All ephemeral nodes that the client creates end with it.
 //
-//   ping        a third of the timeout after the last one, and at least every 10 s. When another third has brought none
-//               either, the connection is given up
+//   ping        a third of the timeout after the last packet sent. ClientCnxn's limit of 10 s sets no timer, so an idle
+//               client does not keep to it
+//   disconnect  two thirds of the timeout after the last packet received, also if the client itself was paused
 //   reconnect   to the next server of the list, within a second, and a second later after each pass through the list; the
 //               session goes on there, if it still lives
-//   over        when a server says so. Then there is a new session at once. The plain client (3.9.3) also expires it after
-//               4/3 of the timeout without a reply, and Curator (on the client of 3.8) after a whole timeout in SUSPENDED
+//   over        when a server says so, after 4/3 of the timeout without a packet, and with Curator also after a whole
+//               timeout in SUSPENDED. Then there is a new session at once
 //
 // While there is no connection, a library says that locks are in doubt (SUSPENDED): leases_in_doubt.
 // Source: apache/zookeeper, ClientCnxn.java; apache/curator, ConnectionStateManager.java.
@@ -34,9 +35,11 @@ class ZooKeeperSession {
 
   /// Sends a request. unknown: the connection was lost before the answer came.
   Task<Reply> ask(Client& client, Request request);
+  /// A waiter's znode is gone. True, after the retry delay: the library creates another one, as Curator does.
+  Task<bool> allows_retry(Client& client) const;
 
   OwnerToken id() const { return id_; }
-  /// When it ends unless it is kept alive, on the client's clock: counted from the last ping or connect that was answered.
+  /// When it ends unless it is kept alive, on the client's clock: counted from the last request that was answered.
   LocalTime valid_until() const { return valid_until_; }
 
  private:
@@ -46,6 +49,7 @@ class ZooKeeperSession {
   bool is_silent_too_long(Client& client) const;
   Task<void> stay_connected(Client& client);
   Task<void> hear_of_the_end(Client& client);
+  void note_reply(Client& client, LocalTime sent);
   void end();
   NodeId server() const { return servers_[server_ % servers_.size()]; }
 
@@ -57,7 +61,7 @@ class ZooKeeperSession {
   OwnerToken id_{};  // none: no session
   Duration timeout_{0};  // as granted
   LocalTime valid_until_{};
-  MonotonicTime last_heard_{};
+  MonotonicTime last_sent_{}, last_heard_{};
   bool lives_ = false, is_connected_ = false;
   Sleep* next_ping_ = nullptr;
   Sleep* waits_ = nullptr;  // for a connection

@@ -45,14 +45,15 @@ TEST_CASE("paused holders lose updates as often as on real servers", "[libraries
     const int raced = pauses_that_lose_an_update(service, lock, "sleep", watches);
     CHECK((raced > 75 && raced < 125));
   }
-  for (const char* step : {"work", "sleep"}) {
+  // Curator 5.9 reports LOST about 200 ms after so long a pause, and no SUSPENDED before it.
+  for (const char* step : {"work", "sleep"})
     CHECK(pauses_that_lose_an_update("zookeeper", "curator-mutex", step, "{}") == 200);
-    CHECK(pauses_that_lose_an_update("zookeeper", "curator-mutex", step, watches) == 200);
-  }
   constexpr std::string_view suspended = R"({"on_refused_renewal": "leave", "on_failed_renewal": "leave"})";
-  CHECK(pauses_that_lose_an_update("zookeeper", "curator-mutex", "sleep", suspended) == 200);
-  const int late = pauses_that_lose_an_update("zookeeper", "curator-mutex", "work", suspended);
-  CHECK((late > 8 && late < 34));
+  for (const std::string_view holder : {watches, suspended}) {
+    CHECK(pauses_that_lose_an_update("zookeeper", "curator-mutex", "sleep", holder) == 200);
+    const int late = pauses_that_lose_an_update("zookeeper", "curator-mutex", "work", holder);
+    CHECK((late > 25 && late < 55));
+  }
 }
 
 TEST_CASE("Consul's watch has no timeout, and a holder that leaves frees the key", "[libraries]") {
