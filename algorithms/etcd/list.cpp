@@ -14,8 +14,10 @@ Made make_etcd_mutex(const LockOptions& options, const LockPlace& place) {
 }
 
 const LockOptions& etcd_defaults() {
-  static const LockOptions options{
-      .ttl = 60s, .retry_delay = Distribution::constant(100ms), .validity_from = ValidityFrom::reply};
+  static const LockOptions options{.ttl = 60s,
+                                   .node_timeout = Client::no_timeout,
+                                   .retry_delay = Distribution::constant(100ms),
+                                   .validity_from = ValidityFrom::reply};
   return options;
 }
 
@@ -36,6 +38,7 @@ std::vector<Algorithm> locks() {
      .has_tokens = true,
      .version = "etcd client 3.5",
      .loss_signal_name = "Session.Done()",
+     .if_server_dies = ServerDeath::fails_after_reboot,
      .blocks = always_blocks},
     {.name = "etcd-mutex-3.4",
      .summary = "like etcd-mutex, but a waiter does not check that its own key still exists",
@@ -49,6 +52,7 @@ std::vector<Algorithm> locks() {
      .has_tokens = true,
      .version = "etcd client 3.4",
      .loss_signal_name = "Session.Done()",
+     .if_server_dies = ServerDeath::fails_after_reboot,
      .blocks = always_blocks},
   };
 }

@@ -10,6 +10,8 @@
 //            5. when the context has ended while we waited, delete our key; without any waiting this is TryLock
 //   Unlock   delete our key
 //
+// No call has a deadline but that of the program's context: the acquire's timeout, and node_timeout for each call.
+//
 // Without step 4, as in version 3.4, a client whose session ended while it waited believes that it holds the lock,
 // together with the one whose turn it is (etcd issue 11456).
 //

@@ -7,6 +7,8 @@
 namespace lockstep {
 namespace {
 
+constexpr Duration check_period = 1s;  // of the library's deadlineLoop
+
 /// A third of the TTL, at the next turn of the library's loop, which comes every 500 ms.
 Duration keep_alive_period(Duration ttl) { return (ttl / 3 + 500ms - 1ns) / 500ms * 500ms; }
 
@@ -15,7 +17,7 @@ Duration keep_alive_period(Duration ttl) { return (ttl / 3 + 500ms - 1ns) / 500m
 Task<Outcome> EtcdSession::open(Client& client) {
   if (lease_) co_return Outcome::yes;
   const LocalTime sent = client.now(options_.clock);
-  const Reply reply = co_await client.ask(member_, etcd::grant_lease(options_.ttl), options_.node_timeout);
+  const Reply reply = co_await channel_.call_repeatable(client, etcd::grant_lease(options_.ttl), options_.node_timeout);
   if (!reply.yes()) co_return reply.outcome;
   lease_ = OwnerToken(reply.token);
   ttl_ = reply.value * 1s;
@@ -25,17 +27,28 @@ Task<Outcome> EtcdSession::open(Client& client) {
   co_return Outcome::yes;
 }
 
+Duration EtcdSession::time_left(Client& client, MonotonicTime checked) const {
+  const Duration since_check = client.monotonic_now() - checked;
+  const Duration deadline = since_check + (valid_until_ - client.now(options_.clock));
+  return (deadline + check_period - 1ns) / check_period * check_period - since_check;
+}
+
 Task<void> EtcdSession::keep_alive(Client& client) {
+  MonotonicTime checked = client.monotonic_now();
   for (;;) {
+    const MonotonicTime due = client.monotonic_now() + keep_alive_period(ttl_);
     co_await client.sleep_for(keep_alive_period(ttl_));
-    // The library checks its own deadline too: after a long pause it needs no reply to end the session.
+    // After a pause the check is overdue, and needs no reply to end the session.
+    if (client.monotonic_now() - due >= check_period) checked = client.monotonic_now();
     Reply reply{.outcome = Outcome::unknown};
-    while (client.now(options_.clock) < valid_until_) {
+    while (time_left(client, checked) > Duration(0)) {
       const LocalTime sent = client.now(options_.clock);
-      reply = co_await client.ask(member_, etcd::keep_alive(lease_), options_.node_timeout);
+      // Deviation: the library's keep-alives have no deadline, even if the program's calls have one.
+      const Duration timeout = std::min(options_.node_timeout, time_left(client, checked));
+      reply = co_await channel_.call(client, etcd::keep_alive(lease_), timeout);
       if (reply.yes()) valid_until_ = counted_from(sent, client.now(options_.clock)) + ttl_;
       if (reply.error == ReplyError::closed)
-        co_await client.sleep_for(500ms);  // retryConnWait
+        co_await client.sleep_for(std::min<Duration>(500ms, time_left(client, checked)));  // retryConnWait
       else if (!reply.unknown())
         break;
     }
@@ -49,7 +62,7 @@ Task<void> EtcdSession::keep_alive(Client& client) {
 Task<void> EtcdSession::close(Client& client) {
   if (!lease_) co_return;
   keeping_alive_.reset();
-  co_await client.ask(member_, etcd::revoke_lease(lease_), options_.node_timeout);
+  co_await channel_.call_repeatable(client, etcd::revoke_lease(lease_), ttl_);
   lease_ = {};
 }
 

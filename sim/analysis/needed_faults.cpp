@@ -1,6 +1,7 @@
 #include "sim/analysis/needed_faults.hpp"
 
 #include "sim/analysis/cause/cause_index.hpp"
+#include "sim/analysis/cause/cause_timeout.hpp"
 #include "sim/story/format/settings.hpp"
 
 namespace lockstep {
@@ -16,6 +17,19 @@ class FaultTest {
   }
 
   Cause find() {
+    Cause cause = with_tested_faults();
+    add_node_timeout(scenario_, run_.trace, story_, violation_.resource, cause);
+    return cause;
+  }
+
+  /// After find(): a violation of the same mechanism that needs a fault which this one does not, or nullptr.
+  const Violation* dependent() const { return dependent_; }
+
+ private:
+  using Faults = std::bitset<tested_faults_max>;  // indexed like fired_
+  using Kinds = std::initializer_list<FaultKind>;
+
+  Cause with_tested_faults() {
     Cause cause = cause_of(run_.trace, story_, violation_);
     if (fired_.empty() || fired_.size() > tested_faults_max || run_.counters.events > tested_events_max) return cause;
     // Needless faults stay out of later runs. So of two that would each suffice, the one that is named remains.
@@ -36,13 +50,6 @@ class FaultTest {
       cause.evidence.push_back({.pattern = "the failure needs {detail}", .detail = listed(untraced)});
     return cause;
   }
-
-  /// After find(): a violation of the same mechanism that needs a fault which this one does not, or nullptr.
-  const Violation* dependent() const { return dependent_; }
-
- private:
-  using Faults = std::bitset<tested_faults_max>;  // indexed like fired_
-  using Kinds = std::initializer_list<FaultKind>;
 
   const FaultSpec& spec(std::size_t i) const { return scenario_.faults[fired_[i]]; }
 

@@ -3,6 +3,8 @@
 
 #include <algorithm>
 
+#include "sim/model/broken_connection.hpp"
+
 namespace lockstep {
 
 void Network::close(ConnectionIndex connection, Closed how) {
@@ -58,6 +60,8 @@ void Network::refuse_requests_to(ProcessId server) {
 
 void Network::reset_connections_of(ProcessId process, bool system_lives) {
   ++incarnations_[process.value];
+  // After a power loss the connections break, for their clients, when the machine is back.
+  const bool breaks = is_down(process) || powerless_.count(process) != 0;
   if (system_lives)
     powerless_.erase(process);
   else
@@ -65,6 +69,7 @@ void Network::reset_connections_of(ProcessId process, bool system_lives) {
   for (const MessageHandle handle : in_use()) {
     Message& message = messages_[handle];
     if (message.fate == Fate::arrives && receiver(message) == process) message.fate = Fate::too_late;
+    if (breaks && !message.is_reply() && receiver(message) == process) mark_as_under_way(message.reply, message.id);
   }
   const bool tells = !keep_alives_.empty() && is_down(process);
   for (std::size_t index = 0; index < wires_.size(); index += 2) {

@@ -9,6 +9,9 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/model/broken_connection.hpp"
+#include "sim/model/process.hpp"
+
 namespace lockstep {
 
 void Network::tell_of_deaths(ProcessId client, ServerDeath death, const Distribution& reconnect,
@@ -23,7 +26,11 @@ bool Network::is_heard(const Message& request) const {
 void Network::died_with_server(MessageHandle request, Outcome outcome) {
   if (!is_heard(messages_[request])) return free(request);
   if (listeners_.at(sender(messages_[request])).death == ServerDeath::resends) return keep(request);
-  reply(request, {.outcome = outcome, .error = ReplyError::closed});
+  const Message& message = messages_[request];
+  const auto* server = dynamic_cast<const Process*>(hosts_[receiver(message).value].endpoint);
+  if (message.fate == Fate::arrives || is_marked_as_under_way(message.reply, message.id) || server == nullptr)
+    return reply(request, broken_under_way(outcome));
+  reply(request, refused_after(simulator_->now() - server->down_since()));
 }
 
 void Network::keep(MessageHandle request) {

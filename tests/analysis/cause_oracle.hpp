@@ -9,6 +9,7 @@
 #include <set>
 #include <sstream>
 
+#include "sim/analysis/index/wording.hpp"
 #include "sim/story/run.hpp"
 
 namespace lockstep::testing {
@@ -26,6 +27,8 @@ class CauseOracle {
     if (!is_possible(mechanism)) objections.emplace_back("no evidence of the mechanism");
     std::string rest = sentence.substr(0, sentence.find(violation_.text.substr(1, 30)));  // the check's own words
     for (const Claim& claim : claims()) check_claim(claim, sentence, rest, objections);
+    const std::string setting = "(node_timeout is " + exports::short_length(scenario_.algorithm.node_timeout) + ")";
+    if (const std::size_t at = rest.find(setting); at != std::string::npos) rest.erase(at, setting.size());
     std::istringstream words(rest);
     for (std::string word; words >> word;)
       if (word.find_first_not_of("0123456789.,;") == std::string::npos && word.find_first_of("0123456789") == 0)
