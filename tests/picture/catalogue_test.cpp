@@ -234,7 +234,7 @@ TEST_CASE("the reason is what the story is about", "[picture][catalogue][reason]
   tells("redlock-orphan-vote",
         "alice's request did not reach E until 0.510005 s, after alice had finished");
   tells("redlock-orphan-vote", "C and D were down");
-  tells("redlock-partition-while-held", "its release failed; its key remained on A, C, D and 2 others");
+  tells("redlock-partition-while-held", "its release failed (node_timeout is 50 ms); its key remained on A, C, D and 2 others");
   tells("snapshot-brings-back-a-released-lock",
         "redis restarted at 4.000 s and restored alice's key, which alice had released");
   tells("sentinels-in-tilt", "s1 and s2 started no failover while in TILT mode");
