@@ -1,5 +1,7 @@
 #include "algorithms/redis/set_nx_px.hpp"
 
+#include <algorithm>
+
 #include "sim/lock/renewal.hpp"
 #include "sim/redis/requests.hpp"
 
@@ -8,7 +10,8 @@ namespace lockstep {
 Task<AcquireResult> SetNxPx::acquire(Client& client, Resource resource) {
   const auto [owner, began] = attempts_.next(client, options_);
   const Request set = lasts_ ? redis::set_nx(resource, owner) : redis::set_nx_px(resource, owner, options_.ttl);
-  const Reply reply = co_await client.ask(node_, set, options_.node_timeout);
+  Reply reply = co_await client.ask(node_, set, options_.node_timeout);
+  if (repeats_after(reply)) reply = co_await repeat(client, set);
   const LocalTime answered = client.now(options_.clock);
   if (reply.no()) co_return Outcome::no;
 
@@ -18,7 +21,7 @@ Task<AcquireResult> SetNxPx::acquire(Client& client, Resource resource) {
 
   // An unknown reply may hide a key that was set. Deviation: a client that deletes blindly leaves it alone, since it could not
   // tell whose key it would remove. So do redis-py and Laravel, which only raise an error.
-  const bool leaves_it = reply.unknown() && after_no_answer_ == AfterNoAnswer::leave;
+  const bool leaves_it = reply.unknown() && after_no_answer_ != AfterNoAnswer::release;
   if (release_by_ != ReleaseBy::blind_delete && !leaves_it) co_await release(client, lease);
   co_return reply.unknown() ? Outcome::unknown : Outcome::no;
 }
@@ -41,8 +44,26 @@ Task<Outcome> SetNxPx::release(Client& client, Lease lease) {
       break;
   }
   const Request compare_and_delete = redis::compare_and_delete(lease.resource, lease.owner);
-  const Reply reply = co_await client.ask(node_, compare_and_delete, options_.node_timeout);
+  Reply reply = co_await client.ask(node_, compare_and_delete, options_.node_timeout);
+  if (repeats_after(reply)) reply = co_await repeat(client, compare_and_delete);
   co_return reply.outcome;
+}
+
+bool SetNxPx::repeats_after(const Reply& reply) const {
+  return after_no_answer_ == AfterNoAnswer::repeat && (reply.unknown() || reply.error == ReplyError::closed);
+}
+
+/// Source: redis-py, redis/_defaults.py and ExponentialWithJitterBackoff.
+Task<Reply> SetNxPx::repeat(Client& client, Request request) {
+  constexpr int retries = 10;
+  const Request handshake = redis::count_replicas({});  // Deviation: INFO stands for the HELLO of a new connection
+  for (int failures = 1;; ++failures) {
+    const Duration backoff = std::min<Duration>(client.random_delay(Distribution::uniform(0ms, 10ms * (1 << failures))), 1s);
+    co_await client.sleep_for(backoff);
+    Reply reply = co_await client.ask(node_, handshake, options_.node_timeout);
+    if (!repeats_after(reply)) reply = co_await client.ask(node_, request, options_.node_timeout);
+    if (failures == retries || !repeats_after(reply)) co_return reply;
+  }
 }
 
 LocalTime SetNxPx::end_of_validity(LocalTime sent, LocalTime answered) const {
@@ -60,7 +81,8 @@ Request SetNxPx::renewal_of(const Lease& lease) const {
 Task<AcquireResult> SetNxPx::extend(Client& client, Lease lease) {
   const Request renewal = renewal_of(lease);
   const LocalTime sent = client.now(options_.clock);
-  const Reply reply = co_await client.ask(node_, renewal, options_.node_timeout);
+  Reply reply = co_await client.ask(node_, renewal, options_.node_timeout);
+  if (repeats_after(reply)) reply = co_await repeat(client, renewal);
   const LocalTime answered = client.now(options_.clock);
   if (!reply.yes()) co_return failed_renewal(reply);
   const bool adds = options_.renewal == Renewal::add;

@@ -21,7 +21,11 @@ namespace lockstep {
 enum class ReleaseBy : std::uint8_t { blind_delete, get_then_delete, compare_and_delete };
 
 /// What becomes of a key that may have been set, when no answer has come.
-enum class AfterNoAnswer : std::uint8_t { release, leave };
+enum class AfterNoAnswer : std::uint8_t {
+  release,
+  leave,
+  repeat  ///< as redis-py 8: any command is sent again, ten times at most; then the key is left
+};
 
 class SetNxPx : public Lock {
  public:
@@ -38,6 +42,8 @@ class SetNxPx : public Lock {
   Task<AcquireResult> extend(Client& client, Lease lease) override;
 
  private:
+  bool repeats_after(const Reply& reply) const;
+  Task<Reply> repeat(Client& client, Request request);
   LocalTime end_of_validity(LocalTime sent, LocalTime answered) const;
   Request renewal_of(const Lease& lease) const;
 

@@ -36,9 +36,8 @@ Page page_of_shedlock() {
           {{"1", "Insert the lock's row, unless we know that it exists.", {{asking, op::insert_row, true}}},
            {"2", "Otherwise update it where lock_until <= now.", {{asking, op::take_row, true}}},
            {"3",
-            "One row was affected: we hold the lock.",
-            {{inside, op::take_row, false, true}, {inside, op::insert_row, false, true}}},
-           {"", "No row affected: another client holds the lock, so skip the job.", {{asking, op::take_row, false}}},
+            "Commit. If one row was affected we hold the lock; otherwise skip the job.",
+            {{asking, op::commit, true}, {asking, op::commit, false}, {inside, op::commit, false, true}}},
            critical_section(),
            extension("Renew: advance lock_until, if the row is ours and has not expired.", op::prolong_row),
            release("Unlock: set lock_until to now, or to the end of lockAtLeastFor.", op::end_row)}};

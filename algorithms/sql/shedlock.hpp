@@ -5,6 +5,10 @@
 //   unlock    UPDATE lock_until = now, or the end of lockAtLeastFor if that is later, WHERE locked_by is us
 //   extend    UPDATE lock_until = now + lockAtMostFor WHERE locked_by is us AND lock_until > now
 //
+// Each statement has a transaction of its own (jdbc.hpp), so a machine that pauses before its COMMIT blocks the others. A
+// statement or COMMIT that fails counts as "no row", except in unlock, which tries ten times. So after a failed INSERT the
+// library believes in a row that may not exist, and only ever updates it; unless it gets no connection for the first UPDATE.
+//
 // Whose clock says "now"? By default that of the machine which runs the job, so that a machine whose clock is ahead
 // takes locks that have not ended. With usingDbTime() it is the database's.
 //
@@ -13,11 +17,12 @@
 //
 // Deviation: with usingDbTime() the database itself subtracts what the job took; here the machine does, by a clock that nobody
 // sets. Older versions unlock WHERE name = LOCK, whoever has locked the row meanwhile.
-// Source: lukas-krecan/ShedLock, README and StorageBasedLockProvider.
+// Source: lukas-krecan/ShedLock, README, StorageBasedLockProvider and JdbcTemplateStorageAccessor.
 #pragma once
 
 #include <vector>
 
+#include "algorithms/sql/jdbc.hpp"
 #include "sim/lock/lock.hpp"
 #include "sim/lock/options.hpp"
 
@@ -33,7 +38,7 @@ enum class ShedLockTime : std::uint8_t { client, database };
 class ShedLock : public Lock {
  public:
   ShedLock(const LockOptions& options, const LockPlace& place, ShedLockTime time)
-      : options_(options), database_(place.nodes.front()), time_(time) {}
+      : options_(options), jdbc_(place.nodes.front(), options.node_timeout), time_(time) {}
 
   Task<AcquireResult> acquire(Client& client, Resource resource) override;
   Task<Outcome> release(Client& client, Lease lease) override;
@@ -46,9 +51,11 @@ class ShedLock : public Lock {
     LocalTime created{};  ///< when the lock was asked for, and not when it was granted
   };
   Known* known(Resource lock);
+  /// What is left of lockAtMostFor: by the machine's clock it counts from the call, by the database's from the statement.
+  Duration at_most(const Client& client, LocalTime created) const;
 
   const LockOptions& options_;
-  NodeId database_;
+  sql::Jdbc jdbc_;
   ShedLockTime time_;
   OwnerToken locked_by_{};  // Deviation: it is the machine's name there; here each client is a machine of its own
   std::vector<Known> known_;

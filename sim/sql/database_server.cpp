@@ -9,6 +9,7 @@
 #include "sim/sql/operations.hpp"
 #include "sim/sql/postgresql.hpp"
 #include "sim/sql/request_statements.hpp"
+#include "sim/sql/requests.hpp"
 #include "sim/trace/store_operations.hpp"
 
 namespace lockstep::sql {
@@ -84,10 +85,11 @@ Key DatabaseServer::row_of(Resource name) {
 // --- requests -----------------------------------------------------------------------------------------------------
 
 Reply DatabaseServer::execute(const Request& asked, ProcessId client, MessageId message, WallTime started) {
+  if (asked.operation == op::select_one) return {.outcome = Outcome::yes};
   const Request request = asked;  // answers to others may move it
   Connection& connection = connection_of(client, message);
   AcquisitionId& in_transaction = clients_[client.value].in_transaction;
-  const Statement statement = statement_of(request, request.resource ? row_of(request.resource) : all_rows);
+  Statement statement = statement_of(request, request.resource ? row_of(request.resource) : all_rows);
   // The rows of locks were there before the run: each is made when it is first asked for.
   if (request.operation == op::select_for_update && settings_.has_lock_rows) {
     if (!database_->table().at(statement.key).newest.exists) database_->table().load(statement.key, {null, null, 1, 0});
@@ -101,6 +103,15 @@ Reply DatabaseServer::execute(const Request& asked, ProcessId client, MessageId 
   } else if (belongs && connection.session->state == TransactionState::none) {
     if (recorder_->on() && is_of_store(request.operation)) record_register(connection, request, message, nullptr);
     return {.outcome = Outcome::no, .error = err::session_ended};
+  }
+  if (is_after_begin(request)) {  // the program's other statements do not belong to this transaction
+    statement.begins = true;
+    if (request.operation == op::insert_row && settings_.product == Product::postgresql) {
+      Request update = request;
+      update.operation = op::take_row;
+      statement.kind = StatementKind::insert_or_take_expired;
+      statement.where = statement_of(update, statement.key).where;  // by the request's clock
+    }
   }
   connection.message = present_ = message;
   connection.request = request;
@@ -199,6 +210,7 @@ void DatabaseServer::forget(Connection& connection) {
   connection.session = nullptr;
   connection.locked.clear();
   connection.written.clear();
+  connection.changed.clear();
   Connection*& last = clients_[connection.client.value].connection;
   if (last == &connection) last = nullptr;
   std::erase(clients_[connection.client.value].open, &connection);
@@ -210,6 +222,9 @@ void DatabaseServer::client_gone(ProcessId client, MessageId next, ConnectionEnd
   for (Connection& connection : connections_) {
     if (connection.session == nullptr || connection.client != client || connection.began >= next) continue;
     if (connection.session->gone) continue;
+    // A COMMIT may still be under way over an earlier connection, whose own end follows it.
+    const bool is_earlier = how == ConnectionEnd::closed && connection.began != server_->connection_of(client, MessageId(next.value - 1));
+    if (is_earlier && is_after_begin(connection.request)) continue;
     const bool is_lent = connection.message || connection.session->state != TransactionState::none;
     if (settings_.is_pooled && !is_lent) continue;  // the pool keeps it, and the session with all that it has
     record_end_of_session(connection, how == ConnectionEnd::closed ? 0 : 1);
@@ -277,23 +292,28 @@ void DatabaseServer::record_statement(Connection& connection) {
     Locked* own = result.value == 1 ? advisory_lock_of(connection) : nullptr;
     if (own != nullptr && --own->times == 0) record_end_of_locks(connection, Lasts::session, connection.request.resource);
   } else if (operation != op::read_row && (!result.found.empty() || result.rows > 0)) {
-    record_row(connection);
+    const Value until = result.found.empty() ? null : result.found.front().row[static_cast<std::size_t>(Column::until)];
+    if (result.transaction == TransactionState::open)
+      connection.changed.push_back({connection.request, until});
+    else
+      record_row(connection, {connection.request, until});
   }
 
   if (result.transaction == TransactionState::open) return;
-  if (operation == op::commit)
+  if (operation == op::commit) {
+    for (const RowChange& change : connection.changed) record_row(connection, change);
     for (const Fact& fact : connection.written) recorder_->record(fact);
+  }
+  connection.changed.clear();
   connection.written.clear();
   record_end_of_locks(connection, Lasts::transaction);
 }
 
-void DatabaseServer::record_row(const Connection& connection) {
-  const Request& request = connection.request;
-  const Result& result = connection.session->result;
+void DatabaseServer::record_row(const Connection& connection, const RowChange& change) {
+  const auto& [request, until] = change;
   const Resource lock = request.resource;
   if (owners_.size() <= lock.value) owners_.resize(lock.value + 1);
   std::uint64_t& owner = owners_[lock.value];
-  const Value until = result.found.empty() ? null : result.found.front().row[static_cast<std::size_t>(Column::until)];
   const Operation operation = request.operation;
   const bool is_prolonged = operation == op::prolong_row || (operation == op::end_row && request.argument > 0);
   const bool is_freed = operation == op::end_row || operation == op::delete_row || request.token == 0;

@@ -45,6 +45,10 @@ class DatabaseServer : public Service {
     Lasts lasts{};
     std::size_t times = 1;  ///< a session may take its own advisory lock again, and gives it back as often
   };
+  struct RowChange {
+    Request request{};
+    Value until = null;
+  };
   struct Connection {
     std::size_t number = 0;
     ProcessId client{};
@@ -54,6 +58,7 @@ class DatabaseServer : public Service {
     Request request{};
     std::vector<Locked> locked;
     std::vector<Fact> written;   ///< to registers, in a transaction that has not ended yet: what the trace will say
+    std::vector<RowChange> changed;  ///< the same for the rows of locks
   };
   struct ClientState {
     Connection* connection = nullptr;  ///< the last one
@@ -76,7 +81,7 @@ class DatabaseServer : public Service {
 
   // For the trace.
   void record_statement(Connection& connection);
-  void record_row(const Connection& connection);
+  void record_row(const Connection& connection, const RowChange& change);
   void record_register(Connection& connection, const Request& request, MessageId message, const Row* found);
   void record_lock(Connection& connection, Lasts lasts);
   /// That of its request, if its session has it.

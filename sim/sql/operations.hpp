@@ -8,7 +8,7 @@
 // clang-format off
 namespace lockstep::sql::op {
 
-// The row of a lock, each in a transaction of its own.
+// The row of a lock, each in a transaction of its own unless BEGIN comes first.
 inline constexpr Operation insert_row{144};         ///< INSERT: the name must be free
 inline constexpr Operation insert_or_take_row{145}; ///< INSERT, or take the row over if its time is over
 inline constexpr Operation take_row{146};           ///< UPDATE: take the row over if its time is over
@@ -24,6 +24,8 @@ inline constexpr Operation commit{153};             ///< COMMIT
 inline constexpr Operation rollback{154};           ///< ROLLBACK
 inline constexpr Operation advisory_lock{155};      ///< pg_advisory_lock, GET_LOCK
 inline constexpr Operation advisory_unlock{156};    ///< pg_advisory_unlock, RELEASE_LOCK
+
+inline constexpr Operation select_one{157};         ///< SELECT 1: a pool tests a connection
 
 }  // namespace lockstep::sql::op
 // clang-format on

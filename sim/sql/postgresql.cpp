@@ -160,7 +160,9 @@ Task<void> Postgresql::insert(Session& session, Statement statement) {
     if (locked == Locked::failed) co_return;
     if (locked != Locked::as_seen) continue;
     const Value until = record.newest.row[static_cast<std::size_t>(Column::until)];
-    if (until == null || until > session.now.ns()) co_return;  // and the row stays locked
+    const bool has_condition = statement.where[0].with.kind != TermKind::none;
+    const bool is_expired = has_condition ? holds(statement, record.newest.row, session) : until != null && until <= session.now.ns();
+    if (!is_expired) co_return;  // and the row stays locked
     break;
   }
   if (record.locks.held_by(session, exclusive_lock) == nullptr)

@@ -57,6 +57,17 @@ constexpr Request end_row(Resource lock, OwnerToken owner, Duration rest, Now no
   return detail::on_row(op::end_row, lock, owner, rest, now);
 }
 
+/// BEGIN, and one of the statements above. The row stays locked until commit() or rollback(). On PostgreSQL, where a
+/// duplicate key would abort the transaction, insert_row is then sent as insert_or_take_row.
+constexpr Request after_begin(Request on_row) {
+  on_row.asking = true;  // as with Redis's ASKING: another command came before it
+  return on_row;
+}
+constexpr bool is_after_begin(const Request& request) { return request.asking; }
+
+/// SELECT 1. Always yes.
+constexpr Request select_one() { return {.operation = op::select_one}; }
+
 /// DELETE ... WHERE name = LOCK AND owner = OWNER.
 constexpr Request delete_row(Resource lock, OwnerToken owner) {
   return {.operation = op::delete_row, .resource = lock, .token = owner.value};

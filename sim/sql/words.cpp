@@ -36,6 +36,7 @@ constexpr OperationWords operations[] = {
     {op::rollback,           "ROLLBACK"},
     {op::advisory_lock,      "advisory lock",     Use::locking, "advisory lock {resource}", "GET_LOCK"},
     {op::advisory_unlock,    "advisory unlock",   Use::request, "advisory unlock {resource}", "RELEASE_LOCK"},
+    {op::select_one,         "SELECT 1"},
 };
 
 constexpr ErrorWords errors[] = {

@@ -14,14 +14,20 @@ redis::Made make_set_nx_px(const LockOptions& options, const LockPlace& place) {
   return redis::on_one_node(std::move(lock), options, place);
 }
 
+/// Without a timeout it is redis-py 5, which repeats nothing. Deviation: nor does it behind Sentinel or in a cluster.
+redis::Made make_redis_py(const LockOptions& options, const LockPlace& place) {
+  if (options.node_timeout == Client::no_timeout || place.has_failover) return make_set_nx_px(options, place);
+  auto lock = std::make_unique<SetNxPx>(options, place, ReleaseBy::compare_and_delete, AfterNoAnswer::repeat);
+  return redis::on_one_node(std::move(lock), options, place);
+}
+
 redis::Made make_spring(const LockOptions& options, const LockPlace& place) {
   return redis::on_one_node(std::make_unique<SpringLock>(options, place), options, place);
 }
 
-/// As up to redis-py 5. From 6.0 on a failed command is retried, and from 8.0 on the socket times out after 5 s.
 const LockOptions& redis_py_defaults() {
   static const LockOptions options{.ttl = LockOptions::no_ttl,
-                                   .node_timeout = Client::no_timeout,
+                                   .node_timeout = 5s,
                                    .retry_delay = Distribution::constant(100ms),
                                    .check_elapsed = false,
                                    .renewal = Renewal::add,
@@ -54,10 +60,10 @@ std::vector<Algorithm> locks() {
      .service = "redis",
      .options = redis::with_common({"ttl", "clock", "check_elapsed", "owner_token", "extension", "renewal"}),
      .defaults = redis_py_defaults(),
-     .make = make_set_nx_px,
+     .make = make_redis_py,
      .page = page_of_redis_py,
      .may_last = true,
-     .version = "redis-py 5.2",
+     .version = "redis-py 8.2",
      .if_server_dies = ServerDeath::fails_after_reboot},
     {.name = "spring-lock",
      .summary = "one owner token for all locks of a process; the owning thread is tracked in memory",
@@ -80,7 +86,7 @@ std::vector<Algorithm> locks() {
      .page = page_of_laravel,
      .may_last = true,
      .version = "Laravel 13.26",
-     .if_server_dies = ServerDeath::fails},
+     .if_server_dies = ServerDeath::fails_after_reboot},
   };
 }
 

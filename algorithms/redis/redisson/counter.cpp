@@ -1,12 +1,14 @@
 #include "algorithms/redis/redisson/counter.hpp"
 
+#include "algorithms/redis/redisson/command.hpp"
+
 namespace lockstep {
 
 namespace scripts = redis::redisson;
 
 Task<AcquireResult> RedissonCounter::acquire(Client& client, Resource resource) {
   if (is_set_.insert(resource).second)
-    co_await client.ask(node_, scripts::set_number(scripts_, resource, first_), options_.node_timeout);
+    co_await redisson::execute(client, node_, scripts::set_number(scripts_, resource, first_), options_.node_timeout);
   const OwnerToken permit = client.new_owner_token();
   const Request take = scripts::about(scripts_.take, resource, permit, scripts_.expires ? options_.ttl : Duration(0));
   const Request subscribe = scripts::about(scripts_.subscribe, resource);
@@ -20,7 +22,7 @@ Task<AcquireResult> RedissonCounter::acquire(Client& client, Resource resource) 
 Task<Outcome> RedissonCounter::release(Client& client, Lease lease) {
   const Request give = scripts::about(scripts_.give, lease.resource, lease.owner);
   const Reply reply =
-      co_await client.ask(node_, scripts::sent_at(client.now(ClockKind::wall), give), options_.node_timeout);
+      co_await redisson::execute(client, node_, scripts::sent_at(client.now(ClockKind::wall), give), options_.node_timeout);
   co_return reply.outcome;
 }
 

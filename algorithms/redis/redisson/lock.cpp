@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "algorithms/redis/redisson/command.hpp"
+
 namespace lockstep {
 
 namespace scripts = redis::redisson;
@@ -30,7 +32,7 @@ Task<AcquireResult> RedissonLock::acquire(Client& client, Resource resource) {
   if (taken.is_refused() && scripts_.leave != no_operation && lock.patience > 0) {
     Request leave = scripts::about(scripts_.leave, resource, owner_);
     leave.patience = lock.patience;
-    co_await client.ask(node_, leave, options_.node_timeout);
+    co_await redisson::execute(client, node_, leave, options_.node_timeout);
   }
   if (!taken.reply.yes()) co_return taken.is_refused() ? Outcome::no : Outcome::unknown;
 
@@ -47,7 +49,7 @@ Task<NotifiedWait::Taken> RedissonLock::spin(Client& client, Request lock) {
   Duration back_off = 1ms;
   for (std::int64_t failures = 1;; ++failures) {
     const LocalTime sent = client.now(options_.clock);
-    const Reply reply = co_await client.ask(node_, lock, options_.node_timeout);
+    const Reply reply = co_await redisson::execute(client, node_, lock, options_.node_timeout);
     const NotifiedWait::Taken taken{reply, sent};
     if (!taken.is_refused() || client.patience() <= back_off) co_return taken;
     co_await client.sleep_for(back_off);
@@ -59,7 +61,7 @@ Task<NotifiedWait::Taken> RedissonLock::spin(Client& client, Request lock) {
 Task<Outcome> RedissonLock::release(Client& client, Lease lease) {
   const Request unlock = scripts::unlock(scripts_, lease.resource, owner_, options_.ttl, client.new_owner_token());
   const Request sent = scripts::sent_at(client.now(ClockKind::wall), unlock);
-  const Reply reply = co_await client.ask(node_, sent, options_.node_timeout);  // once: without an answer the caller is told
+  const Reply reply = co_await redisson::execute(client, node_, sent, options_.node_timeout);
   watchdog_.release(lease.resource);
   const bool is_answered = !reply.unknown() && reply.error == ReplyError::none;
   if (is_answered && scripts_.unlock == redis::op::redisson_unlock) {

@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "algorithms/redis/redisson/command.hpp"
 #include "sim/redis/libraries/redisson.hpp"
 #include "sim/redis/requests.hpp"
 
@@ -36,18 +37,22 @@ Task<NotifiedWait::Taken> NotifiedWait::take(Client& client, NodeId node, Reques
 Task<NotifiedWait::Taken> NotifiedWait::run(Client& client, NodeId node, Request script) {
   const LocalTime sent = client.now(options_.clock);
   const Request dated = redis::redisson::sent_at(client.now(ClockKind::wall), script);
-  const Reply reply = co_await client.ask(node, dated, options_.node_timeout);
+  const Reply reply = co_await redisson::execute(client, node, dated, options_.node_timeout);
   co_return Taken{reply, sent};
 }
 
 Task<bool> NotifiedWait::hear(Client& client, NodeId node, Request subscribe, Duration longest) {
   const MonotonicTime began = client.monotonic_now();
-  for (Duration left = longest; left > Duration(0);) {
-    const Reply message = co_await client.ask(node, redis::next_message(subscribe.resource), left);
-    if (message.error != ReplyError::closed) break;
-    const Reply subscribed = co_await client.ask(node, subscribe, options_.node_timeout);
-    if (!subscribed.yes()) co_return false;
-    if (longest != Client::no_timeout) left = longest - (client.monotonic_now() - began);
+  const auto left = [&] { return longest == Client::no_timeout ? longest : longest - (client.monotonic_now() - began); };
+  while (left() > Duration(0)) {
+    Reply reply = co_await client.ask(node, redis::next_message(subscribe.resource), left());
+    if (reply.error != ReplyError::closed) break;
+    for (int attempt = 0; reply.error == ReplyError::closed && left() > Duration(0); ++attempt) {
+      const Duration delay = std::min(redisson::equal_jitter(client, 100ms, 10s, attempt), left());
+      co_await client.sleep_for(delay);
+      reply = co_await client.ask(node, subscribe, options_.node_timeout);
+    }
+    if (!reply.yes()) co_return false;
   }
   co_return true;
 }

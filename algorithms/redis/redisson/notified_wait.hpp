@@ -7,8 +7,8 @@
 //
 // With tryLock(wait) it ends when that time is over, and without any waiting after step 1.
 //
-// After a broken connection it subscribes again. What was published in between is not sent again: then the waiting ends with
-// the time that the script has said, although the lock may be free (F8.7).
+// After a broken connection it subscribes again, with a backoff from 0.1 s to 10 s. What was published in between is not
+// sent again: then the waiting ends with the time that the script has said, although the lock may be free (F8.7).
 // Source: redisson/redisson, RedissonLock.java (tryLock, lock), pubsub/LockPubSub.java.
 #pragma once
 

@@ -3,7 +3,9 @@
 // It begins with the first lock, and turns every third of the lease: with 30 s, 10 s after the last turn was done. A lock that
 // comes in between is prolonged for the first time at the next turn. It counts the holds that this process knows of, and every
 // unlock takes one away, whatever the server answers. When the server says that a lock is not ours any more, it
-// is forgotten, and nobody is told (issue 4698). Deviation: the library renews up to 100 locks in one script.
+// is forgotten, and nobody is told (issue 4698). It stops with the last unlock, and begins anew with the next lock.
+// Deviation: the library renews up to 100 locks in one script, and the timer of a stopped watchdog still fires, so a lock
+// taken soon after may be renewed earlier than here.
 // Source: redisson/redisson, renewal/LockRenewalScheduler.java, RenewalTask.java, LockTask.java.
 #pragma once
 
@@ -38,7 +40,6 @@ class RedissonWatchdog {
   const LockOptions& options_;
   LeaseHolder* holder_ = nullptr;
   std::vector<Entry> entries_;
-  bool turns_ = false;
   Task<void> turning_;
 };
 

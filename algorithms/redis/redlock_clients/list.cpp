@@ -123,7 +123,7 @@ std::vector<Algorithm> locks() {
      .retries_itself = true,
      .drift_allowance = Redlock::drift_allowance,
      .version = "redlock-py 1.0.8",
-     .if_server_dies = ServerDeath::fails},
+     .if_server_dies = ServerDeath::fails_after_reboot},
     {.name = "redlock-net",
      .summary = "Redlock for .NET: a timer renews the lock, and reacquires it if it was lost",
      .source = "samcook/RedLock.net 2",

@@ -7,17 +7,16 @@ from redis import Redis
 from redis.exceptions import LockError
 from redis.lock import Lock
 
-# Without a finite timeout the library keeps its default, so that a port which lacks that default shows.
-NODE_TIMEOUT = os.environ.get("LOCKSTEP_OPTION_NODE_TIMEOUT", "forever")
+NODE_TIMEOUT = os.environ.get("LOCKSTEP_OPTION_NODE_TIMEOUT", "5000")
 RENEWAL_ADDS = os.environ.get("LOCKSTEP_OPTION_RENEWAL", "add") == "add"
 
 
 class RedisPyLock:
     def __init__(self, client: Client) -> None:
-        options: dict[str, Any] = {}
-        if NODE_TIMEOUT != "forever":
-            seconds = float(NODE_TIMEOUT) / 1000
-            options = {"socket_timeout": seconds, "socket_connect_timeout": seconds}
+        seconds = None if NODE_TIMEOUT == "forever" else float(NODE_TIMEOUT) / 1000
+        options: dict[str, Any] = {"socket_timeout": seconds, "socket_connect_timeout": seconds}
+        if seconds is None:  # the port then stands for redis-py 5, which repeats no command
+            options["retry"] = None
         self.redis = Redis(client.nodes[0].host, client.nodes[0].port, **options)
         self.ttl = client.ttl
         self.expires = os.environ.get("LOCKSTEP_TTL_MS") != "forever"

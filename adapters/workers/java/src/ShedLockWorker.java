@@ -42,7 +42,7 @@ final class ShedLockWorker extends Worker {
         pool.setJdbcUrl("jdbc:postgresql://" + NODES.split(",")[0] + "/postgres?user=lockstep&prepareThreshold=0");
         pool.setConnectionInitSql(CREATE_TABLE);
         pool.setMaximumPoolSize(1); // there is one thread
-        pool.getConnection().close(); // with the default timeouts, since a cold JVM is slow
+        pool.setInitializationFailTimeout(60_000); // a cold JVM is slow
         pool.setConnectionTimeout(Math.max(NODE_TIMEOUT, 250)); // HikariCP's minimum
         pool.setValidationTimeout(Math.max(NODE_TIMEOUT, 250));
 
@@ -62,10 +62,19 @@ final class ShedLockWorker extends Worker {
 
     @Override
     Grant acquire(String name, long wait) {
+        boolean isWarmUp = name.startsWith("warm-up-") && !name.equals(SPARE_LOCK);
         LockConfiguration configuration = new LockConfiguration(Instant.now(), name, AT_MOST, AT_LEAST);
         return provider.lock(configuration)
-                .map(lock -> new Grant(new Row(lock, configuration.getLockAtLeastUntil()), ""))
+                .map(lock -> new Row(lock, configuration.getLockAtLeastUntil()))
+                .map(row -> new Grant(isWarmUp ? () -> releaseAndIdle(row) : row, ""))
                 .orElse(null);
+    }
+
+    /** HikariCP does not test a connection for 0.5 s after its use. Lockstep's warm-up must not count as one. */
+    private static boolean releaseAndIdle(Row row) throws InterruptedException {
+        boolean released = row.release();
+        Thread.sleep(500);
+        return released;
     }
 
     private static final class Row implements Lease {
