@@ -13,6 +13,7 @@
 #include "sim/child/lock_command.hpp"
 #include "sim/confirm/error.hpp"
 #include "sim/confirm/limits.hpp"
+#include "sim/confirm/real_verdict.hpp"
 #include "sim/confirm/recipes.hpp"
 #include "sim/confirm/report.hpp"
 #include "sim/confirm/widening.hpp"

@@ -38,7 +38,7 @@ void KeyWatch::connect(const Tcp::endpoint& server) {
   unread_.clear();
   pending_.clear();
   IoError error;
-  socket_.connect(server, error);
+  error = socket_.connect(server, error);
   const std::string commands = "HELLO 3\r\nPSUBSCRIBE " + std::string(channel_pattern) + "\r\nMONITOR\r\n";
   if (!error) socket_.write_some(boost::asio::buffer(commands), error);
   if (error) throw CannotEnact("cannot watch the keys of a Redis server: " + error.message());

@@ -1,6 +1,7 @@
 // What the clients' programs do. A simulated and a real run have these facts in common.
 #pragma once
 
+#include <algorithm>
 #include <vector>
 
 #include "sim/trace/trace.hpp"
@@ -16,6 +17,11 @@ inline bool is_phase_change(const Fact& fact) {
 inline bool is_store_access(const Fact& fact) {
   return fact.kind == FactKind::store_read || fact.kind == FactKind::store_written ||
          fact.kind == FactKind::store_rejected;
+}
+
+template <class Predicate>
+std::size_t count_facts(const Trace& trace, Predicate is_counted) {
+  return static_cast<std::size_t>(std::count_if(trace.facts().begin(), trace.facts().end(), is_counted));
 }
 
 /// Whether the same fact is recorded in a real run, by the same code.

@@ -102,8 +102,8 @@ void Proxy::accept(Listener& listener) {
       });
       connections_.push_back(connection);
       for (const Side side : {client_side, server_side}) {
-        connection->ends[side].socket.set_option(Tcp::no_delay(true), failure);
-        connection->ends[side].socket.non_blocking(true, failure);
+        connection->ends[side].socket.set_option(Tcp::no_delay(true));
+        connection->ends[side].socket.non_blocking(true);
         read(connection, side);
       }
     });

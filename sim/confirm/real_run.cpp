@@ -3,7 +3,6 @@
 #include <fmt/format.h>
 
 #include <algorithm>
-#include <boost/algorithm/string/erase.hpp>
 #include <csignal>
 
 #include "algorithms/registry.hpp"
@@ -12,6 +11,7 @@
 #include "sim/confirm/limits.hpp"
 #include "sim/confirm/program_events.hpp"
 #include "sim/confirm/real_server.hpp"
+#include "sim/confirm/real_verdict.hpp"
 #include "sim/confirm/stand_ins.hpp"
 #include "sim/confirm/worker_lock.hpp"
 #include "sim/story/build.hpp"
@@ -20,18 +20,7 @@
 namespace lockstep::confirm {
 namespace {
 
-/// A run ends when nothing has happened for so long.
-constexpr Duration quiet_time = 500ms;
-/// A validity time is known to within a line's way through a pipe.
-constexpr Duration lease_precision = 25ms;
 constexpr std::size_t spares_max = 2;
-
-template <class Predicate>
-std::size_t count_facts(const Trace& trace, Predicate is_counted) {
-  return static_cast<std::size_t>(std::count_if(trace.facts().begin(), trace.facts().end(), is_counted));
-}
-
-bool is_step(const Fact& fact) { return fact.kind == FactKind::acquire_started || is_store_access(fact); }
 
 /// The injector has a fault for each process of one with a rate.
 std::size_t place_in_injector(const Scenario& scenario, std::size_t fault) {
@@ -39,29 +28,6 @@ std::size_t place_in_injector(const Scenario& scenario, std::size_t fault) {
   for (std::size_t i = 0; i < fault; ++i)
     place += scenario.faults[i].rate ? std::max<std::size_t>(scenario.faults[i].processes.size(), 1) : 1;
   return place;
-}
-
-/// The checks order grants by when the server made its record, however late the client hears of it. Where records are
-/// not watched, that is when the last reply about the lock left. The facts keep their places.
-Trace with_grants_at_servers(const Run& run) {
-  std::map<std::size_t, AcquisitionId> granting;
-  for (const Acquisition& one : run.history.acquisitions())
-    for (std::size_t i = one.granted.fact; one.granted && i > one.started.fact; --i) {
-      const Fact& fact = run.trace.facts()[i];
-      if (fact.kind != FactKind::message_sent || fact.operation != wire::op::lock_reply || fact.peer != one.client ||
-          fact.resource != one.resource)
-        continue;
-      granting[i] = one.id;
-      break;
-    }
-  Trace trace = run.trace;
-  trace.rewrite([&granting, index = std::size_t{0}](Fact& fact) mutable {
-    if (const auto found = granting.find(index++); found != granting.end()) {
-      fact.kind = FactKind::key_set;
-      fact.acquisition = found->second;
-    }
-  });
-  return trace;
 }
 
 Scenario for_real_processes(const Plan& plan) {
@@ -115,7 +81,7 @@ class Enactment final : private Recorder::Watcher {
     for (TrueTime look = std::min(earliest, latest);; look = std::min(look + quiet_time, latest)) {
       wait_until([&] { return now() >= look; });
       take_result();
-      if (look == latest || is_over()) break;
+      if (look == latest || is_over(result_.run, plan_.simulated, result_.unobserved)) break;
     }
     if (!proxy_->has_carried_requests() && !order_of_grants(result_.run.trace).empty())
       workers_.begin()->second.front()->fail("grants locks without a request to the servers in LOCKSTEP_NODES");
@@ -152,7 +118,7 @@ class Enactment final : private Recorder::Watcher {
     return *lives[std::min<std::size_t>(life, lives.size() - 1)];
   }
 
-  WallClock* clock_for(const Process& process, const ClockSpec& spec) {
+  ShiftedClock* clock_for(const Process& process, const ClockSpec& spec) {
     const std::string name(world().trace().name_of(process.id()));
     const Duration offset = process.wall_now().since_zero() - Process::unix_epoch_of_start;
     if (offset == 0ns && !has_shifted_clock(scenario_, name, spec)) return nullptr;
@@ -165,7 +131,7 @@ class Enactment final : private Recorder::Watcher {
       const ProcessId id(i + 1);
       const NodeSpec& spec = scenario_.nodes[i];
       Node& node = nodes_[id];
-      const WallClock* const clock = clock_for(world().process(id), spec.clock);
+      const ShiftedClock* const clock = clock_for(world().process(id), spec.clock);
       const auto start = [&](std::size_t copy) {
         const ServerStart settings{scenario_, spec, plan_.server, fmt::format("data-{}", number_), {}};
         auto server = std::make_unique<RealServer>(
@@ -204,7 +170,7 @@ class Enactment final : private Recorder::Watcher {
     for (std::size_t i = 0; i < scenario_.clients.size(); ++i) {
       const ClientSpec& spec = scenario_.clients[i];
       const ClientProcess& client = *world().clients()[i];
-      const WallClock* const clock = clock_for(client, spec.clock);
+      const ShiftedClock* const clock = clock_for(client, spec.clock);
       const std::size_t restarts = restarts_of(client.id(), Outcome::none);
       for (std::uint32_t life = 0; life <= restarts; ++life) {
         std::vector<std::string> addresses;
@@ -331,29 +297,7 @@ class Enactment final : private Recorder::Watcher {
            .fault_begins = built_.fault_begins(),
            .is_real = true};
     run.trace.append({.at = now(), .kind = FactKind::ended});
-    run.history = History(run.trace);
-    run.violations = check_all(runs_on_redis(scenario_) ? run.trace : with_grants_at_servers(run), run.bounds);
-    const bool expects_overlap = violated_checks(plan_.simulated)[static_cast<std::size_t>(Check::lease_overlap)];
-    std::erase_if(run.violations, [&](const Violation& one) {
-      return result_.unobserved[static_cast<std::size_t>(one.check)] ||
-             (one.check == Check::lease_overlap && !expects_overlap && one.lasted < lease_precision);
-    });
-    if (hides_validity())  // then nobody knows that
-      for (Violation& one : run.violations)
-        boost::erase_first(one.text, "; neither lease had expired on its owner's clock");
-  }
-
-  /// The counterexample has happened, or the programs have done all that they do in the simulation.
-  bool is_over() {
-    const Run& run = result_.run;
-    const CheckSet expected = violated_checks(plan_.simulated) & ~result_.unobserved;
-    if (expected.any() && (expected & ~violated_checks(run)).none()) return true;
-    const auto is_open = [&run](const Acquisition& one) {
-      return one.phase_after(run.history.end().fact) != Phase::outside;
-    };
-    return std::none_of(run.history.acquisitions().begin(), run.history.acquisitions().end(), is_open) &&
-           count_facts(run.trace, is_step) >= count_facts(plan_.simulated.trace, is_step) &&
-           now().since_zero() >= length_of(run) + quiet_time;
+    check_real_run(run, plan_.scenario, plan_.simulated, result_.unobserved);
   }
 
   const Plan& plan_;
@@ -365,7 +309,7 @@ class Enactment final : private Recorder::Watcher {
   FaultTriggers triggers_;
   std::vector<NamedLock> locks_;
   std::map<std::string, Algorithm> rows_;
-  std::map<ProcessId, WallClock> clocks_;
+  std::map<ProcessId, ShiftedClock> clocks_;
   std::map<ProcessId, Node> nodes_;
   std::map<ProcessId, std::vector<std::unique_ptr<Worker>>> workers_;  // by life
   std::vector<RealServer*> all_servers_;
@@ -378,17 +322,6 @@ class Enactment final : private Recorder::Watcher {
 };
 
 }  // namespace
-
-Duration length_of(const Run& simulated) {
-  TrueTime last;
-  for (const Fact& fact : simulated.trace.facts())
-    if (is_recorded_alike(simulated.trace, fact)) last = fact.at;
-  for (const Violation& violation : simulated.violations) {
-    if (violation.check == Check::stuck_lock) last = std::max(last, violation.at + simulated.bounds.stuck_lock);
-    if (violation.check == Check::starvation) last = std::max(last, violation.at + simulated.bounds.starvation);
-  }
-  return last.since_zero();
-}
 
 RealRun enact(const Plan& plan, const TemporaryFolder& folder, std::size_t number, const Surroundings& surroundings) {
   try {

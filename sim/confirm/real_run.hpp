@@ -25,9 +25,6 @@ struct Plan {
   std::string program_folder;
 };
 
-/// When the last thing happens in the simulation. A real run takes at least so long.
-Duration length_of(const Run& simulated);
-
 struct RealRun {
   Run run;
   CheckSet unobserved;          ///< it has no violations of these, whatever happened

@@ -19,7 +19,7 @@ struct RealServer::Probe {
 };
 
 RealServer::RealServer(Pacer& pacer, const ServerStart& start, const TemporaryFolder& temporary,
-                       std::filesystem::path folder, const WallClock* clock)
+                       std::filesystem::path folder, const ShiftedClock* clock)
     : pacer_(pacer),
       recipe_(*recipe_of(start.scenario)),
       ports_{ReservedPort(pacer.io()), ReservedPort(pacer.io())},

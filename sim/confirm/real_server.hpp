@@ -5,7 +5,7 @@
 
 #include "sim/confirm/pacer.hpp"
 #include "sim/confirm/recipes.hpp"
-#include "sim/confirm/wall_clock.hpp"
+#include "sim/confirm/shifted_clock.hpp"
 
 namespace lockstep::confirm {
 
@@ -13,7 +13,7 @@ class RealServer {
  public:
   /// Begins to start it. `folder` is its working directory, `data` a name that is new in it. `clock` may be null.
   RealServer(Pacer& pacer, const ServerStart& start, const TemporaryFolder& temporary, std::filesystem::path folder,
-             const WallClock* clock);
+             const ShiftedClock* clock);
   ~RealServer();
 
   /// Called when a start has succeeded.
@@ -44,7 +44,7 @@ class RealServer {
   ServerStart start_;
   const TemporaryFolder& temporary_;
   std::filesystem::path folder_;
-  const WallClock* clock_;
+  const ShiftedClock* clock_;
   std::vector<std::string> data_folders_;
   std::unique_ptr<ProcessTree> processes_;
   State state_ = State::due;

@@ -9,6 +9,7 @@
 #include "algorithms/user/user_locks.hpp"
 #include "sim/check/words.hpp"
 #include "sim/confirm/program_events.hpp"
+#include "sim/confirm/real_verdict.hpp"
 #include "sim/confirm/recipes.hpp"
 #include "sim/report/report.hpp"
 #include "sim/report/text_page.hpp"

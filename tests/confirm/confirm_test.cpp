@@ -67,8 +67,7 @@ TEST_CASE("a run whose fault missed its point is not counted as safe") {
   const Scenario safe = paused_for("1s");
   const Confirmation late = confirmation_of(safe, {paused_for("1s", "released")});
   CHECK(late.result == Result::inconclusive);
-  CHECK_THAT(late.runs[0].not_counted,
-             ContainsSubstring("alice was past its release, not in the critical section"));
+  CHECK_THAT(late.runs[0].not_counted, ContainsSubstring("alice was past its release, not in the critical section"));
   CHECK(confirmation_of(safe, {paused_for("1s", "refused")}).runs[0].not_counted == "the fault was never triggered");
   Scenario reordered = safe;
   reordered.clients[0].starts = Distribution::constant(400ms);

@@ -1,4 +1,4 @@
-#include "sim/confirm/wall_clock.hpp"
+#include "sim/confirm/shifted_clock.hpp"
 
 #include <fcntl.h>
 #include <fmt/format.h>
@@ -34,7 +34,7 @@ std::filesystem::path find_clock_shim(const std::string& program_folder) {
       fmt::format("shifting a wall clock needs {}, which was not installed with this program", shim_name));
 }
 
-WallClock::WallClock(const std::filesystem::path& shim, const std::filesystem::path& folder, Duration offset)
+ShiftedClock::ShiftedClock(const std::filesystem::path& shim, const std::filesystem::path& folder, Duration offset)
     : shim_(folder / shim_name), file_(folder / "clock") {
   std::error_code error;
   std::filesystem::copy_file(shim, shim_, error);
@@ -49,17 +49,17 @@ WallClock::WallClock(const std::filesystem::path& shim, const std::filesystem::p
   set(offset);
 }
 
-WallClock::~WallClock() { munmap(offset_ns_, sizeof *offset_ns_); }
+ShiftedClock::~ShiftedClock() { munmap(offset_ns_, sizeof *offset_ns_); }
 
-void WallClock::set(Duration offset) { __atomic_store_n(offset_ns_, offset.count(), __ATOMIC_RELAXED); }
+void ShiftedClock::set(Duration offset) { __atomic_store_n(offset_ns_, offset.count(), __ATOMIC_RELAXED); }
 
-void WallClock::add_to(std::vector<std::string>& environment) const {
+void ShiftedClock::add_to(std::vector<std::string>& environment) const {
   std::erase_if(environment, [](const std::string& entry) { return entry.starts_with("LD_PRELOAD="); });
   environment.push_back("LD_PRELOAD=" + shim_.string());
   environment.push_back("LOCKSTEP_CLOCK=" + file_.string());
 }
 
-void WallClock::check_use(const ProcessTree& processes, std::string_view name) const {
+void ShiftedClock::check_use(const ProcessTree& processes, std::string_view name) const {
   for (const pid_t id : processes.leaves()) {
     std::ifstream file(fmt::format("/proc/{}/maps", id));
     const std::string maps(std::istreambuf_iterator<char>(file), {});

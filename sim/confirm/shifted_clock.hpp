@@ -11,13 +11,13 @@ namespace lockstep::confirm {
 /// The library, beside the program or where it is installed. Errors: CannotEnact.
 std::filesystem::path find_clock_shim(const std::string& program_folder);
 
-class WallClock {
+class ShiftedClock {
  public:
   /// Keeps its files in `folder`, where an unprivileged server can read them.
-  WallClock(const std::filesystem::path& shim, const std::filesystem::path& folder, Duration offset);
-  WallClock(const WallClock&) = delete;
-  WallClock& operator=(const WallClock&) = delete;
-  ~WallClock();
+  ShiftedClock(const std::filesystem::path& shim, const std::filesystem::path& folder, Duration offset);
+  ShiftedClock(const ShiftedClock&) = delete;
+  ShiftedClock& operator=(const ShiftedClock&) = delete;
+  ~ShiftedClock();
 
   void set(Duration offset);
   /// Makes a process go by this clock.
