@@ -1,0 +1,20 @@
+// The violations of a real run, and when it has gone on for long enough to have them.
+#pragma once
+
+#include "sim/analysis/failure.hpp"
+
+namespace lockstep::confirm {
+
+/// A run ends when nothing has happened for so long.
+inline constexpr Duration quiet_time = std::chrono::milliseconds(500);
+
+/// When the last thing happens in a run. A real run takes at least as long as its simulation.
+Duration length_of(const Run& run);
+
+/// Fills in its history and its violations, without those of the `unobserved` checks.
+void check_real_run(Run& real, const Scenario& scenario, const Run& simulated, const CheckSet& unobserved);
+
+/// The counterexample has happened, or the programs have done all that they do in the simulation.
+bool is_over(const Run& real, const Run& simulated, const CheckSet& unobserved);
+
+}  // namespace lockstep::confirm
