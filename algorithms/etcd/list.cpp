@@ -14,10 +14,8 @@ Made make_etcd_mutex(const LockOptions& options, const LockPlace& place) {
 }
 
 const LockOptions& etcd_defaults() {
-  static const LockOptions options{.ttl = 60s,
-                                   .node_timeout = Client::no_timeout,
-                                   .retry_delay = Distribution::constant(100ms),
-                                   .validity_from = ValidityFrom::reply};
+  static const LockOptions options{
+      .ttl = 60s, .retry_delay = Distribution::constant(100ms), .validity_from = ValidityFrom::reply};
   return options;
 }
 

@@ -1,7 +1,7 @@
 #include "sim/analysis/needed_faults.hpp"
 
 #include "sim/analysis/cause/cause_index.hpp"
-#include "sim/analysis/cause/cause_timeout.hpp"
+#include "sim/analysis/timeout_in_cause.hpp"
 #include "sim/story/format/settings.hpp"
 
 namespace lockstep {

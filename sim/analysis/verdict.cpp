@@ -101,7 +101,8 @@ void exclude_unobserved(const Run& run, const Observations& observed, Verdict& v
     if (one.status == CheckStatus::violated) continue;
     if (one.check == Check::lease_overlap && lacks_validity)
       one.reason = "the library gave no validity time";
-    else if (one.check == Check::raft_safety || (one.check == Check::foreign_release && !observed.has(Observation::lock_key)))
+    else if (one.check == Check::raft_safety ||
+             (one.check == Check::foreign_release && !observed.has(Observation::lock_key)))
       one.reason = "not observed on these real servers";
     if (!one.reason.empty()) one.status = CheckStatus::not_exercised;
   }

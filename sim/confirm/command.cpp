@@ -4,6 +4,7 @@
 
 #include <CLI/CLI.hpp>
 #include <csignal>
+#include <cstdlib>
 
 #include "algorithms/registry.hpp"
 #include "algorithms/user/user_locks.hpp"
@@ -61,6 +62,30 @@ class ProgressLine {
   std::size_t runs_, done_ = 0;
   Duration length_;
   std::string shown_;
+};
+
+/// While it lives, simulations' child processes keep their files in the folder, and Ctrl-C ends Lockstep at once: it
+/// may be waiting for a compiler. Whatever it has started goes with it.
+class Preparation {
+ public:
+  explicit Preparation(const TemporaryFolder& folder) {
+    setenv("TMPDIR", folder.make("workers", false).c_str(), 1);
+    struct sigaction plain {};
+    plain.sa_handler = SIG_DFL;
+    sigaction(SIGINT, &plain, &on_interrupt_);
+    sigaction(SIGTERM, &plain, &on_termination_);
+  }
+  Preparation(const Preparation&) = delete;
+  Preparation& operator=(const Preparation&) = delete;
+  ~Preparation() {
+    set_lock_command(lock_command());  // ends the children
+    sigaction(SIGINT, &on_interrupt_, nullptr);
+    sigaction(SIGTERM, &on_termination_, nullptr);
+  }
+
+ private:
+  struct sigaction on_interrupt_ {
+  }, on_termination_{};
 };
 
 /// A lock file greets with the protocol of simulations; a mere worker cannot.
@@ -121,11 +146,21 @@ std::optional<std::string> save(const std::string& folder, const Plan& plan, con
 }
 
 /// What only its simulation shows.
-void check_size(const Scenario& scenario, const Run& simulated) {
+void check_simulation(const Scenario& scenario, const Run& simulated) {
   if (length_of(simulated) > real_time_max)
     throw CannotEnact(
         fmt::format("a real run would take {}, and the limit is {}. Shorten it with --until, or `shrink` the scenario",
                     words_of(length_of(simulated)), words_of(real_time_max)));
+  for (std::size_t i = 0; i < scenario.faults.size() && simulated.violations.empty(); ++i)
+    if (const FaultSpec& fault = scenario.faults[i];
+        simulated.fault_begins[i] == TrueTime::max() && fault.when && fault.probability >= 1)
+      throw CannotEnact(
+          fmt::format("cannot enact /faults/{}: the simulation never triggers it, so a run without a violation would "
+                      "say nothing about it{}",
+                      i,
+                      scenario.algorithm.name == command_algorithm
+                          ? R"(. A lock file's requests are all called "lock command" or "command")"
+                          : ""));
   std::size_t workers = scenario.clients.size();
   for (const Fact& fact : simulated.trace.facts())
     if (fact.kind == FactKind::restarted && simulated.trace.role_of(fact.process) == Role::client) ++workers;
@@ -138,28 +173,28 @@ void check_size(const Scenario& scenario, const Run& simulated) {
                                   check_names(violated).front()));
 }
 
-int confirm_scenario(const Arguments& arguments, Plan plan, std::size_t runs, const CommandContext& context) {
-  const Console& console = context.console;
+/// Completes the plan. Returns the changes to its scenario.
+std::vector<std::string> simulate(Plan& plan, bool is_exact) {
   add_client_crash_check();
   plan.simulated = run(plan.scenario);
-  check_size(plan.scenario, plan.simulated);
-  std::vector<std::string> changes;
-  if (!arguments.is_exact) {
-    Widened widened = widen(plan.scenario, context.is_interrupted);
-    plan.scenario = std::move(widened.scenario);
-    changes = std::move(widened.changes);
-    plan.simulated = run(plan.scenario);
-  }
+  check_simulation(plan.scenario, plan.simulated);
+  Widened widened = is_exact ? Widened{plan.scenario, {}} : widen(plan.scenario);
+  plan.scenario = std::move(widened.scenario);
+  plan.narrow_room = widened.narrow_room;
+  plan.simulated = run(plan.scenario);
   plan.points = fault_points(plan.scenario, plan.simulated);
-  const std::string flag = lock_command_flag();
-  set_lock_command(lock_command());  // ends the simulation's child processes
+  return widened.changes;
+}
 
+int confirm_plan(const Arguments& arguments, const Plan& plan, const std::vector<std::string>& changes,
+                 std::size_t runs, const TemporaryFolder& folder, const CommandContext& context) {
+  const Console& console = context.console;
   std::signal(SIGPIPE, SIG_IGN);  // a worker may exit at any time
   const Confirmation confirmation = [&] {
     ProgressLine line(console, runs, length_of(plan.simulated));
     const Surroundings surroundings{context.is_interrupted, [&line](std::optional<Duration> now) { line.show(now); },
                                     console.err};
-    return confirm(plan, runs, surroundings, [&line](std::size_t done) { line.begin_run(done); });
+    return confirm(plan, runs, folder, surroundings, [&line](std::size_t done) { line.begin_run(done); });
   }();
 
   std::optional<std::string> unsaved;
@@ -170,7 +205,7 @@ int confirm_scenario(const Arguments& arguments, Plan plan, std::size_t runs, co
     };
     unsaved = save(arguments.out, plan, confirmation.typical().real.run);
     view_command = fmt::format("{} view {} --real {}{}", program_name(), word(saved_files.front()),
-                               word(saved_files.back()), flag);
+                               word(saved_files.back()), lock_command_flag());
   }
   console.out << (arguments.wants_json ? confirmation_json(plan, confirmation, changes) + '\n'
                                        : confirmation_page(console, plan, confirmation, changes, view_command));
@@ -197,6 +232,8 @@ int confirm_command(const Arguments& arguments, const CommandContext& context) {
   if (file && !arguments.out.empty())
     if (const std::optional<std::string> problem = obstacle_to_saving(arguments.out, *file))
       problems.push_back(*problem);
+  const TemporaryFolder folder;
+  std::optional<Preparation> preparation(std::in_place, folder);
   std::optional<Scenario> scenario;
   if (file && !plan.command.empty()) scenario = read_with_lock(*file, parsed.changes, plan.command, console);
   if (scenario) {
@@ -212,8 +249,10 @@ int confirm_command(const Arguments& arguments, const CommandContext& context) {
   }
   for (const std::string& problem : problems) refuse(console, "confirm", problem);
   if (!scenario || !problems.empty()) return bad_input;
+  const std::vector<std::string> changes = simulate(plan, arguments.is_exact);
+  preparation.reset();
   try {
-    return confirm_scenario(arguments, std::move(plan), runs, context);
+    return confirm_plan(arguments, plan, changes, runs, folder, context);
   } catch (const Interrupted&) {
     console.err << "lockstep confirm: interrupted; its servers and workers have ended\n";
     return interrupted;

@@ -16,10 +16,20 @@ namespace {
 /// After a longer one the run was not the scenario's: the machine added a pause of its own.
 constexpr Duration gap_max = 200ms;
 
-bool serves_same_clients(const Run& simulated, const Run& real) {
-  const std::vector<ProcessId> expected = order_of_grants(simulated.trace), found = order_of_grants(real.trace);
-  return std::all_of(expected.begin(), expected.end(),
-                     [&found](ProcessId client) { return std::count(found.begin(), found.end(), client) > 0; });
+std::string why_not_counted(const Plan& plan, const JudgedRun& run, const CheckSet& predicted) {
+  if (run.real.longest_gap > gap_max)
+    return fmt::format("Lockstep itself did not run for {}; is the machine overloaded?",
+                       words_of(run.real.longest_gap));
+  if (predicted.none() && run.violated.any()) return "";  // it counts against a safe simulation wherever the fault came
+  if (std::string missed = missed_point(plan.scenario, plan.points, plan.simulated, run.real.run); !missed.empty())
+    return missed;
+  if (run.agrees || (run.violated & ~predicted).any()) return "";
+  if (run.real.slowest_restart > gap_max)
+    return fmt::format("a server was down for {} longer than the scenario says", words_of(run.real.slowest_restart));
+  if (plan.narrow_room)
+    return fmt::format("it may have missed the failure, whose timing leaves only {} for jitter",
+                       words_of(*plan.narrow_room));
+  return "";
 }
 
 template <class Predicate>
@@ -61,20 +71,12 @@ JudgedRun judge(const Plan& plan, RealRun enacted) {
   const Run& run = judged.real.run;
   const CheckSet predicted = violated_checks(plan.simulated) & ~judged.real.unobserved;
   judged.violated = violated_checks(run);
-  judged.agrees = judged.violated == predicted && (predicted.any() || serves_same_clients(plan.simulated, run));
+  if (predicted.none() && judged.violated.none()) judged.shortfall = shortfall_of(plan.simulated.trace, run.trace);
+  judged.agrees = judged.violated == predicted && judged.shortfall.empty();
   judged.difference = real::first_difference(plan.simulated.trace, run.trace);
   if (judged.difference.empty() && !judged.agrees)
     judged.difference = real::first_difference(plan.simulated.trace, run.trace, 1s);
-  if (judged.real.longest_gap > gap_max)
-    judged.not_counted = fmt::format("Lockstep itself did not run for {}; is the machine overloaded?",
-                                     words_of(judged.real.longest_gap));
-  else if (predicted.any() ||
-           judged.violated.none())  // a violation counts against a safe simulation wherever the fault came
-    judged.not_counted = missed_point(plan.scenario, plan.points, plan.simulated, run);
-  if (judged.not_counted.empty() && !judged.agrees && (judged.violated & ~predicted).none() &&
-      judged.real.slowest_restart > gap_max)
-    judged.not_counted =
-        fmt::format("a server was down for {} longer than the scenario says", words_of(judged.real.slowest_restart));
+  judged.not_counted = why_not_counted(plan, judged, predicted);
   return judged;
 }
 
@@ -89,9 +91,8 @@ Result result_of(const Confirmation& confirmation) {
   return agreeing == counted ? Result::agreed : Result::differs;
 }
 
-Confirmation confirm(const Plan& plan, std::size_t runs, const Surroundings& surroundings,
-                     const std::function<void(std::size_t)>& begin) {
-  const TemporaryFolder folder;
+Confirmation confirm(const Plan& plan, std::size_t runs, const TemporaryFolder& folder,
+                     const Surroundings& surroundings, const std::function<void(std::size_t)>& begin) {
   Confirmation confirmation{.wanted = runs, .predicted = {}, .unobserved = {}, .runs = {}};
   const CheckSet simulated = violated_checks(plan.simulated);
   while (confirmation.counted() < runs && confirmation.runs.size() - confirmation.counted() < runs + 2) {

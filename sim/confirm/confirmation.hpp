@@ -10,12 +10,13 @@ struct JudgedRun {
   CheckSet violated;
   std::string not_counted;  ///< why it says nothing about the simulation; empty: it counts
   std::string difference;   ///< the first one; there may be one although the verdicts agree
+  std::string shortfall{};  ///< of a run without a violation: see shortfall_of
   bool agrees = false;
 };
 
 enum class Result : std::uint8_t {
   confirmed,  ///< most runs have exactly the simulation's violations, and none has another
-  agreed,     ///< neither has a violation, and the same clients got the lock
+  agreed,     ///< neither has a violation, and the real lock serves its clients as the simulated one does
   differs,
   inconclusive  ///< too few runs count
 };
@@ -41,7 +42,7 @@ Result result_of(const Confirmation& confirmation);
 
 /// Until so many runs count, or too many have not. `begin` is told of each, with how many count so far.
 /// Errors: CannotEnact, Interrupted.
-Confirmation confirm(const Plan& plan, std::size_t runs, const Surroundings& surroundings,
-                     const std::function<void(std::size_t)>& begin);
+Confirmation confirm(const Plan& plan, std::size_t runs, const TemporaryFolder& folder,
+                     const Surroundings& surroundings, const std::function<void(std::size_t)>& begin);
 
 }  // namespace lockstep::confirm

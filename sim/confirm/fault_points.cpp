@@ -15,8 +15,6 @@ namespace {
 
 using Stage = FaultPoint::Stage;
 
-/// Requests this close together follow from each other. After a longer gap a timer has fired.
-constexpr Duration burst_gap = 60ms;
 /// A client that the fault is not aimed at may be in any phase that it has in the simulation within so much of the
 /// fault.
 constexpr Duration phase_tolerance = 10ms;
@@ -35,7 +33,11 @@ bool concerns(const FaultSpec& fault, std::string_view name) {
 
 class PointFinder {
  public:
-  explicit PointFinder(const Run& run) : run_(run), trace_(run.trace), facts_(run.trace.facts()) {}
+  PointFinder(const Scenario& scenario, const Run& run)
+      : run_(run),
+        trace_(run.trace),
+        facts_(run.trace.facts()),
+        burst_gap_(60ms + 2 * scenario.network.one_way_delay.expected()) {}
 
   std::optional<FaultPoint> find(const FaultSpec& fault) const {
     const std::optional<std::size_t> index = trigger_of(*fault.when);
@@ -70,7 +72,7 @@ class PointFinder {
     const TrueTime at(fault.at->base());
     std::optional<FaultPoint> point;
     for (std::size_t i = 0; i < facts_.size() && facts_[i].at < at; ++i)
-      if (is_phase_change(facts_[i]) && at - facts_[i].at < burst_gap &&
+      if (is_phase_change(facts_[i]) && at - facts_[i].at < burst_gap_ &&
           (!point || concerns(fault, trace_.name_of(facts_[i].process)) ||
            !concerns(fault, trace_.name_of(point->client)))) {
         point = at_fact(i);
@@ -163,7 +165,7 @@ class PointFinder {
       const Fact& fact = facts_[i];
       const bool is_call = fact.kind == FactKind::acquire_started || fact.kind == FactKind::release_started;
       if (!is_call && fact.kind != FactKind::granted) continue;
-      const bool is_recent = facts_[index].at - fact.at < burst_gap;
+      const bool is_recent = facts_[index].at - fact.at < burst_gap_;
       if (is_recent && fact.process == client) return i;
       if (last == 0 && (is_call || !is_recent)) last = i;
       if (!is_recent) break;
@@ -171,19 +173,31 @@ class PointFinder {
     return last;
   }
 
+  /// The first of the requests that lead up to this one within the client's present call.
+  std::size_t start_of_burst(std::size_t index) const {
+    const ProcessId client = facts_[index].process;
+    for (std::size_t i = index; i-- > 0 && facts_[index].at - facts_[i].at < burst_gap_;) {
+      if (facts_[i].process != client) continue;
+      if (is_phase_change(facts_[i])) break;
+      if (is_request(facts_[i])) index = i;
+    }
+    return index;
+  }
+
   FaultPoint at_request(std::size_t index, Stage stage, bool to_any_node) const {
     const Fact& request = facts_[index];
-    const std::size_t anchor = anchor_before(index, request.process);
+    const std::size_t anchor = anchor_before(start_of_burst(index), request.process);
     std::set<std::pair<TrueTime, ProcessId>> burst;  // what is written at once to one node is read at once
     TrueTime first = request.at;
-    for (std::size_t i = index; i > anchor && first - facts_[i].at < burst_gap; --i) {
+    for (std::size_t i = index; i > anchor && first - facts_[i].at < burst_gap_; --i) {
       const Fact& fact = facts_[i];
-      if (!is_request(fact) || fact.process != request.process || names_lock(fact) != names_lock(request)) continue;
-      first = fact.at;
-      if (to_any_node || fact.peer == request.peer) burst.insert({fact.at, fact.peer});
+      if (!is_request(fact) || fact.process != request.process || (names_lock(fact) && !names_lock(request))) continue;
+      first = fact.at;  // also of a handshake, which a real connection may not need
+      if (names_lock(fact) == names_lock(request) && (to_any_node || fact.peer == request.peer))
+        burst.insert({fact.at, fact.peer});
     }
     FaultPoint point = at_fact(anchor);
-    point.delay = std::max<Duration>(first - point.anchor.at - burst_gap / 2, 0s);
+    point.delay = std::max<Duration>(first - point.anchor.at - 30ms, 0s);
     // What matters about a waiter's attempt is that it is the first after a release, not how soon it comes.
     if (point.anchor.kind == FactKind::release_started && point.anchor.process != request.process &&
         names_lock(request) && std::none_of(&facts_[anchor], &facts_[index], [&](const Fact& fact) {
@@ -199,6 +213,7 @@ class PointFinder {
   const Run& run_;
   const Trace& trace_;
   std::span<const Fact> facts_;
+  Duration burst_gap_;  // requests this close together follow from each other; after a longer gap a timer has fired
 };
 
 /// How far a client has come: its grants, and its last change of phase. A refused client is still trying.
@@ -232,7 +247,7 @@ std::vector<FaultPoint> fault_points(const Scenario& scenario, const Run& simula
   std::vector<FaultPoint> points;
   for (std::size_t i = 0; i < scenario.faults.size(); ++i) {
     const FaultSpec& fault = scenario.faults[i];
-    const PointFinder finder(simulated);
+    const PointFinder finder(scenario, simulated);
     if (const std::optional<FaultPoint> point = fault.when ? finder.find(fault) : finder.find_by_time(fault))
       points.emplace_back(*point).fault = i;
   }

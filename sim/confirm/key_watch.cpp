@@ -7,6 +7,8 @@
 #include <iomanip>
 #include <sstream>
 
+#include "sim/confirm/program_events.hpp"
+
 namespace lockstep::confirm {
 namespace {
 
@@ -107,7 +109,7 @@ void KeyWatch::record(const Event& event, ProcessId client, const std::vector<st
     fact.kind = FactKind::key_set;
     fact.value = deadline;
     fact.extra = static_cast<std::int64_t>(record.token);
-    fact.token = record.token = std::max<std::uint64_t>(fact.acquisition.value, 1);
+    fact.token = record.token = owner_token_of(fact.acquisition).value;
   } else if (record.token == 0) {
     return;
   } else if (event.name == "expire" && verb.find("expire") != std::string::npos) {

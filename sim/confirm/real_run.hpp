@@ -23,6 +23,7 @@ struct Plan {
   std::string command;  ///< of the workers
   std::string server;   ///< as Recipe::find gives it
   std::string program_folder;
+  std::optional<Duration> narrow_room{};  ///< as in Widened
 };
 
 struct RealRun {

@@ -51,8 +51,9 @@ std::string find_program(const std::string& chosen, std::string_view name, std::
 
 void check_single(const Scenario& scenario, Sentences& problems) {
   if (scenario.nodes.size() > 1)
-    problems.push_back(fmt::format("/nodes: only a single {} server is started, not {}", recipe_of(scenario)->title,
-                                   scenario.nodes.size()));
+    problems.push_back(fmt::format(
+        "/nodes: only a single {0} server is started, not {1}. Try --with '/nodes={{\"service\": \"{2}\"}}'",
+        recipe_of(scenario)->title, scenario.nodes.size(), scenario.service));
 }
 
 // Redis

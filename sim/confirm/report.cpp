@@ -42,7 +42,18 @@ std::string share_text(std::size_t part, std::size_t whole) {
   return fmt::format("{} of {} real run{}", part, whole, whole == 1 ? "" : "s");
 }
 
-std::string headline(const Confirmation& confirmation) {
+/// What makes a result without a violation worth little.
+std::string reservation_of(const Plan& plan, const Run& real) {
+  const auto has_contention = [](const Run& run) {
+    return analysis::Observations(run).has(analysis::Observation::contention);
+  };
+  if (order_of_grants(real.trace).empty()) return " But nobody got a lock.";
+  if (leaves_keys(real.trace) && leaves_keys(plan.simulated.trace))
+    return " But in both, no release deletes the lock's key.";
+  return has_contention(real) ? "" : " But no two clients competed.";
+}
+
+std::string headline(const Plan& plan, const Confirmation& confirmation) {
   const JudgedRun& typical = confirmation.typical();
   const std::size_t counted = confirmation.counted();
   const std::string predicted = titles_of(confirmation.predicted);
@@ -50,7 +61,8 @@ std::string headline(const Confirmation& confirmation) {
     case Result::confirmed:
       return fmt::format("Confirmed: {} in {}.", predicted, share_text(confirmation.agreeing(), counted));
     case Result::agreed:
-      return fmt::format("Agreed: no violation in the simulation, nor in {}.", share_text(counted, counted));
+      return fmt::format("Agreed: no violation in the simulation, nor in {}.{}", share_text(counted, counted),
+                         reservation_of(plan, typical.real.run));
     case Result::inconclusive:
       return fmt::format("Inconclusive: {} did not follow the scenario, and {} had to.",
                          share_text(confirmation.runs.size() - counted, confirmation.runs.size()), confirmation.wanted);
@@ -59,11 +71,12 @@ std::string headline(const Confirmation& confirmation) {
   }
   const auto alike =
       std::count_if(confirmation.runs.begin(), confirmation.runs.end(), [&typical](const JudgedRun& run) {
-        return run.not_counted.empty() && !run.agrees && run.violated == typical.violated;
+        return run.not_counted.empty() && !run.agrees && run.violated == typical.violated &&
+               run.shortfall == typical.shortfall;
       });
   const std::string share = share_text(static_cast<std::size_t>(alike), counted);
   if (typical.violated == confirmation.predicted)
-    return fmt::format("Differs: in {} a client never got a lock that it gets in the simulation.", share);
+    return fmt::format("Differs: no violation, but in {} {}, unlike in the simulation.", share, typical.shortfall);
   return fmt::format("Differs: the simulation has {}, but {} had {}.", predicted, share, titles_of(typical.violated));
 }
 
@@ -139,7 +152,7 @@ std::string confirmation_page(const Console& console, const Plan& plan, const Co
                               const std::vector<std::string>& changes, const std::string& view_command) {
   TextPage page(console, page_width_of(console));
   const JudgedRun& typical = confirmation.typical();
-  page.raw(styled(console, Style::strong, headline(confirmation)));
+  page.raw(styled(console, Style::strong, headline(plan, confirmation)));
   if (!typical.not_counted.empty()) page.paragraph(fmt::format("In the first, {}.", typical.not_counted));
   if (!typical.difference.empty())
     page.paragraph(fmt::format(
@@ -196,7 +209,7 @@ std::string confirmation_json(const Plan& plan, const Confirmation& confirmation
   }
   const Json object = {{"scenario", plan.scenario.name},
                        {"result", name_of(confirmation.result)},
-                       {"conclusion", headline(confirmation)},
+                       {"conclusion", headline(plan, confirmation)},
                        {"counted", confirmation.counted()},
                        {"agreeing", confirmation.agreeing()},
                        {"simulated", fields_of(plan.scenario, plan.simulated)},

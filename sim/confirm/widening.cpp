@@ -3,11 +3,13 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <functional>
 
 #include "sim/analysis/failure.hpp"
 #include "sim/check/words.hpp"
-#include "sim/confirm/error.hpp"
 #include "sim/confirm/program_events.hpp"
+#include "sim/story/format/units.hpp"
+#include "sim/study/counterexample/edits.hpp"
 
 namespace lockstep::confirm {
 namespace {
@@ -60,7 +62,7 @@ std::vector<Quantity> quantities_of(const Scenario& scenario, bool fails) {
 
 class Widener {
  public:
-  Widener(const Scenario& scenario, const std::function<bool()>& is_interrupted) : is_interrupted_(is_interrupted) {
+  explicit Widener(const Scenario& scenario) {
     const Run simulated = run(scenario);
     violated_ = violated_checks(simulated);
     order_ = order_of_grants(simulated.trace);
@@ -70,7 +72,6 @@ class Widener {
   bool fails() const { return violated_.any(); }
 
   bool keeps_result(const Scenario& scenario) const {
-    if (is_interrupted_()) throw Interrupted();
     const Run simulated = run(scenario);
     const std::vector<ProcessId> order = order_of_grants(simulated.trace);
     // In a loop, the later grants follow every delay.
@@ -88,6 +89,7 @@ class Widener {
       const Duration wanted = std::min(quantity.margin, (below + above) / 2);
       Duration value = quantity.value + std::max(wanted - below, 0ns) - std::max(wanted - above, 0ns);
       if (wanted >= narrow && value != quantity.value) value = std::chrono::round<std::chrono::milliseconds>(value);
+      if (value != quantity.value) value = std::chrono::round<std::chrono::microseconds>(value);
       Scenario moved = scenario;
       quantity.set(moved, value);
       const bool is_moved =
@@ -123,42 +125,52 @@ class Widener {
     return good;
   }
 
-  const std::function<bool()>& is_interrupted_;
   CheckSet violated_;
   std::vector<ProcessId> order_;
   std::vector<bool> fired_;
 };
 
-/// The same race in slow motion: messages take longer, and so does all that is as short as a few of them.
+/// The same race in slow motion: messages take longer, and so does the part of each length that is a few messages' time
+/// from a round number. With a factor of 40, 9.996 s become 9.84 s.
 std::optional<Scenario> slowed_down(Scenario scenario) {
   const Duration delay = scenario.network.one_way_delay.expected();
   if (delay <= 0ns || delay * 2 > race_delay) return std::nullopt;
   const std::int64_t factor = race_delay / delay;
+  const auto stretched = [=](Duration value) {
+    const Duration round = (std::chrono::abs(value) + 25ms) / 50ms * (value < 0ns ? -50ms : 50ms);
+    return std::chrono::abs(value - round) < 20 * delay ? round + (value - round) * factor : value;
+  };
   scenario.network.one_way_delay = Distribution::constant(delay * factor);
   for (const Quantity& quantity : quantities_of(scenario, true))
-    if (std::chrono::abs(quantity.value) < 20 * delay) quantity.set(scenario, quantity.value * factor);
+    quantity.set(scenario, std::max(stretched(quantity.value), std::min(quantity.value, 0ns)));
+  for (ClientSpec& client : scenario.clients)
+    for (Step* step : shrinking::all_steps(client.does))
+      if (step->duration.is_constant())
+        step->duration = Distribution::constant(std::max(stretched(step->duration.base()), 0ns));
   return scenario;
 }
 
 }  // namespace
 
-Widened widen(const Scenario& scenario, const std::function<bool()>& is_interrupted) {
-  const Widener widener(scenario, is_interrupted);
+Widened widen(const Scenario& scenario) {
+  const Widener widener(scenario);
   Widened widened{scenario, {}};
-  if (const Duration room = widener.center(widened.scenario); room < narrow && widener.fails()) {
-    std::optional<Scenario> slow = slowed_down(scenario);
-    if (slow && widener.keeps_result(*slow) && widener.center(*slow) > room) {
-      widened.scenario = std::move(*slow);
-      widened.changes.push_back(fmt::format("the one-way delay from {} to {}",
-                                            words_of(scenario.network.one_way_delay.expected()),
-                                            words_of(widened.scenario.network.one_way_delay.base())));
-    }
+  Duration room = widener.center(widened.scenario);
+  std::optional<Scenario> slow = room < narrow && widener.fails() ? slowed_down(scenario) : std::nullopt;
+  if (const Duration more = slow && widener.keeps_result(*slow) ? widener.center(*slow) : 0ns; more > room) {
+    room = more;
+    widened.scenario = std::move(*slow);
+    widened.changes.push_back(fmt::format("the one-way delay from {} to {}, and the steps' odd milliseconds alike",
+                                          words_of(scenario.network.one_way_delay.expected()),
+                                          words_of(widened.scenario.network.one_way_delay.base())));
   }
+  if (room < narrow && widener.fails()) widened.narrow_room = room;
   const std::vector<Quantity> before = quantities_of(scenario, true), after = quantities_of(widened.scenario, true);
   for (const Quantity& old : before)
     for (const Quantity& now : after)
       if (old.name == now.name && old.value != now.value)
-        widened.changes.push_back(fmt::format("{} from {} to {}", old.name, words_of(old.value), words_of(now.value)));
+        widened.changes.push_back(
+            fmt::format("{} from {} to {}", old.name, format_duration(old.value), format_duration(now.value)));
   return widened;
 }
 

@@ -2,7 +2,7 @@
 // are moved away from where the simulation's result changes.
 #pragma once
 
-#include <functional>
+#include <optional>
 #include <string>
 #include <vector>
 
@@ -11,12 +11,12 @@
 namespace lockstep::confirm {
 
 struct Widened {
-  Scenario scenario;                 ///< has the same violations and the same order of grants
-  std::vector<std::string> changes;  ///< a phrase each
+  Scenario scenario;                      ///< has the same violations and the same order of grants
+  std::vector<std::string> changes;       ///< a phrase each
+  std::optional<Duration> narrow_room{};  ///< of a failure that is still within the jitter
 };
 
 /// Of a scenario without a violation only the clients' starts are moved, so that they keep their order.
-/// Errors: Interrupted.
-Widened widen(const Scenario& scenario, const std::function<bool()>& is_interrupted);
+Widened widen(const Scenario& scenario);
 
 }  // namespace lockstep::confirm

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "algorithms/command/alarm.hpp"
+#include "sim/confirm/program_events.hpp"
 #include "sim/model/client_exit.hpp"
 
 namespace lockstep::confirm {
@@ -51,7 +52,7 @@ Task<AcquireResult> WorkerLock::acquire(Client& client, Resource resource) {
   const Duration patience = client.patience();
   std::string rest = fmt::format("{} {}", patience == Client::no_timeout ? "forever" : std::to_string(patience / 1ms),
                                  client.name_of(resource));
-  const OwnerToken owner(client.serving().value);  // as KeyWatch calls it
+  const OwnerToken owner = owner_token_of(client.serving());
   const Answer answer = co_await call("acquire", std::move(rest));
   if (answer.line.outcome != Outcome::yes) co_return answer.line.outcome;
   const Lease lease{resource, owner, FencingToken(answer.line.token), answer.valid_until};

@@ -85,18 +85,29 @@ TEST_CASE("a lock that serves nobody does not agree with a safe simulation") {
 }
 
 TEST_CASE("a minimal counterexample is moved away from its threshold, and a safe scenario is not") {
-  const auto never = [] { return false; };
   const Scenario minimal = paused_for("2.06s");
   REQUIRE(violated_checks(run(minimal)).any());
-  const Widened widened = widen(minimal, never);
+  const Widened widened = widen(minimal);
   CHECK(widened.scenario.faults[0].lasts->base() > 2400ms);
   CHECK(violated_checks(run(widened.scenario)) == violated_checks(run(minimal)));
-  CHECK_THAT(widened.changes.at(0), ContainsSubstring("\"for\" of the fault from 2.06 s"));
-  CHECK(widen(paused_for("2s"), never).scenario == paused_for("2s"));
+  CHECK_THAT(widened.changes.at(0), ContainsSubstring("\"for\" of the fault from 2.06s"));
+  CHECK(widen(paused_for("2s")).scenario == paused_for("2s"));
+}
+
+TEST_CASE("a race of milliseconds is slowed down, and one that cannot be says nothing if it is missed") {
+  const Scenario race = *read_scenario_file(LOCKSTEP_SOURCE_DIR "/scenarios/2-whose-lock/get-then-del.json").scenario;
+  const Widened widened = widen(race);
+  CHECK(widened.scenario.network.one_way_delay.base() > 30ms);
+  CHECK(!widened.narrow_room);
+  CHECK(violated_checks(run(widened.scenario)) == violated_checks(run(race)));
+
+  Plan plan = plan_of(paused_for("2.5s"));
+  plan.narrow_room = 1ms;
+  CHECK_THAT(judge(plan, {.run = run(paused_for("1s"))}).not_counted, ContainsSubstring("leaves only 1 ms"));
 }
 
 TEST_CASE("clients that start together are put in the simulation's order") {
-  const Widened widened = widen(two_workers(R"({"clients": {"bob": {"starts": "0s"}}})"), [] { return false; });
+  const Widened widened = widen(two_workers(R"({"clients": {"bob": {"starts": "0s"}}})"));
   CHECK(widened.scenario.clients[1].starts.base() - widened.scenario.clients[0].starts.base() >= 15ms);
 }
 
@@ -118,6 +129,12 @@ TEST_CASE("a request is found by the program's calls, not by its number") {
       plan_of(two_workers(R"({"faults": [{"at": "3ms", "stop": "alice"}, {"at": "500ms", "stop": "bob"}]})"));
   REQUIRE(timed.points.size() == 1);
   CHECK(timed.points[0].anchor.kind == FactKind::granted);
+
+  // However long the requests before it take, they are counted from the call.
+  const Plan slow = plan_of(two_workers(R"({"network": {"one_way_delay": "40ms"}, "algorithm": {"name": "setnx-expire"},
+      "faults": [{"when": {"client": "alice", "sends": "PEXPIRE"}, "crash": "alice"}]})"));
+  CHECK(slow.points.at(0).delay == 0s);
+  CHECK(slow.points.at(0).request->nth == 2);
 
   int triggered = 0;
   FaultTriggers triggers(pause.points, [&triggered](std::size_t) { ++triggered; });

@@ -21,7 +21,7 @@ Json two_clients(std::string_view service, std::string_view algorithm) {
 }
 
 Json curator() { return two_clients("zookeeper", R"({"name": "curator-mutex", "ttl": "6s"})"); }
-Json etcd() { return two_clients("etcd", R"({"name": "etcd-mutex", "ttl": "20s"})"); }
+Json etcd() { return two_clients("etcd", R"({"name": "etcd-mutex", "ttl": "20s", "node_timeout": "forever"})"); }
 
 Json with_fault(Json json, std::string_view fault) {
   json["faults"].push_back(Json::parse(fault));

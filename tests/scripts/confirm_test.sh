@@ -41,7 +41,13 @@ answer='echo ready; while read -r _ call _; do echo "$call'
 status 2 "$lockstep" confirm port.json --lock-command "$answer yes\"; done" --repeat 1
 says err "grants locks without a request to the servers"
 status 1 "$lockstep" confirm port.json --lock-command "$answer no\"; done" --repeat 1 --until 3s
-says out "never got a lock"
+says out "alice never got a lock"
+sed 's/lock.release()/pass/' "$python_examples/redis_py_lock.py" >leaky.py
+status 1 "$lockstep" confirm port.json --lock-command "$python leaky.py" --repeat 1
+says out "no release deleted the lock's key"
+contest "$recipe" '{}' '{"when": {"node": "n1", "executes": "SETNX"}, "crash": "alice"}' >idle.json
+status 2 "$lockstep" confirm idle.json --lock-command "$lock"
+says err "the simulation never triggers it"
 status 2 "$lockstep" confirm port.json --lock-command 'echo no such class >&2; exit 3'
 says err "exited with status 3"
 says err "no such class"

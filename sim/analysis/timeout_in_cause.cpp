@@ -1,4 +1,4 @@
-#include "sim/analysis/cause/cause_timeout.hpp"
+#include "sim/analysis/timeout_in_cause.hpp"
 
 #include <algorithm>
 #include <optional>
@@ -30,7 +30,8 @@ bool has_lasted(const CauseIndex& run, ProcessId client, TimeSpan span, Duration
 
 /// Whether the client gave up a request for the lock that was under way within the window.
 bool gave_up_request(const CauseIndex& run, ProcessId client, Resource lock, TimeSpan window, Duration timeout) {
-  return std::ranges::any_of(run.requests(client, {TrueTime(), window.end}), [&](const Exchange* request) {
+  const auto requests = run.requests(client, {TrueTime(), window.end});
+  return std::any_of(requests.begin(), requests.end(), [&](const Exchange* request) {
     const Trip& trip = run.trip_of(*request);
     const TrueTime arrived = trip.arrivals.empty() ? trip.sent : trip.arrivals.front();
     return request->end == Exchange::End::timed_out && trip.resource == lock &&
@@ -75,8 +76,8 @@ void add_node_timeout(const Scenario& scenario, const Trace& trace, const export
                       Cause& cause) {
   if (!exports::is_about_a_request(cause.mechanism)) return;
   // The words on the request follow those on the fault.
-  const auto words =
-      std::ranges::find_if(cause.evidence, [](const Evidence& one) { return one.fault == 0 && one.who; });
+  const auto words = std::find_if(cause.evidence.begin(), cause.evidence.end(),
+                                  [](const Evidence& one) { return one.fault == 0 && one.who; });
   if (words == cause.evidence.end()) return;
   const std::optional<Duration> timeout = exports::node_timeout_of(scenario, trace.name_of(words->who));
   if (!timeout || !exports::rests_on(*timeout, exports::CauseIndex(trace, story), cause.mechanism, *words, lock))
