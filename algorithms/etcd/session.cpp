@@ -1,6 +1,7 @@
 #include "algorithms/etcd/session.hpp"
 
 #include <algorithm>
+#include <utility>
 
 #include "sim/etcd/requests.hpp"
 
@@ -17,12 +18,14 @@ Duration keep_alive_period(Duration ttl) { return (ttl / 3 + 500ms - 1ns) / 500m
 Task<Outcome> EtcdSession::open(Client& client) {
   if (lease_) co_return Outcome::yes;
   const LocalTime sent = client.now(options_.clock);
+  const MonotonicTime asked = client.monotonic_now();
   const Reply reply = co_await channel_.call_repeatable(client, etcd::grant_lease(options_.ttl), options_.node_timeout);
   if (!reply.yes()) co_return reply.outcome;
   lease_ = OwnerToken(reply.token);
   ttl_ = reply.value * 1s;
   valid_until_ = counted_from(sent, client.now(options_.clock)) + ttl_;
-  keeping_alive_ = keep_alive(client);
+  // Deviation: the library always sends its first keep-alive at once. That matters only if the grant came late.
+  keeping_alive_ = keep_alive(client, client.monotonic_now() - asked > 100ms);
   keeping_alive_.start();
   co_return Outcome::yes;
 }
@@ -33,11 +36,12 @@ Duration EtcdSession::time_left(Client& client, MonotonicTime checked) const {
   return (deadline + check_period - 1ns) / check_period * check_period - since_check;
 }
 
-Task<void> EtcdSession::keep_alive(Client& client) {
+Task<void> EtcdSession::keep_alive(Client& client, bool at_once) {
   MonotonicTime checked = client.monotonic_now();
   for (;;) {
-    const MonotonicTime due = client.monotonic_now() + keep_alive_period(ttl_);
-    co_await client.sleep_for(keep_alive_period(ttl_));
+    const Duration period = std::exchange(at_once, false) ? Duration(0) : keep_alive_period(ttl_);
+    const MonotonicTime due = client.monotonic_now() + period;
+    co_await client.sleep_for(period);
     // After a pause the check is overdue, and needs no reply to end the session.
     if (client.monotonic_now() - due >= check_period) checked = client.monotonic_now();
     Reply reply{.outcome = Outcome::unknown};

@@ -55,8 +55,8 @@ class PointFinder {
       // A lock that is paused as it is called still reads its clock and makes its request, which leaves after the
       // pause.
       if (fault.kind == FaultKind::stop && fault.after == Distribution() && trigger.kind == FactKind::acquire_started &&
-          has(fault.processes, trace_.name_of(trigger.process)) && begins_with_lock_request(*index))
-        point.request = {.client = trigger.process, .node = {}, .names_lock = true, .stage = Stage::written};
+          has(fault.processes, trace_.name_of(trigger.process)))
+        point.request = {.client = trigger.process, .node = {}, .stage = Stage::written};
       return point;
     }
     if (is_sending) return at_request(*index, Stage::sent, fault.when->peer.empty());
@@ -108,12 +108,6 @@ class PointFinder {
         return i;
     }
     return std::nullopt;
-  }
-
-  bool begins_with_lock_request(std::size_t call) const {
-    for (const Fact& fact : facts_.subspan(call))
-      if (is_request(fact) && fact.process == facts_[call].process) return names_lock(fact);
-    return false;
   }
 
   /// The last one that names a lock, or else the last one.

@@ -42,7 +42,7 @@ class FaultTriggers {
   FaultTriggers(const std::vector<FaultPoint>& points, std::function<void(std::size_t fault)> trigger);
 
   void saw(const Fact& fact);
-  /// A client has written a request about a lock, which has not left yet.
+  /// A client has written a request, which has not left yet.
   void written(ProcessId client);
   void executed(MessageId request);
   void poll(TrueTime now);

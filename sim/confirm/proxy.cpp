@@ -128,7 +128,7 @@ void Proxy::take(const ConnectionPtr& connection, Side from, std::string bytes) 
   if (from == client_side) {
     chunk.lock = lock_named_in(chunk.bytes, locks_);
     has_carried_requests_ = has_carried_requests_ || !chunk.bytes.empty();
-    if (chunk.lock) on_written(connection->link.client);
+    if (!chunk.bytes.empty()) on_written(connection->link.client);
     if (hosts_[connection->link.node].is_powerless && !connection->retransmits_at) {
       connection->backoff = retransmission_timeout_;
       connection->retransmits_at = world_.simulator().now() + connection->backoff;

@@ -24,7 +24,7 @@ class Proxy final : private Endpoint {
   Proxy(Pacer& pacer, World& world, std::vector<NamedLock> locks, Duration retransmission_timeout);
   ~Proxy() override;
 
-  /// Called with a client whose request about a lock is about to leave.
+  /// Called with a client whose request is about to leave.
   std::function<void(ProcessId)> on_written;
   /// Called with a request when the server has answered it, before the answer leaves.
   std::function<void(MessageId)> on_executed;

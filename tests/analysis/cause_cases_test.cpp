@@ -321,7 +321,7 @@ TEST_CASE("a job is not said to have waited for the key of a frozen server, or t
 TEST_CASE("a graceful shutdown is no crash, and unanswered writes are no discarded grants") {
   check_cause(two_writers(R"({"algorithm": {"name": "setnx"}})", R"({"at": "1000.5ms", "shutdown": "a"})"),
               "crashed_holder", {"a shut down at 1.000500 s"});
-  check_cause(two_writers(R"({"nodes": {"service": "sql"}, "algorithm": {"name": "shedlock-db-time", "ttl": "10s",
+  check_cause(two_writers(R"({"algorithm": {"name": "laravel-lock", "ttl": "10s", "node_timeout": "1s",
                               "retry_count": "forever", "retry_delay": "1s"}})",
                           R"({"at": "5.5s", "stall": [["n1"], ["b"]], "one_way": true})"),
               "lost_reply", {"b wrote its key on n1"});

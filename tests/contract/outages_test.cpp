@@ -23,27 +23,26 @@ Duration time_of_grant(const Run& done, std::string_view client) {
   return last.granted ? last.granted.at - TrueTime() : Duration::max();
 }
 
-constexpr std::string_view noticing_redisson = R"({"algorithm": {"name": "redisson-lock", "ttl": "9s"},
-  "clients": {"alice": {"if_server_dies": "fails"}, "bob": {"if_server_dies": "fails"}}})";
+constexpr std::string_view redisson = R"({"algorithm": {"name": "redisson-lock", "ttl": "9s"}})";
 constexpr std::string_view polling_shedlock = R"({"nodes": {"service": "sql"},
   "algorithm": {"name": "shedlock", "ttl": "5s", "retry_count": "forever", "retry_delay": "200ms"}})";
 
 TEST_CASE("Redisson retries a command that it could not send", "[outages]") {
-  const Run done = outage_run(noticing_redisson, R"({"algorithm": {"retry_count": 0},
+  const Run done = outage_run(redisson, R"({"algorithm": {"retry_count": 0},
     "faults": [{"at": "100ms", "crash": "n1", "for": "500ms"}]})");
   CHECK(time_of_grant(done, "bob") > 800ms);
   CHECK(time_of_grant(done, "bob") < 1400ms);
 }
 
 TEST_CASE("a Redisson waiter subscribes again after an outage, and does not ask meanwhile", "[outages]") {
-  const Run done = outage_run(noticing_redisson, R"({"faults": [{"at": "500ms", "crash": "n1", "for": "200ms"}]})");
+  const Run done = outage_run(redisson, R"({"faults": [{"at": "500ms", "crash": "n1", "for": "200ms"}]})");
   CHECK(time_of_grant(done, "bob") > 9s);  // the lock was lost, so nobody has published its release
   CHECK(time_of_grant(done, "bob") < 10s);
 }
 
 TEST_CASE("Redisson's watchdog begins anew with the next lock", "[outages]") {
   // The second lock is renewed at 23 s, 26 s and so on, not at 21 s and 24 s.
-  const Run done = outage_run(noticing_redisson, R"({"clients": {"bob": {"starts": "24s"}, "alice": {"does": [
+  const Run done = outage_run(redisson, R"({"clients": {"bob": {"starts": "24s"}, "alice": {"does": [
       {"acquire": "job"}, {"release": "job"}, {"sleep": "20s"}, {"acquire": "job"}, {"work": "1h"}]}},
     "faults": [{"at": "23.5s", "crash": "alice"}]})");
   CHECK(time_of_grant(done, "bob") > 32s);

@@ -115,6 +115,13 @@ TEST_CASE("etcd's client checks once a second whether its lease has expired", "[
   CHECK(time_of(FactKind::lease_abandoned, json) / 100 == 65);  // the last keep-alive was answered at 2.0 s
 }
 
+TEST_CASE("etcd's client renews a lease at once whose grant it reads late", "[sessions]") {
+  const Json json =
+      with_fault(patched(etcd(), R"({"algorithm": {"ttl": "5s"}, "clients": {"bob": {"starts": "6s"}}})"),
+                 R"({"when": {"client": "alice", "sends": "LeaseGrant"}, "pause": "alice", "for": "4500ms"})");
+  CHECK(failing_runs(json) == 0);
+}
+
 TEST_CASE("a cause names the node_timeout that it rests on", "[sessions]") {
   const auto names = [](const Json& json, std::string_view words) {
     const std::string cause = cause_in(json);

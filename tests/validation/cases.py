@@ -19,9 +19,8 @@ class Case:
     port: str
     cause: str
     side: str  # "failing" or "safe"
-    value: str  # of the fault, as in "for 3.4s"
+    key: str  # of the fault, whose value is on this side of the threshold; empty: there is no such value
     file: str
-    is_exact: bool  # false: no value fails with every seed, so `confirm` widens the counterexample as usual
     predicted: list[str]
 
 
@@ -90,21 +89,21 @@ def cases_of_cause(lockstep: Path, port: str, file: Path, folder: Path) -> list[
     _, check, cause = file.stem.split(".")
     scenario = json.loads(file.read_text())
     scenario.pop("expect", None)
-    sides: list[tuple[str, Json, str, bool]] = [("failing", scenario, "as found", False)]
+    sides: list[tuple[str, Json, str]] = [("failing", scenario, "")]
     if scenario.get("faults") and not {"drift", "suspend", "slow_script"} & scenario["faults"][0].keys():
         key, failing, safe = sides_of(lockstep, scenario, check, folder / "scratch.json")
         if failing is not None:
-            sides[0] = ("failing", with_value(scenario, key, failing), f"{key} {failing / STEPS_PER_UNIT:g}", True)
+            sides[0] = ("failing", with_value(scenario, key, failing), key)
         if safe is not None:
-            sides.append(("safe", with_value(scenario, key, safe), f"{key} {safe / STEPS_PER_UNIT:g}", True))
+            sides.append(("safe", with_value(scenario, key, safe), key))
         else:
-            sides.append(("safe", {**scenario, "faults": []}, "no fault", True))
+            sides.append(("safe", {**scenario, "faults": []}, ""))
     cases = []
-    for side, content, value, is_exact in sides:
+    for side, content, varied in sides:
         path = folder / f"{file.stem}.{side}.json"
         path.write_text(json.dumps(content, indent=1))
         predicted = violated(json_lines(lockstep, "run", path)[0])
-        cases.append(Case(port, f"{check}.{cause}", side, value, str(path), is_exact, predicted))
+        cases.append(Case(port, f"{check}.{cause}", side, varied, str(path), predicted))
     return cases
 
 

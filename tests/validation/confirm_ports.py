@@ -36,7 +36,7 @@ def confirm(lockstep: Path, case: Case, repeat: int) -> Json:
         folder, command = WORKERS[case.port]
         done = subprocess.run(
             [str(lockstep), "confirm", case.file, "--json", "--repeat", str(repeat),
-             "--out", case.file.removesuffix(".json"), *(["--exact"] if case.is_exact else []),
+             "--out", case.file.removesuffix(".json"), *(["--exact"] if case.side == "safe" else []),
              "--lock-command", f"cd {shlex.quote(str(ROOT / folder))} && exec {command}"],
             capture_output=True, text=True, env={**os.environ, "PYTHONPATH": str(ROOT / "adapters/python")})
         if not done.stdout and "cannot enact" not in done.stderr:
@@ -59,8 +59,9 @@ def cell(case: Case, result: Json) -> str:
     if result["result"] == "refused":
         return "cannot be enacted"
     share = f"{result['agreeing']}/{result['counted']}"
-    unit = " s" if case.value.startswith(("for", "by")) else ""
-    return f"{case.value}{unit}: " + (share if agrees(result) else f"**{share}, {result['result']}**")
+    faults = json.loads((Path(case.file.removesuffix(".json")) / "scenario.json").read_text()).get("faults")
+    value = f"{case.key} {faults[0][case.key]}" if case.key else "as found" if case.side == "failing" else "no fault"
+    return f"{value}: " + (share if agrees(result) else f"**{share}, {result['result']}**")
 
 
 def print_table(results: list[tuple[Case, Json]]) -> bool:
