@@ -1,7 +1,6 @@
 #include "algorithms/etcd/session.hpp"
 
 #include <algorithm>
-#include <utility>
 
 #include "sim/etcd/requests.hpp"
 
@@ -24,8 +23,7 @@ Task<Outcome> EtcdSession::open(Client& client) {
   lease_ = OwnerToken(reply.token);
   ttl_ = reply.value * 1s;
   valid_until_ = counted_from(sent, client.now(options_.clock)) + ttl_;
-  // Deviation: the library always sends its first keep-alive at once. That matters only if the grant came late.
-  keeping_alive_ = keep_alive(client, client.monotonic_now() - asked > 100ms);
+  keeping_alive_ = keep_alive(client, client.monotonic_now() - asked);
   keeping_alive_.start();
   co_return Outcome::yes;
 }
@@ -36,10 +34,20 @@ Duration EtcdSession::time_left(Client& client, MonotonicTime checked) const {
   return (deadline + check_period - 1ns) / check_period * check_period - since_check;
 }
 
-Task<void> EtcdSession::keep_alive(Client& client, bool at_once) {
+/// Deviation: the library sends its first keep-alive at once. Here it is sent only where it renews much: after a late grant.
+/// A pause before its reply would have been read delays the next one all the same.
+Task<void> EtcdSession::keep_alive(Client& client, Duration grant_took) {
+  constexpr Duration late = 100ms;
   MonotonicTime checked = client.monotonic_now();
-  for (;;) {
-    const Duration period = std::exchange(at_once, false) ? Duration(0) : keep_alive_period(ttl_);
+  Duration period = 0s;
+  if (grant_took <= late) {
+    co_await client.sleep_for(grant_took / 2);
+    const Duration passed = client.monotonic_now() - checked;
+    period = keep_alive_period(ttl_) - (passed > late ? 0s : passed);
+    if (passed >= check_period) checked = client.monotonic_now();
+    if (time_left(client, checked) <= Duration(0)) period = 0s;
+  }
+  for (;; period = keep_alive_period(ttl_)) {
     const MonotonicTime due = client.monotonic_now() + period;
     co_await client.sleep_for(period);
     // After a pause the check is overdue, and needs no reply to end the session.

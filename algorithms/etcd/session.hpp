@@ -29,7 +29,7 @@ class EtcdSession {
   LocalTime valid_until() const { return valid_until_; }
 
  private:
-  Task<void> keep_alive(Client& client, bool at_once);
+  Task<void> keep_alive(Client& client, Duration grant_took);
   /// Until the check that finds the lease expired. `checked`: the time of an earlier check.
   Duration time_left(Client& client, MonotonicTime checked) const;
   LocalTime counted_from(LocalTime sent, LocalTime answered) const {

@@ -33,11 +33,13 @@ Page page_of_row() {
 Page page_of_shedlock() {
   return {"ShedLock",
           "lukas-krecan/ShedLock, StorageBasedLockProvider",
-          {{"1", "Insert the lock's row, unless we know that it exists.", {{asking, op::insert_row, true}}},
+          {{"", "Get a connection from the pool, which tests an idle one.", {{asking, op::select_one, true}}},
+           {"1", "Insert the lock's row, unless we know that it exists.", {{asking, op::insert_row, true}}},
            {"2", "Otherwise update it where lock_until <= now.", {{asking, op::take_row, true}}},
            {"3",
             "Commit. If one row was affected we hold the lock; otherwise skip the job.",
-            {{asking, op::commit, true}, {asking, op::commit, false}, {inside, op::commit, false, true}}},
+            {{asking, op::commit, true}, {asking, op::commit, false}, {asking, op::rollback, true},
+             {inside, op::commit, false, true}}},
            critical_section(),
            extension("Renew: advance lock_until, if the row is ours and has not expired.", op::prolong_row),
            release("Unlock: set lock_until to now, or to the end of lockAtLeastFor.", op::end_row)}};

@@ -2,7 +2,7 @@
 //
 // After a pause, the library's thread that raises the loss signal and the program's overdue timer are runnable at once.
 // Each gets a random scheduling delay, so the signal stops the next write in half of such pauses, as measured on etcd
-// and Consul (docs/validation.md).
+// and Consul (tests/contract/libraries_test.cpp).
 #include <algorithm>
 #include <utility>
 

@@ -1,4 +1,4 @@
-// What single libraries do, by their source and by measurements on real servers (docs/validation.md).
+// What single libraries do, by their source and by measurements on real servers.
 #include <fstream>
 
 #include "tests/contract/support.hpp"
@@ -35,6 +35,9 @@ int pauses_that_lose_an_update(const char* service, const char* lock, const char
   return lost;
 }
 
+// The even race is fitted to real holders that got SIGSTOP for longer than their session. Those that watched for the
+// loss lost an update in 0 of 225 pauses of `work` and 113 of 226 of `sleep` on etcd 3.4.23; on Consul 1.7.3 in 0 of 65
+// and 30 of 63.
 TEST_CASE("paused holders lose updates as often as on real servers", "[libraries]") {
   constexpr std::string_view watches = R"({"on_refused_renewal": "leave"})";
   for (const auto& [service, lock] : {std::pair("etcd", "etcd-mutex-3.4"), {"consul", "consul-lock"}}) {

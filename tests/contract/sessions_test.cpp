@@ -122,6 +122,12 @@ TEST_CASE("etcd's client renews a lease at once whose grant it reads late", "[se
   CHECK(failing_runs(json) == 0);
 }
 
+TEST_CASE("etcd's next keep-alive counts from when the first one's reply is read", "[sessions]") {
+  const Json json = with_fault(patched(etcd(), R"({"algorithm": {"ttl": "5s"}})"),
+                               R"({"when": {"client": "alice", "sends": "Txn"}, "pause": "alice", "for": "4500ms"})");
+  CHECK(failing_runs(json) == 20);
+}
+
 TEST_CASE("a cause names the node_timeout that it rests on", "[sessions]") {
   const auto names = [](const Json& json, std::string_view words) {
     const std::string cause = cause_in(json);

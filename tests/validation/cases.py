@@ -11,7 +11,8 @@ Json = dict[str, Any]
 SEEDS = 20
 STEPS_PER_UNIT = 10  # of a second, or of the factor of a slowdown
 MARGIN = 3  # steps from the threshold
-RESTART = 15  # steps that a real server other than Redis may take to come back with its data
+RESTART = 15  # steps that a server other than Redis and its clients may take to come back
+RECONNECT = 10  # steps until a SYN is repeated after a partition, which the simulated network has only with `handshake`
 
 
 @dataclass
@@ -67,10 +68,11 @@ def sides_of(lockstep: Path, scenario: Json, check: str, scratch: Path) -> tuple
     counts = {step: {name: found["runs"] for name, found in point["checks"].items()
                      if found["runs"] and name not in ("lease_overlap", "any", "data")}
               for step, point in zip(steps, points)}
-    restarts = "data" not in fault and any(fault.get(kind) in ("zk", "etcd", "db") for kind in ("crash", "power_loss"))
+    restarts = any(fault.get(kind) in ("zk", "etcd", "db") for kind in ("crash", "restart", "power_loss"))
+    later = RESTART if restarts else RECONNECT if "partition" in fault and check == "stuck_lock" else MARGIN
 
     def is_steady(step: int) -> bool:
-        around = range(step - MARGIN, step + 1 + (RESTART if restarts else MARGIN))
+        around = range(step - MARGIN, step + 1 + later)
         return set(counts[step].values()) <= {SEEDS} and all(counts.get(one, counts[step]) == counts[step]
                                                              for one in around)
 

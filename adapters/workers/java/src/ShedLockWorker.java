@@ -66,8 +66,14 @@ final class ShedLockWorker extends Worker {
         LockConfiguration configuration = new LockConfiguration(Instant.now(), name, AT_MOST, AT_LEAST);
         return provider.lock(configuration)
                 .map(lock -> new Row(lock, configuration.getLockAtLeastUntil()))
-                .map(row -> new Grant(isWarmUp ? () -> releaseAndIdle(row) : row, ""))
+                .map(row -> new Grant(isWarmUp ? () -> releaseAndIdle(row) : row, validity(configuration)))
                 .orElse(null);
+    }
+
+    /** The lease counts from the configuration's creation, however much later the statement is sent. */
+    private static String validity(LockConfiguration configuration) {
+        long left = Duration.between(Instant.now(), configuration.getLockAtMostUntil()).toMillis();
+        return DB_TIME ? "" : "valid=" + Math.max(left, 0) + " clock=wall";
     }
 
     /** HikariCP does not test a connection for 0.5 s after its use. Lockstep's warm-up must not count as one. */
