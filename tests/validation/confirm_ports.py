@@ -43,7 +43,7 @@ def confirm(lockstep: Path, case: Case, repeat: int) -> Json:
             raise RuntimeError(f"{case.file}: {done.stderr}")
         saved.write_text(done.stdout or json.dumps({"result": "refused", "conclusion": done.stderr.strip()}))
     result: Json = json.loads(saved.read_text())
-    print(Path(case.file).stem, result["conclusion"], file=sys.stderr)
+    sys.stderr.write(f"{Path(case.file).stem} {result['conclusion']}\n")
     return result
 
 
@@ -75,7 +75,7 @@ def print_table(results: list[tuple[Case, Json]]) -> bool:
     for (port, cause), group in groupby(results, lambda one: (one[0].port, one[0].cause)):
         sides = list(group)
         faults = json.loads(Path(sides[0][0].file).read_text()).get("faults") or [{"none": ""}]
-        kind = next(key for key in faults[0] if key not in ("when", "at", "after"))
+        kind = next(key for key in faults[0] if key not in ("when", "at", "after", "data", "for", "name"))
         target = faults[0][kind] if isinstance(faults[0][kind], str) else ""
         cells = [port, cause.replace(".", ", "), f"{kind} {target}".strip(), *(cell(*side) for side in sides), ""]
         print("| " + " | ".join(cells[:5]) + " |")
