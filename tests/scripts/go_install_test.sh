@@ -11,6 +11,7 @@ work=$PWD
 # A module cache of its own, filled from the usual one: nothing is downloaded, and nothing is left there.
 known=file://$(go env GOMODCACHE)/cache/download
 export GOMODCACHE="$work/modules" GOFLAGS="-modcacherw -trimpath" GOSUMDB=off GOTOOLCHAIN=local
+export GODEBUG=goindex=0 # Go's index would remember an earlier tree's files under the same version
 
 installs() {
   rm -rf "$GOMODCACHE" project
