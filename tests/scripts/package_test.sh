@@ -16,10 +16,12 @@ step dpkg-deb --extract package/lockstep_*.deb root
 status 0 dpkg-deb --field package/lockstep_*.deb Depends Recommends
 for needed in libc6 libstdc++6 liblua5.1-0; do says out "$needed"; done
 if grep -E -- '-dev|cmake|g\+\+|pkg-config' out; then fail "the main package needs development packages"; fi
-find root/usr/* -maxdepth 0 ! -name bin ! -name lib ! -name share >litter
-find root/usr/lib -type f ! -name lockstep-clock.so >>litter
-find root/usr/bin -type f ! -name lockstep ! -name lockstep-viz >>litter
-find root -name node_modules -o -name __pycache__ -o -name pyvenv.cfg >>litter
+{
+  find root/usr/* -maxdepth 0 ! -name bin ! -name lib ! -name share
+  find root/usr/lib -type f ! -name lockstep-clock.so
+  find root/usr/bin -type f ! -name lockstep ! -name lockstep-viz
+  find root -name node_modules -o -name __pycache__ -o -name pyvenv.cfg
+} >litter
 is_empty litter
 [ -n "$(find root/usr/lib -name lockstep-clock.so)" ] || fail "the package lacks the clock shim of confirm"
 has share/doc/lockstep/manual/library.md share/lockstep/examples/cpp/main.cpp share/man/man1/lockstep.1.gz \
