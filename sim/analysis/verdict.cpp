@@ -29,7 +29,7 @@ std::string why_not_exercised(Check check, const Observations& observed, const S
     return std::string();
   };
   const auto too_short = [](Duration bound) {
-    return bound == Duration::max() ? "its bound is off" : "the run ends within the bound of " + words_of(bound);
+    return bound == Duration::max() ? "its bound is off" : "the run is too short for a wait of " + words_of(bound);
   };
   constexpr std::string_view alone = "no two clients competed";
   if (!observed.has(run)) return is_applicable(check, scenario) ? "" : "the scenario cannot violate it";

@@ -156,6 +156,7 @@ std::string advice_text(const Console& console, const AdvicePage& page, bool all
   out.part(Shown::always);
   if (console.is_brief && !guessed.empty())
     out.append(paragraph(fmt::format("Not given, and so guessed: {}.", fmt::join(guessed, ", ")), width));
+  if (console.is_brief) out.append(paragraph(not_simulated, width));
   out.raw(fmt::format("\nSettings for {}", title_of(advice.findings.front().option)));
   out.part(Shown::if_room);
   for (const std::string& note : advice.notes) out.append(paragraph(note, width, "  "));

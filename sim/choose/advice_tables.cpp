@@ -116,7 +116,7 @@ std::string method_words(const Advice& advice) {
       fmt::format("From about {} simulated runs of {} configuration{}.", count_words(static_cast<double>(runs)),
                   advice.searched.size(), advice.searched.size() == 1 ? "" : "s");
   if (advice.findings.front().race == "") text += " A search of start times and delays found no race in line 1.";
-  text += " Not simulated: pauses of lock servers, clock steps, evictions, and two kinds of fault in one job.";
+  text += fmt::format(" {}", not_simulated);
   if (!advice.left_out.empty())
     text += fmt::format(" Left out as invalid or too costly to simulate: {}.", fmt::join(advice.left_out, ", "));
   return text;

@@ -25,5 +25,7 @@ std::string_view causes_title(const JobSystem& system);
 std::string cause_sentence(const PossibleCause& cause);
 /// How many runs the advice is from, and what was left out.
 std::string method_words(const Advice& advice);
+inline constexpr std::string_view not_simulated =
+    "Not simulated: pauses of lock servers, clock steps, evictions, and two kinds of fault in one job.";
 
 }  // namespace lockstep::choose

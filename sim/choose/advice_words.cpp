@@ -474,7 +474,7 @@ std::string assumed_words(const JobSystem& system, const Findings& found) {
   if (found.doubled.value >= 0.01 && system.shape != Workload::leader && !system.is_given("jobs"))
     parts.emplace_back("a guessed job rate");
   if (found.doubled.value >= 0.01 && system.shape == Workload::jobs && !system.recovers)
-    parts.emplace_back("a rival for every job");
+    parts.emplace_back("two workers trying each job");
   if (const LibrarySetting* recovers = terms_of(found.option).setting(LibrarySetting::Means::recovers);
       recovers != nullptr && system.shape == Workload::scheduled && !system.is_given("recovers"))
     parts.push_back(fmt::format("{} off", recovers->name()));

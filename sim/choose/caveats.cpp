@@ -47,7 +47,8 @@ std::string rival_words(const JobSystem& system, const Findings& found) {
   if (system.shape != Workload::jobs || system.is_given("polls") || system.recovers || found.doubled.value < 0.01)
     return "";
   return fmt::format(
-      "It assumes that a rival retries every job every {}; if only some jobs have a rival, give their rate as --jobs.",
+      "It assumes that a second worker tries each job every {}. If that is so for only some jobs, give their rate as "
+      "--jobs.",
       setting_words(system.polls));
 }
 

@@ -104,15 +104,15 @@ std::string explanation_page(const Console& console, const Explanation& explanat
   if (lacks_commands) page.paragraph("Commands that are longer than a line are left out: add --save DIR.");
   page.part(Shown::always);
   page.heading("Scope");
-  page.paragraph(
-      fmt::format("{}{} runs with seed {}, one change at a time. {}",
-                  explanation.is_complete ? "" : "Interrupted after ", explanation.runs, chosen.scenario.seed,
-                  explanation.timing.empty()
-                      ? "All have this schedule; another timing may fail where it passes."
-                      : fmt::format("The searches had {}, and moved one fault at a time. Random work took its maximum, "
-                                    "or its 99.9th percentile. A longer fault, or one of another kind, may "
-                                    "defeat a remedy: `explore` it.",
-                                    explanation.timing)));
+  page.paragraph(fmt::format(
+      "{}{} runs with seed {}, one change at a time. {}", explanation.is_complete ? "" : "Interrupted after ",
+      explanation.runs, chosen.scenario.seed,
+      explanation.timing.empty()
+          ? "All have this schedule; another timing may fail where it passes."
+          : fmt::format("The searches tried {}, and moved one fault at a time. Work of random length was "
+                        "set to its maximum, or its 99.9th percentile. A longer fault, or one of another kind, may "
+                        "defeat a remedy: `explore` it.",
+                        explanation.timing)));
   return page.take();
 }
 

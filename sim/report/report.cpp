@@ -159,7 +159,7 @@ void write_verdict(TextPage& page, const Summary& summary) {
     passed.push_back(check == Check::mutual_exclusion && summary.has_shared_locks ? "too many holders"
                      : check == Check::stale_write                                ? "accepted stale write"
                                                                                   : title_of(check));
-  if (!passed.empty()) page.hanging("Not observed: ", fmt::format("{}.", fmt::join(passed, ", ")));
+  if (!passed.empty()) page.hanging("Checked, none found: ", fmt::format("{}.", fmt::join(passed, ", ")));
   page.part(summary.harm != Harm::data ? Shown::always : Shown::in_details);  // "intact" is good news too
   if (const std::string idle = summary.verdict.not_exercised_text(); !idle.empty()) page.hanging("Not exercised: ", idle + ".");
   page.part(Shown::in_details);

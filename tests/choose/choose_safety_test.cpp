@@ -199,7 +199,8 @@ TEST_CASE("ShedLock is advised only settings that it accepts", "[choose]") {
 TEST_CASE("the answer says what its number rests on", "[choose]") {
   const std::string tail =
       advice_of(without_faults({{"ttl", "8s"}, {"jobs", "100/s"}, {"takes", "p50 100ms, p99 2s"}})).answer;
-  CHECK_THAT(tail, ContainsSubstring("no job longer than 2 s (p99)") && ContainsSubstring("a rival retries every job"));
+  CHECK_THAT(tail,
+             ContainsSubstring("no job longer than 2 s (p99)") && ContainsSubstring("a second worker tries each job"));
   CHECK_THAT(advice_of({{"lock", "redisson"}, {"jobs", "500/s"}, {"takes", "50ms"}}).answer,
              ContainsSubstring("17 over 15 s a month per process"));
   CHECK_THAT(advice_of({{"ttl", "30s"}, {"takes", "1s"}, {"pause", "5-20s"}, {"pauses", "2/min"}}).answer,

@@ -213,7 +213,7 @@ TEST_CASE("the page gives verdict, cause, programs, numbers and settings, and on
   const Scenario pause = testing::catalogue_story("gc-pause");
   const std::string page = full_report(desk.console, summarise_with_cause(pause, run(pause)), {});
   std::size_t at = 0;
-  for (const char* part : {"Verdict\n  Data corrupted", "Not observed: lease overlap, foreign release, lock unavailable, starvation.\n",
+  for (const char* part : {"Verdict\n  Data corrupted", "Checked, none found: lease overlap, foreign release, lock unavailable,",
                            "\nCause\n  alice was paused", "\nClients\n  alice  acquire region, read log, work 2s,",
                            "\nNumbers\n", "\nSettings\n", "at 1s: pause alice, for 79s"}) {
     INFO(part);

@@ -87,7 +87,7 @@ inline constexpr std::size_t mechanism_count = static_cast<std::size_t>(Mechanis
 
 /// The enumerator's name: "paused_past_expiry".
 std::string_view name_of(Mechanism mechanism);
-/// The check's title, or a more specific one that the mechanism justifies: "orphaned lock".
+/// The check's title, or a more specific one that the mechanism justifies: "lock unavailable (orphaned)".
 std::string_view title_of(Check check, Mechanism mechanism);
 
 /// One observation that supports a cause.

@@ -10,7 +10,7 @@
 
 namespace lockstep {
 
-/// "orphaned lock" if that is the cause of every stuck_lock violation, or else the check's own title.
+/// "lock unavailable (orphaned)" if that holds for every stuck_lock violation, or else the check's own title.
 std::string_view stuck_lock_title(const Trace& trace, const History& history, std::span<const Violation> violations);
 
 /// `conclusion_of` in sim/check/conclusion.hpp, with that title.

@@ -78,7 +78,7 @@ std::string_view title_of(Check check, Mechanism mechanism) {
   const bool is_orphaned = mechanism == Mechanism::crashed_holder || mechanism == Mechanism::lost_reply ||
                            mechanism == Mechanism::lost_release || mechanism == Mechanism::late_request ||
                            mechanism == Mechanism::key_restored || mechanism == Mechanism::orphaned_key;
-  return check == Check::stuck_lock && is_orphaned ? "orphaned lock" : title_of(check);
+  return check == Check::stuck_lock && is_orphaned ? "lock unavailable (orphaned)" : title_of(check);
 }
 
 std::string describe(const Trace& trace, const Cause& cause) {

@@ -151,7 +151,7 @@ std::string summary_of(const Explanation& explanation) {
                                         : "No remedy was found among those tried.";
   add_alternatives(text, "No failure was found", prevents);
   add_alternatives(text, "The data stayed intact", protects);
-  if (!faults.empty()) text += fmt::format(" The remedies were searched with the faults {}.", faults);
+  if (!faults.empty()) text += fmt::format(" Each remedy was tested against these faults: {}.", faults);
   add_alternatives(text, "It still happens", useless);
   add_alternatives(text, "The work is not done", abandoning);
   if (has_remedy || !explanation.is_complete) return text;

@@ -112,16 +112,17 @@ std::string headline_of(const Exploration& search, const analysis::Verdict& verd
                            : "",
                        causes);
   const bool is_cut_short = !verdict.passed() && !result.coverage.empty() && !result.is_complete(1);
-  return fmt::format("{}{}. {}",
-                     result.is_judged && !search.options.against
-                         ? lock + " broke no obligation"
-                         : fmt::format("{} has no failure that {} lacks", lock, result.reference),
-                     is_cut_short                               ? ", but the search of single faults is not complete"
-                     : !verdict.passed() && result.keeps_starts ? ", but no client's start time could be searched"
-                                                                : caveats,
-                     search.options.counts_own_only
-                         ? fmt::format("Faults still cause {}.", counted(result.violations(), "failure"))
-                         : fmt::format("Still, it {}. {} found.", failure, causes));
+  return fmt::format(
+      "{}{}. {}",
+      result.is_judged && !search.options.against
+          ? lock + " broke no obligation"
+          : fmt::format("{} has no failure that {} lacks", lock, result.reference),
+      is_cut_short                               ? ", but the search of single faults is not complete"
+      : !verdict.passed() && result.keeps_starts ? ", but no client's start time could be searched"
+                                                 : caveats,
+      search.options.counts_own_only
+          ? fmt::format("Faults that it does not promise to survive cause {}.", counted(result.violations(), "failure"))
+          : fmt::format("Beyond what it promises to survive, it {}. {} found.", failure, causes));
 }
 
 /// What else than the lock's code may be wrong.

@@ -26,9 +26,9 @@ std::string level_text(const Coverage& level, bool is_complete, double share) {
   if (level.runs == 0) return "not begun";
   const int percent = static_cast<int>(share * 100);
   return fmt::format("{}, {}{}",
-                     percent == 0     ? "under 1 %"
+                     percent == 0     ? "under 1 % searched"
                      : percent == 100 ? "incomplete"
-                                      : fmt::format("{} %", percent),
+                                      : fmt::format("{} % searched", percent),
                      runs_text(level.runs),
                      level.incidents == 0 ? "" : fmt::format(", {} of them without a verdict", level.incidents));
 }

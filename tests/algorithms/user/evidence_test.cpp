@@ -128,7 +128,7 @@ TEST_CASE("a check that could not have failed is not exercised, with the reason"
                  scenario_with("key_prefix = 'other:' " + lock_with(good_acquire, good_release, "'lock:' .. name"), {}))
           .reason == "the lock's key is unknown");
   CHECK(verdict_on(Check::stuck_lock, scenario_with(good, {patient})).reason ==
-        "the run ends within the bound of 60 s");
+        "the run is too short for a wait of 60 s");
   const std::string longer = R"({"duration": "2min"})";
   CHECK(verdict_on(Check::stuck_lock, scenario_with(good, {longer})).reason ==
         "every client gives up within the bound of 60 s");

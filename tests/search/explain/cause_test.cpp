@@ -141,7 +141,8 @@ TEST_CASE("a lock that stays unavailable because of a clock or lost data says so
 
 TEST_CASE("verdict, table, transcript and narration call a lock orphaned only if that is the cause") {
   const std::tuple<const char*, std::string, std::string, std::string> cases[] = {
-      {R"({"at": "2s", "crash": "a"})", "orphaned lock", "Orphaned lock: ", "a crashed at 2.000 s"},
+      {R"({"at": "2s", "crash": "a"})", "lock unavailable (orphaned)",
+       "Lock unavailable (orphaned): ", "a crashed at 2.000 s"},
       {R"({"at": "2s", "crash": "n1"})", "lock unavailable", "Lock unavailable: ", "n1 was down"}};
   for (const auto& [fault, title, heading, cause] : cases) {
     CAPTURE(fault);
