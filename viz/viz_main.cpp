@@ -24,6 +24,7 @@
 #include "viz/shell/panels.hpp"
 #include "viz/panels/story_desk.hpp"
 #include "viz/shell/actions.hpp"
+#include "viz/shell/present_view.hpp"
 #ifdef LOCKSTEP_HAS_WINDOW
 #include "viz/window/window.hpp"
 #endif
@@ -75,6 +76,7 @@ int run_viewer(Options& options, const char* called_as) {
   if (options.key_table) {
     ActionList actions;
     add_standard_actions(actions);
+    PresentView().add_actions(actions);
     for (const auto& panel : make_panels()) panel->add_actions(actions);
     std::cout << key_table(actions);
     return 0;
@@ -144,6 +146,7 @@ int run_viewer(Options& options, const char* called_as) {
   window.course = shot.course;
   window.shows_course = shot.shows_course;
   window.shows_choose = shot.shows_choose;
+  window.presents = shot.presents;
   if (options.scale != 0) window.scale = options.scale;
   return run_window(window);
 #else
@@ -165,6 +168,7 @@ int lockstep::viz::viewer_main(int argc, char** argv) {
       app.add_option("--course", options.shot.course, "Lesson mode: Lockstep's course, or the one in this folder")
           ->expected(0, 1)
           ->type_name("[FOLDER]");
+  app.add_flag("--present", options.shot.presents, "The stage fills the window, and a click injects a fault");
   app.add_flag("--choose", options.shot.shows_choose, "Begin with the form \"Which TTL do I need?\"");
   app.add_option("--screenshot", options.shot.out, "Save a screenshot and exit; needs no display")
       ->type_name("OUT.png");

@@ -53,7 +53,7 @@ int view_command(const std::string& path, std::vector<std::string> arguments, co
 
 Action add_view(CLI::App& app, const CommandContext& context) {
   CLI::App* command = app.add_subcommand("view", "Open the viewer (lockstep-viz)");
-  command->footer("Examples:\n  lockstep view\n  lockstep view --course\n  lockstep view redlock-pause-after-check\n"
+  command->footer("Examples:\n  lockstep view\n  lockstep view --course\n  lockstep view redlock-calm --present\n"
                   "  lockstep view out/scenario.json --real out/real.jsonl");
   auto path = std::make_shared<std::string>();
   command->add_option("FILE", *path, "A scenario file, a link, or a name from the catalogue")->type_name("");
@@ -62,11 +62,13 @@ Action add_view(CLI::App& app, const CommandContext& context) {
       command->add_option("--course", *folder, "Lesson mode: Lockstep's course, or the one in this folder")
           ->expected(0, 1)
           ->type_name("[FOLDER]");
+  const CLI::Option* const present = command->add_flag("--present")->description("The stage fills the window, and a click injects a fault");
   auto real = std::make_shared<std::string>();
   command->add_option("--real", *real, "Compare with this real run of the scenario, from confirm --out")->type_name("FILE");
-  return [path, folder, course, real, context] {
+  return [path, folder, course, present, real, context] {
     std::vector<std::string> arguments;
     if (!real->empty()) arguments.push_back("--real=" + *real);
+    if (present->count() > 0) arguments.emplace_back("--present");
     if (course->count() > 0) arguments.push_back(folder->empty() ? "--course" : "--course=" + *folder);
     return view_command(*path, std::move(arguments), context);
   };

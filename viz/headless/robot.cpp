@@ -44,8 +44,19 @@ bool Robot::perform(const std::string& action, const std::string& argument) {
   return is_done;
 }
 
+const Control* Robot::find(const std::string& control) {
+  if (const Control* const found = app_.marks().find(control)) return found;
+  bool& shows_all = model().palette_is_open && control.starts_with("palette/") ? model().palette_lists_files : model().shows_more;
+  if (std::exchange(shows_all, true)) return nullptr;
+  frames(4);
+  if (const Control* const found = app_.marks().find(control)) return found;
+  shows_all = false;
+  frames(4);
+  return nullptr;
+}
+
 bool Robot::point_at(const std::string& control, float x_part, float y_part) {
-  const Control* found = app_.marks().find(control);
+  const Control* found = find(control);
   if (found == nullptr || !found->is_enabled) return false;
   const Area area = found->area;
   compat::move_pointer(ImGui::GetIO(), area.left + area.width() * x_part, area.top + area.height() * y_part);

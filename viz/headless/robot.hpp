@@ -24,6 +24,9 @@ class Robot {
   void settle();
   void frames(int count, double seconds_each = 1.0 / 60);
 
+  /// If it is behind "More" or "Files", shows those, as a user would. Null: there is no such control now.
+  const Control* find(const std::string& control);
+
   // Each gives false when there is no such control, or no such action, now.
   bool perform(const std::string& action, const std::string& argument = "");
   bool click(const std::string& control, float x_part = 0.5F, float y_part = 0.5F, int button = 0);

@@ -19,6 +19,7 @@ int take_screenshot(const ScreenshotOptions& options) {
   robot.model().catalogue = options.catalogue;
   robot.model().real = options.real;
   robot.model().course = options.course;
+  robot.model().is_presenting = options.presents;
   if (options.shows_course) robot.session().open_course("");
   if (!options.scenario.empty()) robot.open(options.scenario);
   robot.model().shows_choose |= options.shows_choose;

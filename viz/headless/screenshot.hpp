@@ -23,6 +23,7 @@ struct ScreenshotOptions {
   std::string course;             ///< its folder
   bool shows_course = false;
   bool shows_choose = false;
+  bool presents = false;
   RealRun real;
   Theme theme = Theme::dark;
 };

@@ -78,7 +78,7 @@ class Player {
 
  private:
   std::string where(const std::string& control) {
-    const Control* found = robot_.app().marks().find(control);
+    const Control* found = robot_.find(control);
     if (found == nullptr) return fmt::format("there is no control \"{}\" now", control);
     const Area& area = found->area;
     std::cout << fmt::format("{} {:.0f} {:.0f} {:.0f} {:.0f}\n", control, area.left, area.top, area.right, area.bottom);
@@ -127,6 +127,7 @@ std::optional<std::string> probe(Robot& robot, const std::string& name) {
            : m.status == Status::loading ? "loading"
            : m.status == Status::empty   ? "empty"
                                          : "showing";
+  if (name == "sentence") return robot.app().presenter().sentence();
   if (name == "theme") return std::string(name_of(m.theme));
   if (name == "scale") return std::string(name_of(m.scale));
   if (name == "playing") return m.is_playing ? "yes" : "no";

@@ -37,6 +37,7 @@ struct ViewFile {
   std::optional<std::pair<std::int64_t, std::int64_t>> range;  ///< a stretch that is marked, ns of true time
   std::array<std::optional<Position>, 10> bookmarks;
   bool hides_messages = false;
+  bool is_presented = false;
 
   friend bool operator==(const ViewFile&, const ViewFile&) = default;
 };

@@ -5,6 +5,7 @@
 #include <sstream>
 
 #include "sim/input/units.hpp"
+#include "viz/editor/live_faults.hpp"
 #include "viz/lab/hand.hpp"
 #include "viz/panels/lab_panels.hpp"
 #include "viz/shell/palette.hpp"
@@ -333,6 +334,14 @@ void add_faults(ActionList& list, const LabDeskPtr& lab) {
                        [](const auto& who, TrueTime at, auto length) { return cut_here({who}, {}, at, *length); });
             },
             "WHO TIME DURATION"});
+  list.add({"fault.live",
+            "Inject a fault as a presenter does",
+            {},
+            "presenting: click on the stage",
+            [lab](Model& model, const std::string& argument) {
+              lab->apply(model, [&](const Json& scenario) { return with_live_fault(scenario, *model.whole_run(), LiveFault::parse(argument)); });
+            },
+            "KIND TIME WHO [OTHER]"});
   list.add({"fault.drop",
             "Drop a message",
             {},

@@ -1,6 +1,7 @@
 #include "viz/panels/lab_desk.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
@@ -10,6 +11,7 @@
 #include "sim/teach/exercise/assessment.hpp"
 #include "sim/scenario/variation.hpp"
 #include "viz/editor/lock_edits.hpp"
+#include "viz/lab/edits.hpp"
 #include "viz/lab/view_upgrade.hpp"
 #include "viz/panels/exercise_controls.hpp"
 #include "viz/panels/lab_panels.hpp"
@@ -26,6 +28,7 @@ void LabDesk::begin(const Model& model) {
   branches_ = Branches(std::move(root));
   branches_.note(0, to_hex(shown_->trace().digest()), shown_->run.violations.size());
   shows_current_ = true;
+  described_ = nullptr;
   note_saved("");
   baseline_.clear();
   for (const Violation& violation : shown_->run.violations) baseline_.push_back(violation.check);
@@ -92,6 +95,7 @@ void LabDesk::pump(Model& model) {
       model.replace(std::move(ran->recording));
       difference_ = model.ghost ? compare(told(*model.ghost), told(*model.recording)) : Difference{};
       refresh(model);
+      if (branches_.nodes()[shown_branch_].label == counterexample_label) model.show_failure();
       if (pending_version_)
         show_version(*std::exchange(pending_version_, std::nullopt));
       else if (pending_view_)
@@ -124,7 +128,12 @@ void LabDesk::pump(Model& model) {
   if (has_scenario()) tell_editing(model);
 }
 
-void LabDesk::tell_editing(Model& model) const {
+void LabDesk::tell_editing(Model& model) {
+  if (described_ != branches_.json()) {
+    described_ = branches_.json();
+    edits_ = fmt::format("{}", fmt::join(describe_edits(branches_.root(), described_), "; "));
+  }
+  model.edits = edits_;
   model.fault_bars = fault_bars(branches_.json(), *shown_);
   model.new_fault_length = new_fault_length(branches_.json());
   model.has_unsaved_edits = branches_.current() != 0 && branches_.json() != saved_;
@@ -140,7 +149,7 @@ void LabDesk::run_current() {
   wants_counterexample_ = false;
   shows_current_ = false;
   meter_ = std::make_shared<Meter>();
-  runner_.order([json = branches_.json(), branch = branches_.current(), file = file_, meter = meter_](auto& desk) {
+  runner_.order([json = without_old_text(branches_.root(), branches_.json()), branch = branches_.current(), file = file_, meter = meter_](auto& desk) {
     ReadResult read = read_scenario_json(json, file, directory_of(file));
     if (!read.scenario) return desk.publish({branch, nullptr, format_problems(file, read.problems)});
     if (desk.is_outdated()) return;
@@ -162,11 +171,10 @@ bool LabDesk::is_edited(const Parameter& parameter) const {
   return (a == nullptr) != (b == nullptr) || (a != nullptr && *a != *b);
 }
 
-std::string LabDesk::task(const Model& model) const {
-  const Recording& run = *model.whole_run();
+std::string LabDesk::task() const {
   if (!rules().task.empty()) return "Exercise: " + rules().task;
   if (baseline_.empty()) return "No violation. Change a setting to cause one.";
-  return run.conclusion + " Change a setting to fix it.";
+  return "Change a setting to fix it.";
 }
 
 /// The counterexample that the version on the screen is, or was made from. Zero: there is none.

@@ -43,7 +43,7 @@ class LabDesk {
   /// Whether the value behind a pointer differs from the file's.
   bool is_edited(const Parameter& parameter) const;
   /// What the reader may try with the story as it is in the file.
-  std::string task(const Model& model) const;
+  std::string task() const;
   const ExerciseRules& rules() const { return reviewer_.rules(); }
   /// Everything that is graded; empty while it is not shown.
   std::vector<std::string> goal() const { return shows_goal_ ? reviewer_.goal() : std::vector<std::string>(); }
@@ -121,7 +121,7 @@ class LabDesk {
   void run_current();
   void show_version(const Json& json);
   void refresh(const Model& model);
-  void tell_editing(Model& model) const;
+  void tell_editing(Model& model);
   void start_odds();
   bool show_plot(const std::string& pointer);
   void stop(Model& model);
@@ -132,6 +132,8 @@ class LabDesk {
   bool shows_current_ = true;
   std::string saved_path_;
   Json saved_;
+  Json described_;
+  std::string edits_;  // of that version
   std::vector<Check> baseline_;  // what breaks in the story as it is in the file
   std::vector<Parameter> parameters_;
   std::string problems_;

@@ -53,7 +53,7 @@ class LabPanel final : public Panel {
     const std::optional<Judgement> judgement = lab_->judgement(model);
     const bool offers_goal = lab_->rules().is_set && !lab_->diagnosis().explanation() &&
                              (lab_->shows_goal() || !judgement || !judgement->is_good());
-    if (!judgement || (!lab_->rules().task.empty() && !lab_->diagnosis().explanation())) ui.words(lab_->task(model));
+    if (!judgement || (!lab_->rules().task.empty() && !lab_->diagnosis().explanation())) ui.words(lab_->task());
     if (judgement)
       ui.words(judgement->sentence, Face::strong,
                lab_->is_grading() ? ui.look.ink : judgement->is_good() ? ui.look.good : ui.look.danger_text);
@@ -67,7 +67,7 @@ class LabPanel final : public Panel {
     } else {
       if (lab_->is_grading() && lab_->rules().is_set)
         ui.quiet("grading\u2026");
-      else if (!lab_->turn().empty() && !offers_goal)
+      else if (!lab_->turn().empty() && !offers_goal && model.shows_more)
         ui.words(lab_->turn(), Face::small, ui.look.quiet);
       ui.mark("lab/difference");
     }

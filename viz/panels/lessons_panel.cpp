@@ -72,7 +72,7 @@ class LessonsPanel final : public Panel {
     ui.words(scenario.title, Face::strong, ui.look.ink);
     if (!scenario.question.empty()) ui.words(scenario.question);
     if (lab_->has_scenario()) {
-      ui.words(lab_->task(model));
+      ui.words(lab_->task());
       if (const auto judgement = lab_->judgement(model))
         ui.words(judgement->sentence, Face::text, judgement->is_good() ? ui.look.good : ui.look.accent);
       ui.mark("lessons/task");

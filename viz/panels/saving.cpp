@@ -6,6 +6,7 @@
 #include "viz/panels/lab_panels.hpp"
 #include "viz/shell/palette.hpp"
 #include "sim/report/telling/page_html.hpp"
+#include "viz/lab/edits.hpp"
 #include "viz/lab/view_link.hpp"
 
 #include <imgui.h>
@@ -49,7 +50,7 @@ void save_scenario(Model& model, LabDesk& lab, const std::string& file) {
   Json json = lab.branches().json();
   if (json != lab.branches().root()) {
     const Recording* run = lab.current_run();
-    json = with_renewed_expectations(std::move(json), run != nullptr && !is_cut_short(*run) ? &run->run : nullptr);
+    json = with_renewed_expectations(without_old_text(lab.branches().root(), std::move(json)), run != nullptr && !is_cut_short(*run) ? &run->run : nullptr);
   }
   const std::string path = file.empty() ? default_save_path(model, lab) : file;
   model.wishes.push_back({Wish::Action::save_text, path, file_text(json)});
@@ -68,6 +69,8 @@ static std::optional<ViewFile> view_of(Model& model, const LabDesk& lab) {
   if (model.ghost) {
     Json before = to_json(model.ghost->scenario);
     before["seed"] = model.ghost->run.seed;
+    for (const char* key : {"title", "question", "lesson"})
+      if (!before.contains(key) && lab.branches().root().contains(key)) before[key] = lab.branches().root()[key];
     view.before = view_patch(original, before);
   }
   if (!lab.is_running()) view.digest = to_hex(model.whole_run()->trace().digest());  // else that of another version
@@ -84,6 +87,7 @@ static std::optional<ViewFile> view_of(Model& model, const LabDesk& lab) {
   view.own_time = model.own_time;
   view.hides_panels = !model.shows_panels;
   view.scroll = model.scroll;
+  view.is_presented = model.is_presenting;
   if (model.range) view.range = {model.range->begin.ns(), model.range->end.ns()};
   for (std::size_t i = 0; i < view.bookmarks.size(); ++i)
     if (model.bookmarks[i])
@@ -135,6 +139,7 @@ void apply_view(Model& model, const ViewFile& view) {
     model.view.keep_inside(model.axis);
   }
   model.own_time = view.own_time;
+  model.is_presenting = model.is_presenting || view.is_presented;
   model.shows_panels = !view.hides_panels;
   model.scroll = std::max(0.0F, view.scroll);
   model.range.reset();

@@ -86,7 +86,7 @@ class StoryPanel final : public Panel {
       case Tone::danger:
         return look.danger;
       case Tone::turn:
-        return look.future;
+        return look.danger.faded(0.5);
       case Tone::world:
         return look.fault;
       case Tone::good:
@@ -120,9 +120,11 @@ class StoryPanel final : public Panel {
                     : current != SIZE_MAX && i > current ? ui.look.quiet
                                                          : ui.look.ink;
       look.edge = tone_colour(sentence.tone, ui.look);
+      // The headline has the cause.
+      const std::size_t cause = sentence.text.find(" Cause: " + model.recording->reason);
       if (row(ui, fmt::format("story/{}", i),
               fmt::format("{}  {}{}", time_words(model, sentence.at), sign(sentence.tone),
-                          plain_words(model, sentence.text)), look))
+                          plain_words(model, sentence.text.substr(0, cause))), look))
         ui.ask("select.fact", std::to_string(sentence.fact));
       if (i == current && scrolled_to_ != current) {
         ImGui::SetScrollHereY(0.4F);

@@ -32,7 +32,7 @@ constexpr std::array<Stop, 6> stops = {{
      "The Lab has a slider for every number in the scenario. Each change reruns the same seed and "
      "shows the new verdict."},
     {"timeline/plot", "Inject a fault",
-     "Right-click a lane or a message to inject a pause, a crash, a clock step or message loss. E opens the "
+     "Right-click a lane or a message to inject a fault, or press Present and click on the stage. E opens the "
      "editor, Ctrl+P searches all actions and scenarios, and F1 lists the keys."},
 }};
 

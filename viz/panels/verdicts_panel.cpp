@@ -27,7 +27,7 @@ class VerdictsPanel final : public Panel {
     if (const std::string idle = verdict.not_exercised_text(); !idle.empty()) ui.quiet("Not exercised: " + idle + ".");
     ui.heading("This run");
     ui.quiet(fmt::format("seed {}, digest {}", run.seed, to_hex(run.trace.digest())));
-    ui.quiet(fmt::format("{} events, {} messages, {} s", run.trace.facts().size(), run.counters.messages,
+    ui.quiet(fmt::format("{} trace events, {} messages, {} s", run.trace.facts().size(), run.counters.messages,
                          exports::seconds(run.trace.end().ns(), 3)));
   }
 
@@ -36,10 +36,7 @@ class VerdictsPanel final : public Panel {
     const Violation& violation = model.recording->run.violations[number];
     ImGui::PushID(static_cast<int>(number));
     const ImVec2 start = ImGui::GetCursorScreenPos();
-    std::string title(lockstep::name_of(violation.check));
-    for (char& c : title)
-      if (c == '_') c = ' ';
-    ui.words(fmt::format("\u25B2 {}", title), Face::strong, ui.look.danger_text);
+    ui.words(fmt::format("\u25B2 {}", lockstep::title_of(violation.check)), Face::strong, ui.look.danger_text);
     ui.words(plain_words(model, violation.text), Face::small, ui.look.ink);
     const ImVec2 end = ImGui::GetCursorScreenPos();
     const float wide = ImGui::GetContentRegionAvail().x;

@@ -8,6 +8,7 @@
 #include "viz/shell/panels.hpp"
 #include "viz/shell/overlays.hpp"
 #include "viz/shell/palette.hpp"
+#include "viz/shell/toolbar.hpp"
 
 namespace lockstep::viz {
 
@@ -33,7 +34,8 @@ void Ui::heading(std::string_view text) const {
 
 App::App(const Fonts& fonts) : fonts_(fonts), metrics_(fonts), panels_(make_panels()) {
   add_standard_actions(actions_);
-  actions_.add({"choose.open", "Which TTL do I need?", {}, "", [](Model& m, const std::string&) { m.shows_choose = true; }, ""});
+  present_.add_actions(actions_);
+  actions_.add({"choose.open", "Which TTL do I need?", {}, "", [](Model& m, const std::string&) { if (has_threads) m.shows_choose = true; else m.host_request = "choose"; }, ""});
   for (const auto& panel : panels_) {
     Panel* const which = panel.get();
     if (which->dock() != Dock::over)
@@ -43,13 +45,21 @@ App::App(const Fonts& fonts) : fonts_(fonts), metrics_(fonts), panels_(make_pane
                     "",
                     [this, which](Model& m, const std::string&) {
                       m.shows_panels = true;
-                      open_tab_[static_cast<int>(which->dock())] = which->name();
-                      open_tab_[static_cast<int>(Dock::over)] = which->name();
-                      tab_is_wanted_[static_cast<int>(which->dock())] = true;
+                      m.is_presenting = false;
+                      open_tab(*which);
                     },
                     ""});
     which->add_actions(actions_);
   }
+}
+
+bool App::is_calm_tab(const Panel& panel) const {
+  return panel.name() == "story" || panel.name() == "lab" || panel.name() == third_tab_;
+}
+
+void App::open_tab(const Panel& panel) {
+  open_tab_[static_cast<int>(panel.dock())] = open_tab_[static_cast<int>(Dock::over)] = panel.name();
+  if ((panel.dock() == Dock::upper_right || panel.dock() == Dock::lower_right) && !is_calm_tab(panel)) third_tab_ = panel.name();
 }
 
 Panel* App::panel(std::string_view name) {
@@ -85,10 +95,20 @@ void App::take_keys() {
     if (chord.key == Key::none || (types && edits_text)) return false;
     return !(types || model.palette_is_open) || chord.modifiers.ctrl || chord.key == Key::escape;
   };
-  if (keys_are_told_) {
+  const bool has_own_keys = model.is_presenting && !model.palette_is_open && !model.help_is_open;
+  if (has_own_keys && !keys_are_told_)
+    for (int code = static_cast<int>(Key::space); code <= static_cast<int>(Key::f5); ++code)
+      if (const auto key = static_cast<Key>(code); (code <= 'Z' + 3 || key >= Key::escape) && compat::is_pressed(key, false))
+        told_keys_.push_back({key, compat::modifiers(io)});
+  if (keys_are_told_ || has_own_keys) {
     // In the order in which they came: a slow frame may have several, and one of them twice.
     for (const Chord& chord : std::exchange(told_keys_, {})) {
       if (!is_meant(chord)) continue;
+      const bool cancels = chord.key == Key::escape && !model.rerunning.empty();
+      if (const std::string_view own = has_own_keys && !cancels ? PresentView::action_of(chord) : ""; !own.empty()) {
+        if (own != "-") outbox_.ask(own);
+        continue;
+      }
       const auto action = std::find_if(actions_.all().begin(), actions_.all().end(), [&](const Action& one) {
         return std::any_of(one.keys.begin(), one.keys.end(), [&](const std::string& key) {
           const Chord other = chord_named(key);
@@ -120,13 +140,13 @@ void App::tell_key(Chord chord) {
 }
 
 bool App::is_busy() const {
-  return (model.shows_course && course_.is_busy()) || (model.shows_choose && choose_.is_busy()) ||
+  return (model.palette_is_open && gallery_.is_busy()) || (model.shows_course && course_.is_busy()) || (model.shows_choose && choose_.is_busy()) ||
          std::any_of(panels_.begin(), panels_.end(), [](const auto& panel) { return panel->is_busy(); });
 }
 
 bool App::is_moving() const {
   return model.is_playing || !outbox_.empty() || !told_keys_.empty() || !model.wishes.empty() ||
-         (model.shows_course && course_.is_moving());
+         (model.shows_course && course_.is_moving()) || (model.is_presenting && present_.is_moving());
 }
 
 void App::splitter(Ui& ui, const char* name, const Area& area, bool is_upright, float& part, float whole) {
@@ -147,7 +167,7 @@ void App::splitter(Ui& ui, const char* name, const Area& area, bool is_upright, 
     ImGui::GetWindowDrawList()->AddLine({area.left, middle_y}, {area.right, middle_y}, colour);
 }
 
-void App::draw_tabs(Ui& ui, Dock place, const Area& area) {
+void App::draw_tabs(Ui& ui, Dock place, const Area& area, bool is_narrow) {
   const auto index = static_cast<int>(place);
   ImGui::SetCursorScreenPos({area.left, area.top});
   ImGui::PushID(index);
@@ -155,7 +175,9 @@ void App::draw_tabs(Ui& ui, Dock place, const Area& area) {
   ImGui::BeginChild("place", {std::max(1.0F, area.width()), std::max(1.0F, area.height())}, false);
   ImGui::SetCursorPos({ui.em(0.6F), ui.em(0.4F)});
   const auto is_here = [&](const Panel& panel) {
-    return (place == Dock::over ? panel.dock() != Dock::over : panel.dock() == place) && is_shown(panel);
+    if (place != Dock::over || panel.dock() == Dock::over) return place != Dock::over && panel.dock() == place && is_shown(panel);
+    const bool is_of_side = panel.dock() == Dock::upper_right || panel.dock() == Dock::lower_right;
+    return (is_of_side ? model.shows_more || is_calm_tab(panel) : is_narrow) && is_shown(panel);
   };
   Panel* open = nullptr;
   for (const auto& panel : panels_) {
@@ -174,7 +196,7 @@ void App::draw_tabs(Ui& ui, Dock place, const Area& area) {
     }
     ImGui::SetCursorPos({x, y});
     const ImVec2 at = ImGui::GetCursorScreenPos();
-    if (ImGui::InvisibleButton(title.c_str(), {wide, ui.em(1.5F)})) open_tab_[index] = panel->name();
+    if (ImGui::InvisibleButton(title.c_str(), {wide, ui.em(1.5F)})) open_tab(*panel);
     ui.mark(fmt::format("tab/{}", panel->name()));
     const Colour colour = is_open ? ui.look.ink : ImGui::IsItemHovered() ? ui.look.quiet : ui.look.faint;
     ImGui::GetWindowDrawList()->AddText(ui.fonts.of(Face::text), ui.fonts.size(Face::text), at, packed(colour),
@@ -214,7 +236,7 @@ void App::draw_course(Ui& ui, float width, float height, double seconds) {
   for (const Chord& chord : std::exchange(told_keys_, {})) course_.take_key(chord);
   if (!keys_are_told_)
     for (int code = static_cast<int>(Key::space); code <= static_cast<int>(Key::up); ++code)
-      if (const auto key = static_cast<Key>(code); (code <= '9' || key >= Key::escape) && compat::is_pressed(key, false))
+      if (const auto key = static_cast<Key>(code); (code <= 'Z' || key >= Key::escape) && compat::is_pressed(key, false))
         course_.take_key({key, compat::modifiers(ImGui::GetIO())});
   begin_whole_window(width, height);
   course_.draw(model, ui, width, height, seconds);
@@ -228,63 +250,66 @@ void App::draw_choose(Ui& ui, float width, float height) {
   ImGui::End();
 }
 
-void App::draw_window(Ui& ui, float width, float height) {
-  const Area window{0, 0, width, height};
-  begin_whole_window(width, height);
-  const float bar = std::max(ui.em(2.4F), bar_height_), headline = ui.em(4.9F), line = ui.em(1.6F);
-  bar_height_ = draw_top_bar(model, ui, {0, 0, width, bar});
-  draw_headline(model, ui, {0, bar, width, bar + headline});
-  draw_bottom_line(model, ui, {0, height - line, width, height});
-
-  Area middle{0, bar + headline, width, std::max(bar + headline + 1, height - line)};
+void App::draw_timeline_and_panels(Ui& ui, Area middle) {
   const auto has_place = [&](Dock place) {
     return std::any_of(panels_.begin(), panels_.end(),
                        [&](const auto& panel) { return panel->dock() == place && is_shown(*panel); });
   };
-  if (model.status == Status::failed || !model.has_run()) {
-    draw_no_run(model, ui, middle);
+  const float gap = ui.em(0.35F), width = middle.width();
+  const bool is_narrow = width <= ui.em(50);
+  if (!std::exchange(was_editing_, model.is_editing) && model.is_editing && is_narrow) open_tab(*panel("editor"));
+  if (!std::exchange(had_range_, model.range.has_value()) && model.range && !model.shows_more) open_tab(*panel("range"));
+  if (!is_shown(*panel(third_tab_))) third_tab_ = "state";
+  if (model.shows_panels && !is_narrow) {
+    const float wide = std::clamp(width * side_part_, ui.em(16), width * 0.6F);
+    const Area side{width - wide, middle.top, width, middle.bottom};
+    middle.right = side.left - gap;
+    splitter(ui, "splitter/side", {middle.right, side.top, side.left, side.bottom}, true, side_part_, width);
+    if (const float cut = side.top + side.height() * upper_part_; model.shows_more) {
+      draw_tabs(ui, Dock::upper_right, {side.left, side.top, side.right, cut - gap});
+      splitter(ui, "splitter/upper", {side.left, cut - gap, side.right, cut}, false, upper_part_, side.height());
+      draw_tabs(ui, Dock::lower_right, {side.left, cut, side.right, side.bottom});
+    } else {
+      draw_tabs(ui, Dock::over, side);
+    }
+  }
+  if (model.shows_panels && !is_narrow && has_place(Dock::left)) {
+    draw_tabs(ui, Dock::left, {0, middle.top, ui.em(16.5F), middle.bottom});
+    middle.left = ui.em(16.5F) + gap;
+  }
+  const bool has_below = model.shows_panels && (is_narrow || has_place(Dock::below));
+  const Area all = middle;
+  const float high = all.height() * below_part_;
+  if (has_below) middle.bottom = all.bottom - high - gap;
+  timeline_.draw(model, ui, middle);
+  model.signs = timeline_.picture().signs;
+  if (!has_below) return;
+  const Area below{all.left, all.bottom - high, all.right, all.bottom};
+  float above = 1 - below_part_;
+  splitter(ui, "splitter/below", {below.left, middle.bottom, below.right, below.top}, false, above, all.height());
+  below_part_ = 1 - above;
+  draw_tabs(ui, is_narrow ? Dock::over : Dock::below, below, is_narrow);
+}
+
+void App::draw_window(Ui& ui, float width, float height, double seconds) {
+  const Area window{0, 0, width, height};
+  begin_whole_window(width, height);
+  const float bar = std::max(ui.em(2.4F), bar_height_), line = ui.em(1.6F);
+  const float top = bar + ui.em(4.9F);
+  bar_height_ = draw_toolbar(model, ui, {0, 0, width, bar});
+  const bool has_picture = model.status != Status::failed && model.has_run();
+  if (has_picture && model.is_presenting) {
+    present_.draw(model, ui, {0, bar, width, std::max(bar + 1, height)}, seconds);
   } else {
-    const float gap = ui.em(0.35F);
-    const bool is_narrow = width <= ui.em(50);
-    if (!std::exchange(was_editing_, model.is_editing) && model.is_editing) open_tab_[static_cast<int>(Dock::over)] = "editor";
-    const bool has_side =
-        model.shows_panels && !is_narrow && (has_place(Dock::upper_right) || has_place(Dock::lower_right));
-    if (has_side) {
-      const float wide = std::clamp(width * side_part_, ui.em(16), width * 0.6F);
-      const Area side{width - wide, middle.top, width, middle.bottom};
-      middle.right = side.left - gap;
-      splitter(ui, "splitter/side", {middle.right, side.top, side.left, side.bottom}, true, side_part_, width);
-      const bool both = has_place(Dock::upper_right) && has_place(Dock::lower_right);
-      const float cut = both                            ? side.top + side.height() * upper_part_
-                        : has_place(Dock::upper_right) ? side.bottom
-                                                        : side.top;
-      if (cut > side.top) draw_tabs(ui, Dock::upper_right, {side.left, side.top, side.right, cut - (both ? gap : 0)});
-      if (both)
-        splitter(ui, "splitter/upper", {side.left, cut - gap, side.right, cut}, false, upper_part_, side.height());
-      if (cut < side.bottom) draw_tabs(ui, Dock::lower_right, {side.left, cut, side.right, side.bottom});
-    }
-    if (model.shows_panels && !is_narrow && has_place(Dock::left)) {
-      draw_tabs(ui, Dock::left, {0, middle.top, ui.em(16.5F), middle.bottom});
-      middle.left = ui.em(16.5F) + gap;
-    }
-    const bool has_below = model.shows_panels && (is_narrow || has_place(Dock::below));
-    const Area all = middle;
-    const float high = all.height() * below_part_;
-    if (has_below) middle.bottom = all.bottom - high - gap;
-    timeline_.draw(model, ui, middle);
-    model.signs = timeline_.picture().signs;
-    if (has_below) {
-      const Area below{all.left, all.bottom - high, all.right, all.bottom};
-      float above = 1 - below_part_;
-      splitter(ui, "splitter/below", {below.left, middle.bottom, below.right, below.top}, false, above, all.height());
-      below_part_ = 1 - above;
-      draw_tabs(ui, is_narrow ? Dock::over : Dock::below, below);
-    }
+    draw_headline(model, ui, {0, bar, width, top});
+    draw_bottom_line(model, ui, {0, height - line, width, height});
+    const Area middle{0, top, width, std::max(top + 1, height - line)};
+    has_picture ? draw_timeline_and_panels(ui, middle) : draw_no_run(model, ui, middle);
   }
   ImGui::End();
   for (const auto& panel : panels_)
-    if (panel->dock() == Dock::over && is_shown(*panel)) panel->draw(model, ui);
-  draw_palette(model, ui, actions_, window);
+    if (panel->dock() == Dock::over && is_shown(*panel) && !model.is_presenting) panel->draw(model, ui);
+  draw_palette(model, ui, actions_, window, gallery_);
   draw_help(model, ui, actions_, window);
 }
 
@@ -297,7 +322,7 @@ void App::frame(float width, float height, double seconds) {
   Ui ui{fonts_, metrics_, look, marks_, outbox_};
   if (has_threads && model.shows_choose) return draw_choose(ui, width, height);
   if (model.shows_course) return draw_course(ui, width, height, seconds);
-  draw_window(ui, width, height);
+  draw_window(ui, width, height, seconds);
   take_keys();
   do_intents();
 }

@@ -10,7 +10,9 @@
 
 #include "viz/shell/choose_view.hpp"
 #include "viz/shell/course_view.hpp"
+#include "viz/shell/gallery.hpp"
 #include "viz/shell/panel.hpp"
+#include "viz/shell/present_view.hpp"
 #include "viz/shell/timeline_view.hpp"
 
 namespace lockstep::viz {
@@ -41,6 +43,7 @@ class App {
 
   ChooseView& choose() { return choose_; }
   CourseView& course() { return course_; }
+  const PresentView& presenter() const { return present_; }
   TimelineView& timeline() { return timeline_; }
   const TimelineView& timeline() const { return timeline_; }
   const FontMetrics& metrics() const { return metrics_; }
@@ -52,9 +55,13 @@ class App {
   void take_keys();
   void draw_course(Ui& ui, float width, float height, double seconds);
   void draw_choose(Ui& ui, float width, float height);
-  void draw_window(Ui& ui, float width, float height);
-  /// Dock::over stands for all places, which share one area in a narrow window.
-  void draw_tabs(Ui& ui, Dock place, const Area& area);
+  void draw_window(Ui& ui, float width, float height, double seconds);
+  void draw_timeline_and_panels(Ui& ui, Area middle);
+  /// Without "More", the side has three tabs: the narration, the lab, and the last other one that was asked for.
+  bool is_calm_tab(const Panel& panel) const;
+  void open_tab(const Panel& panel);
+  /// Dock::over stands for all places, which share one area in a narrow window, and for the side without "More".
+  void draw_tabs(Ui& ui, Dock place, const Area& area, bool is_narrow = false);
   void splitter(Ui& ui, const char* name, const Area& area, bool is_upright, float& part, float whole);
 
   const Fonts& fonts_;
@@ -67,9 +74,12 @@ class App {
   TimelineView timeline_;
   CourseView course_;
   ChooseView choose_;
+  PresentView present_;
+  Gallery gallery_;
   std::vector<std::unique_ptr<Panel>> panels_;
   std::string open_tab_[5];     // by place: the panel on top
-  bool tab_is_wanted_[5] = {};  // chosen by an action, not by a click
+  std::string third_tab_ = "state";
+  bool had_range_ = false;
   float bar_height_ = 0;        // as the last frame found it
   bool was_editing_ = false;
   float side_part_ = 0.25F;     // of the width

@@ -4,11 +4,24 @@
 
 namespace lockstep::viz {
 
+std::string cut_to(const FontMetrics& metrics, Face face, std::string text, float wide) {
+  if (metrics.width(face, text) <= wide) return text;
+  text.resize(std::min<std::size_t>(text.size(), 2000));
+  while (!text.empty() && metrics.width(face, text + "\u2026") > wide) {
+    while (text.size() > 1 && (static_cast<unsigned char>(text.back()) & 0xC0) == 0x80) text.pop_back();
+    text.pop_back();
+  }
+  return text + "\u2026";
+}
+
+float tooltip_width(const Ui& ui) { return std::max(ui.em(4), std::min(ui.em(26), ImGui::GetIO().DisplaySize.x - ui.em(3))); }
+
 void explain_item(Ui& ui, std::string_view text) {
   if (text.empty() || !ImGui::IsItemHovered()) return;
   ImGui::BeginTooltip();
-  ImGui::PushTextWrapPos(ui.em(24));
-  ImGui::TextUnformatted(text.data(), text.data() + text.size());
+  ImGui::PushTextWrapPos(tooltip_width(ui));
+  const float lines = ImGui::GetIO().DisplaySize.y / ui.em(2.5F);
+  ImGui::TextUnformatted(cut_to(ui.metrics, Face::text, std::string(text), lines * tooltip_width(ui)).c_str());
   ImGui::PopTextWrapPos();
   ImGui::EndTooltip();
 }

@@ -41,6 +41,11 @@ Slid slider(Ui& ui, std::string_view name, const std::string& label, const std::
 void mark_threshold(Ui& ui, std::string_view name, double position, bool passes_above, const std::string& label,
                     bool is_safe);
 
+/// `text`, ended with an ellipsis if it is wider than `wide`.
+std::string cut_to(const FontMetrics& metrics, Face face, std::string text, float wide);
+
+/// As wide as is pleasant to read, and as the window allows.
+float tooltip_width(const Ui& ui);
 /// What is said when the pointer rests on the last item.
 void explain_item(Ui& ui, std::string_view text);
 

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/teach/stage/stage.hpp"
 #include "viz/lab/view_link.hpp"
 #include "viz/shell/column.hpp"
 #include "viz/shell/draw_sheet.hpp"
@@ -67,7 +68,6 @@ void CourseView::use_keys() {
   const Chord chord = keys_.front();
   keys_.erase(keys_.begin());
   const auto focused = std::find(buttons_.begin(), buttons_.end(), focus_);
-  const int digit = static_cast<int>(chord.key) - '0';
   if ((chord.key == Key::tab || chord.key == Key::down || chord.key == Key::up) && !buttons_.empty()) {
     const auto at = static_cast<std::size_t>(focused - buttons_.begin()), count = buttons_.size();
     const bool goes_back = chord.modifiers.shift || chord.key == Key::up;
@@ -79,8 +79,9 @@ void CourseView::use_keys() {
     pressed_ = chord.key == Key::right ? "course/next" : "course/previous";
   } else if (chord.key == Key::escape) {
     pressed_ = "course/list";
-  } else if (digit >= 1 && digit <= 9) {
-    pressed_ = fmt::format("course/answer/{}", digit);
+  } else if (session_ && session_->player().slide().prediction && chord.key <= letter('Z')) {
+    if (const auto option = session_->player().slide().prediction->option_of_key(static_cast<char>(chord.key)))
+      pressed_ = fmt::format("course/answer/{}", *option + 1);
   }
 }
 
@@ -99,7 +100,9 @@ void CourseView::note_changes() {
 bool CourseView::button(Ui& ui, const std::string& name, const std::string& label, Style style) {
   const ImVec2 padding{ui.em(0.7F), ui.em(0.45F)};
   const float room = ImGui::GetWindowContentRegionMax().x - ImGui::GetWindowContentRegionMin().x - 2;
-  const std::string text = wrapped(label, ui.metrics, Face::text, std::max(room - 2 * padding.x, ui.em(3)));
+  const Face face = room > ui.em(60) ? Face::title : Face::text;
+  const WithFace with(ui.fonts, face);
+  const std::string text = wrapped(label, ui.metrics, face, std::max(room - 2 * padding.x, ui.em(3)));
   const ImVec2 size = ImGui::CalcTextSize(text.c_str());
   const float wide = size.x + 2 * padding.x;
   if (std::exchange(follows_button_, true) &&
@@ -209,29 +212,38 @@ void CourseView::draw_task(Ui& ui) {
 
 void CourseView::draw_player(Ui& ui) {
   const course::Player& player = session_->player();
-  const course::Transition transition = player.transition();
-  const ImVec2 at = ImGui::GetCursorScreenPos();
-  const float wide = std::max(ImGui::GetContentRegionAvail().x - 2, ui.em(10));
-  const course::Stage stage =
-      draw_stage(transition, seconds_on_slide_ / (transition.seconds() + 1e-3), wide, ui.metrics, ui.look);
-  draw_sheet(stage.sheet, *ImGui::GetWindowDrawList(), {at.x, at.y}, ui.fonts);
-  ImGui::Dummy({wide, stage.height + ui.em(0.6F)});
+  const stage::Transition transition = player.transition();
+  const course::Slide& slide = player.slide();
+  const ImVec2 at = ImGui::GetCursorScreenPos(), room = ImGui::GetContentRegionAvail();
+  const float wide = std::max(room.x - 2, ui.em(10));
+  const bool is_narrow = wide < ui.em(34);
+  const float below = ui.em(is_narrow ? 9 : 4.2F), high = std::max(room.y - below - ui.em(2.8F), ui.em(is_narrow ? 28 : 20));
+  const float letters = std::max(ui.em(1.3F), std::min(high / 17, wide / 32));
+  const Area sentence{at.x, at.y + high - (is_narrow ? 3.4F : 2.4F) * letters, at.x + wide, at.y + high};
+  Sheet sheet;
+  stage::draw_stage(sheet, {transition, seconds_on_slide_ / (transition.seconds() + 1e-3), {at.x, at.y, sentence.right, sentence.top}, ui.look});
+  stage::write_paragraph(sheet, sentence, (slide.prediction ? "Predict: " : "") + slide.text, letters,
+                         slide.tone == Tone::danger ? ui.look.danger_text : ui.look.ink);
+  draw_sheet(sheet, *ImGui::GetWindowDrawList(), {}, ui.fonts);
+  ImGui::Dummy({wide, high});
   ui.mark("course/stage");
 
-  const course::Slide& slide = player.slide();
   const float caption_top = ImGui::GetCursorPosY();
-  ui.words((slide.prediction ? "Predict: " : "") + slide.text, Face::title,
-           slide.tone == Tone::danger ? ui.look.danger_text : ui.look.ink);
   if (const std::string resolution = player.resolution(); !resolution.empty())
-    ui.words(resolution, Face::text, player.was_right() ? ui.look.good : ui.look.fault);
+    ui.words(resolution, is_narrow ? Face::text : Face::title, player.was_right() ? ui.look.good : ui.look.fault);
   std::optional<std::size_t> answer;
+  if (slide.prediction) {
+    float all = 0;
+    for (const std::string& option : slide.prediction->options) all += ui.metrics.width(Face::title, "[A]  " + option) + ui.em(1.9F);
+    ImGui::SetCursorPosX(std::max(0.0F, (wide - all) / 2));
+  }
   follows_button_ = false;
   for (std::size_t i = 0; slide.prediction && i < slide.prediction->options.size(); ++i)
-    if (button(ui, fmt::format("course/answer/{}", i + 1), fmt::format("[{}]  {}", i + 1, slide.prediction->options[i]),
+    if (button(ui, fmt::format("course/answer/{}", i + 1), fmt::format("[{}]  {}", static_cast<char>('A' + i), slide.prediction->options[i]),
                player.answers()[player.position()] == i ? Style::chosen : Style::plain))
       answer = i;
   // The buttons stay in place from step to step.
-  ImGui::SetCursorPosY(std::max(ImGui::GetCursorPosY(), caption_top + ui.em(7)));
+  ImGui::SetCursorPosY(std::max(ImGui::GetCursorPosY(), caption_top + below - ui.em(0.4F)));
   follows_button_ = false;
   const bool goes_back = button(ui, "course/previous", "\u2190 Back");
   const bool is_first = player.position() == 0, has_next = !(player.is_at_end() && session_->is_at_task());
@@ -241,6 +253,7 @@ void CourseView::draw_player(Ui& ui) {
                               : is_first         ? "Start \u2192"
                                                  : "Next \u2192",
                               Style::primary);
+  if (!is_first) ImGui::SameLine();
   if (!is_first) ui.quiet(fmt::format("Step {} of {}", player.position(), player.size() - 1));
   if (answer) session_->answer(*answer);
   if (goes_back) session_->previous();
@@ -255,18 +268,18 @@ void CourseView::draw(Model& model, Ui& ui, float width, float height, double se
   }
   use_keys();
   buttons_.clear();
-  const float margin = ui.em(1), wide = std::min(width - 2 * margin, ui.em(85)), left = (width - wide) / 2;
+  const float margin = ui.em(1), wide = session_ ? width - 2 * margin : std::min(width - 2 * margin, ui.em(85)), left = (width - wide) / 2;
   const Area page{left, margin, left + wide, height - margin / 2};
   if (!session_) {
     const Column column("lessons", page);
     draw_list(model, ui);
-  } else if (wide < ui.em(50)) {
+  } else if (wide < ui.em(50) || (!session_->is_at_task() && session_->player().position() > 0)) {
     const Column column("lesson", page);
     draw_header(model, ui);
     if (session_ && (session_->is_at_task() || session_->player().position() == 0)) draw_text(ui);
     if (session_) draw_player(ui);
   } else {
-    const float middle = page.left + wide * 0.45F;
+    const float middle = page.left + std::min(wide * 0.45F, ui.em(session_->is_at_task() ? 38 : 26));
     {
       const Column column("text", {page.left, page.top, middle - margin, page.bottom});
       draw_header(model, ui);

@@ -74,6 +74,7 @@ class SheetDrawer {
         break;
       case Primitive::Shape::text: {
         const std::string_view words = sheet_.words_of(p);
+        if (p.size > 0) return draw_fitted_text(p, words, colour);
         list_.AddText(fonts_.of(p.face), fonts_.size(p.face), at(std::floor(a.left), std::floor(a.top)), colour,
                       words.data(), words.data() + words.size());
         break;
@@ -87,6 +88,16 @@ class SheetDrawer {
         --count_;
         break;
     }
+  }
+
+  /// Smaller if the font is wider than the one that it was laid out for.
+  void draw_fitted_text(const Primitive& p, std::string_view words, ImU32 colour) {
+    ImFont* const font = fonts_.scalable(p.face, p.size, words);
+    const char* const end = words.data() + words.size();
+    const float wide = font->CalcTextSizeA(p.size, 1e9F, 0, words.data(), end).x;
+    const float part = std::min(1.0F, p.area.width() * 1.02F / std::max(wide, 1.0F));
+    list_.AddText(font, p.size * part,
+                  at((p.area.left + p.area.right - wide * part) / 2, p.area.top + p.size * (1 - part) / 2), colour, words.data(), end);
   }
 
   void draw_dashes(const Primitive& p, ImU32 colour) {

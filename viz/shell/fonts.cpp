@@ -78,6 +78,26 @@ Fonts::Fonts(ImGuiIO& io, const FontFiles& files, const FontMetrics& sizes) : as
     sizes_[static_cast<std::size_t>(i)] = size;
   }
   io.FontDefault = of(Face::text);
+  static constexpr std::array<ImWchar, 5> latin = {0x0020, 0x00FF, 0x2026, 0x2026, 0};
+  ImFontConfig plain;
+  plain.OversampleH = 1;
+  for (const float size : {26.0F, 42.0F, 72.0F})
+    for (const std::size_t weight : {0U, 1U})
+      if (const std::string& file = weight == 0 ? files.text : files.strong; !file.empty() && size > em() * 1.2F)
+        large_[weight].emplace_back(io.Fonts->AddFontFromFileTTF(file.c_str(), size, &plain, latin.data()), size);
+}
+
+ImFont* Fonts::scalable(Face face, float height, std::string_view text) const {
+  ImFont* font = of(face);
+  for (std::size_t i = 0; i < text.size(); ++i)
+    if (static_cast<unsigned char>(text[i]) > 0xC3 && !text.substr(i).starts_with("\u2026")) return font;
+  float size = this->size(face);
+  for (const auto& [larger, its_size] : large_[face == Face::strong ? 1 : 0]) {
+    if (size >= height * 0.95F) break;
+    font = larger;
+    size = its_size;
+  }
+  return font;
 }
 
 float LoadedFontMetrics::width(Face face, std::string_view text) const {

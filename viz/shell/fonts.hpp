@@ -32,6 +32,8 @@ class Fonts {
 
   ImFont* of(Face face) const { return faces_[static_cast<std::size_t>(face)]; }
   float size(Face face) const { return sizes_[static_cast<std::size_t>(face)]; }
+  /// The one that looks best when it is scaled to this height.
+  ImFont* scalable(Face face, float height, std::string_view text) const;
   float em() const { return asked_.em(); }
   const FontMetrics& asked() const { return asked_; }
 
@@ -40,6 +42,7 @@ class Fonts {
   std::vector<ImWchar> ranges_;  // the atlas reads them later
   std::array<ImFont*, face_count> faces_{};
   std::array<float, face_count> sizes_{};
+  std::array<std::vector<std::pair<ImFont*, float>>, 2> large_;  // regular and strong, from the smallest; Latin letters only
 };
 
 /// What letters of these fonts take.

@@ -21,6 +21,11 @@ bool is_pattern(std::string_view words) {
 
 }  // namespace
 
+std::string title_of(const Model& model) {
+  const Scenario& scenario = model.recording->scenario;
+  return (scenario.title.empty() ? scenario.name : scenario.title) + (model.edits.empty() ? "" : " (edited)");
+}
+
 std::string time_words(const Model& model, TrueTime at) {
   if (model.shows_details) return exports::seconds(at.ns(), 6) + " s";
   return exports::seconds(at.ns() + 500'000, 3) + " s";  // rounded, as plain_words() does
@@ -104,7 +109,7 @@ void Model::show(RecordingPtr next) {
   select(std::nullopt);
   set_filter(filter);
   const auto& violations = recording->run.violations;
-  if (violations.empty())
+  if (violations.empty() || is_presenting)
     set_cursor(TrueTime());
   else
     set_cursor_to_fact(violations.front().fact);
@@ -152,16 +157,40 @@ void Model::open_palette(std::string action, std::string text) {
   palette_action = std::move(action);
   palette_text = std::move(text);
   palette_row = 0;
+  palette_lists_files = catalogue.empty();
   ++palette_uses;
   if (lessons.empty() && !catalogue.empty()) wishes.push_back({Wish::Action::list_lessons, "", ""});
 }
 
 void Model::begin_editing() {
   is_editing = shows_panels = shows_all_lanes = true;
+  is_presenting = false;
   own_time = false;
   if (!recording) return;
   set_scale(Scale::linear);
   view.fit_all(axis);
+}
+
+void Model::present() {
+  is_presenting = true;
+  is_playing = false;
+  if (!has_run()) return;
+  show_end();
+  if (const auto& all = recording->run.violations; !selected && !all.empty() && cursor.fact == all.front().fact)
+    set_cursor(TrueTime());
+}
+
+void Model::show_failure() {
+  if (!has_run() || recording->run.violations.empty()) return;
+  const Violation& first = recording->run.violations.front();
+  set_cursor(first.at);
+  view.fit_story(axis, axis.position(static_cast<double>(recording->scene.last_act)));
+  const double begin = axis.position(static_cast<double>(first.at.ns()));
+  const double length = axis.position(static_cast<double>((first.at + first.lasted).ns())) - begin;
+  if (length <= 0 || length > view.length() / 10) return;
+  view.begin = begin - 5 * length;
+  view.end = begin + 3 * length;
+  view.keep_inside(axis);
 }
 
 void Model::fail(std::string text) {
@@ -237,7 +266,7 @@ void Model::find_occurrences() {
 }
 
 void Model::advance(double seconds) {
-  if (!is_playing || !has_run()) return;
+  if (!is_playing || !has_run() || is_presenting) return;
   // A screen takes twenty seconds; around a violation four times as long.
   double rate = view.length() / 20 * speed;
   const double here = axis.position(static_cast<double>(cursor.at.ns()));

@@ -86,6 +86,8 @@ struct Model {
   bool shows_all_lanes = false;  ///< also those that are alike, and everybody in a crowd
   bool shows_causes = false;  ///< causal past and future of the selected fact
   bool shows_panels = true;
+  bool shows_more = false;     ///< every tab and tool
+  bool is_presenting = false;  ///< the stage instead of the timeline
   std::string filter;  ///< words, or a pattern of events: viz/story/filter.hpp, viz/story/pattern.hpp
   std::shared_ptr<const Matches> matches;  ///< null: no filter
   std::size_t match_count = 0;  ///< events; of a pattern: times that it happens
@@ -96,6 +98,7 @@ struct Model {
   Duration new_fault_length{0};
   std::string edit_problem;  ///< why that version cannot be run; the timeline shows an earlier one
   bool has_unsaved_edits = false;
+  std::string edits;  ///< how the version being edited differs from the original; empty: not at all
   std::string draft;                       ///< those edits, as a line that Wish::Action::open takes; empty: none
   std::deque<std::string> earlier_drafts;  ///< of scenarios that were open before; the newest last
   std::string unwritten_path;  ///< a file that has just failed to be written
@@ -110,6 +113,7 @@ struct Model {
   std::string palette_action;       ///< the palette asks for its argument; empty: for an action
   std::uint32_t palette_uses = 0;   ///< counts the questions, so that each gets a fresh text field
   std::size_t palette_row = 0;      ///< what Enter chooses
+  bool palette_lists_files = false;  ///< instead of the catalogue's pictures
   bool help_is_open = false;
   std::string odds;    ///< how often other seeds break something, in words; empty: nobody asked
   std::string notice;  ///< one line at the bottom: what the last action did
@@ -129,6 +133,7 @@ struct Model {
   std::vector<FolderEntry> folder_entries;
 
   std::deque<Wish> wishes;
+  std::string host_request;  ///< for the window or page, which clears it: "full-screen", "upload", "home", "choose"
   std::uint64_t version = 0;  ///< counts what `show` and `fail` did; a panel compares it to see a new recording
   std::uint64_t openings = 0;  ///< counts `show` alone
 
@@ -142,6 +147,11 @@ struct Model {
   void open_palette(std::string action = "", std::string text = "");
   /// Opens the editor, with every lane and the whole run on a linear scale.
   void begin_editing();
+  /// From the start, unless the user has moved the cursor.
+  void present();
+  void stop_presenting() { is_presenting = is_playing = false; }
+  /// Moves the cursor to the first violation, and zooms until it can be seen.
+  void show_failure();
   /// Nothing tells any more what comes after this fact, until show_end().
   void hide_after(std::size_t fact);
   void show_end();
@@ -167,6 +177,9 @@ struct Model {
   void rebuild_axis();
   void stand_on(RecordingPtr part);
 };
+
+/// The scenario's title, or its name.
+std::string title_of(const Model& model);
 
 /// "4.200 s"; with details also what is smaller.
 std::string time_words(const Model& model, TrueTime at);

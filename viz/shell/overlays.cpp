@@ -8,112 +8,11 @@
 #include "sim/analysis/index/wording.hpp"
 #include "sim/check/conclusion.hpp"
 #include "sim/scenario/format/user_lock.hpp"
+#include "viz/shell/controls.hpp"
 #include "viz/shell/meter.hpp"
 #include "viz/shell/stepping.hpp"
 
 namespace lockstep::viz {
-namespace {
-
-/// `text`, ended with an ellipsis so that it is no wider than `wide`.
-std::string cut(const FontMetrics& metrics, Face face, std::string text, float wide) {
-  if (metrics.width(face, text) <= wide) return text;
-  while (!text.empty() && metrics.width(face, text + "\u2026") > wide) {
-    text.pop_back();
-    while (!text.empty() && (static_cast<unsigned char>(text.back()) & 0xC0) == 0x80) text.pop_back();
-  }
-  return text + "\u2026";
-}
-
-/// Goes to the bar's next line unless this one has so much room.
-void make_room(const Ui& ui, float wide) {
-  if (ImGui::GetCursorScreenPos().x + wide > ImGui::GetWindowWidth() - ui.em(0.3F))
-    ImGui::SetCursorScreenPos({ui.em(0.7F), ImGui::GetCursorScreenPos().y + ui.em(1.9F)});
-}
-
-void button(Ui& ui, const char* words, const char* mark, const char* action, const char* hint, bool is_on = false) {
-  const ImVec2 size = ImGui::CalcTextSize(words, nullptr, true);
-  make_room(ui, size.x + 2 * ImGui::GetStyle().FramePadding.x);
-  if (is_on) ImGui::PushStyleColor(ImGuiCol_Button, vec(mixed(ui.look.raised, ui.look.past, 0.45)));
-  if (ImGui::Button(words)) ui.ask(action);
-  if (is_on) ImGui::PopStyleColor();
-  ui.mark(mark);
-  if (ImGui::IsItemHovered()) ImGui::SetTooltip("%s", hint);
-  ImGui::SameLine(0, ui.em(0.3F));
-}
-
-}  // namespace
-
-float draw_top_bar(const Model& model, Ui& ui, const Area& area) {
-  ImDrawList& list = *ImGui::GetWindowDrawList();
-  list.AddRectFilled({area.left, area.top}, {area.right, area.bottom}, packed(ui.look.panel));
-  ImGui::SetCursorScreenPos({area.left + ui.em(0.7F), area.top + ui.em(0.35F)});
-  const bool has_run = model.has_run();
-  ImGui::BeginDisabled(!has_run);
-  button(ui, "\u25C0\u25C0##v", "previous-violation", "cursor.previous-violation", "Previous violation (P)");
-  button(ui, "\u25C0##e", "previous", "cursor.previous", "Previous event (,)");
-  button(ui, model.is_playing ? "Pause##play" : "Play##play", "play", "play.toggle",
-         "Play or pause (Space); [ and ] change the speed", model.is_playing);
-  button(ui, "\u25B6##e", "next", "cursor.next", "Next event (.)");
-  button(ui, "\u25B6\u25B6##v", "next-violation", "cursor.next-violation", "Next violation (N)");
-  ImGui::SameLine(0, ui.em(1.0F));
-  const std::string scale = fmt::format("{}##scale", name_of(model.scale));
-  button(ui, scale.c_str(), "scale", "scale.next", "Time scale: linear, equal steps, gaps squeezed (T)");
-  button(ui, model.own_time ? "own clocks##own" : "true time##own", "own-time", "time.toggle",
-         "True time, or each lane's own clock (O)", model.own_time);
-  button(ui, "details", "details", "details.toggle", "Show or hide every message, command and TTL (M)",
-         model.shows_details);
-  button(ui, "causes", "causes", "causes.toggle", "Causes and consequences of the selected event (C)",
-         model.shows_causes);
-  button(ui, "fit", "fit", "view.fit", "Show the whole run (Home)");
-  if (model.has_run() && !model.shows_details) {
-    const std::vector<char>& is_hidden = model.recording->folding.is_hidden;
-    const std::size_t all = is_hidden.size();
-    const auto hidden =
-        static_cast<std::size_t>(std::count_if(is_hidden.begin(), is_hidden.end(), [](char c) { return c != 0; }));
-    const std::string lanes = model.shows_all_lanes ? "all lanes" : fmt::format("{} of {} lanes", all - hidden, all);
-    if (hidden > 0)
-      button(ui, (lanes + "##lanes").c_str(), "lanes", "lanes.toggle",
-             "Show all lanes, or merge similar ones and hide minor clients (V)",
-             model.shows_all_lanes);
-  }
-  ImGui::EndDisabled();
-  ImGui::SameLine(0, ui.em(0.8F));
-  char text[128] = {};
-  model.filter.copy(text, sizeof text - 1);
-  make_room(ui, ui.em(model.matches ? 16 : 11));
-  ImGui::SetNextItemWidth(ui.em(11));
-  if (ImGui::InputTextWithHint("##filter", "filter: alice granted", text, sizeof text)) ui.ask("filter.set", text);
-  ui.mark("filter");
-  if (ImGui::IsItemHovered() && !ImGui::IsItemActive())
-    ImGui::SetTooltip("Words and fields:  alice lost  client:bob  at:>9.5s\nOr a sequence of events:  grant, then pause > TTL, then write");
-  if (model.matches) {
-    ImGui::SameLine(0, ui.em(0.5F));
-    const bool is_pattern = model.filter.find(',') != std::string::npos || model.filter.find(" then ") != std::string::npos;
-    ui.quiet(fmt::format("{} {}{}", model.match_count, is_pattern ? "time" : "event",
-                         model.match_count == 1 ? "" : "s"));
-  }
-
-  // At the right: what concerns the window.
-  const float right = area.right - ui.em(0.7F);
-  const char* theme = model.theme == Theme::dark ? "light" : "dark";
-  const ImGuiStyle& style = ImGui::GetStyle();
-  const float wide = ui.metrics.width(Face::text, theme) + ui.metrics.width(Face::text, "actions") +
-                     ui.metrics.width(Face::text, "?") + 6 * style.FramePadding.x + ui.em(0.7F);
-  const float files_wide = ui.metrics.width(Face::text, "NewOpenEditWhich TTL?") + 8 * style.FramePadding.x + ui.em(1.9F);
-  ImGui::SameLine(0, ui.em(0.5F));
-  const ImVec2 free = ImGui::GetCursorScreenPos();
-  ImGui::SetCursorScreenPos({std::max(free.x, right - wide - files_wide), free.y});
-  button(ui, "New", "new", "scenario.new", "Build a scenario from nothing (Ctrl+N)");
-  button(ui, "Open", "open", "file.choose", "Open a file, or search the catalogue (Ctrl+O)");
-  button(ui, "Edit", "edit", "editor.toggle", "Change the lock, clients, nodes and faults (E)", model.is_editing);
-  button(ui, "Which TTL?", "choose", "choose.open", "How many jobs a month run twice, and what is the cheapest fix?");
-  ImGui::SameLine(0, ui.em(1));
-  button(ui, "actions", "palette", "palette.toggle", "Search all actions (Ctrl+P)");
-  button(ui, theme, "theme", "theme.toggle", "Dark or light theme (L)");
-  button(ui, "?", "help", "help.toggle", "Keys and gestures (?)", model.help_is_open);
-  ImGui::NewLine();
-  return ImGui::GetItemRectMin().y - area.top + ui.em(2.05F);
-}
 
 void draw_headline(const Model& model, Ui& ui, const Area& area) {
   ImDrawList& list = *ImGui::GetWindowDrawList();
@@ -123,22 +22,21 @@ void draw_headline(const Model& model, Ui& ui, const Area& area) {
   const Scenario& scenario = model.recording->scenario;
   const float left = area.left + ui.em(0.7F), wide = area.width() - ui.em(1.4F);
   const std::string title = model.hides_end()        ? "What comes next?"  // many a title tells how the story ends
-                            : scenario.title.empty() ? scenario.name
-                                                     : scenario.title;
+                                                     : title_of(model);
   const std::string side =
-      model.hides_end() ? fmt::format("{}, seed {}", title_of_lock(scenario.algorithm), run.seed)
+      model.hides_end() ? std::string(title_of_lock(scenario.algorithm))
       : is_cut_short(*model.recording)
           ? fmt::format("truncated at {} s of {} s: too many events",
                         exports::seconds(model.trace().end().ns(), 3), exports::seconds(scenario.duration.count(), 1))
-          : fmt::format("{}{}, {}, seed {}{}", model.real.recording ? "simulated: " : "", scenario.name,
-                        title_of_lock(scenario.algorithm), run.seed, model.odds.empty() ? "" : "; " + model.odds);
+          : fmt::format("{}{}{}", model.real.recording ? "simulated: " : "", title_of_lock(scenario.algorithm),
+                        model.odds.empty() ? "" : "; " + model.odds);
   const bool is_narrow = wide < ui.em(48);
   const float side_wide = is_narrow ? 0 : ui.metrics.width(Face::small, side);
   const auto text = [&](Face face, float x, float y, const std::string& words, Colour colour) {
     list.AddText(ui.fonts.of(face), ui.fonts.size(face), {std::floor(x), std::floor(y)}, packed(colour), words.data(),
                  words.data() + words.size());
   };
-  text(Face::title, left, area.top + ui.em(0.35F), cut(ui.metrics, Face::title, title, wide - side_wide - ui.em(2)),
+  text(Face::title, left, area.top + ui.em(0.35F), cut_to(ui.metrics, Face::title, title, wide - side_wide - ui.em(2)),
        ui.look.ink);
   if (!is_narrow) text(Face::small, area.right - ui.em(0.7F) - side_wide, area.top + ui.em(0.7F), side, ui.look.quiet);
 
@@ -151,7 +49,7 @@ void draw_headline(const Model& model, Ui& ui, const Area& area) {
   // What became of the data, and then how it began.
   const float y = area.top + ui.em(2.05F);
   if (!model.edit_problem.empty()) {
-    text(Face::text, left, y, cut(ui.metrics, Face::text, "This version cannot be run: " + model.edit_problem, wide),
+    text(Face::text, left, y, cut_to(ui.metrics, Face::text, "This version cannot be run: " + model.edit_problem, wide),
          ui.look.danger_text);
     text(Face::text, left, y + ui.em(1.35F), "The timeline shows the last version that ran.", ui.look.quiet);
     return;
@@ -162,39 +60,39 @@ void draw_headline(const Model& model, Ui& ui, const Area& area) {
          !verdict.passed() ? ui.look.danger_text : verdict.is_clean() ? ui.look.good : ui.look.ink);
     return;
   }
+  if (const float from = left + ui.metrics.width(Face::title, title) + ui.em(0.6F), room = left + wide - side_wide - from - ui.em(1);
+      !model.edits.empty() && room > ui.em(5)) {
+    ImGui::SetCursorScreenPos({from, area.top + ui.em(0.6F)});
+    ui.words(cut_to(ui.metrics, Face::text, model.edits, room), Face::text, ui.look.quiet);
+    ui.mark("headline/edits");
+    explain_item(ui, model.edits);
+  }
   if (const analysis::Verdict& verdict = model.recording->verdict; verdict.passed()) {
     if (verdict.is_clean()) text(Face::strong, left, y, "\u2713", ui.look.good);
     const std::string words = model.recording->conclusion + " " + model.recording->scene.service_summary;
-    text(Face::text, left + ui.em(1.4F), y, cut(ui.metrics, Face::text, words, wide - ui.em(1.4F)),
+    text(Face::text, left + ui.em(1.4F), y, cut_to(ui.metrics, Face::text, words, wide - ui.em(1.4F)),
          verdict.is_clean() ? ui.look.good : ui.look.ink);
     text(Face::text, left + ui.em(1.4F), y + ui.em(1.35F),
-         cut(ui.metrics, Face::text, scenario.question, wide - ui.em(1.4F)), ui.look.quiet);
+         cut_to(ui.metrics, Face::text, scenario.question, wide - ui.em(1.4F)), ui.look.quiet);
     return;
   }
   const Violation& told = run.violations[*model.recording->headline];
-  const std::string words = model.recording->conclusion + "  " + plain_words(model, told.text);
+  const std::string& words = model.recording->conclusion;
   const bool data_suffered = harm_of(run.violations) == Harm::data;
   const float size = ui.em(0.42F), mx = left + ui.em(0.45F), my = y + ui.em(0.5F);
   list.AddTriangleFilled({mx, my - size}, {mx + size * 1.1F, my + size * 0.85F}, {mx - size * 1.1F, my + size * 0.85F},
                          packed(ui.look.danger));
-  text(Face::text, left + ui.em(1.4F), y, cut(ui.metrics, Face::text, words, wide - ui.em(1.4F)),
+  text(Face::text, left + ui.em(1.4F), y, cut_to(ui.metrics, Face::text, words, wide - ui.em(1.4F)),
        data_suffered ? ui.look.danger_text : ui.look.ink);
   const std::string reason = plain_words(model, model.recording->reason);
   text(Face::text, left + ui.em(1.4F), y + ui.em(1.35F),
-       cut(ui.metrics, Face::text, reason.empty() ? scenario.question : "How: " + reason + ".", wide - ui.em(1.4F)),
+       cut_to(ui.metrics, Face::text, reason.empty() ? scenario.question : "How: " + reason + ".", wide - ui.em(1.4F)),
        reason.empty() ? ui.look.quiet : ui.look.ink);
   ImGui::SetCursorScreenPos({left, y});
   if (ImGui::InvisibleButton("headline", {std::max(1.0F, wide), ui.em(1.3F)}))
     ui.ask("select.fact", std::to_string(told.fact));
   ui.mark("headline");
-  if (ImGui::IsItemHovered()) {
-    ImGui::BeginTooltip();
-    ui.wrap_at = ui.em(40);
-    ui.words(plain_words(model, told.text));
-    if (!reason.empty()) ui.words("How: " + reason + ".");
-    ui.wrap_at = 0;
-    ImGui::EndTooltip();
-  }
+  explain_item(ui, plain_words(model, told.text) + (reason.empty() ? "" : "\nHow: " + reason + "."));
 }
 
 void draw_bottom_line(const Model& model, Ui& ui, const Area& area) {
@@ -207,14 +105,12 @@ void draw_bottom_line(const Model& model, Ui& ui, const Area& area) {
                  words.data() + words.size());
   };
   std::string right;
-  if (model.has_run() && area.width() > ui.em(50))
-    right = fmt::format("{}x   seed {}   digest {}", model.speed, model.recording->run.seed,
-                        to_hex(model.whole_run()->trace().digest()));
+  if (model.speed != 1) right = fmt::format("{}x", model.speed);
   const float right_wide = ui.metrics.width(Face::small, right);
   text(area.right - right_wide - ui.em(0.7F), right, ui.look.quiet);
   const std::string& running = model.opening.empty() ? model.rerunning : model.opening;
   std::string left = running.empty() ? model.notice : fmt::format("running: {}; Esc stops it", running);
-  if (left.empty() && model.has_run()) {
+  if (left.empty() && model.has_run() && model.shows_more) {
     const auto next = next_event(model);
     left = next ? fmt::format("next: {}, {} {}", time_words(model, model.recording->fact(*next).at),
                               model.recording->fact(*next).process
@@ -224,8 +120,8 @@ void draw_bottom_line(const Model& model, Ui& ui, const Area& area) {
            : model.hides_end() ? "what comes next is hidden"
                                 : "the run ends here";
   }
-  if (left.empty()) left = "Ctrl+P: search all actions";
-  text(area.left + ui.em(0.7F), cut(ui.metrics, Face::small, left, area.width() - right_wide - ui.em(3)),
+  if (left.empty()) left = "Ctrl+P searches all actions and scenarios";
+  text(area.left + ui.em(0.7F), cut_to(ui.metrics, Face::small, left, area.width() - right_wide - ui.em(3)),
        model.notice.empty() && running.empty() ? ui.look.quiet : ui.look.ink);
 }
 

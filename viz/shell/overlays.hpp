@@ -1,4 +1,4 @@
-// What lies around and over the timeline: the bar at the top, the line at the bottom, the help, and what
+// What lies around and over the timeline: the headline, the line at the bottom, the help, and what
 // is shown instead of a run.
 #pragma once
 
@@ -6,8 +6,6 @@
 
 namespace lockstep::viz {
 
-/// Returns the height that it needs: its buttons go on in further lines.
-float draw_top_bar(const Model& model, Ui& ui, const Area& area);
 void draw_headline(const Model& model, Ui& ui, const Area& area);
 void draw_bottom_line(const Model& model, Ui& ui, const Area& area);
 void draw_help(const Model& model, Ui& ui, const ActionList& actions, const Area& window);

@@ -7,6 +7,8 @@
 
 #include "sim/kernel/ascii.hpp"
 #include "sim/scenario/format/lua_file_name.hpp"
+#include "viz/lab/background.hpp"
+#include "viz/shell/controls.hpp"
 
 namespace lockstep::viz {
 namespace {
@@ -116,6 +118,36 @@ void take_offer(Model& model, Ui& ui, const ActionList& actions, const Offer& of
     model.open_palette(offer.action);
 }
 
+/// The rows of a dialog are buttons. Returns the one that was clicked.
+std::optional<std::size_t> draw_dialog_buttons(Model& model, Ui& ui, const std::vector<Offer>& rows) {
+  std::optional<std::size_t> clicked;
+  ImGui::Dummy({1, ui.em(0.3F)});
+  ImGui::PushStyleColor(ImGuiCol_Button, vec(mixed(ui.look.raised, ui.look.past, 0.45)));
+  for (std::size_t i = 0; i < rows.size(); ++i) {
+    if (button(ui, "palette/" + (rows[i].argument.empty() ? rows[i].action : rows[i].label), rows[i].label)) clicked = i;
+    beside(ui, i + 1 < rows.size() ? rows[i + 1].label : "Cancel");
+  }
+  ImGui::PopStyleColor();
+  if (button(ui, "palette/cancel", "Cancel")) model.palette_is_open = false;
+  return clicked;
+}
+
+void draw_file_choices(Model& model, Ui& ui) {
+  if (chip(ui, "palette/catalogue", "Catalogue", !model.palette_lists_files)) model.palette_lists_files = false;
+  ImGui::SameLine();
+  if (has_threads && chip(ui, "palette/files", "Files", model.palette_lists_files)) model.palette_lists_files = true;
+  if (!has_threads && button(ui, "palette/upload", "Upload a file\u2026")) {
+    model.host_request = "upload";
+    model.palette_is_open = false;
+  }
+  ImGui::SameLine();
+  if (button(ui, "palette/new", "New scenario")) {
+    model.palette_is_open = false;
+    ui.ask("scenario.new");
+  }
+  if (model.palette_lists_files) ui.quiet("Files in " + model.folder + ", and the catalogue");
+}
+
 }  // namespace
 
 std::vector<Offer> file_offers(const Model& model) {
@@ -147,15 +179,18 @@ void ask_where_to_save(Model& model, std::string proposal) {
 void choose_file(Model& model, const std::string& folder) {
   model.wishes.push_back({.kind = Wish::Action::list_folder, .argument = folder.empty() ? model.folder : folder});
   model.open_palette("file.open");
+  model.palette_lists_files = model.palette_lists_files || !folder.empty();
 }
 
-void draw_palette(Model& model, Ui& ui, const ActionList& actions, const Area& window) {
+void draw_palette(Model& model, Ui& ui, const ActionList& actions, const Area& window, Gallery& gallery) {
   if (!model.palette_is_open) return;
   const Action* asking = actions.find(model.palette_action);
-  const bool has_list = (asking == nullptr || asking->offers) && model.palette_action != "lab.save";
-  const float wide = std::min(ui.em(46), window.width() - ui.em(2));
+  const bool opens = model.palette_action == "file.open", asks_to_discard = model.palette_action == "scenario.new";
+  const bool is_dialog = asks_to_discard || model.palette_action == "lab.save";
+  const bool has_list = (asking == nullptr || asking->offers) && !is_dialog;
+  const float wide = std::min(ui.em(opens ? 66 : is_dialog ? 28 : 46), window.width() - ui.em(2));
   ImGui::SetNextWindowPos({window.left + (window.width() - wide) / 2, window.top + ui.em(4)});
-  ImGui::SetNextWindowSize({wide, std::min(ui.em(has_list ? 28 : 7), window.height() - ui.em(6))});
+  ImGui::SetNextWindowSize({wide, is_dialog ? 0 : std::min(ui.em(opens ? 42 : has_list ? 28 : 7), window.height() - ui.em(6))});
   ImGui::PushStyleVar(ImGuiStyleVar_WindowBorderSize, 1);
   ImGui::PushStyleColor(ImGuiCol_Border, vec(ui.look.quiet));
   ImGui::Begin("##palette", nullptr,
@@ -164,35 +199,42 @@ void draw_palette(Model& model, Ui& ui, const ActionList& actions, const Area& w
   ImGui::PopStyleColor();
   ImGui::PopStyleVar();
   if (asking != nullptr) ui.words(asking->title, Face::strong, ui.look.ink);
-  if (model.palette_action == "file.open") {
-    ui.quiet("Files in " + model.folder + ", and the catalogue");
-    if (model.has_unsaved_edits) ui.words("Your unsaved edits will be lost.", Face::small, ui.look.danger_text);
-  }
-  if (model.palette_action == "lab.save") ui.quiet("In " + model.folder);
+  if (opens) draw_file_choices(model, ui);
+  if (asks_to_discard) ui.words("The open scenario has edits that are not saved.");
+  if (model.palette_action == "lab.save" && has_threads) ui.quiet("In " + model.folder);
   std::array<char, 1024> text{};
   model.palette_text.copy(text.data(), text.size() - 1);
   const auto use = static_cast<int>(model.palette_uses);
   int& focused_use = *ImGui::GetStateStorage()->GetIntRef(ImGui::GetID("focused"), -1);
-  if (std::exchange(focused_use, use) != use) ImGui::SetKeyboardFocusHere();
+  if (std::exchange(focused_use, use) != use && !asks_to_discard) ImGui::SetKeyboardFocusHere();
   const std::string hint = asking == nullptr ? "search actions and scenarios"
                            : has_list        ? "search"
                                              : asking->argument_hint;
   ImGui::SetNextItemWidth(-1);
-  const bool is_entered = ImGui::InputTextWithHint(("##text" + std::to_string(use)).c_str(), hint.c_str(), text.data(),
+  const bool is_entered = asks_to_discard ? compat::is_pressed(Key::enter, false) : ImGui::InputTextWithHint(("##text" + std::to_string(use)).c_str(), hint.c_str(), text.data(),
                                                    text.size(), ImGuiInputTextFlags_EnterReturnsTrue);
-  ui.mark("palette/text");
+  if (!asks_to_discard) ui.mark("palette/text");
   const bool is_changed = model.palette_text != text.data();
   if (is_changed) model.palette_row = 0;
   model.palette_text = text.data();
 
   const std::vector<Offer> rows = palette_rows(model, actions, asking);
-  ImGui::BeginChild("##list");
-  if (is_changed || ImGui::IsWindowAppearing()) ImGui::SetScrollY(0);
-  const std::optional<std::size_t> clicked = draw_palette_rows(model, ui, rows);
-  if (rows.empty()) ui.quiet(asking == nullptr ? "No matching action or scenario." : "Enter confirms, Esc cancels.");
-  ImGui::EndChild();
+  std::optional<std::size_t> clicked;
+  const bool shows_gallery = opens && !model.palette_lists_files && model.palette_text.empty();
+  if (is_dialog) {
+    clicked = draw_dialog_buttons(model, ui, rows);
+  } else if (!shows_gallery) {
+    ImGui::BeginChild("##list");
+    if (is_changed || ImGui::IsWindowAppearing()) ImGui::SetScrollY(0);
+    clicked = draw_palette_rows(model, ui, rows);
+    if (rows.empty()) ui.quiet(asking == nullptr ? "No matching action or scenario." : "Enter confirms, Esc cancels.");
+    ImGui::EndChild();
+  } else if (const std::optional<std::string> file = gallery.draw(model, ui)) {
+    take_offer(model, ui, actions, {.action = "file.open", .argument = *file});
+  }
   if (is_click_beside_palette(ui)) model.palette_is_open = false;
   ImGui::End();
+  if (shows_gallery) return;
   if (clicked || (is_entered && !rows.empty()))
     take_offer(model, ui, actions, rows[clicked.value_or(model.palette_row)]);
   else if (is_entered && asking != nullptr)

@@ -4,11 +4,12 @@
 #include <string>
 #include <vector>
 
+#include "viz/shell/gallery.hpp"
 #include "viz/shell/panel.hpp"
 
 namespace lockstep::viz {
 
-void draw_palette(Model& model, Ui& ui, const ActionList& actions, const Area& window);
+void draw_palette(Model& model, Ui& ui, const ActionList& actions, const Area& window, Gallery& gallery);
 
 /// The files and folders of the chooser's folder, then the catalogue.
 std::vector<Offer> file_offers(const Model& model);

@@ -6,6 +6,7 @@
 #include <cstdlib>
 
 #include "sim/analysis/index/wording.hpp"
+#include "viz/lab/background.hpp"
 #include "viz/shell/actions.hpp"
 #include "viz/shell/palette.hpp"
 #include "viz/shell/stepping.hpp"
@@ -289,7 +290,7 @@ void add_cursor(ActionList& list) {
             "",
             [](Model& m, const std::string&) {
               m.is_playing = m.has_run() && !m.is_playing;
-              if (m.is_playing && m.cursor.at >= m.recording->trace().end()) m.set_cursor(TrueTime());
+              if (m.is_playing && m.cursor.at.ns() >= (m.is_presenting ? m.recording->scene.last_act : m.recording->trace().end().ns())) m.set_cursor(TrueTime());
             },
             ""});
   list.add({"play.slower",
@@ -362,6 +363,7 @@ void add_looks(ActionList& list) {
             "",
             [](Model& m, const std::string&) { m.shows_panels = !m.shows_panels; },
             ""});
+  list.add({"more.toggle", "Show or hide further tabs and tools", {}, "", [](Model& m, const std::string&) { m.shows_more = !m.shows_more; }, ""});
   list.add({"theme.toggle",
             "Dark or light theme",
             {"L"},
@@ -446,6 +448,10 @@ void add_files(ActionList& list) {
             ""});
   list.add({"export.png", "Save the window as a PNG", {"Ctrl+E"}, "", wish(Wish::Action::save_png), "[FILE]"});
   list.add({"export.svg", "Save the timeline as an SVG", {"Ctrl+Shift+E"}, "", wish(Wish::Action::save_svg), "[FILE]"});
+  if (!has_threads) {
+    list.add({"file.upload", "Open a file of this computer", {}, "", [](Model& m, const std::string&) { m.host_request = "upload"; }, ""});
+    list.add({"site.home", "Go to the start page", {}, "", [](Model& m, const std::string&) { m.host_request = "home"; }, ""});
+  }
   list.add({"quit", "Quit", {"Ctrl+Q"}, "", wish(Wish::Action::quit), ""});
 }
 

@@ -7,6 +7,7 @@
 
 #include "sim/analysis/index/wording.hpp"
 #include "sim/services/list/words.hpp"
+#include "viz/shell/controls.hpp"
 #include "viz/shell/draw_sheet.hpp"
 
 namespace lockstep::viz {
@@ -141,7 +142,7 @@ void TimelineView::take_pointer(const Model& model, Ui& ui) {
         }
         const bool is_chosen = model.lane && *model.lane == process;
         ui.ask("select.lane", is_chosen ? "" : std::string(model.trace().name_of(process)));
-      } else if (under->kind != Hit::Target::strip) {
+      } else if (under->kind != Hit::Target::strip && under->kind != Hit::Target::undrawn) {
         ui.ask("select.fact", std::to_string(under->fact));
       }
     }
@@ -192,7 +193,7 @@ void TimelineView::explain(const Model& model, Ui& ui, const Hit& hit) const {
   const Recording& recording = *model.recording;
   ImGui::PushStyleVar(ImGuiStyleVar_WindowPadding, {ui.em(0.6F), ui.em(0.5F)});
   ImGui::BeginTooltip();
-  ui.wrap_at = ui.em(26);
+  ui.wrap_at = tooltip_width(ui);
   switch (hit.kind) {
     case Hit::Target::flag:
       ui.words(plain_words(model, recording.run.violations[hit.index].text), Face::text, ui.look.danger_text);
@@ -214,6 +215,10 @@ void TimelineView::explain(const Model& model, Ui& ui, const Hit& hit) const {
                            model.trace().name_of(recording.scene.strips[hit.index].lock)));
       ui.quiet("hatched: too many holders");
       break;
+    case Hit::Target::undrawn:
+      ui.words("So many messages are sent here and have no arrow.");
+      ui.quiet("zoom in, and press M and V to see them");
+      break;
     case Hit::Target::fault:
       ui.words(recording.scene.fault_words[hit.index]);
       break;
@@ -222,8 +227,11 @@ void TimelineView::explain(const Model& model, Ui& ui, const Hit& hit) const {
       ui.words(fmt::format("{} {}", fact.process ? model.trace().name_of(fact.process) : "",
                            recording.narrator.phrase(hit.fact)));
       ui.quiet(fmt::format("{}, event {}", time_words(model, fact.at), hit.fact));
+      std::size_t count = 0;
       for (const Violation& violation : recording.run.violations)
-        if (violation.fact == hit.fact) ui.words(plain_words(model, violation.text), Face::small, ui.look.danger_text);
+        if (violation.fact == hit.fact && ++count <= 2)
+          ui.words(plain_words(model, violation.text), Face::small, ui.look.danger_text);
+      if (count > 2) ui.quiet(fmt::format("and {} more violations", count - 2));
       break;
     }
   }

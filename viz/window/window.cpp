@@ -5,6 +5,7 @@
 #include <backends/imgui_impl_opengl3.h>
 
 #include <algorithm>
+#include <array>
 #include <chrono>
 #include <cmath>
 #include <cstdlib>
@@ -111,10 +112,11 @@ class Window {
       app.model.catalogue = options_.catalogue;
       app.model.real = options_.real;
       app.model.course = options_.course;
+      app.model.is_presenting = options_.presents;
       session.keep_state_in(state_folder().string());
       if (options_.shows_course) session.open_course("");
       if (!options_.view.empty()) session.open(options_.view);
-      if (!options_.shows_course && !options_.shows_choose && !options_.real.recording && is_first_visit())
+      if (!options_.shows_course && !options_.shows_choose && !options_.presents && !options_.real.recording && is_first_visit())
         app.perform("tour.start");
       if (!options_.scenario.empty()) session.open(options_.scenario);
       app.model.shows_choose |= options_.shows_choose;
@@ -147,6 +149,25 @@ class Window {
     glfwShowWindow(window_);
   }
 
+  void toggle_full_screen() {
+    auto& [left, top, width, height] = windowed_;
+    if (glfwGetWindowMonitor(window_) != nullptr) return glfwSetWindowMonitor(window_, nullptr, left, top, width, height, 0);
+    glfwGetWindowPos(window_, &left, &top);
+    glfwGetWindowSize(window_, &width, &height);
+    // The screen that has the window's middle: for a lecturer, the projector.
+    int count = 0;
+    GLFWmonitor** const screens = glfwGetMonitors(&count);
+    for (int i = 0; i < count; ++i) {
+      int x = 0, y = 0;
+      glfwGetMonitorPos(screens[i], &x, &y);
+      const GLFWvidmode* const mode = glfwGetVideoMode(screens[i]);
+      x = left + width / 2 - x;
+      y = top + height / 2 - y;
+      if (mode != nullptr && x >= 0 && y >= 0 && x < mode->width && y < mode->height)
+        return glfwSetWindowMonitor(window_, screens[i], 0, 0, mode->width, mode->height, mode->refreshRate);
+    }
+  }
+
   static int no_window() {
     std::cerr << "lockstep-viz: cannot open a window. Without a display, use: lockstep-viz --screenshot OUT.png "
                  "SCENARIO\n";
@@ -170,6 +191,7 @@ class Window {
       if (app.is_moving()) frames_left = frames_after_event;
       const bool was_busy = session.is_busy();
       session.work();
+      if (std::exchange(app.model.host_request, "") == "full-screen") toggle_full_screen();
       if (was_busy || session.is_busy()) frames_left = std::max(frames_left, 1);
       if (glfwGetWindowAttrib(window_, GLFW_ICONIFIED) != 0) continue;
       const double now = glfwGetTime();
@@ -214,6 +236,7 @@ class Window {
   App* app_ = nullptr;
   Errands* session_ = nullptr;
   Colour ground_;
+  std::array<int, 4> windowed_{};  ///< its place and size before it filled the screen
   std::string on_screen_;  ///< frame_bytes() the frame that is shown; empty when the window has lost it
 };
 

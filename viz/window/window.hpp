@@ -18,6 +18,7 @@ struct WindowOptions {
   std::string course;     ///< its folder
   bool shows_course = false;
   bool shows_choose = false;
+  bool presents = false;
   std::optional<float> scale;  ///< instead of what the screen says
   RealRun real;
   Theme theme = Theme::dark;

@@ -12,8 +12,7 @@ std::optional<Theme> theme_named(std::string_view name) {
   return std::nullopt;
 }
 
-// Clients are from the set of Okabe and Ito, moved so that neighbours differ in lightness too: to eyes without green
-// receptors green and pink are both grey.
+// To eyes without red or green receptors, orange, amber and olive look like red. So clients are bluish or much lighter.
 Look::Look(Theme chosen) : theme(chosen) {
   if (chosen == Theme::dark) {
     ground = Colour(0x15181D);
@@ -25,14 +24,14 @@ Look::Look(Theme chosen) : theme(chosen) {
     quiet = Colour(0xA7AEB8);
     faint = Colour(0x6B737E);
     accent = Colour(0xF0F3F7);
-    danger = Colour(0xF0702A);
-    danger_text = Colour(0xFF8F52);
+    danger = Colour(0xF0402F);
+    danger_text = Colour(0xFF7F70);
     good = Colour(0x4CC38A);
     fault = Colour(0xB9A7E6);
     past = Colour(0x56B4E9);
-    future = Colour(0xE69F00);
-    clients = {Colour(0x56B4E9), Colour(0xE69F00), Colour(0x22A87F),
-               Colour(0xEFB2D6), Colour(0x7C88F7), Colour(0xF0E442)};
+    future = Colour(0xF5E663);
+    clients = {Colour(0x56B4E9), Colour(0xF5E663), Colour(0x3FD9B0),
+               Colour(0xF7B8E0), Colour(0x7C88F7), Colour(0xE6EAF0)};
   } else if (chosen == Theme::print) {
     ground = panel = stripe = Colour(0xFFFFFF);
     raised = Colour(0xE4E4E4);
@@ -52,14 +51,14 @@ Look::Look(Theme chosen) : theme(chosen) {
     quiet = Colour(0x565E69);
     faint = Colour(0x949BA5);
     accent = Colour(0x101418);
-    danger = Colour(0xD55E00);
-    danger_text = Colour(0xB84E00);
+    danger = Colour(0xD92B1C);
+    danger_text = Colour(0xC02214);
     good = Colour(0x107A55);
     fault = Colour(0x6D55B5);
     past = Colour(0x0072B2);
-    future = Colour(0xB87700);
-    clients = {Colour(0x0072B2), Colour(0xC98500), Colour(0x006E4E),
-               Colour(0xC0629B), Colour(0x3B46A8), Colour(0x8A7E00)};
+    future = Colour(0x0E9A85);
+    clients = {Colour(0x0072B2), Colour(0x19B39B), Colour(0xD08BE0),
+               Colour(0x2B2F8F), Colour(0xC9B400), Colour(0x5FB0F0)};
   }
 }
 

@@ -1,5 +1,5 @@
-// One meaning per colour, chosen once for each theme: clients in the set of Okabe and Ito (2008), danger in its
-// vermilion and always hatched or with a sign as well, everything else in greys. On paper all is grey.
+// One meaning per colour, chosen once for each theme: danger is red, which no client's colour resembles, and always
+// hatched or with a sign as well, everything else in greys. On paper all is grey.
 #pragma once
 
 #include <array>
@@ -39,6 +39,10 @@ struct Look {
 
   /// The colour of the n-th client.
   Colour client(std::size_t n) const { return clients[n % clients.size()]; }
+  /// Black or white, whichever can be read on it.
+  static Colour ink_on(Colour colour) {
+    return Colour(299 * colour.red + 587 * colour.green + 114 * colour.blue > 125'000 ? 0x101418 : 0xFFFFFF);
+  }
   /// For a bar with text on it: the colour, as near to the ground as that takes.
   Colour fill(Colour colour) const { return mixed(ground, colour, theme == Theme::dark ? 0.42 : 0.28); }
 };

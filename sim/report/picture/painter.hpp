@@ -30,7 +30,7 @@ class Painter {
   void paint_range();
   void paint_overview();
   /// Whether there was room for it.
-  bool tick(double position, const std::string& words, float& free_from);
+  bool tick(std::int64_t time, std::int64_t step, float& free_from);
   void paint_breaks();
   // strips.cpp
   void paint_strips();
@@ -70,6 +70,7 @@ class Painter {
   bool is_between_shown_lanes(const Arrow& arrow) const;
   void paint_arrow(const Arrow& arrow, double strength, bool has_label);
   std::string arrow_words(const Arrow& arrow) const;
+  void paint_undrawn();
   void paint_rounds();
   // callouts.cpp
   void paint_callouts();

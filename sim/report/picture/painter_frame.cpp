@@ -60,9 +60,12 @@ void Painter::paint_ground() {
   sheet_.unclip();
 }
 
-/// A line and its time, where there is room for both.
-bool Painter::tick(double position, const std::string& words, float& free_from) {
-  const float at = x_of(position), wide = width(Face::small, words);
+/// A line and its time, where there is room for both. The time is cut to the decimals of `step`, and the line follows.
+bool Painter::tick(std::int64_t time, std::int64_t step, float& free_from) {
+  std::int64_t unit = 1'000'000'000;
+  while (step % unit != 0) unit /= 10;
+  const std::string words = tick_words(time, step);
+  const float at = x(time / unit * unit), wide = width(Face::small, words);
   const float left = std::max(at - wide / 2, layout_.plot.left + em(0.2F));
   if (at < layout_.plot.left - 1 || left < free_from || left + wide > layout_.plot.right) return false;
   sheet_.line({at, layout_.strips.bottom}, {at, layout_.plot.bottom}, look_.hairline.faded(0.55));
@@ -93,7 +96,7 @@ void Painter::paint_ruler() {
       const double now = in_.axis.time(position);
       const double around = in_.axis.time(position + static_cast<double>(stride)) - now;
       const std::int64_t step = std::min<std::int64_t>(1'000'000, round_step(std::max(1000.0, around / 20)));
-      tick(position, tick_words(std::llround(now), step), free_from);
+      tick(std::llround(now), step, free_from);
     }
     return;
   }
@@ -112,13 +115,12 @@ void Painter::paint_ruler() {
       const std::int64_t at = std::llround(t0) / fine * fine;
       std::int64_t decimals = fine;  // as many as it takes
       while (decimals < 1'000'000'000 && at % (decimals * 10) == 0) decimals *= 10;
-      if (tick(from, tick_words(at, decimals), free_from)) told = at;
+      if (tick(at, decimals, free_from)) told = at;
     }
     const auto n0 = static_cast<std::int64_t>(std::ceil(t0 / static_cast<double>(step)));
     const auto n1 = static_cast<std::int64_t>(std::floor(t1 / static_cast<double>(step)));
     for (std::int64_t n = n0; n <= n1 && n - n0 < 400; ++n)
-      if (tick(in_.axis.position(static_cast<double>(n * step)), tick_words(n * step, step), free_from))
-        told = n * step;
+      if (tick(n * step, step, free_from)) told = n * step;
   };
   for (const Axis::Break& gap : in_.axis.breaks()) {
     if (gap.end <= first) continue;
@@ -189,6 +191,11 @@ std::string Painter::lane_name(std::size_t lane) const {
 std::string Painter::role_words(std::size_t number) const {
   const Lane& lane = scene_.lanes[number];
   if (in_.folding != nullptr && in_.folding->stands_for[number] > 1) return "all alike";
+  for (const Item& item : lane.conditions.items())
+    if (const exports::Condition& condition = in_.recording.story.conditions[item.ref];
+        condition.kind == exports::Condition::Trouble::crashed && in_.cursor && condition.span.begin <= *in_.cursor &&
+        (*in_.cursor < condition.span.end || condition.lasts))
+      return "down";
   if (lane.roles.empty()) {
     const bool is_node = lane.role == Role::node;
     const std::string_view what =

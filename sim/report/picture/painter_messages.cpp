@@ -47,10 +47,8 @@ void Painter::paint_arrow(const Arrow& arrow, double seen, bool has_label) {
   const float thick = is_chosen ? em(0.16F) : em(0.085F);
   // Nobody knows when it would have arrived: as soon as most do.
   if (is_lost && !in_.details) end.x = std::min(end.x, x(clock_of(from), arrow.sent + scene_.typical_flight));
-  if (is_lost || arrow.is_under_way) {  // it ends on its way
-    const float part = is_lost ? 0.55F : 0.8F;
-    end = {start.x + std::max(em(0.5F), (end.x - start.x) * part), start.y + (end.y - start.y) * part};
-  }
+  if (is_lost || arrow.is_under_way) end.x = std::max(end.x, start.x + em(0.5F));
+  out_.drawn.push_back(static_cast<std::uint32_t>(&arrow - scene_.arrows.data()));
   const float dx = end.x - start.x, dy = end.y - start.y;
   const float length = std::max(1.0F, std::sqrt(dx * dx + dy * dy));
 
@@ -63,6 +61,10 @@ void Painter::paint_arrow(const Arrow& arrow, double seen, bool has_label) {
     const float r = em(0.2F);
     sheet_.line({knee.x - r, knee.y - r}, {knee.x + r, knee.y + r}, look_.fault.faded(seen), thick);
     sheet_.line({knee.x - r, knee.y + r}, {knee.x + r, knee.y - r}, look_.fault.faded(seen), thick);
+  } else if (is_lost || arrow.is_under_way) {  // pale where it never was
+    const Point reached{start.x + dx * 0.55F, start.y + dy * 0.55F};
+    sheet_.line(start, reached, colour, thick);
+    sheet_.line(reached, end, colour.faded(0.35), thick);
   } else if (trip.is_reply && trip.outcome == Outcome::no) {
     use(Sign::refusal);
     if (dashes_)
@@ -80,7 +82,7 @@ void Painter::paint_arrow(const Arrow& arrow, double seen, bool has_label) {
     const float r = em(0.32F);
     sheet_.line({end.x - r, end.y - r}, {end.x + r, end.y + r}, look_.danger.faded(seen), em(0.14F));
     sheet_.line({end.x - r, end.y + r}, {end.x + r, end.y - r}, look_.danger.faded(seen), em(0.14F));
-  } else {
+  } else if (!arrow.is_under_way) {
     const float head = em(0.42F), ux = dx / length, uy = dy / length;
     const Point tip[3] = {end,
                           {end.x - ux * head - uy * head * 0.42F, end.y - uy * head + ux * head * 0.42F},
@@ -242,6 +244,40 @@ void Painter::paint_selected_messages(std::size_t first, std::size_t last) {
     paint_arrow(arrow, 1, false);
     ++drawn;
   }
+}
+
+/// How many messages have no arrow, under the time at which they were sent.
+void Painter::paint_undrawn() {
+  const Area& row = layout_.undrawn;
+  std::vector<std::uint32_t>& drawn = out_.drawn;
+  std::sort(drawn.begin(), drawn.end());
+  drawn.erase(std::unique(drawn.begin(), drawn.end()), drawn.end());
+  const auto first_from = [this](float px) {
+    const double time = in_.axis.time(position_at(px));
+    const auto found = std::partition_point(scene_.arrows.begin(), scene_.arrows.end(),
+                                            [time](const Arrow& arrow) { return static_cast<double>(arrow.sent) < time; });
+    return static_cast<std::uint32_t>(found - scene_.arrows.begin());
+  };
+  const auto is_drawn = [&drawn](std::uint32_t arrow) { return std::binary_search(drawn.begin(), drawn.end(), arrow); };
+  const int columns = std::max(1, static_cast<int>(row.width() / em(4)));
+  const float wide = row.width() / static_cast<float>(columns);
+  sheet_.text({em(0.7F), row.top + em(0.2F)}, "not drawn", Face::small, look_.quiet);
+  for (int column = 0; column < columns; ++column) {
+    const float left = row.left + wide * static_cast<float>(column);
+    std::uint32_t first = first_from(left), last = first_from(row.left + wide * static_cast<float>(column + 1));
+    const auto count = last - first - (std::lower_bound(drawn.begin(), drawn.end(), last) -
+                                       std::lower_bound(drawn.begin(), drawn.end(), first));
+    if (count == 0) continue;
+    while (is_drawn(first)) ++first;
+    while (is_drawn(last - 1)) --last;
+    const float from = x(scene_.arrows[first].sent), to = std::max(from + 2, x(scene_.arrows[last - 1].sent));
+    const std::string words = fmt::format("+{}", count);
+    const float text = width(Face::small, words);
+    sheet_.fill({from, row.top, to, row.top + em(0.18F)}, look_.faint);
+    sheet_.text({std::max(left, std::min((from + to - text) / 2, left + wide - text - em(0.4F))), row.top + em(0.25F)}, words,
+                Face::small, look_.quiet);
+  }
+  hit({0, row.top, row.right, row.bottom}, Hit::Target::undrawn, 0);
 }
 
 void Painter::paint_rounds() {

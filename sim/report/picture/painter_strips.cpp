@@ -35,7 +35,7 @@ void Painter::paint_strip(const Strip& strip, const Area& area) {
         use(Sign::holder);
         bars.push_back(bar);
         const std::string who(name(hold.client));
-        if (!label_bar(bar, {who}, Face::strong, look_.ground, colour))
+        if (!label_bar(bar, {who}, Face::strong, Look::ink_on(colour), colour))
           beside.push_back({{x1 + em(0.35F), middle - em(0.5F)}, who, look_.ink.faded(strength(item.fact))});
         hit(bar, Hit::Target::fact, item.fact);
       },

@@ -78,6 +78,13 @@ void Sheet::text(Point at, std::string_view words, Face face, Colour colour) {
   letters_ += words;
 }
 
+void Sheet::fitted_text(const Area& box, std::string_view words, Face face, Colour colour) {
+  if (words.empty()) return;
+  text({box.left, box.top}, words, face, colour);
+  primitives_.back().area = box;
+  primitives_.back().size = box.height();
+}
+
 void Sheet::add(const Sheet& other, Point by) {
   for (Primitive primitive : other.primitives_) {
     primitive.area = {primitive.area.left + by.x, primitive.area.top + by.y, primitive.area.right + by.x,

@@ -36,7 +36,8 @@ struct Primitive {
   Face face = Face::text;
   Colour colour;
   Area area;                ///< line: from (left, top) to (right, bottom); disc and ring: (left, top) is the middle
-  float size = 0;           ///< thickness; disc: radius; hatch: distance of its lines; fill and frame: corner radius
+  float size = 0;           ///< thickness; disc: radius; hatch: distance of its lines; fill and frame: corner radius;
+                            ///< text: its height if it is fitted to the area, else 0
   float thickness = 1;      ///< frame, ring, hatch
   std::uint32_t first = 0;  ///< into the pool of points or of letters
   std::uint32_t count = 0;
@@ -58,6 +59,8 @@ class Sheet {
   void hatch(const Area& area, Colour colour, float distance, float thickness = 1);
   /// `at`: the upper left corner.
   void text(Point at, std::string_view words, Face face, Colour colour);
+  /// Letters of any size, which fill `box`.
+  void fitted_text(const Area& box, std::string_view words, Face face, Colour colour);
   /// All of another sheet, moved by `by`.
   void add(const Sheet& other, Point by);
   /// Until `unclip`, nothing is drawn outside.

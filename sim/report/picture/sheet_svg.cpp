@@ -103,11 +103,12 @@ std::string svg_of(const Sheet& sheet, float width, float height, const FontMetr
       }
       case Primitive::Shape::text: {
         // The upper left corner becomes the base line.
-        const float high = metrics.height(p.face);
+        const bool is_fitted = p.size > 0;
+        const float high = is_fitted ? p.size : metrics.height(p.face);
         out +=
             fmt::format("<text x=\"{}\" y=\"{}\" textLength=\"{}\" lengthAdjust=\"spacingAndGlyphs\" {} {}>{}</text>\n",
-                        number(a.left), number(a.top + high * 0.8F), number(metrics.width(p.face, sheet.words_of(p))),
-                        font(p.face, metrics.font_size(p.face)), paint("fill", p.colour), xml_text(sheet.words_of(p)));
+                        number(a.left), number(a.top + high * 0.8F), number(is_fitted ? a.width() : metrics.width(p.face, sheet.words_of(p))),
+                        font(p.face, is_fitted ? high * 0.83F : metrics.font_size(p.face)), paint("fill", p.colour), xml_text(sheet.words_of(p)));
         break;
       }
       case Primitive::Shape::clip: {

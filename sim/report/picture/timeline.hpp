@@ -63,7 +63,7 @@ inline constexpr std::size_t strips_max = 4;
 
 /// Where something can be pointed at.
 struct Hit {
-  enum class Target : std::uint8_t { fact, lane, flag, strip, fault };
+  enum class Target : std::uint8_t { fact, lane, flag, strip, fault, undrawn };
   Area area;
   Target kind{};
   std::uint32_t fact = 0;   ///< what a click selects; lane: unused
@@ -92,6 +92,7 @@ struct Layout {
   std::vector<LaneBox> boxes;  ///< by lane, scrolled
   float lanes_height = 0;      ///< of all lanes together
   float lanes_wanted = 0;      ///< the same, had they the room that they would like
+  Area undrawn;                ///< counts the messages without an arrow; above the overview, if there is one
 };
 
 Layout lay_out(const TimelineInput& input);
@@ -101,6 +102,7 @@ struct TimelinePicture {
   Layout layout;
   std::vector<Hit> hits;  ///< the later ones lie on top
   Signs signs;            ///< what there is to explain
+  std::vector<std::uint32_t> drawn;  ///< indexes into Scene::arrows
 };
 
 TimelinePicture paint_timeline(const TimelineInput& input);

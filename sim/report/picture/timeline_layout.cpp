@@ -7,7 +7,7 @@ namespace lockstep::picture {
 namespace {
 
 /// How much taller than wanted lanes become where there is room to spare.
-constexpr float server_scale_max = 1.7F, client_scale_max = 4.5F;
+constexpr float scale_max = 1.7F;
 
 /// Wanted heights in em.
 struct Wish {
@@ -91,11 +91,12 @@ Layout lay_out(const TimelineInput& input) {
   layout.strips = {names, strips_top, width, y};
   const float bottom = input.overview ? std::max(y + em, height - 2.6F * em) : height;
   layout.overview = {names, bottom, width, input.overview ? height : bottom};
-  layout.lanes = {names, y, width, bottom};
+  layout.undrawn = {names, input.overview ? std::max(y + em, bottom - 1.2F * em) : bottom, width, bottom};
+  layout.lanes = {names, y, width, layout.undrawn.top};
   layout.names = {0, 0, names, height};
-  layout.plot = {names, 0, width, bottom};
+  layout.plot = {names, 0, width, layout.undrawn.top};
 
-  float wanted = 0, least = 0, clients = 0;
+  float wanted = 0, least = 0;
   for (std::size_t i = 0; i < scene.lanes.size(); ++i) {
     if (input.is_hidden(i)) continue;
     const Lane& lane = scene.lanes[i];
@@ -103,17 +104,12 @@ Layout lay_out(const TimelineInput& input) {
     const float tall = (static_cast<float>(input.rows_of(lane)) * wish.row + wish.rest) * em;
     wanted += tall;
     least += 1.5F * em;
-    if (lane.role == Role::client) clients += tall;
   }
   layout.lanes_wanted = wanted;
   // Room to spare makes lanes taller, so that arrows are less steep; too little makes them flat, then they scroll.
   const float room = layout.lanes.height();
-  // Arrows leave at the top of a client's lane: room beneath it is theirs, room in a server's lane is nobody's.
-  const float scale =
-      wanted <= 0 ? 1 : std::clamp(room / wanted, least > 0 ? std::min(1.0F, least / wanted) : 1, server_scale_max);
-  const float rest = room - (wanted - clients) * scale;
-  const float client_scale = clients <= 0 || input.from_afar ? scale : std::clamp(rest / clients, scale, client_scale_max);
-  layout.lanes_height = (wanted - clients) * scale + clients * client_scale;
+  const float scale = wanted <= 0 ? 1 : std::clamp(room / wanted, least > 0 ? std::min(1.0F, least / wanted) : 1, scale_max);
+  layout.lanes_height = wanted * scale;
   const float shift = std::clamp(input.scroll, 0.0F, std::max(0.0F, layout.lanes_height - room));
   float top = layout.lanes.top - shift;
   for (std::size_t i = 0; i < scene.lanes.size(); ++i) {
@@ -124,7 +120,7 @@ Layout lay_out(const TimelineInput& input) {
     }
     const Wish wish = wish_of(lane.role, input.from_afar);
     const auto rows = static_cast<float>(input.rows_of(lane));
-    const float tall = (rows * wish.row + wish.rest) * em * (lane.role == Role::client ? client_scale : scale);
+    const float tall = (rows * wish.row + wish.rest) * em * scale;
     LaneBox box;
     box.top = top;
     box.bottom = top + tall;

@@ -130,7 +130,7 @@ class LessonReader {
     if (at.is_object()) lesson_.scenario["title"] = lesson_.title;
     const std::optional<Scenario> scenario = scenario_of(lesson_.scenario, "/scenario");
     if (!scenario) return;
-    lesson_.walkthrough = std::make_shared<Walkthrough>(walkthrough_of(*picture::record(*scenario)));
+    lesson_.walkthrough = std::make_shared<Walkthrough>(picture::record(*scenario), stage::Telling::scripted);
     read_script();
     lesson_.exercise = lesson_.scenario;
     for (const Change& change : read_changes(fields_.find("task_with")))

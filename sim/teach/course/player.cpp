@@ -6,9 +6,17 @@
 
 namespace lockstep::course {
 
+std::optional<std::size_t> Prediction::option_of_key(char key) const {
+  const auto is_number = [](const std::string& option) { return !option.empty() && option[0] >= '0' && option[0] <= '9'; };
+  auto option = static_cast<std::size_t>(key - (key >= 'A' ? 'A' : '1'));
+  if (key < 'A' && std::any_of(options.begin(), options.end(), is_number))
+    option = static_cast<std::size_t>(std::find(options.begin(), options.end(), std::string(1, key)) - options.begin());
+  return option < options.size() ? std::optional(option) : std::nullopt;
+}
+
 std::vector<Slide> slides_of(const Walkthrough& walkthrough, std::string opening) {
   std::vector<Slide> slides = {{.text = std::move(opening)}};
-  for (const Step& step : walkthrough.steps)
+  for (const stage::Step& step : walkthrough.steps)
     slides.push_back({.text = step.text, .tone = step.tone, .snapshot = slides.size(), .is_step = true});
   return slides;
 }
@@ -39,15 +47,13 @@ void Player::answer(std::size_t option) {
   go_to(position_ + 1);
 }
 
-Transition Player::transition() const {
-  const std::size_t index = slide().snapshot;
-  const Snapshot& after = walkthrough_->snapshots[index];
-  if (slide().is_step) return {&walkthrough_->snapshots[index - 1], &after, &walkthrough_->steps[index - 1], after.at};
-  return {&after, &after, nullptr, after.at};
+stage::Transition Player::transition() const {
+  const std::size_t moment = slide().snapshot;
+  return slide().is_step ? walkthrough_->step_to(moment) : walkthrough_->still(walkthrough_->moments[moment]);
 }
 
 Player player_of(const Scenario& scenario, std::string opening) {
-  auto walkthrough = std::make_shared<const Walkthrough>(walkthrough_of(*picture::record(scenario)));
+  auto walkthrough = std::make_shared<const Walkthrough>(picture::record(scenario), stage::Telling::full);
   std::vector<Slide> slides = slides_of(*walkthrough, std::move(opening));
   return {std::move(walkthrough), std::move(slides)};
 }

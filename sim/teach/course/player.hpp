@@ -6,14 +6,19 @@
 #include <string>
 #include <vector>
 
-#include "sim/teach/course/stage.hpp"
+#include "sim/teach/stage/walkthrough.hpp"
 
 namespace lockstep::course {
+
+using stage::Walkthrough;
 
 struct Prediction {
   std::vector<std::string> options;
   std::size_t answer = 0;
   std::string because;
+
+  /// A capital letter counts the options. So does a digit, unless options are numbers: then it means the one that it spells.
+  std::optional<std::size_t> option_of_key(char key) const;
 };
 
 /// What one key or tap shows.
@@ -50,7 +55,7 @@ class Player {
   void answer(std::size_t option);
 
   /// Valid as long as the player.
-  Transition transition() const;
+  stage::Transition transition() const;
 
  private:
   std::shared_ptr<const Walkthrough> walkthrough_;

@@ -4,7 +4,6 @@
 #include <catch2/matchers/catch_matchers_string.hpp>
 #include <regex>
 
-#include "sim/scenario/format/catalogue.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "sim/teach/course/session.hpp"
 
@@ -67,7 +66,7 @@ TEST_CASE("each lesson begins at time zero, asks before it shows a violation, an
   for (const auto& lesson : locks().lessons) {
     INFO(lesson->name);
     Session session(lesson);
-    CHECK(session.player().transition().after->at == TrueTime());
+    CHECK(session.player().transition().to.at == TrueTime());
     CHECK(session.player().slide().text == lesson->question);
     session.next();
     while (!session.is_at_task() && !session.player().waits_for_answer()) session.next();
@@ -86,15 +85,15 @@ TEST_CASE("each lesson begins at time zero, asks before it shows a violation, an
 TEST_CASE("a step has the messages and the state that its sentence speaks of") {
   const Walkthrough& run = *lesson_named("owner-token")->walkthrough;
   const auto step = std::find_if(run.steps.begin(), run.steps.end(),
-                                 [](const Step& one) { return one.text == "Alice's DEL deletes Bob's key."; });
+                                 [](const stage::Step& one) { return one.text == "Alice's DEL deletes Bob's key."; });
   REQUIRE(step != run.steps.end());
   REQUIRE(step->messages.size() == 2);
   CHECK(step->messages[0].label == "DEL");
   CHECK(step->messages[1].from == step->messages[0].to);
   const auto index = static_cast<std::size_t>(step - run.steps.begin());
-  CHECK_THAT(description_of(run.snapshots[index]), ContainsSubstring("Redis: Bob's key, TTL 5 s."));
-  CHECK_THAT(description_of(run.snapshots[index]), ContainsSubstring("Alice: critical section, lease expired."));
-  CHECK_THAT(description_of(run.snapshots[index + 1]), ContainsSubstring("Redis. Alice: released."));
+  CHECK_THAT(description_of(run.snapshots.at(run.moments[index])), ContainsSubstring("Redis: Bob's key, TTL 5 s, Alice's key expired."));
+  CHECK_THAT(description_of(run.snapshots.at(run.moments[index])), ContainsSubstring("Alice: critical section, lease expired, two holders."));
+  CHECK_THAT(description_of(run.snapshots.at(run.moments[index + 1])), ContainsSubstring("Redis: Bob's key deleted by Alice. Alice: released"));
 }
 
 TEST_CASE("progress survives, also a lesson that has changed") {
@@ -147,22 +146,28 @@ TEST_CASE("the site gets no answers") {
   CHECK_THAT(data, !ContainsSubstring(R"(\"right\")"));
 }
 
-TEST_CASE("any catalogue scenario can be stepped through, and its stage stays within a phone's width", "[long]") {
-  const picture::FontMetrics metrics(14);
-  const picture::Look look(picture::Theme::light);
-  for (const std::string& file : scenarios_below(source + "/scenarios").files) {
-    INFO(file);
-    Player player = player_of(read_scenario_file(file).scenario.value(), "");
-    CHECK(player.size() > 1);
-    CHECK(player.size() <= steps_max + 1);
-    bool is_inside = true;
-    for (; !player.is_at_end(); player.go_to(player.position() + 1))
-      for (const double progress : {0.5, 1.0})
-        for (const Stage stage = draw_stage(player.transition(), progress, 366, metrics, look);
-             const picture::Primitive& one : stage.sheet.primitives())
-          is_inside = is_inside && one.area.left >= -1 && one.area.right <= 367 && one.area.bottom <= stage.height;
-    CHECK(is_inside);
-  }
+TEST_CASE("a key answers a prediction by its letter, and a digit never picks another number") {
+  const Prediction numbers{{"0", "1", "2"}}, words{{"Alice", "Bob"}};
+  CHECK(numbers.option_of_key('B') == 1);
+  CHECK(numbers.option_of_key('1') == 1);
+  CHECK_FALSE(numbers.option_of_key('3'));
+  CHECK(words.option_of_key('1') == 0);
+  CHECK_FALSE(words.option_of_key('C'));
+  CHECK_FALSE(words.option_of_key(' '));
+}
+
+TEST_CASE("a lesson's stage shows the messages, queues and violations that its sentences speak of") {
+  const auto snapshot_at = [](const std::string& name, const std::string& words) {
+    const auto lesson = lesson_named(name);
+    const auto slide = std::find_if(lesson->slides.begin(), lesson->slides.end(),
+                                    [&](const Slide& one) { return one.text.find(words) != std::string::npos; });
+    REQUIRE(slide != lesson->slides.end());
+    const Walkthrough& run = *lesson->walkthrough;
+    return run.snapshots.at(run.still(run.moments[slide->snapshot]).to);
+  };
+  CHECK(snapshot_at("setnx", "is on its way").flights.at(0).label == "GET");
+  CHECK_THAT(description_of(snapshot_at("why-lock", "a lost update")), ContainsSubstring("Alice's update lost"));
+  CHECK_THAT(description_of(snapshot_at("consensus", "queues behind")), ContainsSubstring("queue: Alice, Bob"));
 }
 
 }  // namespace

@@ -1,4 +1,4 @@
-#include "sim/teach/course/requests.hpp"
+#include "sim/teach/stage/requests.hpp"
 
 #include <fmt/format.h>
 
@@ -11,15 +11,12 @@
 #include "sim/services/list/words.hpp"
 #include "sim/trace/store_operations.hpp"
 
-namespace lockstep::course {
+namespace lockstep::stage {
 namespace {
 
 using exports::Exchange;
 using exports::Trip;
 using picture::Tone;
-
-/// Each takes a search of the trace. A beginner never steps through as many.
-constexpr std::size_t requests_max = 5000;
 
 /// Requests that are called by their purpose, also when they change nothing.
 constexpr std::array<std::pair<std::string_view, std::string_view>, 3> purposes = {
@@ -39,13 +36,12 @@ class RequestTeller {
   RequestTeller(const picture::Told& told, std::set<std::size_t>& told_facts)
       : told_(told), story_(told.story), facts_(told.facts()), told_facts_(told_facts) {}
 
-  std::vector<Step> tell() {
+  std::vector<Step> tell(std::span<const Exchange* const> requests) {
     std::vector<std::vector<const Exchange*>> rounds;
     std::map<std::pair<ProcessId, std::int64_t>, std::size_t> round_of;
-    for (const Exchange& exchange : story_.exchanges) {
-      if (rounds.size() == requests_max) break;
+    for (const Exchange* const request : requests) {
+      const Exchange& exchange = *request;
       const Trip& trip = story_.trips[exchange.trip];
-      if (told_.trace.role_of(exchange.server) == Role::monitor || is_bookkeeping(trip)) continue;
       const auto known = round_of.try_emplace({exchange.client, trip.round}, rounds.size());
       if (known.second || trip.round == 0)
         rounds.push_back({&exchange});
@@ -59,9 +55,6 @@ class RequestTeller {
   }
 
  private:
-  /// Connections and sessions: they concern no lock and no register.
-  bool is_bookkeeping(const Trip& trip) const { return !trip.resource && !trip.acquisition; }
-
   /// "SET NX PX", of "SET job 81 NX PX 5000" too. Empty: it has no name that a beginner would know.
   std::string command_of(const Trip& trip) const {
     for (const auto& [name, purpose] : purposes)
@@ -88,12 +81,13 @@ class RequestTeller {
     return owner == client ? "the key" : fmt::format("{}'s key", told_.name(owner));
   }
 
-  /// The key that the server has just before the fact.
-  const exports::KeyLease* key_before(ProcessId server, std::size_t fact) const {
-    for (const exports::KeyLease& key : story_.keys)
-      if (key.node == server && told_.is_lock(key.resource) && key.fact < fact &&
-          (key.life.end > facts_[fact].at || key.end == exports::KeyLease::End::alive))
-        return &key;
+  /// The key that the server has just before the fact: of that lock, or of any if it is none.
+  const exports::KeyLease* key_before(ProcessId server, Resource lock, std::size_t fact) const {
+    const bool is_any = !told_.is_lock(lock);
+    auto key = std::partition_point(story_.keys.begin(), story_.keys.end(), [fact](auto& one) { return one.fact < fact; });
+    while (key != story_.keys.begin())
+      if (--key; key->node == server && (is_any || key->resource == lock))
+        return key->life.end > facts_[fact].at || key->end == exports::KeyLease::End::alive ? &*key : nullptr;
     return nullptr;
   }
 
@@ -157,14 +151,15 @@ class RequestTeller {
     if (!exchange.reply) return {"gets no reply", "", Tone::world};
     if (reply.extra != 0) return {"fails with an error", "error", Tone::world};
     if (command == "INCR") {
-      const std::string number = words_of(request.operation).has_payload ? told_.trace.payload(reply.value).text()
+      std::string number = words_of(request.operation).has_payload ? told_.trace.payload(reply.value).text()
                                                                          : std::to_string(reply.value);
+      number.erase(0, number.rfind(' ') + 1);  // "(integer) 1"
       return {"draws the number " + number, number};
     }
     if (command == "WAIT")
       return is_yes ? Effect{"confirms that enough replicas have the key", "confirmed"}
                     : Effect{"ends before enough replicas have the key", "not confirmed", Tone::turn};
-    const exports::KeyLease* const key = key_before(exchange.server, fact);
+    const exports::KeyLease* const key = key_before(exchange.server, request.resource, fact);
     const std::string found = key == nullptr                  ? "no key"
                               : key->owner == exchange.client ? "its own key"
                                                               : owner_text(key->owner, exchange.client);
@@ -177,11 +172,19 @@ class RequestTeller {
     return {"is answered", "OK"};
   }
 
+  bool has_seen_higher(const exports::StoreAccess& rejected) const {
+    return std::any_of(story_.accesses.data(), &rejected, [&](const exports::StoreAccess& one) {
+      return one.accepted && one.store == rejected.store && one.fencing_token > rejected.fencing_token;
+    });
+  }
+
   /// "Alice reads 0 from Database."
   Effect access_of(const Exchange& exchange) const {
     const std::string_view who = told_.name(exchange.client), store = told_.name(exchange.server);
     const Effect effect = effect_of(exchange);
-    for (const exports::StoreAccess& access : story_.accesses) {
+    const auto first = std::partition_point(story_.accesses.begin(), story_.accesses.end(),
+                                            [&](const auto& one) { return one.at < exchange.life.begin; });
+    for (const exports::StoreAccess& access : std::span(first, story_.accesses.end())) {
       if (access.client != exchange.client || facts_[access.fact].message != exchange.message) continue;
       const std::string token = access.fencing_token != 0 ? fmt::format(" with token {}", access.fencing_token) : "";
       const bool is_fence = access.operation == store::op::raise_fence;
@@ -191,7 +194,8 @@ class RequestTeller {
         return {fmt::format("{} rejects {}'s {}, since {}", store, who, is_fence ? "token" : "write",
                             access.operation == store::op::write_if   ? "the value has been written since the read"
                             : store::op::tested.has(access.operation) ? "nothing is left"
-                                                                      : "it has seen a higher token"),
+                                                                      : has_seen_higher(access) ? "it has seen a higher token"
+  : fmt::format("another holder has already used token {}", access.fencing_token)),
                 "rejected", Tone::good, effect.fact};
       return {is_fence ? fmt::format("{} presents token {}, and lower ones are rejected from now on", who,
                                      access.fencing_token)
@@ -229,7 +233,7 @@ class RequestTeller {
     for (std::size_t i = step.fact; hops > 1 && i < facts_.size() && facts_[i].at - replied < 300ms; ++i)
       if (const Fact& fact = facts_[i]; reached.contains(fact.peer) && reached.contains(fact.process) &&
                                         (fact.kind == FactKind::key_set || fact.kind == FactKind::key_deleted))
-        step.later_facts[fact.process] = i;
+        if (std::size_t& first = step.later_facts.try_emplace(fact.process, i).first->second; facts_[first].at == fact.at) first = i;
     return hops;
   }
 
@@ -247,6 +251,7 @@ class RequestTeller {
         text = step.text.find(';') == std::string::npos ? fmt::format(", and {} enters", who)
                                                         : fmt::format("; {} then enters", who);
         text += " the critical section";
+        step.is_news = true;
       } else if (fact.kind != FactKind::released && fact.kind != FactKind::extended && has_reply) {
         break;
       }
@@ -280,6 +285,7 @@ class RequestTeller {
       step.end =
           std::max(step.end, exchange->end == Exchange::End::cut_short ? facts_[effect.fact].at : exchange->life.end);
       step.tone = std::max(step.tone, effect.tone);
+      step.is_news = step.is_news || is_access || effect.reply == "deleted";
       step.messages.push_back({first.client, exchange->server, command, 0, trip.arrivals.empty()});
       const std::size_t hop = is_access || round.size() > 1 ? 1 : add_hops_between_servers(*exchange, step);
       if (exchange->reply)
@@ -325,17 +331,22 @@ class RequestTeller {
 
 }  // namespace
 
-std::vector<Step> request_steps(const picture::Told& told, std::set<std::size_t>& told_facts) {
-  return RequestTeller(told, told_facts).tell();
+std::vector<Step> request_steps(const picture::Told& told, std::span<const exports::Exchange* const> requests,
+                                std::set<std::size_t>& told_facts) {
+  return RequestTeller(told, told_facts).tell(requests);
+}
+
+ProcessId owner_of_key(const picture::Told& told, const Fact& fact) {
+  const std::vector<exports::KeyLease>& keys = told.story.keys;
+  auto key = std::partition_point(keys.begin(), keys.end(), [&fact](auto& one) { return one.life.begin <= fact.at; });
+  while (key != keys.begin())
+    if (--key; key->node == fact.process && key->resource == fact.resource && key->token == fact.token) return key->owner;
+  return {};
 }
 
 std::string key_text(const picture::Told& told, const Fact& fact) {
-  ProcessId owner{};
-  for (const exports::KeyLease& key : told.story.keys)
-    if (key.node == fact.process && key.resource == fact.resource && key.token == fact.token &&
-        key.life.begin <= fact.at)
-      owner = key.owner;
+  const ProcessId owner = owner_of_key(told, fact);
   return owner ? fmt::format("{}'s key", told.name(owner)) : "the key";
 }
 
-}  // namespace lockstep::course
+}  // namespace lockstep::stage

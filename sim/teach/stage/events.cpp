@@ -1,4 +1,4 @@
-#include "sim/teach/course/steps.hpp"
+#include "sim/teach/stage/events.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>
@@ -9,18 +9,22 @@
 #include "algorithms/user/user_locks.hpp"
 #include "sim/analysis/index/wording.hpp"
 #include "sim/check/words.hpp"
-#include "sim/teach/course/requests.hpp"
+#include "sim/services/list/words.hpp"
+#include "sim/teach/stage/requests.hpp"
 #include "sim/trace/raft_facts.hpp"
 
-namespace lockstep::course {
+namespace lockstep::stage {
 namespace {
 
 using picture::Tone;
 
+/// Of each check; the stage counts the others.
+constexpr std::size_t violations_max = 5;
+
 class EventTeller {
  public:
-  EventTeller(const picture::Recording& recording, std::vector<Step>& steps)
-      : recording_(recording), told_(picture::told(recording)), steps_(steps) {}
+  EventTeller(const picture::Recording& recording, const Scope& scope, std::vector<Step>& steps)
+      : recording_(recording), scope_(scope), told_(picture::told(recording)), steps_(steps) {}
 
   void tell(const std::set<std::size_t>& told_facts) {
     for (const exports::Cut& cut : told_.story.cuts) tell_cut(cut);
@@ -33,13 +37,99 @@ class EventTeller {
         add(clock_fact(rate.process, rate.at), Tone::world,
             fmt::format("{}'s clock runs {} from now on.", told_.name(rate.process), rate.ppb > 0 ? "fast" : "slow"));
     for (std::size_t i = 0; i < told_.facts().size(); ++i) {
-      if (!told_facts.contains(i)) tell_fact(i);
+      const Fact& fact = told_.facts()[i];
+      // A server notices an expiry late.
+      if ((scope_.has(fact.at) || (fact.kind == FactKind::key_expired && fact.at > scope_.begin)) &&
+          scope_.has(fact.process) && !told_facts.contains(i))
+        tell_fact(i);
       follow_deadlines(i);
     }
-    for (const Violation& violation : told_.violations) tell_violation(violation);
+    if (is_full()) tell_spans();
+    std::map<Check, std::size_t> counts;
+    for (std::size_t i = 0; i < told_.violations.size(); ++i)
+      if (const Violation& violation = told_.violations[i];
+          !is_full() || i == recording_.headline ||
+          ++counts[violation.check] <= (scope_.has(violation.at) ? violations_max : 1))
+        tell_violation(violation);
   }
 
  private:
+  bool is_full() const { return scope_.telling == Telling::full; }
+
+  /// What has no event of its own, or several.
+  void tell_spans() {
+    const auto add_at = [this](TrueTime at, Tone tone, std::string text) -> Step& {
+      Step& step = add(recording_.fact_at(at), tone, std::move(text));
+      step.begin = step.end = at;
+      return step;
+    };
+    for (const exports::LinkChange& change : told_.story.link_changes) {
+      add_at(change.span.begin, Tone::world,
+             fmt::format("Messages {} suffer {}.", between(change.links), exports::describe_change(change)));
+      if (!change.lasts && change.span.length() > 1us) add_at(change.span.end, Tone::plain, "The network is back to normal.");
+    }
+    for (const exports::ClockOffset& offset : told_.story.clock_offsets)
+      if (scope_.has(offset.process) && std::chrono::abs(offset.by) >= 50ms)
+        add(clock_fact(offset.process, offset.at), Tone::world,
+            fmt::format("{}'s clock is {} {}.", told_.name(offset.process), length_text(std::chrono::abs(offset.by)),
+                        offset.by < Duration(0) ? "behind" : "ahead"));
+    for (const exports::Hold& hold : told_.story.holds)
+      for (const TimeSpan& lapse : hold.lapses)
+        if (scope_.has(hold.client) && scope_.has(lapse.begin) && lapse.length() > 1ms && lapse.begin > hold.granted)
+          add_at(lapse.begin, Tone::turn,
+                 fmt::format("{0}'s lease expires, but {0} is still in the critical section.", told_.name(hold.client)));
+    for (std::size_t i = 0; i < told_.story.keys.size(); ++i)
+      if (const exports::KeyLease& key = told_.story.keys[i];
+          key.end == exports::KeyLease::End::expired && scope_.has(key.life.end) && !is_down(key.node, key.life.end))
+        add_at(key.life.end, Tone::turn, fmt::format("{}'s key expires on", told_.name(recording_.scene.key_owners[i])))
+            .key_expires_on = {key.node};
+  }
+
+  bool is_down(ProcessId process, TrueTime at) const {
+    return std::any_of(told_.story.conditions.begin(), told_.story.conditions.end(), [&](const exports::Condition& one) {
+      return one.process == process && one.kind == exports::Condition::Trouble::crashed && one.span.begin <= at &&
+             at <= one.span.end;
+    });
+  }
+
+  /// "between alice and D, E", of the links that carry messages.
+  std::string between(std::vector<exports::Cut::Link> links) const {
+    const auto is_unused = [this](const exports::Cut::Link& link) {
+      const std::size_t from = scope_.cast.box_of(link.from), to = scope_.cast.box_of(link.to);
+      return !scope_.cast.links.contains({std::min(from, to), std::max(from, to)});
+    };
+    if (!std::all_of(links.begin(), links.end(), is_unused)) std::erase_if(links, is_unused);
+    std::string text = exports::describe_links(told_.trace, links);
+    // A list comes last, where it cannot be taken for more.
+    if (const std::size_t bar = text.find(" | "); bar != std::string::npos && text.find(';') == std::string::npos && text.find(',') < bar)
+      text = text.substr(bar + 3) + " | " + text.substr(0, bar);
+    if (text.size() > 60) return fmt::format("on {} links", (links.size() + 1) / 2);
+    for (const auto& [sign, word] : {std::pair<std::string_view, std::string_view>(" | ", " and "), {" -> ", " and "}, {"; ", ", and between "}})
+      for (std::size_t at = text.find(sign); at != std::string::npos; at = text.find(sign, at)) text.replace(at, sign.size(), word);
+    return "between " + text;
+  }
+
+  void tell_further_fact(std::size_t i) {
+    const Fact& fact = told_.facts()[i];
+    const std::string_view who = told_.name(fact.process);
+    if (fact.kind == FactKind::entered_without_lock) {
+      add(i, Tone::turn, fmt::format("{} enters the critical section without the lock.", who));
+    } else if (fact.kind == FactKind::job_begun) {
+      add(i, Tone::plain, fmt::format("{} begins job {}.", who, fact.value));
+    } else if (fact.kind == FactKind::slow_command_began && !fact.peer) {
+      add(i, Tone::world, fmt::format("A slow command blocks {}.", who));
+    } else if (fact.kind == FactKind::slowed && fact.value != 1000) {
+      add(i, Tone::world, fmt::format("{} becomes {} times slower.", who, exports::times_words(fact.value)));
+    } else if (fact.kind == FactKind::key_expired && !told_.is_lock(fact.resource)) {
+      add(i, Tone::turn, fmt::format("{} finds that the key \"{}\" has expired.", who, told_.name(fact.resource)));
+    } else if (fact.kind == FactKind::key_deleted && !fact.peer && told_.is_lock(fact.resource)) {
+      add(i, Tone::turn, fmt::format("{} deletes {}.", who, key_text(told_, fact)));
+    } else if (const FactWords& words = words_of(fact.kind);
+               !words.sentence.empty() && words.is_turn && (!fact.resource || told_.is_lock(fact.resource))) {
+      add(i, Tone::turn, told_.narrator.fill(words.sentence.of(fact), fact));
+    }
+  }
+
   Step& add(std::size_t fact, Tone tone, std::string text) {
     Step& step = steps_.emplace_back();
     step.text = std::move(text);
@@ -65,7 +155,7 @@ class EventTeller {
     if (fact.kind == FactKind::key_set || fact.kind == FactKind::key_retimed)
       deadlines_[{fact.process, fact.resource}] = fact;
     if ((fact.kind != FactKind::granted && fact.kind != FactKind::extended) || deadlines_.empty() ||
-        recording_.scenario.nodes.size() != 1)
+        recording_.scenario.nodes.size() != 1 || !scope_.has(fact.process))
       return;
     const std::optional<TrueTime> deadline = deadline_of(deadlines_.begin()->first.first, fact.resource);
     if (!deadline) return;
@@ -88,7 +178,7 @@ class EventTeller {
     Step& step =
         add(before, Tone::turn, fmt::format("{} expires on {}.", key_text(told_, fact), told_.name(fact.process)));
     step.begin = step.end = at;
-    step.key_expires_on = fact.process;
+    step.key_expires_on = {fact.process};
   }
 
   bool is_inside(ProcessId client, TrueTime at) const {
@@ -111,6 +201,7 @@ class EventTeller {
           step.messages.push_back({trip.from, trip.to, "vote for me", 0, trip.arrivals.empty()});
       return;
     }
+    if (is_full()) tell_further_fact(i);
     switch (fact.kind) {
       case FactKind::stopped:
       case FactKind::suspended:
@@ -120,14 +211,14 @@ class EventTeller {
         add(i, Tone::world, fmt::format("{} resumes, unaware of the pause.", who));
         break;
       case FactKind::crashed:
-        add(i, Tone::world, fmt::format("{} {}{}.", who, fact.value == 1 ? "loses power" : "crashes", where()));
+        add(i, Tone::world, fmt::format("{} {}{}.", who, fact.value == 1 ? "loses power" : fact.value == 2 && is_full() ? "shuts down" : "crashes", where()));
         break;
       case FactKind::restarted:
         add(i, Tone::world,
             fmt::format("{} restarts{}.", who, fact.outcome == Outcome::no ? " with empty memory" : ""));
         break;
       case FactKind::key_expired:
-        if (told_.is_lock(fact.resource)) tell_expiry(fact);
+        if (!is_full() && told_.is_lock(fact.resource)) tell_expiry(fact);
         break;
       case FactKind::key_lost:
       case FactKind::key_evicted:
@@ -135,7 +226,7 @@ class EventTeller {
           add(i, Tone::turn, fmt::format("{} is lost on {}.", key_text(told_, fact), who));
         break;
       case FactKind::key_set:
-        if (!is_raft_ && told_.is_lock(fact.resource) && fact.peer && told_.trace.role_of(fact.peer) == Role::node)
+        if (!is_raft_ && told_.is_lock(fact.resource) && fact.peer && told_.trace.role_of(fact.peer) == Role::node && scope_.has(owner_of_key(told_, fact)))
           add(i, Tone::plain, fmt::format("{} copies {} to {}.", told_.name(fact.peer), key_text(told_, fact), who))
               .messages = {{fact.peer, fact.process, "copy"}};
         break;
@@ -189,8 +280,12 @@ class EventTeller {
       return fact;
     };
     add(last_of(cut.span.begin, FactKind::link_cut), Tone::world,
-        fmt::format("A network partition stops messages {}.", fmt::join(links, " and ")));
-    if (!cut.lasts) add(last_of(cut.span.end, FactKind::link_healed), Tone::plain, "The partition ends.");
+        !is_full()    ? fmt::format("A network partition stops messages {}.", fmt::join(links, " and "))
+        : cut.is_held ? fmt::format("The network stalls messages {}.", between(cut.links))
+                      : fmt::format("A network partition stops messages {}.", between(cut.links)));
+    if (!cut.lasts)
+      add(last_of(cut.span.end, FactKind::link_healed), Tone::plain,
+          is_full() && cut.is_held ? "The stalled messages go on." : "The partition ends.");
   }
 
   bool has_violation(Check check, const Violation& like) const {
@@ -201,9 +296,17 @@ class EventTeller {
   void tell_violation(const Violation& violation) {
     std::string text;
     std::size_t fact = violation.fact;
-    if (violation.check == Check::mutual_exclusion) {
+    if (violation.check == Check::mutual_exclusion && is_full() && is_semaphore(recording_, violation.resource)) {
+      text = "More clients are in the critical section than the semaphore has permits.";
+    } else if (violation.check == Check::mutual_exclusion) {
       text = fmt::format("{} are in the critical section at once: mutual exclusion is violated.",
                          names_of(told_.trace, violation.clients));
+    } else if (is_full() && violation.check == Check::stuck_lock) {
+      text = fmt::format("For {} the lock has had no holder, and yet nobody can acquire it.",
+                         length_text(onset_of(recording_, violation).at - violation.at));
+    } else if (is_full() && violation.check == Check::foreign_release && violation.clients.size() > 1) {
+      text = fmt::format("{} has released or renewed {}'s lock: a foreign release.", told_.name(violation.clients[0]),
+                         told_.name(violation.clients[1]));
     } else if (violation.check == Check::lost_update && violation.clients.size() > 1) {
       text = fmt::format("{} has overwritten {}'s write without having read it: a lost update.",
                          told_.name(violation.clients[0]), told_.name(violation.clients[1]));
@@ -223,82 +326,31 @@ class EventTeller {
       if (!text.ends_with('.')) text += '.';
     }
     // After the write that completes it, whose last fact is the reply.
-    if (told_.facts()[fact].kind == FactKind::store_written) fact = recording_.fact_at(told_.facts()[fact].at);
+    const Moment onset = onset_of(recording_, violation);
+    if (is_full()) fact = onset.fact;
+    if (told_.facts()[fact].kind == FactKind::store_written || (is_full() && violation.check == Check::foreign_release)) fact = recording_.fact_at(told_.facts()[fact].at);
     Step& step = add(fact, Tone::danger, std::move(text));
+    step.violation = &violation;
     if (violation.check == Check::stuck_lock) step.begin = step.end = violation.at + violation.lasted;
+    if (is_full()) step.begin = step.end = onset.at;
   }
 
   const picture::Recording& recording_;
+  const Scope& scope_;
   const picture::Told told_;
   std::vector<Step>& steps_;
   std::map<std::pair<ProcessId, Resource>, Fact> deadlines_;  // the facts that set them last
   bool is_raft_ = false;                                      // its replication is part of a request's step
 };
 
-/// Between two steps that are news, each repeated step is told once, with its count.
-std::vector<Step> without_repeats(std::vector<Step> all) {
-  constexpr std::size_t remembered = 10;
-  std::vector<Step> kept;
-  std::vector<std::pair<Step, std::size_t>> repeats;
-  const auto flush = [&] {
-    std::stable_sort(repeats.begin(), repeats.end(), [](auto& a, auto& b) { return a.first.fact < b.first.fact; });
-    for (auto& [step, count] : repeats) {
-      if (step.text.starts_with("On ") || step.text.starts_with("The ") || step.text.starts_with("A network"))
-        step.text[0] = static_cast<char>(step.text[0] - 'A' + 'a');
-      step.text = (count == 1 ? "Again, " : fmt::format("Another {} times, ", count)) + step.text;
-      kept.push_back(std::move(step));
-    }
-    repeats.clear();
-  };
-  std::map<ProcessId, std::vector<std::string>> recent;
-  for (Step& step : all) {
-    std::vector<std::string>& texts = recent[step.client];
-    if (step.key_expires_on || step.tone == Tone::danger ||
-        std::find(texts.begin(), texts.end(), step.text) == texts.end()) {
-      flush();
-      if (texts.size() == remembered) texts.erase(texts.begin());
-      texts.push_back(step.text);
-      kept.push_back(std::move(step));
-      continue;
-    }
-    const auto same = std::find_if(repeats.begin(), repeats.end(), [&](auto& r) { return r.first.text == step.text; });
-    if (same == repeats.end()) {
-      repeats.emplace_back(std::move(step), 1);
-    } else {
-      step.begin = same->first.begin;
-      *same = {std::move(step), same->second + 1};
-    }
-  }
-  flush();
-  return kept;
-}
-
 }  // namespace
 
-std::vector<Step> steps_of(const picture::Recording& recording) {
-  std::set<std::size_t> told_facts;
-  std::vector<Step> steps = request_steps(picture::told(recording), told_facts);
-  EventTeller(recording, steps).tell(told_facts);
-  std::stable_sort(steps.begin(), steps.end(), [](const Step& a, const Step& b) { return a.fact < b.fact; });
-  steps = without_repeats(std::move(steps));
-  if (steps.size() > steps_max) {
-    steps.resize(steps_max);
-    steps.back().text = "The run goes on; the full viewer shows the rest.";
-    steps.back().messages.clear();
-  }
-  TrueTime now{};
-  for (Step& step : steps) {
-    step.begin = std::max(step.begin, now);
-    now = step.end = std::max(step.end, step.begin);
-  }
+std::vector<Step> event_steps(const picture::Recording& recording, const Scope& scope,
+                              const std::set<std::size_t>& told_facts) {
+  std::vector<Step> steps;
+  EventTeller(recording, scope, steps).tell(told_facts);
+  std::erase_if(steps, [&scope](const Step& step) { return !scope.has(step.end) && step.violation == nullptr; });
   return steps;
 }
 
-std::string length_text(Duration length) {
-  const std::int64_t hundredths = (length + 5ms) / 10ms, tenths = (length + 50ms) / 100ms;
-  if (hundredths < 100 && hundredths % 10 != 0) return fmt::format("0.{:02} s", hundredths);
-  if (tenths > 0 && tenths % 600 == 0) return fmt::format("{} min", tenths / 600);
-  return tenths % 10 == 0 ? fmt::format("{} s", tenths / 10) : fmt::format("{}.{} s", tenths / 10, tenths % 10);
-}
-
-}  // namespace lockstep::course
+}  // namespace lockstep::stage

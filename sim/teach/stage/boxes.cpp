@@ -1,0 +1,175 @@
+#include "sim/teach/stage/boxes.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+
+#include "sim/teach/stage/moment.hpp"
+#include "sim/trace/store_operations.hpp"
+
+namespace lockstep::stage {
+
+using picture::Look;
+using picture::Tone;
+
+void BoxPainter::paint(const Area& area, const Box& box, const BoxState& state, std::size_t badges) const {
+  const Colour own = box.role == Role::client ? look.client(box.colour) : look.faint;
+  if (state.is_violating) sheet.frame(area.grown(0.3F * em), look.danger, 0.22F * em, 0.75F * em);
+  sheet.fill(area, look.panel, 0.5F * em);
+  if (state.halt != Halt::none) sheet.hatch(area.grown(-0.15F * em), look.fault.faded(0.35), 0.7F * em, 0.1F * em);
+  sheet.frame(area, state.halt == Halt::crashed ? look.fault : own, (box.role == Role::client ? 0.13F : 0.07F) * em, 0.5F * em);
+  paint_heading(area, box, state);
+
+  Area rest{area.left + 0.3F * em, area.top + heading_height * em, area.right - 0.3F * em, area.bottom - 0.2F * em};
+  const auto take = [&](float height) {
+    const Area row{rest.left, rest.top, rest.right, rest.top + (height - 0.1F) * em};
+    rest.top += height * em;
+    return row;
+  };
+  std::vector<Note> notes = state.notes;
+  if (box.is_group()) {
+    paint_dots(take(rest.height() / em - 2 * note_height), state, box.role == Role::client ? own : look.ink);
+  } else if (box.role != Role::monitor) {
+    for (std::size_t i = 0; i < badges; ++i)
+      if (i < state.badges.size())
+        paint_badge(take(badge_height), state.badges[i]);
+      else if (i == 0 && state.halt == Halt::crashed)
+        draw_cross(sheet, middle_of(take(badge_height)), 0.8F * em, look.fault);
+      else if (notes.size() <= 3)
+        take(badge_height);
+    if (state.badges.size() > badges) notes.push_back({{fmt::format("+{} more locks", state.badges.size() - badges)}});
+  }
+  const auto room = std::max<std::size_t>(1, static_cast<std::size_t>(rest.height() / (note_height * em) + 0.1F));
+  for (std::size_t i = 0; i < std::min(room, notes.size()); ++i) {
+    if (i + 1 == room && notes.size() > room)
+      for (std::string& text : notes[i].text) text += fmt::format(" (+{})", notes.size() - room);
+    paint_note(take(note_height), notes[i]);
+  }
+}
+
+void BoxPainter::paint_heading(const Area& area, const Box& box, const BoxState& state) const {
+  const bool is_halted = state.halt != Halt::none;
+  if (is_halted)
+    sheet.fill({area.left + 0.15F * em, area.top + 0.15F * em, area.right - 0.15F * em, area.top + (heading_height - 0.1F) * em},
+               look.fault, 0.35F * em);
+  const Colour ink = is_halted ? Look::ink_on(look.fault) : look.ink;
+  const char* const kind = box.role == Role::store ? "store" : box.role == Role::node ? "server" : "monitor";
+  const float side = (area.width() > 7 * em && !box.is_group() ? 1.1F : 0.3F) * em;
+  write(sheet, {area.left + side, area.top + 0.18F * em, area.right - side, area.top + 1.33F * em}, {state.name}, Face::strong, ink);
+  write(sheet, {area.left + 0.3F * em, area.top + 1.33F * em, area.right - 0.3F * em, area.top + 2.18F * em},
+        state.status.empty() && box.role != Role::client ? Wordings{kind} : state.status,
+        is_halted ? Face::strong : Face::text, is_halted ? ink : state.status.empty() ? look.faint : look.ink);
+  if (state.halt != Halt::paused || side < em) return;
+  for (const float x : {area.left + 0.45F * em, area.left + 0.8F * em})
+    sheet.fill({x, area.top + 0.4F * em, x + 0.22F * em, area.top + 1.2F * em}, ink);
+}
+
+void BoxPainter::paint_badge(const Area& area, const Badge& badge) const {
+  const Colour own = badge.colour ? look.client(*badge.colour) : look.raised;
+  const bool is_over = badge.left == 0.0;
+  const Colour ground = is_over ? look.panel : own, ink = is_over ? look.ink : Look::ink_on(own);
+  sheet.fill(area, ground, 0.3F * em);
+  if (is_over) sheet.frame(area, own, 0.1F * em, 0.3F * em);
+  const float left = area.left + 0.2F * em, right = area.right - 0.2F * em;
+  const float top = badge.detail.empty() ? middle_of(area).y - 0.5F * em : area.top + 0.08F * em;
+  write(sheet, {left, top, right, top + em}, badge.title, Face::strong, ink);
+  write(sheet, {left, top + em, right, top + 1.82F * em}, badge.detail, is_over ? Face::strong : Face::text,
+        is_over ? look.danger_text : ink);
+  if (!badge.left || is_over) return;
+  const Area track{left, area.bottom - 0.3F * em, right, area.bottom - 0.12F * em};
+  sheet.fill(track, ink.faded(0.22), 0.09F * em);
+  sheet.fill({left, track.top, left + track.width() * static_cast<float>(*badge.left), track.bottom}, ink, 0.09F * em);
+}
+
+void BoxPainter::paint_note(const Area& area, const Note& note) const {
+  const Colour ink = note.tone == Tone::danger  ? Look::ink_on(look.danger)
+                     : note.tone == Tone::turn  ? look.danger_text
+                     : note.tone == Tone::world ? look.fault
+                     : note.tone == Tone::good  ? look.good
+                                                : look.ink;
+  sheet.fill(area, note.tone == Tone::danger ? look.danger : look.panel, 0.25F * em);
+  write(sheet, {area.left + 0.1F * em, area.top + 0.04F * em, area.right - 0.1F * em, area.bottom - 0.04F * em}, note.text,
+        note.tone == Tone::plain ? Face::text : Face::strong, ink);
+}
+
+void BoxPainter::paint_dots(const Area& area, const BoxState& state, Colour own) const {
+  constexpr std::size_t dots_max = 2000;
+  // In a larger group a dot stands for several members, and shows the most telling of them.
+  const std::size_t each = (state.dots.size() + dots_max - 1) / dots_max, count = (state.dots.size() + each - 1) / each;
+  float pitch = std::min(1.1F * em, std::sqrt(area.width() * area.height() / static_cast<float>(count)));
+  while (std::floor(area.width() / pitch) * std::floor(area.height() / pitch) < static_cast<float>(count)) pitch *= 0.97F;
+  const std::size_t columns = std::min(count, static_cast<std::size_t>(area.width() / pitch));
+  const float left = middle_of(area).x - pitch * static_cast<float>(columns) / 2;
+  for (std::size_t i = 0; i < count; ++i) {
+    const auto first = state.dots.begin() + static_cast<std::ptrdiff_t>(i * each);
+    const auto last = state.dots.begin() + static_cast<std::ptrdiff_t>(std::min(state.dots.size(), (i + 1) * each));
+    const Dot dot = std::find(first, last, Dot::inside) != last ? Dot::inside : *first;
+    const std::size_t row = i / columns;
+    const float x = left + pitch * static_cast<float>(i % columns), y = area.top + pitch * static_cast<float>(row);
+    const float gap = pitch * (dot == Dot::inside ? 0.0F : 0.12F);
+    sheet.fill({x + gap, y + gap, x + pitch - gap, y + pitch - gap},
+               dot == Dot::inside    ? own
+               : dot == Dot::halted  ? look.fault
+               : dot == Dot::waiting ? own.faded(0.45)
+               : dot == Dot::done    ? look.faint.faded(0.6)
+                                     : look.raised,
+               count > 100 ? 0 : pitch * 0.2F);
+  }
+}
+
+void BoxPainter::paint_clock(Point at, const BoxState& state, bool is_pointed_at) const {
+  const float radius = (state.has_wrong_clock ? 0.75F : 0.55F) * em;
+  const Colour ground = state.has_wrong_clock ? look.fault : look.ground;
+  const Colour ink = state.has_wrong_clock ? Look::ink_on(ground) : is_pointed_at ? look.accent : look.faint;
+  sheet.disc(at, radius, ground);
+  sheet.ring(at, radius, is_pointed_at ? look.accent : state.has_wrong_clock ? ground : ink, 0.08F * em);
+  const float seconds = std::chrono::duration<float>(state.skew).count(), angle = 2.6F * seconds / (std::fabs(seconds) + 5);
+  sheet.line(at, {at.x + 0.75F * radius * std::sin(angle), at.y - 0.75F * radius * std::cos(angle)}, ink, 0.09F * em);
+  sheet.line(at, {at.x - 0.5F * radius, at.y}, ink, 0.09F * em);
+}
+
+void BoxPainter::paint_plot(const Area& area, const picture::Recording& recording, Resource plotted, std::size_t fact) const {
+  std::vector<const exports::StoreAccess*> writes;
+  std::int64_t value = 0;
+  const std::string_view name = register_name(recording.trace(), plotted);
+  for (const StoreSpec& store : recording.scenario.stores)
+    if (const auto first = store.registers.find(std::string(name)); first != store.registers.end()) value = first->second;
+  std::int64_t low = std::min<std::int64_t>(value, 0), high = std::max<std::int64_t>(value, 1);
+  for (const exports::StoreAccess& access : recording.story.accesses) {
+    if (access.resource != plotted || !access.is_write || !access.accepted || access.operation == store::op::raise_fence) continue;
+    writes.push_back(&access);
+    low = std::min(low, access.value);
+    high = std::max(high, access.value);
+  }
+  sheet.fill(area, look.panel, 0.5F * em);
+  const Area graph{area.left + 1.9F * em, area.top + 1.9F * em, area.right - 0.4F * em, area.bottom - 1.3F * em};
+  const TrueTime end = writes.empty() ? TrueTime() : writes.back()->at;
+  const auto y_of = [&](std::int64_t of) {
+    return graph.bottom - graph.height() * static_cast<float>((static_cast<double>(of) - static_cast<double>(low)) /
+                                                              (static_cast<double>(high) - static_cast<double>(low)));
+  };
+  sheet.line({graph.left, y_of(0)}, {graph.right, y_of(0)}, look.faint, 0.05F * em);
+  float free_from = area.top;
+  for (const std::int64_t mark : {high, std::int64_t{0}, low}) {
+    if (y_of(mark) - 0.35F * em < free_from) continue;
+    free_from = y_of(mark) + 0.35F * em;
+    write(sheet, {area.left + 0.1F * em, free_from - 0.7F * em, graph.left - 0.2F * em, free_from}, {std::to_string(mark)}, Face::text, look.quiet, Align::right);
+  }
+  const Area below{graph.left, area.bottom - 0.9F * em, graph.right, area.bottom - 0.2F * em};
+  write(sheet, below, {length_text(end.since_zero())}, Face::text, look.quiet, Align::right);
+  Point last{graph.left, y_of(value)};
+  for (std::size_t i = 0; i < writes.size() && writes[i]->fact <= fact; ++i) {
+    value = writes[i]->value;
+    const Point next{graph.left + graph.width() * static_cast<float>(writes[i]->at.ns()) / static_cast<float>(std::max<std::int64_t>(end.ns(), 1)), y_of(value)};
+    if (std::hypot(next.x - last.x, next.y - last.y) < 0.12F * em && i + 1 < writes.size()) continue;
+    sheet.line(last, {next.x, last.y}, look.ink, 0.09F * em);
+    sheet.line({next.x, last.y}, next, value < 0 ? look.danger : look.ink, 0.09F * em);
+    last = next;
+  }
+  sheet.disc(last, 0.18F * em, value < 0 ? look.danger : look.ink);
+  write(sheet, {area.left + 0.3F * em, area.top + 0.18F * em, area.right - 0.3F * em, area.top + 1.33F * em},
+        {fmt::format("{} = {}", name, value), std::to_string(value)}, Face::strong, value < 0 ? look.danger_text : look.ink);
+}
+
+}  // namespace lockstep::stage

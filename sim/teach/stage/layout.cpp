@@ -1,0 +1,85 @@
+#include "sim/teach/stage/layout.hpp"
+
+#include <algorithm>
+#include <cmath>
+
+namespace lockstep::stage {
+namespace {
+
+constexpr float header_height = 1.7F, arches_height = 1.7F;
+
+struct Row {
+  std::vector<std::size_t> boxes;  // no_box: the plot
+  float above = 0, height = 0;     // em
+};
+
+/// `has_store_row`: the stores are below the clients, and not beside the servers.
+std::vector<Row> rows_of(const Cast& cast, std::size_t badges, bool has_store_row) {
+  const float full = heading_height + static_cast<float>(badges) * badge_height + 3 * note_height + 0.25F;
+  std::vector<Row> rows = {{{}, 0.4F, heading_height + note_height + 0.2F}, {{}, 2.2F, full}, {{}, 4.4F, full}, {{}, 3.4F, full - note_height}};
+  Row& stores = rows[has_store_row ? 3 : 1];
+  for (std::size_t i = 0; i < cast.boxes.size(); ++i) {
+    const Role role = cast.boxes[i].role;
+    (role == Role::monitor ? rows[0] : role == Role::node ? rows[1] : role == Role::client ? rows[2] : stores).boxes.push_back(i);
+  }
+  if (cast.plotted) stores.boxes.push_back(no_box);
+  std::erase_if(rows, [](const Row& row) { return row.boxes.empty(); });
+  const bool has_arches = std::any_of(cast.links.begin(), cast.links.end(), [&](const auto& link) {
+    return cast.boxes[link.first].role == cast.boxes[link.second].role;
+  });
+  if (!rows.empty()) rows.front().above = has_arches ? arches_height : 0.5F;
+  return rows;
+}
+
+float height_of(const std::vector<Row>& rows) {
+  float height = header_height + 0.3F;
+  for (const Row& row : rows) height += row.above + row.height;
+  return height;
+}
+
+/// Boxes become narrow before letters become too small to read.
+float em_for(const std::vector<Row>& rows, const Area& area) {
+  std::size_t most = 2;
+  for (const Row& row : rows) most = std::max(most, row.boxes.size());
+  const float slot = area.width() / static_cast<float>(most);
+  return std::max(1.0F, std::min(area.height() / height_of(rows), std::max(slot / 8.4F, std::min(16.0F, slot / 5))));
+}
+
+}  // namespace
+
+StageLayout::StageLayout(const Cast& cast, std::size_t badges, const Area& area) : boxes(cast.boxes.size()) {
+  std::vector<Row> rows = rows_of(cast, badges, false);
+  if (std::vector<Row> tall = rows_of(cast, badges, true); em_for(tall, area) > em_for(rows, area) * 1.05F) rows = std::move(tall);
+  em = em_for(rows, area);
+  header = {area.left + 0.3F * em, area.top + 0.15F * em, area.right - 0.3F * em, area.top + (header_height - 0.25F) * em};
+  const float spare = std::max(0.0F, area.height() - height_of(rows) * em) / static_cast<float>(rows.size() + 1);
+  float top = area.top + header_height * em;
+  for (const Row& row : rows) {
+    top += row.above * em + spare;
+    const float slot = std::min(area.width() / static_cast<float>(row.boxes.size()), 21 * em);
+    const float half = std::min(slot - std::min(0.9F * em, slot * 0.08F), 13 * em) / 2;
+    float middle = middle_of(area).x - slot * static_cast<float>(row.boxes.size() - 1) / 2;
+    for (const std::size_t box : row.boxes) {
+      (box == no_box ? plot : boxes[box]) = {middle - half, top, middle + half, top + row.height * em};
+      middle += slot;
+    }
+    top += row.height * em;
+  }
+}
+
+Curve StageLayout::curve(std::size_t from, std::size_t to, float apart) const {
+  const Area &a = boxes[from], &b = boxes[to];
+  const float ax = middle_of(a).x, bx = middle_of(b).x;
+  if (a.top == b.top) {
+    const float side = ax < bx ? 1.0F : -1.0F, inset = side * 0.6F * em - apart * 0.5F;
+    const float rise = std::min(1.6F * em + std::fabs(bx - ax) * 0.05F, 2 * arches_height * em - 0.4F * em);
+    return {{ax + inset, a.top}, {(ax + bx) / 2, a.top - rise - side * apart * 0.8F}, {bx - inset, b.top}};
+  }
+  const bool goes_up = b.top < a.top;
+  const float most = std::min(a.width(), b.width()) * 0.3F;
+  const float shift = goes_up ? -apart : apart, lean = std::clamp((bx - ax) * 0.08F, -most, most);
+  const Point start{ax + lean + shift, goes_up ? a.top : a.bottom}, end{bx - lean + shift, goes_up ? b.bottom : b.top};
+  return {start, {(start.x + end.x) / 2, (start.y + end.y) / 2}, end};
+}
+
+}  // namespace lockstep::stage

@@ -1,0 +1,36 @@
+// A place in a run, as the stage shows it.
+#pragma once
+
+#include <algorithm>
+#include <map>
+#include <set>
+#include <string>
+
+#include "sim/report/picture/recording.hpp"
+
+namespace lockstep::stage {
+
+struct Moment {
+  TrueTime at{};
+  std::size_t fact = 0;  ///< the last that has happened
+  /// A request, its replication and its reply are one step, so these processes are shown as of a later fact.
+  std::map<ProcessId, std::size_t> later_facts;
+  /// Servers on which a key has expired in this very millisecond.
+  std::set<ProcessId> expired_on;
+  bool has_every_message = false;  ///< else only the slow ones are shown in flight
+
+  std::size_t fact_of(ProcessId process) const {
+    const auto later = later_facts.find(process);
+    return later == later_facts.end() ? fact : std::max(fact, later->second);
+  }
+};
+
+/// From when on it is a violation. A wait becomes one when it exceeds its bound.
+Moment onset_of(const picture::Recording& recording, const Violation& violation);
+
+bool is_semaphore(const picture::Recording& recording, Resource lock);
+
+/// "2.5 s", "0.04 s", "1 min".
+std::string length_text(Duration length);
+
+}  // namespace lockstep::stage

@@ -1,0 +1,68 @@
+// What the stage says at one moment: the words in each box, the state of the links, and the violations so far.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "sim/report/telling/narration.hpp"
+
+namespace lockstep::stage {
+
+/// Ways to say one thing, the longest first.
+using Wordings = std::vector<std::string>;
+
+/// A held lock, a key, or a register.
+struct Badge {
+  Wordings title, detail;             ///< "alice's key", "TTL 3.2 s"
+  std::optional<std::size_t> colour;  ///< of a client
+  std::optional<double> left;         ///< of the TTL or lease, from 1 to 0
+};
+
+struct Note {
+  Wordings text;
+  picture::Tone tone = picture::Tone::plain;
+};
+
+enum class Halt : std::uint8_t { none, paused, crashed };
+/// A member of a group.
+enum class Dot : std::uint8_t { idle, waiting, inside, done, halted };
+
+struct BoxState {
+  std::string name;
+  Wordings status;  ///< "waiting", "paused", "leader"
+  Halt halt = Halt::none;
+  std::vector<Badge> badges;
+  std::vector<Note> notes;  ///< the most important first
+  std::vector<Dot> dots;
+  Duration skew{0};  ///< of its wall clock
+  bool has_wrong_clock = false;
+  bool is_violating = false;
+};
+
+struct LinkFault {
+  std::size_t from = 0, to = 0;  ///< boxes
+  bool is_cut = false;           ///< else slow, lossy or stalled
+  std::string label;
+};
+
+/// A message in flight.
+struct Flight {
+  std::size_t from = 0, to = 0;  ///< boxes
+  std::string label;
+  float reach = 0;  ///< from 0 to 1
+};
+
+struct Snapshot {
+  TrueTime at{};
+  std::vector<BoxState> boxes;  ///< as in the cast
+  std::vector<LinkFault> link_faults;
+  std::vector<Flight> flights;
+  std::size_t further_flights = 0;
+  std::vector<std::string> violations;  ///< "lost update", "two holders (3)"
+};
+
+/// For those who cannot see the picture.
+std::string description_of(const Snapshot& snapshot);
+
+}  // namespace lockstep::stage

@@ -1,0 +1,459 @@
+#include "sim/teach/stage/snapshots.hpp"
+
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <map>
+
+#include "sim/analysis/index/wording.hpp"
+#include "sim/check/conclusion.hpp"
+#include "sim/check/words.hpp"
+#include "sim/services/list/words.hpp"
+
+namespace lockstep::stage {
+namespace {
+
+using picture::Tone;
+
+constexpr std::size_t flights_max = 12;
+
+/// The item that the lane shows after this fact.
+const picture::Item* item_after(const picture::Track& track, std::size_t fact, TrueTime at) {
+  const std::vector<picture::Item>& items = track.items();
+  const auto next = std::partition_point(items.begin(), items.end(), [fact](auto& item) { return item.fact <= fact; });
+  if (next == items.begin()) return nullptr;
+  const bool has_gap = next == items.end() || next->begin > (next - 1)->end;
+  return has_gap && (next - 1)->end < at.ns() ? nullptr : &*(next - 1);
+}
+
+std::string rough_text(Duration length) {
+  return length >= 3h ? fmt::format("{} h", (length + 30min) / 1h) : length_text(length >= 10min ? std::chrono::round<std::chrono::minutes>(length) : length);
+}
+
+std::string signed_text(Duration length) { return (length > Duration(0) ? '+' : '-') + rough_text(std::chrono::abs(length)); }
+
+int importance_of(Tone tone) {
+  return tone == Tone::danger ? 0 : tone == Tone::turn || tone == Tone::good ? 1 : tone == Tone::world ? 2 : 3;
+}
+
+}  // namespace
+
+class Snapshots::Writer {
+ public:
+  Writer(const Snapshots& of, const Moment& moment)
+      : of_(of), recording_(of.recording_), story_(recording_.story), cast_(of.cast_), moment_(moment) {}
+
+  Snapshot write() {
+    out_.at = moment_.at;
+    for (const Box& box : cast_.boxes) out_.boxes.push_back(box.is_group() ? group_state(box) : own_state(box));
+    move_queue_to_leader();
+    add_violations();
+    add_link_faults();
+    add_flights();
+    for (BoxState& box : out_.boxes)
+      std::stable_sort(box.notes.begin(), box.notes.end(),
+                       [](const Note& a, const Note& b) { return importance_of(a.tone) < importance_of(b.tone); });
+    return std::move(out_);
+  }
+
+ private:
+  std::string name(ProcessId process) const { return std::string(recording_.trace().name_of(process)); }
+  std::string name(Resource resource) const { return std::string(recording_.trace().name_of(resource)); }
+  bool names_locks() const { return story_.locks.size() > 1; }
+  bool is_client(ProcessId process) const { return process && recording_.trace().role_of(process) == Role::client; }
+  ProcessState state_of(ProcessId process) const { return of_.log_.after(process, moment_.fact_of(process)); }
+
+  void set_timer(Badge& badge, const ProcessState& state, const Timer& timer, const std::string& kind) const {
+    const Duration left = std::max(timer.deadline - state.read_clock(timer.clock, moment_.at), Duration(0));
+    badge.left = std::min(1.0, std::chrono::duration<double>(left) / std::max(timer.length, Duration(1)));
+    if (left == Duration(0) && kind == "lease")
+      badge.detail = {"lease expired", "expired"};
+    else
+      badge.detail = {kind + ' ' + rough_text(left), rough_text(left)};
+  }
+
+  BoxState own_state(const Box& box) {
+    const ProcessId process = box.members.front();
+    const ProcessState state = state_of(process);
+    BoxState out{.name = name(process), .halt = state.halt};
+    if (box.role == Role::client) {
+      add_claims(out, state, box.colour);
+    } else {
+      add_role(out, process);
+      add_keys(out, state);
+      add_registers(out, process, state, box.role == Role::store);
+    }
+    add_clock(out, state);
+    add_conditions(out, process, state);
+    return out;
+  }
+
+  void add_claims(BoxState& out, const ProcessState& state, std::size_t colour) const {
+    if (state.claims.empty() && !state.outcome.empty()) out.status = {std::string(state.outcome)};
+    std::vector<std::string> details;
+    if (state.read) details.push_back(fmt::format("has read {}", *state.read));
+    for (const ProcessState::Claim& claim : state.claims) {
+      if (!claim.is_inside) {
+        out.status = {"waiting for " + (names_locks() ? name(claim.lock) : "the lock"), "waiting"};
+      } else {
+        Badge& badge = out.badges.emplace_back(Badge{{"critical section", "holder"}, {}, colour});
+        if (names_locks()) badge.title = {"holds " + name(claim.lock), name(claim.lock)};
+        if (claim.lacks_lock) badge = {{"critical section", "inside"}, {"without the lock", "no lock"}, colour, 0.0};
+        if (claim.lease) set_timer(badge, state, *claim.lease, "lease");
+        if (claim.token != 0 && recording_.scene.shows_tokens) details.push_back(fmt::format("token {}", claim.token));
+      }
+    }
+    if (state.job != 0) out.notes.push_back({{fmt::format("{} job {}", state.runs_job ? "runs" : "ran", state.job)}});
+    if (!details.empty()) out.notes.push_back({{fmt::format("{}", fmt::join(details, ", ")), details.back()}});
+  }
+
+  void add_role(BoxState& out, ProcessId server) {
+    const picture::Lane* const lane = recording_.scene.lane(server);
+    if (lane == nullptr) return;
+    const std::size_t fact = moment_.fact_of(server);
+    if (const picture::Item* const role = item_after(lane->roles, fact, moment_.at)) {
+      const bool is_master = role->look == static_cast<std::uint8_t>(picture::RoleLook::master);
+      out.status = {!is_master ? "replica" : role->begin > 0 ? "new master" : "master"};
+    }
+    const auto bar_in = [&](StateRow row) {
+      const picture::Item* const item = item_after(lane->states[static_cast<std::size_t>(row)], fact, moment_.at);
+      return item == nullptr ? nullptr : &recording_.scene.state_bars[item->ref];
+    };
+    if (const StateBar* const bar = bar_in(StateRow::role)) {
+      out.status = bar->wordings;
+      const std::int64_t since = item_after(lane->states[static_cast<std::size_t>(StateRow::role)], fact, moment_.at)->begin;
+      if (bar->tone == StateTone::strong && since >= leader_since_) std::tie(leader_, leader_since_) = std::pair(cast_.box_of(server), since);
+    }
+    const StateBar* const bar = bar_in(StateRow::locks);
+    if (bar == nullptr) return;
+    Note note{bar->wordings, bar->tone == StateTone::trouble ? Tone::turn : Tone::plain};
+    if (lane->states[static_cast<std::size_t>(StateRow::role)].empty()) return out.notes.push_back(std::move(note));
+    queue_ = std::move(note);
+    queue_box_ = cast_.box_of(server);
+  }
+
+  /// Where servers elect a leader, their bar of locks is about the whole service, whichever lane has it.
+  void move_queue_to_leader() {
+    if (queue_.text.empty()) return;
+    out_.boxes[leader_ != no_box ? leader_ : queue_box_].notes.push_back(std::move(queue_));
+  }
+
+  bool has_expired(const exports::KeyLease& key) const {
+    return key.end == exports::KeyLease::End::expired &&
+           (moment_.at > key.life.end || (moment_.expired_on.contains(key.node) && moment_.at + 1ms >= key.life.end));
+  }
+
+  /// Its owner has not learnt of its end.
+  bool is_missed(const exports::KeyLease& key, ProcessId owner) const {
+    const std::vector<const exports::Hold*>& holds = of_.holds_[owner.value];
+    auto hold = std::partition_point(holds.begin(), holds.end(), [&](auto* one) { return one->asked <= key.life.end; });
+    while (hold != holds.begin())
+      if (const exports::Hold& one = **--hold; one.resource == key.resource)
+        return key.life.end < one.believed_until && moment_.at <= one.believed_until &&
+               (key.life.end >= *one.granted ||
+                (one.asked <= key.life.begin && (key.end == exports::KeyLease::End::expired || (is_client(key.ended_by) && key.ended_by != owner))));
+    return false;
+  }
+
+  void add_end_of_key(BoxState& out, std::uint32_t index) const {
+    using End = exports::KeyLease::End;
+    const exports::KeyLease& key = story_.keys[index];
+    const ProcessId owner = recording_.scene.key_owners[index];
+    if (key.end == End::moved || !is_client(owner) || !is_missed(key, owner)) return;
+    const bool is_by_owner = key.ended_by == owner;
+    if (is_by_owner && key.end == End::overwritten) return;
+    const bool is_evicted = picture::told(recording_).find_fact(key.life.end, key.node, FactKind::key_evicted) != SIZE_MAX;
+    const std::string how = key.end == End::expired       ? "expired"
+                            : key.end == End::overwritten ? "overwritten"
+                            : key.end == End::deleted     ? "deleted"
+                            : is_evicted                  ? "evicted"
+                                                          : "lost";
+    Wordings text = {fmt::format("{}'s {} {}", name(owner), recording_.scene.record_name, how),
+                     fmt::format("old {} {}", recording_.scene.record_name, how), how};
+    if (is_client(key.ended_by) && key.end != End::expired) {
+      text.insert(text.begin(), fmt::format("{} by {}", text.front(), name(key.ended_by)));
+      text.insert(text.begin() + 1, fmt::format("{} by {}", how, name(key.ended_by)));
+    }
+    if (std::none_of(out.notes.begin(), out.notes.end(), [&](const Note& note) { return note.text == text; }))
+      out.notes.push_back({std::move(text), Tone::turn});
+  }
+
+  void add_keys(BoxState& out, const ProcessState& state) const {
+    std::vector<ProcessId> owners;
+    const std::string_view record = recording_.scene.record_name;
+    for (const ProcessState::Key& key : state.keys) {
+      if (state.halt != Halt::crashed && has_expired(story_.keys[key.index])) {
+        add_end_of_key(out, key.index);
+        continue;
+      }
+      const ProcessId owner = owners.emplace_back(recording_.scene.key_owners[key.index]);
+      if (state.halt == Halt::crashed) {
+        out.notes.push_back({{fmt::format("had {}'s {}", name(owner), record), fmt::format("had a {}", record)}, Tone::turn});
+        continue;
+      }
+      Badge badge{{fmt::format("{}'s {}", name(owner), record), name(owner)}, {}, cast_.colour_of(owner)};
+      if (!is_client(owner)) badge = {{std::string(record)}};
+      if (names_locks()) badge.title = {name(key.lock) + ": " + badge.title.front(), name(key.lock) + ": " + badge.title.back(), badge.title.back()};
+      if (key.ttl) set_timer(badge, state, *key.ttl, "TTL");
+      if (!key.ttl && record == "key" && !recording_.scene.has_service_state) badge.detail = {"no TTL"};
+      const bool is_broken = recording_.headline && recording_.run.violations[*recording_.headline].resource == key.lock;
+      out.badges.insert(is_broken ? out.badges.begin() : out.badges.end(), std::move(badge));
+    }
+    for (const std::uint32_t key : state.ended_keys)
+      if (std::find(owners.begin(), owners.end(), recording_.scene.key_owners[key]) == owners.end())
+        add_end_of_key(out, key);
+  }
+
+  void add_registers(BoxState& out, ProcessId process, const ProcessState& state, bool are_badges) const {
+    for (const StoreSpec& store : recording_.scenario.stores) {
+      if (store.name != out.name || (!are_badges && story_.accesses.empty())) continue;
+      for (const auto& [key, first_value] : store.registers) {
+        Badge badge{{fmt::format("{} = {}", key, first_value), std::to_string(first_value)}};
+        for (const ProcessState::Register& one : state.registers)
+          if (register_name(recording_.trace(), one.resource) == key)
+            badge = {{fmt::format("{} = {}", key, one.value), std::to_string(one.value)},
+                     {"written by " + name(one.writer), "by " + name(one.writer), ""}};
+        if (are_badges && out.badges.size() < of_.badges_)
+          out.badges.push_back(std::move(badge));
+        else
+          out.notes.push_back({badge.title});
+      }
+      if (store.checks_fencing_token && state.highest_token != 0)
+        out.notes.push_back({{fmt::format("highest token {}", state.highest_token), fmt::format("token {}", state.highest_token)}});
+    }
+    if (state.rejected && state.rejected != process)
+      out.notes.push_back({{fmt::format("rejected {}'s write", name(state.rejected)), "write rejected"}, Tone::good});
+  }
+
+  void add_clock(BoxState& out, const ProcessState& state) const {
+    constexpr RatePpb noticeable = 1'000'000;
+    out.skew = state.read_clock(ClockKind::wall, moment_.at) - moment_.at.since_zero() -
+               Duration(recording_.narrator.wall().start());
+    if (!state.has_wall_clock) out.skew = Duration(0);
+    const bool is_off = std::chrono::abs(out.skew) >= 50ms;
+    const std::string skew = signed_text(out.skew);
+    const RatePpb own_rate = state.halt == Halt::none ? state.clocks[0].rate() : 0;
+    const RatePpb rate = std::abs(own_rate) > std::abs(state.clocks[1].rate()) ? own_rate : state.clocks[1].rate();
+    if (std::abs(rate) >= noticeable) {
+      const std::string speed = fmt::format("{:.3g} % {}", std::abs(static_cast<double>(rate)) / 1e7, rate > 0 ? "fast" : "slow");
+      out.notes.push_back({{"clock " + speed, speed}, Tone::world});
+    } else if (is_off) {
+      out.notes.push_back({{"clock " + skew, skew}, Tone::world});
+    }
+    if (std::chrono::abs(state.last_jump) >= 50ms && std::chrono::abs(state.last_jump - out.skew) >= 50ms)
+      out.notes.push_back({{"clock jumped " + signed_text(state.last_jump), "jumped " + signed_text(state.last_jump)}, Tone::world});
+    out.has_wrong_clock = is_off || std::abs(rate) >= noticeable;
+  }
+
+  void add_conditions(BoxState& out, ProcessId process, const ProcessState& state) const {
+    using Trouble = exports::Condition::Trouble;
+    if (state.halt == Halt::paused) out.status = {"paused"};
+    if (state.halt == Halt::paused && moment_.at - state.halted_at >= 10ms)
+      out.status.insert(out.status.begin(), "paused for " + rough_text(moment_.at - state.halted_at));
+    if (state.halt == Halt::crashed) out.status = {state.has_shut_down ? "shut down" : "crashed"};
+    // For as long again as it lasted.
+    if (const Duration paused = state.resumed_at - state.halted_at; state.halt == Halt::none && paused >= 10ms && moment_.at <= state.resumed_at + paused)
+      out.notes.push_back({{"was paused for " + rough_text(paused), "paused " + rough_text(paused)}, Tone::world});
+    if (state.halt == Halt::crashed && !state.outcome.empty())
+      out.notes.push_back({{"never released the lock", "did not release"}, Tone::turn});
+    if (state.halt == Halt::none && state.restarted_at > TrueTime())
+      out.notes.push_back({state.has_lost_memory && !is_client(process) ? Wordings{"restarted empty", "restarted"} : Wordings{"restarted"}, Tone::world});
+    const picture::Lane* const lane = recording_.scene.lane(process);
+    if (lane == nullptr) return;
+    const picture::Item* const item = item_after(lane->conditions, moment_.fact_of(process), moment_.at);
+    if (item == nullptr || item->end <= moment_.at.ns()) return;
+    const exports::Condition& condition = story_.conditions[item->ref];
+    if (condition.kind == Trouble::slowed)
+      out.notes.push_back({{exports::times_words(condition.factor) + " times slower", "slow"}, Tone::world});
+    if (condition.kind == Trouble::occupied) out.notes.push_back({{"blocked by a slow command", "blocked"}, Tone::world});
+  }
+
+  BoxState group_state(const Box& box) const {
+    BoxState out{.name = fmt::format("{} other {}s", box.members.size(), lockstep::name_of(box.role))};
+    std::vector<ProcessId> holders;
+    for (const ProcessId member : box.members) {
+      const ProcessState state = state_of(member);
+      const bool is_inside = std::any_of(state.claims.begin(), state.claims.end(), [](auto& one) { return one.is_inside; });
+      if (is_inside) holders.push_back(member);
+      out.dots.push_back(state.halt != Halt::none           ? Dot::halted
+                         : is_inside || !state.keys.empty() ? Dot::inside
+                         : !state.claims.empty()            ? Dot::waiting
+                         : !state.outcome.empty() || state.read ? Dot::done
+                                                            : Dot::idle);
+    }
+    for (const auto& [dot, words] : {std::pair(Dot::waiting, "waiting"), {Dot::halted, "paused or crashed"}})
+      if (const auto count = std::count(out.dots.begin(), out.dots.end(), dot); count > 0 && dot == Dot::waiting)
+        out.status = {fmt::format("{} {}", count, words)};
+      else if (count > 0)
+        out.notes.push_back({{fmt::format("{} {}", count, words), fmt::format("{} down", count)}, Tone::world});
+    if (holders.empty()) return out;
+    const std::string who = holders.size() == 1 ? name(holders.front()) : std::to_string(holders.size());
+    out.notes.push_back({{who + " in the critical section", holders.size() == 1 ? "holder: " + who : who + " holders", who}});
+    return out;
+  }
+
+  void mark(ProcessId process, Wordings text) {
+    if (cast_.box_of(process) == no_box) return;
+    BoxState& box = out_.boxes[cast_.box_of(process)];
+    box.is_violating = true;
+    std::erase_if(box.notes, [&](const Note& note) { return note.text.back() == text.back(); });
+    box.notes.push_back({std::move(text), Tone::danger});
+  }
+
+  std::string title_for(const Violation& violation) const {
+    const bool is_shared = violation.check == Check::mutual_exclusion && is_semaphore(recording_, violation.resource);
+    return std::string(is_shared ? "too many holders" : title_of(violation.check));
+  }
+
+  void add_violations() {
+    const std::vector<Violation>& all = recording_.run.violations;
+    std::map<Check, std::pair<std::size_t, const Violation*>> seen;  // how many, and the last
+    std::vector<const Violation*> lasting;
+    for (std::size_t i = 0; i < all.size() && all[i].at <= moment_.at; ++i) {
+      const Violation& one = all[i];
+      const auto [onset, fact] = of_.onsets_[i];
+      if (onset > moment_.at || fact > moment_.fact_of(recording_.fact(fact).process)) continue;
+      seen[one.check] = {seen[one.check].first + 1, &one};
+      if (moment_.at < one.at + one.lasted || moment_.at <= onset + 10ms * (one.lasted == Duration(0) ? 1 : 0) ||
+          (one.lasted > Duration(0) && one.at + one.lasted >= story_.end))
+        lasting.push_back(&one);
+    }
+    if (seen.contains(Check::mutual_exclusion)) seen.erase(Check::lease_overlap);
+    for (const auto& [check, found] : seen) {
+      const std::string title = title_for(*found.second);
+      out_.violations.push_back(found.first == 1 ? title : fmt::format("{} ({})", title, found.first));
+      const Violation& last = *found.second;
+      if (!is_about_data(check) || last.clients.empty() || (check == Check::stale_write && seen.contains(Check::lost_update))) continue;
+      const Fact& write = recording_.fact(last.fact);
+      Wordings text = {fmt::format("{} by {}", title, name(last.clients.front())), title};
+      if (check == Check::lost_update && last.clients.size() > 1) text.front() = fmt::format("{}'s update lost", name(last.clients[1]));
+      if (check == Check::oversold) text = {"below zero: oversold", "oversold"};
+      mark(write.process, std::move(text));
+    }
+    for (const Violation* const one : lasting) {
+      if (!seen.contains(one->check) || is_about_data(one->check)) continue;
+      const bool is_of_first = one->check == Check::starvation || one->check == Check::foreign_release;
+      for (const ProcessId client : one->clients)
+        if (!is_of_first || client == one->clients.front())
+          mark(client, {title_for(*one)});
+    }
+  }
+
+  /// The opening slide comes before the faults of time zero.
+  bool is_active(TimeSpan span, bool lasts, const exports::Cut::Link& link, FactKind kind) const {
+    if (moment_.at == span.begin) return picture::told(recording_).find_fact(span.begin, link.from, kind) <= moment_.fact;
+    return span.begin < moment_.at && (moment_.at < span.end || lasts);
+  }
+
+  void add_link_faults() {
+    std::map<std::size_t, std::set<std::size_t>> cut_from;
+    const auto add = [&](const std::vector<exports::Cut::Link>& links, bool is_cut, const std::string& label) {
+      for (const exports::Cut::Link& link : links) {
+        const std::size_t from = cast_.box_of(link.from), to = cast_.box_of(link.to);
+        if (!cast_.links.contains({std::min(from, to), std::max(from, to)})) continue;
+        const auto is_same = [&](const LinkFault& one) { return std::minmax(one.from, one.to) == std::minmax(from, to); };
+        if (std::none_of(out_.link_faults.begin(), out_.link_faults.end(), is_same))
+          out_.link_faults.push_back({from, to, is_cut, label});
+        for (const auto& [one, other] : {std::pair(from, to), {to, from}})
+          if (is_cut && (cast_.boxes[one].role == Role::client || cast_.boxes[one].role == cast_.boxes[other].role))
+            cut_from[one].insert(other);
+      }
+    };
+    for (const exports::Cut& cut : story_.cuts)
+      if (is_active(cut.span, cut.lasts, cut.links.front(), FactKind::link_cut))
+        add(cut.links, !cut.is_held, cut.is_held ? "stalled" : "");
+    for (const exports::LinkChange& change : story_.link_changes)
+      if (is_active(change.span, change.lasts, change.links.front(), FactKind::link_changed))
+        add(change.links, false, exports::describe_change(change));
+    for (const auto& [box, others] : cut_from) {
+      std::vector<std::string> names;
+      for (const std::size_t other : others) names.push_back(out_.boxes[other].name);
+      const std::string all = fmt::format("{}", fmt::join(names, ", "));
+      out_.boxes[box].notes.push_back({{"partitioned from " + all, "cut from " + all, "partitioned"}, Tone::world});
+    }
+  }
+
+  /// Or the process at one end is down. The mark stands for what piles up there.
+  bool is_cut(std::size_t from, std::size_t to) const {
+    return out_.boxes[from].halt == Halt::crashed || out_.boxes[to].halt == Halt::crashed ||
+           std::any_of(out_.link_faults.begin(), out_.link_faults.end(), [&](const LinkFault& fault) {
+             return fault.is_cut && std::minmax(fault.from, fault.to) == std::minmax(from, to);
+           });
+  }
+
+  void add_flights() {
+    const std::int64_t now = moment_.at.ns();
+    const auto [first, last] = recording_.scene.arrows_between(std::min(now, recording_.fact(moment_.fact).at.ns()), now + 1);
+    for (std::size_t i = first; i < last; ++i) {
+      const picture::Arrow& arrow = recording_.scene.arrows[i];
+      const exports::Trip& trip = story_.trips[arrow.trip];
+      // A step ends with its reply, when the server may have had the next step's request already.
+      const bool is_untold = !trip.is_reply && arrow.arrived > recording_.fact(moment_.fact_of(trip.to)).at.ns();
+      if ((arrow.arrived <= now && (!is_untold || arrow.is_lost)) || arrow.is_in_vain) continue;
+      const std::size_t from = cast_.box_of(trip.from), to = cast_.box_of(trip.to);
+      if (from == no_box || to == no_box || from == to) continue;
+      if (is_cut(from, to)) continue;
+      if (trip.sent == moment_.at && trip.sent_fact > moment_.fact_of(trip.from)) continue;
+      if (!moment_.has_every_message && arrow.arrived - arrow.sent <= picture::slow_flights * recording_.scene.typical_flight) continue;
+      if (out_.flights.size() == flights_max) {
+        ++out_.further_flights;
+        continue;
+      }
+      const double part = std::min(1.0, static_cast<double>(now - arrow.sent) / static_cast<double>(arrow.arrived - arrow.sent + 1));
+      std::string label = trip.is_reply ? "reply" : std::string(lockstep::name_of(trip.operation));
+      if (!trip.is_reply && words_of(trip.operation).has_payload) {
+        label = recording_.narrator.request(recording_.fact(trip.sent_fact));
+        label.erase(std::min(label.find(' '), label.size()));
+      }
+      // So that it is never hidden by a box.
+      out_.flights.push_back({from, to, std::move(label), static_cast<float>(0.3 + part * (arrow.is_lost ? 0.2 : 0.5))});
+    }
+  }
+
+  const Snapshots& of_;
+  const picture::Recording& recording_;
+  const exports::Story& story_;
+  const Cast& cast_;
+  const Moment& moment_;
+  Snapshot out_;
+  Note queue_;
+  std::size_t queue_box_ = no_box, leader_ = no_box;  // the newest leader
+  std::int64_t leader_since_ = 0;
+};
+
+Snapshots::Snapshots(const picture::Recording& recording, const Cast& cast)
+    : recording_(recording),
+      cast_(cast),
+      log_(recording),
+      badges_(log_.has_several_locks() && recording.story.locks.size() > 1 ? 2 : 1),
+      holds_(recording.trace().processes().size() + 1) {
+  for (const exports::Hold& hold : recording.story.holds)
+    if (hold.granted) holds_[hold.client.value].push_back(&hold);
+  for (const Violation& violation : recording.run.violations) {
+    const Moment onset = onset_of(recording, violation);
+    onsets_.emplace_back(onset.at, onset.fact);
+  }
+}
+
+Snapshot Snapshots::at(const Moment& moment) const { return Writer(*this, moment).write(); }
+
+std::string description_of(const Snapshot& snapshot) {
+  std::string text = fmt::format("At {}.", length_text(snapshot.at.since_zero()));
+  for (const BoxState& box : snapshot.boxes) {
+    std::vector<std::string> parts;
+    const auto add = [&parts](const Wordings& wordings) {
+      if (!wordings.empty()) parts.push_back(wordings.front());
+    };
+    add(box.status);
+    for (const Badge& badge : box.badges) {
+      add(badge.title);
+      add(badge.detail);
+    }
+    for (const Note& note : box.notes) add(note.text);
+    text += fmt::format(" {}{}{}.", box.name, parts.empty() ? "" : ": ", fmt::join(parts, ", "));
+  }
+  return text;
+}
+
+}  // namespace lockstep::stage

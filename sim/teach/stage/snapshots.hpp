@@ -1,0 +1,32 @@
+// Makes the snapshot of any moment of a run.
+#pragma once
+
+#include <vector>
+
+#include "sim/teach/stage/cast.hpp"
+#include "sim/teach/stage/moment.hpp"
+#include "sim/teach/stage/process_log.hpp"
+
+namespace lockstep::stage {
+
+class Snapshots {
+ public:
+  /// Needs: both outlive it.
+  Snapshots(const picture::Recording& recording, const Cast& cast);
+
+  Snapshot at(const Moment& moment) const;
+  /// How many badges a box needs room for.
+  std::size_t badges() const { return badges_; }
+
+ private:
+  class Writer;
+
+  const picture::Recording& recording_;
+  const Cast& cast_;
+  ProcessLog log_;
+  std::size_t badges_;
+  std::vector<std::vector<const exports::Hold*>> holds_;  // by client: those that were granted
+  std::vector<std::pair<TrueTime, std::size_t>> onsets_;  // by violation
+};
+
+}  // namespace lockstep::stage

@@ -1,0 +1,149 @@
+#include "sim/teach/stage/steps.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <map>
+
+#include "sim/check/words.hpp"
+#include "sim/teach/stage/events.hpp"
+#include "sim/teach/stage/requests.hpp"
+
+namespace lockstep::stage {
+namespace {
+
+using picture::Tone;
+
+constexpr std::size_t scripted_steps_max = 150;
+constexpr std::size_t requests_max(Telling telling) { return telling == Telling::scripted ? 5000 : 2000; }
+
+/// Between two steps that are news, each repeated step is told once, with its count.
+std::vector<Step> without_repeats(std::vector<Step> all, Telling telling) {
+  constexpr std::size_t remembered = 10;
+  std::vector<Step> kept;
+  std::vector<std::pair<Step, std::size_t>> repeats;
+  const auto flush = [&] {
+    std::stable_sort(repeats.begin(), repeats.end(), [](auto& a, auto& b) { return a.first.fact < b.first.fact; });
+    for (auto& [step, count] : repeats) {
+      if (step.text.starts_with("On ") || step.text.starts_with("The ") || step.text.starts_with("A network"))
+        step.text[0] = static_cast<char>(step.text[0] - 'A' + 'a');
+      step.text = (count == 1 ? "Again, " : fmt::format("Another {} times, ", count)) + step.text;
+      kept.push_back(std::move(step));
+    }
+    repeats.clear();
+  };
+  std::map<ProcessId, std::vector<std::string>> recent;
+  for (Step& step : all) {
+    std::vector<std::string>& texts = recent[step.client];
+    const bool is_news = telling == Telling::full && (step.is_news || (!step.client && step.tone == Tone::world));
+    if (is_news || !step.key_expires_on.empty() || step.tone == Tone::danger ||
+        std::find(texts.begin(), texts.end(), step.text) == texts.end()) {
+      flush();
+      if (texts.size() == remembered) texts.erase(texts.begin());
+      texts.push_back(step.text);
+      kept.push_back(std::move(step));
+      continue;
+    }
+    const auto same = std::find_if(repeats.begin(), repeats.end(), [&](auto& r) { return r.first.text == step.text; });
+    if (same == repeats.end()) {
+      repeats.emplace_back(std::move(step), 1);
+    } else {
+      step.begin = same->first.begin;
+      *same = {std::move(step), same->second + 1};
+    }
+  }
+  flush();
+  return kept;
+}
+
+/// The expiries of one client's keys within a blink are one step, whose sentence gets the servers' names.
+std::vector<Step> with_expiries_joined(const Trace& trace, std::vector<Step> all) {
+  std::vector<Step> kept;
+  for (Step& step : all) {
+    if (step.key_expires_on.empty() || kept.empty() || kept.back().text != step.text ||
+        step.end - kept.back().begin > 20ms) {
+      kept.push_back(std::move(step));
+      continue;
+    }
+    kept.back().key_expires_on.push_back(step.key_expires_on.front());
+    kept.back().end = step.end;
+    kept.back().fact = step.fact;
+  }
+  for (Step& step : kept) {
+    if (step.key_expires_on.empty()) continue;
+    std::sort(step.key_expires_on.begin(), step.key_expires_on.end());
+    const std::size_t count = step.key_expires_on.size();
+    step.text += count > 3 ? fmt::format(" {} servers.", count) : ' ' + names_of(trace, step.key_expires_on) + '.';
+  }
+  return kept;
+}
+
+/// Without those for connections and sessions, which concern no lock and no register.
+std::vector<const exports::Exchange*> requests_in(const picture::Recording& recording, const Scope& scope) {
+  std::vector<const exports::Exchange*> requests;
+  for (const exports::Exchange& exchange : recording.story.exchanges)
+    if (const exports::Trip& trip = recording.story.trips[exchange.trip];
+        (trip.resource || trip.acquisition) && recording.trace().role_of(exchange.server) != Role::monitor &&
+        scope.has(exchange.client))
+      requests.push_back(&exchange);
+  return requests;
+}
+
+/// The tellers say "key" for what a service may call a znode, a row or a Lease.
+void name_records(std::string& text, std::string_view record) {
+  for (const std::string_view words : {"'s key", "the key", "no key", "own key"})
+    for (std::size_t at = text.find(words); at != std::string::npos; at = text.find(words, at + 1))
+      text.replace(at + words.size() - 3, 3, record);
+}
+
+Step remark_at(const picture::Recording& recording, TrueTime at, std::string text) {
+  return {.text = std::move(text), .begin = at, .end = at, .fact = recording.fact_at(at)};
+}
+
+}  // namespace
+
+std::vector<Step> steps_of(const picture::Recording& recording, const Cast& cast, Telling telling) {
+  Scope scope{cast, telling};
+  const std::vector<const exports::Exchange*> all = requests_in(recording, scope);
+  std::size_t first = 0;
+  if (telling == Telling::full && recording.headline && all.size() > requests_max(telling)) {
+    const TrueTime failure = onset_of(recording, recording.run.violations[*recording.headline]).at;
+    const auto before = static_cast<std::size_t>(
+        std::partition_point(all.begin(), all.end(), [failure](auto* one) { return one->life.begin < failure; }) - all.begin());
+    first = std::min(before - std::min(before, requests_max(telling) * 9 / 10), all.size() - requests_max(telling));
+  }
+  const std::size_t last = std::min(all.size(), first + requests_max(telling));
+  if (first > 0) scope.begin = all[first]->life.begin;
+  if (last < all.size()) scope.end = all[last]->life.begin;
+
+  std::set<std::size_t> told_facts;
+  std::vector<Step> steps = request_steps(picture::told(recording), std::span(all).subspan(first, last - first), told_facts);
+  for (Step& step : event_steps(recording, scope, told_facts)) steps.push_back(std::move(step));
+  if (first > 0) steps.push_back(remark_at(recording, scope.begin - Duration(1), fmt::format("The first {} requests are skipped.", first)));
+  if (last < all.size())
+    steps.push_back(remark_at(recording, scope.end, fmt::format("The last {} requests are skipped.", all.size() - last)));
+  // Expiries fall between two facts.
+  const auto place_of = [telling](const Step& step) {
+    return std::pair(step.fact, telling == Telling::full && !step.client ? step.begin : TrueTime());
+  };
+  std::stable_sort(steps.begin(), steps.end(), [&](const Step& a, const Step& b) { return place_of(a) < place_of(b); });
+  if (telling == Telling::full) steps = with_expiries_joined(recording.trace(), std::move(steps));
+  steps = without_repeats(std::move(steps), telling);
+  if (telling == Telling::scripted && steps.size() > scripted_steps_max) {
+    steps.resize(scripted_steps_max);
+    steps.back().text = "The run goes on; the full viewer shows the rest.";
+    steps.back().messages.clear();
+  }
+  TrueTime now{};
+  for (Step& step : steps) {
+    step.begin = std::max(step.begin, now);
+    now = step.end = std::max(step.end, step.begin);
+  }
+  if (telling == Telling::scripted) return steps;
+  for (Step& step : steps) name_records(step.text, recording.scene.record_name);
+  steps.push_back(remark_at(recording, std::max(now, TrueTime(Duration(recording.scene.last_act))), recording.conclusion));
+  steps.back().tone = !recording.verdict.passed() ? Tone::danger : recording.verdict.is_clean() ? Tone::good : Tone::plain;
+  return steps;
+}
+
+}  // namespace lockstep::stage

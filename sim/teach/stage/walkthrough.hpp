@@ -1,0 +1,45 @@
+// A run as the stage plays it: its cast, its steps, and the moment before the first and after each.
+#pragma once
+
+#include <vector>
+
+#include "sim/teach/stage/snapshots.hpp"
+#include "sim/teach/stage/steps.hpp"
+
+namespace lockstep::stage {
+
+struct Walkthrough;
+
+/// From one moment to the next: time passes, then the step's messages travel. Valid as long as the walkthrough.
+struct Transition {
+  const Walkthrough* run = nullptr;
+  Moment from, to;
+  const Step* step = nullptr;  ///< null: nothing moves
+
+  /// Of the viewer's time.
+  double seconds() const;
+  /// `progress`: from 0 to 1.
+  Moment moment_at(double progress) const;
+  /// 1.5: the messages of hop 1 are halfway. Negative: none has been sent.
+  double hop_at(double progress) const;
+};
+
+struct Walkthrough {
+  Walkthrough(picture::RecordingPtr of, Telling telling);
+  Walkthrough(const Walkthrough&) = delete;
+  Walkthrough& operator=(const Walkthrough&) = delete;
+
+  const picture::RecordingPtr recording;
+  const Cast cast;
+  const Snapshots snapshots;
+  const std::vector<Step> steps;
+  const std::vector<Moment> moments;  ///< one more than there are steps
+
+  /// The step that leads to this moment; for the first, none.
+  Transition step_to(std::size_t moment) const;
+  Transition still(Moment moment) const;
+  /// That of the verdict's violation; without one, of what came nearest to one.
+  std::size_t decisive_moment() const;
+};
+
+}  // namespace lockstep::stage

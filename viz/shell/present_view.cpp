@@ -1,0 +1,262 @@
+#include "viz/shell/present_view.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <cmath>
+
+#include "viz/shell/draw_sheet.hpp"
+
+namespace lockstep::viz {
+namespace {
+
+constexpr double step_is_over = 1e9;  // seconds
+
+}  // namespace
+
+void PresentView::add_actions(ActionList& list) {
+  list.add({.name = "present.toggle",
+            .title = "Present: the stage fills the window",
+            .keys = {"F2"},
+            .run = [](Model& model, const std::string&) { model.is_presenting ? model.stop_presenting() : model.present(); }});
+  const auto add = [&](const char* name, const char* title, const char* keys, auto where, bool moves = false) {
+    list.add({.name = name, .title = title, .gesture = keys, .run = [=, this](Model& model, const std::string&) {
+                if (!model.has_run()) return;
+                model.is_presenting = true;
+                model.is_playing = false;
+                follow(model);
+                go_to(model, where(model), moves);
+              }});
+  };
+  add("present.next", "Present the next step", "presenting: Right, PageDown",
+      [this](const Model& model) { return steps_before(model) + 1; }, true);
+  add("present.previous", "Present the previous step", "presenting: Left, PageUp",
+      [this](const Model& model) { return steps_before(model) - (moment_.value_or(0) > 0 ? 1 : 0); });
+  add("present.first", "Present from the start", "presenting: Home", [](const Model&) { return std::size_t{0}; });
+  add("present.last", "Present the verdict", "presenting: End", [this](const Model&) { return run_->steps.size(); });
+  add("present.failure", "Present the failure, and then further violations", "presenting: N", [this](const Model& model) {
+    const std::size_t first = run_->decisive_moment(), now = steps_before(model);
+    for (std::size_t i = now; i < run_->steps.size() && now >= first; ++i)
+      if (run_->steps[i].violation != nullptr || run_->steps[i].tone == Tone::good) return i + 1;
+    return first;
+  });
+  list.add({.name = "window.full-screen",
+            .title = "Full screen",
+            .gesture = "presenting: F",
+            .run = [](Model& model, const std::string&) { model.host_request = "full-screen"; }});
+}
+
+std::string_view PresentView::action_of(Chord chord) {
+  const Key key = chord.key;
+  if (chord.modifiers.ctrl || key == Key::f1 || key == Key::f2 || key == Key::slash || key == letter('L') ||
+      key == Key::space || key == Key::left_bracket || key == Key::right_bracket)
+    return "";
+  if (key == Key::right || key == Key::page_down || key == Key::down || key == Key::enter || key == letter('J')) return "present.next";
+  if (key == Key::left || key == Key::page_up || key == Key::up || key == Key::backspace || key == letter('K')) return "present.previous";
+  return key == Key::home     ? "present.first"
+         : key == Key::end    ? "present.last"
+         : key == letter('N') ? "present.failure"
+         : key == letter('F') ? "window.full-screen"
+         : key == Key::escape ? "present.toggle"
+                              : "-";  // a clicker's other buttons send F5, "." or B
+}
+
+void PresentView::follow(Model& model) {
+  const bool is_new = run_ == nullptr || run_->recording != model.recording;
+  if (is_new) run_ = std::make_shared<const stage::Walkthrough>(model.recording, stage::Telling::full);
+  if (!is_new && model.cursor.at == cursor_) return;
+  const TrueTime at = cursor_ = model.cursor.at;
+  seconds_on_step_ = step_is_over;
+  moment_.reset();
+  if (grip_ && !grip_->bar) return;
+  if (at == TrueTime() && !(is_new && model.ghost)) return go_to(model, 0);
+  for (std::size_t i = 0; i < run_->steps.size(); ++i) {
+    const stage::Step& step = run_->steps[i];
+    const bool is_fault_here = step.tone == Tone::world && !step.client && model.recording->fact(step.fact).at == at;
+    if (!is_fault_here && (step.end > at || at - step.end > 2us)) continue;
+    moment_ = i + 1;
+    if (step.end >= at && step.fact >= model.cursor.fact) break;
+  }
+}
+
+std::size_t PresentView::steps_before(const Model& model) const {
+  if (moment_) return *moment_;
+  const auto& steps = run_->steps;
+  return static_cast<std::size_t>(
+      std::partition_point(steps.begin(), steps.end(), [&](auto& step) { return step.end <= model.cursor.at; }) - steps.begin());
+}
+
+void PresentView::go_to(Model& model, std::size_t moment, bool moves) {
+  moment = std::min(moment, run_->steps.size());
+  if (moment_ != moment) seconds_on_step_ = moves && moment_ ? 0 : step_is_over;
+  moment_ = moment;
+  model.cursor = {run_->moments[moment].at, run_->moments[moment].fact};
+  cursor_ = model.cursor.at;
+}
+
+stage::Transition PresentView::transition(const Model& model) const {
+  return moment_ ? run_->step_to(*moment_) : run_->still({.at = model.cursor.at, .fact = model.cursor.fact});
+}
+
+bool PresentView::is_moving() const {
+  return run_ != nullptr && moment_ && seconds_on_step_ < run_->step_to(*moment_).seconds();
+}
+
+/// Each sentence stays for as long as it takes to read it.
+void PresentView::play(Model& model) {
+  const double reading = 0.6 + 0.03 * static_cast<double>(caption_.text.size());
+  if (seconds_on_step_ < transition(model).seconds() + reading) return;
+  const std::size_t next = steps_before(model) + 1;
+  model.is_playing = next <= run_->steps.size();
+  go_to(model, next, true);
+  if (model.is_playing) seconds_on_step_ = 0;
+}
+
+stage::Caption PresentView::caption(const Model& model) const {
+  if (!model.edit_problem.empty()) return {"This version cannot be run: " + model.edit_problem, Tone::danger};
+  const std::size_t before = steps_before(model);
+  const Scenario& scenario = model.recording->scenario;
+  if (before == 0) return {!model.edits.empty() ? "Edited: " + model.edits + '.' : scenario.question.empty() ? title_of(model) : scenario.question};
+  const stage::Step& step = run_->steps[before - 1];
+  if (moment_ || before == run_->steps.size()) return {step.text, step.tone};
+  return {fmt::format("Earlier, at {}: {}", stage::length_text(step.end.since_zero()), step.text), step.tone};
+}
+
+std::vector<LiveFault> PresentView::faults_for(const stage::Target& target, const Model& model) const {
+  const stage::Box& box = run_->cast.boxes[target.box];
+  const stage::Snapshot& snapshot = screen_->stage.snapshot;
+  const auto names_in = [&](const stage::Box& of) {
+    std::vector<std::string> names;
+    for (const ProcessId member : of.members) names.emplace_back(model.trace().name_of(member));
+    return names;
+  };
+  // Just after what is on the stage, or together with the fault that is.
+  const stage::Step* const step = transition(model).step;
+  const TrueTime now = transition(model).to.at;
+  const bool is_at_fault = step != nullptr && step->tone == Tone::world && !step->client;
+  const Duration at = is_at_fault ? model.recording->fact(step->fact).at.since_zero()
+                                  : std::chrono::floor<std::chrono::microseconds>(now.since_zero()) + 1us;
+  if (target.part == stage::Target::Part::link) {
+    const bool is_broken = std::any_of(snapshot.link_faults.begin(), snapshot.link_faults.end(), [&](auto& fault) {
+      return std::min(fault.from, fault.to) == target.box && std::max(fault.from, fault.to) == target.other;
+    });
+    return {{is_broken ? "heal" : "cut", at, names_in(box), names_in(run_->cast.boxes[target.other])}};
+  }
+  const stage::BoxState& state = snapshot.boxes[target.box];
+  // Of a group, a holder.
+  const auto member = static_cast<std::size_t>(std::find(state.dots.begin(), state.dots.end(), stage::Dot::inside) - state.dots.begin());
+  if (member == box.members.size()) return {};
+  std::vector<const char*> kinds = {"crash", "pause", "isolate", "clock", "clock-back"};
+  if (box.role == Role::client) std::swap(kinds[0], kinds[1]);
+  if (state.halt != stage::Halt::none) kinds = {"end"};
+  if (target.part == stage::Target::Part::clock) kinds = {"clock", "clock-back"};
+  std::vector<LiveFault> faults;
+  for (const char* kind : kinds) faults.push_back({kind, at, {std::string(model.trace().name_of(box.members[member]))}});
+  return faults;
+}
+
+void PresentView::inject(Model& model, Ui& ui, const LiveFault& fault) {
+  model.is_playing = false;
+  model.set_cursor(TrueTime(fault.at));
+  cursor_ = model.cursor.at;
+  seconds_on_step_ = step_is_over;
+  ui.ask("fault.live", fault.argument());
+}
+
+void PresentView::take_clicks(Model& model, Ui& ui) {
+  const Scenario& scenario = model.recording->scenario;
+  const std::optional<stage::Target> target = screen_->stage.pointed_at;
+  if (const std::vector<LiveFault> faults = target ? faults_for(*target, model) : std::vector<LiveFault>(); !faults.empty()) {
+    ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
+    ImGui::SetTooltip("%s%s", describe_live_fault(faults.front(), scenario).c_str(), faults.size() > 1 ? "\nRight-click: other faults" : "");
+    if (ImGui::IsItemDeactivated() && ImGui::IsMouseReleased(ImGuiMouseButton_Left)) inject(model, ui, faults.front());
+    if (ImGui::IsItemDeactivated() && ImGui::IsMouseReleased(ImGuiMouseButton_Right)) {
+      menu_ = faults;
+      model.is_playing = false;
+      ImGui::OpenPopup("faults");
+    }
+  }
+  if (!ImGui::BeginPopup("faults")) return;
+  for (const LiveFault& fault : menu_) {
+    if (ImGui::Selectable(describe_live_fault(fault, scenario).c_str())) inject(model, ui, fault);
+    ui.mark("stage/menu/" + fault.kind);
+  }
+  ImGui::EndPopup();
+}
+
+void PresentView::take_drags(Model& model, Ui& ui, Point pointer) {
+  const stage::Scrubber& scrubber = screen_->scrubber;
+  const float reach = scrubber.track.height() / 16;
+  if (!grip_ && ImGui::IsItemHovered() && scrubber.track.grown(2 * reach).contains(pointer)) {
+    Grip grip{.scale = scrubber, .x = pointer.x};
+    for (const stage::Scrubber::Fault& fault : scrubber.faults)
+      for (const FaultBar& bar : model.fault_bars) {
+        const std::string_view process = fault.processes.empty() ? "" : model.trace().name_of(fault.processes.front());
+        const Area zone{fault.area.left - reach, fault.area.top, fault.area.right + reach, fault.area.bottom};
+        if (bar.process != process || TrueTime(bar.begin) != fault.begin || !zone.contains(pointer)) continue;
+        grip.bar = bar;
+        grip.stretches = !bar.is_instant && pointer.x > fault.area.right - std::min(reach, fault.area.width() / 4);
+      }
+    if (grip.bar) ImGui::SetMouseCursor(grip.stretches ? ImGuiMouseCursor_ResizeEW : ImGuiMouseCursor_Hand);
+    if (grip.bar) ImGui::SetTooltip(grip.stretches ? "Drag to change its length" : "Drag to move it");
+    if (ImGui::IsItemActivated()) grip_ = std::move(grip);
+  }
+  if (!grip_) return;
+  model.is_playing = false;
+  const Duration time = grip_->scale.time_at(pointer.x);
+  const bool has_moved = ImGui::GetIO().MouseDragMaxDistanceSqr[0] > reach * reach / 4;
+  if (!grip_->bar || (!has_moved && !ImGui::IsItemActive())) {
+    model.set_cursor(TrueTime(std::clamp(time, Duration(0), grip_->scale.end.since_zero())));
+  } else if (const FaultBar& bar = *grip_->bar; has_moved && ImGui::GetIO().MouseDelta.x != 0) {
+    const auto resolution = static_cast<double>((grip_->scale.time_at(pointer.x + 3) - time).count());
+    const auto rounded = [resolution](Duration length) { return snapped(static_cast<double>(length.count()), resolution); };
+    if (grip_->stretches)
+      ui.ask("fault.stretch", fmt::format("{} {}", bar.index, std::max(rounded(time - bar.begin), Duration(1ms)).count()));
+    else
+      ui.ask("fault.move", fmt::format("{} {}", bar.index, std::max(bar.begin + rounded(time - grip_->scale.time_at(grip_->x)), Duration(0)).count()));
+  }
+  if (ImGui::IsItemActive()) return;
+  if (grip_->bar) ui.ask("lab.end-drag");
+  grip_.reset();
+}
+
+void PresentView::mark_controls(Ui& ui) const {
+  const stage::StageLayout& layout = screen_->stage.layout;
+  const std::vector<stage::BoxState>& boxes = screen_->stage.snapshot.boxes;
+  const auto around = [](Point at) { return Area{at.x, at.y, at.x, at.y}.grown(1); };
+  for (std::size_t i = 0; i < boxes.size(); ++i) {
+    ui.marks.mark("stage/" + boxes[i].name, layout.boxes[i]);
+    ui.marks.mark("stage/clock/" + boxes[i].name, around(layout.clock_of(i)));
+  }
+  for (const auto& [a, b] : run_->cast.links)
+    ui.marks.mark(fmt::format("stage/link/{}/{}", boxes[a].name, boxes[b].name), around(layout.curve(a, b).at(0.41F)));
+  ui.marks.mark("stage/timeline", screen_->scrubber.track);
+  for (std::size_t i = 0; i < screen_->scrubber.faults.size(); ++i)
+    ui.marks.mark(fmt::format("stage/fault/{}", i), screen_->scrubber.faults[i].area);
+}
+
+void PresentView::draw(Model& model, Ui& ui, const Area& area, double seconds) {
+  follow(model);
+  seconds_on_step_ += seconds * model.speed;
+  if (model.is_playing) play(model);
+  ImGui::SetCursorScreenPos({area.left, area.top});
+  ImGui::InvisibleButton("stage", {std::max(1.0F, area.width()), std::max(1.0F, area.height())},
+                         ImGuiButtonFlags_MouseButtonLeft | ImGuiButtonFlags_MouseButtonRight);
+  ui.mark("stage");
+  const Point pointer{ImGui::GetIO().MousePos.x, ImGui::GetIO().MousePos.y};
+  const stage::Transition now = transition(model);
+  caption_ = caption(model);
+  screen_ = stage::draw_screen({.transition = now,
+                                .progress = seconds_on_step_ / (now.seconds() + 1e-3),
+                                .area = area,
+                                .look = ui.look,
+                                .is_live = true,
+                                .pointer = ImGui::IsItemHovered() && !grip_ ? std::optional(pointer) : std::nullopt},
+                               caption_, grip_ ? grip_->scale.end : stage::scrubber_end(*model.recording));
+  draw_sheet(screen_->sheet, *ImGui::GetWindowDrawList(), {}, ui.fonts);
+  mark_controls(ui);
+  take_drags(model, ui, pointer);
+  take_clicks(model, ui);
+}
+
+}  // namespace lockstep::viz

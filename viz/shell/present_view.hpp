@@ -1,0 +1,62 @@
+// Presenting: the stage fills the window, and a click on it injects a fault. The model's cursor follows the steps, so a
+// link leads to the same one.
+#pragma once
+
+#include <memory>
+#include <optional>
+#include <vector>
+
+#include "sim/teach/stage/screen.hpp"
+#include "viz/editor/live_faults.hpp"
+#include "viz/shell/panel.hpp"
+
+namespace lockstep::viz {
+
+class PresentView {
+ public:
+  void add_actions(ActionList& list);
+  /// The action of a key while presenting; empty: it has its usual one, "-": none.
+  static std::string_view action_of(Chord chord);
+
+  /// Needs: the model has a run.
+  void draw(Model& model, Ui& ui, const Area& area, double seconds);
+  bool is_moving() const;
+
+  /// As it was drawn last.
+  const std::optional<stage::Screen>& screen() const { return screen_; }
+  const std::string& sentence() const { return caption_.text; }
+
+ private:
+  struct Grip {
+    std::optional<FaultBar> bar;  ///< nothing: the cursor
+    bool stretches = false;
+    stage::Scrubber scale;  ///< as it was: a rerun may change it
+    float x = 0;
+  };
+
+  void follow(Model& model);
+  /// How many steps are over at the cursor.
+  std::size_t steps_before(const Model& model) const;
+  void go_to(Model& model, std::size_t moment, bool moves = false);
+  void play(Model& model);
+  stage::Transition transition(const Model& model) const;
+  stage::Caption caption(const Model& model) const;
+
+  /// The first is that of a left click.
+  std::vector<LiveFault> faults_for(const stage::Target& target, const Model& model) const;
+  void inject(Model& model, Ui& ui, const LiveFault& fault);
+  void take_clicks(Model& model, Ui& ui);
+  void take_drags(Model& model, Ui& ui, Point pointer);
+  void mark_controls(Ui& ui) const;
+
+  std::shared_ptr<const stage::Walkthrough> run_;
+  std::optional<std::size_t> moment_;  // nothing: the cursor is between two steps
+  TrueTime cursor_{};                  // the model's, when that was found
+  double seconds_on_step_ = 0;
+  std::optional<stage::Screen> screen_;
+  stage::Caption caption_;
+  std::optional<Grip> grip_;
+  std::vector<LiveFault> menu_;
+};
+
+}  // namespace lockstep::viz
