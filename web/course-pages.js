@@ -2,7 +2,7 @@
 //
 // Writes the start page and courses.json into the folder SITE. The program LOCKSTEP reads the courses.
 import { execFileSync } from "node:child_process";
-import { readFileSync, writeFileSync } from "node:fs";
+import { readFileSync, readdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 
 const [lockstep, site, ...folders] = process.argv.slice(2);
@@ -22,7 +22,7 @@ const statementOf = (markdown) => htmlOf(markdown.replace(/^# .*\n/, "").split("
 
 /** Each part folds, so that a student opens only the service that the assignment uses. */
 function reference() {
-  const page = readFileSync(new URL("../docs/reference/lua.md", import.meta.url), "utf8");
+  const page = sourceOf("docs/reference/lua.md");
   const parts = page.slice(page.indexOf("## Lua and Redis in brief")).split(/^##+ /m).slice(1);
   return parts
     .map((part) => part.split(/\n(.*)/s))
@@ -57,12 +57,18 @@ ${list("assignment", "Programming assignments", course.assignments)}
 </section>`;
 }
 
+const OPENING = "redlock-pause-after-check";
+/** @param {string} path */
+const sourceOf = (path) => readFileSync(new URL(`../${path}`, import.meta.url), "utf8");
+const examples = Object.fromEntries(
+  readdirSync(new URL("../examples/lua", import.meta.url)).map((name) => [name, sourceOf(`examples/lua/${name}`)]),
+);
 const courses = folders.map(courseIn);
 if (new Set(courses.map(({ name }) => name)).size < courses.length) {
   console.error("lockstep: two courses have folders of the same name, and addresses need unique ones");
   process.exit(2);
 }
-writeFileSync(join(site, "courses.json"), JSON.stringify({ courses, reference: reference() }));
+writeFileSync(join(site, "courses.json"), JSON.stringify({ courses, reference: reference(), examples }));
 writeFileSync(
   join(site, "index.html"),
   `<!doctype html>
@@ -70,18 +76,30 @@ writeFileSync(
 <head>
 <meta charset="utf-8">
 <meta name="viewport" content="width=device-width, initial-scale=1">
-<title>${escaped(courses[0].title)} · Lockstep</title>
+<title>Lockstep: a simulator of distributed locks</title>
 <link rel="icon" href="data:,">
 <link rel="stylesheet" href="course.css">
 <script type="module" src="start.js"></script>
 </head>
 <body class="start">
-<header><span>Lockstep</span><a href="choose.html">For engineers: which TTL do I need?</a></header>
 <main>
+<h1>Lockstep: see how distributed locks fail</h1>
+<section id="hero" data-scenario="${escaped(sourceOf(`scenarios/6-redlock/${OPENING}.json`))}">
+<div id="stage" role="img" aria-label="A paused client outlives its lease"></div>
+<p id="sentence">Loading the simulator…</p>
+<footer><button id="play">Stop</button><a href="viewer.html?present#redlock-calm">Break one yourself</a></footer>
+</section>
+<nav id="ways">
+<a href="#learn"><strong>Learn</strong><span>Predict a failure, watch it, and fix it.</span></a>
+<a href="choose.html"><strong>Choose a TTL</strong><span>How many jobs a month run twice, and what is the cheapest fix?</span></a>
+<a href="test.html"><strong>Test a lock</strong><span>Write it in Lua, and get the smallest schedule that breaks it.</span></a>
+</nav>
+<div id="learn">
 ${courses.map(section).join("\n")}
+</div>
 </main>
 <footer>
-<p>Your progress is kept in this browser. The simulator is Lockstep: open <a href="viewer.html">its full viewer</a>, or
+<p>Your progress is kept in this browser. Open <a href="viewer.html">the full viewer</a>, or
 <a href="viewer.html#new">build a scenario of your own</a>. <a href="licences.txt">Licences of the libraries and fonts</a>.</p>
 </footer>
 </body>

@@ -160,7 +160,8 @@ Task<AcquireResult> LuaLock::acquire(Client& client, Resource resource) {
     if (token >= 1 && token < 9e15)
       lease.fencing = FencingToken(static_cast<std::uint64_t>(token));
     else
-      problem = "a lease's fencing_token must be a number from 1";
+      problem = fmt::format("a lease's fencing_token must be a number from 1, but it is {}",
+                            lua_isnumber(lua, -1) != 0 ? fmt::format("{}", token) : "no number");
   }
   if (!problem.empty()) fail(problem);
   lua_settop(lua, 1);

@@ -17,9 +17,9 @@ inline constexpr std::size_t grid_ink = text_ink + 1;
 inline constexpr std::string_view tradeoff_legend =
     "Lower left is better; both axes are logarithmic. Lines join the TTLs tried with the lock in use; dots below a "
     "line "
-    "renew more often; diamonds are other locks. Bars are 95 % intervals of the sampling error. Locks that never "
-    "recover "
-    "are not drawn.";
+    "renew more often; diamonds are other locks. Bars are 95 % intervals of the sampling error. A point that would "
+    "hide another stands "
+    "beside its place, on a thin line. Locks that never recover are not drawn.";
 
 /// In pixels, for letters of 12.
 struct PlotMark {
@@ -29,9 +29,10 @@ struct PlotMark {
   double y = 0;  ///< of a text: its middle
   double to_x = 0;
   double to_y = 0;
-  std::size_t ink = text_ink;  ///< or an index into series_colours
-  std::string text;            ///< of a disc or diamond: what it stands for
-  double anchor = 0;           ///< the share of a text that is left of `x`: 0, 0.5 or 1
+  std::size_t ink = text_ink;       ///< or an index into series_colours
+  std::string text;                 ///< of a disc or diamond: what it stands for
+  double anchor = 0;                ///< the share of a text that is left of `x`: 0, 0.5 or 1
+  const Findings* found = nullptr;  ///< of a disc or diamond in the plot
 };
 
 struct PlotMarks {

@@ -119,6 +119,20 @@ void plot_axes(std::vector<PlotMark>& marks, const JobSystem& system, const Plot
   marks.push_back(plot_text(plot_left, plot_top - 14, duplicates_name(system) + " a month"));
 }
 
+/// The nearest place that is clear of all points, not below the plot.
+std::pair<double, double> free_place(const std::vector<PlotMark>& marks, double x, double y) {
+  constexpr double apart = 12;
+  for (int ring = 0;; ++ring)
+    for (int up = 0; up <= ring; ++up)
+      for (const int side : {ring - up, up - ring}) {
+        const double at_x = x + apart * side, at_y = y - apart * up;
+        const auto is_near = [&](const PlotMark& mark) {
+          return mark.found != nullptr && std::hypot(mark.x - at_x, mark.y - at_y) < apart - 1;
+        };
+        if (std::none_of(marks.begin(), marks.end(), is_near)) return {at_x, at_y};
+      }
+}
+
 void plot_series(std::vector<PlotMark>& marks, const Series& series, const PlotFrame& frame, std::size_t ink) {
   const Findings* before = nullptr;
   for (const Findings* found : series.points) {
@@ -132,11 +146,14 @@ void plot_series(std::vector<PlotMark>& marks, const Series& series, const PlotF
       before = found;
     }
     marks.push_back(plot_line(x, frame.y(found->doubled.low), x, frame.y(found->doubled.high), ink));
-    marks.push_back(plot_marker(x, y, series.is_own, ink,
+    const auto [free_x, free_y] = free_place(marks, x, y);
+    if (free_x != x || free_y != y) marks.push_back(plot_line(x, y, free_x, free_y, ink));
+    marks.push_back(plot_marker(free_x, free_y, series.is_own, ink,
                                 fmt::format("{}{}{}: {} a month, recovery {}", series.name,
                                             option.renew ? " every " + setting_words(*option.renew) : "",
                                             has_ttl(option) ? ", TTL " + setting_words(option.ttl) : "",
                                             number_words(found->doubled), recovery_words(*found))));
+    marks.back().found = found;
   }
 }
 
@@ -151,8 +168,9 @@ std::string mark_svg(const PlotMark& mark) {
       return fmt::format(R"(<line x1="{:.1f}" y1="{:.1f}" x2="{:.1f}" y2="{:.1f}" stroke="{}"{}/>)", mark.x, mark.y,
                          mark.to_x, mark.to_y, colour, mark.shape == Shape::dashed ? R"( stroke-dasharray="5 4")" : "");
     case Shape::disc:
-      return fmt::format(R"(<circle cx="{:.1f}" cy="{:.1f}" r="3.5" fill="{}">{}</circle>)", mark.x, mark.y, colour,
-                         title);
+      return fmt::format(
+          R"(<circle cx="{:.1f}" cy="{:.1f}" r="4" fill="{}" stroke="transparent" stroke-width="3">{}</circle>)",
+          mark.x, mark.y, colour, title);
     case Shape::ring:
       return fmt::format(R"(<circle cx="{:.1f}" cy="{:.1f}" r="8" fill="none" stroke="{}"/>)", mark.x, mark.y, colour);
     case Shape::diamond:

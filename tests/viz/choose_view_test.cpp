@@ -2,6 +2,8 @@
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 
+#include <cmath>
+#include "sim/choose/plot_marks.hpp"
 #include "tests/viz/support.hpp"
 
 namespace lockstep::viz {
@@ -32,6 +34,15 @@ TEST_CASE("the TTL form: a mistake, a dropped file, the answer, a timeline and t
   CHECK_THAT(answer.advice.answer, ContainsSubstring("1.3 % of jobs outlast the TTL of 30 s"));
   CHECK(viewer.app().marks().find("choose/plot") != nullptr);
   viewer.save_png(artefact("choose-form.png"));
+
+  std::vector<choose::PlotMark> points = tradeoff_marks(answer.system, answer.advice, 380).marks;
+  std::erase_if(points, [](const choose::PlotMark& mark) { return mark.found == nullptr; });
+  REQUIRE(points.size() > 10);
+  for (const choose::PlotMark& point : points) {
+    CHECK(answer.point_links.at(point.text).starts_with("#v1."));
+    CHECK(std::count_if(points.begin(), points.end(),
+                        [&](auto& other) { return std::hypot(other.x - point.x, other.y - point.y) < 10; }) == 1);
+  }
 
   REQUIRE(viewer.click("choose/cause/1"));
   viewer.settle();

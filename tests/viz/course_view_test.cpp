@@ -133,6 +133,7 @@ TEST_CASE("a narrow window has every button and tab of a wide one, none over ano
   std::vector<std::string> names;
   {
     Viewer wide("fencing", 1600, 900);
+    wide.perform("more.toggle");
     wide.press("E");
     wide.settle();
     for (const auto& [name, control] : wide.app().marks().all())
@@ -141,6 +142,7 @@ TEST_CASE("a narrow window has every button and tab of a wide one, none over ano
   REQUIRE(names.size() > 20);
   for (const int width : {390, 820}) {
     Viewer narrow("fencing", width, 844);
+    narrow.perform("more.toggle");
     narrow.press("E");
     narrow.settle();
     narrow.save_png(artefact(fmt::format("narrow-{}.png", width)));

@@ -20,7 +20,7 @@ class Student : public Viewer {
 
   Area area(const std::string& control) {
     INFO(control);
-    const Control* found = app().marks().find(control);
+    const Control* found = find(control);
     REQUIRE(found != nullptr);
     CHECK(found->area.bottom <= 768 - 26);  // above the bottom line
     return found->area;

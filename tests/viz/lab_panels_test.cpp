@@ -452,6 +452,7 @@ TEST_CASE("a view file opens as the very picture that was saved, with the earlie
 TEST_CASE("the tabs of a panel never lie on each other") {
   Viewer viewer("gc-pause");
   viewer.perform("lab.set", "/algorithm/ttl=45s");
+  viewer.perform("more.toggle");
   viewer.settle();
   std::vector<Area> tabs;
   for (const char* name : {"verdicts", "why", "steps", "lab", "branches", "signs", "story", "state"})

@@ -89,9 +89,38 @@ void time_slider(Robot& robot, const std::string& named) {
                            "from a slider's move to the new picture", times[times.size() / 2], times.back());
 }
 
+/// Frames of the stage while it steps, and the time from a click on a holder to the frame with the new run.
+void time_stage(const std::string& name) {
+  Robot robot(1920, 1080, 1, find_fonts());
+  robot.model().is_presenting = true;
+  robot.open(find_scenarios({name}, std::filesystem::read_symlink("/proc/self/exe").parent_path().string()).files.at(0));
+  Frames frames = time_frames(robot, 300, [&](int i) {
+    if (i % 10 == 0) robot.app().perform(i == 150 ? "present.failure" : "present.next");
+  });
+  frames.primitives = robot.app().presenter().screen()->sheet.primitives().size();
+  say("the stage of " + name, frames);
+  std::vector<double> times;
+  for (int i = 0; i < 9; ++i) {
+    const std::uint64_t version = robot.model().version;
+    const auto start = std::chrono::steady_clock::now();
+    robot.perform("fault.live", fmt::format("pause {}ms {}", 290 + i, robot.model().recording->scenario.clients[0].name));
+    while (robot.model().version == version) robot.frames(1);
+    times.push_back(std::chrono::duration<double, std::milli>(std::chrono::steady_clock::now() - start).count());
+    robot.perform("lab.undo");
+    robot.settle();
+  }
+  std::sort(times.begin(), times.end());
+  std::cout << fmt::format("{:<44} median {:6.2f} ms, worst {:6.2f} ms of real time\n", "  from a live fault to the new run", times[4], times.back());
+}
+
 }  // namespace
 
 int main(int argc, char** argv) {
+  if (argc > 1 && std::string(argv[1]) == "stage") {
+    for (const char* name : {"redlock-pause-after-check", "redlock-calm", "raft-calm", "cache-stampede", "flash-sale-blind-del"})
+      time_stage(name);
+    return 0;
+  }
   const int seconds = argc > 1 ? std::atoi(argv[1]) : 20;
   ReadResult read = read_scenario_text(long_story(seconds), "long.json", "");
   if (!read.scenario) {

@@ -33,7 +33,9 @@ Edit with_fault_ended(Json scenario, const picture::Recording& run, const LiveFa
     return !side.empty() && scenario["faults"][bar.index].dump().find(Json(side.front()).dump()) != std::string::npos;
   };
   const FaultBar* best = nullptr;
-  const auto fit_of = [&](const FaultBar& bar) { return std::pair(names(bar, live.processes) + names(bar, live.others), bar.begin); };
+  const auto fit_of = [&](const FaultBar& bar) {
+    return std::pair(names(bar, live.processes) + names(bar, live.others), bar.begin);
+  };
   const std::vector<FaultBar> bars = fault_bars(scenario, run);
   for (const FaultBar& bar : bars)
     if (!bar.is_instant && bar.process == (live.kind == "heal" ? "" : live.processes.front()) && bar.begin <= live.at &&
@@ -76,22 +78,24 @@ LiveFault LiveFault::parse(const std::string& argument) {
 
 std::string describe_live_fault(const LiveFault& fault, const Scenario& scenario) {
   const std::string& who = fault.processes.front();
-  if (fault.kind == "pause") return fmt::format("Pause {} for {}", who, exports::short_length(pause_length_in(scenario)));
+  if (fault.kind == "pause")
+    return fmt::format("Pause {} for {}", who, exports::short_length(pause_length_in(scenario)));
   if (fault.kind == "crash") return "Crash " + who;
   if (fault.kind == "isolate") return fmt::format("Partition {} from all others", who);
   if (fault.kind == "cut") return "Cut this link";
   if (fault.kind == "heal") return "End this network fault";
   if (fault.kind == "end") return "Resume or restart " + who;
-  return fmt::format("Move {}'s clock {} {}", who, exports::short_length(ttl_in(scenario)), fault.kind == "clock" ? "forward" : "back");
+  return fmt::format("Move {}'s clock {} {}", who, exports::short_length(ttl_in(scenario)),
+                     fault.kind == "clock" ? "forward" : "back");
 }
 
 Edit with_live_fault(Json scenario, const picture::Recording& run, const LiveFault& live) {
   const std::string& kind = live.kind;
-  const std::string key = kind == "pause"                         ? "pause"
-                          : kind == "crash"                       ? "crash"
+  const std::string key = kind == "pause"                           ? "pause"
+                          : kind == "crash"                         ? "crash"
                           : kind == "clock" || kind == "clock-back" ? "step_clock"
-                          : kind == "cut" || kind == "isolate"    ? "partition"
-                                                                  : "";
+                          : kind == "cut" || kind == "isolate"      ? "partition"
+                                                                    : "";
   if (live.processes.empty() || (key.empty() && kind != "end" && kind != "heal"))
     return refused_edit("expected a fault, a time and a process, such as pause 1s alice");
   if (key.empty()) return with_fault_ended(std::move(scenario), run, live);
@@ -99,9 +103,12 @@ Edit with_live_fault(Json scenario, const picture::Recording& run, const LiveFau
   Json fault = {{"at", format_duration(live.at)}, {key, live.processes.front()}};
   if (kind == "pause") fault["for"] = format_duration(pause_length_in(run.scenario));
   if (key == "step_clock") fault["by"] = format_duration(kind == "clock" ? ttl : -ttl);
-  if (key == "partition") fault[key] = live.others.empty() ? Json::array({live.processes}) : Json::array({Json(live.processes), Json(live.others)});
+  if (key == "partition")
+    fault[key] =
+        live.others.empty() ? Json::array({live.processes}) : Json::array({Json(live.processes), Json(live.others)});
   // What comes of it must fit into the run. But the duration decides which jobs there are.
-  if (const auto needed = std::chrono::ceil<std::chrono::seconds>(live.at + 2 * ttl); needed > run.scenario.duration && !run.scenario.jobs)
+  if (const auto needed = std::chrono::ceil<std::chrono::seconds>(live.at + 2 * ttl);
+      needed > run.scenario.duration && !run.scenario.jobs)
     scenario["duration"] = format_duration(needed);
   return checked_edit(with_fault_joined(std::move(scenario), fault, key), describe_fault(fault));
 }

@@ -15,7 +15,9 @@ void add_differences(const std::string& place, const Json& before, const Json& a
   if (before == after) return;
   if (!before.is_object() || !after.is_object()) {
     const std::string was = !before.is_null() && is_brief(before) ? " (was " + shown_value(before) + ")" : "";
-    out.push_back(after.is_null() ? "no " + place : is_brief(after) ? place + ' ' + shown_value(after) + was : place + " changed");
+    out.push_back(after.is_null()   ? "no " + place
+                  : is_brief(after) ? place + ' ' + shown_value(after) + was
+                                    : place + " changed");
     return;
   }
   const auto below = [&place](std::string key) {
@@ -37,7 +39,8 @@ std::vector<std::string> describe_edits(const Json& original, const Json& edited
     std::vector<std::string> known, missing;
     for (const Json& fault : faults) known.push_back(describe_fault(fault));
     for (const Json& fault : some)
-      if (std::find(known.begin(), known.end(), describe_fault(fault)) == known.end()) missing.push_back(describe_fault(fault));
+      if (std::find(known.begin(), known.end(), describe_fault(fault)) == known.end())
+        missing.push_back(describe_fault(fault));
     return missing;
   };
   edits = missing_in(old_faults, new_faults);
@@ -46,7 +49,8 @@ std::vector<std::string> describe_edits(const Json& original, const Json& edited
   const bool has_fault_edits = !edits.empty();
   if (before.value("choices", Json()) != after.value("choices", Json())) edits.emplace_back("other random choices");
   for (Json* const scenario : {&before, &after}) {
-    for (const char* key : {"title", "question", "lesson", "source", "exercise", "answer", "expect", "choices"}) scenario->erase(key);
+    for (const char* key : {"title", "question", "lesson", "source", "exercise", "answer", "expect", "choices"})
+      scenario->erase(key);
     if (has_fault_edits) scenario->erase("faults");
   }
   add_differences("", before, after, edits);

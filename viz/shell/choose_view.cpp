@@ -18,7 +18,7 @@
 namespace lockstep::viz {
 namespace {
 
-void draw_tradeoff(Ui& ui, const choose::FormAnswer& answer) {
+void draw_tradeoff(Model& model, Ui& ui, const choose::FormAnswer& answer) {
   using Shape = choose::PlotMark::Shape;
   const float scale = ui.metrics.height(Face::small) / 13;
   const float wide = std::clamp(ImGui::GetContentRegionAvail().x, 300 * scale, 860 * scale);
@@ -50,13 +50,19 @@ void draw_tradeoff(Ui& ui, const choose::FormAnswer& answer) {
       const float left = at.x - static_cast<float>(mark.anchor) * ui.metrics.width(Face::small, mark.text);
       sheet.text({left, at.y - ui.metrics.height(Face::small) / 2}, mark.text, Face::small, colour);
     } else if (!mark.text.empty() && std::hypot(origin.x + at.x - pointer.x, origin.y + at.y - pointer.y) < 7 * scale) {
-      hovered += (hovered.empty() ? "" : "\n") + mark.text;
+      hovered = mark.text;
     }
   }
   draw_sheet(sheet, *ImGui::GetWindowDrawList(), {origin.x, origin.y}, ui.fonts);
   ImGui::Dummy({wide, static_cast<float>(plot.height) * scale});
   ui.mark("choose/plot");
-  explain_item(ui, hovered);
+  const auto link = answer.point_links.find(hovered);
+  const bool has_timeline = link != answer.point_links.end() && !link->second.empty();
+  explain_item(ui, hovered + (has_timeline ? "\nClick for a timeline." : ""));
+  if (has_timeline && ImGui::IsItemClicked()) {
+    model.wishes.push_back({Wish::Action::open, link->second, ""});
+    model.shows_choose = false;
+  }
   ui.quiet(choose::tradeoff_legend);
 }
 
@@ -208,7 +214,7 @@ void ChooseView::draw_result(Model& model, Ui& ui) {
   for (const std::string& note : advice.notes) ui.quiet(note);
   draw_causes(model, ui, answer_->causes);
   ui.heading("Against recovery time");
-  draw_tradeoff(ui, *answer_);
+  draw_tradeoff(model, ui, *answer_);
   ui.heading("Your options, cheapest first");
   for (const choose::AdviceStep& step : advice.steps)
     ui.words((step.is_advised ? "Advised. " : "\u2022 ") + step.text, step.is_advised ? Face::strong : Face::text,

@@ -217,11 +217,15 @@ void CourseView::draw_player(Ui& ui) {
   const ImVec2 at = ImGui::GetCursorScreenPos(), room = ImGui::GetContentRegionAvail();
   const float wide = std::max(room.x - 2, ui.em(10));
   const bool is_narrow = wide < ui.em(34);
-  const float below = ui.em(is_narrow ? 9 : 4.2F), high = std::max(room.y - below - ui.em(2.8F), ui.em(is_narrow ? 28 : 20));
+  const float below = ui.em(is_narrow ? 9 : 4.2F),
+              high = std::max(room.y - below - ui.em(2.8F), ui.em(is_narrow ? 28 : 20));
   const float letters = std::max(ui.em(1.3F), std::min(high / 17, wide / 32));
   const Area sentence{at.x, at.y + high - (is_narrow ? 3.4F : 2.4F) * letters, at.x + wide, at.y + high};
   Sheet sheet;
-  stage::draw_stage(sheet, {transition, seconds_on_slide_ / (transition.seconds() + 1e-3), {at.x, at.y, sentence.right, sentence.top}, ui.look});
+  stage::draw_stage(sheet, {transition,
+                            seconds_on_slide_ / (transition.seconds() + 1e-3),
+                            {at.x, at.y, sentence.right, sentence.top},
+                            ui.look});
   stage::write_paragraph(sheet, sentence, (slide.prediction ? "Predict: " : "") + slide.text, letters,
                          slide.tone == Tone::danger ? ui.look.danger_text : ui.look.ink);
   draw_sheet(sheet, *ImGui::GetWindowDrawList(), {}, ui.fonts);
@@ -234,12 +238,14 @@ void CourseView::draw_player(Ui& ui) {
   std::optional<std::size_t> answer;
   if (slide.prediction) {
     float all = 0;
-    for (const std::string& option : slide.prediction->options) all += ui.metrics.width(Face::title, "[A]  " + option) + ui.em(1.9F);
+    for (const std::string& option : slide.prediction->options)
+      all += ui.metrics.width(Face::title, "[A]  " + option) + ui.em(1.9F);
     ImGui::SetCursorPosX(std::max(0.0F, (wide - all) / 2));
   }
   follows_button_ = false;
   for (std::size_t i = 0; slide.prediction && i < slide.prediction->options.size(); ++i)
-    if (button(ui, fmt::format("course/answer/{}", i + 1), fmt::format("[{}]  {}", static_cast<char>('A' + i), slide.prediction->options[i]),
+    if (button(ui, fmt::format("course/answer/{}", i + 1),
+               fmt::format("[{}]  {}", static_cast<char>('A' + i), slide.prediction->options[i]),
                player.answers()[player.position()] == i ? Style::chosen : Style::plain))
       answer = i;
   // The buttons stay in place from step to step.
@@ -268,7 +274,8 @@ void CourseView::draw(Model& model, Ui& ui, float width, float height, double se
   }
   use_keys();
   buttons_.clear();
-  const float margin = ui.em(1), wide = session_ ? width - 2 * margin : std::min(width - 2 * margin, ui.em(85)), left = (width - wide) / 2;
+  const float margin = ui.em(1), wide = session_ ? width - 2 * margin : std::min(width - 2 * margin, ui.em(85)),
+              left = (width - wide) / 2;
   const Area page{left, margin, left + wide, height - margin / 2};
   if (!session_) {
     const Column column("lessons", page);

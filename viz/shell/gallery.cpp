@@ -26,7 +26,9 @@ void Gallery::order_pictures(const Model& model, const Area& size) {
       ReadResult read = read_scenario_file(file);
       Meter meter;
       try {
-        const RecordingPtr run = read.scenario ? record_beside(std::move(*read.scenario), meter, [&desk] { return desk.is_outdated(); }) : nullptr;
+        const RecordingPtr run =
+            read.scenario ? record_beside(std::move(*read.scenario), meter, [&desk] { return desk.is_outdated(); })
+                          : nullptr;
         if (desk.is_outdated()) return;
         if (run == nullptr) continue;
         const auto sheet = std::make_shared<Sheet>();
@@ -47,11 +49,13 @@ bool Gallery::draw_card(const Lesson& lesson, const Area& size, Ui& ui) const {
   ui.mark("palette/" + lesson.title);
   explain_item(ui, lesson.question);
   ImDrawList& list = *ImGui::GetWindowDrawList();
-  list.AddRectFilled(at, ImGui::GetItemRectMax(), packed(mixed(ui.look.raised, ui.look.past, ImGui::IsItemHovered() ? 0.25 : 0)), ui.em(0.4F));
+  list.AddRectFilled(at, ImGui::GetItemRectMax(),
+                     packed(mixed(ui.look.raised, ui.look.past, ImGui::IsItemHovered() ? 0.25 : 0)), ui.em(0.4F));
   if (const auto picture = pictures_.find(lesson.file); picture != pictures_.end())
     draw_sheet(*picture->second, list, {at.x, at.y + ui.em(0.4F)}, ui.fonts);
   const float room = size.width() - ui.em(0.9F);
-  const std::string title = wrapped(cut_to(ui.metrics, Face::text, lesson.title, room * 1.7F), ui.metrics, Face::text, room);
+  const std::string title =
+      wrapped(cut_to(ui.metrics, Face::text, lesson.title, room * 1.7F), ui.metrics, Face::text, room);
   list.AddText({at.x + ui.em(0.45F), at.y + size.height() + ui.em(0.8F)}, packed(ui.look.ink), title.c_str());
   return is_clicked;
 }
@@ -66,7 +70,8 @@ std::optional<std::string> Gallery::draw(const Model& model, Ui& ui) {
   ImGui::BeginChild("topics", {std::min(ui.em(14), ImGui::GetContentRegionAvail().x * 0.36F), 0});
   for (std::size_t i = 0; i < model.lessons.size(); ++i)
     if (const std::string& topic = model.lessons[i].chapter; i == 0 || topic != model.lessons[i - 1].chapter)
-      if (row(ui, "topic/" + topic, topic, {.is_current = topic == topic_, .colour = topic == topic_ ? ui.look.ink : ui.look.quiet}))
+      if (row(ui, "topic/" + topic, topic,
+              {.is_current = topic == topic_, .colour = topic == topic_ ? ui.look.ink : ui.look.quiet}))
         topic_ = topic;
   ImGui::EndChild();
   ImGui::SameLine();

@@ -124,7 +124,8 @@ std::optional<std::size_t> draw_dialog_buttons(Model& model, Ui& ui, const std::
   ImGui::Dummy({1, ui.em(0.3F)});
   ImGui::PushStyleColor(ImGuiCol_Button, vec(mixed(ui.look.raised, ui.look.past, 0.45)));
   for (std::size_t i = 0; i < rows.size(); ++i) {
-    if (button(ui, "palette/" + (rows[i].argument.empty() ? rows[i].action : rows[i].label), rows[i].label)) clicked = i;
+    if (button(ui, "palette/" + (rows[i].argument.empty() ? rows[i].action : rows[i].label), rows[i].label))
+      clicked = i;
     beside(ui, i + 1 < rows.size() ? rows[i + 1].label : "Cancel");
   }
   ImGui::PopStyleColor();
@@ -139,11 +140,6 @@ void draw_file_choices(Model& model, Ui& ui) {
   if (!has_threads && button(ui, "palette/upload", "Upload a file\u2026")) {
     model.host_request = "upload";
     model.palette_is_open = false;
-  }
-  ImGui::SameLine();
-  if (button(ui, "palette/new", "New scenario")) {
-    model.palette_is_open = false;
-    ui.ask("scenario.new");
   }
   if (model.palette_lists_files) ui.quiet("Files in " + model.folder + ", and the catalogue");
 }
@@ -190,7 +186,11 @@ void draw_palette(Model& model, Ui& ui, const ActionList& actions, const Area& w
   const bool has_list = (asking == nullptr || asking->offers) && !is_dialog;
   const float wide = std::min(ui.em(opens ? 66 : is_dialog ? 28 : 46), window.width() - ui.em(2));
   ImGui::SetNextWindowPos({window.left + (window.width() - wide) / 2, window.top + ui.em(4)});
-  ImGui::SetNextWindowSize({wide, is_dialog ? 0 : std::min(ui.em(opens ? 42 : has_list ? 28 : 7), window.height() - ui.em(6))});
+  ImGui::SetNextWindowSize({wide, is_dialog ? 0
+                                            : std::min(ui.em(opens      ? 42
+                                                             : has_list ? 28
+                                                                        : 7),
+                                                       window.height() - ui.em(6))});
   ImGui::PushStyleVar(ImGuiStyleVar_WindowBorderSize, 1);
   ImGui::PushStyleColor(ImGuiCol_Border, vec(ui.look.quiet));
   ImGui::Begin("##palette", nullptr,
@@ -211,8 +211,10 @@ void draw_palette(Model& model, Ui& ui, const ActionList& actions, const Area& w
                            : has_list        ? "search"
                                              : asking->argument_hint;
   ImGui::SetNextItemWidth(-1);
-  const bool is_entered = asks_to_discard ? compat::is_pressed(Key::enter, false) : ImGui::InputTextWithHint(("##text" + std::to_string(use)).c_str(), hint.c_str(), text.data(),
-                                                   text.size(), ImGuiInputTextFlags_EnterReturnsTrue);
+  const bool is_entered =
+      asks_to_discard ? compat::is_pressed(Key::enter, false)
+                      : ImGui::InputTextWithHint(("##text" + std::to_string(use)).c_str(), hint.c_str(), text.data(),
+                                                 text.size(), ImGuiInputTextFlags_EnterReturnsTrue);
   if (!asks_to_discard) ui.mark("palette/text");
   const bool is_changed = model.palette_text != text.data();
   if (is_changed) model.palette_row = 0;

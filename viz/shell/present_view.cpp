@@ -18,7 +18,9 @@ void PresentView::add_actions(ActionList& list) {
   list.add({.name = "present.toggle",
             .title = "Present: the stage fills the window",
             .keys = {"F2"},
-            .run = [](Model& model, const std::string&) { model.is_presenting ? model.stop_presenting() : model.present(); }});
+            .run = [](Model& model, const std::string&) {
+              model.is_presenting ? model.stop_presenting() : model.present();
+            }});
   const auto add = [&](const char* name, const char* title, const char* keys, auto where, bool moves = false) {
     list.add({.name = name, .title = title, .gesture = keys, .run = [=, this](Model& model, const std::string&) {
                 if (!model.has_run()) return;
@@ -28,18 +30,20 @@ void PresentView::add_actions(ActionList& list) {
                 go_to(model, where(model), moves);
               }});
   };
-  add("present.next", "Present the next step", "presenting: Right, PageDown",
+  add(
+      "present.next", "Present the next step", "presenting: Right, PageDown",
       [this](const Model& model) { return steps_before(model) + 1; }, true);
   add("present.previous", "Present the previous step", "presenting: Left, PageUp",
       [this](const Model& model) { return steps_before(model) - (moment_.value_or(0) > 0 ? 1 : 0); });
   add("present.first", "Present from the start", "presenting: Home", [](const Model&) { return std::size_t{0}; });
   add("present.last", "Present the verdict", "presenting: End", [this](const Model&) { return run_->steps.size(); });
-  add("present.failure", "Present the failure, and then further violations", "presenting: N", [this](const Model& model) {
-    const std::size_t first = run_->decisive_moment(), now = steps_before(model);
-    for (std::size_t i = now; i < run_->steps.size() && now >= first; ++i)
-      if (run_->steps[i].violation != nullptr || run_->steps[i].tone == Tone::good) return i + 1;
-    return first;
-  });
+  add("present.failure", "Present the failure, and then further violations", "presenting: N",
+      [this](const Model& model) {
+        const std::size_t first = run_->decisive_moment(), now = steps_before(model);
+        for (std::size_t i = now; i < run_->steps.size() && now >= first; ++i)
+          if (run_->steps[i].violation != nullptr || run_->steps[i].tone == Tone::good) return i + 1;
+        return first;
+      });
   list.add({.name = "window.full-screen",
             .title = "Full screen",
             .gesture = "presenting: F",
@@ -51,8 +55,10 @@ std::string_view PresentView::action_of(Chord chord) {
   if (chord.modifiers.ctrl || key == Key::f1 || key == Key::f2 || key == Key::slash || key == letter('L') ||
       key == Key::space || key == Key::left_bracket || key == Key::right_bracket)
     return "";
-  if (key == Key::right || key == Key::page_down || key == Key::down || key == Key::enter || key == letter('J')) return "present.next";
-  if (key == Key::left || key == Key::page_up || key == Key::up || key == Key::backspace || key == letter('K')) return "present.previous";
+  if (key == Key::right || key == Key::page_down || key == Key::down || key == Key::enter || key == letter('J'))
+    return "present.next";
+  if (key == Key::left || key == Key::page_up || key == Key::up || key == Key::backspace || key == letter('K'))
+    return "present.previous";
   return key == Key::home     ? "present.first"
          : key == Key::end    ? "present.last"
          : key == letter('N') ? "present.failure"
@@ -83,7 +89,8 @@ std::size_t PresentView::steps_before(const Model& model) const {
   if (moment_) return *moment_;
   const auto& steps = run_->steps;
   return static_cast<std::size_t>(
-      std::partition_point(steps.begin(), steps.end(), [&](auto& step) { return step.end <= model.cursor.at; }) - steps.begin());
+      std::partition_point(steps.begin(), steps.end(), [&](auto& step) { return step.end <= model.cursor.at; }) -
+      steps.begin());
 }
 
 void PresentView::go_to(Model& model, std::size_t moment, bool moves) {
@@ -116,7 +123,10 @@ stage::Caption PresentView::caption(const Model& model) const {
   if (!model.edit_problem.empty()) return {"This version cannot be run: " + model.edit_problem, Tone::danger};
   const std::size_t before = steps_before(model);
   const Scenario& scenario = model.recording->scenario;
-  if (before == 0) return {!model.edits.empty() ? "Edited: " + model.edits + '.' : scenario.question.empty() ? title_of(model) : scenario.question};
+  if (before == 0)
+    return {!model.edits.empty()        ? "Edited: " + model.edits + '.'
+            : scenario.question.empty() ? title_of(model)
+                                        : scenario.question};
   const stage::Step& step = run_->steps[before - 1];
   if (moment_ || before == run_->steps.size()) return {step.text, step.tone};
   return {fmt::format("Earlier, at {}: {}", stage::length_text(step.end.since_zero()), step.text), step.tone};
@@ -144,14 +154,16 @@ std::vector<LiveFault> PresentView::faults_for(const stage::Target& target, cons
   }
   const stage::BoxState& state = snapshot.boxes[target.box];
   // Of a group, a holder.
-  const auto member = static_cast<std::size_t>(std::find(state.dots.begin(), state.dots.end(), stage::Dot::inside) - state.dots.begin());
+  const auto member = static_cast<std::size_t>(std::find(state.dots.begin(), state.dots.end(), stage::Dot::inside) -
+                                               state.dots.begin());
   if (member == box.members.size()) return {};
   std::vector<const char*> kinds = {"crash", "pause", "isolate", "clock", "clock-back"};
   if (box.role == Role::client) std::swap(kinds[0], kinds[1]);
   if (state.halt != stage::Halt::none) kinds = {"end"};
   if (target.part == stage::Target::Part::clock) kinds = {"clock", "clock-back"};
   std::vector<LiveFault> faults;
-  for (const char* kind : kinds) faults.push_back({kind, at, {std::string(model.trace().name_of(box.members[member]))}});
+  for (const char* kind : kinds)
+    faults.push_back({kind, at, {std::string(model.trace().name_of(box.members[member]))}});
   return faults;
 }
 
@@ -166,9 +178,11 @@ void PresentView::inject(Model& model, Ui& ui, const LiveFault& fault) {
 void PresentView::take_clicks(Model& model, Ui& ui) {
   const Scenario& scenario = model.recording->scenario;
   const std::optional<stage::Target> target = screen_->stage.pointed_at;
-  if (const std::vector<LiveFault> faults = target ? faults_for(*target, model) : std::vector<LiveFault>(); !faults.empty()) {
+  if (const std::vector<LiveFault> faults = target ? faults_for(*target, model) : std::vector<LiveFault>();
+      !faults.empty()) {
     ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
-    ImGui::SetTooltip("%s%s", describe_live_fault(faults.front(), scenario).c_str(), faults.size() > 1 ? "\nRight-click: other faults" : "");
+    ImGui::SetTooltip("%s%s", describe_live_fault(faults.front(), scenario).c_str(),
+                      faults.size() > 1 ? "\nRight-click: other faults" : "");
     if (ImGui::IsItemDeactivated() && ImGui::IsMouseReleased(ImGuiMouseButton_Left)) inject(model, ui, faults.front());
     if (ImGui::IsItemDeactivated() && ImGui::IsMouseReleased(ImGuiMouseButton_Right)) {
       menu_ = faults;
@@ -209,11 +223,16 @@ void PresentView::take_drags(Model& model, Ui& ui, Point pointer) {
     model.set_cursor(TrueTime(std::clamp(time, Duration(0), grip_->scale.end.since_zero())));
   } else if (const FaultBar& bar = *grip_->bar; has_moved && ImGui::GetIO().MouseDelta.x != 0) {
     const auto resolution = static_cast<double>((grip_->scale.time_at(pointer.x + 3) - time).count());
-    const auto rounded = [resolution](Duration length) { return snapped(static_cast<double>(length.count()), resolution); };
+    const auto rounded = [resolution](Duration length) {
+      return snapped(static_cast<double>(length.count()), resolution);
+    };
     if (grip_->stretches)
-      ui.ask("fault.stretch", fmt::format("{} {}", bar.index, std::max(rounded(time - bar.begin), Duration(1ms)).count()));
+      ui.ask("fault.stretch",
+             fmt::format("{} {}", bar.index, std::max(rounded(time - bar.begin), Duration(1ms)).count()));
     else
-      ui.ask("fault.move", fmt::format("{} {}", bar.index, std::max(bar.begin + rounded(time - grip_->scale.time_at(grip_->x)), Duration(0)).count()));
+      ui.ask("fault.move",
+             fmt::format("{} {}", bar.index,
+                         std::max(bar.begin + rounded(time - grip_->scale.time_at(grip_->x)), Duration(0)).count()));
   }
   if (ImGui::IsItemActive()) return;
   if (grip_->bar) ui.ask("lab.end-drag");

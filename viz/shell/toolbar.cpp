@@ -26,7 +26,8 @@ class Toolbar {
       : model_(model), ui_(ui), area_(area), at_{area.left + ui.em(0.7F), area.top + ui.em(0.35F)} {}
 
   float draw() {
-    ImGui::GetWindowDrawList()->AddRectFilled({area_.left, area_.top}, {area_.right, area_.bottom}, packed(ui_.look.panel));
+    ImGui::GetWindowDrawList()->AddRectFilled({area_.left, area_.top}, {area_.right, area_.bottom},
+                                              packed(ui_.look.panel));
     model_.is_presenting ? draw_presenting() : draw_usual();
     if (model_.shows_more && !model_.is_presenting) draw_more();
     return at_.y - area_.top + ui_.em(2.05F);
@@ -57,15 +58,20 @@ class Toolbar {
   }
 
   Tool play() const {
-    return {model_.is_playing ? "Stop" : "Play", "play", "play.toggle", "Play or stop (Space); [ and ] change the speed",
-            model_.is_playing, model_.has_run()};
+    return {model_.is_playing ? "Stop" : "Play",
+            "play",
+            "play.toggle",
+            "Play or stop (Space); [ and ] change the speed",
+            model_.is_playing,
+            model_.has_run()};
   }
   Tool share() const { return {"Share", "share", "view.link", "Copy a link to what you see", false, model_.has_run()}; }
   static Tool open() { return {"Open", "open", "file.choose", "The catalogue, or a file (Ctrl+O)"}; }
 
   void draw_undoing() {
     if (model_.edits.empty()) return;
-    group({{"Undo", "undo", "lab.undo", "Undo the last edit (Ctrl+Z)"}, {"Reset", "reset", "lab.reset", "Return to the original scenario"}});
+    group({{"Undo", "undo", "lab.undo", "Undo the last edit (Ctrl+Z)"},
+           {"Reset", "reset", "lab.reset", "Return to the original scenario"}});
   }
 
   void draw_presenting() {
@@ -75,16 +81,19 @@ class Toolbar {
     if (model_.has_run() && model_.recording->headline)
       group({{"To the failure", "present/failure", "present.failure", "N"}});
     else
-      group({{"Find a failure", "present/find", "lab.find-failure", "Search for the fewest faults that break this lock"}});
+      group({{"Find a failure", "present/find", "lab.find-failure",
+              "Search for the fewest faults that break this lock"}});
     draw_undoing();
-    const std::vector<Tool> right = {open(), share(), {"Full screen", "full-screen", "window.full-screen", "F"},
+    const std::vector<Tool> right = {open(),
+                                     share(),
+                                     {"Full screen", "full-screen", "window.full-screen", "F"},
                                      {"Timeline", "present", "present.toggle", "Stop presenting (Esc)"}};
     float room = area_.right - at_.x - ui_.em(1.5F);
     for (const Tool& tool : right) room -= width_of(tool);
     const std::string text = !model_.rerunning.empty() ? model_.rerunning
                              : !model_.notice.empty()  ? model_.notice
-                             : model_.edits.empty()    ? "Click a client, a server, a link or a clock to inject a fault."
-                                                       : "Edited: " + model_.edits;
+                             : model_.edits.empty() ? "Click a client, a server, a link or a clock to inject a fault."
+                                                    : "Edited: " + model_.edits;
     if (room > ui_.em(6))
       ImGui::GetWindowDrawList()->AddText({at_.x, at_.y + ui_.em(0.25F)}, packed(ui_.look.quiet),
                                           cut_to(ui_.metrics, Face::text, text, room).c_str());
@@ -94,7 +103,8 @@ class Toolbar {
   void draw_usual() {
     const bool has_run = model_.has_run();
     if (!has_threads) group({{"Lockstep", "home", "site.home", "The start page"}});
-    group({{"Present", "present", "present.toggle", "The stage fills the window, and a click injects a fault (F2)", true, has_run}});
+    group({{"Present", "present", "present.toggle", "The stage fills the window, and a click injects a fault (F2)",
+            true, has_run}});
     group({{"\u25C0", "previous", "cursor.previous", "Previous event (,)", false, has_run},
            play(),
            {"\u25B6", "next", "cursor.next", "Next event (.)", false, has_run}});
@@ -103,11 +113,13 @@ class Toolbar {
       const auto shown = static_cast<std::size_t>(std::count(is_hidden.begin(), is_hidden.end(), 0));
       if (shown < is_hidden.size())
         group({{model_.shows_all_lanes ? "All lanes" : fmt::format("{} of {} lanes", shown, is_hidden.size()), "lanes",
-                "lanes.toggle", "Show all lanes, or merge similar ones and hide minor clients (V)", model_.shows_all_lanes}});
+                "lanes.toggle", "Show all lanes, or merge similar ones and hide minor clients (V)",
+                model_.shows_all_lanes}});
     }
     if (!model_.shows_more && !model_.filter.empty()) draw_filter();
     draw_undoing();
-    group({open(),
+    group({{"New", "new", "scenario.new", "Build a scenario from nothing (Ctrl+N)"},
+           open(),
            {"Edit", "edit", "editor.toggle", "Change the lock, clients, nodes and faults (E)", model_.is_editing},
            {"Save", "save", "scenario.save-as", "Save the scenario as a file", false, has_run},
            share(),
@@ -121,16 +133,19 @@ class Toolbar {
     next_line();
     std::string scale(name_of(model_.scale));
     scale[0] = static_cast<char>(scale[0] - 'a' + 'A');
-    group({{"\u25C0\u25C0", "previous-violation", "cursor.previous-violation", "Previous violation (P)", false, has_run},
-           {"\u25B6\u25B6", "next-violation", "cursor.next-violation", "Next violation (N)", false, has_run}});
+    group(
+        {{"\u25C0\u25C0", "previous-violation", "cursor.previous-violation", "Previous violation (P)", false, has_run},
+         {"\u25B6\u25B6", "next-violation", "cursor.next-violation", "Next violation (N)", false, has_run}});
     group({{scale, "scale", "scale.next", "Time scale: linear, equal steps, gaps squeezed (T)", false, has_run},
-           {model_.own_time ? "Own clocks" : "True time", "own-time", "time.toggle", "True time, or each lane's own clock (O)", model_.own_time, has_run},
-           {"Details", "details", "details.toggle", "Show or hide every message, command and TTL (M)", model_.shows_details, has_run},
-           {"Causes", "causes", "causes.toggle", "Causes and consequences of the selected event (C)", model_.shows_causes, has_run},
+           {model_.own_time ? "Own clocks" : "True time", "own-time", "time.toggle",
+            "True time, or each lane's own clock (O)", model_.own_time, has_run},
+           {"Details", "details", "details.toggle", "Show or hide every message, command and TTL (M)",
+            model_.shows_details, has_run},
+           {"Causes", "causes", "causes.toggle", "Causes and consequences of the selected event (C)",
+            model_.shows_causes, has_run},
            {"Fit", "fit", "view.fit", "Show the whole run (Home)", false, has_run}});
     draw_filter();
-    group({{"New", "new", "scenario.new", "Build a scenario from nothing (Ctrl+N)"},
-           {"Which TTL?", "choose", "choose.open", "How many jobs a month run twice, and what is the cheapest fix?"},
+    group({{"Which TTL?", "choose", "choose.open", "How many jobs a month run twice, and what is the cheapest fix?"},
            {"Actions", "palette", "palette.toggle", "Search all actions (Ctrl+P)"},
            {model_.theme == Theme::dark ? "Light" : "Dark", "theme", "theme.toggle", "Dark or light theme (L)"}},
           true);
@@ -141,14 +156,19 @@ class Toolbar {
     model_.filter.copy(text.data(), text.size() - 1);
     place(ui_.em(model_.matches ? 17.0F : 11.6F));
     ImGui::SetNextItemWidth(ui_.em(11));
-    if (ImGui::InputTextWithHint("##filter", "Filter: alice granted", text.data(), text.size())) ui_.ask("filter.set", text.data());
+    if (ImGui::InputTextWithHint("##filter", "Filter: alice granted", text.data(), text.size()))
+      ui_.ask("filter.set", text.data());
     ui_.mark("filter");
     if (!ImGui::IsItemActive())
-      explain_item(ui_, "Words and fields:  alice lost  client:bob  at:>9.5s\nOr a sequence of events:  grant, then pause > TTL, then write");
+      explain_item(ui_,
+                   "Words and fields:  alice lost  client:bob  at:>9.5s\nOr a sequence of events:  grant, then pause > "
+                   "TTL, then write");
     if (!model_.matches) return;
     ImGui::SameLine(0, ui_.em(0.5F));
-    const bool is_pattern = model_.filter.find(',') != std::string::npos || model_.filter.find(" then ") != std::string::npos;
-    ui_.quiet(fmt::format("{} {}{}", model_.match_count, is_pattern ? "time" : "event", model_.match_count == 1 ? "" : "s"));
+    const bool is_pattern =
+        model_.filter.find(',') != std::string::npos || model_.filter.find(" then ") != std::string::npos;
+    ui_.quiet(
+        fmt::format("{} {}{}", model_.match_count, is_pattern ? "time" : "event", model_.match_count == 1 ? "" : "s"));
   }
 
   const Model& model_;

@@ -1,14 +1,15 @@
 # The viewer for a browser: lockstep.js, lockstep.wasm, and lockstep.data with the catalogue and the fonts.
-add_executable(lockstep-web choose_exports.cpp course_exports.cpp exports.cpp page.cpp tasks.cpp)
+add_executable(lockstep-web choose_exports.cpp course_exports.cpp exports.cpp lock_exports.cpp page.cpp tasks.cpp)
 target_link_libraries(lockstep-web PRIVATE lockstep::viz)
 lockstep_optimise(-O2 lockstep-web)
 
-file(STRINGS exports.cpp page_exports REGEX "^[a-z].* page_[a-z_]+\\(")
-file(STRINGS course_exports.cpp course_exports REGEX "^[a-z].* course_[a-z_]+\\(")
-file(STRINGS choose_exports.cpp choose_exports REGEX "^[a-z].* choose_[a-z_]+\\(")
-set(exports ${page_exports} ${course_exports} ${choose_exports})
-list(TRANSFORM exports REPLACE "^[^(]* ((page|course|choose)_[a-z_]+)\\(.*" "_\\1")
-list(FILTER exports INCLUDE REGEX "^_(page|course|choose)_")
+set(exports)
+foreach(file exports.cpp course_exports.cpp choose_exports.cpp lock_exports.cpp)
+  file(STRINGS ${file} functions REGEX "^[a-z].* (page|course|choose|lock)_[a-z_]+\\(")
+  list(APPEND exports ${functions})
+endforeach()
+list(TRANSFORM exports REPLACE "^[^(]* ((page|course|choose|lock)_[a-z_]+)\\(.*" "_\\1")
+list(FILTER exports INCLUDE REGEX "^_(page|course|choose|lock)_")
 list(JOIN exports "," exports)
 
 set(imports ${PROJECT_SOURCE_DIR}/web/imports.js)

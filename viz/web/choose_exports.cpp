@@ -56,6 +56,7 @@ const char* choose_answer(const char* form_text) {
     json["causes"].push_back({{"group", cause.group}, {"text", cause.text}, {"link", cause.link}});
   json["report"] = advice_html(answer.page());
   json["narrowPlot"] = answer.system.symptom != Symptom::none ? "" : tradeoff_svg(answer.system, answer.advice, 380);
+  json["pointLinks"] = answer.point_links;
   json["link"] = answer.link.fragment;
   json["linkNote"] = answer.link.note;
   return json_text(json);

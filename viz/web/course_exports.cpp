@@ -5,13 +5,14 @@
 #include "sim/report/picture/sheet_svg.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "sim/teach/course/session.hpp"
+#include "sim/teach/stage/stage.hpp"
 #include "viz/lab/view_link.hpp"
 #include "viz/web/browser.hpp"
 
 namespace lockstep::course {
 namespace {
 
-/// A page shows a lesson, or the counterexample of an assignment.
+/// A page shows a lesson, or a run such as a counterexample.
 struct CoursePage {
   std::optional<Session> session;
   std::optional<Player> counterexample;
@@ -43,7 +44,7 @@ Json json_of(const Player& player) {
           {"position", player.position()},
           {"size", player.size()},
           {"seconds", player.transition().seconds()},
-          {"description", description_of(*player.transition().after)}};
+          {"description", description_of(player.transition().run->snapshots.at(player.transition().to))}};
 }
 
 }  // namespace
@@ -95,6 +96,8 @@ void course_perform(const char* action_name, std::size_t first, std::size_t seco
     if (action == "test") session->start_test();
   } else if (std::optional<Player>& player = course_page().counterexample) {
     if (action == "next") player->go_to(player->position() + 1);
+    if (action == "first") player->go_to(0);
+    if (action == "failure") player->go_to(player->transition().run->decisive_moment());
     if (action == "previous" && player->position() > 0) player->go_to(player->position() - 1);
   }
 }
@@ -123,11 +126,19 @@ bool course_open_counterexample(const char* scenario, const char* opening) {
 
 const char* course_slide() { return as_text(compact_text(json_of(course_page().player()))); }
 
-const char* course_stage(double progress, float width, float em, bool is_dark) {
-  const picture::FontMetrics metrics(em);
+const char* course_stage(double progress, float width, float height, bool is_dark) {
   const picture::Look look(is_dark ? picture::Theme::dark : picture::Theme::light);
-  const Stage stage = draw_stage(course_page().player().transition(), progress, width, metrics, look);
-  return as_text(svg_of(stage.sheet, width, stage.height, metrics));
+  picture::Sheet sheet;
+  stage::draw_stage(sheet, {course_page().player().transition(), progress, {0, 0, width, height}, look});
+  return as_text(svg_of(sheet, width, height, picture::FontMetrics(16)));
+}
+
+/// The option that a key means; -1: none.
+int course_option_of_key(int key) {
+  const std::optional<Prediction>& prediction = course_page().player().slide().prediction;
+  const std::optional<std::size_t> option =
+      prediction ? prediction->option_of_key(static_cast<char>(key)) : std::nullopt;
+  return option ? static_cast<int>(*option) : -1;
 }
 
 /// It does not yield, so it is for a worker.

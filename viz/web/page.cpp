@@ -36,6 +36,7 @@ BrowserPage::BrowserPage(float scale, Theme theme)
 
 bool BrowserPage::frame(int width, int height, double seconds) {
   const bool was_busy = errands_.is_busy();
+  app_.model.host_request.clear();  // the page has read it in status()
   errands_.work();
   ImGuiIO& io = ImGui::GetIO();
   io.DisplaySize = {static_cast<float>(width), static_cast<float>(height)};
@@ -79,15 +80,15 @@ std::string BrowserPage::status() {
   if (model.status == Status::failed) status["problems"] = model.problems;
   if (model.status == Status::showing) {
     status["name"] = model.recording->scenario.name;
-    status["title"] = model.recording->scenario.title;
+    status["title"] = title_of(model);
     status["verdict"] = model.hides_end() ? "" : model.recording->conclusion;
     status["digest"] = to_hex(model.whole_run()->trace().digest());
     status["cursor"] = model.cursor.at.ns();
     status["unsaved"] = model.has_unsaved_edits;
     status["isOfCatalogue"] = model.shown_path.starts_with(catalogue);
   }
-  // The site has a page of its own for that form.
-  if (std::exchange(model.shows_choose, false)) status["wantsChoose"] = true;
+  if (model.is_presenting) status["sentence"] = app_.presenter().sentence();
+  status["request"] = std::exchange(model.shows_choose, false) ? "choose" : model.host_request;
   status["openings"] = model.openings;
   status["draft"] = model.draft;
   status["earlierDrafts"] = model.earlier_drafts;

@@ -1,37 +1,24 @@
 // An assignment's page: the statement, a Lua editor whose draft is stored, and Check.
+import { connectOpening, createEditor, downloadScript, markLine } from "./editor.js";
 import { Grader } from "./grader.js";
 import { create, element, findAddressed, idOf, loadCourses, noteStorage, setLink, setText, showMessage, viewerAddress } from "./page.js";
-import { Player } from "./player.js";
+import { playerOfRun } from "./player.js";
 import { loadSimulator } from "./simulator.js";
 import { load, store } from "./storage.js";
 
-const SCRIPT_BYTES_MAX = 128 << 10;
 const EARLIER_DRAFTS_MAX = 10;
 const VERDICTS = { pass: "Passed.", fail: "Not passed.", error: "Not passed: your lock has an error.", defect: "No grade." };
 
 const [program, { courses, reference }] = await Promise.all([loadSimulator(), loadCourses()]);
 const grader = new Grader();
-const player = new Player(program, (action) => {
-  program.ccall("course_perform", null, ["string", "number", "number"], [action, 0, 0]);
-  player.show({ moves: action === "next" });
-});
-const editor = CodeMirror(element("editor"), {
-  mode: "lua",
-  lineNumbers: true,
-  lineWrapping: true,
-  .../** @type {object} */ ({ matchBrackets: true }), // an addon's option
-  screenReaderLabel: "Your lock, in Lua",
-  // Tab leaves the editor, so that it is no keyboard trap.
-  extraKeys: { Tab: false, "Shift-Tab": false, "Ctrl-Enter": () => void check(), "Cmd-Enter": () => void check() },
-});
+const player = playerOfRun(program);
+const editor = createEditor(check);
 
 /** @type {import("./program").Course["assignments"][number]} */
 let assignment;
 let storageKey = "";
 /** The script that the result is about. @type {string | undefined} */
 let checkedScript;
-/** @type {CodeMirror.LineHandle | undefined} */
-let errorLine;
 
 /** @param {object} changes */
 const save = (changes) => noteStorage(store(storageKey, { ...load(storageKey), ...changes }));
@@ -58,7 +45,7 @@ function showResult(state, verdict, reason) {
   setText("reason", reason);
   setText("runs", "");
   for (const id of ["player", "viewer", "onward", "outdated"]) element(id).hidden = true;
-  if (errorLine) editor.removeLineClass(errorLine, "background");
+  markLine(editor, "");
 }
 
 async function check() {
@@ -75,8 +62,7 @@ async function check() {
   element("outdated").hidden = editor.getValue() === script;
   element("onward").hidden = !passes;
   if (passes) save({ solved: true });
-  const line = Number(/lock\.lua:(\d+):/.exec(grade.reason)?.[1]);
-  if (line <= editor.lineCount() && editor.getValue() === script) errorLine = editor.addLineClass(line - 1, "background", "error-line");
+  if (editor.getValue() === script) markLine(editor, grade.reason);
   const opening = "This run shows it. Step through it; your script stays as it is.";
   if (grade.counterexample && program.ccall("course_open_counterexample", "boolean", ["string", "string"], [grade.counterexample, opening])) {
     setLink("viewer", viewerAddress(program, grade.counterexample));
@@ -84,12 +70,6 @@ async function check() {
     player.show({ moves: false });
   }
   element("feedback").scrollIntoView({ block: "nearest" });
-}
-
-function download() {
-  const href = URL.createObjectURL(new Blob([editor.getValue()]));
-  create("a", { href, download: `${assignment.name}.lua` }).click();
-  setTimeout(() => URL.revokeObjectURL(href), 60_000);
 }
 
 async function copyLink() {
@@ -103,24 +83,6 @@ async function copyLink() {
   } catch {
     setText("notice", "Copy the link below. It contains your script as it is now.");
   }
-}
-
-/** UTF-8, UTF-16 with a byte order mark, or else Latin-1, as `lockstep grade` reads it. @param {Uint8Array} bytes */
-function decoded(bytes) {
-  const encoding = bytes[0] === 0xff && bytes[1] === 0xfe ? "utf-16le" : bytes[0] === 0xfe && bytes[1] === 0xff ? "utf-16be" : "utf-8";
-  try {
-    return new TextDecoder(encoding, { fatal: true }).decode(bytes);
-  } catch {
-    return new TextDecoder("latin1").decode(bytes);
-  }
-}
-
-/** @param {File | undefined} file */
-async function openFile(file) {
-  if (!file) return;
-  const script = file.size > 2 * SCRIPT_BYTES_MAX ? "\0" : decoded(new Uint8Array(await file.arrayBuffer()));
-  if (script.includes("\0")) return setText("notice", `${file.name} is no Lua script of at most 128 kB.`);
-  replaceDraft(script, `Opened ${file.name}.`);
 }
 
 function openAddressed() {
@@ -153,11 +115,9 @@ function openAddressed() {
   grader.prepare();
 }
 
-const chooser = /** @type {HTMLInputElement} */ (element("file"));
-chooser.onchange = () => openFile(chooser.files?.[0]).then(() => (chooser.value = ""));
-element("open").onclick = () => chooser.click();
+connectOpening(replaceDraft, (notice) => setText("notice", notice));
 element("check").onclick = check;
-element("download").onclick = download;
+element("download").onclick = () => downloadScript(editor.getValue(), `${assignment.name}.lua`);
 element("share").onclick = copyLink;
 element("starter").onclick = () => replaceDraft(assignment.starter, "This is the starter. “Earlier draft” brings your script back.");
 element("earlier").onclick = () => {

@@ -42,7 +42,7 @@ function createField({ key, label, help, placeholder, choices, isMain, takesFile
   const field = create(
     "div",
     { className: isMain ? "field main" : "field" },
-    create("label", { htmlFor: input.id }, label, create("code", { ariaHidden: "true" }, `--${key.replaceAll("_", "-")}`)),
+    create("label", { htmlFor: input.id }, label),
     create("div", {}, input, takesFile ? create("button", { type: "button", ariaLabel: `File for ${label}`, onclick: choose }, "File") : ""),
     create("datalist", { id: `choices-${key}` }, ...choices.map((value) => create("option", { value }))),
     create("p", { id: `problem-${key}`, className: "problem" }),
@@ -77,8 +77,24 @@ function showProblems(problems) {
   if (problems.length > 0) setText("state", ["No answer: correct the form.", ...general.map(({ text }) => text)].join(" "));
 }
 
+/** @param {Record<string, string>} links */
+function linkPoints(links) {
+  const plot = element("report").querySelector("svg");
+  for (const title of element("report").querySelectorAll("svg title")) {
+    const [point, fragment] = [title.parentElement, links[title.textContent ?? ""]];
+    if (!point || !fragment) continue;
+    const link = document.createElementNS("http://www.w3.org/2000/svg", "a");
+    link.setAttribute("href", `viewer.html${fragment}`);
+    link.setAttribute("target", "_blank");
+    plot?.append(link);
+    link.append(point);
+  }
+  plot?.setAttribute("role", "group");
+  plot?.parentElement?.after(create("p", { className: "quiet" }, "Each point opens a timeline."));
+}
+
 /** The program has escaped all text in the report. @param {import("./program").Answer} shown */
-function showAnswer({ report, narrowPlot, causes }) {
+function showAnswer({ report, narrowPlot, pointLinks, causes }) {
   element("report").innerHTML = report.slice(report.search(/<h1>|<p>/));
   // The lead is all up to the plot, or to the assumptions where there is none.
   const parts = [...element("report").children];
@@ -91,6 +107,7 @@ function showAnswer({ report, narrowPlot, causes }) {
   element("answer").hidden = false;
   const plot = element("report").querySelector("svg");
   if (plot && element("report").clientWidth < 600) plot.outerHTML = narrowPlot;
+  linkPoints(pointLinks);
   /** @param {import("./program").Answer["causes"][number]} cause */
   const item = ({ text, link }) => create("li", {}, link ? create("a", { href: `viewer.html${link}`, target: "_blank" }, text) : text);
   element("causes").replaceChildren(

@@ -1,7 +1,7 @@
 // A lesson's page. The program has the lesson's state; this shows it, stores it, and follows the address.
 import { Grader } from "./grader.js";
 import { create, element, findAddressed, idOf, loadCourses, noteStorage, setLink, setText, showMessage, viewerAddress } from "./page.js";
-import { Player } from "./player.js";
+import { Player, readSlide } from "./player.js";
 import { loadSimulator } from "./simulator.js";
 import { load, store } from "./storage.js";
 
@@ -51,8 +51,8 @@ function show(moves) {
   element("onward").hidden = state.test !== "passed";
   setLink("viewer", viewerAddress(program, state.scenario));
   element("content").className = state.isAtTask ? "at-task" : "";
+  element("content").classList.toggle("under-way", readSlide(program).position > 0);
   player.show(state.isAtTask ? { moves, before: "Lesson" } : { moves, after: "Your task" });
-  element("content").classList.toggle("under-way", element("position").textContent !== "");
   if (state.isAtTask) grader.prepare();
 }
 

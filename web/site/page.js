@@ -33,7 +33,7 @@ export function noteStorage(isStored) {
   setText("storage", isStored ? "" : "This browser does not store your work, so a reload will lose it.");
 }
 
-/** @returns {Promise<{courses: import("./program").Course[], reference: string}>} */
+/** @returns {Promise<{courses: import("./program").Course[], reference: string, examples: Record<string, string>}>} */
 export const loadCourses = async () => (await fetch("courses.json")).json();
 
 /** "locks/expiry" @param {{name: string}} course @param {{name: string}} part */

@@ -4,6 +4,16 @@ import { create, element, setText } from "./page.js";
 const isDark = matchMedia("(prefers-color-scheme: dark)");
 const avoidsMotion = matchMedia("(prefers-reduced-motion: reduce)");
 
+/** @param {import("./program").Program} program @returns {import("./program").Slide} */
+export const readSlide = (program) => JSON.parse(program.ccall("course_slide", "string", [], []));
+
+/** @param {import("./program").Program} program @param {number} progress from 0 to 1 @param {number} height */
+export function drawStage(program, progress, height) {
+  const values = [progress, element("stage").clientWidth, height, Number(isDark.matches)];
+  element("stage").innerHTML = program.ccall("course_stage", "string", ["number", "number", "number", "number"], values);
+  element("stage").ariaBusy = String(progress < 1);
+}
+
 export class Player {
   #program;
   #perform;
@@ -43,11 +53,11 @@ export class Player {
     const target = /** @type {HTMLElement} */ (event.target);
     if (!this.#slide || element("player").offsetParent === null) return;
     if (event.ctrlKey || event.altKey || event.metaKey || target.closest("input, textarea, .CodeMirror")) return;
-    const option = Number(event.key) - 1;
+    const option = /^\w$/.test(event.key) ? this.#program._course_option_of_key(event.key.toUpperCase().charCodeAt(0)) : -1;
     const isOnControl = target.closest("a, button, summary") !== null;
     if (event.key === "ArrowRight" || (event.key === "Enter" && !isOnControl)) this.#press("next");
     else if (event.key === "ArrowLeft") this.#press("previous");
-    else if (option >= 0 && option < this.#slide.options.length) this.#perform("answer", option);
+    else if (option >= 0) this.#perform("answer", option);
     else return;
     event.preventDefault();
   }
@@ -57,8 +67,7 @@ export class Player {
    * @param {{moves: boolean, before?: string, after?: string}} how
    */
   show({ moves, before = "", after = "" }) {
-    /** @type {import("./program").Slide} */
-    const slide = (this.#slide = JSON.parse(this.#program.ccall("course_slide", "string", [], [])));
+    const slide = (this.#slide = readSlide(this.#program));
     const isFirst = slide.position === 0;
     const isLast = slide.position === slide.size - 1;
     const waits = slide.options.length > 0 && slide.given === null;
@@ -73,7 +82,7 @@ export class Player {
         create(
           "button",
           { className: slide.given === i ? "given" : "", onclick: () => this.#perform("answer", i) },
-          create("kbd", { ariaHidden: "true" }, String(i + 1)),
+          create("kbd", { ariaHidden: "true" }, String.fromCharCode("A".charCodeAt(0) + i)),
           label,
         ),
       ),
@@ -96,11 +105,18 @@ export class Player {
     cancelAnimationFrame(this.#frame);
     if (!this.#slide || stage.clientWidth === 0) return;
     const progress = Math.min(1, (performance.now() - this.#started) / (1000 * this.#slide.seconds + 1));
-    // As large as fits without scrolling; the stage is at most 27 of its letters high.
-    const em = Math.max(14, Math.min(22, stage.clientWidth / 24, (innerHeight - 310) / 24));
-    const values = [progress, stage.clientWidth, em, Number(isDark.matches)];
-    stage.innerHTML = this.#program.ccall("course_stage", "string", ["number", "number", "number", "number"], values);
-    stage.ariaBusy = String(progress < 1);
+    // What the window leaves beside the sentence and the buttons.
+    const room = innerHeight - Math.max(290, innerHeight * 0.3);
+    drawStage(this.#program, progress, Math.max(280, Math.min(room, stage.clientWidth * 1.25)));
     if (progress < 1) this.#frame = requestAnimationFrame(() => this.#draw());
   }
+}
+
+/** For a run that `course_open_counterexample` opens. @param {import("./program").Program} program */
+export function playerOfRun(program) {
+  const player = new Player(program, (action) => {
+    program.ccall("course_perform", null, ["string", "number", "number"], [action, 0, 0]);
+    player.show({ moves: action === "next" });
+  });
+  return player;
 }

@@ -6,6 +6,7 @@ export interface Program {
   _page_button(button: number, isDown: boolean): void;
   _page_wheel(x: number, y: number): void;
   _page_key(key: number, isDown: boolean, ctrl: boolean, shift: boolean, alt: boolean): void;
+  _course_option_of_key(key: number): number;
   /** For the functions that take or return text. */
   ccall(name: TextFunction, result: "string", types: ("string" | "number")[], values: (string | number)[]): string;
   ccall(name: TextFunction, result: null, types: ("string" | "number")[], values: (string | number)[]): void;
@@ -40,7 +41,8 @@ export type TextFunction =
   | "choose_fields"
   | "choose_open_link"
   | "choose_take_files"
-  | "choose_answer";
+  | "choose_answer"
+  | "lock_test";
 
 export interface ProgramOptions {
   canvas?: HTMLCanvasElement;
@@ -88,6 +90,21 @@ export interface Grade {
   counterexample: string;
 }
 
+export interface LockFinding {
+  title: string;
+  /** Else any lock of its kind fails so. */
+  isOwn: boolean;
+  scenario: string;
+}
+
+export interface LockTest {
+  result: "pass" | "fail" | "error";
+  headline: string;
+  report?: string;
+  runs?: number;
+  findings?: LockFinding[];
+}
+
 /** An entry of courses.json: what `lockstep course --json` prints, with the statements as HTML. */
 export interface Course {
   name: string;
@@ -109,7 +126,9 @@ export interface Status {
   cursor?: number;
   unsaved?: boolean;
   isOfCatalogue?: boolean;
-  wantsChoose?: boolean;
+  /** Of the stage. */
+  sentence?: string;
+  request: "" | "choose" | "home" | "upload" | "full-screen";
   openings: number;
   draft: string;
   earlierDrafts: string[];
@@ -137,6 +156,8 @@ export interface Answer {
   causes: { group: string; text: string; link: string }[];
   report: string;
   narrowPlot: string;
+  /** By the title of a point of the plot. */
+  pointLinks: Record<string, string>;
   link: string;
   linkNote: string;
 }

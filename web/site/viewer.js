@@ -14,6 +14,13 @@ const settings = new URLSearchParams(location.search);
 // The fonts are rasterised once, so the canvas keeps this many pixels per CSS pixel.
 const scale = Math.min(Math.max(devicePixelRatio, 1), 4);
 
+const REQUESTS = {
+  choose: () => location.assign("choose.html"),
+  home: () => location.assign("index.html"),
+  upload: () => element("files").click(),
+  "full-screen": () => (document.fullscreenElement ? document.exitFullscreen() : document.documentElement.requestFullscreen?.())?.catch(() => {}),
+};
+
 /** @type {import("./program").Program} */
 let program;
 let hasStopped = false;
@@ -69,8 +76,8 @@ function drawFrame() {
   const shown = status();
   const { title, verdict, problems, digest } = shown;
   keepEdits(shown);
-  if (shown.wantsChoose) location.assign("choose.html");
-  const description = problems ?? (title === undefined ? "Timeline" : `${title}. ${verdict}`);
+  if (shown.request !== "") REQUESTS[shown.request]();
+  const description = problems ?? shown.sentence ?? (title === undefined ? "Timeline" : `${title}. ${verdict}`);
   if (description !== canvas.ariaLabel) {
     canvas.ariaLabel = description;
     document.title = title ? `${title} · Lockstep` : "Lockstep";
@@ -146,18 +153,6 @@ async function upload(files) {
 
 function connectPage() {
   const chooser = /** @type {HTMLInputElement} */ (element("files"));
-  const buttons = {
-    open: () => chooser.click(),
-    save: () => perform("lab.save", `${status().name}.json`),
-    share: () => perform("view.link"),
-  };
-  for (const [id, act] of Object.entries(buttons)) {
-    element(id).removeAttribute("disabled");
-    element(id).addEventListener("click", () => {
-      act();
-      canvas.focus();
-    });
-  }
   chooser.addEventListener("change", async () => {
     await upload([...(chooser.files ?? [])]);
     chooser.value = "";
@@ -172,11 +167,11 @@ function connectPage() {
     if (!hasStopped && status().unsaved && !status().draft.startsWith("#")) event.preventDefault();
   });
   new ResizeObserver(() => requestFrames()).observe(canvas);
+  for (const kind of ["pointerdown", "keydown"]) canvas.addEventListener(kind, () => (element("notice").textContent = ""), { capture: true });
   canvas.addEventListener("webglcontextlost", () => stop("The browser took the canvas away. Reload the page."));
 }
 
 async function start() {
-  document.body.classList.toggle("embedded", settings.has("embed"));
   const compiled = new URL("lockstep.js", import.meta.url).href;
   /** @type {{default: (options: import("./program").ProgramOptions) => Promise<import("./program").Program>}} */
   const { default: createProgram } = await import(compiled);
@@ -195,6 +190,7 @@ async function start() {
   if (!settings.has("embed")) canvas.focus();
   if (!settings.has("embed")) kept.drafts = storedDrafts();
   for (const line of kept.drafts) if (line !== location.hash) program.ccall("page_keep_draft", null, ["string"], [line]);
+  if (settings.has("present")) perform("present.toggle");
   openFragment(location.hash);
   // For tests and benchmarks.
   Object.assign(globalThis, { lockstep: { program, status, perform } });

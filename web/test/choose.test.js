@@ -36,12 +36,14 @@ async function drop(page, selector, name, text) {
 test("the README's question gets the terminal's answer, with progress, a plot and timelines", async () => {
   const page = await browser.newPage();
   await page.goto(browser.origin);
-  await page.getByRole("link", { name: /which TTL/ }).click();
+  await page.getByRole("link", { name: "Choose a TTL" }).click();
   await page.getByRole("button", { name: "Fill in an example" }).click();
   await page.getByRole("button", { name: "Simulate" }).click();
   await page.getByText(/\d+ configurations so far/).waitFor();
   await assertAnswers(page, ...README_QUESTION);
-  await page.getByRole("img", { name: "Duplicates a month against recovery time" }).waitFor();
+  const points = page.getByRole("group", { name: "Duplicates a month against recovery time" }).getByRole("link");
+  const point = await points.first().getAttribute("href");
+  assert.ok((await points.count()) > 10);
   await page.screenshot({ path: artefact("choose.png"), fullPage: true });
 
   const address = await page.getByRole("link", { name: /A lock server crashes/ }).evaluate((link) => link.href);
@@ -51,6 +53,7 @@ test("the README's question gets the terminal's answer, with progress, a plot an
   const { title, verdict } = await new Viewer(page).open(address);
   assert.match(title, /A lock server crashes/);
   assert.match(verdict, /Data corrupted|[Tt]wo holders/);
+  assert.match((await new Viewer(page).open(`${browser.origin}/${point}`)).title, /TTL .*: (a job runs twice|no job ran twice)/);
 });
 
 test("a symptom gets the terminal's causes, each with a timeline", async () => {

@@ -28,7 +28,7 @@ async function radioOf(page, control, label) {
 /** `use` is how the student presses a control. */
 async function solveLesson(page, lesson, use) {
   await page.getByRole("heading", { name: lesson.title }).waitFor();
-  assert.equal(await page.locator("#stage text").first().textContent(), "0.00 s");
+  assert.equal(await page.locator("#stage text").first().textContent(), "0.000 s");
   while (!(await page.locator("#task").isVisible())) {
     const options = page.locator("#options button");
     await use((await options.count()) > 0 ? options.first() : page.locator("#next"));

@@ -24,7 +24,8 @@ const viewerAt = (ending) => `${browser.origin}/viewer.html${ending}`;
 const nativeRuns = (...words) => native("run", "--json", ...words).trim().split("\n").map((line) => JSON.parse(line));
 
 async function download(viewer) {
-  const [file] = await Promise.all([viewer.page.waitForEvent("download"), viewer.page.click("#save")]);
+  await viewer.click("save");
+  const [file] = await Promise.all([viewer.page.waitForEvent("download"), viewer.page.keyboard.press("Enter")]);
   await file.saveAs(artefact(file.suggestedFilename()));
   return artefact(file.suggestedFilename());
 }
@@ -77,7 +78,7 @@ test("open a link, drag a pause, see the verdict change, share, and reopen", asy
   assert.match(shortened.verdict, /No violation/);
 
   await viewer.page.evaluate(() => lockstep.perform("cursor.set", "2s"));
-  await viewer.page.click("#share");
+  await viewer.click("share");
   await viewer.page.getByText("Copied the link").waitFor();
   const link = await viewer.page.evaluate(() => navigator.clipboard.readText());
   assert.equal(link, viewer.page.url());

@@ -6,6 +6,7 @@
 
 #include "sim/choose/advice_tables.hpp"
 #include "sim/choose/diagnosis/diagnosis.hpp"
+#include "sim/choose/plot_marks.hpp"
 #include "sim/choose/quantities.hpp"
 #include "sim/choose/search.hpp"
 #include "sim/choose/unused_options.hpp"
@@ -87,6 +88,24 @@ void add_examples(FormAnswer& answer, const Findings& found) {
   }
 }
 
+/// A job that runs twice; where none did, the recovery from a crash, which the plot shows too.
+void add_point_links(FormAnswer& answer) {
+  for (const PlotMark& mark : tradeoff_marks(answer.system, answer.advice, 860).marks) {
+    if (mark.found == nullptr) continue;
+    const Findings& found = *mark.found;
+    Scenario scenario =
+        story_of_job(answer.system, found.option, found.example.value_or(Example{Incident::worker_crash}), false);
+    scenario.title =
+        fmt::format("{}: {}", mark.text.substr(0, mark.text.rfind(':')),
+                    found.example ? "a job runs twice" : "no job ran twice in the trials. Here the holder crashes");
+    try {
+      answer.point_links[mark.text] = encode_link(view_of(std::move(scenario))).fragment.value_or("");
+    } catch (const TooMuchWork&) {
+      answer.point_links[mark.text] = "";
+    }
+  }
+}
+
 }  // namespace
 
 std::optional<FormAnswer> answer_form(Form form, TrialOptions options) {
@@ -121,6 +140,7 @@ std::optional<FormAnswer> answer_form(Form form, TrialOptions options) {
       if (found.option.is_present && (!answer.system.has_guessed_ttl || &found == &findings.front()))
         add_examples(answer, found);
     if (!findings.front().option.is_present) add_examples(answer, findings.front());
+    add_point_links(answer);
   } else {
     for (const PossibleCause& cause : answer.advice.causes)
       answer.causes.push_back({std::string(causes_title(answer.system)), cause_sentence(cause),

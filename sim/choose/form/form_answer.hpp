@@ -25,6 +25,7 @@ struct FormAnswer {
   std::vector<Assumption> assumptions;
   std::string command;
   std::vector<CauseExample> causes;
+  std::map<std::string, std::string> point_links;  ///< by the text of a point of the plot; empty: too large for one
   FormLink link;
 
   AdvicePage page() const { return {system, advice, assumptions, command}; }

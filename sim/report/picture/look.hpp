@@ -41,7 +41,7 @@ struct Look {
   Colour client(std::size_t n) const { return clients[n % clients.size()]; }
   /// Black or white, whichever can be read on it.
   static Colour ink_on(Colour colour) {
-    return Colour(299 * colour.red + 587 * colour.green + 114 * colour.blue > 125'000 ? 0x101418 : 0xFFFFFF);
+    return Colour(299 * colour.red + 587 * colour.green + 114 * colour.blue > 125'000 ? 0x101010 : 0xFFFFFF);
   }
   /// For a bar with text on it: the colour, as near to the ground as that takes.
   Colour fill(Colour colour) const { return mixed(ground, colour, theme == Theme::dark ? 0.42 : 0.28); }

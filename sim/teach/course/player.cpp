@@ -7,7 +7,9 @@
 namespace lockstep::course {
 
 std::optional<std::size_t> Prediction::option_of_key(char key) const {
-  const auto is_number = [](const std::string& option) { return !option.empty() && option[0] >= '0' && option[0] <= '9'; };
+  const auto is_number = [](const std::string& option) {
+    return !option.empty() && option[0] >= '0' && option[0] <= '9';
+  };
   auto option = static_cast<std::size_t>(key - (key >= 'A' ? 'A' : '1'));
   if (key < 'A' && std::any_of(options.begin(), options.end(), is_number))
     option = static_cast<std::size_t>(std::find(options.begin(), options.end(), std::string(1, key)) - options.begin());

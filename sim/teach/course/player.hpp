@@ -17,7 +17,8 @@ struct Prediction {
   std::size_t answer = 0;
   std::string because;
 
-  /// A capital letter counts the options. So does a digit, unless options are numbers: then it means the one that it spells.
+  /// A capital letter counts the options. So does a digit, unless options are numbers: then it means the one that it
+  /// spells.
   std::optional<std::size_t> option_of_key(char key) const;
 };
 

@@ -117,7 +117,8 @@ void Session::show_run(Json values, const std::string& opening, bool has_steps) 
   ReadResult read = read_scenario_json(run_scenario_, lesson_->name + ".json", "");
   try {
     if (!read.scenario) throw RunError(first_problem(read.problems));
-    auto walkthrough = std::make_shared<const Walkthrough>(picture::record(std::move(*read.scenario)), stage::Telling::full);
+    auto walkthrough =
+        std::make_shared<const Walkthrough>(picture::record(std::move(*read.scenario)), stage::Telling::full);
     std::vector<Slide> slides = slides_of(*walkthrough, opening);
     if (!has_steps) slides.resize(1);
     run_ = {std::move(walkthrough), std::move(slides)};

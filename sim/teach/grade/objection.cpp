@@ -8,6 +8,7 @@
 #include "sim/analysis/waits.hpp"
 #include "sim/scenario/format/number_bound.hpp"
 #include "sim/search/explore/result.hpp"
+#include "sim/services/list/words.hpp"
 #include "sim/teach/exercise/assessment.hpp"
 #include "sim/teach/exercise/duties.hpp"
 #include "sim/teach/grade/contract_rules.hpp"
@@ -50,6 +51,27 @@ std::string missing_failure(const Exercise& exercise, const Run& run) {
   return "";
 }
 
+/// Empty: somebody gets it, or nobody asks.
+std::string missing_grant(const Run& run) {
+  const std::span<const Acquisition> all = run.history.acquisitions();
+  if (all.empty() || std::any_of(all.begin(), all.end(), [](const Acquisition& one) { return bool(one.granted); }))
+    return "";
+  std::string command;
+  for (const Fact& fact : run.trace.facts()) {
+    if (fact.kind != FactKind::message_sent || fact.acquisition != all.front().id ||
+        !words_of(fact.operation).has_payload)
+      continue;
+    if (fact.outcome != Outcome::none && (fact.extra != 0 || command.empty())) break;
+    const std::string text = run.trace.payload(fact.value).text();
+    if (fact.outcome == Outcome::none && command.empty())
+      command = text.substr(0, std::min<std::size_t>(text.find(' '), 24));
+    if (fact.outcome != Outcome::none)
+      return fmt::format("nobody gets the lock: {} returned {}, and acquire returned no lease", command,
+                         text.substr(text.starts_with("(integer) ") ? 10 : 0, 60));
+  }
+  return "nobody gets the lock: acquire never returns a lease";
+}
+
 std::string missed_number(const Exercise& exercise, const Scenario& scenario, const Run& run) {
   const Metrics metrics(run, scenario);
   for (const NumberExpectation& bound : exercise.goal.numbers) {
@@ -84,7 +106,10 @@ std::optional<Objection> objection_to_own_run(const Exercise& exercise, const an
   if (const std::string missed = missing_failure(exercise, run); !missed.empty())
     return plainly(idle.empty() ? missed : missed + ": " + idle);
   if (exercise.is_fix && !idle.empty()) return plainly("a fault of the exercise has to strike, but " + idle);
-  if (const std::string missed = missed_number(exercise, scenario, run); !missed.empty()) return plainly(missed);
+  if (const std::string missed = missed_number(exercise, scenario, run); !missed.empty()) {
+    const std::string cause = missing_grant(run);
+    return cause.empty() ? plainly(missed) : Objection{"", reason + ": " + cause, cause, scenario, false};
+  }
   if (std::optional<Unfinished> found = unfinished_client(exercise, scenario, run, false))
     return Objection{"", reason, std::move(found->what), std::move(found->scenario)};
   Objection objection = plainly(reason);

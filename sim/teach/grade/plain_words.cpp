@@ -180,6 +180,14 @@ std::vector<std::string> timing_phrases(const Scenario& shown, const Scenario& u
   return phrases;
 }
 
+/// ", after the key ... has expired", if one beside the locks has.
+std::string after_counter_expired(const Violation& violation, const Run& run) {
+  for (const Fact& fact : run.trace.facts().first(violation.fact))
+    if (fact.kind == FactKind::key_expired && !run.history.is_lock(fact.resource))
+      return fmt::format(", after the key {} has expired", quoted(run.trace, fact.resource));
+  return "";
+}
+
 std::vector<std::string> parts_of(std::string_view pointer) {
   std::vector<std::string> parts;
   for (std::size_t begin = 1, end = 0; begin <= pointer.size(); begin = end + 1) {
@@ -275,7 +283,8 @@ std::string plain_violation(const Violation& violation, const Run& run) {
                          run.trace.facts()[violation.fact].kind == FactKind::key_deleted ? "deleted" : "renewed",
                          name(0));
     case Check::token_order:
-      return fmt::format("the fencing token of {} is not higher than the earlier one of {}", name(0), name(1));
+      return fmt::format("the fencing token of {} is not higher than the earlier one of {}{}", name(0), name(1),
+                         after_counter_expired(violation, run));
     case Check::stuck_lock:
       return fmt::format("nobody holds the lock, yet {} cannot get it for more than {}", all,
                          about(run.bounds.stuck_lock));

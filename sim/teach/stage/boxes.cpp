@@ -18,7 +18,8 @@ void BoxPainter::paint(const Area& area, const Box& box, const BoxState& state, 
   if (state.is_violating) sheet.frame(area.grown(0.3F * em), look.danger, 0.22F * em, 0.75F * em);
   sheet.fill(area, look.panel, 0.5F * em);
   if (state.halt != Halt::none) sheet.hatch(area.grown(-0.15F * em), look.fault.faded(0.35), 0.7F * em, 0.1F * em);
-  sheet.frame(area, state.halt == Halt::crashed ? look.fault : own, (box.role == Role::client ? 0.13F : 0.07F) * em, 0.5F * em);
+  sheet.frame(area, state.halt == Halt::crashed ? look.fault : own, (box.role == Role::client ? 0.13F : 0.07F) * em,
+              0.5F * em);
   paint_heading(area, box, state);
 
   Area rest{area.left + 0.3F * em, area.top + heading_height * em, area.right - 0.3F * em, area.bottom - 0.2F * em};
@@ -51,15 +52,20 @@ void BoxPainter::paint(const Area& area, const Box& box, const BoxState& state, 
 void BoxPainter::paint_heading(const Area& area, const Box& box, const BoxState& state) const {
   const bool is_halted = state.halt != Halt::none;
   if (is_halted)
-    sheet.fill({area.left + 0.15F * em, area.top + 0.15F * em, area.right - 0.15F * em, area.top + (heading_height - 0.1F) * em},
+    sheet.fill({area.left + 0.15F * em, area.top + 0.15F * em, area.right - 0.15F * em,
+                area.top + (heading_height - 0.1F) * em},
                look.fault, 0.35F * em);
   const Colour ink = is_halted ? Look::ink_on(look.fault) : look.ink;
   const char* const kind = box.role == Role::store ? "store" : box.role == Role::node ? "server" : "monitor";
   const float side = (area.width() > 7 * em && !box.is_group() ? 1.1F : 0.3F) * em;
-  write(sheet, {area.left + side, area.top + 0.18F * em, area.right - side, area.top + 1.33F * em}, {state.name}, Face::strong, ink);
+  write(sheet, {area.left + side, area.top + 0.18F * em, area.right - side, area.top + 1.33F * em}, {state.name},
+        Face::strong, ink);
   write(sheet, {area.left + 0.3F * em, area.top + 1.33F * em, area.right - 0.3F * em, area.top + 2.18F * em},
         state.status.empty() && box.role != Role::client ? Wordings{kind} : state.status,
-        is_halted ? Face::strong : Face::text, is_halted ? ink : state.status.empty() ? look.faint : look.ink);
+        is_halted ? Face::strong : Face::text,
+        is_halted              ? ink
+        : state.status.empty() ? look.faint
+                               : look.ink);
   if (state.halt != Halt::paused || side < em) return;
   for (const float x : {area.left + 0.45F * em, area.left + 0.8F * em})
     sheet.fill({x, area.top + 0.4F * em, x + 0.22F * em, area.top + 1.2F * em}, ink);
@@ -89,8 +95,8 @@ void BoxPainter::paint_note(const Area& area, const Note& note) const {
                      : note.tone == Tone::good  ? look.good
                                                 : look.ink;
   sheet.fill(area, note.tone == Tone::danger ? look.danger : look.panel, 0.25F * em);
-  write(sheet, {area.left + 0.1F * em, area.top + 0.04F * em, area.right - 0.1F * em, area.bottom - 0.04F * em}, note.text,
-        note.tone == Tone::plain ? Face::text : Face::strong, ink);
+  write(sheet, {area.left + 0.1F * em, area.top + 0.04F * em, area.right - 0.1F * em, area.bottom - 0.04F * em},
+        note.text, note.tone == Tone::plain ? Face::text : Face::strong, ink);
 }
 
 void BoxPainter::paint_dots(const Area& area, const BoxState& state, Colour own) const {
@@ -98,7 +104,8 @@ void BoxPainter::paint_dots(const Area& area, const BoxState& state, Colour own)
   // In a larger group a dot stands for several members, and shows the most telling of them.
   const std::size_t each = (state.dots.size() + dots_max - 1) / dots_max, count = (state.dots.size() + each - 1) / each;
   float pitch = std::min(1.1F * em, std::sqrt(area.width() * area.height() / static_cast<float>(count)));
-  while (std::floor(area.width() / pitch) * std::floor(area.height() / pitch) < static_cast<float>(count)) pitch *= 0.97F;
+  while (std::floor(area.width() / pitch) * std::floor(area.height() / pitch) < static_cast<float>(count))
+    pitch *= 0.97F;
   const std::size_t columns = std::min(count, static_cast<std::size_t>(area.width() / pitch));
   const float left = middle_of(area).x - pitch * static_cast<float>(columns) / 2;
   for (std::size_t i = 0; i < count; ++i) {
@@ -124,20 +131,25 @@ void BoxPainter::paint_clock(Point at, const BoxState& state, bool is_pointed_at
   const Colour ink = state.has_wrong_clock ? Look::ink_on(ground) : is_pointed_at ? look.accent : look.faint;
   sheet.disc(at, radius, ground);
   sheet.ring(at, radius, is_pointed_at ? look.accent : state.has_wrong_clock ? ground : ink, 0.08F * em);
-  const float seconds = std::chrono::duration<float>(state.skew).count(), angle = 2.6F * seconds / (std::fabs(seconds) + 5);
+  const float seconds = std::chrono::duration<float>(state.skew).count(),
+              angle = 2.6F * seconds / (std::fabs(seconds) + 5);
   sheet.line(at, {at.x + 0.75F * radius * std::sin(angle), at.y - 0.75F * radius * std::cos(angle)}, ink, 0.09F * em);
   sheet.line(at, {at.x - 0.5F * radius, at.y}, ink, 0.09F * em);
 }
 
-void BoxPainter::paint_plot(const Area& area, const picture::Recording& recording, Resource plotted, std::size_t fact) const {
+void BoxPainter::paint_plot(const Area& area, const picture::Recording& recording, Resource plotted,
+                            std::size_t fact) const {
   std::vector<const exports::StoreAccess*> writes;
   std::int64_t value = 0;
   const std::string_view name = register_name(recording.trace(), plotted);
   for (const StoreSpec& store : recording.scenario.stores)
-    if (const auto first = store.registers.find(std::string(name)); first != store.registers.end()) value = first->second;
+    if (const auto first = store.registers.find(std::string(name)); first != store.registers.end())
+      value = first->second;
   std::int64_t low = std::min<std::int64_t>(value, 0), high = std::max<std::int64_t>(value, 1);
   for (const exports::StoreAccess& access : recording.story.accesses) {
-    if (access.resource != plotted || !access.is_write || !access.accepted || access.operation == store::op::raise_fence) continue;
+    if (access.resource != plotted || !access.is_write || !access.accepted ||
+        access.operation == store::op::raise_fence)
+      continue;
     writes.push_back(&access);
     low = std::min(low, access.value);
     high = std::max(high, access.value);
@@ -154,14 +166,17 @@ void BoxPainter::paint_plot(const Area& area, const picture::Recording& recordin
   for (const std::int64_t mark : {high, std::int64_t{0}, low}) {
     if (y_of(mark) - 0.35F * em < free_from) continue;
     free_from = y_of(mark) + 0.35F * em;
-    write(sheet, {area.left + 0.1F * em, free_from - 0.7F * em, graph.left - 0.2F * em, free_from}, {std::to_string(mark)}, Face::text, look.quiet, Align::right);
+    write(sheet, {area.left + 0.1F * em, free_from - 0.7F * em, graph.left - 0.2F * em, free_from},
+          {std::to_string(mark)}, Face::text, look.quiet, Align::right);
   }
   const Area below{graph.left, area.bottom - 0.9F * em, graph.right, area.bottom - 0.2F * em};
   write(sheet, below, {length_text(end.since_zero())}, Face::text, look.quiet, Align::right);
   Point last{graph.left, y_of(value)};
   for (std::size_t i = 0; i < writes.size() && writes[i]->fact <= fact; ++i) {
     value = writes[i]->value;
-    const Point next{graph.left + graph.width() * static_cast<float>(writes[i]->at.ns()) / static_cast<float>(std::max<std::int64_t>(end.ns(), 1)), y_of(value)};
+    const Point next{graph.left + graph.width() * static_cast<float>(writes[i]->at.ns()) /
+                                      static_cast<float>(std::max<std::int64_t>(end.ns(), 1)),
+                     y_of(value)};
     if (std::hypot(next.x - last.x, next.y - last.y) < 0.12F * em && i + 1 < writes.size()) continue;
     sheet.line(last, {next.x, last.y}, look.ink, 0.09F * em);
     sheet.line({next.x, last.y}, next, value < 0 ? look.danger : look.ink, 0.09F * em);
@@ -169,7 +184,8 @@ void BoxPainter::paint_plot(const Area& area, const picture::Recording& recordin
   }
   sheet.disc(last, 0.18F * em, value < 0 ? look.danger : look.ink);
   write(sheet, {area.left + 0.3F * em, area.top + 0.18F * em, area.right - 0.3F * em, area.top + 1.33F * em},
-        {fmt::format("{} = {}", name, value), std::to_string(value)}, Face::strong, value < 0 ? look.danger_text : look.ink);
+        {fmt::format("{} = {}", name, value), std::to_string(value)}, Face::strong,
+        value < 0 ? look.danger_text : look.ink);
 }
 
 }  // namespace lockstep::stage

@@ -35,7 +35,8 @@ Resource plotted_register(const picture::Recording& recording) {
     if (const Resource harmed = recording.run.violations[*recording.headline].resource;
         writes[harmed] >= plotted_writes_min)
       return harmed;
-  const auto most = std::max_element(writes.begin(), writes.end(), [](auto& a, auto& b) { return a.second < b.second; });
+  const auto most =
+      std::max_element(writes.begin(), writes.end(), [](auto& a, auto& b) { return a.second < b.second; });
   return most != writes.end() && most->second >= plotted_writes_min ? most->first : Resource();
 }
 

@@ -20,6 +20,8 @@ using picture::Tone;
 
 /// Of each check; the stage counts the others.
 constexpr std::size_t violations_max = 5;
+/// So many are told also where requests are skipped.
+constexpr std::ptrdiff_t faults_max = 40;
 
 class EventTeller {
  public:
@@ -38,8 +40,8 @@ class EventTeller {
             fmt::format("{}'s clock runs {} from now on.", told_.name(rate.process), rate.ppb > 0 ? "fast" : "slow"));
     for (std::size_t i = 0; i < told_.facts().size(); ++i) {
       const Fact& fact = told_.facts()[i];
-      // A server notices an expiry late.
-      if ((scope_.has(fact.at) || (fact.kind == FactKind::key_expired && fact.at > scope_.begin)) &&
+      // A server notices an expiry late. The first kinds are faults.
+      if ((scope_.has(fact.at) || fact.kind == FactKind::key_expired || fact.kind <= FactKind::restarted) &&
           scope_.has(fact.process) && !told_facts.contains(i))
         tell_fact(i);
       follow_deadlines(i);
@@ -66,7 +68,8 @@ class EventTeller {
     for (const exports::LinkChange& change : told_.story.link_changes) {
       add_at(change.span.begin, Tone::world,
              fmt::format("Messages {} suffer {}.", between(change.links), exports::describe_change(change)));
-      if (!change.lasts && change.span.length() > 1us) add_at(change.span.end, Tone::plain, "The network is back to normal.");
+      if (!change.lasts && change.span.length() > 1us)
+        add_at(change.span.end, Tone::plain, "The network is back to normal.");
     }
     for (const exports::ClockOffset& offset : told_.story.clock_offsets)
       if (scope_.has(offset.process) && std::chrono::abs(offset.by) >= 50ms)
@@ -76,8 +79,9 @@ class EventTeller {
     for (const exports::Hold& hold : told_.story.holds)
       for (const TimeSpan& lapse : hold.lapses)
         if (scope_.has(hold.client) && scope_.has(lapse.begin) && lapse.length() > 1ms && lapse.begin > hold.granted)
-          add_at(lapse.begin, Tone::turn,
-                 fmt::format("{0}'s lease expires, but {0} is still in the critical section.", told_.name(hold.client)));
+          add_at(
+              lapse.begin, Tone::turn,
+              fmt::format("{0}'s lease expires, but {0} is still in the critical section.", told_.name(hold.client)));
     for (std::size_t i = 0; i < told_.story.keys.size(); ++i)
       if (const exports::KeyLease& key = told_.story.keys[i];
           key.end == exports::KeyLease::End::expired && scope_.has(key.life.end) && !is_down(key.node, key.life.end))
@@ -86,10 +90,11 @@ class EventTeller {
   }
 
   bool is_down(ProcessId process, TrueTime at) const {
-    return std::any_of(told_.story.conditions.begin(), told_.story.conditions.end(), [&](const exports::Condition& one) {
-      return one.process == process && one.kind == exports::Condition::Trouble::crashed && one.span.begin <= at &&
-             at <= one.span.end;
-    });
+    return std::any_of(told_.story.conditions.begin(), told_.story.conditions.end(),
+                       [&](const exports::Condition& one) {
+                         return one.process == process && one.kind == exports::Condition::Trouble::crashed &&
+                                one.span.begin <= at && at <= one.span.end;
+                       });
   }
 
   /// "between alice and D, E", of the links that carry messages.
@@ -101,11 +106,14 @@ class EventTeller {
     if (!std::all_of(links.begin(), links.end(), is_unused)) std::erase_if(links, is_unused);
     std::string text = exports::describe_links(told_.trace, links);
     // A list comes last, where it cannot be taken for more.
-    if (const std::size_t bar = text.find(" | "); bar != std::string::npos && text.find(';') == std::string::npos && text.find(',') < bar)
+    if (const std::size_t bar = text.find(" | ");
+        bar != std::string::npos && text.find(';') == std::string::npos && text.find(',') < bar)
       text = text.substr(bar + 3) + " | " + text.substr(0, bar);
     if (text.size() > 60) return fmt::format("on {} links", (links.size() + 1) / 2);
-    for (const auto& [sign, word] : {std::pair<std::string_view, std::string_view>(" | ", " and "), {" -> ", " and "}, {"; ", ", and between "}})
-      for (std::size_t at = text.find(sign); at != std::string::npos; at = text.find(sign, at)) text.replace(at, sign.size(), word);
+    for (const auto& [sign, word] :
+         {std::pair<std::string_view, std::string_view>(" | ", " and "), {" -> ", " and "}, {"; ", ", and between "}})
+      for (std::size_t at = text.find(sign); at != std::string::npos; at = text.find(sign, at))
+        text.replace(at, sign.size(), word);
     return "between " + text;
   }
 
@@ -211,7 +219,12 @@ class EventTeller {
         add(i, Tone::world, fmt::format("{} resumes, unaware of the pause.", who));
         break;
       case FactKind::crashed:
-        add(i, Tone::world, fmt::format("{} {}{}.", who, fact.value == 1 ? "loses power" : fact.value == 2 && is_full() ? "shuts down" : "crashes", where()));
+        add(i, Tone::world,
+            fmt::format("{} {}{}.", who,
+                        fact.value == 1                ? "loses power"
+                        : fact.value == 2 && is_full() ? "shuts down"
+                                                       : "crashes",
+                        where()));
         break;
       case FactKind::restarted:
         add(i, Tone::world,
@@ -226,7 +239,8 @@ class EventTeller {
           add(i, Tone::turn, fmt::format("{} is lost on {}.", key_text(told_, fact), who));
         break;
       case FactKind::key_set:
-        if (!is_raft_ && told_.is_lock(fact.resource) && fact.peer && told_.trace.role_of(fact.peer) == Role::node && scope_.has(owner_of_key(told_, fact)))
+        if (!is_raft_ && told_.is_lock(fact.resource) && fact.peer && told_.trace.role_of(fact.peer) == Role::node &&
+            scope_.has(owner_of_key(told_, fact)))
           add(i, Tone::plain, fmt::format("{} copies {} to {}.", told_.name(fact.peer), key_text(told_, fact), who))
               .messages = {{fact.peer, fact.process, "copy"}};
         break;
@@ -328,7 +342,8 @@ class EventTeller {
     // After the write that completes it, whose last fact is the reply.
     const Moment onset = onset_of(recording_, violation);
     if (is_full()) fact = onset.fact;
-    if (told_.facts()[fact].kind == FactKind::store_written || (is_full() && violation.check == Check::foreign_release)) fact = recording_.fact_at(told_.facts()[fact].at);
+    if (told_.facts()[fact].kind == FactKind::store_written || (is_full() && violation.check == Check::foreign_release))
+      fact = recording_.fact_at(told_.facts()[fact].at);
     Step& step = add(fact, Tone::danger, std::move(text));
     step.violation = &violation;
     if (violation.check == Check::stuck_lock) step.begin = step.end = violation.at + violation.lasted;
@@ -349,7 +364,11 @@ std::vector<Step> event_steps(const picture::Recording& recording, const Scope& 
                               const std::set<std::size_t>& told_facts) {
   std::vector<Step> steps;
   EventTeller(recording, scope, steps).tell(told_facts);
-  std::erase_if(steps, [&scope](const Step& step) { return !scope.has(step.end) && step.violation == nullptr; });
+  const auto is_fault = [](const Step& step) { return step.tone == Tone::world; };
+  const bool has_few_faults = std::count_if(steps.begin(), steps.end(), is_fault) <= faults_max;
+  std::erase_if(steps, [&](const Step& step) {
+    return !scope.has(step.end) && step.violation == nullptr && !(has_few_faults && is_fault(step));
+  });
   return steps;
 }
 

@@ -12,9 +12,10 @@ namespace lockstep::stage {
 struct Scope {
   const Cast& cast;
   Telling telling;
-  TrueTime begin{}, end = TrueTime::max();
+  TimeSpan gap{};  ///< between its start and its failure
+  TrueTime end = TrueTime::max();
 
-  bool has(TrueTime at) const { return begin <= at && at <= end; }
+  bool has(TrueTime at) const { return at <= end && (at < gap.begin || at >= gap.end); }
   bool has(ProcessId process) const { return telling == Telling::scripted || !process || cast.has_own_box(process); }
 };
 

@@ -16,11 +16,18 @@ struct Row {
 /// `has_store_row`: the stores are below the clients, and not beside the servers.
 std::vector<Row> rows_of(const Cast& cast, std::size_t badges, bool has_store_row) {
   const float full = heading_height + static_cast<float>(badges) * badge_height + 3 * note_height + 0.25F;
-  std::vector<Row> rows = {{{}, 0.4F, heading_height + note_height + 0.2F}, {{}, 2.2F, full}, {{}, 4.4F, full}, {{}, 3.4F, full - note_height}};
+  std::vector<Row> rows = {{{}, 0.4F, heading_height + note_height + 0.2F},
+                           {{}, 2.2F, full},
+                           {{}, 4.4F, full},
+                           {{}, 3.4F, full - note_height}};
   Row& stores = rows[has_store_row ? 3 : 1];
   for (std::size_t i = 0; i < cast.boxes.size(); ++i) {
     const Role role = cast.boxes[i].role;
-    (role == Role::monitor ? rows[0] : role == Role::node ? rows[1] : role == Role::client ? rows[2] : stores).boxes.push_back(i);
+    (role == Role::monitor  ? rows[0]
+     : role == Role::node   ? rows[1]
+     : role == Role::client ? rows[2]
+                            : stores)
+        .boxes.push_back(i);
   }
   if (cast.plotted) stores.boxes.push_back(no_box);
   std::erase_if(rows, [](const Row& row) { return row.boxes.empty(); });
@@ -49,9 +56,11 @@ float em_for(const std::vector<Row>& rows, const Area& area) {
 
 StageLayout::StageLayout(const Cast& cast, std::size_t badges, const Area& area) : boxes(cast.boxes.size()) {
   std::vector<Row> rows = rows_of(cast, badges, false);
-  if (std::vector<Row> tall = rows_of(cast, badges, true); em_for(tall, area) > em_for(rows, area) * 1.05F) rows = std::move(tall);
+  if (std::vector<Row> tall = rows_of(cast, badges, true); em_for(tall, area) > em_for(rows, area) * 1.05F)
+    rows = std::move(tall);
   em = em_for(rows, area);
-  header = {area.left + 0.3F * em, area.top + 0.15F * em, area.right - 0.3F * em, area.top + (header_height - 0.25F) * em};
+  header = {area.left + 0.3F * em, area.top + 0.15F * em, area.right - 0.3F * em,
+            area.top + (header_height - 0.25F) * em};
   const float spare = std::max(0.0F, area.height() - height_of(rows) * em) / static_cast<float>(rows.size() + 1);
   float top = area.top + header_height * em;
   for (const Row& row : rows) {

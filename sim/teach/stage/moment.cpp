@@ -13,6 +13,12 @@ Moment onset_of(const picture::Recording& recording, const Violation& violation)
   if (violation.check == Check::starvation) return after(recording.run.bounds.starvation);
   if (violation.check == Check::never_ran) return after(violation.lasted);
   const std::size_t fact = std::min(violation.fact, recording.fact_count() - 1);
+  // The earlier of two grants may learn its token later.
+  if (violation.check == Check::token_order)
+    for (const exports::Hold& hold : recording.story.holds)
+      if (hold.client == violation.clients.back() && hold.resource == violation.resource &&
+          hold.asked <= violation.at && hold.granted > violation.at && hold.fencing_token >= recording.fact(fact).extra)
+        return {.at = *hold.granted, .fact = hold.grant_fact};
   if (violation.lasted > Duration(0) && recording.fact(fact).at != violation.at)
     return {.at = violation.at, .fact = recording.fact_at(violation.at)};
   return {.at = recording.fact(fact).at, .fact = fact};

@@ -27,11 +27,14 @@ Area write(picture::Sheet& sheet, const Area& room, const Wordings& wordings, Fa
   const auto part_for = [&](const std::string& text) {
     return std::min(1.0F, room.width() / std::max(width_of(text, face, room.height()), 1.0F));
   };
-  const auto chosen = std::find_if(wordings.begin(), wordings.end() - 1, [&](auto& text) { return part_for(text) >= 0.8F; });
+  const auto chosen =
+      std::find_if(wordings.begin(), wordings.end() - 1, [&](auto& text) { return part_for(text) >= 0.8F; });
   const float high = room.height() * std::max(part_for(*chosen), 0.55F);
   const std::string text = cut_short(*chosen, face, high, room.width());
   const float wide = width_of(text, face, high), top = (room.top + room.bottom - high) / 2;
-  const float left = align == Align::left ? room.left : align == Align::right ? room.right - wide : (room.left + room.right - wide) / 2;
+  const float left = align == Align::left    ? room.left
+                     : align == Align::right ? room.right - wide
+                                             : (room.left + room.right - wide) / 2;
   const Area box{left, top, left + wide, top + high};
   sheet.fitted_text(box, text, face, colour);
   return box;
@@ -41,11 +44,13 @@ void write_paragraph(picture::Sheet& sheet, const Area& room, std::string_view t
   constexpr float spacing = 1.08F;
   std::vector<std::string> lines;
   // Rather a little smaller than a second line with one word.
-  if (const float part = room.width() / width_of(text, Face::strong, height); part >= 0.85F && part < 1) height *= part * 0.99F;
+  if (const float part = room.width() / width_of(text, Face::strong, height); part >= 0.85F && part < 1)
+    height *= part * 0.99F;
   for (const float smallest = height * 0.45F;; height *= 0.93F) {
     const std::string all = picture::wrapped(text, unit_letters, Face::strong, room.width() * 100 / height);
     lines.clear();
-    for (std::size_t at = 0; at < all.size(); at += lines.back().size() + 1) lines.push_back(all.substr(at, all.find('\n', at) - at));
+    for (std::size_t at = 0; at < all.size(); at += lines.back().size() + 1)
+      lines.push_back(all.substr(at, all.find('\n', at) - at));
     const auto most = std::max<std::size_t>(1, static_cast<std::size_t>(room.height() / (height * spacing)));
     if (lines.size() <= most) break;
     if (height > smallest) continue;

@@ -24,8 +24,10 @@ void apply_to_claims(const Fact& fact, ProcessState& state) {
     if (state.claims.empty()) state.read.reset();
     claim = state.claims.insert(claim, {.acquisition = fact.acquisition, .lock = fact.resource});
   }
-  if (fact.kind == FactKind::released && state.outcome == "releasing") 
-    state.outcome = fact.outcome == Outcome::yes ? "released" : fact.outcome == Outcome::no ? "nothing to release" : "release unanswered";
+  if (fact.kind == FactKind::released && state.outcome == "releasing")
+    state.outcome = fact.outcome == Outcome::yes  ? "released"
+                    : fact.outcome == Outcome::no ? "nothing to release"
+                                                  : "release unanswered";
   if (claim == state.claims.end()) return;
   const auto end = [&](std::string_view outcome) {
     state.claims.erase(claim);

@@ -42,8 +42,8 @@ struct ProcessState {
   TrueTime restarted_at{};
   std::array<ClockSegment, 2> clocks{};  ///< by ClockKind
   bool has_wall_clock = false;
-  Duration last_jump{0};  ///< of it
-  std::string_view outcome;              ///< of its last claim: "released", "gave up"
+  Duration last_jump{0};     ///< of it
+  std::string_view outcome;  ///< of its last claim: "released", "gave up"
   std::vector<Claim> claims;
   std::vector<Key> keys;
   std::vector<std::uint32_t> ended_keys;  ///< the last few

@@ -84,7 +84,8 @@ class RequestTeller {
   /// The key that the server has just before the fact: of that lock, or of any if it is none.
   const exports::KeyLease* key_before(ProcessId server, Resource lock, std::size_t fact) const {
     const bool is_any = !told_.is_lock(lock);
-    auto key = std::partition_point(story_.keys.begin(), story_.keys.end(), [fact](auto& one) { return one.fact < fact; });
+    auto key =
+        std::partition_point(story_.keys.begin(), story_.keys.end(), [fact](auto& one) { return one.fact < fact; });
     while (key != story_.keys.begin())
       if (--key; key->node == server && (is_any || key->resource == lock))
         return key->life.end > facts_[fact].at || key->end == exports::KeyLease::End::alive ? &*key : nullptr;
@@ -152,7 +153,7 @@ class RequestTeller {
     if (reply.extra != 0) return {"fails with an error", "error", Tone::world};
     if (command == "INCR") {
       std::string number = words_of(request.operation).has_payload ? told_.trace.payload(reply.value).text()
-                                                                         : std::to_string(reply.value);
+                                                                   : std::to_string(reply.value);
       number.erase(0, number.rfind(' ') + 1);  // "(integer) 1"
       return {"draws the number " + number, number};
     }
@@ -194,8 +195,9 @@ class RequestTeller {
         return {fmt::format("{} rejects {}'s {}, since {}", store, who, is_fence ? "token" : "write",
                             access.operation == store::op::write_if   ? "the value has been written since the read"
                             : store::op::tested.has(access.operation) ? "nothing is left"
-                                                                      : has_seen_higher(access) ? "it has seen a higher token"
-  : fmt::format("another holder has already used token {}", access.fencing_token)),
+                            : has_seen_higher(access)
+                                ? "it has seen a higher token"
+                                : fmt::format("another holder has already used token {}", access.fencing_token)),
                 "rejected", Tone::good, effect.fact};
       return {is_fence ? fmt::format("{} presents token {}, and lower ones are rejected from now on", who,
                                      access.fencing_token)
@@ -233,7 +235,9 @@ class RequestTeller {
     for (std::size_t i = step.fact; hops > 1 && i < facts_.size() && facts_[i].at - replied < 300ms; ++i)
       if (const Fact& fact = facts_[i]; reached.contains(fact.peer) && reached.contains(fact.process) &&
                                         (fact.kind == FactKind::key_set || fact.kind == FactKind::key_deleted))
-        if (std::size_t& first = step.later_facts.try_emplace(fact.process, i).first->second; facts_[first].at == fact.at) first = i;
+        if (std::size_t& first = step.later_facts.try_emplace(fact.process, i).first->second;
+            facts_[first].at == fact.at)
+          first = i;
     return hops;
   }
 
@@ -340,7 +344,8 @@ ProcessId owner_of_key(const picture::Told& told, const Fact& fact) {
   const std::vector<exports::KeyLease>& keys = told.story.keys;
   auto key = std::partition_point(keys.begin(), keys.end(), [&fact](auto& one) { return one.life.begin <= fact.at; });
   while (key != keys.begin())
-    if (--key; key->node == fact.process && key->resource == fact.resource && key->token == fact.token) return key->owner;
+    if (--key; key->node == fact.process && key->resource == fact.resource && key->token == fact.token)
+      return key->owner;
   return {};
 }
 

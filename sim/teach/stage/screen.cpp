@@ -7,7 +7,8 @@ namespace lockstep::stage {
 Screen draw_screen(const StageInput& input, const Caption& caption, TrueTime end) {
   const Area& all = input.area;
   const float unit = std::max(1.0F, std::min(all.height() / 52, all.width() / 28));
-  const Area bottom{all.left + 0.5F * unit, all.bottom - 6.7F * unit, all.right - 0.5F * unit, all.bottom - 0.3F * unit};
+  const Area bottom{all.left + 0.5F * unit, all.bottom - 6.7F * unit, all.right - 0.5F * unit,
+                    all.bottom - 0.3F * unit};
   const Area sentence{all.left + unit, bottom.top - 6.4F * unit, all.right - unit, bottom.top - 0.3F * unit};
   StageInput upper = input;
   upper.area = {all.left + 0.4F * unit, all.top + 0.2F * unit, all.right - 0.4F * unit, sentence.top - 0.2F * unit};

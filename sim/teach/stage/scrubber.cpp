@@ -24,14 +24,16 @@ std::vector<FaultSpan> faults_of(const picture::Recording& recording) {
   const exports::Story& story = recording.story;
   std::vector<FaultSpan> faults;
   const auto add = [&faults](TimeSpan span, ProcessId process, std::string what) {
-    if (faults.empty() || faults.back().span != span || faults.back().what != what) faults.push_back({span, {}, std::move(what)});
+    if (faults.empty() || faults.back().span != span || faults.back().what != what)
+      faults.push_back({span, {}, std::move(what)});
     if (process) faults.back().processes.push_back(process);
   };
   constexpr std::array<const char*, 5> troubles = {"paused", "paused", "slow", "down", "blocked"};
   for (const exports::Condition& condition : story.conditions)
     add(condition.span, condition.process, troubles.at(static_cast<std::size_t>(condition.kind)));
   for (const exports::ClockStep& step : story.clock_steps)
-    add({step.at, step.at}, step.process, fmt::format("clock {}{}", step.by < Duration(0) ? '-' : '+', length_text(std::chrono::abs(step.by))));
+    add({step.at, step.at}, step.process,
+        fmt::format("clock {}{}", step.by < Duration(0) ? '-' : '+', length_text(std::chrono::abs(step.by))));
   for (const exports::Cut& cut : story.cuts) add(cut.span, {}, cut.is_held ? "messages stalled" : "partition");
   for (const exports::LinkChange& change : story.link_changes) add(change.span, {}, exports::describe_change(change));
   std::stable_sort(faults.begin(), faults.end(), [](auto& a, auto& b) { return a.span.begin < b.span.begin; });
@@ -43,7 +45,8 @@ class ScrubberPainter {
   ScrubberPainter(picture::Sheet& sheet, const ScrubberInput& input)
       : sheet_(sheet), in_(input), look_(input.look), unit_(input.area.height() / (input.cursor ? 6.4F : 5.5F)) {
     out_.end = input.end;
-    out_.track = {in_.area.left + 0.5F * unit_, in_.area.top, in_.area.right - 0.5F * unit_, in_.area.top + 5.4F * unit_};
+    out_.track = {in_.area.left + 0.5F * unit_, in_.area.top, in_.area.right - 0.5F * unit_,
+                  in_.area.top + 5.4F * unit_};
   }
 
   Scrubber paint() {
@@ -66,7 +69,8 @@ class ScrubberPainter {
 
   /// A row for each box of clients.
   void paint_holders(const Area& area) {
-    const auto count = std::count_if(in_.cast.boxes.begin(), in_.cast.boxes.end(), [](auto& box) { return box.role == Role::client; });
+    const auto count =
+        std::count_if(in_.cast.boxes.begin(), in_.cast.boxes.end(), [](auto& box) { return box.role == Role::client; });
     const float high = area.height() / static_cast<float>(std::max<std::ptrdiff_t>(count, 2));
     std::vector<Area> open(static_cast<std::size_t>(count));  // bars that touch are one
     for (const exports::Hold& hold : in_.recording.story.holds) {
@@ -95,10 +99,13 @@ class ScrubberPainter {
       const Area bar = bar_of(fault.span, band(top, top + 0.95F), 0.35F * unit_);
       if (bar.right <= *row && out_.faults.size() > 100) continue;
       sheet_.fill(bar, look_.fault, 0.15F * unit_);
-      const std::string label = (fault.processes.empty() ? "" : names_of(in_.recording.trace(), fault.processes) + ": ") + fault.what;
+      const std::string label =
+          (fault.processes.empty() ? "" : names_of(in_.recording.trace(), fault.processes) + ": ") + fault.what;
       const float wide = width_of(label, Face::strong, 0.85F * unit_), pad = 0.3F * unit_;
       const bool is_inside = wide + 2 * pad <= bar.width();
-      const float x = is_inside ? bar.left + pad : bar.right + pad + wide <= out_.track.right ? bar.right + pad : bar.left - pad - wide;
+      const float x = is_inside                                    ? bar.left + pad
+                      : bar.right + pad + wide <= out_.track.right ? bar.right + pad
+                                                                   : bar.left - pad - wide;
       if (std::min(x, bar.left) >= std::max(*row, out_.track.left))
         write(sheet_, {x, bar.top + 0.05F * unit_, x + wide, bar.bottom - 0.05F * unit_}, {label}, Face::strong,
               is_inside ? picture::Look::ink_on(look_.fault) : look_.fault);
@@ -118,7 +125,8 @@ class ScrubberPainter {
   }
 
   void paint_scale() {
-    const std::int64_t step = picture::round_step(static_cast<double>(in_.end.ns()) * 6 * unit_ / std::max(out_.track.width(), 1.0F));
+    const std::int64_t step =
+        picture::round_step(static_cast<double>(in_.end.ns()) * 6 * unit_ / std::max(out_.track.width(), 1.0F));
     const Area row = band(5.55F, 6.35F);
     for (std::int64_t time = 0; time <= in_.end.ns(); time += step) {
       const float x = out_.x_of(TrueTime(Duration(time)));
@@ -145,11 +153,13 @@ class ScrubberPainter {
 }  // namespace
 
 float Scrubber::x_of(TrueTime at) const {
-  return track.left + track.width() * static_cast<float>(static_cast<double>(std::min(at, end).ns()) / static_cast<double>(end.ns()));
+  return track.left + track.width() * static_cast<float>(static_cast<double>(std::min(at, end).ns()) /
+                                                         static_cast<double>(end.ns()));
 }
 
 Duration Scrubber::time_at(float x) const {
-  return Duration(static_cast<std::int64_t>(static_cast<double>((x - track.left) / std::max(track.width(), 1.0F)) * static_cast<double>(end.ns())));
+  return Duration(static_cast<std::int64_t>(static_cast<double>((x - track.left) / std::max(track.width(), 1.0F)) *
+                                            static_cast<double>(end.ns())));
 }
 
 TrueTime scrubber_end(const picture::Recording& recording) {
@@ -157,6 +167,8 @@ TrueTime scrubber_end(const picture::Recording& recording) {
   return TrueTime(Duration(last == 0 ? recording.scene.end : std::min(recording.scene.end, last + last / 20)));
 }
 
-Scrubber draw_scrubber(picture::Sheet& sheet, const ScrubberInput& input) { return ScrubberPainter(sheet, input).paint(); }
+Scrubber draw_scrubber(picture::Sheet& sheet, const ScrubberInput& input) {
+  return ScrubberPainter(sheet, input).paint();
+}
 
 }  // namespace lockstep::stage

@@ -28,10 +28,13 @@ const picture::Item* item_after(const picture::Track& track, std::size_t fact, T
 }
 
 std::string rough_text(Duration length) {
-  return length >= 3h ? fmt::format("{} h", (length + 30min) / 1h) : length_text(length >= 10min ? std::chrono::round<std::chrono::minutes>(length) : length);
+  return length >= 3h ? fmt::format("{} h", (length + 30min) / 1h)
+                      : length_text(length >= 10min ? std::chrono::round<std::chrono::minutes>(length) : length);
 }
 
-std::string signed_text(Duration length) { return (length > Duration(0) ? '+' : '-') + rough_text(std::chrono::abs(length)); }
+std::string signed_text(Duration length) {
+  return (length > Duration(0) ? '+' : '-') + rough_text(std::chrono::abs(length));
+}
 
 int importance_of(Tone tone) {
   return tone == Tone::danger ? 0 : tone == Tone::turn || tone == Tone::good ? 1 : tone == Tone::world ? 2 : 3;
@@ -122,8 +125,10 @@ class Snapshots::Writer {
     };
     if (const StateBar* const bar = bar_in(StateRow::role)) {
       out.status = bar->wordings;
-      const std::int64_t since = item_after(lane->states[static_cast<std::size_t>(StateRow::role)], fact, moment_.at)->begin;
-      if (bar->tone == StateTone::strong && since >= leader_since_) std::tie(leader_, leader_since_) = std::pair(cast_.box_of(server), since);
+      const std::int64_t since =
+          item_after(lane->states[static_cast<std::size_t>(StateRow::role)], fact, moment_.at)->begin;
+      if (bar->tone == StateTone::strong && since >= leader_since_)
+        std::tie(leader_, leader_since_) = std::pair(cast_.box_of(server), since);
     }
     const StateBar* const bar = bar_in(StateRow::locks);
     if (bar == nullptr) return;
@@ -152,7 +157,8 @@ class Snapshots::Writer {
       if (const exports::Hold& one = **--hold; one.resource == key.resource)
         return key.life.end < one.believed_until && moment_.at <= one.believed_until &&
                (key.life.end >= *one.granted ||
-                (one.asked <= key.life.begin && (key.end == exports::KeyLease::End::expired || (is_client(key.ended_by) && key.ended_by != owner))));
+                (one.asked <= key.life.begin &&
+                 (key.end == exports::KeyLease::End::expired || (is_client(key.ended_by) && key.ended_by != owner))));
     return false;
   }
 
@@ -163,7 +169,8 @@ class Snapshots::Writer {
     if (key.end == End::moved || !is_client(owner) || !is_missed(key, owner)) return;
     const bool is_by_owner = key.ended_by == owner;
     if (is_by_owner && key.end == End::overwritten) return;
-    const bool is_evicted = picture::told(recording_).find_fact(key.life.end, key.node, FactKind::key_evicted) != SIZE_MAX;
+    const bool is_evicted =
+        picture::told(recording_).find_fact(key.life.end, key.node, FactKind::key_evicted) != SIZE_MAX;
     const std::string how = key.end == End::expired       ? "expired"
                             : key.end == End::overwritten ? "overwritten"
                             : key.end == End::deleted     ? "deleted"
@@ -189,15 +196,19 @@ class Snapshots::Writer {
       }
       const ProcessId owner = owners.emplace_back(recording_.scene.key_owners[key.index]);
       if (state.halt == Halt::crashed) {
-        out.notes.push_back({{fmt::format("had {}'s {}", name(owner), record), fmt::format("had a {}", record)}, Tone::turn});
+        out.notes.push_back(
+            {{fmt::format("had {}'s {}", name(owner), record), fmt::format("had a {}", record)}, Tone::turn});
         continue;
       }
       Badge badge{{fmt::format("{}'s {}", name(owner), record), name(owner)}, {}, cast_.colour_of(owner)};
       if (!is_client(owner)) badge = {{std::string(record)}};
-      if (names_locks()) badge.title = {name(key.lock) + ": " + badge.title.front(), name(key.lock) + ": " + badge.title.back(), badge.title.back()};
+      if (names_locks())
+        badge.title = {name(key.lock) + ": " + badge.title.front(), name(key.lock) + ": " + badge.title.back(),
+                       badge.title.back()};
       if (key.ttl) set_timer(badge, state, *key.ttl, "TTL");
       if (!key.ttl && record == "key" && !recording_.scene.has_service_state) badge.detail = {"no TTL"};
-      const bool is_broken = recording_.headline && recording_.run.violations[*recording_.headline].resource == key.lock;
+      const bool is_broken =
+          recording_.headline && recording_.run.violations[*recording_.headline].resource == key.lock;
       out.badges.insert(is_broken ? out.badges.begin() : out.badges.end(), std::move(badge));
     }
     for (const std::uint32_t key : state.ended_keys)
@@ -220,7 +231,8 @@ class Snapshots::Writer {
           out.notes.push_back({badge.title});
       }
       if (store.checks_fencing_token && state.highest_token != 0)
-        out.notes.push_back({{fmt::format("highest token {}", state.highest_token), fmt::format("token {}", state.highest_token)}});
+        out.notes.push_back(
+            {{fmt::format("highest token {}", state.highest_token), fmt::format("token {}", state.highest_token)}});
     }
     if (state.rejected && state.rejected != process)
       out.notes.push_back({{fmt::format("rejected {}'s write", name(state.rejected)), "write rejected"}, Tone::good});
@@ -236,13 +248,15 @@ class Snapshots::Writer {
     const RatePpb own_rate = state.halt == Halt::none ? state.clocks[0].rate() : 0;
     const RatePpb rate = std::abs(own_rate) > std::abs(state.clocks[1].rate()) ? own_rate : state.clocks[1].rate();
     if (std::abs(rate) >= noticeable) {
-      const std::string speed = fmt::format("{:.3g} % {}", std::abs(static_cast<double>(rate)) / 1e7, rate > 0 ? "fast" : "slow");
+      const std::string speed =
+          fmt::format("{:.3g} % {}", std::abs(static_cast<double>(rate)) / 1e7, rate > 0 ? "fast" : "slow");
       out.notes.push_back({{"clock " + speed, speed}, Tone::world});
     } else if (is_off) {
       out.notes.push_back({{"clock " + skew, skew}, Tone::world});
     }
     if (std::chrono::abs(state.last_jump) >= 50ms && std::chrono::abs(state.last_jump - out.skew) >= 50ms)
-      out.notes.push_back({{"clock jumped " + signed_text(state.last_jump), "jumped " + signed_text(state.last_jump)}, Tone::world});
+      out.notes.push_back(
+          {{"clock jumped " + signed_text(state.last_jump), "jumped " + signed_text(state.last_jump)}, Tone::world});
     out.has_wrong_clock = is_off || std::abs(rate) >= noticeable;
   }
 
@@ -253,12 +267,15 @@ class Snapshots::Writer {
       out.status.insert(out.status.begin(), "paused for " + rough_text(moment_.at - state.halted_at));
     if (state.halt == Halt::crashed) out.status = {state.has_shut_down ? "shut down" : "crashed"};
     // For as long again as it lasted.
-    if (const Duration paused = state.resumed_at - state.halted_at; state.halt == Halt::none && paused >= 10ms && moment_.at <= state.resumed_at + paused)
+    if (const Duration paused = state.resumed_at - state.halted_at;
+        state.halt == Halt::none && paused >= 10ms && moment_.at <= state.resumed_at + paused)
       out.notes.push_back({{"was paused for " + rough_text(paused), "paused " + rough_text(paused)}, Tone::world});
     if (state.halt == Halt::crashed && !state.outcome.empty())
       out.notes.push_back({{"never released the lock", "did not release"}, Tone::turn});
     if (state.halt == Halt::none && state.restarted_at > TrueTime())
-      out.notes.push_back({state.has_lost_memory && !is_client(process) ? Wordings{"restarted empty", "restarted"} : Wordings{"restarted"}, Tone::world});
+      out.notes.push_back({state.has_lost_memory && !is_client(process) ? Wordings{"restarted empty", "restarted"}
+                                                                        : Wordings{"restarted"},
+                           Tone::world});
     const picture::Lane* const lane = recording_.scene.lane(process);
     if (lane == nullptr) return;
     const picture::Item* const item = item_after(lane->conditions, moment_.fact_of(process), moment_.at);
@@ -266,7 +283,8 @@ class Snapshots::Writer {
     const exports::Condition& condition = story_.conditions[item->ref];
     if (condition.kind == Trouble::slowed)
       out.notes.push_back({{exports::times_words(condition.factor) + " times slower", "slow"}, Tone::world});
-    if (condition.kind == Trouble::occupied) out.notes.push_back({{"blocked by a slow command", "blocked"}, Tone::world});
+    if (condition.kind == Trouble::occupied)
+      out.notes.push_back({{"blocked by a slow command", "blocked"}, Tone::world});
   }
 
   BoxState group_state(const Box& box) const {
@@ -274,13 +292,14 @@ class Snapshots::Writer {
     std::vector<ProcessId> holders;
     for (const ProcessId member : box.members) {
       const ProcessState state = state_of(member);
-      const bool is_inside = std::any_of(state.claims.begin(), state.claims.end(), [](auto& one) { return one.is_inside; });
+      const bool is_inside =
+          std::any_of(state.claims.begin(), state.claims.end(), [](auto& one) { return one.is_inside; });
       if (is_inside) holders.push_back(member);
-      out.dots.push_back(state.halt != Halt::none           ? Dot::halted
-                         : is_inside || !state.keys.empty() ? Dot::inside
-                         : !state.claims.empty()            ? Dot::waiting
+      out.dots.push_back(state.halt != Halt::none               ? Dot::halted
+                         : is_inside || !state.keys.empty()     ? Dot::inside
+                         : !state.claims.empty()                ? Dot::waiting
                          : !state.outcome.empty() || state.read ? Dot::done
-                                                            : Dot::idle);
+                                                                : Dot::idle);
     }
     for (const auto& [dot, words] : {std::pair(Dot::waiting, "waiting"), {Dot::halted, "paused or crashed"}})
       if (const auto count = std::count(out.dots.begin(), out.dots.end(), dot); count > 0 && dot == Dot::waiting)
@@ -289,7 +308,8 @@ class Snapshots::Writer {
         out.notes.push_back({{fmt::format("{} {}", count, words), fmt::format("{} down", count)}, Tone::world});
     if (holders.empty()) return out;
     const std::string who = holders.size() == 1 ? name(holders.front()) : std::to_string(holders.size());
-    out.notes.push_back({{who + " in the critical section", holders.size() == 1 ? "holder: " + who : who + " holders", who}});
+    out.notes.push_back(
+        {{who + " in the critical section", holders.size() == 1 ? "holder: " + who : who + " holders", who}});
     return out;
   }
 
@@ -324,10 +344,13 @@ class Snapshots::Writer {
       const std::string title = title_for(*found.second);
       out_.violations.push_back(found.first == 1 ? title : fmt::format("{} ({})", title, found.first));
       const Violation& last = *found.second;
-      if (!is_about_data(check) || last.clients.empty() || (check == Check::stale_write && seen.contains(Check::lost_update))) continue;
+      if (!is_about_data(check) || last.clients.empty() ||
+          (check == Check::stale_write && seen.contains(Check::lost_update)))
+        continue;
       const Fact& write = recording_.fact(last.fact);
       Wordings text = {fmt::format("{} by {}", title, name(last.clients.front())), title};
-      if (check == Check::lost_update && last.clients.size() > 1) text.front() = fmt::format("{}'s update lost", name(last.clients[1]));
+      if (check == Check::lost_update && last.clients.size() > 1)
+        text.front() = fmt::format("{}'s update lost", name(last.clients[1]));
       if (check == Check::oversold) text = {"below zero: oversold", "oversold"};
       mark(write.process, std::move(text));
     }
@@ -335,14 +358,14 @@ class Snapshots::Writer {
       if (!seen.contains(one->check) || is_about_data(one->check)) continue;
       const bool is_of_first = one->check == Check::starvation || one->check == Check::foreign_release;
       for (const ProcessId client : one->clients)
-        if (!is_of_first || client == one->clients.front())
-          mark(client, {title_for(*one)});
+        if (!is_of_first || client == one->clients.front()) mark(client, {title_for(*one)});
     }
   }
 
   /// The opening slide comes before the faults of time zero.
   bool is_active(TimeSpan span, bool lasts, const exports::Cut::Link& link, FactKind kind) const {
-    if (moment_.at == span.begin) return picture::told(recording_).find_fact(span.begin, link.from, kind) <= moment_.fact;
+    if (moment_.at == span.begin)
+      return picture::told(recording_).find_fact(span.begin, link.from, kind) <= moment_.fact;
     return span.begin < moment_.at && (moment_.at < span.end || lasts);
   }
 
@@ -352,7 +375,9 @@ class Snapshots::Writer {
       for (const exports::Cut::Link& link : links) {
         const std::size_t from = cast_.box_of(link.from), to = cast_.box_of(link.to);
         if (!cast_.links.contains({std::min(from, to), std::max(from, to)})) continue;
-        const auto is_same = [&](const LinkFault& one) { return std::minmax(one.from, one.to) == std::minmax(from, to); };
+        const auto is_same = [&](const LinkFault& one) {
+          return std::minmax(one.from, one.to) == std::minmax(from, to);
+        };
         if (std::none_of(out_.link_faults.begin(), out_.link_faults.end(), is_same))
           out_.link_faults.push_back({from, to, is_cut, label});
         for (const auto& [one, other] : {std::pair(from, to), {to, from}})
@@ -384,7 +409,8 @@ class Snapshots::Writer {
 
   void add_flights() {
     const std::int64_t now = moment_.at.ns();
-    const auto [first, last] = recording_.scene.arrows_between(std::min(now, recording_.fact(moment_.fact).at.ns()), now + 1);
+    const auto [first, last] =
+        recording_.scene.arrows_between(std::min(now, recording_.fact(moment_.fact).at.ns()), now + 1);
     for (std::size_t i = first; i < last; ++i) {
       const picture::Arrow& arrow = recording_.scene.arrows[i];
       const exports::Trip& trip = story_.trips[arrow.trip];
@@ -395,19 +421,23 @@ class Snapshots::Writer {
       if (from == no_box || to == no_box || from == to) continue;
       if (is_cut(from, to)) continue;
       if (trip.sent == moment_.at && trip.sent_fact > moment_.fact_of(trip.from)) continue;
-      if (!moment_.has_every_message && arrow.arrived - arrow.sent <= picture::slow_flights * recording_.scene.typical_flight) continue;
+      if (!moment_.has_every_message &&
+          arrow.arrived - arrow.sent <= picture::slow_flights * recording_.scene.typical_flight)
+        continue;
       if (out_.flights.size() == flights_max) {
         ++out_.further_flights;
         continue;
       }
-      const double part = std::min(1.0, static_cast<double>(now - arrow.sent) / static_cast<double>(arrow.arrived - arrow.sent + 1));
+      const double part =
+          std::min(1.0, static_cast<double>(now - arrow.sent) / static_cast<double>(arrow.arrived - arrow.sent + 1));
       std::string label = trip.is_reply ? "reply" : std::string(lockstep::name_of(trip.operation));
       if (!trip.is_reply && words_of(trip.operation).has_payload) {
         label = recording_.narrator.request(recording_.fact(trip.sent_fact));
         label.erase(std::min(label.find(' '), label.size()));
       }
       // So that it is never hidden by a box.
-      out_.flights.push_back({from, to, std::move(label), static_cast<float>(0.3 + part * (arrow.is_lost ? 0.2 : 0.5))});
+      out_.flights.push_back(
+          {from, to, std::move(label), static_cast<float>(0.3 + part * (arrow.is_lost ? 0.2 : 0.5))});
     }
   }
 

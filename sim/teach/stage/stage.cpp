@@ -14,7 +14,12 @@ namespace {
 class StagePainter {
  public:
   StagePainter(picture::Sheet& sheet, const StageInput& input, const Stage& stage)
-      : sheet_(sheet), in_(input), stage_(stage), cast_(input.transition.run->cast), look_(input.look), em_(stage.layout.em) {}
+      : sheet_(sheet),
+        in_(input),
+        stage_(stage),
+        cast_(input.transition.run->cast),
+        look_(input.look),
+        em_(stage.layout.em) {}
 
   void paint(const Moment& moment) {
     const StageLayout& layout = stage_.layout;
@@ -27,13 +32,16 @@ class StagePainter {
     const BoxPainter painter{sheet_, look_, em_};
     for (std::size_t i = 0; i < cast_.boxes.size(); ++i) {
       painter.paint(layout.boxes[i], cast_.boxes[i], stage_.snapshot.boxes[i], in_.transition.run->snapshots.badges());
-      if (is_pointed_at(Target::Part::process, i)) sheet_.frame(layout.boxes[i].grown(0.12F * em_), look_.accent, 0.12F * em_, 0.6F * em_);
+      if (is_pointed_at(Target::Part::process, i))
+        sheet_.frame(layout.boxes[i].grown(0.12F * em_), look_.accent, 0.12F * em_, 0.6F * em_);
       if (!cast_.boxes[i].is_group() && (in_.is_live || stage_.snapshot.boxes[i].has_wrong_clock))
         painter.paint_clock(layout.clock_of(i), stage_.snapshot.boxes[i], is_pointed_at(Target::Part::clock, i));
     }
-    if (cast_.plotted) painter.paint_plot(layout.plot, *in_.transition.run->recording, cast_.plotted, last_store_fact(moment));
+    if (cast_.plotted)
+      painter.paint_plot(layout.plot, *in_.transition.run->recording, cast_.plotted, last_store_fact(moment));
     for (const Arrow& arrow : arrows) paint_label(arrow.curve, arrow.label, arrow.colour, arrow.reach > 0);
-    for (const LinkFault& fault : stage_.snapshot.link_faults) paint_label(layout.curve(fault.from, fault.to), fault.label, look_.fault, true);
+    for (const LinkFault& fault : stage_.snapshot.link_faults)
+      paint_label(layout.curve(fault.from, fault.to), fault.label, look_.fault, true);
   }
 
  private:
@@ -64,15 +72,18 @@ class StagePainter {
     Area room = stage_.layout.header;
     const Snapshot& snapshot = stage_.snapshot;
     const double seconds = std::chrono::duration<double>(snapshot.at.since_zero()).count();
-    room.left = write(sheet_, room, {fmt::format("{:.3f} s", seconds)}, Face::strong, look_.quiet, Align::left).right + em_;
+    room.left =
+        write(sheet_, room, {fmt::format("{:.3f} s", seconds)}, Face::strong, look_.quiet, Align::left).right + em_;
     std::vector<std::string> pills = snapshot.violations;
-    if (snapshot.further_flights > 0 && shows_flights()) pills.push_back(fmt::format("+{} messages", snapshot.further_flights));
+    if (snapshot.further_flights > 0 && shows_flights())
+      pills.push_back(fmt::format("+{} messages", snapshot.further_flights));
     float wanted = 0;
     for (const std::string& pill : pills) wanted += width_of(pill, Face::strong, em_) + 1.2F * em_;
     const float em = em_ * std::min(1.0F, room.width() / std::max(wanted, 1.0F)), y = middle_of(room).y;
     float x = room.right - wanted * em / em_;
     for (std::size_t i = 0; i < pills.size(); ++i) {
-      const Area pill{x + 0.3F * em, y - 0.62F * em, x + width_of(pills[i], Face::strong, em) + 1.2F * em, y + 0.62F * em};
+      const Area pill{x + 0.3F * em, y - 0.62F * em, x + width_of(pills[i], Face::strong, em) + 1.2F * em,
+                      y + 0.62F * em};
       const Colour ground = i < snapshot.violations.size() ? look_.danger : look_.raised;
       sheet_.fill(pill, ground, 0.3F * em);
       write(sheet_, pill.grown(-0.12F * em), {pills[i]}, Face::strong, picture::Look::ink_on(ground));
@@ -83,8 +94,12 @@ class StagePainter {
   void stroke(const Curve& curve, float from, float to, Colour colour, float thickness, bool is_dashed = false) {
     const bool is_straight = std::fabs(curve.control.y * 2 - curve.from.y - curve.to.y) < 1;
     const float length = std::hypot(curve.to.x - curve.from.x, curve.to.y - curve.from.y) * (to - from);
-    const int pieces = is_dashed ? std::clamp(static_cast<int>(length / (0.5F * em_)), 5, 60) | 1 : is_straight ? 1 : 16;
-    const auto at = [&](int piece) { return curve.at(from + (to - from) * static_cast<float>(piece) / static_cast<float>(pieces)); };
+    const int pieces = is_dashed     ? std::clamp(static_cast<int>(length / (0.5F * em_)), 5, 60) | 1
+                       : is_straight ? 1
+                                     : 16;
+    const auto at = [&](int piece) {
+      return curve.at(from + (to - from) * static_cast<float>(piece) / static_cast<float>(pieces));
+    };
     for (int i = 0; i < pieces; i += is_dashed ? 2 : 1) sheet_.line(at(i), at(i + 1), colour, thickness * em_);
   }
 
@@ -116,7 +131,8 @@ class StagePainter {
     std::vector<Arrow> arrows;
     if (shows_flights()) {
       for (const Flight& flight : stage_.snapshot.flights)
-        arrows.push_back({stage_.layout.curve(flight.from, flight.to, 0.4F * em_), flight.reach, false, colour_of(flight.from), flight.label});
+        arrows.push_back({stage_.layout.curve(flight.from, flight.to, 0.4F * em_), flight.reach, false,
+                          colour_of(flight.from), flight.label});
       return arrows;
     }
     const double hop = in_.transition.hop_at(in_.progress);
@@ -124,8 +140,8 @@ class StagePainter {
       const std::size_t from = cast_.box_of(message.from), to = cast_.box_of(message.to);
       if (from == no_box || to == no_box || from == to) continue;
       arrows.push_back({stage_.layout.curve(from, to, message.is_lost ? 0 : 0.4F * em_),
-                        static_cast<float>(std::clamp(hop - static_cast<double>(message.hop), 0.0, 1.0)), message.is_lost,
-                        colour_of(from), message.label});
+                        static_cast<float>(std::clamp(hop - static_cast<double>(message.hop), 0.0, 1.0)),
+                        message.is_lost, colour_of(from), message.label});
     }
     return arrows;
   }
@@ -156,7 +172,8 @@ class StagePainter {
   /// Near the sender, at the first place that is free. Equal labels are written once.
   void paint_label(const Curve& curve, const std::string& label, Colour colour, bool is_visible) {
     if (label.empty() || std::find(labels_.begin(), labels_.end(), label) != labels_.end()) return;
-    const float high = 0.85F * em_, half = std::min(width_of(label, Face::text, high) + 0.6F * em_, in_.area.width()) / 2;
+    const float high = 0.85F * em_,
+                half = std::min(width_of(label, Face::text, high) + 0.6F * em_, in_.area.width()) / 2;
     for (const float place : {0.27F, 0.5F, 0.72F}) {
       const Point at = curve.at(place);
       const float x = std::max(in_.area.left + half, std::min(at.x, in_.area.right - half));
@@ -185,7 +202,8 @@ class StagePainter {
 std::optional<Target> target_at(Point pointer, const Cast& cast, const StageLayout& layout) {
   const auto distance_to = [pointer](Point at) { return std::hypot(at.x - pointer.x, at.y - pointer.y); };
   for (std::size_t i = 0; i < cast.boxes.size(); ++i)
-    if (!cast.boxes[i].is_group() && distance_to(layout.clock_of(i)) < 0.85F * layout.em) return Target{Target::Part::clock, i};
+    if (!cast.boxes[i].is_group() && distance_to(layout.clock_of(i)) < 0.85F * layout.em)
+      return Target{Target::Part::clock, i};
   for (std::size_t i = 0; i < cast.boxes.size(); ++i)
     if (layout.boxes[i].contains(pointer)) return Target{Target::Part::process, i};
   std::optional<Target> nearest;

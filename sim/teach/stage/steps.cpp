@@ -15,7 +15,8 @@ namespace {
 using picture::Tone;
 
 constexpr std::size_t scripted_steps_max = 150;
-constexpr std::size_t requests_max(Telling telling) { return telling == Telling::scripted ? 5000 : 2000; }
+/// Half of them are the first of a run, and half those around its failure.
+constexpr std::size_t requests_max = 5000;
 
 /// Between two steps that are news, each repeated step is told once, with its count.
 std::vector<Step> without_repeats(std::vector<Step> all, Telling telling) {
@@ -104,24 +105,31 @@ Step remark_at(const picture::Recording& recording, TrueTime at, std::string tex
 
 std::vector<Step> steps_of(const picture::Recording& recording, const Cast& cast, Telling telling) {
   Scope scope{cast, telling};
-  const std::vector<const exports::Exchange*> all = requests_in(recording, scope);
-  std::size_t first = 0;
-  if (telling == Telling::full && recording.headline && all.size() > requests_max(telling)) {
+  std::vector<const exports::Exchange*> requests = requests_in(recording, scope);
+  std::vector<Step> remarks;
+  if (telling == Telling::full && recording.headline && requests.size() > requests_max) {
     const TrueTime failure = onset_of(recording, recording.run.violations[*recording.headline]).at;
-    const auto before = static_cast<std::size_t>(
-        std::partition_point(all.begin(), all.end(), [failure](auto* one) { return one->life.begin < failure; }) - all.begin());
-    first = std::min(before - std::min(before, requests_max(telling) * 9 / 10), all.size() - requests_max(telling));
+    const auto before = std::partition_point(requests.begin(), requests.end(),
+                                             [failure](auto* one) { return one->life.begin < failure; });
+    const auto gap = requests.begin() + requests_max / 2;
+    if (const std::ptrdiff_t skipped = before - gap - std::ptrdiff_t{requests_max * 2 / 5}; skipped > 0) {
+      scope.gap = {gap[0]->life.begin, gap[skipped]->life.begin};
+      remarks.push_back(
+          remark_at(recording, scope.gap.end - Duration(1), fmt::format("{} requests are skipped.", skipped)));
+      requests.erase(gap, gap + skipped);
+    }
   }
-  const std::size_t last = std::min(all.size(), first + requests_max(telling));
-  if (first > 0) scope.begin = all[first]->life.begin;
-  if (last < all.size()) scope.end = all[last]->life.begin;
+  if (requests.size() > requests_max) {
+    scope.end = requests[requests_max]->life.begin;
+    remarks.push_back(remark_at(recording, scope.end,
+                                fmt::format("The last {} requests are skipped.", requests.size() - requests_max)));
+    requests.resize(requests_max);
+  }
 
   std::set<std::size_t> told_facts;
-  std::vector<Step> steps = request_steps(picture::told(recording), std::span(all).subspan(first, last - first), told_facts);
+  std::vector<Step> steps = request_steps(picture::told(recording), requests, told_facts);
   for (Step& step : event_steps(recording, scope, told_facts)) steps.push_back(std::move(step));
-  if (first > 0) steps.push_back(remark_at(recording, scope.begin - Duration(1), fmt::format("The first {} requests are skipped.", first)));
-  if (last < all.size())
-    steps.push_back(remark_at(recording, scope.end, fmt::format("The last {} requests are skipped.", all.size() - last)));
+  steps.insert(steps.end(), remarks.begin(), remarks.end());
   // Expiries fall between two facts.
   const auto place_of = [telling](const Step& step) {
     return std::pair(step.fact, telling == Telling::full && !step.client ? step.begin : TrueTime());
@@ -141,8 +149,11 @@ std::vector<Step> steps_of(const picture::Recording& recording, const Cast& cast
   }
   if (telling == Telling::scripted) return steps;
   for (Step& step : steps) name_records(step.text, recording.scene.record_name);
-  steps.push_back(remark_at(recording, std::max(now, TrueTime(Duration(recording.scene.last_act))), recording.conclusion));
-  steps.back().tone = !recording.verdict.passed() ? Tone::danger : recording.verdict.is_clean() ? Tone::good : Tone::plain;
+  steps.push_back(
+      remark_at(recording, std::max(now, TrueTime(Duration(recording.scene.last_act))), recording.conclusion));
+  steps.back().tone = !recording.verdict.passed()    ? Tone::danger
+                      : recording.verdict.is_clean() ? Tone::good
+                                                     : Tone::plain;
   return steps;
 }
 

@@ -22,8 +22,8 @@ struct Step {
   std::string text;
   picture::Tone tone = picture::Tone::plain;
   TrueTime begin{}, end{};
-  std::size_t fact = 0;  ///< the last that has happened
-  ProcessId client{};    ///< whose request it tells; none: it tells something else
+  std::size_t fact = 0;                          ///< the last that has happened
+  ProcessId client{};                            ///< whose request it tells; none: it tells something else
   std::map<ProcessId, std::size_t> later_facts;  ///< see Moment
   std::vector<Message> messages;
   std::vector<ProcessId> key_expires_on;  ///< when its TTL ends; a server itself notices that only at the next request

@@ -38,7 +38,8 @@ std::vector<Moment> moments_of(const picture::Recording& recording, const std::v
     next.expired_on.insert(step.key_expires_on.begin(), step.key_expires_on.end());
     next.at = step.end;
     next.fact = std::max(next.fact, step.fact);
-    for (const auto& [process, fact] : step.later_facts) next.later_facts[process] = std::max(next.fact_of(process), fact);
+    for (const auto& [process, fact] : step.later_facts)
+      next.later_facts[process] = std::max(next.fact_of(process), fact);
     std::erase_if(next.later_facts, [&next](const auto& later) { return later.second <= next.fact; });
     moments.push_back(std::move(next));
   }
@@ -50,7 +51,8 @@ std::vector<Moment> moments_of(const picture::Recording& recording, const std::v
 double Transition::seconds() const { return waiting_seconds(*this) + seconds_per_hop * hops_of(step); }
 
 double Transition::hop_at(double progress) const {
-  return progress >= 1 ? hops_of(step) : (std::max(progress, 0.0) * seconds() - waiting_seconds(*this)) / seconds_per_hop;
+  return progress >= 1 ? hops_of(step)
+                       : (std::max(progress, 0.0) * seconds() - waiting_seconds(*this)) / seconds_per_hop;
 }
 
 Moment Transition::moment_at(double progress) const {
@@ -96,10 +98,13 @@ std::size_t Walkthrough::decisive_moment() const {
   const auto rank_of = [&](const Step& step) {
     if (&step == &steps.back()) return 0;
     if (step.violation != nullptr && step.violation->check == Check::oversold) return 8;  // which the plot shows
-    if (step.violation != nullptr) return step.violation == worst ? 7 : worst != nullptr && step.violation->at == worst->at ? 6 : 5;
+    if (step.violation != nullptr)
+      return step.violation == worst ? 7 : worst != nullptr && step.violation->at == worst->at ? 6 : 5;
     if (step.tone == Tone::good) return 4;
     if (step.tone == Tone::turn && recording->fact(step.fact).kind != FactKind::refused) return 3;
-    return step.tone == Tone::world && !step.client ? 2 : step.is_news && step.end.ns() <= recording->scene.last_act / 2 ? 1 : 0;
+    return step.tone == Tone::world && !step.client                         ? 2
+           : step.is_news && step.end.ns() <= recording->scene.last_act / 2 ? 1
+                                                                            : 0;
   };
   // The first of the worst, but the last of faults and of ordinary steps.
   const auto best = std::max_element(steps.begin(), steps.end(), [&](auto& a, auto& b) {

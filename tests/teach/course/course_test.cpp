@@ -91,9 +91,12 @@ TEST_CASE("a step has the messages and the state that its sentence speaks of") {
   CHECK(step->messages[0].label == "DEL");
   CHECK(step->messages[1].from == step->messages[0].to);
   const auto index = static_cast<std::size_t>(step - run.steps.begin());
-  CHECK_THAT(description_of(run.snapshots.at(run.moments[index])), ContainsSubstring("Redis: Bob's key, TTL 5 s, Alice's key expired."));
-  CHECK_THAT(description_of(run.snapshots.at(run.moments[index])), ContainsSubstring("Alice: critical section, lease expired, two holders."));
-  CHECK_THAT(description_of(run.snapshots.at(run.moments[index + 1])), ContainsSubstring("Redis: Bob's key deleted by Alice. Alice: released"));
+  CHECK_THAT(description_of(run.snapshots.at(run.moments[index])),
+             ContainsSubstring("Redis: Bob's key, TTL 5 s, Alice's key expired."));
+  CHECK_THAT(description_of(run.snapshots.at(run.moments[index])),
+             ContainsSubstring("Alice: critical section, lease expired, two holders."));
+  CHECK_THAT(description_of(run.snapshots.at(run.moments[index + 1])),
+             ContainsSubstring("Redis: Bob's key deleted by Alice. Alice: released"));
 }
 
 TEST_CASE("progress survives, also a lesson that has changed") {

@@ -14,7 +14,9 @@ using Catch::Matchers::ContainsSubstring;
 
 const std::string catalogue = LOCKSTEP_SOURCE_DIR "/scenarios";
 
-picture::RecordingPtr run_of(const std::string& file) { return picture::record(read_scenario_file(file).scenario.value()); }
+picture::RecordingPtr run_of(const std::string& file) {
+  return picture::record(read_scenario_file(file).scenario.value());
+}
 
 std::string failure_of(const std::string& name) {
   const Walkthrough run(run_of(story_named(name, catalogue).value()), Telling::full);
@@ -25,17 +27,19 @@ std::string failure_of(const std::string& name) {
 std::string flaw_of(const Walkthrough& run, std::size_t moment, double progress, const Area& window, bool may_be_cut) {
   const picture::Look look(picture::Theme::dark);
   const Transition transition = run.step_to(moment);
-  const Screen screen = draw_screen({transition, progress, window, look, true}, {moment > 0 ? transition.step->text : "?"},
-                                    scrubber_end(*run.recording));
+  const Screen screen = draw_screen({transition, progress, window, look, true},
+                                    {moment > 0 ? transition.step->text : "?"}, scrubber_end(*run.recording));
   std::vector<const picture::Primitive*> labels;
   for (const picture::Primitive& one : screen.sheet.primitives()) {
     if (one.kind != picture::Primitive::Shape::text) continue;
     const std::string text(screen.sheet.words_of(one));
     if (!may_be_cut && text.find("\u2026") != std::string::npos) return "cut short: " + text;
-    if (!window.grown(1).contains({one.area.left, one.area.top}) || !window.grown(1).contains({one.area.right, one.area.bottom}))
+    if (!window.grown(1).contains({one.area.left, one.area.top}) ||
+        !window.grown(1).contains({one.area.right, one.area.bottom}))
       return "outside: " + text;
     for (const picture::Primitive* other : labels)
-      if (other->area.overlaps(one.area.grown(-0.1F))) return text + " overlaps " + std::string(screen.sheet.words_of(*other));
+      if (other->area.overlaps(one.area.grown(-0.1F)))
+        return text + " overlaps " + std::string(screen.sheet.words_of(*other));
     labels.push_back(&one);
   }
   return "";
@@ -53,14 +57,19 @@ std::string untruth_at(const Walkthrough& run, TrueTime at) {
     for (const exports::Condition& one : recording.story.conditions)
       if (one.process == box.members[0] && one.span.begin <= at && at < one.span.end) {
         using enum exports::Condition::Trouble;
-        if (one.kind == stopped || one.kind == suspended || one.kind == crashed) halt = one.kind == crashed ? Halt::crashed : Halt::paused;
+        if (one.kind == stopped || one.kind == suspended || one.kind == crashed)
+          halt = one.kind == crashed ? Halt::crashed : Halt::paused;
       }
     for (const exports::Hold& hold : recording.story.holds)
-      badges += hold.client == box.members[0] && hold.granted && *hold.granted <= at && at < hold.believed_until ? 1U : 0U;
+      badges +=
+          hold.client == box.members[0] && hold.granted && *hold.granted <= at && at < hold.believed_until ? 1U : 0U;
     for (const exports::KeyLease& key : recording.story.keys)
-      badges += key.node == box.members[0] && key.life.begin <= at && at < key.life.end && halt != Halt::crashed ? 1U : 0U;
+      badges +=
+          key.node == box.members[0] && key.life.begin <= at && at < key.life.end && halt != Halt::crashed ? 1U : 0U;
     const std::vector<Badge>& shown = snapshot.boxes[i].badges;
-    const auto count = std::count_if(shown.begin(), shown.end(), [](auto& one) { return one.detail.empty() || one.detail[0] != "without the lock"; });
+    const auto count = std::count_if(shown.begin(), shown.end(), [](auto& one) {
+      return one.detail.empty() || one.detail[0] != "without the lock";
+    });
     if (snapshot.boxes[i].halt != halt || static_cast<std::size_t>(count) != badges)
       return snapshot.boxes[i].name + " should have " + std::to_string(badges) + " badges: " + description_of(snapshot);
   }
@@ -79,7 +88,8 @@ TEST_CASE("the stage of every scenario agrees with its trace, and no label is cl
       const std::size_t moment = i == 0 ? run.decisive_moment() : i * run.steps.size() / 23;
       flaws += flaw_of(run, moment, i % 3 == 1 ? 0.6 : 1, {0, 0, 1920, 1040}, false);
       flaws += flaw_of(run, moment, 1, i % 2 == 0 ? Area{0, 0, 390, 760} : Area{0, 0, 3840, 2120}, i % 2 == 0);
-      flaws += untruth_at(run, TrueTime(Duration(scrubber_end(*run.recording).ns() / 24 * static_cast<std::int64_t>(i) + 1237)));
+      flaws += untruth_at(
+          run, TrueTime(Duration(scrubber_end(*run.recording).ns() / 24 * static_cast<std::int64_t>(i) + 1237)));
       if (!flaws.empty()) break;
     }
     INFO(flaws);
@@ -89,7 +99,9 @@ TEST_CASE("the stage of every scenario agrees with its trace, and no label is cl
 
 TEST_CASE("the picture of a failure shows its cause") {
   const std::vector<std::pair<std::string, std::vector<std::string>>> cases = {
-      {"redlock-pause-after-check", {"A: bob's key, TTL 10 s, alice's key expired", "alice: paused for 10.1 s, critical section, lease expired, two holders"}},
+      {"redlock-pause-after-check",
+       {"A: bob's key, TTL 10 s, alice's key expired",
+        "alice: paused for 10.1 s, critical section, lease expired, two holders"}},
       {"redlock-clock-jump", {"alice's key expired, clock +10 s", "partitioned from D, E"}},
       {"server-clock-jump", {"alice's key expired, clock jumped +"}},
       {"failover-loses-the-lock", {"m: crashed, had alice's key", "r1: new master, bob's key"}},
@@ -104,9 +116,10 @@ TEST_CASE("the picture of a failure shows its cause") {
 }
 
 TEST_CASE("a long run has steps around its failure, and counts the requests that it skips") {
-  const Walkthrough run(run_of(story_named("redisson-writer-starves", catalogue).value()), Telling::full);
-  CHECK(run.steps[run.decisive_moment() - 1].violation->check == Check::starvation);
-  CHECK(std::any_of(run.steps.begin(), run.steps.end(), [](const Step& step) { return step.text.ends_with("requests are skipped."); }));
+  const Walkthrough run(run_of(story_named("redlock-py-one-dead-server", catalogue).value()), Telling::full);
+  CHECK(run.steps[run.decisive_moment() - 1].violation->check == Check::stuck_lock);
+  CHECK(std::any_of(run.steps.begin(), run.steps.end(),
+                    [](const Step& step) { return step.text.ends_with("requests are skipped."); }));
   CHECK(run.steps.back().text == run.recording->conclusion);
 }
 

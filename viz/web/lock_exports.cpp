@@ -1,0 +1,67 @@
+// What the page "Test a lock" calls in its worker: web/site/program.d.ts declares the function and its JSON.
+#include <sstream>
+
+#include "sim/analysis/contract/suite.hpp"
+#include "sim/report/progress.hpp"
+#include "sim/scenario/format/reader.hpp"
+#include "sim/scenario/format/write.hpp"
+#include "sim/search/explore/report.hpp"
+#include "viz/web/browser.hpp"
+
+namespace lockstep::explore {
+namespace {
+
+constexpr double lock_test_seconds = 30;
+
+/// What `lockstep explore lock.lua` does.
+Json test_of_lock(const char* lua) {
+  const Json lock = {{"algorithm", {{"lua", Json::array({lua})}, {"lua_name", "lock.lua"}}}};
+  const ReadResult read = read_scenario_json(analysis::scenario_for_lock(lock), "lock.lua", "");
+  if (!read.scenario) return {{"result", "error"}, {"headline", format_problems("lock.lua", read.problems)}};
+  Exploration done{*read.scenario, {}, {}};
+  Options& options = done.options;
+  options.counts_own_only = options.has_suite = options.stops_at_first = true;
+  options.finishes = false;
+  options.random_runs = usual_random_runs(done.scenario, options);
+  const Stopwatch stopwatch;
+  Options watched = options;
+  watched.should_stop = [&] { return stopwatch.seconds() >= lock_test_seconds; };
+  watched.progress = [](const Result& so_far) { browser_report_runs(static_cast<double>(so_far.runs())); };
+  done.result = search(done.scenario, watched);
+  finish(done.result, done.scenario, options);
+
+  const Report report{done};
+  std::ostringstream unused;
+  const analysis::Verdict verdict = report.verdict();
+  Json answer = {{"result", verdict.passed()                                    ? "pass"
+                            : verdict.result == analysis::Verdict::Result::fail ? "fail"
+                                                                                : "error"},
+                 {"headline", report.summary().front()},
+                 {"report", report.findings_text({unused, unused}) + report.incidents_text()},
+                 {"runs", done.result.runs()},
+                 {"findings", Json::array()}};
+  for (const Finding& finding : done.result.findings)
+    if (!finding.only_blocks)
+      answer["findings"].push_back({{"title", finding.breach ? finding.breach->what : finding.failure.cause},
+                                    {"isOwn", !finding.is_shared()},
+                                    {"scenario", compact_text(to_json(finding.scenario))}});
+  return answer;
+}
+
+}  // namespace
+
+extern "C" {
+
+/// It does not yield. Valid until the next call.
+const char* lock_test(const char* lua) {
+  static std::string kept;
+  try {
+    kept = compact_text(test_of_lock(lua));
+  } catch (const RunError& error) {
+    kept = compact_text({{"result", "error"}, {"headline", error.what()}});
+  }
+  return kept.c_str();
+}
+}
+
+}  // namespace lockstep::explore

@@ -1,0 +1,89 @@
+// "Test a lock": a Lua editor, and what `lockstep explore` finds in its script.
+import { Background } from "./background.js";
+import { connectOpening, createEditor, downloadScript, markLine } from "./editor.js";
+import { create, element, loadCourses, noteStorage, setLink, setText, showMessage, viewerAddress } from "./page.js";
+import { playerOfRun } from "./player.js";
+import { loadSimulator } from "./simulator.js";
+import { load, store } from "./storage.js";
+
+const STORAGE_KEY = "test";
+
+const [program, { reference, examples }] = await Promise.all([loadSimulator(), loadCourses()]);
+const background = new Background();
+const player = playerOfRun(program);
+const editor = createEditor(test);
+/** The script that the result is about. @type {string | undefined} */
+let testedScript;
+
+/** @param {import("./program").LockFinding} finding */
+function watch({ scenario }) {
+  const opening = "Step through the run that shows it.";
+  element("player").hidden = !program.ccall("course_open_counterexample", "boolean", ["string", "string"], [scenario, opening]);
+  setLink("viewer", viewerAddress(program, scenario));
+  if (!element("player").hidden) player.show({ moves: false });
+}
+
+/** @param {string} heading @param {import("./program").LockFinding[]} findings */
+function listOf(heading, findings) {
+  /** @param {import("./program").LockFinding} finding */
+  const item = (finding) => create("li", {}, create("button", { onclick: () => watch(finding) }, finding.title));
+  return findings.length === 0 ? [] : [create("h2", {}, heading), create("ul", {}, ...findings.map(item))];
+}
+
+/** @param {string} state @param {import("./program").LockTest} answer */
+function show(state, { headline, report = "", findings = [] }) {
+  element("result").hidden = false;
+  element("feedback").className = state;
+  setText("verdict", headline);
+  setText("report", report);
+  Object.assign(element("details"), { hidden: report === "", open: state === "passed" });
+  const own = findings.filter(({ isOwn }) => isOwn);
+  const limits = own.length > 0 ? [] : findings;
+  element("findings").replaceChildren(...listOf("Mistakes of this lock", own), ...listOf("Failures in which it broke no obligation", limits));
+  for (const id of ["player", "viewer"]) element(id).hidden = true;
+  element("outdated").hidden = editor.getValue() === testedScript;
+  markLine(editor, state === "failed" && element("outdated").hidden ? headline + report : "");
+  if (own.length > 0) watch(own[0]);
+}
+
+async function test() {
+  testedScript = editor.getValue();
+  /** @param {number} runs */
+  const showRuns = (runs) => setText("runs", runs > 1 ? `${runs.toLocaleString("en")} simulated runs` : "");
+  show("running", { result: "error", headline: "Testing…" });
+  showRuns(0);
+  /** @type {import("./program").LockTest} */
+  const answer = await background
+    .call("lock_test", [testedScript], { onProgress: showRuns })
+    .catch((problem) => ({ result: "error", headline: `The simulator has stopped, which says nothing about your lock: ${problem}` }));
+  show(answer.result === "pass" ? "passed" : "failed", answer);
+  showRuns(answer.runs ?? 0);
+  element("feedback").scrollIntoView({ block: "nearest" });
+}
+
+/** @param {string} script @param {string} notice */
+function replaceScript(script, notice) {
+  editor.setValue(script);
+  setText("notice", `${notice} Ctrl+Z in the editor brings your script back.`);
+}
+
+const menu = /** @type {HTMLSelectElement} */ (element("examples"));
+menu.append(...Object.keys(examples).map((name) => create("option", { value: name }, name)));
+menu.onchange = () => {
+  replaceScript(examples[menu.value], `This is ${menu.value}.`);
+  menu.value = "";
+};
+element("check").onclick = test;
+element("download").onclick = () => downloadScript(editor.getValue(), "lock.lua");
+connectOpening(replaceScript, (notice) => setText("notice", notice));
+element("reference").innerHTML = reference;
+showMessage("");
+const { draft } = load(STORAGE_KEY);
+editor.setValue(typeof draft === "string" ? draft : examples["set-nx-px.lua"]);
+editor.clearHistory();
+editor.on("change", () => {
+  noteStorage(store(STORAGE_KEY, { draft: editor.getValue() }));
+  setText("notice", "");
+  element("outdated").hidden = testedScript === undefined || testedScript === editor.getValue();
+});
+background.prepare();
