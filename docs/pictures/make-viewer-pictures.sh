@@ -15,6 +15,10 @@ shot() {
 script=$(mktemp)
 trap 'rm -f "$script"' EXIT
 
+printf 'do present.failure\n' >"$script"
+size=1280x720
+shot stage redlock-pause-after-check --present --gui-script "$script"
+size=1280x800
 shot pause redlock-pause-after-check --theme light
 shot dark redlock-clock-jump
 printf 'do lanes.toggle\ndo view.range 10.095s 10.115s\ndo cursor.set 10.106168s\n' >"$script"
