@@ -17,7 +17,11 @@ constexpr double lock_test_seconds = 30;
 Json test_of_lock(const char* lua) {
   const Json lock = {{"algorithm", {{"lua", Json::array({lua})}, {"lua_name", "lock.lua"}}}};
   const ReadResult read = read_scenario_json(analysis::scenario_for_lock(lock), "lock.lua", "");
-  if (!read.scenario) return {{"result", "error"}, {"headline", format_problems("lock.lua", read.problems)}};
+  if (!read.scenario) {
+    const std::string problem = first_problem(read.problems);
+    const std::size_t place = problem.find("lock.lua:");
+    return {{"result", "error"}, {"headline", problem.substr(place == std::string::npos ? 0 : place)}};
+  }
   Exploration done{*read.scenario, {}, {}};
   Options& options = done.options;
   options.counts_own_only = options.has_suite = options.stops_at_first = true;

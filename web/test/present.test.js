@@ -45,7 +45,7 @@ test("Test a lock names the line of a mistake and shows its run", async () => {
     await page.locator("#feedback:is(.passed, .failed)").waitFor();
     return page.locator("#verdict").innerText();
   };
-  assert.match(await run("function acquire("), /lock\.lua:1/);
+  assert.match(await run("function acquire("), /^lock\.lua:\d: <name>/);
   const blindRelease = `function acquire(name)
   local lease = { token = random_token(), valid_until = now() + ttl }
   if redis.call("SET", name, lease.token, "NX", "PX", ttl) then return lease end

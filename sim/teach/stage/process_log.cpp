@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/services/list/words.hpp"
 #include "sim/trace/store_operations.hpp"
 
 namespace lockstep::stage {
@@ -68,6 +69,12 @@ bool is_traffic(FactKind kind) {
   return (kind >= FactKind::message_sent && kind <= FactKind::command_executed) || kind > FactKind::write_started;
 }
 
+bool is_failure(const Fact& fact) {
+  return fact.kind == FactKind::request_timed_out || fact.kind == FactKind::connection_failed ||
+         (fact.kind == FactKind::message_sent && fact.outcome != Outcome::none && fact.extra != 0) ||
+         words_of(fact.kind).hinders == Hindrance::requests;
+}
+
 }  // namespace
 
 ProcessLog::ProcessLog(const picture::Recording& recording)
@@ -75,9 +82,10 @@ ProcessLog::ProcessLog(const picture::Recording& recording)
   std::vector<ProcessState> states(facts_.size());
   for (std::size_t i = 0; i < recording.fact_count(); ++i) {
     const Fact& fact = recording.fact(i);
-    if (is_traffic(fact.kind)) continue;
-    const ProcessId process = fact.kind == FactKind::store_read ? fact.peer : fact.process;
+    const bool is_reply = fact.kind == FactKind::message_sent && fact.outcome != Outcome::none;
+    const ProcessId process = fact.kind == FactKind::store_read || is_reply ? fact.peer : fact.process;
     ProcessState& state = states[process.value];
+    if (is_traffic(fact.kind) && !is_failure(fact) && !(is_reply && state.failure)) continue;
     apply(i, state);
     facts_[process.value].push_back(static_cast<std::uint32_t>(i));
     if (facts_[process.value].size() % checkpoint_every == 0) checkpoints_[process.value].push_back(state);
@@ -119,7 +127,17 @@ void ProcessLog::apply_to_keys(std::size_t index, ProcessState& state) const {
 
 void ProcessLog::apply(std::size_t index, ProcessState& state) const {
   const Fact& fact = recording_.fact(index);
+  if (is_failure(fact)) {
+    state.failure = index;
+    return;
+  }
+  if (fact.kind == FactKind::key_set || fact.kind == FactKind::crashed) state.failure.reset();
   switch (fact.kind) {
+    case FactKind::message_sent:
+      if (const Fact& failure = recording_.fact(*state.failure);
+          fact.process == failure.process || fact.process == failure.peer)
+        state.failure.reset();
+      break;
     case FactKind::wall_clock_set:
       if (const Duration jump = Duration(fact.value) - state.read_clock(ClockKind::wall, fact.at);
           std::exchange(state.has_wall_clock, true) && std::chrono::abs(jump) > 1ms)

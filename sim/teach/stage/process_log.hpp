@@ -51,6 +51,9 @@ struct ProcessState {
   std::uint64_t highest_token = 0;
   ProcessId rejected{};  ///< whose write was the last, if it was rejected
   std::optional<std::int64_t> read;
+  /// Of a client: its last request that failed, until that server answers another. Of a server: the last request that
+  /// it refused for a reason of its own, until it grants a lock.
+  std::optional<std::size_t> failure;
   std::int64_t job = 0;
   bool runs_job = false;
 

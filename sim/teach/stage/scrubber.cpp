@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <array>
+#include <map>
 
 #include "sim/check/words.hpp"
 #include "sim/report/picture/painter.hpp"
@@ -28,14 +29,20 @@ std::vector<FaultSpan> faults_of(const picture::Recording& recording) {
       faults.push_back({span, {}, std::move(what)});
     if (process) faults.back().processes.push_back(process);
   };
+  const auto links_text = [&recording](const std::vector<exports::Cut::Link>& links) {
+    const std::string text = exports::describe_links(recording.trace(), links);
+    return text.size() <= 40 ? text : fmt::format("{} links", links.size());
+  };
   constexpr std::array<const char*, 5> troubles = {"paused", "paused", "slow", "down", "blocked"};
   for (const exports::Condition& condition : story.conditions)
     add(condition.span, condition.process, troubles.at(static_cast<std::size_t>(condition.kind)));
   for (const exports::ClockStep& step : story.clock_steps)
     add({step.at, step.at}, step.process,
         fmt::format("clock {}{}", step.by < Duration(0) ? '-' : '+', length_text(std::chrono::abs(step.by))));
-  for (const exports::Cut& cut : story.cuts) add(cut.span, {}, cut.is_held ? "messages stalled" : "partition");
-  for (const exports::LinkChange& change : story.link_changes) add(change.span, {}, exports::describe_change(change));
+  for (const exports::Cut& cut : story.cuts)
+    add(cut.span, {}, (cut.is_held ? "stalled: " : "partition: ") + links_text(cut.links));
+  for (const exports::LinkChange& change : story.link_changes)
+    add(change.span, {}, exports::describe_change(change) + ": " + links_text(change.links));
   std::stable_sort(faults.begin(), faults.end(), [](auto& a, auto& b) { return a.span.begin < b.span.begin; });
   return faults;
 }
@@ -82,10 +89,21 @@ class ScrubberPainter {
         open[row].right = std::max(open[row].right, bar.right);
         continue;
       }
-      sheet_.fill(open[row], look_.client(row));
+      paint_holder(open[row], row);
       open[row] = bar;
+      holders_[row] = hold.client;
     }
-    for (std::size_t row = 0; row < open.size(); ++row) sheet_.fill(open[row], look_.client(row));
+    for (std::size_t row = 0; row < open.size(); ++row) paint_holder(open[row], row);
+  }
+
+  void paint_holder(const Area& bar, std::size_t row) {
+    sheet_.fill(bar, look_.client(row));
+    if (bar.height() < 0.6F * unit_ || in_.cast.boxes[in_.cast.box_of(holders_[row])].is_group()) return;
+    const std::string label = fmt::format("{} in the critical section", in_.recording.trace().name_of(holders_[row]));
+    const float wide = width_of(label, Face::strong, bar.height()), left = bar.left + 0.3F * unit_;
+    if (left + wide < bar.right)
+      write(sheet_, {left, bar.top, left + wide, bar.bottom}, {label}, Face::strong,
+            picture::Look::ink_on(look_.client(row)));
   }
 
   void paint_faults() {
@@ -148,6 +166,7 @@ class ScrubberPainter {
   const picture::Look& look_;
   float unit_;
   Scrubber out_;
+  std::map<std::size_t, ProcessId> holders_;  // by row: the last
 };
 
 }  // namespace

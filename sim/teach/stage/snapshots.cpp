@@ -36,6 +36,14 @@ std::string signed_text(Duration length) {
   return (length > Duration(0) ? '+' : '-') + rough_text(std::chrono::abs(length));
 }
 
+/// False: the box has it already.
+bool add_once(BoxState& box, Note note) {
+  if (std::any_of(box.notes.begin(), box.notes.end(), [&](const Note& one) { return one.text == note.text; }))
+    return false;
+  box.notes.push_back(std::move(note));
+  return true;
+}
+
 int importance_of(Tone tone) {
   return tone == Tone::danger ? 0 : tone == Tone::turn || tone == Tone::good ? 1 : tone == Tone::world ? 2 : 3;
 }
@@ -89,7 +97,24 @@ class Snapshots::Writer {
     }
     add_clock(out, state);
     add_conditions(out, process, state);
+    if (state.failure) add_failure(out, recording_.fact(*state.failure), !state.claims.empty());
     return out;
+  }
+
+  void add_failure(BoxState& out, const Fact& fact, bool wants_lock) const {
+    if (const FactWords& words = words_of(fact.kind); words.hinders == Hindrance::requests) {
+      if (moment_.at - fact.at > 5s) return;
+      std::string reason(words.name);
+      std::replace(reason.begin(), reason.end(), '_', ' ');
+      out.notes.push_back({{"refuses requests: " + reason, reason}, Tone::turn});
+    } else if (wants_lock && fact.kind == FactKind::message_sent) {
+      const std::string_view error = lockstep::name_of(static_cast<ReplyError>(fact.extra));
+      out.notes.push_back({{fmt::format("error from {}: {}", name(fact.process), error),
+                            fmt::format("error: {}", error), "got an error"},
+                           Tone::world});
+    } else if (wants_lock) {
+      out.notes.push_back({{"no reply from " + name(fact.peer), "no reply"}, Tone::world});
+    }
   }
 
   void add_claims(BoxState& out, const ProcessState& state, std::size_t colour) const {
@@ -149,17 +174,35 @@ class Snapshots::Writer {
            (moment_.at > key.life.end || (moment_.expired_on.contains(key.node) && moment_.at + 1ms >= key.life.end));
   }
 
+  /// Of those that were granted.
+  const exports::Hold* last_hold(ProcessId client, Resource lock, TrueTime asked_by) const {
+    const std::vector<const exports::Hold*>& holds = of_.holds_[client.value];
+    auto hold = std::partition_point(holds.begin(), holds.end(), [&](auto* one) { return one->asked <= asked_by; });
+    while (hold != holds.begin())
+      if ((*--hold)->resource == lock) return *hold;
+    return nullptr;
+  }
+
   /// Its owner has not learnt of its end.
   bool is_missed(const exports::KeyLease& key, ProcessId owner) const {
-    const std::vector<const exports::Hold*>& holds = of_.holds_[owner.value];
-    auto hold = std::partition_point(holds.begin(), holds.end(), [&](auto* one) { return one->asked <= key.life.end; });
-    while (hold != holds.begin())
-      if (const exports::Hold& one = **--hold; one.resource == key.resource)
-        return key.life.end < one.believed_until && moment_.at <= one.believed_until &&
-               (key.life.end >= *one.granted ||
-                (one.asked <= key.life.begin &&
-                 (key.end == exports::KeyLease::End::expired || (is_client(key.ended_by) && key.ended_by != owner))));
-    return false;
+    const exports::Hold* const hold = last_hold(owner, key.resource, key.life.end);
+    return hold != nullptr && key.life.end < hold->believed_until && moment_.at <= hold->believed_until &&
+           (key.life.end >= *hold->granted ||
+            (hold->asked <= key.life.begin &&
+             (key.end == exports::KeyLease::End::expired || (is_client(key.ended_by) && key.ended_by != owner))));
+  }
+
+  /// It was granted the lock while every record of it was another client's.
+  bool entered_on_anothers_key(ProcessId client, Resource lock) const {
+    const exports::Hold* const hold = last_hold(client, lock, moment_.at);
+    if (hold == nullptr || hold->others_max > 0 || hold->believed_until < moment_.at) return false;
+    bool has_other = false;
+    for (std::size_t i = 0; i < story_.keys.size() && story_.keys[i].life.begin <= *hold->granted; ++i) {
+      if (story_.keys[i].resource != lock || story_.keys[i].life.end < hold->asked) continue;
+      if (!is_client(recording_.scene.key_owners[i]) || recording_.scene.key_owners[i] == client) return false;
+      has_other = has_other || story_.keys[i].life.end > *hold->granted;
+    }
+    return has_other;
   }
 
   void add_end_of_key(BoxState& out, std::uint32_t index) const {
@@ -178,12 +221,30 @@ class Snapshots::Writer {
                                                           : "lost";
     Wordings text = {fmt::format("{}'s {} {}", name(owner), recording_.scene.record_name, how),
                      fmt::format("old {} {}", recording_.scene.record_name, how), how};
-    if (is_client(key.ended_by) && key.end != End::expired) {
+    if (is_by_owner && is_ended_by_earlier_request(key)) {
+      text.insert(text.begin(), {fmt::format("{} by {}'s late release", how, name(owner)), how + " by a late release"});
+    } else if (is_client(key.ended_by) && key.end != End::expired) {
       text.insert(text.begin(), fmt::format("{} by {}", text.front(), name(key.ended_by)));
       text.insert(text.begin() + 1, fmt::format("{} by {}", how, name(key.ended_by)));
     }
-    if (std::none_of(out.notes.begin(), out.notes.end(), [&](const Note& note) { return note.text == text; }))
-      out.notes.push_back({std::move(text), Tone::turn});
+    if (!add_once(out, {std::move(text), Tone::turn})) return;
+    for (std::size_t i = recording_.fact_at(key.life.end); i > 0 && recording_.fact(i).at == key.life.end; --i) {
+      const Fact& fact = recording_.fact(i);
+      const FactWords& words = words_of(fact.kind);
+      if (fact.process == key.node && fact.peer == owner && words.is_turn && !words.label.empty())
+        out.notes.push_back({{recording_.narrator.fill(words.phrase.of(fact), fact),
+                              recording_.narrator.fill(words.label.of(fact), fact)},
+                             Tone::turn});
+    }
+  }
+
+  /// By one that its owner had sent before it last asked for the lock.
+  bool is_ended_by_earlier_request(const exports::KeyLease& key) const {
+    const exports::Hold* const hold = last_hold(key.ended_by, key.resource, key.life.end);
+    return std::any_of(story_.exchanges.begin(), story_.exchanges.end(), [&](const exports::Exchange& one) {
+      return one.executed == key.life.end && one.server == key.node && one.client == key.ended_by &&
+             one.life.begin < hold->asked;
+    });
   }
 
   void add_keys(BoxState& out, const ProcessState& state) const {
@@ -356,9 +417,20 @@ class Snapshots::Writer {
     }
     for (const Violation* const one : lasting) {
       if (!seen.contains(one->check) || is_about_data(one->check)) continue;
-      const bool is_of_first = one->check == Check::starvation || one->check == Check::foreign_release;
-      for (const ProcessId client : one->clients)
-        if (!is_of_first || client == one->clients.front()) mark(client, {title_for(*one)});
+      if (one->check == Check::foreign_release) {
+        const char* const verb = recording_.fact(one->fact).kind == FactKind::key_deleted ? "released" : "renewed";
+        mark(one->clients.front(), {fmt::format("{} {}'s lock", verb, name(one->clients.back())), title_for(*one)});
+        continue;
+      }
+      for (const ProcessId client : one->clients) {
+        if (one->check != Check::starvation || client == one->clients.front()) mark(client, {title_for(*one)});
+        if (one->check == Check::mutual_exclusion && !cast_.boxes[cast_.box_of(client)].is_group() &&
+            entered_on_anothers_key(client, one->resource))
+          add_once(out_.boxes[cast_.box_of(client)],
+                   {{fmt::format("entered with no {} of its own", recording_.scene.record_name),
+                     fmt::format("has no {}", recording_.scene.record_name)},
+                    Tone::turn});
+      }
     }
   }
 

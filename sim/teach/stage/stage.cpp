@@ -106,7 +106,8 @@ class StagePainter {
   void paint_links() {
     for (const auto& [a, b] : cast_.links)
       if (const bool is_hot = is_pointed_at(Target::Part::link, a, b); in_.is_live)
-        stroke(stage_.layout.curve(a, b), 0, 1, is_hot ? look_.accent : look_.hairline, is_hot ? 0.16F : 0.05F);
+        stroke(stage_.layout.curve(a, b), 0, 1, is_hot ? look_.accent : look_.faint.faded(0.55),
+               is_hot ? 0.16F : 0.05F);
     for (const LinkFault& fault : stage_.snapshot.link_faults) {
       const Curve curve = stage_.layout.curve(fault.from, fault.to);
       stroke(curve, 0, 1, look_.fault, fault.is_cut ? 0.09F : 0.14F, true);
