@@ -105,6 +105,7 @@ struct ServiceWords {
   std::span<const ErrorWords> errors;
   std::string_view node;     ///< what a picture calls one of its nodes
   std::string_view monitor;  ///< and one of its servers of Role::monitor
+  ClockKind ttl_clock = ClockKind::wall;  ///< on which its servers count a TTL down
 };
 
 }  // namespace lockstep

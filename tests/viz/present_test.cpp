@@ -42,6 +42,9 @@ TEST_CASE("presenting: Kleppmann's pause takes five clicks, keeps the past, and 
   lecturer.tap("present/failure");
   CHECK_THAT(lecturer.stage(), ContainsSubstring("critical section, lease expired, two holders"));
   lecturer.save_png(artefact("present-pause.png"));
+  for (int kind = 0; kind < 2 && lecturer.stage().find("updates lost") == std::string::npos; ++kind)
+    lecturer.tap("present/failure");
+  CHECK_THAT(lecturer.stage(), ContainsSubstring("25 updates lost"));
 
   const std::uint64_t broken = lecturer.digest();
   const std::string sentence = lecturer.sentence();
@@ -85,6 +88,45 @@ TEST_CASE("presenting: a click crashes a server or cuts a link, and a later one 
   CHECK_THAT(lecturer.stage(), ContainsSubstring("worker-2: crashed"));
 }
 
+TEST_CASE("presenting: no box moves when a fault is injected, and three holders are three") {
+  Lecturer lecturer("redlock-calm");
+  for (const char* control : {"present", "present/next"}) lecturer.tap(control);
+  const float left = lecturer.app().marks().find("stage/shop")->area.left;
+  lecturer.tap("stage/shop");
+  CHECK(lecturer.app().marks().find("stage/shop")->area.left == left);
+  lecturer.press("End");
+  CHECK_THAT(lecturer.stage(), ContainsSubstring("3 holders"));
+}
+
+TEST_CASE("presenting: a clock jump expires no key of a service that counts down on its monotonic clock") {
+  for (const char* name : {"etcd-calm", "consul-calm", "chubby-calm"}) {
+    INFO(name);
+    Lecturer lecturer(name);
+    const picture::RecordingPtr calm = lecturer.model().recording;
+    const exports::Hold& hold = *std::find_if(calm->story.holds.begin(), calm->story.holds.end(),
+                                              [](auto& one) { return one.granted.has_value(); });
+    const std::string at = std::to_string(hold.granted->ns() / 1000 + 1) + "us ";
+    lecturer.perform("fault.live", "pause " + at + std::string(calm->trace().name_of(hold.client)));
+    for (const ProcessInfo& process : calm->trace().processes())
+      if (process.role == Role::node) lecturer.perform("fault.live", "clock " + at + process.name);
+    lecturer.settle();
+    const picture::Recording& run = *lecturer.model().recording;
+    REQUIRE_FALSE(run.story.clock_steps.empty());
+    lecturer.perform("present.toggle");
+    lecturer.perform("cursor.set", "2s");
+    lecturer.frames(2);
+    CHECK_THAT(lecturer.stage(),
+               ContainsSubstring(", TTL ") && !ContainsSubstring("TTL 0 s") && !ContainsSubstring("expired"));
+  }
+}
+
+TEST_CASE("a Lua lock opens without a scenario") {
+  Viewer viewer("");
+  viewer.open(LOCKSTEP_SOURCE_DIR "/examples/lua/set-nx-px.lua");
+  REQUIRE(viewer.model().has_run());
+  CHECK(viewer.model().recording->story.holds.size() > 1);
+}
+
 TEST_CASE("presenting: a clicker steps, the timeline scrubs, and a fault is dragged") {
   Lecturer lecturer("redlock-pause-after-check");
   lecturer.press("F2");
@@ -104,7 +146,7 @@ TEST_CASE("presenting: a clicker steps, the timeline scrubs, and a fault is drag
   CHECK_THAT(lecturer.sentence(), ContainsSubstring("Edited: pause alice"));
   lecturer.press("Space");
   lecturer.frames(1500, 0.1);
-  CHECK(lecturer.sentence() == lecturer.model().recording->conclusion);
+  CHECK(lecturer.sentence().starts_with("No violation. That holds for this timing only"));
   CHECK_FALSE(lecturer.model().is_playing);
   lecturer.press("Esc");
   CHECK_FALSE(lecturer.model().is_presenting);

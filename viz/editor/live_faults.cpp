@@ -82,7 +82,11 @@ std::string describe_live_fault(const LiveFault& fault, const Scenario& scenario
     return fmt::format("Pause {} for {}", who, exports::short_length(pause_length_in(scenario)));
   if (fault.kind == "crash") return "Crash " + who;
   if (fault.kind == "isolate") return fmt::format("Partition {} from all others", who);
-  if (fault.kind == "cut") return "Cut this link";
+  const auto side = [](const std::vector<std::string>& names) {
+    return names.size() == 1 ? names.front() : "the group";
+  };
+  if (fault.kind == "cut")
+    return fmt::format("Cut the link between {} and {}", side(fault.processes), side(fault.others));
   if (fault.kind == "heal") return "End this network fault";
   if (fault.kind == "end") return "Resume or restart " + who;
   return fmt::format("Move {}'s clock {} {}", who, exports::short_length(ttl_in(scenario)),

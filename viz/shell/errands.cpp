@@ -7,6 +7,7 @@
 #include <filesystem>
 #include <fstream>
 
+#include "sim/analysis/contract/suite.hpp"
 #include "sim/report/picture/sheet_svg.hpp"
 #include "sim/scenario/format/catalogue.hpp"
 #include "sim/scenario/format/lua_file_name.hpp"
@@ -36,6 +37,15 @@ ReadResult read_new_scenario() {
   Json json = new_scenario();
   use_lock_command(json);
   return read_scenario_json(json, "untitled", "");
+}
+
+/// The scenario that `lockstep explore lock.lua` starts from.
+ReadResult read_scenario_of_lock(const std::string& path) {
+  Json lock = Json::object();
+  use_lua(lock, path);
+  Json json = analysis::scenario_for_lock(lock);
+  json["title"] = std::filesystem::path(path).filename().string();
+  return read_scenario_json(json, path, "");
 }
 
 bool is_for_choose(const std::string& path, bool is_shown) {
@@ -78,10 +88,13 @@ Errands::Opened Errands::read_and_run(const std::string& path, const std::string
     opened.view = text;
     return opened;
   }
-  ReadResult read = path == new_scenario_path ? read_new_scenario() : read_scenario_file(path);
+  const bool is_lock = is_lua_file_name(path);
+  ReadResult read = path == new_scenario_path ? read_new_scenario()
+                    : is_lock                 ? read_scenario_of_lock(path)
+                                              : read_scenario_file(path);
   if (!read.scenario) return {path, nullptr, format_problems(path, read.problems), ""};
   try {
-    return {path, record_beside(std::move(*read.scenario), meter), "", ""};
+    return {is_lock ? std::string(new_scenario_path) : path, record_beside(std::move(*read.scenario), meter), "", ""};
   } catch (const RunError& stopped) {
     return {path, nullptr, std::string(stopped.what()) + "\n", ""};
   }

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <set>
 
 #include "viz/shell/draw_sheet.hpp"
 
@@ -37,11 +38,16 @@ void PresentView::add_actions(ActionList& list) {
       [this](const Model& model) { return steps_before(model) - (moment_.value_or(0) > 0 ? 1 : 0); });
   add("present.first", "Present from the start", "presenting: Home", [](const Model&) { return std::size_t{0}; });
   add("present.last", "Present the verdict", "presenting: End", [this](const Model&) { return run_->steps.size(); });
-  add("present.failure", "Present the failure, and then further violations", "presenting: N",
+  add("present.failure", "Present the failure, and then the first of each other kind", "presenting: N",
       [this](const Model& model) {
         const std::size_t first = run_->decisive_moment(), now = steps_before(model);
-        for (std::size_t i = now; i < run_->steps.size() && now >= first; ++i)
-          if (run_->steps[i].violation != nullptr || run_->steps[i].tone == Tone::good) return i + 1;
+        std::set<std::optional<Check>> seen;  // nothing: a fence or a check prevented something
+        for (std::size_t i = 0; i < run_->steps.size() && now >= first; ++i) {
+          const stage::Step& step = run_->steps[i];
+          if (step.violation == nullptr && step.tone != Tone::good) continue;
+          const auto kind = step.violation == nullptr ? std::nullopt : std::optional(step.violation->check);
+          if (seen.insert(kind).second && i >= now) return i + 1;
+        }
         return first;
       });
   list.add({.name = "window.full-screen",
@@ -69,7 +75,14 @@ std::string_view PresentView::action_of(Chord chord) {
 
 void PresentView::follow(Model& model) {
   const bool is_new = run_ == nullptr || run_->recording != model.recording;
-  if (is_new) run_ = std::make_shared<const stage::Walkthrough>(model.recording, stage::Telling::full);
+  if (is_new) {
+    // An edit neither adds nor removes the plot, so that no box moves away from the pointer.
+    std::optional<std::string_view> plot;
+    if (run_ != nullptr && !model.edits.empty() && path_ == model.shown_path)
+      plot = run_->cast.plotted ? run_->recording->trace().name_of(run_->cast.plotted) : "";
+    run_ = std::make_shared<const stage::Walkthrough>(model.recording, stage::Telling::full, plot);
+    path_ = model.shown_path;
+  }
   if (!is_new && model.cursor.at == cursor_) return;
   const TrueTime at = cursor_ = model.cursor.at;
   seconds_on_step_ = step_is_over;
@@ -128,7 +141,9 @@ stage::Caption PresentView::caption(const Model& model) const {
             : scenario.question.empty() ? title_of(model)
                                         : scenario.question};
   const stage::Step& step = run_->steps[before - 1];
-  if (moment_ || before == run_->steps.size()) return {step.text, step.tone};
+  if (before == run_->steps.size() && step.tone == Tone::good && !model.edits.empty())
+    return {step.text + " That holds for this timing only: drag a fault, or press Find a failure."};
+  if (moment_ || before == run_->steps.size() || step.text.ends_with("not narrated.")) return {step.text, step.tone};
   return {fmt::format("Earlier, at {}: {}", stage::length_text(step.end.since_zero()), step.text), step.tone};
 }
 

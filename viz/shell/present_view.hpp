@@ -50,6 +50,7 @@ class PresentView {
   void mark_controls(Ui& ui) const;
 
   std::shared_ptr<const stage::Walkthrough> run_;
+  std::string path_;                   // of its scenario
   std::optional<std::size_t> moment_;  // nothing: the cursor is between two steps
   TrueTime cursor_{};                  // the model's, when that was found
   double seconds_on_step_ = 0;

@@ -79,7 +79,8 @@ class Toolbar {
            play(),
            {"Next \u25B6", "present/next", "present.next", "Right, PageDown", true}});
     if (model_.has_run() && model_.recording->headline)
-      group({{"To the failure", "present/failure", "present.failure", "N"}});
+      group({{"To the failure", "present/failure", "present.failure",
+              "The failure; again for the next kind of violation (N)"}});
     else
       group({{"Find a failure", "present/find", "lab.find-failure",
               "Search for the fewest faults that break this lock"}});

@@ -39,7 +39,7 @@ function show(state, { headline, report = "", findings = [] }) {
   Object.assign(element("details"), { hidden: report === "", open: state === "passed" });
   const own = findings.filter(({ isOwn }) => isOwn);
   const limits = own.length > 0 ? [] : findings;
-  element("findings").replaceChildren(...listOf("Mistakes of this lock", own), ...listOf("Failures in which it broke no obligation", limits));
+  element("findings").replaceChildren(...listOf("Mistakes of this lock", own), ...listOf("Failures that it does not prevent", limits));
   for (const id of ["player", "viewer"]) element(id).hidden = true;
   element("outdated").hidden = editor.getValue() === testedScript;
   markLine(editor, state === "failed" && element("outdated").hidden ? headline + report : "");
@@ -56,7 +56,8 @@ async function test() {
   const answer = await background
     .call("lock_test", [testedScript], { onProgress: showRuns })
     .catch((problem) => ({ result: "error", headline: `The simulator has stopped, which says nothing about your lock: ${problem}` }));
-  show(answer.result === "pass" ? "passed" : "failed", answer);
+  // A lock that keeps its obligations can still lose updates, so that is no reason for green.
+  show(answer.result !== "pass" ? "failed" : answer.findings?.length === 0 ? "passed" : "limited", answer);
   showRuns(answer.runs ?? 0);
   element("feedback").scrollIntoView({ block: "nearest" });
 }

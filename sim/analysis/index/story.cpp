@@ -9,6 +9,7 @@
 #include <tuple>
 #include <utility>
 
+#include "sim/analysis/index/key_deadline.hpp"
 #include "sim/analysis/index/wording.hpp"
 #include "sim/services/list/words.hpp"
 
@@ -328,7 +329,7 @@ class Teller {
   TrueTime expiry_of(ProcessId node, const OpenKey& key) const {
     if (key.deadline == no_deadline) return TrueTime::max();
     // Redis compares whole milliseconds, and in the very millisecond of its deadline a key still exists.
-    return story_.clocks.first_at(node, ClockKind::wall, Duration(key.deadline) + 1ms, key.timed_at);
+    return KeyDeadline{node, Duration(key.deadline) + 1ms, key.timed_at}.in_true_time(story_.clocks, ttl_clock_);
   }
 
   void take_key_set(const Fact& fact, std::size_t index) {
@@ -546,6 +547,7 @@ class Teller {
   const History& history_;
   Story& story_;
   const WallNames wall_;
+  const ClockKind ttl_clock_ = ttl_clock_of(trace_);
   std::map<std::pair<ProcessId, ClockKind>, ClockSegment> last_segment_;
   std::map<std::pair<ProcessId, ClockKind>, std::int64_t> told_rate_;
   std::map<std::pair<ProcessId, Condition::Trouble>, std::size_t> open_conditions_;

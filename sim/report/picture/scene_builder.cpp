@@ -5,6 +5,7 @@
 #include <map>
 #include <utility>
 
+#include "sim/analysis/index/key_deadline.hpp"
 #include "sim/analysis/index/wording.hpp"
 #include "sim/services/list/words.hpp"
 #include "sim/trace/store_operations.hpp"
@@ -312,7 +313,8 @@ void SceneBuilder::add_timer(std::size_t index) {
   if (key == story_.keys.rend()) return;
   timer.item.ref = narrow(static_cast<std::size_t>(&*key - story_.keys.data()));
   if (fact.value == no_deadline) return;
-  const TrueTime until = story_.clocks.first_at(fact.process, ClockKind::wall, Duration(fact.value) + 1ms, fact.at);
+  const TrueTime until =
+      KeyDeadline{fact.process, Duration(fact.value) + 1ms, fact.at}.in_true_time(story_.clocks, ttl_clock_);
   timer.item.end = until == TrueTime::max() ? scene_.end : until.ns();
   open_timers_.push_back({(std::uint64_t{fact.process.value} << 32) | fact.resource.value, timers_.size()});
   timers_.push_back(timer);

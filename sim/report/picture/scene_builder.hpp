@@ -7,6 +7,7 @@
 #include <vector>
 
 #include "sim/report/picture/scene.hpp"
+#include "sim/services/list/words.hpp"
 
 namespace lockstep::picture {
 
@@ -59,6 +60,7 @@ class SceneBuilder {
 
   const Trace& trace_;
   const exports::Story& story_;
+  const ClockKind ttl_clock_ = ttl_clock_of(trace_);
   const std::span<const Violation> violations_;
   const Scenario& scenario_;
   Scene& scene_;

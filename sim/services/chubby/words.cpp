@@ -34,6 +34,6 @@ constexpr FactWords facts[] = {
 
 }  // namespace
 
-constexpr ServiceWords words{.operations = operations, .facts = facts, .errors = errors, .node = "Chubby", .monitor = ""};
+constexpr ServiceWords words{.operations = operations, .facts = facts, .errors = errors, .node = "Chubby", .monitor = "", .ttl_clock = ClockKind::monotonic};
 
 }  // namespace lockstep::chubby

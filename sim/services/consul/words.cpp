@@ -39,6 +39,6 @@ constexpr FactWords facts[] = {
 
 }  // namespace
 
-constexpr ServiceWords words{.operations = operations, .facts = facts, .errors = errors, .node = "Consul", .monitor = ""};
+constexpr ServiceWords words{.operations = operations, .facts = facts, .errors = errors, .node = "Consul", .monitor = "", .ttl_clock = ClockKind::monotonic};
 
 }  // namespace lockstep::consul

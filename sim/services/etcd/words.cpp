@@ -27,6 +27,6 @@ constexpr OperationWords operations[] = {
 
 }  // namespace
 
-constexpr ServiceWords words{.operations = operations, .node = "etcd"};
+constexpr ServiceWords words{.operations = operations, .node = "etcd", .ttl_clock = ClockKind::monotonic};
 
 }  // namespace lockstep::etcd

@@ -72,6 +72,16 @@ const OperationWords& words_of(Operation operation) {
   return *row;
 }
 
+ClockKind ttl_clock_of(const Trace& trace) {
+  for (const Fact& fact : trace.facts()) {
+    if (fact.kind != FactKind::message_sent) continue;
+    for (const LockService* service : lock_services())
+      for (const OperationWords& row : service->words->operations)
+        if (row.operation == fact.operation) return service->words->ttl_clock;
+  }
+  return ClockKind::wall;
+}
+
 const FactWords& words_of(FactKind kind) {
   static constexpr FactWords general;
   const FactWords* row = rows().facts[static_cast<std::size_t>(kind)];

@@ -23,6 +23,9 @@ bool is_message(Operation operation);
 /// Whether it does so all the time: pictures leave it out.
 bool is_routine(Operation operation);
 
+/// Of the service that the trace's clients ask: ServiceWords::ttl_clock.
+ClockKind ttl_clock_of(const Trace& trace);
+
 /// All that a simulation has, in the order of their numbers.
 std::vector<Operation> all_operations();
 std::vector<FactKind> all_fact_kinds();

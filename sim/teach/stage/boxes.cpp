@@ -132,7 +132,7 @@ void BoxPainter::paint_clock(Point at, const BoxState& state, bool is_pointed_at
   sheet.disc(at, radius, ground);
   sheet.ring(at, radius, is_pointed_at ? look.accent : state.has_wrong_clock ? ground : ink, 0.08F * em);
   const float seconds = std::chrono::duration<float>(state.skew).count(),
-              angle = 2.6F * seconds / (std::fabs(seconds) + 5);
+              angle = 1.2F * seconds / (std::fabs(seconds) + 5);
   sheet.line(at, {at.x + 0.75F * radius * std::sin(angle), at.y - 0.75F * radius * std::cos(angle)}, ink, 0.09F * em);
   sheet.line(at, {at.x - 0.5F * radius, at.y}, ink, 0.09F * em);
 }

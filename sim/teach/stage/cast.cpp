@@ -40,10 +40,17 @@ Resource plotted_register(const picture::Recording& recording) {
   return most != writes.end() && most->second >= plotted_writes_min ? most->first : Resource();
 }
 
+Resource resource_named(const Trace& trace, std::string_view name) {
+  for (std::uint32_t id = 1; id <= trace.resource_count(); ++id)
+    if (trace.name_of(Resource(id)) == name) return Resource(id);
+  return {};
+}
+
 }  // namespace
 
-Cast::Cast(const picture::Recording& recording)
-    : plotted(plotted_register(recording)), box_of_(recording.trace().processes().size() + 1, no_box) {
+Cast::Cast(const picture::Recording& recording, std::optional<std::string_view> plot)
+    : plotted(plot ? resource_named(recording.trace(), *plot) : plotted_register(recording)),
+      box_of_(recording.trace().processes().size() + 1, no_box) {
   const Trace& trace = recording.trace();
   std::set<std::pair<ProcessId, ProcessId>> talking;
   std::vector<char> is_addressed(box_of_.size(), 0);

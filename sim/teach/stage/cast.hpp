@@ -1,6 +1,7 @@
 // Who has a box on the stage. It is the same throughout a run, so nothing moves from step to step.
 #pragma once
 
+#include <optional>
 #include <set>
 #include <utility>
 #include <vector>
@@ -22,7 +23,8 @@ inline constexpr std::size_t no_box = SIZE_MAX;
 
 struct Cast {
   /// Among many clients, those of the failure and of the faults have boxes of their own.
-  explicit Cast(const picture::Recording& recording);
+  /// `plot`: the name of the register to plot, or an empty one; without it, the run decides.
+  explicit Cast(const picture::Recording& recording, std::optional<std::string_view> plot = {});
 
   std::vector<Box> boxes;
   std::set<std::pair<std::size_t, std::size_t>> links;  ///< boxes that exchange messages, the lower index first

@@ -7,6 +7,7 @@
 #include <map>
 
 #include "algorithms/user/user_locks.hpp"
+#include "sim/analysis/index/key_deadline.hpp"
 #include "sim/analysis/index/wording.hpp"
 #include "sim/check/words.hpp"
 #include "sim/services/list/words.hpp"
@@ -155,7 +156,8 @@ class EventTeller {
   std::optional<TrueTime> deadline_of(ProcessId server, Resource lock) const {
     const auto found = deadlines_.find({server, lock});
     if (found == deadlines_.end() || found->second.value == no_deadline) return std::nullopt;
-    return told_.story.clocks.first_at(server, ClockKind::wall, Duration(found->second.value), found->second.at);
+    return KeyDeadline{server, Duration(found->second.value), found->second.at}.in_true_time(told_.story.clocks,
+                                                                                             ttl_clock_);
   }
 
   void follow_deadlines(std::size_t i) {
@@ -353,6 +355,7 @@ class EventTeller {
   const picture::Recording& recording_;
   const Scope& scope_;
   const picture::Told told_;
+  const ClockKind ttl_clock_ = ttl_clock_of(told_.trace);
   std::vector<Step>& steps_;
   std::map<std::pair<ProcessId, Resource>, Fact> deadlines_;  // the facts that set them last
   bool is_raft_ = false;                                      // its replication is part of a request's step

@@ -16,6 +16,12 @@ std::optional<Timer> timer_of(const ProcessState& state, const Fact& fact, Clock
   return Timer{clock, Duration(fact.value), Duration(fact.value) - state.read_clock(clock, fact.at)};
 }
 
+std::optional<Timer> ttl_of(const ProcessState& state, const Fact& fact, ClockKind clock) {
+  const std::optional<Timer> on_wall_clock = timer_of(state, fact, ClockKind::wall, no_deadline);
+  if (!on_wall_clock) return std::nullopt;
+  return Timer{clock, state.read_clock(clock, fact.at) + on_wall_clock->length, on_wall_clock->length};
+}
+
 void apply_to_claims(const Fact& fact, ProcessState& state) {
   using Claim = ProcessState::Claim;
   auto claim = std::find_if(state.claims.begin(), state.claims.end(),
@@ -78,7 +84,10 @@ bool is_failure(const Fact& fact) {
 }  // namespace
 
 ProcessLog::ProcessLog(const picture::Recording& recording)
-    : recording_(recording), facts_(recording.trace().processes().size() + 1), checkpoints_(facts_.size()) {
+    : recording_(recording),
+      ttl_clock_(ttl_clock_of(recording.trace())),
+      facts_(recording.trace().processes().size() + 1),
+      checkpoints_(facts_.size()) {
   std::vector<ProcessState> states(facts_.size());
   for (std::size_t i = 0; i < recording.fact_count(); ++i) {
     const Fact& fact = recording.fact(i);
@@ -110,7 +119,7 @@ void ProcessLog::apply_to_keys(std::size_t index, ProcessState& state) const {
   for (ProcessState::Key& key : state.keys) {
     if (!is_meant(key)) continue;
     if (fact.kind == FactKind::key_retimed) {
-      key.ttl = timer_of(state, fact, ClockKind::wall, no_deadline);
+      key.ttl = ttl_of(state, fact, ttl_clock_);
       return;
     }
     if (state.ended_keys.size() == ended_keys_max) state.ended_keys.erase(state.ended_keys.begin());
@@ -121,8 +130,8 @@ void ProcessLog::apply_to_keys(std::size_t index, ProcessState& state) const {
   const std::vector<exports::KeyLease>& all = recording_.story.keys;
   const auto key = std::partition_point(all.begin(), all.end(), [index](const auto& one) { return one.fact < index; });
   if (key != all.end() && key->fact == index)
-    state.keys.push_back({static_cast<std::uint32_t>(key - all.begin()), fact.resource,
-                          timer_of(state, fact, ClockKind::wall, no_deadline)});
+    state.keys.push_back(
+        {static_cast<std::uint32_t>(key - all.begin()), fact.resource, ttl_of(state, fact, ttl_clock_)});
 }
 
 void ProcessLog::apply(std::size_t index, ProcessState& state) const {
@@ -131,7 +140,8 @@ void ProcessLog::apply(std::size_t index, ProcessState& state) const {
     state.failure = index;
     return;
   }
-  if (fact.kind == FactKind::key_set || fact.kind == FactKind::crashed) state.failure.reset();
+  if (fact.kind == FactKind::key_set || fact.kind == FactKind::granted || fact.kind == FactKind::crashed)
+    state.failure.reset();
   switch (fact.kind) {
     case FactKind::message_sent:
       if (const Fact& failure = recording_.fact(*state.failure);

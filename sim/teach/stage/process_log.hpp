@@ -51,8 +51,8 @@ struct ProcessState {
   std::uint64_t highest_token = 0;
   ProcessId rejected{};  ///< whose write was the last, if it was rejected
   std::optional<std::int64_t> read;
-  /// Of a client: its last request that failed, until that server answers another. Of a server: the last request that
-  /// it refused for a reason of its own, until it grants a lock.
+  /// Of a client: its last request that failed, until that server answers another or it is granted a lock. Of a server:
+  /// the last request that it refused for a reason of its own, until it grants a lock.
   std::optional<std::size_t> failure;
   std::int64_t job = 0;
   bool runs_job = false;
@@ -74,6 +74,7 @@ class ProcessLog {
   void apply_to_keys(std::size_t index, ProcessState& state) const;
 
   const picture::Recording& recording_;
+  ClockKind ttl_clock_;
   std::vector<std::vector<std::uint32_t>> facts_;       // by process: those that change its state
   std::vector<std::vector<ProcessState>> checkpoints_;  // by process: after every so many of these
   bool has_several_locks_ = false;

@@ -99,7 +99,9 @@ class ScrubberPainter {
   void paint_holder(const Area& bar, std::size_t row) {
     sheet_.fill(bar, look_.client(row));
     if (bar.height() < 0.6F * unit_ || in_.cast.boxes[in_.cast.box_of(holders_[row])].is_group()) return;
-    const std::string label = fmt::format("{} in the critical section", in_.recording.trace().name_of(holders_[row]));
+    const std::string label =
+        fmt::format("{} {}", in_.recording.trace().name_of(holders_[row]),
+                    in_.recording.story.locks.size() > 1 ? "holds a lock" : "in the critical section");
     const float wide = width_of(label, Face::strong, bar.height()), left = bar.left + 0.3F * unit_;
     if (left + wide < bar.right)
       write(sheet_, {left, bar.top, left + wide, bar.bottom}, {label}, Face::strong,

@@ -97,7 +97,8 @@ class Snapshots::Writer {
     }
     add_clock(out, state);
     add_conditions(out, process, state);
-    if (state.failure) add_failure(out, recording_.fact(*state.failure), !state.claims.empty());
+    if (state.failure && state.halt == Halt::none)
+      add_failure(out, recording_.fact(*state.failure), !state.claims.empty());
     return out;
   }
 
@@ -220,7 +221,7 @@ class Snapshots::Writer {
                             : is_evicted                  ? "evicted"
                                                           : "lost";
     Wordings text = {fmt::format("{}'s {} {}", name(owner), recording_.scene.record_name, how),
-                     fmt::format("old {} {}", recording_.scene.record_name, how), how};
+                     fmt::format("old {} {}", recording_.scene.record_name, how), "old: " + how};
     if (is_by_owner && is_ended_by_earlier_request(key)) {
       text.insert(text.begin(), {fmt::format("{} by {}'s late release", how, name(owner)), how + " by a late release"});
     } else if (is_client(key.ended_by) && key.end != End::expired) {
@@ -387,6 +388,34 @@ class Snapshots::Writer {
     return std::string(is_shared ? "too many holders" : title_of(violation.check));
   }
 
+  /// How many later versions a write has replaced than the one that its client had read.
+  std::int64_t updates_lost_by(const Fact& write) const {
+    const auto read =
+        std::find_if(story_.accesses.rbegin(), story_.accesses.rend(), [&](const exports::StoreAccess& one) {
+          return one.at < write.at && !one.is_write && one.client == write.peer && one.resource == write.resource;
+        });
+    return read == story_.accesses.rend() ? 1 : write.extra - read->version - 1;
+  }
+
+  /// `all`: the violations that last. Each is about two of the holders.
+  void mark_holders(const Violation& overlap, const std::vector<const Violation*>& all) {
+    std::set<ProcessId> inside;
+    for (const Violation* const one : all)
+      if (one->check == overlap.check && one->resource == overlap.resource)
+        inside.insert(one->clients.begin(), one->clients.end());
+    const std::string_view record = recording_.scene.record_name;
+    for (const ProcessId client : overlap.clients) {
+      mark(client,
+           {inside.size() > 2 && !is_semaphore(recording_, overlap.resource) ? fmt::format("{} holders", inside.size())
+                                                                             : title_for(overlap)});
+      if (const std::size_t box = cast_.box_of(client);
+          !cast_.boxes[box].is_group() && entered_on_anothers_key(client, overlap.resource))
+        add_once(
+            out_.boxes[box],
+            {{fmt::format("entered with no {} of its own", record), fmt::format("has no {}", record)}, Tone::turn});
+    }
+  }
+
   void add_violations() {
     const std::vector<Violation>& all = recording_.run.violations;
     std::map<Check, std::pair<std::size_t, const Violation*>> seen;  // how many, and the last
@@ -412,24 +441,21 @@ class Snapshots::Writer {
       Wordings text = {fmt::format("{} by {}", title, name(last.clients.front())), title};
       if (check == Check::lost_update && last.clients.size() > 1)
         text.front() = fmt::format("{}'s update lost", name(last.clients[1]));
+      if (const std::int64_t lost = check == Check::lost_update ? updates_lost_by(write) : 0; lost > 1)
+        text.front() = fmt::format("{} updates lost", lost);
       if (check == Check::oversold) text = {"below zero: oversold", "oversold"};
       mark(write.process, std::move(text));
     }
     for (const Violation* const one : lasting) {
       if (!seen.contains(one->check) || is_about_data(one->check)) continue;
-      if (one->check == Check::foreign_release) {
+      if (one->check == Check::mutual_exclusion) {
+        mark_holders(*one, lasting);
+      } else if (one->check == Check::foreign_release) {
         const char* const verb = recording_.fact(one->fact).kind == FactKind::key_deleted ? "released" : "renewed";
         mark(one->clients.front(), {fmt::format("{} {}'s lock", verb, name(one->clients.back())), title_for(*one)});
-        continue;
-      }
-      for (const ProcessId client : one->clients) {
-        if (one->check != Check::starvation || client == one->clients.front()) mark(client, {title_for(*one)});
-        if (one->check == Check::mutual_exclusion && !cast_.boxes[cast_.box_of(client)].is_group() &&
-            entered_on_anothers_key(client, one->resource))
-          add_once(out_.boxes[cast_.box_of(client)],
-                   {{fmt::format("entered with no {} of its own", recording_.scene.record_name),
-                     fmt::format("has no {}", recording_.scene.record_name)},
-                    Tone::turn});
+      } else {
+        for (const ProcessId client : one->clients)
+          if (one->check != Check::starvation || client == one->clients.front()) mark(client, {title_for(*one)});
       }
     }
   }

@@ -115,14 +115,15 @@ std::vector<Step> steps_of(const picture::Recording& recording, const Cast& cast
     if (const std::ptrdiff_t skipped = before - gap - std::ptrdiff_t{requests_max * 2 / 5}; skipped > 0) {
       scope.gap = {gap[0]->life.begin, gap[skipped]->life.begin};
       remarks.push_back(
-          remark_at(recording, scope.gap.end - Duration(1), fmt::format("{} requests are skipped.", skipped)));
+          remark_at(recording, scope.gap.end - Duration(1), fmt::format("{} requests are not narrated.", skipped)));
       requests.erase(gap, gap + skipped);
     }
   }
   if (requests.size() > requests_max) {
     scope.end = requests[requests_max]->life.begin;
-    remarks.push_back(remark_at(recording, scope.end,
-                                fmt::format("The last {} requests are skipped.", requests.size() - requests_max)));
+    remarks.push_back(
+        remark_at(recording, scope.end,
+                  fmt::format("The remaining {} requests are not narrated.", requests.size() - requests_max)));
     requests.resize(requests_max);
   }
 

@@ -75,9 +75,9 @@ Moment Transition::moment_at(double progress) const {
   return now;
 }
 
-Walkthrough::Walkthrough(picture::RecordingPtr of, Telling telling)
+Walkthrough::Walkthrough(picture::RecordingPtr of, Telling telling, std::optional<std::string_view> plot)
     : recording(std::move(of)),
-      cast(*recording),
+      cast(*recording, plot),
       snapshots(*recording, cast),
       steps(steps_of(*recording, cast, telling)),
       moments(moments_of(*recording, steps)) {}

@@ -25,7 +25,8 @@ struct Transition {
 };
 
 struct Walkthrough {
-  Walkthrough(picture::RecordingPtr of, Telling telling);
+  /// `plot`: see Cast.
+  Walkthrough(picture::RecordingPtr of, Telling telling, std::optional<std::string_view> plot = {});
   Walkthrough(const Walkthrough&) = delete;
   Walkthrough& operator=(const Walkthrough&) = delete;
 

@@ -123,7 +123,7 @@ TEST_CASE("a long run has steps around its failure, and counts the requests that
   const Walkthrough run(run_of(story_named("redlock-py-one-dead-server", catalogue).value()), Telling::full);
   CHECK(run.steps[run.decisive_moment() - 1].violation->check == Check::stuck_lock);
   CHECK(std::any_of(run.steps.begin(), run.steps.end(),
-                    [](const Step& step) { return step.text.ends_with("requests are skipped."); }));
+                    [](const Step& step) { return step.text.ends_with("requests are not narrated."); }));
   CHECK(run.steps.back().text == run.recording->conclusion);
 }
 
