@@ -5,6 +5,7 @@
 #include "sim/report/progress.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/format/write.hpp"
+#include "sim/scenario/link/untrusted.hpp"
 #include "sim/search/explore/report.hpp"
 #include "viz/web/browser.hpp"
 

@@ -42,7 +42,7 @@ test("Test a lock names the line of a mistake and shows its run", async () => {
   const run = async (script) => {
     await page.locator(".CodeMirror").evaluate((it, text) => it.CodeMirror.setValue(text), script);
     await page.getByRole("button", { name: "Test", exact: true }).click();
-    await page.locator("#feedback:is(.passed, .failed)").waitFor();
+    await page.locator("#feedback:is(.passed, .limited, .failed)").waitFor();
     return page.locator("#verdict").innerText();
   };
   assert.match(await run("function acquire("), /^lock\.lua:\d: <name>/);
