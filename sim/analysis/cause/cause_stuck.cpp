@@ -62,7 +62,9 @@ class StuckCause {
       unheld.begin = std::max(unheld.begin, hold->believed_until);
     const Duration part = within(unheld);
     const TrueTime late = std::max(unheld.begin, span_.begin) + part * 3 / 4;
-    return part * 20 < span_.length() || run_.is_down(key.node, late) ? 0s : part;
+    const bool is_running = !run_.is_down(key.node, late) &&
+                            run_.condition(key.node, Condition::Trouble::suspended, {late, late}) == nullptr;
+    return part * 20 < span_.length() || !is_running ? 0s : part;
   }
 
   /// A key blocks nobody unless a waiter's request gets through to the service that has it.
