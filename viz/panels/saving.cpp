@@ -69,6 +69,8 @@ static std::optional<ViewFile> view_of(Model& model, const LabDesk& lab) {
   if (model.ghost) {
     Json before = to_json(model.ghost->scenario);
     before["seed"] = model.ghost->run.seed;
+    // An edited run has dropped its text, and is called by its name.
+    if (before.value("title", "") == model.ghost->scenario.name) before.erase("title");
     for (const char* key : {"title", "question", "lesson"})
       if (!before.contains(key) && lab.branches().root().contains(key)) before[key] = lab.branches().root()[key];
     view.before = view_patch(original, before);
