@@ -156,7 +156,8 @@ void BoxPainter::paint_plot(const Area& area, const picture::Recording& recordin
   }
   sheet.fill(area, look.panel, 0.5F * em);
   const Area graph{area.left + 1.9F * em, area.top + 1.9F * em, area.right - 0.4F * em, area.bottom - 1.3F * em};
-  const TrueTime end = writes.empty() ? TrueTime() : writes.back()->at;
+  const TrueTime end =
+      std::max(TrueTime(Duration(recording.scene.last_act)), writes.empty() ? TrueTime() : writes.back()->at);
   const auto y_of = [&](std::int64_t of) {
     return graph.bottom - graph.height() * static_cast<float>((static_cast<double>(of) - static_cast<double>(low)) /
                                                               (static_cast<double>(high) - static_cast<double>(low)));

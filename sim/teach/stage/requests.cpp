@@ -113,6 +113,25 @@ class RequestTeller {
     return Effect{has_ttl ? "creates the key with a TTL of " + ttl_of(fact) : "creates the key", "OK"};
   }
 
+  /// Whether the client has sent another request about the same lock before this change of its key.
+  bool has_later_request(const Exchange& exchange, const Fact& change) const {
+    const Exchange* const end = story_.exchanges.data() + story_.exchanges.size();
+    for (const Exchange* next = &exchange + 1; next != end && next->life.begin < change.at; ++next)
+      if (next->client == exchange.client && next->life.begin > exchange.life.begin &&
+          story_.trips[next->trip].resource == change.resource)
+        return true;
+    return false;
+  }
+
+  /// The server to which a follower passes on the request that it takes up at this instant, if any.
+  ProcessId forwarded_to(ProcessId server, TrueTime at) const {
+    for (std::size_t i = first_fact_at(at); i < facts_.size() && facts_[i].at == at; ++i)
+      if (const Fact& fact = facts_[i]; fact.kind == FactKind::message_sent && fact.process == server && fact.peer &&
+                                        told_.trace.role_of(fact.peer) == Role::node)
+        return fact.peer;
+    return {};
+  }
+
   Effect effect_of(const Exchange& exchange) const {
     const Trip& request = story_.trips[exchange.trip];
     const Trip* const reply = exchange.reply ? &story_.trips[*exchange.reply] : nullptr;
@@ -123,15 +142,17 @@ class RequestTeller {
     // With Raft it is not executed on arrival, and by the leader, whichever server was asked.
     const TrueTime begin = exchange.executed.value_or(std::max(request.sent, facts_[last].at - 500ms));
     const bool is_named = !command_of(request).empty();
+    const ProcessId leader = forwarded_to(exchange.server, begin);
     for (std::size_t i = first_fact_at(begin); i <= last; ++i) {
-      if (exchange.executed && facts_[i].process != exchange.server) continue;
+      if (exchange.executed && facts_[i].process != exchange.server && facts_[i].process != leader) continue;
       if (facts_[i].kind == FactKind::key_set && change && change->reply == "deleted" &&
           told_.is_lock(facts_[i].resource) && facts_[i].peer && facts_[i].peer != exchange.client &&
           told_.trace.role_of(facts_[i].peer) == Role::client)
         change->text += fmt::format(", so that {} is first in the queue", told_.name(facts_[i].peer));
       // A watch or a ping is answered while other requests change the key.
       if (facts_[i].peer != exchange.client ||
-          (!is_named && (facts_[i].kind == FactKind::key_set || facts_[i].at - request.sent > 200ms)))
+          (!is_named && (facts_[i].kind == FactKind::key_set || facts_[i].at - request.sent > 200ms ||
+                         has_later_request(exchange, facts_[i]))))
         continue;
       if (const std::optional<Effect> next = change_in(facts_[i], exchange.client); next && change)
         change->text += " and " + next->text;

@@ -397,14 +397,10 @@ class Snapshots::Writer {
     return read == story_.accesses.rend() ? 1 : write.extra - read->version - 1;
   }
 
-  /// `all`: the violations that last. Each is about two of the holders.
-  void mark_holders(const Violation& overlap, const std::vector<const Violation*>& all) {
-    std::set<ProcessId> inside;
-    for (const Violation* const one : all)
-      if (one->check == overlap.check && one->resource == overlap.resource)
-        inside.insert(one->clients.begin(), one->clients.end());
+  /// `overlap`: any of the violations between two of the holders `inside`.
+  void mark_holders(const Violation& overlap, const std::set<ProcessId>& inside) {
     const std::string_view record = recording_.scene.record_name;
-    for (const ProcessId client : overlap.clients) {
+    for (const ProcessId client : inside) {
       mark(client,
            {inside.size() > 2 && !is_semaphore(recording_, overlap.resource) ? fmt::format("{} holders", inside.size())
                                                                              : title_for(overlap)});
@@ -424,7 +420,9 @@ class Snapshots::Writer {
       const Violation& one = all[i];
       const auto [onset, fact] = of_.onsets_[i];
       if (onset > moment_.at || fact > moment_.fact_of(recording_.fact(fact).process)) continue;
-      seen[one.check] = {seen[one.check].first + 1, &one};
+      auto& [count, last] = seen[one.check];
+      ++count;
+      last = &one;
       if (moment_.at < one.at + one.lasted || moment_.at <= onset + 10ms * (one.lasted == Duration(0) ? 1 : 0) ||
           (one.lasted > Duration(0) && one.at + one.lasted >= story_.end))
         lasting.push_back(&one);
@@ -446,10 +444,13 @@ class Snapshots::Writer {
       if (check == Check::oversold) text = {"below zero: oversold", "oversold"};
       mark(write.process, std::move(text));
     }
+    std::map<Resource, std::pair<const Violation*, std::set<ProcessId>>> holders;
     for (const Violation* const one : lasting) {
       if (!seen.contains(one->check) || is_about_data(one->check)) continue;
       if (one->check == Check::mutual_exclusion) {
-        mark_holders(*one, lasting);
+        auto& [overlap, inside] = holders[one->resource];
+        overlap = one;
+        inside.insert(one->clients.begin(), one->clients.end());
       } else if (one->check == Check::foreign_release) {
         const char* const verb = recording_.fact(one->fact).kind == FactKind::key_deleted ? "released" : "renewed";
         mark(one->clients.front(), {fmt::format("{} {}'s lock", verb, name(one->clients.back())), title_for(*one)});
@@ -458,6 +459,7 @@ class Snapshots::Writer {
           if (one->check != Check::starvation || client == one->clients.front()) mark(client, {title_for(*one)});
       }
     }
+    for (const auto& [lock, found] : holders) mark_holders(*found.first, found.second);
   }
 
   /// The opening slide comes before the faults of time zero.

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <map>
 
+#include "sim/analysis/near_misses.hpp"
 #include "sim/check/words.hpp"
 #include "sim/teach/stage/events.hpp"
 #include "sim/teach/stage/requests.hpp"
@@ -97,6 +98,37 @@ void name_records(std::string& text, std::string_view record) {
       text.replace(at + words.size() - 3, 3, record);
 }
 
+/// A server may answer the waiters before the client whose release has freed the lock. The release is told first.
+void put_releases_before_grants(const picture::Recording& recording, std::vector<Step>& steps) {
+  const auto is_deletion = [](const Message& message) { return message.label == "deleted"; };
+  for (auto release = steps.begin(); release != steps.end(); ++release) {
+    if (std::none_of(release->messages.begin(), release->messages.end(), is_deletion)) continue;
+    const auto has_waited = [&](const Step& step) {
+      return !step.messages.empty() && step.client != release->client && step.begin < release->begin &&
+             recording.fact(step.fact).at == recording.fact(release->fact).at;
+    };
+    auto first = release;
+    while (first != steps.begin() && has_waited(first[-1])) --first;
+    std::rotate(first, release, release + 1);
+  }
+}
+
+/// The verdict, with what limits a pass.
+Step last_step(const picture::Recording& recording, TrueTime at) {
+  const analysis::Verdict& verdict = recording.verdict;
+  Step step{.text = recording.conclusion, .begin = at, .end = at, .fact = recording.fact_at(at)};
+  step.tone = !verdict.passed() ? Tone::danger : verdict.is_clean() ? Tone::good : Tone::plain;
+  if (!verdict.passed()) return step;
+  if (const std::vector<std::string> luck = near_misses(recording.run); !luck.empty()) {
+    step.text += " Warning: " + luck.front();
+    step.tone = Tone::plain;
+  }
+  for (const analysis::CheckVerdict& one : verdict.checks)
+    if (!verdict.is_clean() && one.check == Check::stuck_lock && one.status == analysis::CheckStatus::not_exercised)
+      step.text += " Availability was not tested: " + one.reason + '.';
+  return step;
+}
+
 Step remark_at(const picture::Recording& recording, TrueTime at, std::string text) {
   return {.text = std::move(text), .begin = at, .end = at, .fact = recording.fact_at(at)};
 }
@@ -136,7 +168,10 @@ std::vector<Step> steps_of(const picture::Recording& recording, const Cast& cast
     return std::pair(step.fact, telling == Telling::full && !step.client ? step.begin : TrueTime());
   };
   std::stable_sort(steps.begin(), steps.end(), [&](const Step& a, const Step& b) { return place_of(a) < place_of(b); });
-  if (telling == Telling::full) steps = with_expiries_joined(recording.trace(), std::move(steps));
+  if (telling == Telling::full) {
+    put_releases_before_grants(recording, steps);
+    steps = with_expiries_joined(recording.trace(), std::move(steps));
+  }
   steps = without_repeats(std::move(steps), telling);
   if (telling == Telling::scripted && steps.size() > scripted_steps_max) {
     steps.resize(scripted_steps_max);
@@ -150,11 +185,7 @@ std::vector<Step> steps_of(const picture::Recording& recording, const Cast& cast
   }
   if (telling == Telling::scripted) return steps;
   for (Step& step : steps) name_records(step.text, recording.scene.record_name);
-  steps.push_back(
-      remark_at(recording, std::max(now, TrueTime(Duration(recording.scene.last_act))), recording.conclusion));
-  steps.back().tone = !recording.verdict.passed()    ? Tone::danger
-                      : recording.verdict.is_clean() ? Tone::good
-                                                     : Tone::plain;
+  steps.push_back(last_step(recording, std::max(now, TrueTime(Duration(recording.scene.last_act)))));
   return steps;
 }
 

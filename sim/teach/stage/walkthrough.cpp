@@ -64,7 +64,9 @@ Moment Transition::moment_at(double progress) const {
   Moment now = from;
   now.at = hop < 0 ? between(from.at, step->begin, progress * seconds() / seconds_of_waiting)
                    : between(step->begin, to.at, hop / std::max(hops_of(step), 1.0));
-  const TrueTime known = std::min(now.at, step->begin);
+  // A server that answers a waiter has seen all that happened during the wait.
+  const bool is_answered = hop >= 1 && hops_of(step) <= 2;
+  const TrueTime known = is_answered ? run->recording->fact(step->fact).at : std::min(now.at, step->begin);
   if (known > from.at) now.fact = std::clamp(run->recording->fact_at(known - Duration(1)), from.fact, to.fact);
   // A process changes when the last message to it has arrived.
   std::map<ProcessId, double> arrivals;

@@ -4,6 +4,7 @@
 #include <catch2/matchers/catch_matchers_string.hpp>
 #include <cmath>
 
+#include "sim/analysis/near_misses.hpp"
 #include "sim/scenario/format/catalogue.hpp"
 #include "sim/scenario/format/reader.hpp"
 
@@ -117,6 +118,35 @@ TEST_CASE("the picture of a failure shows its cause") {
       {"flash-sale-blind-del", {"stock = -1", "397 other clients"}}};
   for (const auto& [name, parts] : cases)
     for (const std::string& part : parts) CHECK_THAT(failure_of(name), ContainsSubstring(part));
+}
+
+TEST_CASE("a release is told before the grant to a waiter") {
+  std::size_t handovers = 0;
+  for (const std::string name : {"advisory-calm", "consul-calm"}) {
+    INFO(name);
+    const Walkthrough run(run_of(story_named(name, catalogue).value()), Telling::full);
+    int holders = 0;
+    for (const Step& step : run.steps) {
+      INFO(step.text);
+      if (step.text.find(" deletes the ") != std::string::npos) --holders, ++handovers;
+      if (step.text.find("enters the critical section") != std::string::npos) CHECK(++holders == 1);
+    }
+  }
+  CHECK(handovers >= 4);
+}
+
+TEST_CASE("a pass that may be luck ends with its warning") {
+  std::size_t warned = 0;
+  for (const std::string& file : scenarios_below(catalogue).files) {
+    const picture::RecordingPtr recording = run_of(file);
+    const std::vector<std::string> warnings = near_misses(recording->run);
+    if (!recording->verdict.passed() || warnings.empty()) continue;
+    const Walkthrough run(recording, Telling::full);
+    CHECK_THAT(run.steps.back().text, ContainsSubstring(warnings.front()));
+    CHECK(run.steps.back().tone != picture::Tone::good);
+    if (++warned == 3) break;
+  }
+  CHECK(warned > 0);
 }
 
 TEST_CASE("a long run has steps around its failure, and counts the requests that it skips") {
