@@ -25,7 +25,6 @@ struct Plotter : Viewer {
     REQUIRE(click(control));
     settle();
   }
-  const Control* find(const std::string& control) { return app().marks().find(control); }
   /// Each with its value as the label, and as the detail what hovering over it says.
   std::vector<Offer> points() { return app().actions().find("lab.plot-point")->offers(model()); }
   std::string words_at(const std::string& value) {
