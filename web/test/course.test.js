@@ -122,7 +122,7 @@ test("a lesson survives a reload and a visit to the full viewer, and a screen re
   await page.getByText(sentence).waitFor();
   await page.getByRole("img", { name: /Redis: Alice's key, no TTL\. Alice: critical section/ }).waitFor();
   await page.getByRole("link", { name: "Full viewer" }).click();
-  await page.getByRole("application", { name: /The holder crashes\. Orphaned/ }).waitFor();
+  await page.getByRole("application", { name: /The holder crashes\. Lock unavailable \(orphaned\)/ }).waitFor();
   await page.waitForURL(/viewer\.html#v1\./);
   await page.goBack();
   await page.getByText(sentence).waitFor();

@@ -48,7 +48,7 @@ test("Test a lock names the line of a mistake and shows its run", async () => {
   assert.match(await run("function acquire("), /^lock\.lua:\d: <name>/);
   const blindRelease = `function acquire(name)
   local lease = { token = random_token(), valid_until = now() + ttl }
-  if redis.call("SET", name, lease.token, "NX", "PX", ttl) then return lease end
+  if redis.call("SET", name, lease.token, "NX", "PX", ttl) and now() < lease.valid_until then return lease end
   return false
 end
 function release(lease) return redis.call("DEL", lease.name) end`;
