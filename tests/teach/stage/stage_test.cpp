@@ -135,6 +135,21 @@ TEST_CASE("a release is told before the grant to a waiter") {
   CHECK(handovers >= 4);
 }
 
+TEST_CASE("while a waiter is granted the lock, the previous holder is not shown in its critical section") {
+  const Walkthrough run(run_of(story_named("advisory-calm", catalogue).value()), Telling::full);
+  std::size_t held = 0;
+  for (std::size_t moment = 1; moment < run.moments.size(); ++moment)
+    for (const double progress : {0.2, 0.4, 0.6, 0.8}) {
+      const std::string text = description_of(run.snapshots.at(run.step_to(moment).moment_at(progress)));
+      const std::size_t lock = text.find("'s lock"), inside = text.find(": critical section");
+      if (lock == std::string::npos || inside == std::string::npos) continue;
+      INFO(text);
+      CHECK(text[lock - 1] == text[inside - 1]);  // the workers' numbers
+      ++held;
+    }
+  CHECK(held > 0);
+}
+
 TEST_CASE("a pass that may be luck ends with its warning") {
   std::size_t warned = 0;
   for (const std::string& file : scenarios_below(catalogue).files) {
