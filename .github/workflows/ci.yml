@@ -1,5 +1,6 @@
-# Tests every push and pull request, and exhaustively once a week. Builds the archive of the programs. When main has
-# passed, publishes the site that was tested; in the repository's settings, Pages must use GitHub Actions.
+# Tests every push and pull request, and exhaustively once a week. Builds the archive of the programs, the wheel and
+# the npm package. When main has passed, publishes the site that was tested; in the repository's settings, Pages
+# must use GitHub Actions.
 name: Test and publish
 
 on:
@@ -51,14 +52,16 @@ jobs:
     runs-on: ubuntu-latest
     container: debian:12
     steps:
-      - run: apt-get -q update && apt-get -q install -y --no-install-recommends ca-certificates ccache git patchelf zstd
+      - run: apt-get -q update && apt-get -q install -y --no-install-recommends ca-certificates ccache git npm patchelf python3-venv zstd
       - uses: actions/checkout@v6
       - uses: actions/cache@v4
         with:
           path: /var/cache/ccache
           key: archive-${{ github.sha }}
           restore-keys: archive-
-      - run: ./lockstep export overrun --out overrun.png # builds the program and the viewer
+      - run: ./lockstep generate man >/dev/null # builds the program alone
+      - run: cmake/packages/pack.sh archive build/release
+      - run: ./lockstep export overrun --out overrun.png # adds the viewer
       - run: cmake/archive.sh build/release archive
       - uses: actions/upload-artifact@v4
         with:
@@ -77,6 +80,9 @@ jobs:
         with:
           name: lockstep
       - run: tar -xzf lockstep-*.tar.gz && lockstep-*/bin/lockstep run
+      - run: apt-get -q update && apt-get -q install -y --no-install-recommends ca-certificates npm python3-venv
+      - run: python3 -m venv venv && venv/bin/pip install ./*.whl && venv/bin/lockstep run
+      - run: npm install ./*.tgz && npx --no lockstep run
 
   deploy:
     needs: test

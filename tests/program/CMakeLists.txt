@@ -69,13 +69,18 @@ lockstep_script_test(library)
 lockstep_script_test(fetch_content EXHAUSTIVE)
 lockstep_script_test(package EXHAUSTIVE)
 lockstep_script_test(archive LONG)
+lockstep_script_test(binary_packages LONG)
+lockstep_script_test(git_packages EXHAUSTIVE)
+set_tests_properties("program: git_packages" PROPERTIES TIMEOUT 2700)  # it compiles the program twice
 lockstep_script_test(released_programs LONG)
 lockstep_script_test(released_library)
 # They all write the build's install manifest.
 set_tests_properties("program: install" "program: library" "program: package" "program: released_programs"
                      "program: released_library" "program: installed_program" "program: archive"
+                     "program: binary_packages"
                      PROPERTIES RESOURCE_LOCK installation)
 lockstep_script_test(node_adapter)
+lockstep_script_test(node_application)
 lockstep_script_test(node_clients)
 lockstep_script_test(node_package)
 lockstep_script_test(python_adapter)

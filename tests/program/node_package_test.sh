@@ -1,11 +1,13 @@
 # The adapter for Node.js installs from a packed file and from a git URL, and its example of a test fails as it should.
 . "$(dirname "$0")/support.sh"
 . "$here/adapters_support.sh"
+. "$here/packages_support.sh"
 needs_node
 not_under_sanitizers
 command -v git >/dev/null || exit 77
 version=$(sed -n 's/^project(lockstep VERSION \([0-9.]*\).*/\1/p' "$source_folder/CMakeLists.txt")
-rm -rf repository project
+rm -rf bin cache
+export XDG_CACHE_HOME="$PWD/cache"
 
 for field in name version engines dependencies; do
   step node -e 'assert.deepEqual(...process.argv.slice(2).map((file) => require(file)[process.argv[1]]))' \
@@ -13,29 +15,27 @@ for field in name version engines dependencies; do
 done
 
 step npm pack "$source_folder/adapters/node"
-mkdir -p repository/adapters/node
-cp "$source_folder/package.json" repository
-cp -R "$source_folder/adapters/node/src" "$source_folder/adapters/node/package.json" repository/adapters/node
-step git -C repository init
-step git -C repository add .
-step git -C repository -c user.name=test -c user.email=test@localhost commit -m adapter
+commit_sources
+mkdir bin
+ln -s "$lockstep" bin/lockstep
 
 for package in "$PWD/lockstep-adapter-$version.tgz" "git+file://$PWD/repository"; do
-  # With the dependencies in place, npm needs no registry.
-  rm -rf project
-  mkdir -p project/node_modules/@sinonjs
-  echo '{}' >project/package.json
-  for name in @sinonjs/fake-timers @sinonjs/commons type-detect acorn import-meta-resolve; do
-    cp -R "$node_examples/node_modules/$name" "project/node_modules/$name"
-  done
-  step npm install --prefix project --offline --no-audit --no-fund "$package"
+  npm_install "$package"
   says project/node_modules/lockstep-adapter/package.json "\"version\": \"$version\""
-  ln -s "$node_examples/node_modules/ioredis" project/node_modules/
+  status 0 env -C project node -e 'require("lockstep-adapter/test")'
+  # Under npm test, the launcher comes first on PATH.
+  status 0 env PATH="$PWD/project/node_modules/.bin:$PWD/bin:$PATH" lockstep --version
+  says out "lockstep $version"
   cp "$node_examples/plain-del.js" "$node_examples/lock.test.js" "$node_examples/short-job.json" project
   runs_cleanly project/short-job.json "node project/plain-del.js"
 done
 
-mkdir -p bin
-ln -sf "$lockstep" bin/lockstep
 status 1 env PATH="$PWD/bin:$PATH" node --test project/lock.test.js
 says out "breaks an obligation: ownership"
+[ ! -e cache/lockstep ] || fail "the program was compiled, although it is on PATH"
+
+# With neither the program nor a compiler, the first use says what to install.
+rm bin/lockstep
+for name in sh dirname readlink mkdir flock rm sed; do ln -s "$(command -v $name)" bin; done
+status 2 env PATH="$PWD/bin" "$(node -p process.execPath)" project/node_modules/.bin/lockstep --version
+says err "apt-get install cmake ninja-build g++"

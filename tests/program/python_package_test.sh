@@ -6,7 +6,7 @@ needs_python
 
 rm -rf repository wheels from-wheel from-git example
 mkdir -p repository/adapters/python example
-cp -R "$PYTHONPATH/pyproject.toml" "$PYTHONPATH/lockstep_adapter" repository/adapters/python
+cp -R "$PYTHONPATH/pyproject.toml" "$PYTHONPATH/lockstep_adapter" "$PYTHONPATH/lockstep_pytest" repository/adapters/python
 cp "$python_examples"/*.py "$python_examples"/*.json example
 unset PYTHONPATH
 step git -C repository init
@@ -23,6 +23,8 @@ for folder in from-wheel from-git; do
   export PYTHONPATH="$PWD/$folder"
   status 0 "$python" -c 'import importlib.metadata as m; print("lockstep", m.version("lockstep-adapter"))'
   says out "$version"
+  status 0 "$python" -m pytest -VV
+  says out lockstep_pytest/plugin.py
   runs_cleanly example/two-workers.json "$python example/redis_py_lock.py"
 done
 
