@@ -101,16 +101,17 @@ lockstep_library(teach OPTIMISE -Og PARTS search/explain scenario/link choose/fo
 lockstep_library(sweep OPTIMISE -Og PARTS sweep/report sweep/ranks search/matrix LINKS lockstep::teach)
 
 lockstep_library(other_commands OPTIMISE -Og PARTS program ${other_helpers} program/main/all_commands.cpp teach/classroom
-                 EXCEPT ${run_commands} ${search_commands} program/confirm.cpp
+                 EXCEPT ${run_commands} ${search_commands} program/confirm.cpp program/application.cpp
                  LINKS lockstep::search_commands lockstep::sweep $<TARGET_NAME_IF_EXISTS:PkgConfig::LIBZIP>)
 add_executable(lockstep program/main/lockstep_main.cpp)
 target_link_libraries(lockstep PRIVATE lockstep::other_commands)
 lockstep_optimise(-Og lockstep lockstep-search)
 
-# Runs on real servers. The program `lockstep` alone has them, and only on Linux.
+# Application tests, and runs on real servers. The program `lockstep` alone has them, and only on Linux.
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
-  lockstep_library(confirm OPTIMISE -Og PARTS confirm program/confirm.cpp
-                   LINKS lockstep::other_commands $<BUILD_INTERFACE:CLI11::CLI11>)
+  lockstep_library(application OPTIMISE -O1 PARTS application LINKS lockstep::report lockstep::scripting)
+  lockstep_library(confirm OPTIMISE -Og PARTS confirm program/confirm.cpp program/application.cpp
+                   LINKS lockstep::application lockstep::other_commands $<BUILD_INTERFACE:CLI11::CLI11>)
   file(RELATIVE_PATH installed_shim "/${CMAKE_INSTALL_BINDIR}" "/${CMAKE_INSTALL_LIBDIR}/lockstep")
   target_compile_definitions(lockstep_confirm PRIVATE LOCKSTEP_INSTALLED_SHIM="${installed_shim}")
   target_link_libraries(lockstep PRIVATE lockstep::confirm)

@@ -41,17 +41,19 @@ ShiftedClock::ShiftedClock(const std::filesystem::path& shim, const std::filesys
   const int file = open(file_.c_str(), O_RDWR | O_CREAT | O_CLOEXEC, 0644);
   void* mapped = MAP_FAILED;
   if (file >= 0 && fchmod(file, 0644) == 0 && chmod(shim_.c_str(), 0755) == 0 &&
-      ftruncate(file, sizeof *offset_ns_) == 0)
-    mapped = mmap(nullptr, sizeof *offset_ns_, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
+      ftruncate(file, 2 * sizeof *offset_ns_) == 0)
+    mapped = mmap(nullptr, 2 * sizeof *offset_ns_, PROT_READ | PROT_WRITE, MAP_SHARED, file, 0);
   close(file);
   if (mapped == MAP_FAILED) throw CannotEnact("cannot write to " + folder.string());
   offset_ns_ = static_cast<std::int64_t*>(mapped);
   set(offset);
 }
 
-ShiftedClock::~ShiftedClock() { munmap(offset_ns_, sizeof *offset_ns_); }
+ShiftedClock::~ShiftedClock() { munmap(offset_ns_, 2 * sizeof *offset_ns_); }
 
 void ShiftedClock::set(Duration offset) { __atomic_store_n(offset_ns_, offset.count(), __ATOMIC_RELAXED); }
+
+void ShiftedClock::stop_at(Duration wall) { __atomic_store_n(offset_ns_ + 1, wall.count(), __ATOMIC_RELAXED); }
 
 void ShiftedClock::add_to(std::vector<std::string>& environment) const {
   std::erase_if(environment, [](const std::string& entry) { return entry.starts_with("LD_PRELOAD="); });

@@ -20,6 +20,8 @@ class ShiftedClock {
   ~ShiftedClock();
 
   void set(Duration offset);
+  /// It shows this time since 1970 until the next call.
+  void stop_at(Duration wall);
   /// Makes a process go by this clock.
   void add_to(std::vector<std::string>& environment) const;
   /// Errors: CannotEnact, if these processes read the clock in another way. `name` is theirs in the scenario.

@@ -2,6 +2,8 @@
 
 Importing this package takes over the process: its sockets and standard streams, and in a simulation also its clocks,
 randomness and threads.
+
+PYTEST_DONT_REWRITE
 """
 
 import atexit

@@ -9,6 +9,7 @@ from typing import Any, Iterator, NoReturn
 Message = dict[str, Any]
 
 IS_WORKER = bool(os.environ.get("LOCKSTEP_WORKER"))
+IS_APPLICATION = "LOCKSTEP_PYTEST" in os.environ
 
 _input = os.dup(0)
 _output = os.dup(1)
@@ -25,6 +26,13 @@ def reserve_standard_streams() -> None:
     os.dup2(2, 1)
     sys.stdout.flush()
     sys.stdout = sys.stderr
+
+
+def move_to(descriptor: int) -> None:
+    """In a fork, which speaks on a connection of its own."""
+    os.dup2(descriptor, _input)
+    os.dup2(descriptor, _output)
+    _unsent.clear()
 
 
 def is_terminal() -> bool:

@@ -10,9 +10,11 @@ from typing import Any, NoReturn
 from . import channel
 from .patching import is_standard
 
-REDIS_ONLY = "--lock-command simulates Redis only"
+REDIS_ONLY = ("Only Redis on port 6379 is simulated: use sim.recorder() in the place of anything else"
+              if channel.IS_APPLICATION else "--lock-command simulates Redis only")
 
-_ADAPTER = (os.path.dirname(__file__) + os.sep, "<frozen")
+_ADAPTER = (os.path.dirname(__file__) + os.sep, "<frozen",
+            os.path.join(os.path.dirname(os.path.dirname(__file__)), "lockstep_pytest", ""))
 _STANDARD_LIBRARY = sysconfig.get_path("stdlib") + os.sep
 
 
@@ -24,10 +26,15 @@ def fail(text: str) -> NoReturn:
     channel.exit_now(1)
 
 
+def is_own_file(path: str) -> bool:
+    """Whether it is the user's code, and no installed package."""
+    return "-packages/" not in path and not path.startswith((*_ADAPTER, _STANDARD_LIBRARY))
+
+
 def _place(stack: traceback.StackSummary) -> str:
     """The innermost frame in the user's own code, or else in a library, as "file:line: "."""
     frames = [frame for frame in stack if not frame.filename.startswith(_ADAPTER)]
-    own = [f for f in frames if "-packages/" not in f.filename and not f.filename.startswith(_STANDARD_LIBRARY)]
+    own = [frame for frame in frames if is_own_file(frame.filename)]
     if not frames:
         return ""
     frame = (own or frames)[-1]

@@ -1,12 +1,12 @@
 """asyncio's own event loop and transports, on simulated sockets."""
 
 import asyncio
+import signal
 import socket
 from asyncio.selector_events import BaseSelectorEventLoop
 from typing import Any, Callable
 
 from .addresses import numbered_hash
-from .errors import report_background_error
 from .exits import end_by
 from .native_state import next_number
 from .patching import replace
@@ -19,6 +19,7 @@ class _Future(asyncio.Future[Any]):
 
 
 class _Task(asyncio.Task[Any]):
+    origin: dict[str, Any]
     __hash__ = numbered_hash
 
 
@@ -36,6 +37,12 @@ class _Loop(BaseSelectorEventLoop):
     def _write_to_self(self) -> None:
         self._waiter.interrupt()
 
+    def add_signal_handler(self, sig: int, callback: Any, *args: Any) -> None:
+        signal.signal(sig, lambda *_: self.call_soon_threadsafe(callback, *args))
+
+    def remove_signal_handler(self, sig: int) -> bool:
+        return callable(signal.signal(sig, signal.SIG_DFL))
+
     def create_future(self) -> _Future:
         return _Future(loop=self)
 
@@ -43,14 +50,16 @@ class _Loop(BaseSelectorEventLoop):
         name = name or f"Task-{next_number('task name')}"
         if self.get_task_factory() or self.is_closed():
             return super().create_task(coro, name=name, **options)
-        return _Task(coro, loop=self, name=name, **options)
+        task = _Task(coro, loop=self, name=name, **options)
+        task.origin = Running.process.origin()
+        return task
 
     async def getaddrinfo(self, host: Any, port: Any, **options: Any) -> Any:
         return socket.getaddrinfo(host, port)
 
     def default_exception_handler(self, context: dict[str, Any]) -> None:
         if "exception" in context and not Running.process.has_ended:
-            report_background_error(context["exception"])
+            Running.process.report_task_error(context["exception"])
 
     def __del__(self) -> None:
         """There is nothing real to close."""

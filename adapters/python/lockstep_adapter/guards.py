@@ -5,14 +5,18 @@ import signal
 import socket
 import ssl
 import sys
-from typing import Callable, NoReturn
+from contextlib import contextmanager
+from typing import Callable, Iterator, NoReturn
 
+from .channel import IS_APPLICATION
 from .errors import REDIS_ONLY, refuse
 from .patching import replace
 
-_CHILD = "a child process is not allowed: it would run outside virtual time"
-_SOCKET = f"a real socket is not allowed: connect to the client's nodes. {REDIS_ONLY}"
-_DNS = f"a DNS query is not allowed: connect to the client's nodes by name. {REDIS_ONLY}"
+_NODES = "sim.redis_url" if IS_APPLICATION else "the client's nodes"
+_CHILD = "a child process is not allowed: " + ("use sim.processes(), or sim.recorder() in its place" if IS_APPLICATION
+                                               else "it would run outside virtual time")
+_SOCKET = f"a real socket is not allowed: connect to {_NODES}. {REDIS_ONLY}"
+_DNS = f"a DNS query is not allowed: connect to {_NODES} by name. {REDIS_ONLY}"
 
 # These open their sockets in native code, out of sight of the other guards.
 _NATIVE_CLIENTS = {
@@ -40,8 +44,12 @@ def _refusing(reason: str) -> Callable[..., NoReturn]:
     return lambda *args, **kwargs: refuse(reason)
 
 
-def lift() -> None:
+@contextmanager
+def lifted() -> Iterator[None]:
+    events = _AUDIT_EVENTS.copy()
     _AUDIT_EVENTS.clear()
+    yield
+    _AUDIT_EVENTS.update(events)
 
 
 def guard_module(name: str, module: object) -> None:

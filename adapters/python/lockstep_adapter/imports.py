@@ -11,7 +11,7 @@ from .patching import is_standard, replace
 from .process import Running, loader
 
 
-def _adjust(name: str, module: ModuleType) -> None:
+def adjust(name: str, module: ModuleType) -> None:
     if name == "importlib.metadata":
         # redis-py searches the disk for its own version whenever it creates a connection.
         replace(module, version=functools.cache(module.version))
@@ -32,7 +32,7 @@ def install(memory: Memory) -> None:
         depth += 1
         try:
             module: ModuleType = real_import(name, *arguments)
-            _adjust(name, module)
+            adjust(name, module)
             return module
         finally:
             depth -= 1
@@ -45,4 +45,4 @@ def install(memory: Memory) -> None:
 
     bootstrap._find_and_load_unlocked = find_and_load
     for name, module in list(sys.modules.items()):
-        _adjust(name, module)
+        adjust(name, module)

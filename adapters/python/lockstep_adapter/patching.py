@@ -6,7 +6,7 @@ real_id = id
 
 _HEAP_TYPE, _IMMUTABLE_TYPE = 1 << 9, 1 << 8
 # Importing distutils may bring in all of setuptools, which is larger than any client library.
-_TOOLS = ("lockstep_adapter", "greenlet", "setuptools", "pkg_resources")
+_TOOLS = ("lockstep_adapter", "lockstep_pytest", "_pytest", "pluggy", "greenlet", "setuptools", "pkg_resources")
 _replaced: dict[int, tuple[object, object]] = {}
 
 

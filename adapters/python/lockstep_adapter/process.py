@@ -11,7 +11,7 @@ from random import Random
 from typing import TYPE_CHECKING, Any, Callable, NoReturn
 
 from .channel import Message
-from .errors import fail, refuse
+from .errors import REDIS_ONLY, fail, refuse, report_background_error
 
 try:
     from greenlet import GreenletExit, getcurrent, greenlet
@@ -50,12 +50,29 @@ class Process:
         self.disturbed = False
         self.has_received = False
         self.has_ended = False
+        self.imports: list[Any] = []  # under way, in a process that does its own
         self._new: deque[Callable[[], object]] = deque()
         self._waits: dict[greenlet, tuple[Callable[[], object], float]] = {}
 
     @cached_property
     def random(self) -> Random:
         return Random(self.seed)
+
+    def check_address(self, host: object, port: object, address: str) -> None:
+        if host not in self.hosts:
+            refuse(f"a real socket to {address} is not allowed: connect to the client's nodes "
+                   f"({', '.join(self.hosts)}). {REDIS_ONLY}")
+
+    def identity(self) -> "Process":
+        """Whose name, process id and random numbers the caller gets."""
+        return self
+
+    def origin(self) -> Message:
+        """Further fields of a request that the caller makes."""
+        return {}
+
+    def report_task_error(self, error: BaseException) -> None:
+        report_background_error(error)
 
     def spawn(self, task: Callable[[], object]) -> None:
         """The task starts, as the main thread, when the current one blocks."""

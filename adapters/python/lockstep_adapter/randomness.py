@@ -8,7 +8,8 @@ import uuid
 from inspect import CO_OPTIMIZED
 from typing import Any, Callable
 
-from .errors import module_of_caller, place_of_caller
+from .channel import IS_APPLICATION
+from .errors import is_own_file, module_of_caller, place_of_caller
 from .patching import replace
 from .process import Process, Running, loader
 
@@ -23,13 +24,14 @@ def _asking() -> Process:
     # The number that redis-py draws for a connection pool only labels its metrics.
     if Running.process is loader and module_of_caller() not in ("redis.connection", "redis.asyncio.connection"):
         drawn_at_import.append(place_of_caller())
-    return Running.process
+    return Running.process.identity()
 
 
 def _getpid() -> int:
     # A function that asks during an import, such as a connection pool's constructor, wants to notice a fork.
-    is_in_function = Running.process is not loader or sys._getframe(1).f_code.co_flags & CO_OPTIMIZED
-    return (Running.process if is_in_function else _asking()).pid
+    process, code = Running.process, sys._getframe(1).f_code
+    tells_apart = not code.co_flags & CO_OPTIMIZED or process.imports and is_own_file(code.co_filename)
+    return (_asking() if tells_apart else process).pid
 
 
 def _urandom(size: int, flags: int = 0) -> bytes:
@@ -37,9 +39,13 @@ def _urandom(size: int, flags: int = 0) -> bytes:
 
 
 def _seed(self: random.Random, a: Any = None, version: int = 2) -> None:
-    if Running.process is loader:
+    if Running.process is loader or IS_APPLICATION:
         _unseeded[:] = [other for other in _unseeded if other is not self] + ([self] if a is None else [])
-    _real_seed(self, Running.process.random.randbytes(16) if a is None else a, version)
+    if a is None:
+        process = Running.process
+        # An import in a process leaves that process's own numbers as they are.
+        a = f"{process.seed} {len(_unseeded) - 1}" if process.imports else process.random.randbytes(16)
+    _real_seed(self, a, version)
 
 
 def seed_generators() -> None:

@@ -108,7 +108,7 @@ class Session:
         elif kind in ("acquire", "release", "extend"):
             process.spawn(lambda: calls.run(event))
         elif kind in ("connected", "data", "closed"):
-            _deliver(process, event)
+            deliver(process, event)
         elif kind != "timer":
             fail(f"unknown event {kind}: the adapter is older than Lockstep")
         process.resume(timers=kind == "timer")
@@ -125,7 +125,7 @@ def _report_unraisable(unraisable: Any) -> None:
         sys.__unraisablehook__(unraisable)
 
 
-def _deliver(process: Process, event: Message) -> None:
+def deliver(process: Process, event: Message) -> None:
     socket = process.sockets.get(event["socket"])
     if socket is None:
         return

@@ -19,7 +19,8 @@ def install() -> None:
     for module in (clocks, randomness, addresses, native_state, waiting, threads, sockets, polling, event_loop, exits,
                    logs, guards):
         module.install()
-    imports.install(_memory)
+    if not channel.IS_APPLICATION:  # whose processes are forks
+        imports.install(_memory)
     patching.rebind_imported_names()
 
 
@@ -27,7 +28,7 @@ def serve(setup: Callable[[Client], object], declared: channel.Message, refusals
     if randomness.drawn_at_import and not IMPORT_AS:
         print(f"lockstep_adapter: {randomness.drawn_at_import[0]}an import draws an identity, so each client gets an "
               "interpreter of its own, which is slower")
-        guards.lift()
         relay = os.path.join(os.path.dirname(__file__), "relay.py")
-        channel.hand_over([sys.executable, "-I", relay, sys.executable, *sys.orig_argv[1:]])
+        with guards.lifted():
+            channel.hand_over([sys.executable, "-I", relay, sys.executable, *sys.orig_argv[1:]])
     Session(_memory, setup, declared, refusals).run()

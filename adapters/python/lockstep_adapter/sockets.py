@@ -15,15 +15,12 @@ from .process import Running, loader
 FIRST_DESCRIPTOR = 1 << 30
 
 
-def _check_address(host: object, address: str) -> None:
-    hosts = Running.process.hosts
+def _check_address(host: object, port: object, address: str) -> None:
     if Running.process.has_ended:  # in a finalizer
         raise SystemExit
     if Running.process is loader:
         refuse("a connection is opened outside any client: create it in the lock given to serve()")
-    if host not in hosts:
-        refuse(f"a real socket to {address} is not allowed: connect to the client's nodes ({', '.join(hosts)}). "
-               + REDIS_ONLY)
+    Running.process.check_address(host, port, address)
 
 
 class VirtualSocket:
@@ -32,7 +29,7 @@ class VirtualSocket:
     def __init__(self, family: int = socket.AF_INET, type: int = socket.SOCK_STREAM, proto: int = 0,
                  fileno: int | None = None) -> None:
         if fileno is not None or type != socket.SOCK_STREAM:
-            refuse("a real socket is not allowed: only TCP connections to the client's nodes are simulated")
+            refuse(f"a real socket is not allowed: only TCP connections are simulated. {REDIS_ONLY}")
         self.family, self.type, self.proto = family, type, proto
         self._owner = Running.process
         self._id = self._owner.sockets_opened = self._owner.sockets_opened + 1
@@ -56,7 +53,7 @@ class VirtualSocket:
 
     def connect(self, address: tuple[str, int] | str) -> None:
         host, port = (host_name(address[0]), address[1]) if isinstance(address, tuple) else (None, None)
-        _check_address(host, f"{host}:{port}" if host is not None else str(address))
+        _check_address(host, port, f"{host}:{port}" if host is not None else str(address))
         self._peer = (str(host), int(port or 0))
         owner = Running.process
         if self._owner is not owner:  # created at import
@@ -81,7 +78,7 @@ class VirtualSocket:
     def send(self, data: bytes, flags: int = 0) -> int:
         self._check_usable()
         text = str(data, "latin-1")
-        self._owner.actions.append({"do": "write", "socket": self._id, "bytes": text})
+        self._owner.actions.append({"do": "write", "socket": self._id, "bytes": text, **self._owner.origin()})
         return len(text)
 
     def sendall(self, data: bytes, flags: int = 0) -> None:
@@ -158,9 +155,9 @@ class VirtualSocket:
         return (self._owner.name, 32768 + self._id)
 
     def bind(self, address: object) -> NoReturn:
-        if Running.process is loader:  # urllib3 probes for IPv6 when it is imported
+        if Running.process is loader or Running.process.imports:  # urllib3 probes for IPv6 when it is imported
             raise OSError(errno.EADDRNOTAVAIL, "a real socket is not allowed under Lockstep")
-        refuse("a real socket is not allowed (bind)")
+        refuse(f"a real socket is not allowed (bind). {REDIS_ONLY}")
 
     def fileno(self) -> int:
         return -1 if self._is_closed and not self._files else FIRST_DESCRIPTOR + self._id
@@ -174,7 +171,7 @@ _real_makefile: Any = socket.socket.makefile
 
 def _getaddrinfo(host: str | bytes, port: int, *args: object, **kwargs: object) -> list[tuple[object, ...]]:
     name = host_name(host)
-    _check_address(name, f"{name}:{port}")
+    _check_address(name, port, f"{name}:{port}")
     return [(socket.AF_INET, socket.SOCK_STREAM, socket.IPPROTO_TCP, "", (name, port))]
 
 

@@ -96,6 +96,7 @@ def _enter(local: _Local) -> _Local:
 
 def install() -> None:
     vars(_main).update(_ident=MAIN_THREAD, _native_id=MAIN_THREAD)
+    getattr(threading, "_active")[MAIN_THREAD] = _main  # or a fork would get another
     replace(Thread, start=_start, join=_join, is_alive=_is_alive)
     # The size of a pool must not depend on the machine.
     replace(os, cpu_count=lambda: 8, process_cpu_count=lambda: 8)

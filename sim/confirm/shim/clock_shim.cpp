@@ -1,5 +1,6 @@
 // Preloaded into a real process, it adds an offset to the wall clock. The offset is in the file that LOCKSTEP_CLOCK
-// names, as 64 bits of nanoseconds, and Lockstep changes it while the process runs.
+// names, as 64 bits of nanoseconds, and Lockstep changes it while the process runs. If the next 64 bits are not zero,
+// the clock stands at that time.
 //
 // libfaketime does this too, but it hangs a Redis that is built with jemalloc, which reads the clock while the library
 // is still allocating. This one allocates nothing and looks up no symbol.
@@ -22,7 +23,7 @@ const std::int64_t* offset_ns = nullptr;
   const char* const path = std::getenv("LOCKSTEP_CLOCK");
   const int file = path != nullptr ? open(path, O_RDONLY | O_CLOEXEC) : -1;
   if (file < 0) return;
-  void* const mapped = mmap(nullptr, sizeof *offset_ns, PROT_READ, MAP_SHARED, file, 0);
+  void* const mapped = mmap(nullptr, 2 * sizeof *offset_ns, PROT_READ, MAP_SHARED, file, 0);
   close(file);
   if (mapped != MAP_FAILED) offset_ns = static_cast<const std::int64_t*>(mapped);
 }
@@ -32,7 +33,8 @@ const std::int64_t* offset_ns = nullptr;
 extern "C" int clock_gettime(clockid_t clock, timespec* reading) noexcept {
   const auto result = static_cast<int>(syscall(SYS_clock_gettime, clock, reading));
   if (result != 0 || offset_ns == nullptr || (clock != CLOCK_REALTIME && clock != CLOCK_REALTIME_COARSE)) return result;
-  const std::int64_t ns = reading->tv_sec * second_ns + reading->tv_nsec + __atomic_load_n(offset_ns, __ATOMIC_RELAXED);
+  std::int64_t ns = __atomic_load_n(offset_ns + 1, __ATOMIC_RELAXED);
+  if (ns == 0) ns = reading->tv_sec * second_ns + reading->tv_nsec + __atomic_load_n(offset_ns, __ATOMIC_RELAXED);
   *reading = {.tv_sec = ns / second_ns, .tv_nsec = ns % second_ns};
   return 0;
 }

@@ -34,7 +34,7 @@ constexpr const char* about_tests = "\n`./lockstep test`, in the source folder, 
 
 /// To every command that reads and runs scenarios.
 void add_lock_command(CLI::App& command) {
-  for (const char* other : {"choose", "list", "schema", "merge", "grade", "course", "generate"})
+  for (const char* other : {"choose", "list", "schema", "merge", "grade", "course", "generate", "application"})
     if (command.get_name() == other) return;
   command.add_option_function<std::string>("--lock-command", set_lock_command,
                                            command.get_name() == "confirm"

@@ -237,6 +237,8 @@ RespReply Engine::process(Connection& session, std::span<const std::string_view>
 RespReply Engine::run(Connection& session, const CommandSpec& spec, std::span<const std::string_view> argv,
                       bool scripted) {
   Call call(*this, *data_, session, spec, argv, now_ms(), scripted);
+  if (observe_) [[unlikely]]
+    observe_(call);
   RespReply reply = spec.run(call);
   // Each reply of a transaction is in the protocol of its moment: a HELLO may be among the commands.
   if (reply.kind == RespReply::Type::array && spec.name == "exec") return reply;

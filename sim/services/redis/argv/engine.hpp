@@ -7,6 +7,7 @@
 #pragma once
 
 #include <deque>
+#include <functional>
 #include <map>
 #include <memory>
 #include <optional>
@@ -85,6 +86,8 @@ class Engine : public Data::Listener, public ArgvDoor {
 
   /// Executes what the table says, without the checks that a client's command has to pass.
   RespReply run(Connection& session, const CommandSpec& spec, std::span<const std::string_view> argv, bool scripted);
+  /// Also those of scripts and transactions.
+  void before_each_call(std::function<void(const Call&)> observe) { observe_ = std::move(observe); }
 
   void watch(Connection& session, Resource key, bool was_expired);
   void unwatch(Connection& session);
@@ -169,6 +172,7 @@ class Engine : public Data::Listener, public ArgvDoor {
   std::optional<Busy> busy_;
   std::optional<LongScript> long_script_;
   UnixMs next_sweep_ = 0;
+  std::function<void(const Call&)> observe_;
 
   std::uint64_t next_id_ = 0;
   std::uint64_t commands_ = 0;

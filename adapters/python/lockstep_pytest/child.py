@@ -1,0 +1,126 @@
+"""The pytest that Lockstep starts for one test. It runs under the adapter, as the setup, and saves its reports."""
+
+import json
+import math
+import os
+import re
+import signal
+import sys
+import zlib
+from functools import partial
+from types import FrameType
+from typing import Any, Callable, Generator, NoReturn
+
+import pytest
+from _pytest.runner import runtestprotocol
+
+from lockstep_adapter import errors
+from lockstep_adapter.channel import Message
+from lockstep_adapter.patching import replace
+from lockstep_adapter.process import IMPORT_AS, Running
+
+from . import debugger
+from .forks import Forks
+from .imports import Imports
+from .process import ApplicationProcess
+from .sharing import Sharing
+from .simulation import NoVerdict
+
+# What the user's pytest does for the whole session.
+_SWITCHED_OFF = {"numprocesses": 0, "dist": "no", "tx": [], "xmlpath": None, "usepdb": False, "trace": False,
+                 "lf": False, "stepwise": False, "collectonly": False, "cacheclear": False, "log_file": None,
+                 "lockstep_replay": None}
+
+
+class Child:
+    __name__ = "lockstep_child"
+
+    def __init__(self, order: dict[str, Any]) -> None:
+        self.process = Running.process = ApplicationProcess()
+        self._imports = Imports(self.process)
+        self._order = order
+        self._own = os.path.join(order["folder"], f"{zlib.crc32(IMPORT_AS.encode()):x}")
+        self._items: dict[str, pytest.Item] = {}
+        self._errors: list[str] = []
+        self._explorations = 0
+        self._requests_when_explored: int | None = None
+
+    def run(self) -> None:
+        arguments = self._order["arguments"]
+        end = arguments.index("--") if "--" in arguments else len(arguments)
+        status = pytest.main([*arguments[:end], "--capture=sys", *arguments[end:]], plugins=[self])
+        errors.fail(f"pytest has ended with status {status} before the test. LOCKSTEP_LOCK_OUTPUT=1 shows why")
+
+    def declare(self) -> None:
+        if not self.process.is_setup:
+            errors.refuse("only the test's body can declare processes, recorders and checks, or explore")
+        self._requests_when_explored = None
+
+    def explore(self, declared: Message, functions: list[Callable[[], object]], checks: list[Callable[[], object]],
+                caller: FrameType) -> Message:
+        self.declare()
+        self._explorations += 1
+        order = self._order
+        name = f"{order['file']}::{order['test']}" + (f" #{self._explorations}" if self._explorations > 1 else "")
+        result = {"outcome": "passed", "report": "Not replayed.", "complete": False, "runs": 0, "digest": ""}
+        if order["replayed"] in (None, name):
+            prepare = (partial(debugger.attach, self.process, order["terminal"], order["pdb"]) if order["replayed"]
+                       else debugger.silence)
+            forks = Forks(self.process, self._imports, functions, checks, Sharing(caller, functions, checks), prepare)
+            stop = forks.start(path := f"{self._own}-{os.readlink('/proc/self')}-{self._explorations}")
+            stem = re.sub(r"[\W_]+", "_", order["test"].removeprefix("test_"), flags=re.ASCII)[:32].strip("_")
+            result = self.process.call({
+                "do": "explore", "test": name, "file": f".lockstep/{stem}-{zlib.crc32(name.encode()) >> 12:05x}",
+                "replay": "pytest --lockstep-replay={}", "confirm": "add --lockstep-confirm, for a real Redis",
+                "check": bool(checks), "forks": path, "draws_identity": self._imports.draws_identity, **declared,
+            })["result"]
+            stop()
+        self._requests_when_explored = self.process.requests
+        return result
+
+    @pytest.hookimpl(hookwrapper=True)
+    def pytest_cmdline_main(self, config: pytest.Config) -> Generator[None, Any, None]:
+        vars(config.option).update(_SWITCHED_OFF, basetemp=self._own)
+        config.args = [self._order["file"]]
+        yield
+
+    def pytest_itemcollected(self, item: pytest.Item) -> None:
+        self._items[item.nodeid.partition("::")[2]] = item
+
+    def pytest_collectreport(self, report: pytest.CollectReport) -> None:
+        if report.failed:
+            self._errors.append(report.longreprtext)
+
+    @pytest.hookimpl(trylast=True)
+    def pytest_runtest_call(self, item: pytest.Item) -> None:
+        if "sim" not in getattr(item, "fixturenames", ()):
+            return
+        if self._requests_when_explored is None:
+            raise NoVerdict("No verdict: the test must call sim.explore(), after all that it declares.", pytrace=False)
+        if self._requests_when_explored != self.process.requests:
+            raise NoVerdict("No verdict: after sim.explore(), Redis has the initial data again. "
+                            "Check the result of each run under @sim.at_end.", pytrace=False)
+
+    @pytest.hookimpl(tryfirst=True)
+    def pytest_runtestloop(self, session: pytest.Session) -> NoReturn:
+        test, config = self._order["test"], session.config
+        if self._errors or test and test not in self._items:
+            errors.fail("\n".join(self._errors) or f"{test} has another name each time that it is collected")
+        answer = list(self._items) if not test else [
+            config.hook.pytest_report_to_serializable(config=config, report=report)
+            for report in runtestprotocol(self._items[test], log=False)]
+        with open(self._own + ".json", "w") as file:
+            json.dump(answer, file, default=repr)
+        self.process.end({"do": "exit"})
+        self.process.halt()
+
+
+def main() -> NoReturn:
+    order = json.loads(os.environ.pop("LOCKSTEP_PYTEST"))
+    sys.path[:] = order["path"]
+    child = Child(order)
+    process = child.process
+    replace(signal, alarm=lambda seconds: math.ceil(process.set_alarm(seconds)[0]),
+            setitimer=lambda which, *times: process.set_alarm(*times) if which == signal.ITIMER_REAL else (0.0, 0.0))
+    process.spawn(child.run)
+    process.serve()

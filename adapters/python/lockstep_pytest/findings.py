@@ -1,0 +1,69 @@
+"""What ends a process of the test, apart from its function: errors that nobody looks at, and what cannot be simulated."""
+
+import _signal  # type: ignore[import-not-found]
+import asyncio
+import gc
+import os
+import sys
+import threading
+import traceback
+from concurrent.futures import Future
+from typing import Any
+
+from _pytest.assertion import rewrite
+
+from lockstep_adapter.errors import refuse
+
+from . import places
+from .process import ApplicationProcess
+
+_BUSY_SECONDS = 10
+_FILE_CHANGES = ("os.remove", "os.rename", "fcntl.flock", "fcntl.lockf")
+_SHARED_TOOLS = ("logging", "tempfile", "pdb", "importlib._bootstrap_external", "_pytest.assertion.rewrite")
+
+
+def restart_busy_timer() -> None:
+    _signal.setitimer(_signal.ITIMER_VIRTUAL, _BUSY_SECONDS)
+
+
+def report_unseen_errors(process: ApplicationProcess) -> None:
+    for found in gc.get_objects():
+        kind = type(found)
+        if issubclass(kind, asyncio.Task) and found._log_traceback:
+            process.fail(found.exception())
+        elif kind is Future and isinstance(found._exception, AssertionError):
+            process.fail(found._exception)
+
+
+def _changed_file(event: str, arguments: tuple[Any, ...]) -> object:
+    if event == "open":
+        is_written = arguments[2] & (os.O_WRONLY | os.O_RDWR) and not isinstance(arguments[0], int)
+        return is_written and not os.fsdecode(arguments[0]).startswith("/dev/") and arguments[0]
+    if event == "sqlite3.connect":
+        return "memory" not in str(arguments[0]) and "mode=ro" not in str(arguments[0]) and arguments[0]
+    return event in _FILE_CHANGES and arguments[0]
+
+
+def install(process: ApplicationProcess) -> None:
+    def audit(event: str, arguments: tuple[Any, ...]) -> None:
+        if (file := _changed_file(event, arguments)) and not any(
+                frame.f_globals.get("__name__") in _SHARED_TOOLS and frame.f_code.co_name != "exec_module"
+                for frame, _ in traceback.walk_stack(None)):
+            refuse(f"writing to the file {file} cannot be simulated, since all runs would share it: "
+                   "use sim.recorder() in its place")
+
+    def on_thread_error(arguments: Any) -> None:
+        if not isinstance(arguments.exc_value, SystemExit):
+            process.fail(arguments.exc_value)
+
+    # pytest calls this when one of the test's assertions has failed. It counts even if a job queue catches it.
+    def explain(explanation: str, real: Any = getattr(rewrite, "_format_explanation")) -> None:
+        process.fail(AssertionError(real(explanation)), places.callers())
+        process.halt()
+
+    sys.addaudithook(audit)
+    threading.excepthook = on_thread_error
+    setattr(rewrite, "_format_explanation", explain)
+    _signal.signal(_signal.SIGVTALRM, lambda *_: refuse(
+        f"{process.name} has computed for {_BUSY_SECONDS} s without waiting. Simulated time stands still meanwhile: "
+        "let the loop sleep"))

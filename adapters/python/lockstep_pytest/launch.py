@@ -1,0 +1,67 @@
+"""Has Lockstep start child.py for one test."""
+
+import fcntl
+import json
+import os
+import shlex
+import subprocess
+import sys
+import tempfile
+from contextlib import ExitStack
+from pathlib import Path
+from typing import Any, NamedTuple
+
+import pytest
+
+from .program import find_program
+from .simulation import REDIS_URL
+
+
+class Launched(NamedTuple):
+    answer: list[Any]  # pytest's reports, or without a test the names of the file's tests
+    results: list[dict[str, Any]]
+    error: str
+
+
+def saved_test(path: str) -> str:
+    try:
+        return str(json.loads(Path(path).read_bytes())["test"])
+    except (OSError, ValueError, LookupError, TypeError) as error:
+        raise pytest.UsageError(f"{path} is no saved failure of Lockstep: {error}") from None
+
+
+def launch(config: pytest.Config, file: Path, test: str, replay: str | None) -> Launched:
+    try:
+        command = [find_program(), "application"]
+    except FileNotFoundError as error:
+        return Launched([], [], str(error))
+    command += [f"--replay={replay}"] if replay else []
+    command += ["--confirm"] if config.option.lockstep_confirm else []
+    command += [f"--jobs={config.option.lockstep_jobs}"] if config.option.lockstep_jobs else []
+    start = f"import sys; sys.path[0] = {str(Path(__file__).parent.parent)!r}; from lockstep_pytest.child import main"
+    command.append(shlex.join(["exec", sys.executable, "-c", start + "; main()"]))
+    here = config.invocation_params.dir
+    with ExitStack() as stack:
+        folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="lockstep-")))
+        terminal = []
+        if replay:
+            if capture := config.pluginmanager.get_plugin("capturemanager"):
+                capture.suspend_global_capture(in_=True)
+            print(flush=True)
+            terminal = [fcntl.fcntl(descriptor, fcntl.F_DUPFD, 64) for descriptor in (0, 1)]
+            for descriptor in terminal:
+                stack.callback(os.close, descriptor)
+        order = {"arguments": list(map(str, config.invocation_params.args)), "path": list(map(str, sys.path)),
+                 "file": os.path.relpath(file, here), "test": test, "folder": str(folder), "terminal": terminal,
+                 "replayed": replay and saved_test(replay), "pdb": config.getoption("usepdb", False)}
+        environment = {name: value for name, value in os.environ.items() if not name.startswith("PYTEST_XDIST")}
+        environment.update(LOCKSTEP_PYTEST=json.dumps(order), PYTHONHASHSEED="0", REDIS_URL=REDIS_URL)
+        # Outside the terminal's session, a debugger in any process may read from it.
+        done = subprocess.run(command, cwd=here, env=environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
+                              pass_fds=terminal, start_new_session=bool(replay))
+        results = [json.loads(line) for line in done.stdout.splitlines()]
+        if (answer := folder / "0.json").exists():
+            return Launched(json.loads(answer.read_text()), results, "")
+        is_explained = results and results[-1]["outcome"] == "error"
+        return Launched([], results, results[-1]["report"] if is_explained else
+                        f"{command[0]} application has ended with status {done.returncode}")

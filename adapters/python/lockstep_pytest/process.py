@@ -1,0 +1,182 @@
+"""The one simulated process of this interpreter: the setup, or in a fork one of the test's processes."""
+
+import asyncio
+import math
+import signal
+import sys
+import traceback
+import zlib
+from typing import Any, Callable, NoReturn
+
+from greenlet import getcurrent, greenlet
+
+from lockstep_adapter import channel, errors, randomness
+from lockstep_adapter.channel import Message
+from lockstep_adapter.process import MAIN_THREAD, Process
+from lockstep_adapter.session import deliver
+
+from . import places
+
+
+class ApplicationProcess(Process):
+    def __init__(self) -> None:
+        super().__init__("setup", 0, [])
+        self.is_setup = True
+        self.requests = 0
+        self.main: Any = None  # the greenlet or coroutine of its function
+        self.after_event: Callable[[], object] = lambda: None
+        self.on_error: Callable[[BaseException], object] = lambda error: None
+        self._events = channel.events()
+        self._calls: dict[int, Callable[[Message], object]] = {}
+        self._alarm_us, self._interval_us = math.inf, 0.0
+        self._parked_tasks: list[Callable[[], object]] = []
+        self._parked_waits: dict[greenlet, Any] = {}
+
+    def serve(self) -> NoReturn:
+        channel.send({"protocol": 1, "isolated": True})
+        while True:
+            event = self._next_event()
+            kind = event["event"]
+            if kind in ("connected", "data", "closed"):
+                deliver(self, event)
+            elif kind in ("recorded", "records", "explored"):
+                self._calls.pop(event.get("call") or max(self._calls))(event)
+            elif kind == "stuck":
+                frames = self._main_frames()
+                self.actions.append({"do": "fail", "at": places.innermost(frames),
+                                     "traceback": places.stack_text(frames)})
+            if kind != "reset":
+                self.resume(timers=kind == "timer")
+            self.after_event()
+            channel.send({"actions": self.actions, **self._timer()})
+            self.actions = []
+
+    def _next_event(self) -> Message:
+        event = next(self._events, None) or channel.exit_now(0)
+        self.monotonic_us, self.wall_us = event.get("monotonic_us", 0), event.get("wall_us", 0)
+        return event
+
+    def _timer(self) -> Message:
+        if (wake_us := self.wake_us()) is None:
+            return {}
+        task = next(task for task, (_, deadline_us) in self._waits.items() if deadline_us == wake_us)
+        return {"wake_us": wake_us,
+                "wake_at": places.own_place(task.gr_frame) or places.innermost(places.awaiting(self.main))}
+
+    def _main_frames(self) -> list[Any]:
+        """Or those of a thread that keeps the process alive."""
+        stacks = [list(traceback.walk_stack(task.gr_frame))[::-1]
+                  for task in sorted(self._waits, key=lambda task: task is not self.main)]
+        return next(filter(places.innermost, [list(places.awaiting(self.main)), *stacks]), stacks[0] if stacks else [])
+
+    def park_threads(self) -> None:
+        """Those that the setup has started run on in each process, and not here."""
+        self._parked_tasks += self._new
+        self._parked_waits |= self._waits
+        self._new.clear()
+        self._waits.clear()
+
+    def begin_as_fork(self) -> Message:
+        """Returns the event `start`."""
+        self._events = channel.events()
+        event = self._next_event()
+        self.is_setup, self.actions, self._alarm_us = False, [], math.inf
+        self.name, self.seed = event["name"], event["seed"]
+        self.pid = 2 + self.seed % 4194300
+        self.random.seed(self.seed)
+        randomness.seed_generators()
+        self.park_threads()
+        if event["role"] == "process":
+            self._new += self._parked_tasks
+            self._waits |= self._parked_waits
+        return event
+
+    def call(self, action: Message) -> Message:
+        replies: list[Message] = []
+        self._request(action, replies.append)
+        self.wait(lambda: replies, None)
+        return replies[0]
+
+    async def call_async(self, action: Message) -> Message:
+        loop = asyncio.get_running_loop()
+        reply: asyncio.Future[Message] = loop.create_future()
+
+        def settle(event: Message) -> None:
+            if not reply.done():
+                reply.set_result(event)
+
+        self._request(action, lambda event: loop.is_closed() or loop.call_soon_threadsafe(settle, event))
+        return await reply
+
+    def _request(self, action: Message, on_reply: Callable[[Message], object]) -> None:
+        self.actions.append({**action, **self.origin(), "call": self.requests})
+        self._calls[self.requests] = on_reply
+
+    def end(self, action: Message) -> None:
+        if not self.has_ended:
+            self.actions.append(action)
+            self.has_ended = True
+
+    def fail(self, error: BaseException, frames: places.Frames | None = None) -> None:
+        if not self.has_ended:
+            self.on_error(error)
+            self.end(places.failure(error, frames))
+
+    def halt(self) -> NoReturn:
+        """The current task never runs again, not even a `finally` block."""
+        self.storage[getcurrent()] = None
+        while True:
+            getcurrent().parent.switch()
+
+    refuse = staticmethod(errors.refuse)
+
+    def set_alarm(self, seconds: float, interval: float = 0) -> tuple[float, float]:
+        before = (max(0, self._alarm_us - self.monotonic_us) if self._alarm_us < math.inf else 0, self._interval_us)
+        self._alarm_us = self.monotonic_us + round(seconds * 1e6) if seconds > 0 else math.inf
+        self._interval_us = interval * 1e6
+        return before[0] / 1e6, before[1] / 1e6
+
+    # What the adapter asks of a process
+
+    def wait(self, is_over: Callable[[], object], seconds: float | None) -> bool:
+        """SIGALRM interrupts the main thread."""
+        end_us = math.inf if seconds is None else self.monotonic_us + seconds * 1e6
+        while self.thread == MAIN_THREAD and self._alarm_us < end_us:
+            if self._alarm_us > self.monotonic_us:
+                super().wait(is_over, (self._alarm_us - self.monotonic_us) / 1e6)
+                if self._alarm_us > self.monotonic_us:
+                    return True
+            self.set_alarm(self._interval_us / 1e6, self._interval_us / 1e6)
+            if callable(handler := signal.getsignal(signal.SIGALRM)):
+                handler(signal.SIGALRM, sys._getframe())
+            else:
+                signal.raise_signal(signal.SIGALRM)
+            seconds = None if seconds is None else (end_us - self.monotonic_us) / 1e6
+        return super().wait(is_over, seconds)
+
+    def check_address(self, host: object, port: object, address: str) -> None:
+        if str(port) != "6379":
+            self.refuse(f"a connection to {address} cannot be simulated. {errors.REDIS_ONLY}")
+
+    def identity(self) -> Process:
+        drawn: Process = self.imports[-1].identity() if self.imports else self
+        return drawn
+
+    def origin(self) -> Message:
+        """A task without code of the user's counts as part of the one that has created it."""
+        self.requests += 1
+        task = asyncio.current_task() if asyncio._get_running_loop() else None
+        outermost = task and getattr(task.get_coro(), "cr_frame", None)
+        place = places.own_place(sys._getframe(2), outermost and outermost.f_back)
+        if not place and hasattr(task, "origin"):
+            return dict(getattr(task, "origin"))
+        return {"at": place, "thread": zlib.crc32(task.get_name().encode()) if task else self.thread - MAIN_THREAD}
+
+    def report_task_error(self, error: BaseException) -> None:
+        self.fail(error)
+
+    def crash(self, reason: str) -> NoReturn:
+        if reason.endswith(": os._exit(0)"):
+            self.end({"do": "exit"})
+        self.fail(SystemExit(reason), places.callers())
+        self.halt()

@@ -1,0 +1,1 @@
+"""Five workers, each broken and fixed. None of them knows of Lockstep."""

@@ -1,0 +1,135 @@
+#include "sim/application/adapter.hpp"
+
+#include <fmt/format.h>
+#include <poll.h>
+#include <sys/socket.h>
+#include <sys/un.h>
+#include <unistd.h>
+
+#include <algorithm>
+#include <cerrno>
+#include <cstring>
+#include <sstream>
+#include <utility>
+
+#include "sim/kernel/lock_error.hpp"
+#include "sim/kernel/random.hpp"
+#include "sim/trace/abbreviated.hpp"
+
+namespace lockstep::application {
+namespace {
+
+std::string action_text(const Json& answer, std::size_t index) {
+  const Json actions = answer.value("actions", Json::array());
+  if (index >= actions.size())
+    return "waited" + (answer.contains("wake_us") ? " until " + answer["wake_us"].dump() + " us" : "");
+  const Json& action = actions[index];
+  std::string words = action.value("text", action.value("message", ""));
+  std::istringstream lines(action.value("bytes", ""));
+  for (std::string line; std::getline(lines, line);)
+    if (!line.starts_with('*') && !line.starts_with('$')) words += line;
+  return fmt::format("{} {} {}", action.value("do", ""), abbreviated(words, 120), action.value("at", ""));
+}
+
+[[noreturn]] void fail_to_repeat(std::string_view process, const Json& earlier, const Json& later) {
+  const Json one = earlier.value("actions", Json::array()), other = later.value("actions", Json::array());
+  const auto index =
+      static_cast<std::size_t>(std::mismatch(one.begin(), one.end(), other.begin(), other.end()).first - one.begin());
+  throw RunError(fmt::format(
+      "{} is not deterministic. After the same replies:\n  in one run: {}\n  in another: {}\n"
+      "Does a value come from native code or a file? Take it from the language's own clock or random generator.",
+      process, action_text(earlier, index), action_text(later, index)));
+}
+
+}  // namespace
+
+Conversations::~Conversations() {
+  for (const Conversation& process : processes_)
+    if (process.socket >= 0) close(process.socket);
+  const std::lock_guard guard(adapter_.mutex);
+  if (child_) adapter_.idle.push_back(std::move(child_));
+}
+
+std::size_t Conversations::add(const std::string& name, std::size_t restarts) {
+  processes_.push_back({.name = name, .identity = fmt::format("{} {}", name, restarts)});
+  return processes_.size() - 1;
+}
+
+Json Conversations::answer(std::size_t number, const std::string& fields) {
+  Conversation& process = processes_.at(number);
+  process.history = random::mix(process.history ^ random::hash(fields));
+  process.unsent += fmt::format("{{{},\"client\":{}}}\n", fields, number + 1);
+  process.unsent_histories.push_back(process.history);
+  if (cache_ == Cache::used)
+    if (const std::optional<std::string> known = adapter_.known.find(process.history)) return checked(*known);
+
+  std::istringstream lines(adapter_.forks ? ask_fork(process)
+                                          : ask_child(process.unsent, process.unsent_histories.size()));
+  process.unsent.clear();
+  std::string line;
+  for (const std::uint64_t history : std::exchange(process.unsent_histories, {})) {
+    if (!std::getline(lines, line)) throw RunError(process.name + " has died, perhaps in native code");
+    if (cache_ == Cache::unused) continue;
+    if (const auto earlier = adapter_.known.add(history, line))
+      fail_to_repeat(process.name, checked(*earlier), checked(line));
+  }
+  return checked(line);
+}
+
+Json Conversations::checked(const std::string& answer) {
+  Json value = Json::parse(answer, nullptr, false);
+  if (value.is_object() && !value.contains("error")) return value;
+  child_.reset();
+  throw RunError(value.is_object() ? value["error"].get<std::string>()
+                                   : fmt::format("the adapter wrote \"{}\" instead of JSON", abbreviated(answer, 200)));
+}
+
+std::string Conversations::ask_child(std::string_view input, std::size_t lines) {
+  if (!child_) {
+    if (const std::lock_guard guard(adapter_.mutex); !adapter_.idle.empty()) {
+      child_ = std::move(adapter_.idle.back());
+      adapter_.idle.pop_back();
+    }
+    if (!child_) {
+      child_ = std::make_unique<ChildProcess>(adapter_.command);
+      checked(ask_child("", 1));
+    }
+    checked(ask_child("{\"event\":\"reset\"}\n", 1));
+  }
+  ChildProcess::Line line = child_->exchange_lines(input, adapter_.patience, lines);
+  if (line.failure.empty()) return std::move(line.text);
+  const std::string output = child_->error_output();
+  child_.reset();
+  throw RunError(fmt::format("the test's process {}\n{}", line.failure, output));
+}
+
+/// Gives fewer lines if the process dies.
+std::string Conversations::ask_fork(Conversation& process) {
+  if (process.socket < 0) {
+    sockaddr_un address{.sun_family = AF_UNIX};
+    adapter_.forks(process.identity).copy(address.sun_path, sizeof address.sun_path - 1);
+    process.socket = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
+    if (connect(process.socket, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0)
+      throw RunError(fmt::format("cannot start {}: {}", process.name, std::strerror(errno)));
+  }
+  std::string_view input = process.unsent;
+  std::string output;
+  for (std::ptrdiff_t missing = std::ssize(process.unsent_histories); missing > 0;) {
+    if (!input.empty())
+      input.remove_prefix(static_cast<std::size_t>(
+          std::max<ssize_t>(send(process.socket, input.data(), input.size(), MSG_DONTWAIT | MSG_NOSIGNAL), 0)));
+    pollfd watched{process.socket, static_cast<short>(input.empty() ? POLLIN : POLLIN | POLLOUT), 0};
+    if (poll(&watched, 1, static_cast<int>(adapter_.patience.count() * 1000)) == 0)
+      throw RunError(fmt::format("{} has blocked outside the simulation for {} s of real time", process.name,
+                                 adapter_.patience.count()));
+    if ((watched.revents & ~POLLOUT) == 0) continue;
+    std::array<char, 16384> block;
+    const ssize_t size = read(process.socket, block.data(), block.size());
+    if (size <= 0) break;
+    missing -= std::count(block.begin(), block.begin() + size, '\n');
+    output.append(block.data(), static_cast<std::size_t>(size));
+  }
+  return output;
+}
+
+}  // namespace lockstep::application

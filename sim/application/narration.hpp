@@ -1,0 +1,28 @@
+// A failed run in words, for the report and the timeline.
+#pragma once
+
+#include "sim/application/record.hpp"
+
+namespace lockstep::application {
+
+struct Sentence {
+  std::string text, place{};
+};
+
+struct ToldStep {
+  const Step* step = nullptr;
+  std::string time, who, what;
+  std::size_t repeats = 0;  ///< requests of its process that follow it and are left out
+};
+
+/// "3.1 s", with all the digits that it has.
+std::string length_text(Duration length);
+/// The line of a place's file, without indentation; empty if it cannot be read.
+std::string source_line(const std::string& place);
+
+std::string headline_of(const Test& test, const RunRecord& run);
+std::vector<Sentence> schedule_sentences(const Test& test, const RunRecord& run);
+/// Without handshakes, repeats and the requests of the final check.
+std::vector<ToldStep> told_steps(const Test& test, const RunRecord& run);
+
+}  // namespace lockstep::application

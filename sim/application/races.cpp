@@ -1,0 +1,155 @@
+#include "sim/application/races.hpp"
+
+#include <algorithm>
+#include <bitset>
+#include <memory>
+
+#include "sim/kernel/random.hpp"
+
+namespace lockstep::application {
+namespace {
+
+std::uint64_t combined(std::uint64_t one, std::uint64_t other) { return random::mix(random::mix(one + 1) ^ other); }
+
+class Orderer {
+ public:
+  Orderer(const Test& test, const RunRecord& run)
+      : test_(test), run_(run), nodes_(run.steps.size()), sums_(test.processes.size() + 1), polls_(sums_.size()) {
+    result_.is_repeat.resize(run.steps.size());
+    result_.prefix.resize(run.steps.size());
+    for (const Step& step : run.steps)
+      for (const Access& access : step.accesses) keys_[access.key];
+  }
+
+  PartialOrder take() {
+    for (const std::size_t index : run_.order) {
+      const Step& step = run_.steps[index];
+      if (step.process == test_.processes.size() || step.kind == Step::Kind::resume) continue;
+      result_.is_whole = ordered_ < ordered_steps_max;
+      if (!result_.is_whole) break;
+      add(index);
+    }
+    for (Race& race : result_.races) race.order += faults_, race.reversed += faults_;
+    return std::move(result_);
+  }
+
+ private:
+  using Ancestors = std::bitset<ordered_steps_max>;
+  struct Node {
+    std::size_t number = 0;
+    std::uint64_t intent = 0, hash = 0;  // without and with what it saw
+    std::shared_ptr<const Ancestors> ancestors;
+    std::vector<std::uint64_t> sums;
+  };
+  struct Key {
+    std::uint64_t version = 0;
+    std::size_t writer = none;
+    std::vector<std::size_t> readers;
+  };
+
+  std::size_t actor_of(std::size_t step) const { return std::min(run_.steps[step].process, test_.processes.size()); }
+
+  std::vector<Access> accesses_of(const Step& step) const {
+    std::vector<Access> all = step.accesses;
+    if (std::erase_if(all, [](const Access& access) { return access.key == every_key; }) > 0)
+      for (const auto& entry : keys_) all.push_back({entry.first});
+    return all;
+  }
+
+  bool repeats(std::size_t index, const std::vector<Access>& accesses, std::uint64_t seen) {
+    const Step& step = run_.steps[index];
+    std::set<std::uint64_t>& polls = polls_[actor_of(index)];
+    if (step.kind == Step::Kind::handshake) return true;
+    if (!step.is_request() || std::any_of(accesses.begin(), accesses.end(), std::mem_fn(&Access::changes_value))) {
+      polls.clear();
+      return false;
+    }
+    const bool tells_time = step.name.ends_with("TTL") || step.name == "TIME";
+    std::uint64_t poll = combined(seen, random::hash_of_parts({step.place, step.name, tells_time ? "" : step.reply}));
+    for (const Access& access : accesses) poll += random::hash(access.key);
+    return !polls.insert(poll).second;
+  }
+
+  void add(std::size_t index) {
+    const Step& step = run_.steps[index];
+    const std::vector<Access> accesses = accesses_of(step);
+    Node& node = nodes_[index];
+    Ancestors ancestors;
+    std::set<std::uint64_t> pasts;
+    for (const std::size_t cause : step.causes)
+      if (nodes_[cause].ancestors) {
+        ancestors |= *(node.ancestors = nodes_[cause].ancestors);
+        if (pasts.insert(nodes_[cause].hash).second) node.hash += nodes_[cause].hash;
+      }
+    std::uint64_t seen = 0;
+    for (const Access& access : accesses) seen += keys_[access.key].version;
+    if (repeats(index, accesses, seen)) {
+      result_.is_repeat[index] = true;
+      if (step.causes.size() > 1) node.ancestors = std::make_shared<Ancestors>(ancestors);
+      return;
+    }
+    node.number = ordered_++;
+    node.intent = combined(node.hash + (step.process == none ? seen : test_.processes[step.process].group),
+                           random::hash_of_parts({step.place, step.name}));
+    node.hash = combined(node.intent, seen);
+    node.sums = sums_;
+    add_races(index, accesses, ancestors);
+    node.ancestors = std::make_shared<Ancestors>(ancestors.set(node.number));
+    for (const Access& access : accesses) {
+      Key& key = keys_[access.key];
+      if (access.writes)
+        key = {access.changes_value ? node.hash : key.version, index, {}};
+      else
+        key.readers.push_back(index);
+    }
+    if (step.kind == Step::Kind::fault) faults_ += node.hash;
+    if (step.at > run_.end || step.kind == Step::Kind::start) return;
+    sums_[actor_of(index)] += node.hash;
+    result_.prefix[index] = combined(result_.signature, node.intent);
+    result_.signature += node.hash;
+  }
+
+  void add_races(std::size_t second, const std::vector<Access>& accesses, Ancestors& ancestors) {
+    std::map<std::size_t, std::size_t, std::greater<>> conflicts;  // the latest first
+    for (const Access& access : accesses) {
+      const Key& key = keys_[access.key];
+      if (key.writer != none) conflicts[nodes_[key.writer].number] = key.writer;
+      if (access.writes)
+        for (const std::size_t reader : key.readers) conflicts[nodes_[reader].number] = reader;
+    }
+    for (const auto& [number, first] : conflicts) {
+      if (ancestors[number]) continue;
+      ancestors |= *nodes_[first].ancestors;
+      const auto sets_deadline = [&](const Access& access) {
+        return access.key == accesses[0].key && access.deadline != access.deadline_before;
+      };
+      const std::vector<Access>& earlier = run_.steps[first].accesses;
+      if (run_.steps[second].kind == Step::Kind::expiry && std::any_of(earlier.begin(), earlier.end(), sets_deadline))
+        continue;
+      std::uint64_t others = 0;
+      for (std::size_t actor = 0; actor < sums_.size(); ++actor)
+        if (actor != actor_of(first) && actor != actor_of(second)) others += nodes_[first].sums[actor];
+      const std::uint64_t one = nodes_[first].intent, other = nodes_[second].intent;
+      // Two copies in one state may still differ in what has been done to them.
+      const std::uint64_t turn = one == other && actor_of(first) < actor_of(second) ? 1 : 0;
+      result_.races.push_back({first, second, combined(one, other) + others + turn,
+                               combined(other, one) + others + (one == other ? 1 - turn : 0)});
+    }
+  }
+
+  const Test& test_;
+  const RunRecord& run_;
+  PartialOrder result_;
+  std::vector<Node> nodes_;
+  std::map<std::string, Key> keys_;
+  std::vector<std::uint64_t> sums_;             // of each process's steps, and last of the expiries
+  std::vector<std::set<std::uint64_t>> polls_;  // since its last write
+  std::size_t ordered_ = 0;
+  std::uint64_t faults_ = 0;
+};
+
+}  // namespace
+
+PartialOrder partial_order_of(const Test& test, const RunRecord& run) { return Orderer(test, run).take(); }
+
+}  // namespace lockstep::application

@@ -1,0 +1,181 @@
+#include "sim/application/report.hpp"
+
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <boost/algorithm/string/replace.hpp>
+#include <boost/algorithm/string/trim.hpp>
+#include <utility>
+
+#include "sim/application/narration.hpp"
+#include "sim/kernel/phrases.hpp"
+#include "sim/report/plain_numbers.hpp"
+#include "sim/report/table.hpp"
+#include "sim/trace/abbreviated.hpp"
+
+namespace lockstep::application {
+namespace {
+
+constexpr std::size_t step_lines = 14;
+
+/// Faults first, then effects and expiries, then what is near a fault or the failure.
+std::vector<ToldStep> most_telling(const std::vector<ToldStep>& all, const RunRecord& run) {
+  using enum Step::Kind;
+  std::vector<std::size_t> anchors;
+  for (std::size_t i = 0; i < all.size(); ++i)
+    if (const Step& step = *all[i].step; step.kind == fault || step.kind == resume || step.kind == start ||
+                                         std::any_of(run.strikes.begin(), run.strikes.end(), [&](std::size_t visit) {
+                                           return run.visits[visit].step ==
+                                                  static_cast<std::size_t>(&step - run.steps.data());
+                                         }))
+      anchors.push_back(i);
+  if (run.failure->process < run.schedule.starts.size()) anchors.push_back(all.size());
+  if (anchors.empty()) anchors.push_back(0);
+  std::set<std::pair<std::size_t, std::size_t>> ranked;
+  for (std::size_t i = 0; i < all.size(); ++i) {
+    std::size_t distance = none;
+    for (const std::size_t anchor : anchors) distance = std::min(distance, std::max(anchor, i) - std::min(anchor, i));
+    const Step& step = *all[i].step;
+    const bool writes = std::any_of(step.accesses.begin(), step.accesses.end(), std::mem_fn(&Access::writes));
+    ranked.emplace(distance * (step.kind != command ? 1 : writes ? 3 : 4), i);
+  }
+  std::set<std::size_t> chosen;
+  for (auto next = ranked.begin(); next != ranked.end() && chosen.size() < step_lines; ++next)
+    chosen.insert(next->second);
+  std::vector<ToldStep> shown;
+  for (const std::size_t i : chosen) shown.push_back(all[i]);
+  return shown;
+}
+
+std::string step_table(const Test& test, const RunRecord& run) {
+  std::vector<ToldStep> all = told_steps(test, run);
+  std::erase_if(all, [](const ToldStep& one) {
+    return one.step->kind == Step::Kind::exit || one.step->kind == Step::Kind::failure || one.what == "starts";
+  });
+  if (all.empty()) return "";
+  std::vector<std::array<std::string, 4>> rows;
+  std::array<std::size_t, 3> widths{};
+  for (const ToldStep& one : most_telling(all, run)) {
+    const std::size_t arrow = std::min(one.what.find(" -> "), one.what.size());
+    rows.push_back({one.time, one.who, one.step->place.substr(one.step->place.rfind('/') + 1),
+                    shortened(one.what.substr(0, arrow), 52) + shortened(one.what.substr(arrow), 24) +
+                        (one.repeats > 0 ? ", and " + counted(one.repeats, "repeat") : "")});
+    for (std::size_t i = 0; i < widths.size(); ++i) widths[i] = std::max(widths[i], columns_of(rows.back()[i]));
+  }
+  std::string text = rows.size() < all.size() ? fmt::format("Steps ({} of {})\n", rows.size(), all.size()) : "Steps\n";
+  for (const auto& row : rows)
+    text +=
+        fmt::format("  {:>{}}  {:<{}}  {:<{}}  {}\n", row[0], widths[0], row[1], widths[1], row[2], widths[2], row[3]);
+  return text;
+}
+
+std::string some_of(std::vector<std::string> phrases) {
+  constexpr std::size_t most = 3;
+  if (const std::size_t count = phrases.size(); count > most) {
+    phrases.resize(most);
+    phrases.push_back(fmt::format("{} more", count - most));
+  }
+  return in_a_row(phrases);
+}
+
+std::string faults_text(const Subject& subject, const Coverage& coverage) {
+  std::vector<std::string> kinds;
+  for (const auto& [kind, bound] : subject.test.menu) {
+    if (!coverage.faults.contains(kind)) continue;
+    std::string text = boost::replace_all_copy(std::string(name_of(kind)), "_", " ");
+    if (kind == Fault::Kind::pause) text += " up to " + length_text(subject.longest(kind));
+    Duration downtime = -1ns;
+    for (std::size_t i = 0; i < subject.test.processes.size() && kind == Fault::Kind::crash; ++i)
+      if (subject.test.processes[i].restarts) downtime = std::max(downtime, subject.lengths_of({kind, {i}}).second);
+    if (kind == Fault::Kind::crash)
+      text += downtime < 0ns ? " without restart" : " with restart within " + length_text(downtime);
+    kinds.push_back(std::move(text));
+  }
+  return in_a_row(kinds);
+}
+
+}  // namespace
+
+std::string failure_report(const Test& test, const RunRecord& run) {
+  const Failure& failure = *run.failure;
+  std::string text = headline_of(test, run) + "\n\nSchedule\n";
+  for (const auto& [sentence, place] : schedule_sentences(test, run))
+    text += "  " + sentence + (place.empty() ? "\n" : fmt::format("\n    {}: {}\n", place, source_line(place)));
+  text += step_table(test, run);
+  if (!failure.traceback.empty())
+    text += (failure.kind == Failure::Kind::stuck ? "It waits at\n  " : "Traceback\n  ") +
+            boost::replace_all_copy(boost::trim_right_copy(failure.traceback), "\n", "\n  ") + '\n';
+  else if (!failure.place.empty())
+    text += fmt::format("At\n  {}: {}\n", failure.place, source_line(failure.place));
+  text += '\n';
+  if (failure.kind == Failure::Kind::obligation)
+    text += "If this key is no lock, list it in the option ignore_locks.\n";
+  if (failure.kind == Failure::Kind::stuck && run.schedule.fault_count() == 0)
+    text += "If it is meant to run on, make it a daemon, or raise the timeout.\n";
+  for (const Fault& fault : run.schedule.faults)
+    if (fault.kind == Fault::Kind::pause && fault.length >= 1s && test.menu.contains(fault.kind) &&
+        !test.menu.at(fault.kind))
+      return text +
+             fmt::format("If your processes never pause for so long, bound the fault, as in \"crash,pause<={}\".\n",
+                         fault.length < 2s ? "500ms" : std::to_string(fault.length / 2s) + "s");
+  return text;
+}
+
+std::string coverage_report(const Subject& subject, const RunRecord& plain, const Coverage& coverage) {
+  const Test& test = subject.test;
+  std::string text;
+  const auto line = [&text](std::string_view label, const std::string& words) {
+    for (const std::string& part : wrapped(words, 96))
+      text += fmt::format("  {:<11} {}\n", std::exchange(label, ""), part);
+  };
+  const auto tier = [&](Coverage::Tier one) {
+    return counted(coverage.runs[one], "run") + (coverage.is_complete[one] ? "" : ", not complete");
+  };
+  const auto steps = [&](Step::Kind kind) {
+    return std::count_if(plain.steps.begin(), plain.steps.end(),
+                         [&](const Step& step) { return step.kind == kind && step.process < test.processes.size(); });
+  };
+  line("Plain run",
+       fmt::format("{} and {} in {}; {}.", counted(steps(Step::Kind::command), "command"),
+                   counted(steps(Step::Kind::effect), "effect"), short_time(static_cast<double>(plain.end.count())),
+                   test.has_check ? "then the final check" : "there is no final check"));
+  line("Races", fmt::format("{}, by late starts and by delays of up to {}: {}.", counted(coverage.orders, "order"),
+                            length_text(jitter), tier(Coverage::races)));
+  if (const std::string faults = faults_text(subject, coverage); !faults.empty())
+    line("Faults", fmt::format("{}. Each at each step: {}. With other lengths and orders: {}.{}", faults,
+                               tier(Coverage::single), tier(Coverage::retimed),
+                               test.max_faults > 1
+                                   ? fmt::format(" Up to {} in a run: {}.", test.max_faults, tier(Coverage::several))
+                                   : ""));
+  line("Random", tier(Coverage::random) + '.');
+
+  std::vector<std::string> locks, claims, lasting, untested;
+  for (const auto& [key, use] : coverage.keys) {
+    const std::string name = abbreviated(key, 40);
+    if (subject.locks.contains(key))
+      locks.push_back(
+          fmt::format("{} (contended in {}, expired in {})", name, counted(use.contended, "run"), use.expired));
+    else if (use.is_claimed)
+      claims.push_back(name);
+    if (use.ttl > 0ns && use.expired == 0)
+      lasting.push_back(fmt::format("{} (TTL {})", name, length_text((use.ttl + 5ms) / 10ms * 10ms)));
+  }
+  line("Locks",
+       (locks.empty() ? "none recognised." : some_of(locks) + " kept the obligations ownership, expiry and release.") +
+           (claims.empty() ? "" : " Not judged as a lock: " + some_of(claims) + '.'));
+  using enum Fault::Kind;
+  for (const Fault::Kind kind : {crash, pause, disconnect, data_loss})
+    if (!coverage.faults.contains(kind)) untested.emplace_back(name_of(kind));
+  if (test.max_faults == 1) untested.emplace_back("two faults in a run");
+  for (const auto& [name, recorder] : test.recorders)
+    if (!coverage.effects.contains(name)) untested.push_back(name + ", which no process called");
+  if (!lasting.empty()) untested.push_back("the expiry of " + some_of(lasting));
+  if (plain.hosts.size() > 1)
+    untested.push_back("separate servers for " + some_of({plain.hosts.begin(), plain.hosts.end()}));
+  if (coverage.too_long > 0)
+    untested.push_back(fmt::format("{} of over {} steps", counted(coverage.too_long, "run"), grouped(steps_max)));
+  if (!untested.empty()) line("Not tested", fmt::format("{}.", fmt::join(untested, "; ")));
+  return text;
+}
+
+}  // namespace lockstep::application

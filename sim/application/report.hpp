@@ -1,0 +1,14 @@
+// What an application test says when it fails or passes.
+#pragma once
+
+#include "sim/application/search.hpp"
+
+namespace lockstep::application {
+
+std::string failure_report(const Test& test, const RunRecord& run);
+/// A page with a column for each process.
+std::string timeline_page(const Subject& subject, const RunRecord& run);
+/// What was exercised, in indented lines.
+std::string coverage_report(const Subject& subject, const RunRecord& plain, const Coverage& coverage);
+
+}  // namespace lockstep::application

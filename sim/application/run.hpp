@@ -1,0 +1,20 @@
+// One run of an application test: its processes, Redis and the recorders under a schedule, and then the final check.
+#pragma once
+
+#include "sim/application/adapter.hpp"
+#include "sim/application/record.hpp"
+
+namespace lockstep::application {
+
+struct RunSettings {
+  Conversations::Cache cache = Conversations::Cache::used;
+  std::function<bool()> should_stop = [] { return false; };
+  RealRedis* real = nullptr;
+  /// If given, the only process is the setup. Gives the result of its `explore`, or nothing to end the run there.
+  std::function<std::optional<Json>(const Json& action, const InitialData&)> explore{};
+};
+
+/// Ends at the first failure. Errors: RunError.
+RunRecord run_test(const Test& test, const Schedule& schedule, Adapter& adapter, const RunSettings& settings);
+
+}  // namespace lockstep::application

@@ -1,0 +1,19 @@
+// A failing schedule as a file: docs/reference/application-tests.md.
+#pragma once
+
+#include "sim/application/locks.hpp"
+
+namespace lockstep::application {
+
+struct SavedFailure {
+  Schedule schedule;
+  SeenLocks locks;     ///< so that a replay under a debugger is a single run
+  std::string misfit;  ///< why it is not one of this test as that is now; empty: it is
+};
+
+std::string saved_failure_text(const Test& test, const SeenLocks& locks, const RunRecord& run);
+/// Errors: RunError, with all problems.
+SavedFailure read_saved_failure(const std::string& path, const Test& test);
+bool is_saved_failure(const std::string& path);
+
+}  // namespace lockstep::application

@@ -1,0 +1,191 @@
+#include "sim/application/search.hpp"
+
+#include <numeric>
+
+#include "sim/application/neighbours.hpp"
+#include "sim/kernel/random.hpp"
+#include "sim/scenario/batch.hpp"
+
+namespace lockstep::application {
+namespace {
+
+constexpr std::size_t batch_size = 32, queue_max = 100'000, random_runs = 96;
+/// The user's own assertion says more than a broken obligation, so the search goes on for so many runs.
+constexpr std::uint64_t runs_after_breach = 300;
+
+std::uint64_t hash_of(const Schedule& schedule) {
+  std::uint64_t hash = schedule.seed;
+  for (const Duration start : schedule.starts) hash = random::mix(hash + static_cast<std::uint64_t>(start.count()));
+  for (const auto& [kind, point, length] : schedule.faults) {
+    std::uint64_t own = random::hash_of_parts({name_of(kind), point.step});
+    for (const std::uint64_t part :
+         {point.process, point.nth, static_cast<std::size_t>(point.side), static_cast<std::size_t>(length.count())})
+      own = random::mix(own + part);
+    hash += own;
+  }
+  return hash;
+}
+
+class Search {
+ public:
+  Search(const Subject& subject, const SearchSettings& settings, Coverage& coverage)
+      : subject_(subject), settings_(settings), coverage_(coverage) {}
+
+  std::optional<RunRecord> run(const RunRecord& plain) {
+    coverage_.is_complete.fill(true);
+    for (const Step& step : plain.steps)
+      for (const Access& access : step.accesses) {
+        Coverage::KeyUse& use = coverage_.keys[access.key];
+        use.is_claimed |= access.claims;
+        if (access.deadline != never) use.ttl = std::max(use.ttl, access.deadline - step.at);
+      }
+    take(Coverage::races, {plain, partial_order_of(subject_.test, plain)});
+    for (std::uint64_t i = 0; i < random_runs; ++i) enqueue(Coverage::random, {random_schedule(subject_, plain, i)});
+    while (queued() > 0 && !is_over())
+      for (const Tier tier : {Coverage::races, Coverage::single, Coverage::retimed, Coverage::single, Coverage::several,
+                              Coverage::single, Coverage::retimed, Coverage::random})
+        if (!is_over() && (tier <= Coverage::single || queues_[Coverage::single].empty())) run_some(tier);
+    auto& is_complete = coverage_.is_complete;
+    for (std::size_t tier = 0; tier < Coverage::tiers; ++tier) is_complete[tier] &= queues_[tier].empty();
+    is_complete[Coverage::retimed] &= is_complete[Coverage::races] && is_complete[Coverage::single];
+    is_complete[Coverage::several] &= is_complete[Coverage::retimed];
+    return std::move(failed_);
+  }
+
+ private:
+  using Tier = Coverage::Tier;
+  struct Done {
+    RunRecord run;
+    PartialOrder order{};
+    bool is_stopped = false;
+  };
+
+  std::size_t queued() const {
+    return std::accumulate(queues_.begin(), queues_.end(), std::size_t{0},
+                           [](std::size_t sum, const auto& queue) { return sum + queue.size(); });
+  }
+
+  bool is_over() const {
+    if (failed_ &&
+        (failed_->failure->kind != Failure::Kind::obligation || coverage_.all_runs() > failed_at_ + runs_after_breach))
+      return true;
+    return coverage_.all_runs() >= subject_.test.max_runs || settings_.should_stop(queues_[Coverage::single].empty());
+  }
+
+  void enqueue(Tier tier, Neighbour neighbour) {
+    if (reached_.contains(neighbour.goal) || !planned_.insert(hash_of(neighbour.schedule)).second) return;
+    auto& queue = queues_[tier];
+    const std::size_t delays = neighbour.schedule.faults.size() - neighbour.schedule.fault_count();
+    const std::size_t rank = uses_[neighbour.label]++ + (tier == Coverage::races ? 0 : delays);
+    queue.emplace(rank, std::move(neighbour));
+    if (queue.size() <= queue_max) return;
+    queue.erase(std::prev(queue.end()));
+    coverage_.is_complete[tier] = false;
+  }
+
+  void run_some(Tier tier) {
+    const bool has_all_single_faults = queues_[Coverage::single].empty();
+    const std::size_t size = std::min<std::uint64_t>(batch_size, subject_.test.max_runs - coverage_.all_runs());
+    std::vector<Neighbour> batch;
+    std::set<std::uint64_t> goals;
+    auto& queue = queues_[tier];
+    for (auto next = queue.begin(); next != queue.end() && batch.size() < size;) {
+      const std::uint64_t goal = next->second.goal;
+      if (goal != 0 && !reached_.contains(goal) && !goals.insert(goal).second) {
+        ++next;  // it is needed only if the other misses
+        continue;
+      }
+      if (!reached_.contains(goal)) batch.push_back(std::move(next->second));
+      next = queue.erase(next);
+    }
+    std::atomic<std::size_t> first_failure = none;
+    run_batch<Done>(
+        batch.size(), settings_.jobs,
+        [&](std::size_t i) {
+          const auto should_stop = [&] { return first_failure < i || settings_.should_stop(has_all_single_faults); };
+          if (should_stop()) return Done{.is_stopped = true};
+          Done done{subject_.run(batch[i].schedule, {.should_stop = should_stop})};
+          done.is_stopped = done.run.is_cut_short && should_stop();
+          done.order = partial_order_of(subject_.test, done.run);
+          if (done.run.failure && done.run.failure->kind != Failure::Kind::obligation && subject_.admits(done.run))
+            first_failure = std::min(first_failure.load(), i);
+          return done;
+        },
+        [&](std::size_t i, Done&& done) {
+          if (!batch[i].can_miss && batch[i].goal != 0) reached_.insert(batch[i].goal);
+          take(tier, std::move(done));
+          settings_.progress(coverage_.all_runs(), queued());
+        });
+  }
+
+  void take(Tier tier, Done done) {
+    const RunRecord& run = done.run;
+    if (failed_ && failed_->failure->kind != Failure::Kind::obligation) return;
+    if (done.is_stopped || (run.is_cut_short && !run.failure)) {
+      coverage_.is_complete[tier] = false;
+      coverage_.too_long += done.is_stopped ? 0 : 1;
+      return;
+    }
+    if (!subject_.admits(run)) return;
+    const bool is_plain = coverage_.all_runs() == 0;
+    count(tier, run);
+    if (run.failure && (!failed_ || run.failure->kind != Failure::Kind::obligation)) {
+      failed_ = run;
+      failed_at_ = coverage_.all_runs();
+    }
+    if (tier == Coverage::random) return;
+    for (const Race& race : done.order.races) reached_.insert(race.order);
+    if (!signatures_.insert(done.order.signature + (has_longest_fault(subject_, run) ? 1 : 0)).second) return;
+    const std::size_t faults = run.schedule.fault_count();
+    const Tier own = faults == 0 ? Coverage::races : faults == 1 ? Coverage::retimed : Coverage::several;
+    coverage_.orders += faults == 0 ? 1 : 0;
+    coverage_.is_complete[own] &= done.order.is_whole;
+    for (Neighbour& next : retimed(subject_, run, done.order)) enqueue(own, std::move(next));
+    for (Neighbour& next : with_further_fault(subject_, run, done.order)) {
+      const std::uint64_t goal = std::exchange(next.goal, 0);
+      if (reached_.insert(goal).second || is_plain)
+        enqueue(is_plain ? Coverage::single : faults == 0 ? Coverage::retimed : Coverage::several, std::move(next));
+    }
+  }
+
+  void count(Tier tier, const RunRecord& run) {
+    ++coverage_.runs[tier];
+    coverage_.digest = random::mix(coverage_.digest ^ run.digest);
+    std::set<std::uint64_t*> counters;
+    for (const Fault& fault : run.schedule.faults) counters.insert(&coverage_.faults[fault.kind]);
+    std::map<std::string, std::size_t> holders;
+    for (const std::size_t index : run.order) {
+      const Step& step = run.steps[index];
+      if (step.at > run.end) break;
+      if (step.kind == Step::Kind::effect) counters.insert(&coverage_.effects[step.name]);
+      for (const Access& access : step.accesses)
+        if (const auto key = coverage_.keys.find(access.key); key != coverage_.keys.end()) {
+          if (step.kind == Step::Kind::expiry) counters.insert(&key->second.expired);
+          if (!access.existed) holders[access.key] = step.process;
+          if (step.is_request() && holders[access.key] != step.process) counters.insert(&key->second.contended);
+        }
+    }
+    for (std::uint64_t* counter : counters) ++*counter;
+  }
+
+  const Subject& subject_;
+  const SearchSettings& settings_;
+  Coverage& coverage_;
+  std::array<std::multimap<std::size_t, Neighbour>, Coverage::tiers> queues_;
+  std::map<std::uint64_t, std::size_t> uses_;
+  std::set<std::uint64_t> planned_, reached_, signatures_;
+  std::optional<RunRecord> failed_;
+  std::uint64_t failed_at_ = 0;
+};
+
+}  // namespace
+
+std::uint64_t Coverage::all_runs() const { return std::accumulate(runs.begin(), runs.end(), std::uint64_t{0}); }
+bool Coverage::is_all_complete() const { return std::count(is_complete.begin(), is_complete.end(), false) == 0; }
+
+std::optional<RunRecord> search(const Subject& subject, const RunRecord& plain, const SearchSettings& settings,
+                                Coverage& coverage) {
+  return Search(subject, settings, coverage).run(plain);
+}
+
+}  // namespace lockstep::application

@@ -1,0 +1,252 @@
+#include "sim/application/session.hpp"
+
+#include <algorithm>
+#include <boost/algorithm/string/replace.hpp>
+#include <filesystem>
+#include <ostream>
+
+#include "sim/application/narration.hpp"
+#include "sim/application/report.hpp"
+#include "sim/application/saved_failure.hpp"
+#include "sim/kernel/lock_error.hpp"
+#include "sim/kernel/phrases.hpp"
+#include "sim/report/progress.hpp"
+#include "sim/scenario/variation.hpp"
+
+namespace lockstep::application {
+namespace {
+
+using Cache = Conversations::Cache;
+constexpr Duration usual_budget = 30s, longest_usual_budget = 5min;
+
+/// A replay may stand in a debugger.
+std::chrono::seconds patience_of(const Session& session) { return session.replay.empty() ? 60s : 24h; }
+
+void run_setup(Adapter& adapter, const Session& session, decltype(RunSettings::explore) explore) {
+  Test setup;
+  setup.processes = {{.name = "setup"}};
+  setup.timeout = 24h;
+  const RunRecord run =
+      run_test(setup, setup.plain_schedule(), adapter,
+               {.cache = Cache::unused, .should_stop = session.is_interrupted, .explore = std::move(explore)});
+  if (run.failure)
+    throw RunError(
+        fmt::format("the test's setup {}\n{}",
+                    run.failure->kind == Failure::Kind::stuck ? "does not end" : "failed: " + run.failure->message,
+                    run.failure->traceback));
+  if (run.is_cut_short && run.steps.size() > steps_max)
+    throw RunError(fmt::format("the test's setup has over {} commands", steps_max));
+}
+
+/// One call of `explore`.
+class Exploration {
+ public:
+  Exploration(const Session& session, const Json& action, const InitialData& initial, const std::vector<Json>& earlier)
+      : session_(session),
+        earlier_(earlier),
+        test_(read_test(action)),
+        adapter_{session.command, patience_of(session)} {
+    test_.initial = initial;
+    if (action.value("draws_identity", false))
+      adapter_.forks = [this](const std::string& identity) { return forks_as(identity); };
+    else if (action.contains("forks"))
+      adapter_.forks = [path = action["forks"].get<std::string>()](const std::string&) { return path; };
+  }
+
+  Json result() { return session_.replay.empty() ? explore() : replay(); }
+
+ private:
+  /// Repeats the setup up to this call.
+  std::string forks_as(const std::string& identity) {
+    std::unique_lock guard(mutex_);
+    OwnSetup& own = own_setups_[identity];
+    guard.unlock();
+    const std::lock_guard starting(own.mutex);
+    if (!own.path.empty()) return own.path;
+    own.adapter.command = fmt::format("export LOCKSTEP_IMPORT_AS={}; {}", shell_word(identity), session_.command);
+    std::size_t calls = 0;
+    run_setup(own.adapter, session_, [&](const Json& action, const InitialData&) -> std::optional<Json> {
+      if (calls < earlier_.size()) return earlier_[calls++];
+      own.path = action.at("forks");
+      return std::nullopt;
+    });
+    return own.path;
+  }
+
+  Duration budget(bool has_all_single_faults) const {
+    return test_.budget.value_or(has_all_single_faults ? usual_budget : longest_usual_budget);
+  }
+  bool is_spent(Duration budget) const {
+    return session_.is_interrupted() || stopwatch_.seconds() > std::chrono::duration<double>(budget).count();
+  }
+  RunSettings within_budget(Cache cache) const {
+    return {.cache = cache, .should_stop = [this] { return is_spent(budget(false)); }};
+  }
+
+  Json verdict(std::string_view outcome, const std::string& report) const {
+    return {{"outcome", outcome},
+            {"report", report},
+            {"complete", outcome == "passed" && coverage_.is_all_complete()},
+            {"runs", coverage_.all_runs()},
+            {"digest", to_hex(coverage_.digest)}};
+  }
+
+  Json replay() {
+    const SavedFailure saved = read_saved_failure(session_.replay, test_);
+    if (!saved.misfit.empty()) throw RunError(session_.replay + ": " + saved.misfit);
+    subject_.locks = saved.locks;
+    const RunRecord run =
+        subject_.run(saved.schedule, {.cache = Cache::unused, .should_stop = session_.is_interrupted});
+    coverage_.runs[Coverage::single] = 1;
+    coverage_.digest = run.digest;
+    if (run.failure) return failed(run, "");
+    if (run.is_cut_short) throw RunError("No verdict: the run was cut short.");
+    return verdict("passed", fmt::format("The saved schedule does not fail{}. Nothing else was tried.\n",
+                                         run.strikes.size() < saved.schedule.faults.size()
+                                             ? ", and the code no longer reaches all of its steps"
+                                             : ""));
+  }
+
+  /// It counts only if the test as it is now allows such a run.
+  std::optional<RunRecord> saved_failure() const {
+    std::error_code error;
+    if (!std::filesystem::exists(test_.file + ".json", error)) return std::nullopt;
+    const SavedFailure saved = read_saved_failure(test_.file + ".json", test_);
+    if (!saved.misfit.empty() || !subject_.admits(saved.schedule)) return std::nullopt;
+    RunRecord run = subject_.run(saved.schedule, within_budget(Cache::compared));
+    if (!run.failure || !subject_.admits(run)) return std::nullopt;
+    return run;
+  }
+
+  Json explore() {
+    const Schedule schedule = test_.plain_schedule();
+    RunRecord plain = subject_.run(schedule, within_budget(Cache::compared));
+    subject_.locks = locks_in(test_, plain);
+    if (!plain.is_cut_short) plain = subject_.run(schedule, within_budget(Cache::compared));
+    if (plain.failure && plain.failure->kind != Failure::Kind::obligation) return failed(plain, "");
+    require_substance(plain);
+    if (std::optional<RunRecord> again = saved_failure())
+      return failed(shrink(subject_, std::move(*again), within_budget(Cache::used)),
+                    "This is the saved failure, which is tried first.\n");
+
+    Progress progress(session_.err, session_.shows_progress, 1, "runs");
+    progress.end_after(std::chrono::duration<double>(budget(true)).count());
+    std::optional<RunRecord> found =
+        search(subject_, plain,
+               {session_.jobs, [this](bool has_all_single_faults) { return is_spent(budget(has_all_single_faults)); },
+                [&progress](std::uint64_t runs, std::size_t queued) { progress.show(runs, runs + queued, ""); }},
+               coverage_);
+    if (found) return failed(shrink(subject_, std::move(*found), within_budget(Cache::used)), "");
+
+    const bool has_verdict = coverage_.is_complete[Coverage::single];
+    const std::string limit = coverage_.all_runs() >= test_.max_runs ? "max_runs"
+                              : is_spent(budget(has_verdict)) ? "the budget of " + length_text(budget(has_verdict))
+                                                              : "the limit on a run's steps";
+    const std::string runs = counted(coverage_.all_runs(), "run");
+    const std::string answer =
+        !has_verdict
+            ? fmt::format("No verdict: {} ended the search after {}, before each single fault was tried.", limit, runs)
+        : coverage_.is_all_complete() ? fmt::format("No failure in {}, which are all that were planned.", runs)
+                                      : fmt::format("No failure in {}, but {} ended the search.", runs, limit);
+    return verdict(has_verdict ? "passed" : "error", answer + '\n' + coverage_report(subject_, plain, coverage_));
+  }
+
+  void require_substance(const RunRecord& plain) const {
+    const auto has_request = [&](bool of_check) {
+      return std::any_of(plain.steps.begin(), plain.steps.end(), [&](const Step& step) {
+        return step.is_request() && (step.process == test_.processes.size()) == of_check;
+      });
+    };
+    if (plain.is_cut_short)
+      throw RunError(fmt::format(
+          "No verdict: {} ended the first run at {} s. Does a process loop without sleeping, or should it be a daemon?",
+          is_spent(budget(false)) ? "the budget" : fmt::format("the limit of {} steps", steps_max), plain.end / 1s));
+    if (!has_request(false)) throw RunError("No verdict: no process sent a command to Redis or called a recorder.");
+    if (test_.has_check && !has_request(true))
+      throw RunError(
+          "No verdict: the final check reads neither Redis nor a recorder. Processes share no memory with it.");
+  }
+
+  Json failed(const RunRecord& run, const std::string& note) {
+    const std::string saved = session_.replay.empty() ? test_.file + ".json" : session_.replay,
+                      timeline = test_.file + ".html";
+    std::error_code error;
+    std::filesystem::create_directories(std::filesystem::path(timeline).parent_path(), error);
+    std::optional<std::string> unsaved = session_.write_file(timeline, timeline_page(subject_, run));
+    if (!unsaved && session_.replay.empty())
+      unsaved = session_.write_file(saved, saved_failure_text(test_, subject_.locks, run));
+    const auto command = [&](const std::string& text) {
+      return boost::replace_all_copy(text, "{}", shell_word(saved));
+    };
+    std::string report = failure_report(test_, run) + note;
+    report += unsaved ? "Not saved: " + *unsaved + '\n'
+                      : fmt::format("Timeline  {}\nReplay    {}\n", timeline, command(test_.replay_command));
+    Json result = verdict("failed", "");
+    if (session_.start_redis)
+      report += confirm(run, result);
+    else if (!unsaved)
+      report += "Confirm   " + command(test_.confirm_command) + '\n';
+    result.update({{"report", report}, {"saved", saved}, {"timeline", timeline}});
+    return result;
+  }
+
+  std::string confirm(const RunRecord& simulated, Json& result) const try {
+    const std::unique_ptr<RealRedis> server = session_.start_redis();
+    const RunRecord real = subject_.run(
+        simulated.schedule, {.cache = Cache::unused, .should_stop = session_.is_interrupted, .real = server.get()});
+    // Obligations are judged on the model's keys, which stand for the real ones only if all replies agree.
+    const bool is_same = real.failure && real.failure->is_like(*simulated.failure) &&
+                         (real.failure->kind != Failure::Kind::obligation || real.difference.empty());
+    result["confirmed"] = is_same;
+    return fmt::format("{} on a real {}. Time, network and faults were simulated.\n{}",
+                       is_same ? "Confirmed: the same failure" : "Differs: not this failure", server->product(),
+                       real.difference.empty() ? "" : "Its first reply that differs: " + real.difference + ".\n");
+  } catch (const RunError& error) {
+    return fmt::format("Not confirmed: {}\n", error.what());
+  }
+
+  struct OwnSetup {
+    std::mutex mutex;
+    Adapter adapter;
+    std::string path;
+  };
+
+  const Session& session_;
+  const std::vector<Json>& earlier_;
+  Stopwatch stopwatch_;
+  Test test_;
+  Adapter adapter_;
+  Subject subject_{test_, adapter_};
+  Coverage coverage_;
+  std::mutex mutex_;
+  std::map<std::string, OwnSetup> own_setups_;
+};
+
+}  // namespace
+
+std::vector<Json> run_session(const Session& session) {
+  std::vector<Json> results;
+  const auto add = [&](const Json& result) -> std::optional<Json> {
+    if (session.is_interrupted()) return std::nullopt;
+    session.out << compact_text(result) << '\n' << std::flush;
+    return results.emplace_back(result);
+  };
+  const auto add_error = [&](const RunError& error) {
+    return add({{"outcome", "error"}, {"report", error.what()}, {"complete", false}, {"runs", 0}, {"digest", ""}});
+  };
+  Adapter adapter{session.command, patience_of(session)};
+  try {
+    run_setup(adapter, session, [&](const Json& action, const InitialData& initial) {
+      try {
+        return add(Exploration(session, action, initial, results).result());
+      } catch (const RunError& error) {
+        return add_error(error);
+      }
+    });
+  } catch (const RunError& error) {
+    add_error(error);
+  }
+  return results;
+}
+
+}  // namespace lockstep::application

@@ -1,0 +1,27 @@
+// An application test from its setup to its verdicts: README.md.
+#pragma once
+
+#include <iosfwd>
+
+#include "sim/application/subject.hpp"
+
+namespace lockstep::application {
+
+struct Session {
+  std::string command;
+  std::string replay;  ///< a saved failure, instead of the search
+  std::size_t jobs = 1;
+  std::ostream& out;
+  std::ostream& err;
+  bool shows_progress = false;
+  std::function<bool()> is_interrupted;
+  /// Returns what went wrong.
+  std::function<std::optional<std::string>(const std::string& path, std::string_view text)> write_file;
+  /// If given, a failure is confirmed.
+  std::function<std::unique_ptr<RealRedis>()> start_redis{};
+};
+
+/// Prints each result, and returns them.
+std::vector<Json> run_session(const Session& session);
+
+}  // namespace lockstep::application

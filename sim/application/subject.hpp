@@ -1,0 +1,31 @@
+// A test with its code, and the bounds of its schedules.
+#pragma once
+
+#include "sim/application/locks.hpp"
+#include "sim/application/run.hpp"
+
+namespace lockstep::application {
+
+struct Subject {
+  const Test& test;
+  Adapter& adapter;
+  SeenLocks locks{};
+
+  /// A run that is also held to the locks' obligations.
+  RunRecord run(const Schedule& schedule, const RunSettings& settings) const;
+
+  /// The user's bound for pauses or restarts, or else 30 s, or 10 s more than the longest TTL of a lock.
+  Duration longest(Fault::Kind kind) const;
+  /// The least and the greatest that such a fault may have.
+  std::pair<Duration, Duration> lengths_of(const Fault& fault) const;
+  /// Until when a process lets others start: its end, or that of its longest downtime.
+  Duration presence_of(std::size_t process, const RunRecord& run) const;
+  /// Whether the faults, delays and starts of the run are within the bounds.
+  bool admits(const RunRecord& run) const;
+  /// The part of that which needs no run.
+  bool admits(const Schedule& schedule) const;
+  /// Without idle time at its beginning.
+  Schedule from_zero(Schedule schedule) const;
+};
+
+}  // namespace lockstep::application

@@ -1,0 +1,66 @@
+// An application test, as its setup declares it: docs/reference/application-tests.md.
+#pragma once
+
+#include <map>
+#include <optional>
+
+#include "sim/application/schedule.hpp"
+#include "sim/input/json_text.hpp"
+
+namespace lockstep::application {
+
+using Command = std::vector<std::string>;
+
+struct ProcessSpec {
+  std::string name;
+  std::size_t group = 0;
+  bool is_daemon = false, restarts = false;
+  std::optional<Duration> start{}, downtime{};  ///< nothing: the search chooses
+};
+
+struct RecorderSpec {
+  Duration takes{0}, takes_at_most{0};
+  bool fails = false;
+};
+
+struct Effect {
+  std::string value, process;
+  std::optional<std::string> key;
+  Duration wall{0};
+};
+
+/// What the setup has left.
+struct InitialData {
+  struct Sent {
+    Duration at{0};
+    std::int64_t socket = 0;
+    Command command;
+  };
+  std::vector<Sent> commands;
+  std::vector<std::int64_t> open_sockets;  ///< a forked process inherits them
+  std::map<std::string, std::vector<Effect>> effects;
+  Duration length{0};
+};
+
+struct Test {
+  std::string name, file, replay_command, confirm_command;
+  std::vector<ProcessSpec> processes;
+  std::map<std::string, RecorderSpec> recorders;
+  bool has_check = false;
+  InitialData initial;
+
+  std::map<Fault::Kind, std::optional<Duration>> menu;  ///< with the user's bounds
+  std::size_t max_faults = 1;
+  Duration duration = 10s, timeout = 10min;
+  std::optional<Duration> budget;
+  std::uint64_t max_runs = UINT64_MAX, seed = 1;
+  std::vector<std::string> ignored_locks;
+
+  /// All start together, and nothing goes wrong.
+  Schedule plain_schedule() const;
+};
+
+/// Reads the action `explore`. Errors: RunError, with all problems.
+Test read_test(const Json& action);
+
+}  // namespace lockstep::application
