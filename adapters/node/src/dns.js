@@ -11,8 +11,13 @@ const addressAt = (index) => `10.0.${(index + 1) >> 8}.${(index + 1) & 255}`;
 /**
  * The name of the running client's node with this name or address.
  * @param {string} host
+ * @param {number | string} [port]
  */
-const nodeAt = (host) => running.process.hosts.find((name, index) => host === name || host === addressAt(index));
+function nodeAt(host, port) {
+  const { hosts, portOfAnyHost } = running.process;
+  if (portOfAnyHost) return Number(port ?? portOfAnyHost) === portOfAnyHost ? hosts[0] : undefined;
+  return hosts.find((name, index) => host === name || host === addressAt(index));
+}
 
 /**
  * @param {string} host

@@ -31,7 +31,7 @@ function framesOf(error) {
   const stack = error instanceof Error ? (error.stack ?? "") : "";
   return [...stack.matchAll(/^ +at .*?(?<=[( ])((?:file:\/\/)?\/.*?):(\d+):\d+\)?$/gm)]
     .map(([, file, line]) => ({ file: file.startsWith("file:") ? fileURLToPath(file) : file, line }))
-    .filter(({ file }) => path.dirname(file) !== __dirname);
+    .filter(({ file }) => !file.startsWith(__dirname + path.sep));
 }
 
 /**
@@ -58,7 +58,7 @@ function describe(error) {
  */
 function refuse(text) {
   Error.stackTraceLimit = 50;
-  fail(`${placeOf(new Error())}${text}`);
+  fail(`${wording.place()}${text}`);
 }
 
 /**
@@ -81,8 +81,19 @@ function isOwnBug(error) {
   return isBug(error) && innermost !== undefined && isOwn(innermost);
 }
 
-/** @param {string[]} [hosts] */
-const redisOnly = (hosts) =>
-  `--lock-command simulates Redis only, reached with net.connect to the client's nodes${hosts ? ` (${hosts.join(", ")})` : ""}`;
+/** The parts of messages that are about lock files. An application test has its own. */
+const wording = {
+  subject: "the lock",
+  place: () => placeOf(new Error()),
+  /** @param {string[]} [hosts] */
+  redisOnly: (hosts) =>
+    `--lock-command simulates Redis only, reached with net.connect to the client's nodes${hosts ? ` (${hosts.join(", ")})` : ""}`,
+  ownConnection: "create it in the function given to serve()",
+  insteadOfProcess: "",
+  insteadOfCompiling: ', or pass { shared: "all" } to serve()',
+};
 
-module.exports = { Ended, describe, fail, isBug, isOwnBug, placeOf, redisOnly, refuse };
+/** @param {string[]} [hosts] */
+const redisOnly = (hosts) => wording.redisOnly(hosts);
+
+module.exports = { Ended, describe, fail, isBug, isOwnBug, placeOf, redisOnly, refuse, wording };

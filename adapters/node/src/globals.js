@@ -1,4 +1,4 @@
-// Gives each process its own additions to globalThis, its own process.env and its own listeners on process.
+// Gives each process its own additions to globalThis, its own fetch and process.env, and its own listeners on process.
 "use strict";
 const { AsyncLocalStorage } = require("node:async_hooks");
 const { loader, running } = require("./process");
@@ -11,7 +11,7 @@ const emitter = /** @type {{_events: Record<string, unknown>, _eventsCount: numb
 /** Listing the names that are not enumerable would cost as much as a whole event. */
 const globalKeys = () => [...Object.keys(globalThis), ...Object.getOwnPropertySymbols(globalThis)];
 
-/** @type {{keys: Set<string | symbol>, env: NodeJS.ProcessEnv, events: Record<string, unknown>}} */
+/** @type {{keys: Set<string | symbol>, env: NodeJS.ProcessEnv, events: Record<string, unknown>, fetch: typeof fetch}} */
 let initial;
 
 /** @type {Set<AsyncLocalStorage<unknown>>} */
@@ -25,8 +25,10 @@ class Globals {
   #eventsCount = Object.keys(initial.events).length;
   /** @type {[string | symbol, PropertyDescriptor][]} */
   #added = [];
+  #fetch = initial.fetch;
 
   save() {
+    this.#fetch = globalThis.fetch;
     this.#events = emitter._events;
     this.#eventsCount = emitter._eventsCount;
     const keys = globalKeys();
@@ -39,6 +41,7 @@ class Globals {
   }
 
   restore() {
+    if (globalThis.fetch !== this.#fetch) globalThis.fetch = this.#fetch;
     emitter._events = this.#events;
     emitter._eventsCount = this.#eventsCount;
     for (const [key, property] of this.#added.splice(0)) Object.defineProperty(globalThis, key, property);
@@ -78,7 +81,7 @@ function disableStorages() {
 function installGlobals(onUncaught) {
   process.on("uncaughtException", onUncaught);
   const { env } = process;
-  initial = { keys: new Set(globalKeys()), env: { ...env }, events: { uncaughtException: onUncaught } };
+  initial = { keys: new Set(globalKeys()), env: { ...env }, events: { uncaughtException: onUncaught }, fetch: globalThis.fetch };
   loader.globals = Object.assign(new Globals(), { env });
   const current = () => /** @type {Globals} */ (running.process.globals);
   Object.defineProperty(process, "env", {

@@ -12,7 +12,7 @@ const net = require("node:net");
 const tls = require("node:tls");
 const workerThreads = require("node:worker_threads");
 const zlib = require("node:zlib");
-const { redisOnly, refuse } = require("./errors");
+const { redisOnly, refuse, wording } = require("./errors");
 const { loader, running } = require("./process");
 
 const isLoading = () => running.process === loader;
@@ -24,14 +24,15 @@ const isTranspiling = () => isLoading() && /node_modules.(esbuild|tsx)\b/.test(n
  * @param {Record<string, any>} owner
  * @param {RegExp} pattern of the functions' names
  * @param {string} reason
- * @param {() => boolean} [isAllowed]
+ * @param {(...args: any[]) => boolean} [isAllowed]
  */
 function forbid(owner, pattern, reason, isAllowed) {
   for (const name of Object.getOwnPropertyNames(owner).filter((name) => pattern.test(name))) {
     const original = isAllowed && owner[name];
     Object.defineProperty(owner, name, {
+      writable: true,
       value: function (/** @type {unknown[]} */ ...args) {
-        if (!isAllowed?.()) refuse(reason.replace("%s", name));
+        if (!isAllowed?.(...args)) refuse(reason.replace("%s", name));
         return new.target ? new original(...args) : original.apply(this, args);
       },
     });
@@ -40,8 +41,8 @@ function forbid(owner, pattern, reason, isAllowed) {
 
 function installGuards() {
   const outside = "is not allowed: it would run outside virtual time (%s)";
-  forbid(workerThreads, /^Worker$/, `a thread ${outside}`, isTranspiling);
-  forbid(childProcess, /^(spawn|exec|fork)/, `a child process ${outside}`, isTranspiling);
+  forbid(workerThreads, /^Worker$/, `a thread ${outside}${wording.insteadOfProcess}`, isTranspiling);
+  forbid(childProcess, /^(spawn|exec|fork)/, `a child process ${outside}${wording.insteadOfProcess}`, isTranspiling);
   for (const owner of [workerThreads, globalThis]) {
     forbid(owner, /^(Message|Broadcast)Channel$/, `a message port ${outside}`, isLoading);
   }
@@ -64,4 +65,4 @@ function installGuards() {
   }
 }
 
-module.exports = { installGuards };
+module.exports = { forbid, installGuards };

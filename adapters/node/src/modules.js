@@ -24,14 +24,14 @@ class Modules {
 
   /** Runs the program. */
   start() {
-    return this.#load(this.#entry).evaluated;
+    return this.load(this.#entry).evaluated;
   }
 
   /** @param {Source} source */
   requireFrom(source) {
     const require = (/** @type {string} */ specifier) => {
       const wanted = source.resolve(specifier, "require");
-      const { exports, namespace } = this.#load(wanted);
+      const { exports, namespace } = this.load(wanted);
       if (wanted.compiled.kind !== "module") return exports;
       return "module.exports" in namespace ? namespace["module.exports"] : namespace;
     };
@@ -51,7 +51,7 @@ class Modules {
 
   /** @param {Source} source */
   #import(source) {
-    const instance = this.#load(source);
+    const instance = this.load(source);
     instance.namespace ??= { ...instance.exports, default: instance.exports };
     return instance;
   }
@@ -60,7 +60,7 @@ class Modules {
    * @param {Source} source
    * @returns {Instance}
    */
-  #load(source) {
+  load(source) {
     const { compiled, file } = source;
     if (compiled.kind === "shared") return compiled;
     if (file in this.#cache) return this.#cache[file];

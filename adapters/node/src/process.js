@@ -14,6 +14,8 @@ class Process {
   /** @type {Map<number, import("./sockets").VirtualSocket>} */
   sockets = new Map();
   socketsOpened = 0;
+  /** @type {number | undefined} if set, this port leads to the first node whatever the host */
+  portOfAnyHost;
   /** Whether a timer has fired or a connection has failed, either of which can explain an exception. */
   disturbed = false;
   hasCrashed = false;
@@ -35,6 +37,16 @@ class Process {
   /** @type {(report: import("./protocol").Report, error?: unknown) => void} */
   report(report) {
     this.actions.push(report);
+  }
+
+  /**
+   * @param {number} socket
+   * @param {string} bytes
+   */
+  write(socket, bytes) {
+    const last = this.actions.at(-1);
+    if (last?.do === "write" && last.socket === socket) last.bytes += bytes;
+    else this.actions.push({ do: "write", socket, bytes });
   }
 
   /** @param {number} size */

@@ -1,4 +1,4 @@
-// The messages of docs/reference/lock-protocol.md.
+// The messages of docs/reference/lock-protocol.md and sim/application/README.md.
 
 interface ClientEvent {
   client: number;
@@ -12,6 +12,8 @@ export type Start = ClientEvent & {
   seed: number;
   ttl_ms: number;
   nodes: { host: string; port: number }[];
+  role?: "setup" | "process" | "check";
+  group?: number;
 };
 
 export type Call = { call: number } & (
@@ -19,10 +21,30 @@ export type Call = { call: number } & (
   | { event: "release" | "extend"; lease: number }
 );
 
+export interface Recorded {
+  event: "recorded";
+  call: number;
+  number: number;
+  failed?: boolean;
+}
+
+export interface Records {
+  event: "records";
+  call: number;
+  values: string[];
+  processes: string[];
+  times_us: number[];
+}
+
+export type RecorderRequest =
+  | { do: "record"; recorder: string; value: string; text: string; key?: string }
+  | { do: "read"; recorder: string; log: boolean };
+
 export type Event =
   | { event: "reset" }
   | Start
-  | (ClientEvent & Call)
+  | (ClientEvent & (Call | Recorded | Records))
+  | (ClientEvent & { event: "stuck" | "explored" })
   | (ClientEvent & { event: "timer" })
   | (ClientEvent & { event: "connected" | "closed"; socket: number })
   | (ClientEvent & { event: "data"; socket: number; bytes: string });
@@ -40,14 +62,18 @@ export type Report =
 
 export type Action =
   | { do: "connect"; socket: number; host: string }
-  | { do: "write"; socket: number; bytes: string }
+  | { do: "write"; socket: number; bytes: string; at?: string }
   | { do: "close"; socket: number }
   | Report
+  | (RecorderRequest & { call: number; at: string })
+  | { do: "explore" | "exit" }
+  | { do: "fail"; message: string; at: string; traceback: string }
   | { do: "crash"; reason: string };
 
 export interface Answer {
   actions?: Action[];
   wake_us?: number;
+  wake_at?: string;
   key_prefix?: string;
   terms?: Record<string, number | boolean | undefined>;
   error?: string;

@@ -121,4 +121,4 @@ function rewriteScript(source) {
   return /\bimport\s*\(\s*[^\s]/.test(source) ? edited(source, parse(source, "commonjs").edits) : source;
 }
 
-module.exports = { rewriteModule, rewriteScript };
+module.exports = { edited, namesOf, rewriteModule, rewriteScript };

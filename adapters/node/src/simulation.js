@@ -11,7 +11,7 @@ const { installSockets } = require("./sockets");
 const { installThreadPool } = require("./thread-pool");
 const { installTime } = require("./time");
 
-function install() {
+function install(uncaughtListener = onUncaught) {
   installTime();
   installThreadPool();
   installRandom();
@@ -20,7 +20,7 @@ function install() {
   installGuards();
   installExits();
   installCreateRequire();
-  installGlobals(onUncaught);
+  installGlobals(uncaughtListener);
 }
 
 /**

@@ -3,7 +3,7 @@
 const net = require("node:net");
 const { Duplex } = require("node:stream");
 const { nodeAt } = require("./dns");
-const { redisOnly, refuse } = require("./errors");
+const { redisOnly, refuse, wording } = require("./errors");
 const { loader, running } = require("./process");
 
 /** @typedef {(error?: Error | null) => void} Done */
@@ -11,6 +11,7 @@ const { loader, running } = require("./process");
 /** The part of net.Socket that Redis clients use. */
 class VirtualSocket extends Duplex {
   connecting = true;
+  awaitsReply = false;
   #owner = running.process;
   #id = ++this.#owner.socketsOpened;
   /** @type {import("./timers").Timeout | undefined} */
@@ -37,6 +38,7 @@ class VirtualSocket extends Duplex {
 
   /** @param {string} bytes */
   onData(bytes) {
+    this.awaitsReply = false;
     this.#idleTimer?.refresh();
     this.push(Buffer.from(bytes, "latin1"));
   }
@@ -69,17 +71,15 @@ class VirtualSocket extends Duplex {
    */
   _write(chunk, encoding, done) {
     if (this.#owner !== running.process) {
-      refuse("a connection is shared between clients or runs: create it in the function given to serve()");
+      refuse(`a connection is shared between clients or runs: ${wording.ownConnection}`);
     }
     if (this.connecting) {
       this.once("connect", () => this._write(chunk, encoding, done));
       return;
     }
     this.#idleTimer?.refresh();
-    const bytes = chunk.toString("latin1");
-    const last = this.#owner.actions.at(-1);
-    if (last?.do === "write" && last.socket === this.#id) last.bytes += bytes;
-    else this.#owner.actions.push({ do: "write", socket: this.#id, bytes });
+    this.awaitsReply = true;
+    this.#owner.write(this.#id, chunk.toString("latin1"));
     done();
   }
 
@@ -143,9 +143,9 @@ function connect(...args) {
   const { host = "localhost", port = 6379, path, timeout, signal } = options;
   const { hosts } = running.process;
   if (running.process === loader) {
-    refuse("a connection is opened outside any client: create it in the function given to serve()");
+    refuse(`a connection is opened outside any client: ${wording.ownConnection}`);
   }
-  const node = path ? undefined : nodeAt(host);
+  const node = path ? undefined : nodeAt(host, port);
   if (!node) refuse(`a real socket to ${path || `${host}:${port}`} is not allowed: ${redisOnly(hosts)}`);
   const socket = new VirtualSocket(node, port);
   const listener = args.at(-1);

@@ -6,7 +6,7 @@ const path = require("node:path");
 const { fileURLToPath, pathToFileURL } = require("node:url");
 const vm = require("node:vm");
 const { locate, missing } = require("./dependencies");
-const { fail } = require("./errors");
+const { fail, wording } = require("./errors");
 const { asLoader } = require("./globals");
 const { rewriteModule, rewriteScript } = require("./rewrite");
 
@@ -74,18 +74,20 @@ function compileWithSourceMap(code, filename) {
 
 /**
  * @param {string} filename
+ * @param {(code: string) => string} instrument
  * @returns {Compiled}
  */
-function compile(filename) {
+function compile(filename, instrument) {
   const extension = path.extname(filename);
   const isBuiltIn = !path.isAbsolute(filename);
   const manifests = isBuiltIn ? [] : manifestsOf(filename);
   const isShared = sharedPackages.includes(manifests.find(({ name }) => name)?.name ?? "");
   const isModule = /^\.m[jt]s$/.test(extension) || (/^\.[jt]s$/.test(extension) && manifests[0]?.type === "module");
-  if (isBuiltIn || extension === ".node" || path.dirname(filename) === __dirname || (isShared && !isModule)) {
+  if (isBuiltIn || extension === ".node" || filename.startsWith(__dirname + path.sep) || (isShared && !isModule)) {
     return { kind: "shared", exports: require(filename) };
   }
-  const { code, isTranspiled } = read(filename);
+  const { code: original, isTranspiled } = read(filename);
+  const code = instrument(original);
   if (extension === ".json") {
     return { kind: "commonjs", evaluate: (/** @type {NodeJS.Module} */ module) => (module.exports = JSON.parse(code)) };
   }
@@ -102,6 +104,8 @@ function compile(filename) {
 }
 
 class Source {
+  /** @param {string} code */
+  instrument = (code) => code;
   /** @type {Compiled | undefined} */
   #compiled;
   /** @type {NodeJS.Require | undefined} */
@@ -126,12 +130,17 @@ class Source {
     return (this.#compiled ??= asLoader(() => this.#compile()));
   }
 
+  /** @param {unknown} exports what all clients get in the place of this module */
+  substitute(exports) {
+    this.#compiled = { kind: "shared", exports };
+  }
+
   #compile() {
     try {
-      return compile(this.file);
+      return compile(this.file, this.instrument);
     } catch (error) {
       if (!/\.[cm]?tsx?$/.test(this.file)) throw error;
-      fail(`${this.file} cannot be compiled for each client: ${error}\nRun it with tsx and without a top-level await, or pass { shared: "all" } to serve()`);
+      fail(`${this.file} cannot be compiled for each client: ${error}\nRun it with tsx and without a top-level await${wording.insteadOfCompiling}`);
     }
   }
 
@@ -179,4 +188,4 @@ class Source {
   }
 }
 
-module.exports = { Source, prepareSources };
+module.exports = { Source, prepareSources, redisClients };

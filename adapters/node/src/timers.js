@@ -93,6 +93,11 @@ class Timers {
     if (index >= 0) this.#pending.splice(index, 1);
   }
 
+  /** @returns {readonly Timeout[]} */
+  get pending() {
+    return this.#pending;
+  }
+
   get earliestUs() {
     return this.#pending.at(0)?.dueUs;
   }
