@@ -1,0 +1,101 @@
+// Finds the user's own lines in a stack.
+"use strict";
+const { readFileSync } = require("node:fs");
+const { findSourceMap } = require("node:module");
+const path = require("node:path");
+const { fileURLToPath } = require("node:url");
+
+/** @typedef {{file: string, line: number, column: number, name: string | null}} Frame */
+
+const adapter = path.dirname(__dirname) + path.sep;
+const project = process.cwd() + path.sep;
+const maxFrames = 50;
+/** @type {Map<string, {line: number, column: number, length: number}[]>} text that instrumentation added to a file, in order */
+const insertions = new Map();
+/** @type {WeakMap<object, Frame[]>} */
+const origins = new WeakMap();
+
+/** @param {string} name */
+const toPath = (name) => (name.startsWith("file:") ? fileURLToPath(name) : name);
+
+/** @param {string} file */
+const shorten = (file) => (file.startsWith(project) ? file.slice(project.length) : file);
+
+/** @param {NodeJS.CallSite} site */
+function isOwn(site) {
+  const file = toPath(site.getFileName() ?? "");
+  return file.startsWith("/") && !file.startsWith(adapter) && !file.includes("/node_modules/");
+}
+
+/**
+ * @param {NodeJS.CallSite} site
+ * @returns {Frame}
+ */
+function toFrame(site) {
+  const compiled = site.getFileName() ?? "";
+  const file = toPath(compiled).replace(/(\.[cm]?[jt]sx?)\.cjs$/, "$1");
+  const frame = { file, line: site.getLineNumber() ?? 1, column: site.getColumnNumber() ?? 1, name: site.getFunctionName() };
+  for (const { line, column, length } of insertions.get(file) ?? []) {
+    if (line === frame.line && column < frame.column) frame.column -= length;
+  }
+  /** @type {{originalLine?: number, originalColumn?: number} | undefined} */
+  const entry = compiled === file ? undefined : findSourceMap(compiled)?.findEntry(frame.line - 1, frame.column - 1);
+  return entry?.originalLine === undefined ? frame : { ...frame, line: entry.originalLine + 1, column: (entry.originalColumn ?? 0) + 1 };
+}
+
+/** @returns {NodeJS.CallSite[]} */
+function callSites() {
+  const { prepareStackTrace, stackTraceLimit } = Error;
+  Error.prepareStackTrace = (_, sites) => sites;
+  Error.stackTraceLimit = maxFrames;
+  const holder = { stack: [] };
+  Error.captureStackTrace(holder, callSites);
+  const { stack } = holder;
+  Object.assign(Error, { prepareStackTrace, stackTraceLimit });
+  return stack;
+}
+
+/** The user's frames that call or await the running code, the innermost first. */
+const ownFrames = (sites = callSites()) => sites.filter(isOwn).map(toFrame);
+
+/** Lets `originOf` know where errors were created. */
+function trackErrors() {
+  Error.stackTraceLimit = maxFrames;
+  Error.prepareStackTrace = (error, sites) => {
+    origins.set(error, ownFrames(sites));
+    // The adapter's frames differ between runs, and an application may store a stack in Redis.
+    const lines = sites.filter((site) => site.getFileName()?.startsWith("/") && !site.getFileName()?.startsWith(adapter));
+    const texts = lines.map(toFrame).map(({ name, file, line, column }) => `${name ?? "<anonymous>"} (${file}:${line}:${column})`);
+    return [Error.prototype.toString.call(error), ...texts].join("\n    at ");
+  };
+}
+
+/** @param {unknown} error */
+const originOf = (error) => (error instanceof Error && error.stack && origins.get(error)) || [];
+
+/**
+ * Gives an error that arose outside the user's code the frames of the call that it rejects.
+ * @param {unknown} error
+ * @param {Frame[]} frames
+ */
+function attribute(error, frames) {
+  if (error instanceof Error && originOf(error).length === 0) origins.set(error, frames);
+}
+
+/** @param {Frame[]} frames */
+const lineOf = ([frame]) => (frame ? `${shorten(frame.file)}:${frame.line}` : "");
+
+/** @param {Frame} frame */
+function sourceLine({ file, line }) {
+  try {
+    return readFileSync(file, "utf8").split("\n")[line - 1].trim().slice(0, 200);
+  } catch {
+    return ""; // Generated code has no file.
+  }
+}
+
+/** @param {Frame[]} frames */
+const traceback = (frames) =>
+  frames.map((frame) => `at ${frame.name ? `${frame.name} (${lineOf([frame])})` : lineOf([frame])}\n  ${sourceLine(frame)}`).join("\n");
+
+module.exports = { attribute, callSites, insertions, lineOf, originOf, ownFrames, shorten, traceback, trackErrors };

@@ -1,0 +1,84 @@
+// Runs `lockstep application` for one call of explore().
+"use strict";
+const { spawn } = require("node:child_process");
+const { createHash } = require("node:crypto");
+const { once } = require("node:events");
+const path = require("node:path");
+const { findProgram } = require("../program");
+const { releaseInspector } = require("./debugger");
+const { shorten } = require("./frames");
+const { plainError } = require("./results");
+const { redisUrl } = require("./sim");
+
+/** @typedef {import("../../test").Result} Result */
+/**
+ * What the child gets in LOCKSTEP_TEST.
+ * @typedef {object} Selection
+ * @property {string} file
+ * @property {string[]} names of the enclosing suites and the test
+ * @property {number} occurrence among the tests with these names, from 1
+ * @property {Result[]} earlier the results of the test's earlier searches
+ * @property {string[]} shared
+ * @property {ReturnType<typeof import("./sim").outline>} outline
+ * @property {object} explore the other fields of that action
+ * @property {number} [inspectorPort]
+ */
+
+/** @param {string} word */
+const quote = (word) => (/^[\w./=:@-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
+
+/** Node.js 24 passes a test file the defaults of many other flags, which would clutter a suggested command. */
+const loaderFlags = /^(-r|-C|--(require|import|loader|conditions|env-file|experimental|preserve-symlinks))/;
+
+/** The flags of Node.js, such as `--import tsx`, without those of the test runner and the inspector. */
+function nodeFlags(wanted = /^-/) {
+  let isKept = true;
+  return process.execArgv.filter((word) => {
+    if (word.startsWith("-")) isKept = wanted.test(word) && !/^--(test|experimental-test|inspect|debug-port|watch)/.test(word);
+    return isKept;
+  });
+}
+
+/**
+ * The fields of `explore` that say where a failure is saved and how to repeat it.
+ * @param {string} test unique in the project
+ * @param {string} title
+ * @param {string} file
+ */
+function identify(test, title, file) {
+  const words = (title.toLowerCase().match(/[\p{L}\d]+/gu) ?? ["test"]).join("-");
+  const short = words.length > 32 ? words.slice(0, 33).replace(/-[^-]*$/, "") : words;
+  const command = ["node", ...nodeFlags(loaderFlags), "--test", shorten(file)].map(quote).join(" ");
+  return {
+    test,
+    file: `.lockstep/${short}-${createHash("sha256").update(test).digest("hex").slice(0, 6)}`,
+    replay: `LOCKSTEP_REPLAY={} ${command}`,
+    confirm: `LOCKSTEP_CONFIRM=1 LOCKSTEP_REPLAY={} ${command}`,
+  };
+}
+
+/**
+ * @param {Selection} selection
+ * @param {string | undefined} replay a saved failure
+ * @param {AbortSignal} signal
+ * @returns {Promise<Result>}
+ */
+async function launch(selection, replay, signal) {
+  const { LOCKSTEP_CONFIRM: confirm, LOCKSTEP_JOBS: jobs } = process.env;
+  const command = ["exec", process.execPath, ...nodeFlags(), path.join(__dirname, "child.js")].map(quote).join(" ");
+  const flags = [replay ? ["--replay", replay] : [], confirm && confirm !== "0" ? ["--confirm"] : [], jobs ? ["--jobs", jobs] : []];
+  const env = {
+    ...(replay && { LOCKSTEP_LOCK_OUTPUT: "1" }),
+    ...process.env,
+    REDIS_URL: redisUrl,
+    LOCKSTEP_TEST: JSON.stringify({ ...selection, inspectorPort: replay ? releaseInspector() : undefined }),
+  };
+  const program = spawn(findProgram(), ["application", ...flags.flat(), command], { env, signal, stdio: ["ignore", "pipe", "inherit"] });
+  let output = "";
+  program.stdout.setEncoding("utf8").on("data", (text) => (output += text));
+  const [status, killedBy] = await once(program, "close");
+  if (!/^\{.*\}\n$/.test(output)) throw plainError(`lockstep ended with ${killedBy ?? `status ${status}`} and no result`);
+  return JSON.parse(output);
+}
+
+module.exports = { identify, launch };

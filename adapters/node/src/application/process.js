@@ -1,0 +1,164 @@
+"use strict";
+const { inspect, stripVTControlCharacters } = require("node:util");
+const { Process, running } = require("../process");
+const { Timers } = require("../timers");
+const { attribute, lineOf, originOf, ownFrames, traceback } = require("./frames");
+const { CommandSplitter, connectionCommands } = require("./resp");
+
+/** @typedef {import("./frames").Frame} Frame */
+
+/** Timers that know who set them. */
+class TracedTimers extends Timers {
+  /** @type {WeakMap<object, {frames: Frame[], repeats: boolean}>} */
+  origins = new WeakMap();
+
+  /** @type {Timers["add"]} */
+  add(callback, delay, args, repeats) {
+    const timer = super.add(callback, delay, args, repeats);
+    this.origins.set(timer, { frames: ownFrames(), repeats });
+    return timer;
+  }
+}
+
+/**
+ * ioredis chooses between EVAL and EVALSHA only when it writes.
+ * @param {unknown} command
+ */
+const nameOf = (command) => String(command).toUpperCase().replace("EVALSHA", "EVAL");
+
+/** @param {unknown} error */
+function messageOf(error) {
+  if (!(error instanceof Error)) return `${inspect(error)} was thrown`;
+  const type = error.name === "Error" ? error.constructor.name || error.name : String(error.name).replace(" [ERR_ASSERTION]", "");
+  return stripVTControlCharacters(`${type}: ${error.message}`).trim();
+}
+
+/** A process of an application test, which knows what it waits for and at which line. */
+class ApplicationProcess extends Process {
+  timers = new TracedTimers();
+  portOfAnyHost = 6379;
+  /** @type {Frame[]} where the user's code was last seen */
+  lastFrames = [];
+  /** The commands and calls of recorders so far. */
+  requests = 0;
+  /** @type {typeof process.exitCode} */
+  exitCode;
+  /** @type {Set<{name: string, key: string, frames: Frame[], socket?: number}>} */
+  #commands = new Set();
+  /** @type {Map<number, {frames: Frame[], resolve: (event: unknown) => void}>} */
+  #calls = new Map();
+  /** @type {CommandSplitter[]} by socket */
+  #splitters = [];
+  /** @type {import("../protocol").Action[]} */
+  #lastActions = [];
+
+  /** @param {import("../protocol").Start} start */
+  constructor({ name, seed }) {
+    super({ name, seed, nodes: [{ host: "lockstep", port: 6379 }] });
+  }
+
+  /** @param {Frame[]} frames */
+  seenAt(frames) {
+    if (frames.length > 0) this.lastFrames = frames;
+    return frames;
+  }
+
+  /** @type {import("./clients").Observer["issued"]} */
+  issued([name, key], frames) {
+    if (frames.length === 0 && connectionCommands.has(nameOf(name))) return undefined; // Dropped if the connection fails.
+    const command = { name: nameOf(name), key: String(key), frames: this.seenAt(frames) };
+    this.#commands.add(command);
+    return (error) => {
+      this.#commands.delete(command);
+      attribute(error, frames);
+    };
+  }
+
+  /** @type {Process["write"]} */
+  write(socket, written) {
+    for (const { args, bytes } of (this.#splitters[socket] ??= new CommandSplitter()).push(written)) {
+      const name = nameOf(args[0]);
+      const unsent = [...this.#commands].filter((command) => command.name === name && !this.sockets.has(command.socket ?? 0));
+      const command = unsent.find(({ key }) => key === args[1]) ?? unsent.at(0);
+      if (command) command.socket = socket;
+      if (!connectionCommands.has(name)) this.requests++;
+      this.actions.push({ do: "write", socket, bytes, at: lineOf(command?.frames ?? this.seenAt(ownFrames())) });
+    }
+  }
+
+  /** @param {import("../protocol").RecorderRequest} request */
+  request(request) {
+    const call = ++this.requests;
+    const frames = this.seenAt(ownFrames());
+    this.actions.push({ ...request, call, at: lineOf(frames) });
+    return new Promise((resolve) => this.#calls.set(call, { frames, resolve }));
+  }
+
+  /** @param {{call: number}} event */
+  onReply(event) {
+    this.#calls.get(event.call)?.resolve(event);
+    this.#calls.delete(event.call);
+  }
+
+  get awaitsReply() {
+    return this.#commands.size + this.#calls.size > 0 || [...this.sockets.values()].some((it) => it.connecting || it.awaitsReply);
+  }
+
+  onStuck() {
+    const sleeps = this.timers.pending.flatMap((timer) => this.timers.origins.get(timer) ?? []).filter(({ repeats }) => !repeats);
+    const wait = [...this.#commands, ...this.#calls.values(), ...sleeps].find(({ frames }) => frames.length > 0);
+    this.#fail(wait ? "it waits here" : "it waits for a promise that never settles, after this line", wait?.frames ?? []);
+  }
+
+  /** @param {unknown} error */
+  onError(error, frames = originOf(error), hint = "") {
+    const text = messageOf(error);
+    const { code, actual, expected, cause } = Object(error);
+    const show = (/** @type {unknown} */ value) => inspect(value, { breakLength: Infinity, compact: true });
+    const isDiff = code === "ERR_ASSERTION" && text.includes("+ actual - expected");
+    const summary = isDiff ? `${text.split("\n")[0]} got ${show(actual)}, expected ${show(expected)}` : text;
+    const reason = cause instanceof Error ? [`Caused by ${messageOf(cause)}`, traceback(originOf(cause))] : [];
+    this.#fail(summary, frames, [summary.length > 200 ? text : "", ...reason, hint]);
+  }
+
+  /** @param {string} reason */
+  crash(reason) {
+    this.#fail(reason, ownFrames());
+  }
+
+  exit(code = this.exitCode) {
+    if (Number(code ?? 0) === 0) this.stop({ do: "exit" });
+    else this.crash(`the process exited with code ${code}`);
+  }
+
+  /**
+   * @param {string} text
+   * @param {Frame[]} frames
+   * @param {string[]} details
+   */
+  #fail(text, frames, details = []) {
+    if (this.hasCrashed) return;
+    this.seenAt(frames);
+    const message = text.replace(/\s*\n\s*/g, " ").replace(/^(.{200}).+/u, "$1...");
+    const lines = [traceback(this.lastFrames), ...details].filter(Boolean);
+    this.stop({ do: "fail", message, at: lineOf(this.lastFrames), traceback: lines.join("\n") });
+  }
+
+  /** @param {import("../protocol").Action} action the last one: as after a crash, later ones are dropped */
+  stop(action) {
+    if (this.hasCrashed) return;
+    this.hasCrashed = true;
+    this.#lastActions = [...this.actions, action];
+  }
+
+  takeAnswer() {
+    if (this.hasCrashed) return { actions: this.#lastActions.splice(0) };
+    const origin = this.timers.origins.get(this.timers.pending[0]);
+    return Object.assign(super.takeAnswer(), { wake_at: origin && lineOf(origin.frames) });
+  }
+}
+
+/** The running process. There is none while a shared package loads. */
+const currentProcess = () => (running.process instanceof ApplicationProcess ? running.process : undefined);
+
+module.exports = { ApplicationProcess, currentProcess };

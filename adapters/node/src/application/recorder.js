@@ -1,0 +1,57 @@
+"use strict";
+const { inspect } = require("node:util");
+const { decode, encode } = require("./values");
+
+/** @param {unknown} value */
+const show = (value) =>
+  typeof value === "string" ? JSON.stringify(value) : inspect(value, { breakLength: Infinity, compact: true }).split("\n")[0];
+
+/**
+ * @param {import("./sim").Host} host
+ * @param {string} name
+ * @param {new (message: string) => Error} Failure
+ * @returns {import("../../test").Recorder}
+ */
+function createRecorder(host, name, Failure) {
+  /** @param {any[]} args */
+  function record(...args) {
+    const options = Object(args.at(-1));
+    if (args.length > 1 && Object.keys(options).join() === "idempotencyKey") args.pop();
+    let value, key;
+    try {
+      value = encode(args);
+      key = (options.idempotencyKey ?? null) === null ? undefined : encode(options.idempotencyKey);
+    } catch (error) {
+      return host.refuse(`${name} cannot record ${/** @type {Error} */ (error).message}: pass it data`);
+    }
+    return host.request({ do: "record", recorder: name, value, text: args.map(show).join(", "), key }).then(({ failed, number }) => {
+      if (failed) throw new Failure(`${name} failed (a simulated fault)`);
+      return number;
+    });
+  }
+
+  /**
+   * @template T
+   * @param {"calls" | "log"} method
+   * @param {(args: unknown[], records: import("../protocol").Records, index: number) => T} convert
+   */
+  function reader(method, convert) {
+    // An assertion on the length of the function or its promise could pass for any effects.
+    const length = { get: () => host.refuse(`${method} is an async function: write (await ${name}.${method}()).length`) };
+    const read = () => {
+      /** @type {Promise<import("../protocol").Records>} */
+      const reply = host.request({ do: "read", recorder: name, log: method === "log" });
+      const effects = reply.then((records) => records.values.map((value, index) => convert(decode(value), records, index)));
+      return Object.defineProperties(effects, { length });
+    };
+    return Object.defineProperties(read, { length });
+  }
+
+  return {
+    record,
+    calls: reader("calls", (args) => (args.length === 1 ? args[0] : args)),
+    log: reader("log", (args, records, index) => ({ args, process: records.processes[index], time: records.times_us[index] / 1000 })),
+  };
+}
+
+module.exports = { createRecorder };

@@ -1,0 +1,121 @@
+// Plays the processes of an application test, as sim/application/README.md describes.
+"use strict";
+const { syncBuiltinESMExports } = require("node:module");
+const { mock } = require("node:test");
+const { reserveStandardStreams } = require("../channel");
+const { refuse, wording } = require("../errors");
+const { EventLoop } = require("../event-loop");
+const { running } = require("../process");
+const simulation = require("../simulation");
+const { Source, prepareSources, redisClients } = require("../sources");
+const { redisOnly } = require("./advice");
+const { observeClients } = require("./clients");
+const { waitForDebugger } = require("./debugger");
+const { installDeclarations } = require("./declarations");
+const { installFileGuards } = require("./files");
+const { installExit, onUncaught, watchAssertions } = require("./findings");
+const { lineOf, ownFrames, trackErrors } = require("./frames");
+const { ApplicationModules } = require("./packages");
+const { currentProcess } = require("./process");
+const { Role } = require("./role");
+const { instrumentTest } = require("./shared-state");
+
+/** @typedef {import("../protocol").Event} Event */
+
+/** @type {typeof wording} */
+const applicationWording = {
+  subject: "a process",
+  place() {
+    const line = lineOf(ownFrames()) || lineOf(currentProcess()?.lastFrames ?? []);
+    return line && `${line}: `;
+  },
+  redisOnly: () => redisOnly,
+  ownConnection: "a built-in module or a package in the option shared must not keep one",
+  insteadOfProcess: ". For its effect, use sim.recorder(); for another worker, sim.processes()",
+  insteadOfCompiling: "",
+};
+
+class ApplicationSession {
+  /** @type {Map<import("../process").Process, Role>} */
+  #roles = new Map();
+  #selection;
+
+  /** @param {import("./launch").Selection} selection */
+  constructor(selection) {
+    this.#selection = selection;
+  }
+
+  get #role() {
+    return this.#roles.get(running.process) ?? refuse("a shared package cannot declare tests");
+  }
+
+  async run() {
+    const { file, shared } = this.#selection;
+    Object.assign(wording, applicationWording);
+    reserveStandardStreams();
+    simulation.install(onUncaught);
+    installFileGuards();
+    installExit();
+    installDeclarations(this.#selection, () => this.#role);
+    syncBuiltinESMExports();
+    trackErrors();
+    watchAssertions(file);
+    observeClients({
+      issued: (args, frames) => currentProcess()?.issued(args, frames),
+      connects: (frames) => currentProcess()?.seenAt(frames),
+    });
+    Source.of(file).instrument = (code) => instrumentTest(code, file);
+    Object.defineProperty(globalThis, "$lockstepScope", {
+      value: (/** @type {any[]} */ ...variables) => this.#roles.get(running.process)?.state.declare(variables),
+    });
+    await prepareSources([...redisClients, ...shared]);
+    await new EventLoop(this).run(true);
+  }
+
+  /** @param {import("../protocol").Start} start */
+  create(start) {
+    const { inspectorPort } = this.#selection;
+    if (inspectorPort !== undefined && start.role !== "setup") waitForDebugger(inspectorPort); // The setup has a child of its own.
+    const role = new Role(start, this.#selection);
+    this.#roles.set(role.process, role);
+    return role.process;
+  }
+
+  reset() {
+    this.#roles.clear();
+    mock.reset();
+  }
+
+  /** @param {Event} event */
+  handle(event) {
+    switch (event.event) {
+      case "start":
+        this.#role.run(new ApplicationModules(Source.of(this.#selection.file), this.#selection.shared));
+        return true;
+      case "recorded":
+      case "records":
+        this.#role.process.onReply(event);
+        return true;
+      case "stuck":
+        this.#role.process.onStuck();
+        return true;
+      default:
+        return event.event === "explored";
+    }
+  }
+
+  /**
+   * @param {Event} event
+   * @returns {import("../protocol").Answer}
+   */
+  answer(event) {
+    // Node.js does not let this property be redefined for each process.
+    if (process.exitCode !== undefined) {
+      this.#role.process.exitCode = process.exitCode;
+      process.exitCode = undefined;
+    }
+    return event.event === "explored" ? { actions: [{ do: "exit" }] } : this.#role.answer();
+  }
+}
+
+module.exports = { ApplicationSession };

@@ -1,0 +1,150 @@
+// The argument of a test's body. It collects the same plan in the test runner and in every simulated process.
+"use strict";
+const Module = require("node:module");
+const { ownFrames } = require("./frames");
+const { createRecorder } = require("./recorder");
+
+/** @typedef {{run: () => unknown, frames: import("./frames").Frame[]}} Task a function, and where the test gave it */
+/** @typedef {{name: string, count: number, restart: unknown, start: unknown, daemon: boolean}} Group */
+/** @typedef {{setups: Task[], groups: (Task & {options: Group})[], checks: Task[], recorders: {name: string}[]}} Plan */
+/**
+ * @typedef {object} Host
+ * @property {string} file of the test
+ * @property {(text: string) => never} refuse
+ * @property {(request: import("../protocol").RecorderRequest) => Promise<any>} request
+ * @property {(plan: Plan, options: object, shared: string[]) => Promise<import("../../test").Result>} explore
+ * @property {() => boolean} isExploring
+ */
+
+const redisUrl = "redis://lockstep:6379/0";
+
+/** @type {(value: unknown) => unknown} */
+const inSeconds = (value) => (Array.isArray(value) ? value.map(inSeconds) : typeof value === "number" ? value / 1000 : value);
+
+/**
+ * @param {string} wanted
+ * @param {{name: string}[]} others
+ */
+function unusedName(wanted, others) {
+  let name = wanted;
+  for (let number = 2; others.some((other) => other.name === name); number++) name = `${wanted}${number}`;
+  return name;
+}
+
+/** @param {Host} host */
+function connect(host) {
+  const require = Module.createRequire(host.file);
+  const load = (/** @type {string} */ name) => {
+    try {
+      return require(name);
+    } catch (error) {
+      if (/** @type {NodeJS.ErrnoException} */ (error).code !== "MODULE_NOT_FOUND") throw error;
+    }
+  };
+  const ignore = () => {}; // The commands are rejected too.
+  const Redis = load("ioredis");
+  if (Redis) return new Redis(redisUrl, { lazyConnect: true, enableReadyCheck: false, disableClientInfo: true }).on("error", ignore);
+  const nodeRedis = load("redis") ?? load("@redis/client") ?? host.refuse("sim.redis needs a client: install ioredis or redis");
+  const client = nodeRedis.createClient({ url: redisUrl }).on("error", ignore);
+  client.connect().catch(ignore);
+  return client;
+}
+
+class Sim {
+  redisUrl = redisUrl;
+  /** @type {Plan} */
+  #plan = { setups: [], groups: [], checks: [], recorders: [] };
+  /** @type {unknown} */
+  #redis;
+  #host;
+
+  /** @param {Host} host */
+  constructor(host) {
+    this.#host = host;
+  }
+
+  get redis() {
+    return (this.#redis ??= connect(this.#host));
+  }
+
+  /** @param {() => unknown} action */
+  setup(action) {
+    this.#plan.setups.push(this.#task("setup", action));
+  }
+
+  /** @param {() => unknown} action */
+  atEnd(action) {
+    this.#plan.checks.push(this.#task("atEnd", action));
+  }
+
+  /**
+   * @param {() => unknown} action
+   * @param {import("../../test").ProcessOptions} options
+   */
+  processes(action, options = {}) {
+    const task = this.#task("processes", action);
+    this.#validate("processes", options, ["count", "name", "restart", "start", "daemon"]);
+    const { groups } = this.#plan;
+    const { count = 1, restart = false, start = null, daemon = false } = options;
+    const name = options.name ?? unusedName(action.name.replace(/^bound /, "") || "worker", groups.map((group) => group.options));
+    groups.push({ ...task, options: { name, count, restart: inSeconds(restart), start: inSeconds(start), daemon } });
+  }
+
+  /** @param {import("../../test").RecorderOptions} options */
+  recorder(options = {}) {
+    this.#validate("recorder", options, ["name", "takes", "fails"]);
+    const { name = unusedName("recorder", this.#plan.recorders), takes = 0, fails = false } = options;
+    const recorder = { name, takes: inSeconds(takes), fails: typeof fails === "function" || fails };
+    this.#plan.recorders.push(recorder);
+    return createRecorder(this.#host, name, typeof fails === "function" ? fails : Error);
+  }
+
+  /** @param {import("../../test").ExploreOptions} options */
+  explore(options = {}) {
+    const durations = ["duration", "timeout", "budget"];
+    this.#validate("explore", options, ["faults", "maxFaults", ...durations, "maxRuns", "ignoreLocks", "seed", "shared"]);
+    const { shared = [], ...others } = options;
+    if (!Array.isArray(shared)) this.#host.refuse("the option shared is an array of package names");
+    const entries = Object.entries(others).map(([name, value]) => [
+      name.replace(/[A-Z]/, "_$&").toLowerCase(),
+      durations.includes(name) ? inSeconds(value) : value,
+    ]);
+    return this.#host.explore(this.#plan, Object.fromEntries(entries), shared);
+  }
+
+  /**
+   * @param {string} method
+   * @param {() => unknown} run
+   */
+  #task(method, run) {
+    this.#validate(method, {}, []);
+    if (typeof run !== "function" || /Generator/.test(run.constructor.name)) {
+      this.#host.refuse(`sim.${method}() takes a plain or async function, such as () => work(sim.redisUrl)`);
+    }
+    return { run, frames: ownFrames() };
+  }
+
+  /**
+   * Lockstep checks the values, except those that JSON cannot carry.
+   * @param {string} method
+   * @param {object} options
+   * @param {string[]} names
+   */
+  #validate(method, options, names) {
+    const { isExploring, refuse } = this.#host;
+    if (isExploring()) refuse(`sim.${method}() is called during sim.explore(): call it in the test's body, and await each explore()`);
+    if (typeof options !== "object" || !options) refuse(`sim.${method}() takes an object with the options ${names.join(", ")}`);
+    for (const [name, value] of Object.entries(options)) {
+      if (!names.includes(name)) refuse(`sim.${method}() has no option "${name}", only ${names.join(", ")}`);
+      if (typeof value === "number" && !Number.isFinite(value)) refuse(`the option ${name} cannot be ${value}`);
+    }
+  }
+}
+
+/**
+ * The plan in the fields of the action `explore`.
+ * @param {Plan} plan
+ */
+const outline = ({ groups, recorders, checks }) => ({ groups: groups.map((group) => group.options), recorders, check: checks.length > 0 });
+
+module.exports = { Sim, outline, redisUrl };

@@ -1,0 +1,4 @@
+"use strict";
+const { test } = require("./src/application/runner");
+
+module.exports = { test };

@@ -1,0 +1,61 @@
+"use strict";
+const { test } = require("lockstep-adapter/test");
+const assert = require("node:assert/strict");
+const { fails, marked, races } = require("./support");
+
+const at = (mark) => marked(__filename, mark);
+
+for (const name of ["ioredis-4", "ioredis-6", "redis-4", "redis-6"]) {
+  test(`${name}: queued commands keep their lines, and are waited for`, async (sim) => {
+    sim.processes(
+      async () => {
+        const library = require(name);
+        const redis = name.startsWith("io") ? new library("redis://cache.invalid") : library.createClient({ url: sim.redisUrl });
+        if (!name.startsWith("io")) await redis.connect();
+        const count = await redis.get("count"); // read
+        redis.set("count", String(Number(count) + 1)); // write
+      },
+      { count: 2 },
+    );
+    sim.atEnd(async () => assert.equal(await sim.redis.get("count"), "2"));
+    await fails(sim.explore(races), at("read"), at("write"), "'1' !== '2'");
+  });
+}
+
+test("a caught assertion is a finding", async (sim) => {
+  const charge = async (amount) => assert.ok(amount > 0); // caught
+  sim.processes(() => charge(-1).catch(() => {}));
+  await fails(sim.explore(races), at("caught"), "assert.ok(amount > 0)");
+});
+
+test("an unhandled error reply has the command's line", async (sim) => {
+  sim.setup(() => sim.redis.set("text", "a"));
+  sim.processes(() => {
+    sim.redis.lpop("text").then(console.log);
+  });
+  await fails(sim.explore(races), "WRONGTYPE", 'sim.redis.lpop("text")');
+});
+
+test("an endless wait is shown", async (sim) => {
+  sim.processes(async () => {
+    await sim.redis.blpop("nothing", 0); // blocks
+  });
+  await fails(sim.explore(races), at("blocks"));
+});
+
+test("only exit code 0 is a normal end", async (sim) => {
+  sim.processes(async () => {
+    await sim.redis.get("a");
+    process.exit(0);
+  });
+  assert.equal((await sim.explore(races)).complete, true);
+  sim.processes(() => process.exit(3));
+  await fails(sim.explore(races), "exited with code 3");
+});
+
+test("a recorder fails with the given class", async (sim) => {
+  class Declined extends Error {}
+  const bank = sim.recorder({ fails: Declined });
+  sim.processes(() => bank.record(1)); // declined
+  await fails(sim.explore(races), "Declined", at("declined"));
+});

@@ -1,0 +1,6 @@
+// An application that connects and starts a timer when it is imported.
+import { createClient } from "redis-6";
+
+export const redis = await createClient({ url: process.env.REDIS_URL }).connect();
+export const greeting = await redis.get("greeting");
+setInterval(() => redis.incr("beats"), 1000);
