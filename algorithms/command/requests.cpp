@@ -26,7 +26,7 @@ bool is_setup_request(const Payload& request) {
 
 std::string first_error_reply(const Trace& trace) {
   std::set<MessageId> setup;
-  std::set<ProcessId> in_setup;  // servers whose next message replies to such a request
+  std::multiset<ProcessId> in_setup;  // servers whose next messages reply to such requests
   for (const Fact& fact : trace.facts()) {
     if (fact.kind == FactKind::command_executed && setup.contains(fact.message)) in_setup.insert(fact.process);
     if (fact.kind != FactKind::message_sent || !is_on_socket(fact) || fact.value == 0) continue;
@@ -34,7 +34,8 @@ std::string first_error_reply(const Trace& trace) {
     if (trace.role_of(fact.process) == Role::client) {
       if (is_setup_request(payload)) setup.insert(fact.message);
     } else if (const std::string reply = payload.text();
-               in_setup.erase(fact.process) == 0 && (reply.starts_with("-ERR") || reply.starts_with("-WRONGTYPE"))) {
+               in_setup.extract(fact.process).empty() &&
+               (reply.starts_with("-ERR") || reply.starts_with("-WRONGTYPE"))) {
       return abbreviated(reply.substr(1), 100);
     }
   }

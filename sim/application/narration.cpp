@@ -116,7 +116,7 @@ std::vector<ToldStep> told_steps(const Test& test, const RunRecord& run) {
                  : is_check           ? "check"
                                       : test.processes[step.process].name,
                  plain(step.text)};
-    if (step.kind == expiry) one.what = abbreviated(step.accesses[0].key, 60) + " expires";
+    if (step.kind == expiry) one.what = abbreviated(step.accesses[0].key, 40) + " expires";
     if (step.kind == fault) {
       const Fault::Kind kind = run.schedule.faults[step.nth].kind;
       one.what = fault_verbs.at(static_cast<std::size_t>(kind));

@@ -25,6 +25,21 @@ std::string key_name(unsigned database, std::string_view name) {
   return database == 0 ? std::string(name) : fmt::format("db{}:{}", database, name);
 }
 
+const redis::CommandSpec* spec_of(const Command& command) {
+  const redis::CommandSpec* container = nullptr;
+  return redis::find_command(std::vector<std::string_view>(command.begin(), command.end()), container);
+}
+
+/// Two real servers differ too in a handshake, and in the order of a set.
+bool replies_agree(const Command& command, std::string one, std::string other) {
+  if (const redis::CommandSpec* spec = spec_of(command);
+      spec != nullptr && facts_of(*spec).tips.ends_with("output_order")) {
+    std::sort(one.begin(), one.end());
+    std::sort(other.begin(), other.end());
+  }
+  return one == other || is_handshake(command);
+}
+
 }  // namespace
 
 bool is_handshake(const Command& command) {
@@ -32,8 +47,7 @@ bool is_handshake(const Command& command) {
 }
 
 bool can_block(const Command& command) {
-  const redis::CommandSpec* container = nullptr;
-  const auto* spec = redis::find_command(std::vector<std::string_view>(command.begin(), command.end()), container);
+  const redis::CommandSpec* spec = spec_of(command);
   return spec != nullptr && spec->has(redis::CommandSpec::blocking);
 }
 
@@ -133,7 +147,8 @@ std::vector<ObservedRedis::Output> ObservedRedis::take_output() {
     }
     if (real_ != nullptr) {
       const std::string modelled = std::exchange(output.bytes, real_->take_output(connection));
-      if (modelled != output.bytes && difference_.empty() && !is_handshake(last_commands_.at(connection)))
+      if (modelled != output.bytes && difference_.empty() &&
+          !replies_agree(last_commands_.at(connection), modelled, output.bytes))
         difference_ = fmt::format(R"(to {} it replied "{}", and the model "{}")", last_commands_[connection][0],
                                   abbreviated(output.bytes, 60), abbreviated(modelled, 60));
     }
@@ -156,13 +171,15 @@ void ObservedRedis::note(const redis::Call& call) {
   if (name.ends_with("subscribe"))
     for (const std::string_view channel : call.argv.subspan(1)) access_to('\0' + std::string(channel));
   if (name == "exec")
-    for (const redis::Connection::Watched& watched : call.session.watched) access_to(name_of(watched.key));
+    for (const redis::Connection::Watched& watched : call.session.watched)
+      tested_.insert(access_to(name_of(watched.key)).key);
   for (const redis::FoundKey& found : redis::find_keys(call.spec, call.argv)) {
     const std::string key = key_name(call.session.database, found.name);
-    const bool was_read = accesses_.contains(key) && !accesses_[key].writes;
+    if (call.scripted && call.spec.has(redis::CommandSpec::readonly)) tested_.insert(key);
     Access& access = access_to(key);
     access.claims |= name != "hsetnx" && sets_if_absent(Command(call.argv.begin(), call.argv.end()));
-    access.claims |= was_read && !access.exists && is_among(name, {"set", "setex", "psetex", "hset", "hincrby"});
+    access.claims |=
+        tested_.contains(key) && !access.exists && is_among(name, {"set", "setex", "psetex", "hset", "hincrby"});
     // Redis serves blocked clients in the order of their arrival.
     if (call.spec.has(redis::CommandSpec::blocking) && call.spec.has(redis::CommandSpec::write)) access.writes = true;
   }
@@ -203,6 +220,7 @@ std::string ObservedRedis::name_of(Resource key) {
 }
 
 std::vector<Access> ObservedRedis::take_accesses() {
+  tested_.clear();
   std::vector<Access> all;
   for (auto& entry : std::exchange(accesses_, {})) all.push_back(std::move(entry.second));
   return all;

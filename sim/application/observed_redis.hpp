@@ -97,6 +97,7 @@ class ObservedRedis final : private redis::Data::Observer {
   std::map<std::string, KeyState> keys_;
   std::set<std::pair<Duration, std::string>> deadlines_;
   std::map<std::string, Access> accesses_;
+  std::set<std::string> tested_;  // by this script or transaction, which may write them on that condition
   std::string missing_command_, difference_;
 };
 

@@ -14,7 +14,7 @@ std::uint64_t combined(std::uint64_t one, std::uint64_t other) { return random::
 class Orderer {
  public:
   Orderer(const Test& test, const RunRecord& run)
-      : test_(test), run_(run), nodes_(run.steps.size()), sums_(test.processes.size() + 1), polls_(sums_.size()) {
+      : test_(test), run_(run), nodes_(run.steps.size()), polls_(test.processes.size() + 1) {
     result_.is_repeat.resize(run.steps.size());
     result_.prefix.resize(run.steps.size());
     for (const Step& step : run.steps)
@@ -39,7 +39,6 @@ class Orderer {
     std::size_t number = 0;
     std::uint64_t intent = 0, hash = 0;  // without and with what it saw
     std::shared_ptr<const Ancestors> ancestors;
-    std::vector<std::uint64_t> sums;
   };
   struct Key {
     std::uint64_t version = 0;
@@ -92,7 +91,6 @@ class Orderer {
     node.intent = combined(node.hash + (step.process == none ? seen : test_.processes[step.process].group),
                            random::hash_of_parts({step.place, step.name}));
     node.hash = combined(node.intent, seen);
-    node.sums = sums_;
     add_races(index, accesses, ancestors);
     node.ancestors = std::make_shared<Ancestors>(ancestors.set(node.number));
     for (const Access& access : accesses) {
@@ -104,7 +102,6 @@ class Orderer {
     }
     if (step.kind == Step::Kind::fault) faults_ += node.hash;
     if (step.at > run_.end || step.kind == Step::Kind::start) return;
-    sums_[actor_of(index)] += node.hash;
     result_.prefix[index] = combined(result_.signature, node.intent);
     result_.signature += node.hash;
   }
@@ -126,14 +123,11 @@ class Orderer {
       const std::vector<Access>& earlier = run_.steps[first].accesses;
       if (run_.steps[second].kind == Step::Kind::expiry && std::any_of(earlier.begin(), earlier.end(), sets_deadline))
         continue;
-      std::uint64_t others = 0;
-      for (std::size_t actor = 0; actor < sums_.size(); ++actor)
-        if (actor != actor_of(first) && actor != actor_of(second)) others += nodes_[first].sums[actor];
       const std::uint64_t one = nodes_[first].intent, other = nodes_[second].intent;
       // Two copies in one state may still differ in what has been done to them.
       const std::uint64_t turn = one == other && actor_of(first) < actor_of(second) ? 1 : 0;
-      result_.races.push_back({first, second, combined(one, other) + others + turn,
-                               combined(other, one) + others + (one == other ? 1 - turn : 0)});
+      result_.races.push_back(
+          {first, second, combined(one, other) + turn, combined(other, one) + (one == other ? 1 - turn : 0)});
     }
   }
 
@@ -142,8 +136,7 @@ class Orderer {
   PartialOrder result_;
   std::vector<Node> nodes_;
   std::map<std::string, Key> keys_;
-  std::vector<std::uint64_t> sums_;             // of each process's steps, and last of the expiries
-  std::vector<std::set<std::uint64_t>> polls_;  // since its last write
+  std::vector<std::set<std::uint64_t>> polls_;  // of each process, since its last write
   std::size_t ordered_ = 0;
   std::uint64_t faults_ = 0;
 };

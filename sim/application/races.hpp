@@ -7,8 +7,9 @@
 namespace lockstep::application {
 
 struct Race {
-  std::size_t first = 0, second = 0;      ///< steps
-  std::uint64_t order = 0, reversed = 0;  ///< hashes of the state before them, with who goes first
+  std::size_t first = 0, second = 0;  ///< steps
+  std::uint64_t order = 0,
+                reversed = 0;  ///< hashes of both their pasts, with who goes first. Third processes are not in it
 };
 
 struct PartialOrder {

@@ -158,7 +158,9 @@ std::string coverage_report(const Subject& subject, const RunRecord& plain, cons
     else if (use.is_claimed)
       claims.push_back(name);
     if (use.ttl > 0ns && use.expired == 0)
-      lasting.push_back(fmt::format("{} (TTL {})", name, length_text((use.ttl + 5ms) / 10ms * 10ms)));
+      lasting.push_back(fmt::format("{} (TTL {})", name,
+                                    length_text(use.ttl > 10s ? std::chrono::round<std::chrono::seconds>(use.ttl)
+                                                              : (use.ttl + 5ms) / 10ms * 10ms)));
   }
   line("Locks",
        (locks.empty() ? "none recognised." : some_of(locks) + " kept the obligations ownership, expiry and release.") +
@@ -166,7 +168,7 @@ std::string coverage_report(const Subject& subject, const RunRecord& plain, cons
   using enum Fault::Kind;
   for (const Fault::Kind kind : {crash, pause, disconnect, data_loss})
     if (!coverage.faults.contains(kind)) untested.emplace_back(name_of(kind));
-  if (test.max_faults == 1) untested.emplace_back("two faults in a run");
+  if (test.max_faults == 1 && !test.menu.empty()) untested.emplace_back("two faults in a run");
   for (const auto& [name, recorder] : test.recorders)
     if (!coverage.effects.contains(name)) untested.push_back(name + ", which no process called");
   if (!lasting.empty()) untested.push_back("the expiry of " + some_of(lasting));

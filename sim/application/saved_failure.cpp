@@ -2,7 +2,7 @@
 
 #include <fmt/ranges.h>
 
-#include <algorithm>
+#include <filesystem>
 
 #include "sim/input/units.hpp"
 #include "sim/kernel/lock_error.hpp"
@@ -114,6 +114,7 @@ SavedFailure read_saved_failure(const std::string& path, const Test& test) {
 }
 
 bool is_saved_failure(const std::string& path) {
+  if (std::error_code error; !std::filesystem::is_regular_file(path, error)) return false;
   const ReadValues file = read_values_of_file(path);
   return file.json && file.json->contains(version_key);
 }

@@ -1,4 +1,4 @@
-// A failing schedule as a file: docs/reference/application-tests.md.
+// A failing schedule as a file: README.md.
 #pragma once
 
 #include "sim/application/locks.hpp"

@@ -41,6 +41,9 @@ class Search {
       }
     take(Coverage::races, {plain, partial_order_of(subject_.test, plain)});
     for (std::uint64_t i = 0; i < random_runs; ++i) enqueue(Coverage::random, {random_schedule(subject_, plain, i)});
+    // A failure that needs no fault should be found as such.
+    while (!queues_[Coverage::races].empty() && coverage_.all_runs() < 2 * batch_size && !is_over())
+      run_some(Coverage::races);
     while (queued() > 0 && !is_over())
       for (const Tier tier : {Coverage::races, Coverage::single, Coverage::retimed, Coverage::single, Coverage::several,
                               Coverage::single, Coverage::retimed, Coverage::random})
@@ -140,7 +143,10 @@ class Search {
     const Tier own = faults == 0 ? Coverage::races : faults == 1 ? Coverage::retimed : Coverage::several;
     coverage_.orders += faults == 0 ? 1 : 0;
     coverage_.is_complete[own] &= done.order.is_whole;
-    for (Neighbour& next : retimed(subject_, run, done.order)) enqueue(own, std::move(next));
+    for (Neighbour& next : retimed(subject_, run, done.order)) {
+      if (next.can_miss && (own == Coverage::races || subject_.test.processes.size() > 2)) next.goal = 0;
+      enqueue(own, std::move(next));
+    }
     for (Neighbour& next : with_further_fault(subject_, run, done.order)) {
       const std::uint64_t goal = std::exchange(next.goal, 0);
       if (reached_.insert(goal).second || is_plain)

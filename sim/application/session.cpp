@@ -182,10 +182,13 @@ class Exploration {
     report += unsaved ? "Not saved: " + *unsaved + '\n'
                       : fmt::format("Timeline  {}\nReplay    {}\n", timeline, command(test_.replay_command));
     Json result = verdict("failed", "");
-    if (session_.start_redis)
-      report += confirm(run, result);
-    else if (!unsaved)
+    if (session_.start_redis) {
+      const std::string words = confirm(run, result);
+      result["confirmation"] = words;
+      report += words;
+    } else if (!unsaved) {
       report += "Confirm   " + command(test_.confirm_command) + '\n';
+    }
     result.update({{"report", report}, {"saved", saved}, {"timeline", timeline}});
     return result;
   }

@@ -30,10 +30,10 @@ class Shrinker {
             schedule.faults.erase(schedule.faults.begin() + static_cast<std::ptrdiff_t>(i));
           });
       for (std::size_t i = 0; i < best_.schedule.starts.size(); ++i)
-        shorten(0ns, [i](Schedule& schedule) -> Duration& { return schedule.starts[i]; });
+        shorten(0ns, best_.schedule.starts[i], [i](Schedule& schedule, Duration start) { schedule.starts[i] = start; });
       for (std::size_t i = 0; i < best_.schedule.faults.size(); ++i) {
-        shorten(subject_.lengths_of(best_.schedule.faults[i]).first,
-                [i](Schedule& schedule) -> Duration& { return schedule.faults[i].length; });
+        shorten_fault(i, false);
+        if (round == 0 && i < best_.schedule.faults.size()) shorten_fault(i, true);
         if (i < best_.schedule.faults.size()) weaken(i);
       }
     }
@@ -62,12 +62,21 @@ class Shrinker {
       attempt([index](Schedule& schedule) { schedule.faults[index].kind = Fault::Kind::delay; });
   }
 
-  void shorten(Duration least, const std::function<Duration&(Schedule&)>& length_in) {
-    Schedule schedule = best_.schedule;
-    Duration& length = length_in(schedule);
-    const Duration found = length;
-    const auto passes = [&](Duration other) {
-      length = other;
+  /// `moves_starts`: those who start after it has begun keep their distance from its end.
+  void shorten_fault(std::size_t index, bool moves_starts) {
+    const Fault fault = best_.schedule.faults[index];
+    const Duration begin = best_.visits[best_.strikes[index]].at;
+    shorten(subject_.lengths_of(fault).first, fault.length, [&](Schedule& schedule, Duration length) {
+      schedule.faults[index].length = length;
+      for (Duration& start : schedule.starts)
+        if (moves_starts && start > begin) start = std::max(start + length - fault.length, 0ns);
+    });
+  }
+
+  void shorten(Duration least, Duration found, const std::function<void(Schedule&, Duration)>& set) {
+    const auto passes = [&, original = best_.schedule](Duration length) {
+      Schedule schedule = original;
+      set(schedule, length);
       return !fails(schedule);
     };
     const std::vector<Duration> shorter = round_lengths(least, found);

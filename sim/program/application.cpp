@@ -1,15 +1,45 @@
 #include "sim/program/application.hpp"
 
+#include <fmt/format.h>
+
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <cstdlib>
 
 #include "sim/application/session.hpp"
+#include "sim/confirm/process_tree.hpp"
 #include "sim/confirm/stepped_redis.hpp"
 #include "sim/program/common/commands.hpp"
 #include "sim/program/common/output_file.hpp"
 #include "sim/scenario/batch.hpp"
+#include "sim/scenario/format/reader.hpp"
+#include "sim/scenario/variation.hpp"
 
 namespace lockstep {
+
+namespace {
+
+constexpr const char* result_variable = "LOCKSTEP_RESULT_FILE";
+
+}  // namespace
+
+int confirm_saved_failure(const std::string& path, const std::string& runner, const Console& console) {
+  if (runner.empty())
+    return refuse(console, "confirm",
+                  "this is the failure of an application test: add --lock-command pytest, or 'node --test'");
+  const confirm::TemporaryFolder folder;
+  const std::string file = folder.path() / "result.json";
+  ChildProcess child(fmt::format("export LOCKSTEP_REPLAY={} LOCKSTEP_CONFIRM=1 {}={}\n({}\n) </dev/null >&2; echo",
+                                 shell_word(path), result_variable, shell_word(file), runner));
+  child.exchange("", 10min);
+  const std::optional<Json> result = read_values_of_file(file).json;
+  if (!result)
+    return refuse(console, "confirm", fmt::format("`{}` has not run the test:\n{}", runner, child.error_output()));
+  const std::string report = result->at("report");
+  if (!result->contains("confirmed")) return refuse(console, "confirm", result->value("confirmation", report));
+  console.out << result->value("confirmation", "") << report.substr(0, report.find('\n') + 1);
+  return result->at("confirmed") == true ? as_expected : expectation_failed;
+}
 
 Action add_application(CLI::App& app, const CommandContext& context) {
   CLI::App* command =
@@ -28,6 +58,8 @@ Action add_application(CLI::App& app, const CommandContext& context) {
     if (confirms->count() > 0)
       session->start_redis = [context] { return confirm::start_stepped_redis(context.program_folder); };
     const std::vector<Json> results = application::run_session(*session);
+    if (const char* path = std::getenv(result_variable); path != nullptr && !results.empty())
+      write_file(path, compact_text(results.back()));
     const auto has = [&](const char* outcome) {
       return std::any_of(results.begin(), results.end(),
                          [&](const Json& result) { return result["outcome"] == outcome; });

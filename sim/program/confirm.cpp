@@ -8,6 +8,7 @@
 
 #include "algorithms/registry.hpp"
 #include "algorithms/user/user_locks.hpp"
+#include "sim/application/saved_failure.hpp"
 #include "sim/check/client_crash.hpp"
 #include "sim/check/words.hpp"
 #include "sim/child/child_process.hpp"
@@ -18,6 +19,7 @@
 #include "sim/confirm/recipes.hpp"
 #include "sim/confirm/report.hpp"
 #include "sim/confirm/widening.hpp"
+#include "sim/program/application.hpp"
 #include "sim/program/common/output_file.hpp"
 #include "sim/program/common/run_options.hpp"
 #include "sim/program/common/scenario_files.hpp"
@@ -218,6 +220,11 @@ int confirm_plan(const Arguments& arguments, const Plan& plan, const std::vector
 
 int confirm_command(const Arguments& arguments, const CommandContext& context) {
   const Console& console = context.console;
+  if (application::is_saved_failure(arguments.path)) {
+    if (arguments.wants_json || !arguments.server.empty() || !arguments.out.empty())
+      return refuse(console, "confirm", "--json, --server and --out do not apply to an application test's failure");
+    return confirm_saved_failure(arguments.path, lock_command(), console);
+  }
   Plan plan{{}, {}, {}, lock_command(), "", context.program_folder};
   std::vector<std::string> problems;
   const ParsedRunOptions parsed = parse(*arguments.run);

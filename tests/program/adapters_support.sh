@@ -92,3 +92,10 @@ breaks() {
   search 1 "$@" --timing fixed --own-only --first
   says out "\"obligation\":\"$obligation\""
 }
+
+# Makes `$pytest` run application tests with this program.
+needs_pytest() {
+  "$python" -c 'import greenlet, pytest, redis' 2>/dev/null || exit 77
+  export LOCKSTEP_PROGRAM="$lockstep"
+  pytest="$python -m pytest -p lockstep_pytest.plugin -p no:cacheprovider"
+}

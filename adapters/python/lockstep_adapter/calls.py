@@ -97,7 +97,8 @@ class Calls:
             return
         # Before the first reply, or if Redis rejects a command, the lock file has misused the library.
         is_misuse = not self._process.has_received or type(error).__name__ in ("ResponseError", "DataError")
-        if isinstance(error, Exception) and is_from_lock_file(error) or is_misuse:
+        is_slip = isinstance(error, Exception) and not isinstance(error, AssertionError) and is_from_lock_file(error)
+        if is_slip or is_misuse:
             fail(describe(error))
         self._runtime.crash(error)
 

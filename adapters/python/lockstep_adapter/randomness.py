@@ -13,6 +13,9 @@ from .errors import is_own_file, module_of_caller, place_of_caller
 from .patching import replace
 from .process import Process, Running, loader
 
+# redis-py labels a connection pool's metrics, and Celery's billiard makes a key for its child processes.
+DRAW_NO_IDENTITY = ("redis.connection", "redis.asyncio.connection", "billiard.process")
+
 _real_seed = random.Random.seed
 # Generators that a module has created without a seed.
 _unseeded: list[random.Random] = []
@@ -21,8 +24,7 @@ drawn_at_import: list[str] = []
 
 
 def _asking() -> Process:
-    # The number that redis-py draws for a connection pool only labels its metrics.
-    if Running.process is loader and module_of_caller() not in ("redis.connection", "redis.asyncio.connection"):
+    if Running.process is loader and module_of_caller() not in DRAW_NO_IDENTITY:
         drawn_at_import.append(place_of_caller())
     return Running.process.identity()
 

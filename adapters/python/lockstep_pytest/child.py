@@ -64,14 +64,15 @@ class Child:
         name = f"{order['file']}::{order['test']}" + (f" #{self._explorations}" if self._explorations > 1 else "")
         result = {"outcome": "passed", "report": "Not replayed.", "complete": False, "runs": 0, "digest": ""}
         if order["replayed"] in (None, name):
-            prepare = (partial(debugger.attach, self.process, order["terminal"], order["pdb"]) if order["replayed"]
-                       else debugger.silence)
+            prepare: Callable[[], None] = debugger.silence
+            if order["replayed"]:
+                prepare = partial(debugger.attach, self.process, order["terminal"], order["pdb"])
             forks = Forks(self.process, self._imports, functions, checks, Sharing(caller, functions, checks), prepare)
             stop = forks.start(path := f"{self._own}-{os.readlink('/proc/self')}-{self._explorations}")
             stem = re.sub(r"[\W_]+", "_", order["test"].removeprefix("test_"), flags=re.ASCII)[:32].strip("_")
             result = self.process.call({
                 "do": "explore", "test": name, "file": f".lockstep/{stem}-{zlib.crc32(name.encode()) >> 12:05x}",
-                "replay": "pytest --lockstep-replay={}", "confirm": "add --lockstep-confirm, for a real Redis",
+                "replay": "pytest --lockstep-replay={}", "confirm": "lockstep confirm {} --lock-command pytest",
                 "check": bool(checks), "forks": path, "draws_identity": self._imports.draws_identity, **declared,
             })["result"]
             stop()

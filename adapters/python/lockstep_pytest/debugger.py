@@ -1,5 +1,6 @@
 """The processes' output and breakpoints. Both work in a replay, and are ignored in a search."""
 
+import io
 import logging
 import os
 import pdb
@@ -16,7 +17,8 @@ def silence() -> None:
 
 
 def attach(process: ApplicationProcess, terminal: list[int], stops_at_failure: bool) -> None:
-    sys.stdin = open(terminal[0], closefd=False)
+    sys.stdin = io.TextIOWrapper(open(terminal[0], "rb", buffering=0, closefd=False))
+    setattr(sys.stdin, "_CHUNK_SIZE", 1)  # the next line may be for another process
     sys.stdout = sys.stderr = open(terminal[1], "w", buffering=1, closefd=False)
     logging.getLogger().addHandler(logging.StreamHandler())
 

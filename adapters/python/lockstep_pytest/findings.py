@@ -1,6 +1,6 @@
-"""What ends a process of the test, apart from its function: errors that nobody looks at, and what cannot be simulated."""
+"""What ends a process, apart from its function: errors that nobody looks at, and what cannot be simulated."""
 
-import _signal  # type: ignore[import-not-found]
+import _signal
 import asyncio
 import gc
 import os

@@ -1,6 +1,6 @@
 """Forks the setup for each connection of Lockstep, and runs a process of the test or its final check in the fork."""
 
-import _signal  # type: ignore[import-not-found]
+import _signal
 import _socket
 import asyncio
 import contextvars
@@ -126,7 +126,7 @@ class Forks:
 
     def _complete(self, function: Callable[[], object]) -> object:
         self.process.main = getcurrent()
-        result = function()
+        result: Any = function()
         if inspect.isgenerator(result) or inspect.isasyncgen(result):
             errors.fail(f"{result.__name__} is a generator, so its code has not run: iterate over it")
         if not inspect.isawaitable(result):

@@ -15,8 +15,8 @@ from lockstep_adapter.errors import is_own_file
 from lockstep_adapter.imports import adjust
 from lockstep_adapter.patching import is_standard
 from lockstep_adapter.process import IMPORT_AS, Process, loader
+from lockstep_adapter.randomness import DRAW_NO_IDENTITY
 
-from . import places
 from .process import ApplicationProcess
 
 
@@ -30,14 +30,10 @@ class _Import:
         return Process("localhost", zlib.crc32(self._name.encode()), [])
 
     def identity(self) -> Process:
-        """What the functions of an installed package draw for that package's own import is the same everywhere."""
         frame: Any = sys._getframe()
         while frame.f_back and is_standard(frame.f_globals.get("__name__")) and frame.f_code.co_flags & CO_OPTIMIZED:
             frame = frame.f_back
-        drawer, module = frame.f_globals.get("__name__"), sys.modules.get(self._name)
-        # redis-py's number for a connection pool only labels its metrics.
-        if is_standard(drawer) or drawer in ("redis.connection", "redis.asyncio.connection") or (
-                frame.f_code.co_flags & CO_OPTIMIZED and not places.is_own(frame) and not _is_own(module)):
+        if is_standard(drawer := frame.f_globals.get("__name__")) or drawer in DRAW_NO_IDENTITY:
             return self._stand_in
         self._imports.draws += 1
         return loader if self._imports.process.is_setup else self._imports.process

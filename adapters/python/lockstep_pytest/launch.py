@@ -62,6 +62,6 @@ def launch(config: pytest.Config, file: Path, test: str, replay: str | None) -> 
         results = [json.loads(line) for line in done.stdout.splitlines()]
         if (answer := folder / "0.json").exists():
             return Launched(json.loads(answer.read_text()), results, "")
-        is_explained = results and results[-1]["outcome"] == "error"
-        return Launched([], results, results[-1]["report"] if is_explained else
-                        f"{command[0]} application has ended with status {done.returncode}")
+    if results and results[-1]["outcome"] == "error":
+        return Launched([], results, results[-1]["report"])
+    return Launched([], results, f"{command[0]} application has ended with status {done.returncode}")

@@ -2,6 +2,7 @@
 
 import linecache
 import os
+import re
 import sys
 import traceback
 from types import FrameType
@@ -62,10 +63,13 @@ def stack_text(frames: Frames) -> str:
 
 def failure(error: BaseException, frames: Frames | None = None) -> dict[str, Any]:
     frames = list(frames or traceback.walk_tb(error.__traceback__))
-    lines = [line[:200] for line in without_addresses(str(error)).splitlines() if line.strip()][:6] or [""]
+    # pytest also explains each client and method in an assertion.
+    lines = [line[:200] for line in without_addresses(str(error)).splitlines()
+             if line.strip() and not re.match(r" \+ +(where|and) +(\w+ = )?<", line)][:6] or [""]
     lines[0] = f"{type(error).__name__}: {lines[0]}".removesuffix(": ")
     if cause := error.__cause__ or not error.__suppress_context__ and error.__context__:
-        lines.append(f"It follows {without_addresses(repr(cause))[:200]} {innermost(traceback.walk_tb(cause.__traceback__))}")
+        if place := innermost(traceback.walk_tb(cause.__traceback__)):
+            lines.append(f"It follows {without_addresses(repr(cause))[:200]} at {place}")
     text = (stack_text(frames) + "\n".join(lines)).encode(errors="replace").decode()
     return {"do": "fail", "message": lines[0].encode(errors="replace").decode(), "at": innermost(frames),
             "traceback": text}

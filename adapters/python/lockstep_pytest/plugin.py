@@ -1,5 +1,6 @@
 """The hooks in the user's own pytest."""
 
+import os
 import re
 from typing import Any, Generator, Literal
 
@@ -11,9 +12,10 @@ from .simulation import Simulation
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     group = parser.getgroup("lockstep")
-    group.addoption("--lockstep-replay", metavar="FILE",
+    group.addoption("--lockstep-replay", metavar="FILE", default=os.environ.get("LOCKSTEP_REPLAY"),
                     help="run only this saved failure, with the processes' output and breakpoints")
-    group.addoption("--lockstep-confirm", action="store_true", help="repeat each failure on a real redis-server")
+    group.addoption("--lockstep-confirm", action="store_true", default=os.environ.get("LOCKSTEP_CONFIRM") == "1",
+                    help="repeat each failure on a real redis-server")
     group.addoption("--lockstep-jobs", metavar="N", type=int, help="runs at a time (default: one per core)")
 
 

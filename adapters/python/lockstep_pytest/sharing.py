@@ -1,4 +1,4 @@
-"""Processes share no memory. A test that counts in a list or a mock would pass without seeing anything, so it is stopped.
+"""Processes share no memory. A test that counts in a list or a mock would pass and see nothing, so it is stopped.
 
 Watched are the variables of the test's own file, and whatever the final check names in the application.
 """
@@ -10,7 +10,7 @@ import sys
 from collections import deque
 from functools import partial
 from operator import is_
-from types import CodeType, FrameType, FunctionType, MethodType, ModuleType
+from types import BuiltinMethodType, CodeType, FrameType, FunctionType, MethodType, ModuleType
 from typing import Any, Callable, Iterable
 
 from lockstep_adapter.errors import is_own_file
@@ -68,7 +68,7 @@ class Sharing:
         self._seen.add((real_id(value), named))
         if issubclass(kind, _CONTAINERS):
             self._watch(name, partial(_items, value), named)
-        elif kind is partial or kind is MethodType or kind is type([].append):
+        elif kind in (partial, MethodType, BuiltinMethodType):
             for part in ("func", "args", "keywords", "__func__", "__self__"):
                 self._follow(name, getattr(value, part, None), named)
         elif kind is FunctionType:

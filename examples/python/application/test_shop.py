@@ -29,7 +29,7 @@ def test_never_oversold(sim, buy):
     def check():
         assert len(warehouse.calls) <= 1
 
-    sim.explore(faults="crash,pause<=5s")
+    sim.explore(faults="crash,pause<=4s")  # in asyncio, a longer pause trips redis-py's socket timeout
 
 
 @pytest.mark.parametrize("deposit", [wallet.broken, wallet.fixed])

@@ -1,0 +1,84 @@
+"""What cannot be simulated, or would pass without testing anything."""
+import socket
+import sqlite3
+import subprocess
+from types import SimpleNamespace
+from unittest.mock import Mock
+
+import pytest
+
+from lockstep_pytest import NoVerdict
+
+
+@pytest.mark.parametrize("act", [
+    lambda sim: socket.create_connection(("127.0.0.1", 9)),
+    lambda sim: subprocess.run(["true"]),
+    lambda sim: open("ledger.txt", "a"),
+    lambda sim: sqlite3.connect("ledger.db"),
+    lambda sim: sim.redis.pfadd("visitors", 1),
+], ids="socket child file sqlite command".split())
+def test_refusal_names_the_line_even_if_errors_are_caught(sim, act):
+    def worker():
+        try:
+            act(sim)
+        except BaseException:
+            sim.redis.incr("errors")
+
+    sim.processes(worker)
+    with pytest.raises(NoVerdict, match=rf"test_no_verdict.py:{act.__code__.co_firstlineno}: .*sim.recorder"):
+        sim.explore()
+
+
+@pytest.mark.parametrize("name", ["charges", "count", "state", "mock"])
+def test_shared_memory(sim, name):
+    charges, count, state, mock = [], 0, SimpleNamespace(count=0), Mock()
+
+    def worker():
+        nonlocal count
+        sim.redis.incr("n")
+        count += name == "count"
+        state.count += name == "state"
+        {"charges": charges.append, "mock": mock.charge}.get(name, abs)(1)
+
+    sim.processes(worker, count=2)
+    sim.at_end(lambda: sim.redis.exists("n") and len(charges) + count + state.count + mock.charge.call_count < 2)
+    with pytest.raises(NoVerdict, match=f"has changed `{name}"):
+        sim.explore()
+
+
+def test_nothing_exercised(sim):
+    sim.processes(lambda: None)
+    with pytest.raises(NoVerdict, match="no process sent a command"):
+        sim.explore()
+    sim.processes(lambda: sim.redis.incr("n"))
+    with pytest.raises(NoVerdict, match="max_runs ended the search after 2 runs"):
+        sim.explore(max_runs=2)
+    sim.at_end(lambda: None)
+    with pytest.raises(NoVerdict, match="reads neither Redis nor a recorder"):
+        sim.explore()
+
+
+def test_real_randomness(sim):
+    sim.processes(lambda: sim.redis.set("n", open("/dev/urandom", "rb").read(8).hex()))
+    with pytest.raises(NoVerdict, match="worker is not deterministic"):
+        sim.explore()
+
+
+def test_all_problems_at_once(sim):
+    sim.processes(print, count=0, restart="soon")
+    with pytest.raises(NoVerdict) as found:
+        sim.explore("crahs", max_faults=9)
+    assert [line.split(": expected")[0] for line in str(found.value).splitlines()] == [
+        "faults", "max_faults", "print: restart", "print: count"]
+
+
+@pytest.mark.xfail(raises=NoVerdict, strict=True)
+def test_without_explore(sim):
+    sim.processes(print)
+
+
+@pytest.mark.xfail(raises=NoVerdict, strict=True)
+def test_assertion_after_explore(sim):
+    sim.processes(lambda: sim.redis.incr("n"))
+    sim.explore("")
+    assert not sim.redis.exists("n")
