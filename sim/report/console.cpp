@@ -1,10 +1,15 @@
 #include "sim/report/console.hpp"
 
+#include <fmt/format.h>
 #include <sys/ioctl.h>
 #include <unistd.h>
 
 #include <cstdlib>
+#include <filesystem>
+#include <fstream>
 #include <iostream>
+
+#include "sim/kernel/random.hpp"
 
 namespace lockstep {
 namespace {
@@ -35,10 +40,22 @@ std::string_view code_of(Style style) {
   return "";
 }
 
+std::string save_in_cache(std::string_view command) {
+  const bool has_own = is_set("XDG_CACHE_HOME");
+  if (!has_own && !is_set("HOME")) return "";
+  const std::string name = fmt::format("{}lockstep/{:010x}.sh", has_own ? "" : ".cache/", random::hash(command) >> 24);
+  const std::filesystem::path path = std::filesystem::path(std::getenv(has_own ? "XDG_CACHE_HOME" : "HOME")) / name;
+  std::error_code error;
+  std::filesystem::create_directories(path.parent_path(), error);
+  std::ofstream file(path);
+  if (!(file << "exec " << command << " \"$@\"\n" << std::flush)) return "";
+  return has_own ? "sh \"$XDG_CACHE_HOME/" + name + '"' : "sh ~/" + name;
+}
+
 }  // namespace
 
 Console standard_console() {
-  Console console{.out = std::cout, .err = std::cerr};
+  Console console{.out = std::cout, .err = std::cerr, .save_command = save_in_cache};
   console.out_is_terminal = isatty(STDOUT_FILENO) == 1;
   console.err_is_terminal = isatty(STDERR_FILENO) == 1;
   console.colour = console.out_is_terminal && !is_set("NO_COLOR") && !is_dumb();

@@ -18,6 +18,8 @@ struct Console {
   bool colour = false;               ///< on `out`
   std::optional<std::size_t> width;  ///< columns of `out`; nothing when it is no terminal and COLUMNS is not set
   bool is_brief = false;             ///< an answer has to fit one screen: see TextPage::part
+  /// Saves a command as a script, and returns a short one that runs it; empty: that failed. May be null.
+  std::string (*save_command)(std::string_view command) = nullptr;
 };
 
 /// Standard output and error of this program. Honours NO_COLOR (no-color.org), TERM=dumb and COLUMNS.

@@ -30,7 +30,7 @@ class TextPage {
              std::size_t words);
   /// Lines that have their ends.
   void append(std::string_view text) { text_ += text; }
-  /// A command with what it is for. One that is longer than a line is replaced by `instead`.
+  /// A command with what it is for. One that is longer than a line is saved as a script, or else replaced by `instead`.
   void command(std::string_view label, std::string_view text, std::string_view instead);
 
   /// Begins a part. On a brief console the last parts that are `if_room` go until the page has `screen_lines`.

@@ -80,7 +80,7 @@ set_tests_properties("program: install" "program: library" "program: package" "p
                      "program: binary_packages"
                      PROPERTIES RESOURCE_LOCK installation)
 lockstep_script_test(node_adapter)
-lockstep_script_test(node_application)
+lockstep_script_test(node_application LONG)
 lockstep_script_test(node_clients)
 lockstep_script_test(node_package)
 lockstep_script_test(python_adapter)

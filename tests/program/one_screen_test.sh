@@ -36,6 +36,12 @@ says out "Cause of the worst"
 fits run redlock-pause-after-check --until 14s
 says out "paused from 0.050 s to 14.000 s, when the run ended"
 says out "Warning: the run ends with alice still in the critical section"
+# A command that exceeds a line is saved.
+export XDG_CACHE_HOME="$PWD/my cache"
+fits run redlock-pause-after-check --with /algorithm/ttl=9s --with "/title=Alice's long pause, and no fencing"
+ln -sf "$lockstep" lockstep
+status 0 env PATH="$PWD:$PATH" sh -c "$(sed -n 's/^  Draw it: sh/sh/p' out) --out saved.txt"
+says saved.txt "Alice's long pause"
 fits run fencing
 grep -Eq '^  alice .*X' out || fail "the rejected write"
 
