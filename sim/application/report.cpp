@@ -110,8 +110,12 @@ std::string failure_report(const Test& test, const RunRecord& run) {
   text += '\n';
   if (failure.kind == Failure::Kind::obligation)
     text += "If this key is no lock, list it in the option ignore_locks.\n";
-  if (failure.kind == Failure::Kind::stuck && run.schedule.fault_count() == 0)
-    text += "If it is meant to run on, make it a daemon, or raise the timeout.\n";
+  if (failure.kind == Failure::Kind::stuck)
+    text += "If it may take longer, raise the option timeout. If it need not end, make it a daemon.\n";
+  if (failure.message.starts_with("TimeoutError") &&
+      std::any_of(run.schedule.faults.begin(), run.schedule.faults.end(),
+                  [](const Fault& fault) { return fault.kind == Fault::Kind::pause; }))
+    text += "A timeout, such as the client's socket_timeout, also runs while its process is paused.\n";
   for (const Fault& fault : run.schedule.faults)
     if (fault.kind == Fault::Kind::pause && fault.length >= 1s && test.menu.contains(fault.kind) &&
         !test.menu.at(fault.kind))
@@ -123,12 +127,21 @@ std::string failure_report(const Test& test, const RunRecord& run) {
 
 std::string coverage_report(const Subject& subject, const RunRecord& plain, const Coverage& coverage) {
   const Test& test = subject.test;
-  std::string text;
+  std::set<std::string> checked;
+  for (const Step& step : plain.steps)
+    for (const Access& access : step.accesses)
+      if (step.process == test.processes.size())
+        checked.insert(abbreviated(access.key.substr(access.key.starts_with('\0') ? 1 : 0), 40));
+  std::string text = test.has_check ? "" : " There is no final check.";
+  for (const auto& [name, recorder] : test.recorders)
+    if (!coverage.effects.contains(name)) text += fmt::format(" No process ever called {}.", name);
+  text += '\n';
   const auto line = [&text](std::string_view label, const std::string& words) {
     for (const std::string& part : wrapped(words, 96))
       text += fmt::format("  {:<11} {}\n", std::exchange(label, ""), part);
   };
   const auto tier = [&](Coverage::Tier one) {
+    if (coverage.runs[one] == 0 && !coverage.is_complete[one]) return std::string("not begun");
     return counted(coverage.runs[one], "run") + (coverage.is_complete[one] ? "" : ", not complete");
   };
   const auto steps = [&](Step::Kind kind) {
@@ -136,13 +149,13 @@ std::string coverage_report(const Subject& subject, const RunRecord& plain, cons
                          [&](const Step& step) { return step.kind == kind && step.process < test.processes.size(); });
   };
   line("Plain run",
-       fmt::format("{} and {} in {}; {}.", counted(steps(Step::Kind::command), "command"),
+       fmt::format("{} and {} in {}.{}", counted(steps(Step::Kind::command), "command"),
                    counted(steps(Step::Kind::effect), "effect"), short_time(static_cast<double>(plain.end.count())),
-                   test.has_check ? "then the final check" : "there is no final check"));
+                   checked.empty() ? "" : " The final check read " + some_of({checked.begin(), checked.end()}) + '.'));
   line("Races", fmt::format("{}, by late starts and by delays of up to {}: {}.", counted(coverage.orders, "order"),
                             length_text(jitter), tier(Coverage::races)));
   if (const std::string faults = faults_text(subject, coverage); !faults.empty())
-    line("Faults", fmt::format("{}. Each at each step: {}. With other lengths and orders: {}.{}", faults,
+    line("Faults", fmt::format("{}. At every step: {}. With other lengths and orders: {}.{}", faults,
                                tier(Coverage::single), tier(Coverage::retimed),
                                test.max_faults > 1
                                    ? fmt::format(" Up to {} in a run: {}.", test.max_faults, tier(Coverage::several))
@@ -169,8 +182,6 @@ std::string coverage_report(const Subject& subject, const RunRecord& plain, cons
   for (const Fault::Kind kind : {crash, pause, disconnect, data_loss})
     if (!coverage.faults.contains(kind)) untested.emplace_back(name_of(kind));
   if (test.max_faults == 1 && !test.menu.empty()) untested.emplace_back("two faults in a run");
-  for (const auto& [name, recorder] : test.recorders)
-    if (!coverage.effects.contains(name)) untested.push_back(name + ", which no process called");
   if (!lasting.empty()) untested.push_back("the expiry of " + some_of(lasting));
   if (plain.hosts.size() > 1)
     untested.push_back("separate servers for " + some_of({plain.hosts.begin(), plain.hosts.end()}));

@@ -8,7 +8,7 @@ namespace lockstep::application {
 std::string failure_report(const Test& test, const RunRecord& run);
 /// A page with a column for each process.
 std::string timeline_page(const Subject& subject, const RunRecord& run);
-/// What was exercised, in indented lines.
+/// The rest of the first line, with what makes a pass doubtful, and then what was exercised.
 std::string coverage_report(const Subject& subject, const RunRecord& plain, const Coverage& coverage);
 
 }  // namespace lockstep::application

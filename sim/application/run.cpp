@@ -3,11 +3,12 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 #include "sim/application/actions.hpp"
+#include "sim/application/effects.hpp"
 #include "sim/child/protocol.hpp"
-#include "sim/input/units.hpp"
 #include "sim/kernel/lock_error.hpp"
 #include "sim/kernel/random.hpp"
 
@@ -484,9 +485,9 @@ class Runner {
       Step& step = take_effect(index);
       Json event = {{"event", action.kind == "read" ? "records" : "recorded"}, {"call", action.fields.at("call")}};
       if (action.kind == "read")
-        event.update(read_effects(step, action.fields.value("log", false)));
+        event.update(read_effects(effects_[step.name], action.fields.value("log", false), step));
       else if (!planned(failed_effect, Side::before, index))
-        event["number"] = add_effect(step, action.fields);
+        event["number"] = add_effect(effects_[step.name], effect_of(process, action.fields), step);
       if (action.kind == "record" && (!event.contains("number") || planned(failed_effect, Side::after, index))) {
         step.reply = event.erase("number") > 0 ? "done, but raises" : "raises";
         event["failed"] = true;
@@ -502,30 +503,10 @@ class Runner {
       visit(process, Side::during, index);
   }
 
-  std::size_t add_effect(Step& step, const Json& call) {
-    std::vector<Effect>& effects = effects_[step.name];
-    Effect effect{call.at("value"), name_of(processes_[step.process]), std::nullopt, redis_.wall_at(now())};
-    if (const Json key = call.value("key", Json()); !key.is_null()) effect.key = key.dump();
-    const auto first = !effect.key ? effects.end()
-                                   : std::find_if(effects.begin(), effects.end(),
-                                                  [&](const Effect& other) { return other.key == effect.key; });
-    const auto number = static_cast<std::size_t>(first - effects.begin()) + 1;
-    const bool is_new = first == effects.end();
-    if (is_new) effects.push_back(std::move(effect));
-    if (!is_new) step.reply = "same key, ignored";
-    step.accesses = {{.key = '\0' + step.name, .writes = is_new, .changes_value = is_new}};
-    return number;
-  }
-
-  Json read_effects(Step& step, bool has_log) {
-    step.accesses = {{.key = '\0' + step.name}};
-    Json values = Json::array(), names = Json::array(), times = Json::array();
-    for (const Effect& effect : effects_[step.name]) {
-      values.push_back(effect.value);
-      names.push_back(effect.process);
-      times.push_back(effect.wall / 1us);
-    }
-    return has_log ? Json{{"values", values}, {"processes", names}, {"times_us", times}} : Json{{"values", values}};
+  Effect effect_of(const Process& process, const Json& call) const {
+    const Json key = call.value("key", Json());
+    return {call.at("value"), name_of(process), key.is_null() ? std::nullopt : std::optional(key.dump()),
+            redis_.wall_at(now())};
   }
 
   const Test& test_;

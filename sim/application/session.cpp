@@ -73,6 +73,13 @@ class Exploration {
     return own.path;
   }
 
+  /// To wait for a lock's expiry is not to be stuck.
+  void set_locks(const SeenLocks& locks) {
+    subject_.locks = locks;
+    for (const auto& entry : locks)
+      if (!test_.has_own_timeout) test_.timeout = std::max(test_.timeout, 2 * entry.second.ttl);
+  }
+
   Duration budget(bool has_all_single_faults) const {
     return test_.budget.value_or(has_all_single_faults ? usual_budget : longest_usual_budget);
   }
@@ -94,7 +101,7 @@ class Exploration {
   Json replay() {
     const SavedFailure saved = read_saved_failure(session_.replay, test_);
     if (!saved.misfit.empty()) throw RunError(session_.replay + ": " + saved.misfit);
-    subject_.locks = saved.locks;
+    set_locks(saved.locks);
     const RunRecord run =
         subject_.run(saved.schedule, {.cache = Cache::unused, .should_stop = session_.is_interrupted});
     coverage_.runs[Coverage::single] = 1;
@@ -121,7 +128,7 @@ class Exploration {
   Json explore() {
     const Schedule schedule = test_.plain_schedule();
     RunRecord plain = subject_.run(schedule, within_budget(Cache::compared));
-    subject_.locks = locks_in(test_, plain);
+    set_locks(locks_in(test_, plain));
     if (!plain.is_cut_short) plain = subject_.run(schedule, within_budget(Cache::compared));
     if (plain.failure && plain.failure->kind != Failure::Kind::obligation) return failed(plain, "");
     require_substance(plain);
@@ -148,7 +155,7 @@ class Exploration {
             ? fmt::format("No verdict: {} ended the search after {}, before each single fault was tried.", limit, runs)
         : coverage_.is_all_complete() ? fmt::format("No failure in {}, which are all that were planned.", runs)
                                       : fmt::format("No failure in {}, but {} ended the search.", runs, limit);
-    return verdict(has_verdict ? "passed" : "error", answer + '\n' + coverage_report(subject_, plain, coverage_));
+    return verdict(has_verdict ? "passed" : "error", answer + coverage_report(subject_, plain, coverage_));
   }
 
   void require_substance(const RunRecord& plain) const {
@@ -157,10 +164,14 @@ class Exploration {
         return step.is_request() && (step.process == test_.processes.size()) == of_check;
       });
     };
+    if (plain.is_cut_short && is_spent(budget(false)))
+      throw RunError(fmt::format("No verdict: the budget of {} ended the first run, after {} steps.",
+                                 length_text(budget(false)), plain.steps.size()));
     if (plain.is_cut_short)
-      throw RunError(fmt::format(
-          "No verdict: {} ended the first run at {} s. Does a process loop without sleeping, or should it be a daemon?",
-          is_spent(budget(false)) ? "the budget" : fmt::format("the limit of {} steps", steps_max), plain.end / 1s));
+      throw RunError(
+          fmt::format("No verdict: the first run has over {} steps. Does a process loop without sleeping, or should it "
+                      "be a daemon?",
+                      steps_max));
     if (!has_request(false)) throw RunError("No verdict: no process sent a command to Redis or called a recorder.");
     if (test_.has_check && !has_request(true))
       throw RunError(

@@ -75,6 +75,7 @@ class TestReader {
       test_.duration = duration(name, value, 1ms);
     } else if (name == "timeout") {
       test_.timeout = duration(name, value, 1ms);
+      test_.has_own_timeout = true;
     } else if (name == "budget") {
       test_.budget = duration(name, value, 1ms);
     } else if (name == "ignore_locks") {

@@ -46,7 +46,7 @@ struct Test {
   std::string name, file, replay_command, confirm_command;
   std::vector<ProcessSpec> processes;
   std::map<std::string, RecorderSpec> recorders;
-  bool has_check = false;
+  bool has_check = false, has_own_timeout = false;
   InitialData initial;
 
   std::map<Fault::Kind, std::optional<Duration>> menu;  ///< with the user's bounds

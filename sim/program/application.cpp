@@ -1,9 +1,11 @@
 #include "sim/program/application.hpp"
 
 #include <fmt/format.h>
+#include <sys/prctl.h>
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <csignal>
 #include <cstdlib>
 
 #include "sim/application/session.hpp"
@@ -55,6 +57,7 @@ Action add_application(CLI::App& app, const CommandContext& context) {
       ->check(CLI::Range(1, 1024).description(""));
   const CLI::Option* confirms = command->add_flag("--confirm")->description("Repeat a failure on a real redis-server");
   return [session, confirms, context]() -> int {
+    prctl(PR_SET_PDEATHSIG, SIGTERM);  // if the test runner is killed
     if (confirms->count() > 0)
       session->start_redis = [context] { return confirm::start_stepped_redis(context.program_folder); };
     const std::vector<Json> results = application::run_session(*session);

@@ -108,6 +108,22 @@ def test_lease_in_a_value_and_shortest_pause(sim):
     finds(sim, r"pauses for 7(\.\d)? s", faults="pause")
 
 
+def test_hash_of_a_text_differs_between_processes(sim):
+    sim.processes(lambda: sim.redis.sadd("names", hash("order")), count=2)
+    sim.at_end(lambda: sim.redis.scard("names") == 1)
+    finds(sim, "without any fault")
+
+
+def test_wait_for_a_long_ttl(sim):
+    def worker():
+        with sim.redis.lock("job", timeout=900, sleep=200):
+            pass
+
+    sim.processes(worker, count=2)
+    assert "There is no final check" in sim.explore("crash").report
+    finds(sim, "does not end within the timeout of 10 min, after a crash", faults="crash", timeout="10min")
+
+
 def test_two_faults(sim):
     def worker():
         assert sim.redis.incr("attempts") < 3

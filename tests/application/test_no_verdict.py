@@ -1,4 +1,5 @@
 """What cannot be simulated, or would pass without testing anything."""
+import io
 import socket
 import sqlite3
 import subprocess
@@ -7,6 +8,7 @@ from unittest.mock import Mock
 
 import pytest
 
+import fakes
 from lockstep_pytest import NoVerdict
 
 
@@ -29,21 +31,35 @@ def test_refusal_names_the_line_even_if_errors_are_caught(sim, act):
         sim.explore()
 
 
-@pytest.mark.parametrize("name", ["charges", "count", "state", "mock"])
-def test_shared_memory(sim, name):
-    charges, count, state, mock = [], 0, SimpleNamespace(count=0), Mock()
+def database():
+    connection = sqlite3.connect(":memory:")
+    connection.execute("create table paid (n)")
+    return connection
 
-    def worker():
-        nonlocal count
-        sim.redis.incr("n")
-        count += name == "count"
-        state.count += name == "state"
-        {"charges": charges.append, "mock": mock.charge}.get(name, abs)(1)
 
-    sim.processes(worker, count=2)
-    sim.at_end(lambda: sim.redis.exists("n") and len(charges) + count + state.count + mock.charge.call_count < 2)
-    with pytest.raises(NoVerdict, match=f"has changed `{name}"):
+@pytest.mark.parametrize("make, change, count", [
+    (list, lambda fake: fake.append(1), len),
+    (lambda: SimpleNamespace(n=0), lambda fake: setattr(fake, "n", 1), lambda fake: fake.n),
+    (Mock, lambda fake: fake.charge(), lambda fake: fake.charge.call_count),
+    (io.StringIO, lambda fake: fake.write("x"), lambda fake: fake.tell()),
+    (database, lambda fake: fake.execute("insert into paid values (1)"), lambda fake: fake.total_changes),
+    (fakes.Bank, lambda fake: fake.charge(), len),
+    (fakes.counter, lambda fake: fake(1), lambda fake: fake(0)),
+    (lambda: None, lambda fake: fakes.send(), lambda fake: fakes.count_sent()),
+], ids="list namespace mock stream sqlite instance closure module".split())
+def test_shared_memory(sim, make, change, count):
+    fake = make()
+    sim.processes(lambda: (sim.redis.incr("n"), change(fake)), count=2)
+    sim.at_end(lambda: sim.redis.exists("n") and count(fake) < 2)
+    with pytest.raises(NoVerdict, match="processes share no memory"):
         sim.explore()
+
+
+def test_state_of_a_worker_is_its_own(sim):
+    service = fakes.Service(sim.redis)
+    sim.processes(service.work, count=2)
+    sim.at_end(lambda: service.total() == fakes.connection().get("n") == "2")
+    assert "The final check read n." in sim.explore("", max_runs=20).report
 
 
 def test_nothing_exercised(sim):

@@ -1,9 +1,10 @@
 """Replaces the clocks by those of the running process."""
 
-import datetime
+import ctypes
+import gc
 import time
-from datetime import datetime as real_datetime
-from typing import Any, Callable
+from datetime import datetime, timezone, tzinfo
+from typing import Callable
 
 from .patching import replace
 from .process import Running
@@ -39,23 +40,15 @@ def _by_default_now(convert: Callable[[float], object]) -> Callable[..., object]
     return staticmethod(lambda seconds=None: convert(_wall() if seconds is None else seconds))
 
 
-class _AcceptsRealDatetimes(type):
-    def __instancecheck__(cls, instance: object) -> bool:
-        return isinstance(instance, real_datetime) if cls is _Datetime else super().__instancecheck__(instance)
-
-
-class _Datetime(real_datetime, metaclass=_AcceptsRealDatetimes):
-    @classmethod
-    def now(cls, tz: datetime.tzinfo | None = None) -> Any:
-        return cls.fromtimestamp(_wall(), tz)
-
-    @classmethod
-    def utcnow(cls) -> Any:
-        return cls.now(datetime.timezone.utc).replace(tzinfo=None)
+def _now(kind: type[datetime], tz: tzinfo | None = None) -> datetime:
+    return kind.fromtimestamp(_wall(), tz)
 
 
 def install() -> None:
-    replace(datetime, datetime=_Datetime)
+    # In the class itself: a subclass would break exact type checks, and libraries that derive their own.
+    gc.get_referents(vars(datetime))[0].update(
+        now=classmethod(_now), utcnow=classmethod(lambda kind: _now(kind, timezone.utc).replace(tzinfo=None)))
+    ctypes.pythonapi.PyType_Modified(ctypes.py_object(datetime))
     replace(
         time,
         time=_wall,

@@ -1,5 +1,6 @@
 """The pytest that Lockstep starts for one test. It runs under the adapter, as the setup, and saves its reports."""
 
+import builtins
 import json
 import math
 import os
@@ -22,6 +23,7 @@ from lockstep_adapter.process import IMPORT_AS, Running
 from . import debugger
 from .forks import Forks
 from .imports import Imports
+from .places import is_own
 from .process import ApplicationProcess
 from .sharing import Sharing
 from .simulation import NoVerdict
@@ -116,6 +118,18 @@ class Child:
         self.process.halt()
 
 
+def _has_text(value: object) -> bool:
+    return any(map(_has_text, value)) if isinstance(value, (tuple, frozenset)) else isinstance(value, (str, bytes))
+
+
+def _salted_hash(value: object, /, real: Callable[[object], int] = hash) -> int:
+    """Real interpreters disagree on the hash of a text, so it names no common key."""
+    caller = sys._getframe(1)
+    if caller.f_code.co_name != "__hash__" and is_own(caller) and _has_text(value):
+        return real((value, Running.process.identity().seed))
+    return real(value)
+
+
 def main() -> NoReturn:
     order = json.loads(os.environ.pop("LOCKSTEP_PYTEST"))
     sys.path[:] = order["path"]
@@ -123,5 +137,6 @@ def main() -> NoReturn:
     process = child.process
     replace(signal, alarm=lambda seconds: math.ceil(process.set_alarm(seconds)[0]),
             setitimer=lambda which, *times: process.set_alarm(*times) if which == signal.ITIMER_REAL else (0.0, 0.0))
+    replace(builtins, hash=_salted_hash)
     process.spawn(child.run)
     process.serve()

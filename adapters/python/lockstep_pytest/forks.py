@@ -60,6 +60,7 @@ class Forks:
         asyncio.set_event_loop(None)
         self.prepare()
         findings.install(self.process)
+        self.imports.on_import = self.sharing.add_module
         gc.disable()
         gc.freeze()
         offset, known = 0, set[str]()

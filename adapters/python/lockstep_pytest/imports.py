@@ -8,7 +8,7 @@ import sys
 import zlib
 from functools import cached_property
 from inspect import CO_OPTIMIZED
-from typing import Any
+from typing import Any, Callable
 
 from lockstep_adapter import addresses
 from lockstep_adapter.errors import is_own_file
@@ -49,6 +49,7 @@ class Imports:
         self.process = process
         self.draws = 0
         self.shared: list[str] = []
+        self.on_import: Callable[[str, object], None] = lambda name, module: None
         self._own = 0
         self._allowed: set[str] | None = None
         bootstrap: Any = sys.modules["_frozen_importlib"]
@@ -85,6 +86,7 @@ class Imports:
             module = self._real_import(name, *arguments)
             adjust(name, module)
             self._own += _is_own(module)
+            self.on_import(name, module)
             return module
         finally:
             process.imports.remove(this)

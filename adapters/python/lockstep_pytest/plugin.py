@@ -79,7 +79,10 @@ def pytest_runtest_protocol(item: pytest.Item, nextitem: pytest.Item | None) -> 
         return None
     config, name = item.config, item.nodeid.partition("::")[2]
     item.ihook.pytest_runtest_logstart(nodeid=item.nodeid, location=item.location)
-    answer, results, error = launch(config, item.path, name, config.option.lockstep_replay)
+    try:
+        answer, results, error = launch(config, item.path, name, config.option.lockstep_replay)
+    except (OSError, pytest.fail.Exception) as stopped:  # such as by pytest-timeout
+        answer, results, error = [], [], str(stopped)
     reports = [config.hook.pytest_report_from_serializable(config=config, data=data) for data in answer]
     for report in reports:
         report.nodeid, report.location = item.nodeid, tuple(report.location)

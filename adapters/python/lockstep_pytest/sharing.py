@@ -1,103 +1,175 @@
-"""Processes share no memory. A test that counts in a list or a mock would pass and see nothing, so it is stopped.
+"""Processes share no memory. A test that counts in a list or a fake would pass and see nothing, so it is stopped.
 
-Watched are the variables of the test's own file, and whatever the final check names in the application.
+No process may change what the final check can reach, nor the test's own variables. Of a module, and of an object that
+has a Redis client, the check reaches only the attributes that its code names.
 """
 
 import dis
 import gc
+import io
+import logging
 import os
 import sys
+from array import array
 from collections import deque
+from contextlib import suppress
 from functools import partial
-from operator import is_
 from types import BuiltinMethodType, CodeType, FrameType, FunctionType, MethodType, ModuleType
 from typing import Any, Callable, Iterable
 
 from lockstep_adapter.errors import is_own_file
-from lockstep_adapter.patching import real_id
+from lockstep_adapter.patching import is_standard, real_id
 
-_CONTAINERS = (list, dict, set, deque, tuple)
-_SHARED_STATE = ("types", "queue", "threading", "asyncio.locks", "asyncio.queues", "lockstep_adapter.native_state",
-                 "lockstep_adapter.waiting")
+Names = frozenset[str]
+
+_VALUES = (str, bytes, int, float, bool, type(None))
+_CONTAINERS = (list, dict, set, deque, tuple, bytearray, array)
+_PLAIN_STATE = ("types", "queue", "threading", "asyncio", "collections", "lockstep_adapter")
+_CLIENTS = ("redis", "valkey", "aioredis", "coredis", "lockstep_pytest")
 
 
-def _names_in(code: CodeType) -> set[str]:
-    return set(code.co_names).union(*(_names_in(inner) for inner in code.co_consts if isinstance(inner, CodeType)))
+def _names_in(code: CodeType) -> Names:
+    own = frozenset(part for name in code.co_names for part in name.split("."))
+    return own.union(*(_names_in(inner) for inner in code.co_consts if isinstance(inner, CodeType)))
+
+
+def _package(kind: type) -> str:
+    return str(kind.__module__).partition(".")[0]
+
+
+def _file_of(module: object) -> str:
+    return str(getattr(module, "__dict__", {}).get("__file__") or "<frozen>")
 
 
 def _items(container: Any) -> list[object]:
     return [*container, *container.values()] if isinstance(container, dict) else list(container)
 
 
+def _attributes(value: object) -> dict[str, object]:
+    found: dict[str, object] = {}
+    with suppress(AttributeError):
+        found.update(vars(value) if issubclass(type(value), type) else object.__getattribute__(value, "__dict__"))
+    for slot in (slot for base in type(value).__mro__ for slot in vars(base).get("__slots__", ())):
+        with suppress(AttributeError):
+            found[slot] = object.__getattribute__(value, slot)
+    return {name: member for name, member in found.items() if not name.startswith("__")}
+
+
+def _has_client(value: object, depth: int = 3) -> bool:
+    kind = type(value)
+    if any(_package(base) in _CLIENTS for base in kind.__mro__):
+        return True
+    return depth > 0 and not issubclass(kind, (*_VALUES, type, ModuleType)) and any(
+        _has_client(member, depth - 1) for member in _attributes(value).values())
+
+
+def _is_same(one: object, other: object) -> bool:
+    return one is other or type(one) in _VALUES and type(other) in _VALUES and one == other
+
+
 class Sharing:
     def __init__(self, test: FrameType, functions: Iterable[object], checks: Iterable[object]) -> None:
+        self.size = 0
         self._file = test.f_code.co_filename
         self._watched: list[tuple[str, Callable[[], list[object]], list[object]]] = []
-        self._seen: set[tuple[int, frozenset[str]]] = set()
-        # A mock that only stands in for a service is harmless, unless the test looks at it afterwards.
-        self._later = [step.argval for step in dis.get_instructions(test.f_code) if step.offset > test.f_lasti]
+        self._seen: dict[tuple[int, Names], object] = {}
+        self._imported_by_check: dict[str, Names] = {}
         for check in checks:
-            self._follow("", check, frozenset(["__check__"]))
+            self._follow("the final check", check, frozenset(["__call__"]))
+        # What the test looks at after the search is a final check too.
+        later = frozenset(step.argval for step in dis.get_instructions(test.f_code)
+                          if step.offset > test.f_lasti and isinstance(step.argval, str))
         for name, value in [*test.f_locals.items(), *(("an argument", function) for function in functions)]:
-            self._follow(name, value, frozenset())
-        self.size = sum(1 + len(initial) for _, _, initial in self._watched)
+            self._follow(name, value, later if name in later and type(value) is not FunctionType else frozenset())
+        for name, module in list(sys.modules.items()):
+            self.add_module(name, module)
+        # However deep in an ORM it is.
+        for found in gc.get_objects() if "sqlite3" in sys.modules else ():
+            if issubclass(type(found), sys.modules["sqlite3"].Connection):
+                self._watch_database(found)
+
+    def add_module(self, name: str, module: object) -> None:
+        if named := self._imported_by_check.get(name.rpartition(".")[2]):
+            self._follow(name, module, named)
 
     def changed(self) -> str | None:
+        """A process may connect on first use."""
         for name, read, initial in self._watched:
-            if len(now := read()) != len(initial) or not all(map(is_, now, initial)):
-                return name
+            if len(now := read()) != len(initial) or not all(map(_is_same, now, initial)):
+                if not any(_has_client(new) for new in now if not any(new is old for old in initial)):
+                    return name
         return None
 
-    def _is_of_test(self, function: object) -> bool:
-        file = function.__code__.co_filename if type(function) is FunctionType else ""
+    def _is_of_test(self, file: str) -> bool:
         return file == self._file or os.path.basename(file) == "conftest.py"
 
-    def _watch(self, name: str, read: Callable[[], list[object]], named: frozenset[str]) -> None:
-        self._watched.append((name, read, read()))
-        for value in read():
+    def _watch(self, name: str, read: Callable[[], list[object]], named: Names = frozenset()) -> None:
+        self._watched.append((name, read, initial := read()))
+        self.size += 1 + len(initial)
+        for value in initial:
             self._follow(name, value, named)
 
-    def _watch_entry(self, name: str, table: Any, key: str, named: frozenset[str]) -> None:
-        self._watch(name, lambda: [table.get(key)], named)
+    def _watch_database(self, connection: Any) -> None:
+        def changes() -> list[object]:
+            with suppress(Exception):  # it is closed
+                last[:] = [connection.total_changes]
+            return list(last)
 
-    def _follow(self, name: str, value: Any, named: frozenset[str]) -> None:
-        """`named`: the attributes that the final check mentions, if it can reach the value."""
+        last: list[object] = []
+        self._watch("an SQLite database", changes)
+
+    def _watch_entry(self, name: str, table: Callable[[], Any], key: str, named: Names) -> None:
+        self._watch(name, lambda: [table().get(key)], named)
+
+    def _follow(self, name: str, value: Any, named: Names) -> None:
+        """`named`: the attributes that the final check mentions; empty if it cannot reach the value."""
         kind: Any = type(value)
-        if kind in (str, bytes, int, float) or (real_id(value), named) in self._seen:
+        if kind in _VALUES or (real_id(value), named) in self._seen:
             return
-        self._seen.add((real_id(value), named))
+        self._seen[real_id(value), named] = value
         if issubclass(kind, _CONTAINERS):
             self._watch(name, partial(_items, value), named)
-        elif kind in (partial, MethodType, BuiltinMethodType):
-            for part in ("func", "args", "keywords", "__func__", "__self__"):
+        elif kind in (partial, MethodType, BuiltinMethodType, property, staticmethod, classmethod):
+            for part in ("func", "args", "keywords", "fget", "__func__", "__self__"):
                 self._follow(name, getattr(value, part, None), named)
         elif kind is FunctionType:
-            if self._is_of_test(value) or not name:
+            if is_own_file(file := value.__code__.co_filename) and named or self._is_of_test(file):
                 self._follow_function(value, named and named | _names_in(value.__code__))
         elif kind.__module__ == "unittest.mock":
-            if named or name in self._later:
-                self._watch(name, lambda: list(getattr(value, "mock_calls", ())), frozenset())
-        else:
-            self._follow_attributes(name, value, named)
+            if named:
+                self._watch(name, lambda: [len(getattr(value, "mock_calls", ()))])
+        elif kind in (io.StringIO, io.BytesIO):
+            if named:
+                self._watch(name, lambda: [value.closed or value.getvalue()])
+        elif not _has_client(value, depth=0) and not issubclass(kind, (logging.Logger, os.PathLike)):
+            self._follow_object(name, value, named)
 
-    def _follow_function(self, function: FunctionType, named: frozenset[str]) -> None:
+    def _follow_function(self, function: FunctionType, named: Names) -> None:
         for name, cell in zip(function.__code__.co_freevars, function.__closure__ or ()):
             self._watch(name, partial(gc.get_referents, cell), named)
         for name in sorted(_names_in(function.__code__) & function.__globals__.keys()):
-            if named or function.__globals__[name] is not None:  # or else a connection that is made on first use
-                self._watch_entry(name, function.__globals__, name, named)
+            self._watch_entry(name, lambda: function.__globals__, name, named)
         self._follow("a default argument", function.__defaults__, named)
+        self._watch(function.__name__, partial(_items, vars(function)), named)
+        for step in dis.get_instructions(function) if named else ():
+            if step.opname.startswith("IMPORT_"):
+                self._imported_by_check[step.argval.rpartition(".")[2]] = named
 
-    def _follow_attributes(self, name: str, value: Any, named: frozenset[str]) -> None:
+    def _follow_object(self, name: str, value: Any, named: Names) -> None:
         kind = value if issubclass(type(value), type) else type(value)
-        module = value if kind is ModuleType else sys.modules.get(kind.__module__)
-        file = getattr(module, "__dict__", {}).get("__file__") or "<frozen>"
-        is_whole = kind.__module__ in _SHARED_STATE or file == self._file or os.path.basename(file) == "conftest.py"
-        if not is_whole and not is_own_file(file):
-            return
-        methods = [getattr(member, "fget", member) for key, member in vars(kind).items() if key in named]
-        named = named.union(*(_names_in(method.__code__) for method in methods if type(method) is FunctionType))
-        for table in (getattr(value, "__dict__", {}), vars(kind)):
-            for key in list(table):
-                if (is_whole or key in named) and not key.startswith("__"):
+        file = _file_of(value if kind is ModuleType else sys.modules.get(kind.__module__))
+        classes = [base for base in kind.__mro__ if is_own_file(_file_of(sys.modules.get(base.__module__)))]
+        for _ in range(3 if named else 0):
+            members = [vars(base)[key] for base in classes for key in vars(base) if key in named]
+            methods = [getattr(member, "fget", None) or getattr(member, "__func__", member) for member in members]
+            named = named.union(*(_names_in(method.__code__) for method in methods if type(method) is FunctionType))
+        is_fake = _package(kind) in _PLAIN_STATE or self._is_of_test(file) or named and is_own_file(file)
+        is_whole = is_fake and kind is not ModuleType and not _has_client(value)
+        for owner in [value, *classes]:
+            table = partial(vars if kind is ModuleType else _attributes, owner)
+            if is_whole and owner is value:
+                self._watch(name, lambda: _items(_attributes(value)), named)
+            elif is_own_file(file) or not issubclass(type(owner), type) and not (
+                    kind is ModuleType and is_standard(value.__name__)):
+                for key in sorted(key for key in table() if is_whole or key in named):
                     self._watch_entry(f"{name}.{key}", table, key, named)
