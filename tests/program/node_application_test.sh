@@ -26,6 +26,16 @@ sed -i 's/await charge(order);/console.log("charging", order); &/' src/billing.j
 status 1 node_test test/billing.test.js
 says out "charging a"
 says out "SKIP not the replayed test"
+status 1 node_test findings.js
+says out "belongs to test/billing.test.js"
+status 1 node_test --test-name-pattern=fixed test/billing.test.js
+says out "nothing was replayed"
+for files in "" "findings.js test/billing.test.js"; do
+  # shellcheck disable=SC2086
+  status 1 node_test $files
+  says out "charging a"
+  ! grep -q "nothing was replayed" out || fail "another file failed the replay: $(cat out)"
+done
 if node --experimental-websocket -e WebSocket 2>/dev/null; then
   status 0 node --experimental-websocket debug.js test/billing.test.js src/billing.js 9 order
   says out "order is a"

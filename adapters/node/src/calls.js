@@ -132,7 +132,7 @@ class Calls {
     } else {
       lease.scope = await enter(
         (work) => lock.using(name, work, events),
-        (error) => (error !== undefined && isBug(error) ? fail(describe(error)) : events.lost()),
+        (error) => (error !== undefined && isBug(error) ? this.#onBug(error) : events.lost()),
       );
       lease.handle = lease.scope?.handle;
     }
@@ -171,12 +171,24 @@ class Calls {
   }
 
   /**
+   * Before the first reply, a failed assertion means that the lock file has misused the library.
+   * @param {unknown} error
+   */
+  #onBug(error) {
+    if (Object(error).code !== "ERR_ASSERTION" || !this.#process.hasReceived) fail(describe(error));
+    this.#process.crash(describe(error));
+  }
+
+  /**
    * @param {unknown} error
    * @param {Lock | undefined} lock
    * @param {string} operation
    */
   #outcomeOf(error, lock, operation) {
-    if (isBug(error)) fail(describe(error));
+    if (isBug(error)) {
+      this.#onBug(error);
+      return "unknown";
+    }
     if (lock?.isRefusal?.(/** @type {Error} */ (error))) return "no";
     if (!this.#process.disturbed && !hasWarned) {
       hasWarned = true;

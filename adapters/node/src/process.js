@@ -18,6 +18,7 @@ class Process {
   portOfAnyHost;
   /** Whether a timer has fired or a connection has failed, either of which can explain an exception. */
   disturbed = false;
+  hasReceived = false;
   hasCrashed = false;
   /** @type {import("./modules").Modules | undefined} */
   modules;

@@ -41,6 +41,11 @@ function installRedirection() {
     const server = serverAt(options);
     // Faults are out of a worker's sight, so any exception may be due to one from now on.
     running.process.disturbed = true;
+    // A listener for "data" would start the flow before the client reads.
+    this.push = (chunk, encoding) => {
+      running.process.hasReceived ||= chunk !== null;
+      return net.Socket.prototype.push.call(this, chunk, encoding);
+    };
     return connect.call(this, { ...options, ...server }, args.find((arg) => typeof arg === "function"));
   };
 }

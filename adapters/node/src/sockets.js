@@ -39,6 +39,7 @@ class VirtualSocket extends Duplex {
   /** @param {string} bytes */
   onData(bytes) {
     this.awaitsReply = false;
+    this.#owner.hasReceived = true;
     this.#idleTimer?.refresh();
     this.push(Buffer.from(bytes, "latin1"));
   }

@@ -104,6 +104,8 @@ function compile(filename, instrument) {
 }
 
 class Source {
+  /** The text of a compiled file of the user's own. */
+  code = "";
   /** @param {string} code */
   instrument = (code) => code;
   /** @type {Compiled | undefined} */
@@ -137,7 +139,8 @@ class Source {
 
   #compile() {
     try {
-      return compile(this.file, this.instrument);
+      const isOwn = !/\/node_modules\/|\.json$/.test(this.file);
+      return compile(this.file, isOwn ? (code) => (this.code = this.instrument(code)) : this.instrument);
     } catch (error) {
       if (!/\.[cm]?tsx?$/.test(this.file)) throw error;
       fail(`${this.file} cannot be compiled for each client: ${error}\nRun it with tsx and without a top-level await${wording.insteadOfCompiling}`);
@@ -188,4 +191,6 @@ class Source {
   }
 }
 
-module.exports = { Source, prepareSources, redisClients };
+const ownSources = () => [...sources.values()].filter(({ code }) => code);
+
+module.exports = { Source, ownSources, prepareSources, redisClients };

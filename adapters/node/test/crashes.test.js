@@ -47,3 +47,14 @@ test("an uncaught bug of the lock file is an error, and no crash", async (t) => 
   const child = await started(t, `acquire: () => setImmediate(() => null.x)`);
   assert.match((await child.acquire()).error, /^lock\.js:2: TypeError/);
 });
+
+test("a failed assertion in a call is a crash only after the client's first reply", async (t) => {
+  const reply = `new Promise((resolve) => ${write}.on("data", resolve))`;
+  const child = await started(t, `async acquire(name) { if (name === "job") await ${reply}; require("assert").fail("odd"); }`);
+  await child.acquire();
+  await child.send("connected", { socket: 1 });
+  const { actions } = await child.send("data", { socket: 1, bytes: "+OK\r\n" });
+  assert.deepEqual(actions, [{ do: "crash", reason: "lock.js:2: AssertionError [ERR_ASSERTION]: odd" }]);
+  await child.start({ client: 2 });
+  assert.match((await child.acquire({ client: 2, lock: "other" })).error, /odd/);
+});

@@ -1,8 +1,9 @@
-// Makes the variables of the test file readable: each scope passes getters to `$lockstepScope`. Lines keep their numbers.
+// No function captures what a test's body uses after explore(), so this passes one to `$lockstepLater`.
+// Other code keeps its place, since a failed assert.ok() quotes the file by line and column.
 "use strict";
-const { edited, namesOf } = require("../rewrite");
+const { edited } = require("../rewrite");
 const { insertions } = require("./frames");
-const { childrenOf, declarationsIn, parse } = require("./syntax");
+const { childrenOf, freeUses, parse } = require("./syntax");
 
 /** @typedef {import("acorn").AnyNode} Node */
 
@@ -10,19 +11,18 @@ const { childrenOf, declarationsIn, parse } = require("./syntax");
  * @param {string} code
  * @param {string} file
  */
-function exposeVariables(code, file) {
+function exposeLateUses(code, file) {
   /** @type {import("../rewrite").Edit[]} */
   const edits = [];
-  /** @type {(node: Node, parent?: Node) => void} */
-  const visit = (node, parent) => {
-    if (node.type === "Program" || node.type === "BlockStatement") {
-      const parameters = parent && "body" in parent && parent.body === node ? declarationsIn(parent) : [];
-      const getters = [...parameters, ...declarationsIn(node)].flatMap(namesOf).map((name) => `["${name}", () => ${name}]`);
-      const directive = node.body.findLast((statement) => "directive" in statement);
-      const start = directive?.end ?? (parent ? node.start + 1 : node.body[0]?.start);
-      if (getters.length > 0) edits.push([start, start, `;$lockstepScope(${getters});`]);
+  /** @param {Node} node */
+  const visit = (node) => {
+    if (node.type === "BlockStatement") {
+      const last = node.body.findLastIndex((statement) => freeUses(statement).some((path) => path.at(-1) === "explore"));
+      const paths = last < 0 ? [] : freeUses({ ...node, body: node.body.slice(last + 1) });
+      const uses = paths.filter(([name]) => name !== "require" && name !== "import").map((path) => path.join("."));
+      if (uses.length > 0) edits.push([node.body[last].start, node.body[last].start, `;$lockstepLater(() => [${uses}]);`]);
     }
-    for (const child of childrenOf(node)) visit(child, node);
+    childrenOf(node).forEach(visit);
   };
   visit(parse(code));
   edits.sort((a, b) => a[0] - b[0]);
@@ -34,4 +34,4 @@ function exposeVariables(code, file) {
   return edited(code, edits);
 }
 
-module.exports = { exposeVariables };
+module.exports = { exposeLateUses };

@@ -13,14 +13,19 @@ const packageOf = ({ file }) => /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(fi
 
 class ApplicationModules extends Modules {
   #shared;
+  #state;
+  /** @type {Set<Source>} */
+  #seen = new Set();
 
   /**
    * @param {Source} entry
    * @param {string[]} shared
+   * @param {import("./shared-state").SharedState} state
    */
-  constructor(entry, shared) {
+  constructor(entry, shared, state) {
     super(entry);
     this.#shared = shared;
+    this.#state = state;
     common ??= new Modules(entry);
   }
 
@@ -28,7 +33,13 @@ class ApplicationModules extends Modules {
   load(source) {
     const name = source.compiled.kind === "shared" ? undefined : packageOf(source);
     if (name && this.#shared.includes(name)) return asLoader(() => /** @type {Modules} */ (common).load(source));
-    return super.load(source);
+    if (!source.code || this.#seen.has(source)) return super.load(source);
+    this.#seen.add(source);
+    const instance = super.load(source);
+    const report = () => this.#state.onLoaded(source, instance.exports ?? instance.namespace);
+    if (instance.evaluated) instance.evaluated.then(report, () => {});
+    else report();
+    return instance;
   }
 }
 

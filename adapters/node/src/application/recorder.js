@@ -2,6 +2,12 @@
 const { inspect } = require("node:util");
 const { decode, encode } = require("./values");
 
+/** Recorders and their functions. */
+const parts = new WeakSet();
+
+/** @param {object} value */
+const isRecorder = (value) => parts.has(value);
+
 /** @param {unknown} value */
 const show = (value) =>
   typeof value === "string" ? JSON.stringify(value) : inspect(value, { breakLength: Infinity, compact: true }).split("\n")[0];
@@ -47,11 +53,13 @@ function createRecorder(host, name, Failure) {
     return Object.defineProperties(read, { length });
   }
 
-  return {
+  const recorder = {
     record,
     calls: reader("calls", (args) => (args.length === 1 ? args[0] : args)),
     log: reader("log", (args, records, index) => ({ args, process: records.processes[index], time: records.times_us[index] / 1000 })),
   };
+  for (const part of [recorder, ...Object.values(recorder)]) parts.add(part);
+  return recorder;
 }
 
-module.exports = { createRecorder };
+module.exports = { createRecorder, isRecorder };

@@ -1,5 +1,6 @@
 "use strict";
-const { existsSync, readFileSync } = require("node:fs");
+const { existsSync, readFileSync, realpathSync } = require("node:fs");
+const path = require("node:path");
 const { plainError } = require("./results");
 
 /**
@@ -21,4 +22,20 @@ function readReplay() {
   return { file, testFile, test, search: Number(search) };
 }
 
-module.exports = { readReplay };
+/**
+ * Whether the `node --test` that started this process may run that file in another one. Only its command line tells.
+ * @param {string} testFile
+ */
+function mayRunElsewhere(testFile) {
+  if (!process.env.NODE_TEST_CONTEXT) return false;
+  const commandLine = `/proc/${process.ppid}/cmdline`;
+  if (!existsSync(commandLine)) return true;
+  const words = readFileSync(commandLine, "utf8").split("\0").filter(Boolean);
+  /** @type {(word: string, file: string) => boolean} */
+  const selects = (word, file) =>
+    existsSync(word) ? `${file}/`.startsWith(`${realpathSync(word)}/`) : /[*?[{]/.test(word) && path.matchesGlob?.(file, path.resolve(word));
+  const isNamed = (/** @type {string} */ file) => words.some((word) => selects(word, realpathSync(file)));
+  return isNamed(testFile) || !isNamed(process.argv[1]);
+}
+
+module.exports = { mayRunElsewhere, readReplay };

@@ -22,7 +22,6 @@ class Role {
   suites = [];
   /** @type {import("../../test").Body | undefined} */
   body;
-  state = new SharedState();
   /** @type {Plan | undefined} */
   #plan;
   /** @type {import("./frames").Frame[]} where the test gave the running function */
@@ -40,6 +39,7 @@ class Role {
   constructor(start, selection) {
     this.process = new ApplicationProcess(start);
     this.file = selection.file;
+    this.state = new SharedState(selection.file);
     this.#start = start;
     this.#selection = selection;
   }
@@ -89,7 +89,7 @@ class Role {
     const own = role === "process" ? plan.groups[group] : undefined;
     const others = plan.groups.filter((other) => other !== own || own.options.count > 1 || own.options.restart !== false);
     const [workers, checks] = [others, plan.checks].map((tasks) => (role === "check" ? [] : tasks.map(({ run }) => run)));
-    this.state.watch(workers, checks, /** @type {Function} */ (this.body));
+    this.state.watch(workers, checks);
     this.#requestsAtStart = this.process.requests;
     for (const { run, frames } of own ? [own] : role === "setup" ? plan.setups : plan.checks) {
       this.#declaredAt = this.process.seenAt(frames);

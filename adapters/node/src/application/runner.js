@@ -6,7 +6,7 @@ const { outsideProcess } = require("./advice");
 const { lineOf, ownFrames, shorten } = require("./frames");
 const { idleApplication, importsEnded } = require("./idle");
 const { identify, launch } = require("./launch");
-const { readReplay } = require("./replay");
+const { mayRunElsewhere, readReplay } = require("./replay");
 const { plainError, unwrap } = require("./results");
 const { Sim, outline, redisUrl } = require("./sim");
 const { BodyContext, currentBody, currentSuites, isInOrdinaryTest, trackContexts } = require("./test-context");
@@ -17,6 +17,7 @@ const { BodyContext, currentBody, currentSuites, isInOrdinaryTest, trackContexts
 const replay = readReplay();
 /** @type {Declared[]} */
 const declared = [];
+let hasReplayed = false;
 
 /** One execution of a test's body. */
 class TestRun {
@@ -75,6 +76,7 @@ class TestRun {
     const size = Object.values(plan).flat().length;
     this.#unexploredPlan = () => Object.values(plan).flat().length > size;
     this.#isExploring = true;
+    hasReplayed ||= replay?.search === search;
     let result;
     try {
       result = await launch(selection, replay?.search === search ? replay.file : undefined, this.#abort.signal);
@@ -121,14 +123,18 @@ function callFrom(frame, callee, ...args) {
   return compileFunction("return (\ncallee(...args))", ["callee", "args"], place)(callee, args);
 }
 
-function failIfReplayIsUnknown() {
-  if (!replay || declared.some(({ id }) => id === replay.test) || !declared.some(({ file }) => shorten(file) === replay.testFile)) return;
-  console.error(`LOCKSTEP_REPLAY: there is no test "${replay.test}"`);
+function failIfNotReplayed() {
+  if (!replay || hasReplayed) return;
+  const isItsFile = declared.some(({ file }) => shorten(file) === replay.testFile);
+  if (!isItsFile && mayRunElsewhere(replay.testFile)) return;
+  let reason = isItsFile ? `there is no test "${replay.test}"` : `${replay.file} belongs to ${replay.testFile}: run that file`;
+  if (declared.some(({ id }) => id === replay.test)) reason = `"${replay.test}" was skipped, or ended before the saved search`;
+  console.error(`LOCKSTEP_REPLAY: nothing was replayed: ${reason}`);
   process.exitCode = 1;
 }
 
 process.env.REDIS_URL = redisUrl;
-process.on("exit", failIfReplayIsUnknown);
+process.on("exit", failIfNotReplayed);
 trackContexts();
 idleApplication();
 

@@ -15,10 +15,10 @@ const { installDeclarations } = require("./declarations");
 const { installFileGuards } = require("./files");
 const { installExit, onUncaught, watchAssertions } = require("./findings");
 const { lineOf, ownFrames, trackErrors } = require("./frames");
+const { exposeLateUses } = require("./instrument");
 const { ApplicationModules } = require("./packages");
 const { currentProcess } = require("./process");
 const { Role } = require("./role");
-const { instrumentTest } = require("./shared-state");
 
 /** @typedef {import("../protocol").Event} Event */
 
@@ -64,9 +64,9 @@ class ApplicationSession {
       issued: (args, frames) => currentProcess()?.issued(args, frames),
       connects: (frames) => currentProcess()?.seenAt(frames),
     });
-    Source.of(file).instrument = (code) => instrumentTest(code, file);
-    Object.defineProperty(globalThis, "$lockstepScope", {
-      value: (/** @type {any[]} */ ...variables) => this.#roles.get(running.process)?.state.declare(variables),
+    Source.of(file).instrument = (code) => exposeLateUses(code, file);
+    Object.defineProperty(globalThis, "$lockstepLater", {
+      value: (/** @type {Function} */ reader) => this.#roles.get(running.process)?.state.lateReaders.push(reader),
     });
     await prepareSources([...redisClients, ...shared]);
     await new EventLoop(this).run(true);
@@ -90,7 +90,7 @@ class ApplicationSession {
   handle(event) {
     switch (event.event) {
       case "start":
-        this.#role.run(new ApplicationModules(Source.of(this.#selection.file), this.#selection.shared));
+        this.#role.run(new ApplicationModules(Source.of(this.#selection.file), this.#selection.shared, this.#role.state));
         return true;
       case "recorded":
       case "records":

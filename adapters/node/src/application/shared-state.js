@@ -1,45 +1,67 @@
-// Notices when a process changes a variable that another one reads. Each has its own copy, so such a test would check nothing.
+// Notices when a process changes memory that the rest of the test reads. Each has its own copy, so such a test would check nothing.
+// The search follows the expressions in each function. It leaves out services, which may have state of their own:
+// the application's functions and objects that await something, or use a Redis client or a recorder.
 "use strict";
 const { types } = require("node:util");
-const { exposeVariables } = require("./instrument");
-const { capturedBy, usedAfterExplore } = require("./syntax");
+const { codeOf, factsOf } = require("./functions");
+const { internalsOf, scopesOf } = require("./internals");
+const { isRecorder } = require("./recorder");
+const { Sim } = require("./sim");
 
-/** @typedef {import("./syntax").Path} Path */
+/** @typedef {import("../sources").Source} Source */
+/** @typedef {{name: string, read: () => any}} Place */
+/**
+ * @typedef {object} Reader a function that the search has reached
+ * @property {boolean} isCheck whether an assertion at the end leads to it, and not another process
+ * @property {boolean} isTest whether it is in the test file
+ * @property {Place[]} places what it reads
+ * @property {Reader[]} callees
+ * @property {boolean} [waits]
+ */
 
 const maxDepth = 6;
-let testCode = "";
-
-/** @type {(code: string, file: string) => string} */
-const instrumentTest = (code, file) => (testCode = exposeVariables(code, file));
-
-/**
- * Analyses a function's code once for all processes.
- * @template T
- * @param {(code: string) => T} analyse
- * @returns {(target: Function) => T}
- */
-function byCode(analyse) {
-  const known = new Map();
-  return (target) => {
-    const code = Function.prototype.toString.call(target);
-    if (!known.has(code)) known.set(code, analyse(code));
-    return known.get(code);
-  };
-}
-
-const isInTestFile = byCode((code) => testCode.includes(code.replaceAll("$import", "import").replaceAll("$module.meta", "import.meta")));
-const capturesOf = byCode(capturedBy);
-const fieldsOf = byCode((code) => (/\b(async|then|yield)\b/.test(code) ? [] : code.match(/(?<=\bthis\.)[\w$]+/g) ?? []));
-const lateUsesOf = byCode(usedAfterExplore);
 
 /** @param {any} value */
-const isOfTestClass = (value) => typeof value.constructor === "function" && isInTestFile(value.constructor);
+const isObject = (value) => Object(value) === value;
 
-/** @param {object} value */
-const isClient = (value) => "sendCommand" in value;
+/** @param {any} value */
+const isConnection = (value) => isObject(value) && ("sendCommand" in value || value instanceof Sim || isRecorder(value));
 
 /** @param {any} value */
 const isData = (value) => Array.isArray(value) || ArrayBuffer.isView(value) || [Object.prototype, null].includes(Object.getPrototypeOf(value));
+
+/** @type {(value: object) => boolean} */
+const hasPrivate = (value) => Boolean(value) && (/\.#/.test(String(value.constructor)) || hasPrivate(Object.getPrototypeOf(value)));
+
+/** @param {object} value */
+function membersOf(value) {
+  if (value instanceof Map || value instanceof Set) return [value.size, ...value];
+  const own = Object.values(Object.getOwnPropertyDescriptors(value)).map((property) => property.value);
+  return !isData(value) && hasPrivate(value) ? [...own, ...Object.values(internalsOf(value))] : own;
+}
+
+/** @param {any} value */
+const holdsConnection = (value) => isConnection(value) || (isObject(value) && membersOf(value).some(isConnection));
+
+/** @type {(value: object | null, key: string) => PropertyDescriptor | undefined} */
+const propertyOf = (value, key) => (value ? (Object.getOwnPropertyDescriptor(value, key) ?? propertyOf(Object.getPrototypeOf(value), key)) : undefined);
+
+/**
+ * Runs no getter but that of an export. Any other stands for itself, like a method.
+ * @type {(value: any, key: string) => unknown}
+ */
+function memberOf(value, key) {
+  if (!isObject(value)) return undefined;
+  if (key.startsWith("#")) return internalsOf(value)[key];
+  const property = propertyOf(value, key);
+  if (!property?.get) return property?.value;
+  const isExport = "__esModule" in value || !Object.getPrototypeOf(value) || codeOf(property.get).startsWith("()");
+  try {
+    return isExport ? value[key] : property.get;
+  } catch {
+    return undefined; // It is not initialized yet.
+  }
+}
 
 /**
  * The calls of a mock of node:test, Sinon or Jest.
@@ -47,135 +69,185 @@ const isData = (value) => Array.isArray(value) || ArrayBuffer.isView(value) || [
  */
 const callCount = (value) => value.mock?.calls?.length ?? value.callCount;
 
-/**
- * Lists the data in a value, without running getters. It is usual for each process to connect lazily and to change the
- * application's objects, so connections count as absent, and such objects only by their identity.
- * @param {any} value
- * @param {unknown[]} list
- * @param {Set<unknown>} seen
- */
-function flatten(value, list = [], seen = new Set(), depth = 0) {
-  if (typeof value === "function") {
-    list.push(value, callCount(value));
-  } else if (typeof value !== "object" || value === null) {
-    if (value !== undefined && value !== null) list.push(value);
-  } else if (types.isDate(value) || types.isNativeError(value)) {
-    list.push(value.valueOf());
-  } else if (depth < maxDepth && !seen.has(value) && !isClient(value) && !types.isPromise(value)) {
-    seen.add(value);
-    /** @type {unknown[]} */
-    let members = [];
-    if (value instanceof Map || value instanceof Set) {
-      members = [value.size, ...value];
-    } else if (isData(value) || isOfTestClass(value)) {
-      members = [value.constructor, ...Object.values(Object.getOwnPropertyDescriptors(value)).map((property) => property.value)];
-    } else {
-      list.push(value);
-    }
-    for (const member of members) flatten(member, list, seen, depth + 1);
-  }
-  return list;
-}
+/** @param {any} value */
+const isReadWhole = (value) =>
+  !isObject(value) ||
+  isConnection(value) ||
+  [Array, Map, Set, Date].some((type) => value instanceof type) ||
+  ArrayBuffer.isView(value) ||
+  (typeof value === "function" && callCount(value) !== undefined);
 
-/**
- * The value that an expression depends on: `list` for `list.sort`, but only the member for `application.run`.
- * @param {() => any} read the variable
- * @param {Path} path
- */
-function follow(read, [variable, ...members]) {
-  let name = variable;
-  let value = read();
-  for (const key of members) {
-    if (Object(value) !== value || Array.isArray(value) || isClient(value)) break;
-    const property = Object.getOwnPropertyDescriptor(value, key);
-    const isExport = property?.get && (value.__esModule || !Object.getPrototypeOf(value));
-    if (!property || (property.get && !isExport)) break;
-    const member = value[key];
-    if (typeof member === "function" && isInTestFile(member)) break;
-    name += `.${key}`;
-    value = member;
-  }
-  return { name, value };
-}
-
-/**
- * The fields behind a getter or synchronous method, which can only report what is in memory: `bank.paid` for `bank.count`.
- * @param {() => unknown} read the variable
- * @param {Path} path
- */
-function fieldsBehind(read, path) {
-  const { name, value } = follow(read, path.slice(0, Math.max(1, path.length - 1)));
-  if (typeof value !== "object" || !value || isClient(value)) return [];
-  const owner = name.split(".");
-  for (let holder = value; holder; holder = Object.getPrototypeOf(holder)) {
-    const property = Object.getOwnPropertyDescriptor(holder, path[owner.length]);
-    const method = property?.get ?? property?.value;
-    if (typeof method === "function") return fieldsOf(method).map((field) => [...owner, field]);
-  }
-  return [];
-}
-
-/** @param {unknown} value */
-const usesOf = (value) => (typeof value === "function" && isInTestFile(value) ? capturesOf(value) : []);
-
-/** @param {() => unknown} read */
-function isInitialized(read) {
-  try {
-    read();
-    return true;
-  } catch {
-    return false;
-  }
+/** @type {(reader: Reader, seen?: Set<Reader>) => boolean} */
+function isService(reader, seen = new Set()) {
+  if (reader.isTest || seen.has(reader)) return false;
+  seen.add(reader);
+  return reader.waits || reader.places.some(({ read }) => holdsConnection(read())) || reader.callees.some((callee) => isService(callee, seen));
 }
 
 class SharedState {
-  /** @type {[name: string, read: () => unknown][]} those that exist before explore() */
-  #variables = [];
-  /** @type {{read: () => unknown, path: Path, initial: unknown[]}[] | undefined} */
-  #watched;
+  /** @type {Function[]} these use what the test's body uses after explore() */
+  lateReaders = [];
+  /** @type {Reader[]} */
+  #roots = [];
+  /** @type {{target: Function, self: unknown, reader: Reader}[]} */
+  #entered = [];
+  /** @type {Set<{place: Place, reader: Reader, initial: unknown[]}>} */
+  #watched = new Set();
+  /** @type {Map<Source, unknown>} */
+  #exports = new Map();
+  /** @type {{source: Source, follow: () => void}[]} uses of modules that are not loaded yet */
+  #pending = [];
+  #testFile;
 
-  /** @param {[name: string, read: () => unknown][]} variables */
-  declare(variables) {
-    if (!this.#watched) this.#variables.push(...variables);
+  /** @param {string} testFile */
+  constructor(testFile) {
+    this.#testFile = testFile;
   }
 
   /**
    * @param {Function[]} workers the functions of other processes
    * @param {Function[]} checks
-   * @param {Function} body whose end runs in the test runner
    */
-  watch(workers, checks, body) {
-    const checked = [...checks.flatMap(usesOf), ...(isInTestFile(body) ? lateUsesOf(body) : [])];
-    this.#watched = [...this.#reach(checked, true), ...this.#reach(workers.flatMap(usesOf), false)];
-  }
-
-  /**
-   * These variables, and those that the functions in them use.
-   * @param {Path[]} paths
-   * @param {boolean} entersMethods
-   */
-  *#reach(paths, entersMethods) {
-    const seen = new Set();
-    for (const path of paths) {
-      if (seen.has(path.join())) continue;
-      seen.add(path.join());
-      for (const [, read] of this.#variables.filter(([name, read]) => name === path[0] && isInitialized(read))) {
-        const initial = flatten(follow(read, path).value);
-        yield { read, path, initial };
-        paths.push(...initial.flatMap(usesOf), ...(entersMethods ? fieldsBehind(read, path) : []));
-      }
+  watch(workers, checks) {
+    for (const target of [...checks, ...this.lateReaders, ...workers]) {
+      const root = { isCheck: !workers.includes(target), isTest: true, places: [], callees: [] };
+      this.#roots.push(root);
+      this.#enter(target, undefined, root, root.isCheck);
     }
   }
 
-  /** The name of a watched variable that has changed. */
+  /** @type {(source: Source, exports: unknown) => void} */
+  onLoaded(source, exports) {
+    if (this.#exports.has(source)) return;
+    this.#exports.set(source, exports);
+    for (const { follow } of this.#pending.filter((use) => use.source === source)) follow();
+  }
+
+  /** The name of a watched place that has changed. */
   findChange() {
-    for (const { read, path, initial } of this.#watched ?? []) {
-      const { name, value } = follow(read, path);
-      const now = flatten(value);
-      if (now.length !== initial.length || now.some((item, index) => !Object.is(item, initial[index]))) return name;
+    for (const watch of this.#watched) {
+      const { place, reader, initial } = watch;
+      const value = place.read();
+      if (isConnection(value)) this.#watched.delete(watch); // Reading a variable is slow.
+      const now = this.#flatten(value, reader);
+      if (now.length === initial.length && now.every((item, index) => Object.is(item, initial[index]))) continue;
+      // A service that connects lazily can only be recognized now.
+      const readers = new Set(this.#roots);
+      for (const { callees } of readers) for (const callee of callees) if (!isService(callee)) readers.add(callee);
+      if (readers.has(reader) && !(holdsConnection(value) && !isReadWhole(value) && !isData(value))) return place.name;
+      this.#watched.delete(watch);
     }
     return undefined;
   }
+
+  /** @param {unknown} value */
+  #isTestCode(value) {
+    return typeof value === "function" && factsOf(value).source?.file === this.#testFile;
+  }
+
+  /** @type {(target: Function, owner: Place | undefined, caller: Reader, isAssertion?: boolean) => void} */
+  #enter(target, owner, caller, isAssertion = false) {
+    if (String(target.name).startsWith("bound ")) {
+      const { "[[TargetFunction]]": inner, "[[BoundThis]]": self } = internalsOf(target);
+      if (inner) return this.#enter(inner, { name: "this", read: () => self }, caller);
+    }
+    const { source, uses, assigns, variables, waits } = factsOf(target);
+    const { isCheck } = caller;
+    const isTest = this.#isTestCode(target) || (isAssertion && Boolean(source));
+    if (!isTest && !isCheck) return;
+    const self = owner?.read();
+    const earlier = this.#entered.find((other) => other.target === target && other.self === self && other.reader.isCheck === isCheck);
+    const reader = earlier?.reader ?? { isCheck, isTest, waits, places: [], callees: [] };
+    caller.callees.push(reader);
+    if (earlier || (waits && !isTest)) return;
+    this.#entered.push({ target, self, reader });
+    const isOwnState = !isObject(self) || (isTest && !isData(self) && holdsConnection(self));
+    let scopes;
+    for (const [name, ...keys] of new Map(uses.map((path) => [path.join(), path])).values()) {
+      /** @type {Place | undefined} */
+      let place;
+      if (name === "this") {
+        if (!isOwnState && (source || keys.length > 0)) place = owner;
+      } else if (source && (name === "require" || name === "import")) {
+        this.#followModule(source, name, keys, reader);
+      } else if (source) {
+        scopes ??= scopesOf(target);
+        const index = scopes.findIndex((scope) => name in scope);
+        const scope = scopes[index];
+        if (scope) place = { name, read: () => memberOf(variables.includes(name) ? scopesOf(target)[index] : scope, name) };
+      }
+      if (place) this.#follow(place, keys, reader, isTest ? [] : assigns);
+    }
+  }
+
+  /** @type {(importer: Source, way: "require" | "import", path: string[], reader: Reader) => void} */
+  #followModule(importer, way, [specifier = "", ...keys], reader) {
+    if (!reader.isCheck) return;
+    let source;
+    try {
+      source = importer.resolve(specifier, way);
+    } catch {
+      return; // The check reports that itself.
+    }
+    const follow = () => {
+      const exports = Object(this.#exports.get(source));
+      const path = keys[0] === "default" && !("default" in exports) ? keys.slice(1) : keys;
+      this.#follow({ name: specifier, read: () => exports }, path, reader, []);
+    };
+    if (this.#exports.has(source)) follow();
+    else this.#pending.push({ source, follow });
+  }
+
+  /**
+   * Watches what an expression depends on: `list` for `list.sort`, but only what the method uses for `bank.count`.
+   * @type {(place: Place, keys: string[], reader: Reader, assigned: string[]) => void}
+   */
+  #follow(place, keys, reader, assigned) {
+    let owner;
+    let value = place.read();
+    for (const key of keys) {
+      if (isReadWhole(value) || (typeof value === "function" && key in Function.prototype)) break;
+      const { name, read } = (owner = place);
+      place = { name: `${name}.${key}`, read: () => memberOf(read(), key) };
+      value = place.read();
+    }
+    reader.places.push(place);
+    const isLazy = (value ?? null) === null && assigned.includes(place.name.replace(/.*\./, ""));
+    if (isLazy || isConnection(value)) return;
+    const initial = this.#flatten(value, reader);
+    this.#watched.add({ place, reader, initial });
+    if (typeof value === "function") this.#enter(value, owner, reader);
+    else for (const item of initial) if (this.#isTestCode(item)) this.#enter(item, undefined, reader);
+  }
+
+  /**
+   * Lists the data in a value. Connections count as absent, and services and the objects of libraries only by their identity.
+   * @type {(value: any, reader: Reader, list?: any[], seen?: Set<unknown>, depth?: number) => any[]}
+   */
+  #flatten(value, reader, list = [], seen = new Set(), depth = 0) {
+    if (typeof value === "function") {
+      list.push(value, callCount(value));
+    } else if (!isObject(value)) {
+      if (value !== undefined && value !== null) list.push(value);
+    } else if (types.isDate(value) || types.isNativeError(value)) {
+      list.push(value.valueOf());
+    } else if (depth < maxDepth && !seen.has(value) && !isConnection(value) && !types.isPromise(value)) {
+      seen.add(value);
+      if (isData(value) || isReadWhole(value) || this.#isFake(value, reader)) {
+        for (const member of [value.constructor, ...membersOf(value)]) this.#flatten(member, reader, list, seen, depth + 1);
+      } else {
+        list.push(value);
+      }
+    }
+    return list;
+  }
+
+  /** @type {(value: object, reader: Reader) => boolean} */
+  #isFake(value, { isCheck }) {
+    if (typeof value.constructor !== "function") return false;
+    const { source, waits } = factsOf(value.constructor);
+    return Boolean(source) && (this.#isTestCode(value.constructor) || (isCheck && !waits)) && !holdsConnection(value);
+  }
 }
 
-module.exports = { SharedState, instrumentTest };
+module.exports = { SharedState };

@@ -59,3 +59,8 @@ test("a recorder fails with the given class", async (sim) => {
   sim.processes(() => bank.record(1)); // declined
   await fails(sim.explore(races), "Declined", at("declined"));
 });
+
+test("assert.ok quotes its own expression", async (sim) => {
+  sim.processes(() => { const one = 1; assert.ok(one > 2); assert.ok(one > 0); assert.ok(one < 5); });
+  await fails(sim.explore(races), "falsy value: assert.ok(one > 2)");
+});

@@ -2,6 +2,7 @@ import { test } from "lockstep-adapter/test";
 import assert from "node:assert/strict";
 import { after, describe, it } from "node:test";
 import { setTimeout as sleep } from "node:timers/promises";
+import fakes from "./fakes.js";
 import { greeting, redis } from "./service.mjs";
 
 const races = { faults: "", maxRuns: 10 };
@@ -47,4 +48,12 @@ test("300 runs give the same digest twice", async (sim) => {
   const first = await sim.explore({ maxRuns: 300 });
   assert.equal(first.runs, 300);
   assert.equal((await sim.explore({ maxRuns: 300 })).digest, first.digest);
+});
+
+test("a service may have state of its own", async (sim) => {
+  const service = new fakes.Service();
+  const countOf = (any) => any.count();
+  sim.processes(() => service.send(), { count: 2 });
+  sim.atEnd(async () => assert.deepEqual([await service.count(), await countOf(service)], [2, 2]));
+  await sim.explore(races);
 });

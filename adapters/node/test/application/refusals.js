@@ -56,3 +56,30 @@ test("a check that reads nothing of the run", async (sim) => {
   sim.atEnd(() => assert.ok(!globalThis.charged));
   await isRefused(sim.explore(races), "reads neither Redis nor a recorder");
 });
+
+for (const [place, create] of Object.entries({
+  "fake.#sent": () => new (require("./fakes").Mailer)(),
+  count: () => require("./fakes").createCounter(),
+  sent: () => require("./fakes"),
+})) {
+  test(`hidden state that changes only after a crash: ${place}`, async (sim) => {
+    const fake = create();
+    sim.processes(async () => (await sim.redis.incr("starts")) > 1 ? fake.send() : sim.redis.get("a"), { restart: true });
+    sim.atEnd(async () => assert.ok((await sim.redis.get("starts")) && (await fake.count()) === 0));
+    await isRefused(sim.explore({ faults: "crash" }), `"${place}"`);
+  });
+}
+
+for (const [way, check] of Object.entries({
+  required: () => assert.equal(require("./fakes").count(), 0),
+  async imported() {
+    const { count } = await import("./fakes.js");
+    assert.equal(count(), 0);
+  },
+})) {
+  test(`a module that is ${way} inside the functions`, async (sim) => {
+    sim.processes(() => require("./fakes").send());
+    sim.atEnd(check);
+    await isRefused(sim.explore(races), '"sent"');
+  });
+}
