@@ -148,7 +148,9 @@ class Retimer {
       std::uint64_t way = 0;
       for (const Duration after : {length - life - jitter, length / 2, Duration(latency)}) {
         Schedule schedule = run_.schedule;
-        schedule.starts[rival] = (begin + after) / 1us * 1us;
+        // At a round time, the rival's answers are in the cache for the faults at the next points too.
+        const Duration grid = after > 10 * jitter ? jitter : 1us;
+        schedule.starts[rival] = (begin + after) / grid * grid;
         if (++way; after > 0ns) offer(std::move(schedule), begin, way + 4 * subject_.test.processes[rival].group);
       }
     }

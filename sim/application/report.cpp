@@ -151,7 +151,9 @@ std::string coverage_report(const Subject& subject, const RunRecord& plain, cons
   line("Plain run",
        fmt::format("{} and {} in {}.{}", counted(steps(Step::Kind::command), "command"),
                    counted(steps(Step::Kind::effect), "effect"), short_time(static_cast<double>(plain.end.count())),
-                   checked.empty() ? "" : " The final check read " + some_of({checked.begin(), checked.end()}) + '.'));
+                   checked.empty() ? ""
+                                   : " The final check read " + some_of({checked.begin(), checked.end()}) +
+                                         ". It cannot see the processes' memory."));
   line("Races", fmt::format("{}, by late starts and by delays of up to {}: {}.", counted(coverage.orders, "order"),
                             length_text(jitter), tier(Coverage::races)));
   if (const std::string faults = faults_text(subject, coverage); !faults.empty())

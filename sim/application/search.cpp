@@ -9,7 +9,7 @@
 namespace lockstep::application {
 namespace {
 
-constexpr std::size_t batch_size = 32, queue_max = 100'000, random_runs = 96;
+constexpr std::size_t batch_size = 32, queue_max = 100'000, random_runs = 64;
 /// The user's own assertion says more than a broken obligation, so the search goes on for so many runs.
 constexpr std::uint64_t runs_after_breach = 300;
 

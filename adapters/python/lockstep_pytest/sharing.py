@@ -166,7 +166,7 @@ class Sharing:
         is_fake = _package(kind) in _PLAIN_STATE or self._is_of_test(file) or named and is_own_file(file)
         is_whole = is_fake and kind is not ModuleType and not _has_client(value)
         for owner in [value, *classes]:
-            table = partial(vars if kind is ModuleType else _attributes, owner)
+            table = partial(getattr, owner, "__dict__") if kind is ModuleType else partial(_attributes, owner)
             if is_whole and owner is value:
                 self._watch(name, lambda: _items(_attributes(value)), named)
             elif is_own_file(file) or not issubclass(type(owner), type) and not (
