@@ -10,6 +10,7 @@
 #include <iostream>
 
 #include "sim/kernel/random.hpp"
+#include "sim/scenario/variation.hpp"
 
 namespace lockstep {
 namespace {
@@ -48,6 +49,9 @@ std::string save_in_cache(std::string_view command) {
   std::error_code error;
   std::filesystem::create_directories(path.parent_path(), error);
   std::ofstream file(path);
+  // The program may be in an environment that is not on the PATH.
+  if (const auto self = std::filesystem::read_symlink("/proc/self/exe", error); !error)
+    file << "PATH=$PATH:" << shell_word(self.parent_path().string()) << '\n';
   if (!(file << "exec " << command << " \"$@\"\n" << std::flush)) return "";
   return has_own ? "sh \"$XDG_CACHE_HOME/" + name + '"' : "sh ~/" + name;
 }

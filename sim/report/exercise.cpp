@@ -75,7 +75,7 @@ Judgement judgement_of(std::span<const Check> expected, const Scenario& scenario
   if (!is_whole) return {Result::same, "No violation so far, but the run was cut short."};
   if (const std::string lack = lack_of_progress(scenario, run); !lack.empty())
     return {Result::same, (now == Harm::none ? "No violation, but " : "The data is intact, but ") + lack + "."};
-  if (now == Harm::blemish) return {Result::mended, "You have fixed the data corruption. " + conclusion};
+  if (now == Harm::blemish) return {Result::mended, "You have fixed the data corruption in this run. " + conclusion};
   const bool missed_fault = std::count(run.fault_begins.begin(), run.fault_begins.end(), TrueTime::max()) > 0;
   if (missed_fault) return {Result::mended, conclusion};
   return {Result::mended, verdict.is_clean() ? "You have fixed it: no violation remains." : "You have fixed it. " + conclusion};

@@ -115,7 +115,8 @@ Summary summarise_with_cause(const Scenario& scenario, const Run& run) {
     summary.cause = describe(run.trace, tested_cause_of(scenario, run, run.violations[*worst]));
   // A contract takes further runs, which a child process with its output and side effects gets only for a reason.
   const bool is_suspected = !run.violations.empty() || scenario.title.starts_with(analysis::counterexample_title);
-  if (run.is_real || !find_algorithm(scenario.algorithm.name)->terms_are_declared ||
+  const bool shows_only_breach = is_suspected && run.violations.empty();
+  if (run.is_real || !(find_algorithm(scenario.algorithm.name)->terms_are_declared || shows_only_breach) ||
       (scenario.algorithm.name == command_algorithm && !is_suspected))
     return summary;
   if (const std::optional<analysis::Breach> breach = first_breach(analysis::contract_of(scenario), scenario, run)) {

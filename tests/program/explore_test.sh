@@ -56,3 +56,10 @@ for problem in 'did you mean "pause"?' '--faults: crash: expected' '--max-faults
 done
 status 2 "$lockstep" explore mine.json --faults cache_fill
 says err "none of these fits"
+
+# A built-in lock's counterexample without a violation still shows what it is one for.
+rm -rf fenced
+"$lockstep" explore redlock-pause-after-check --with /algorithm/fencing=true --faults pause@servers --max-faults 1 \
+  --timing fixed --budget 5min --out fenced >out 2>&1 || true
+status 0 "$lockstep" run fenced/*.obligation.availability.json
+says out "breaks the obligation availability"

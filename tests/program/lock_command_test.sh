@@ -37,9 +37,10 @@ says out "2 acquisitions, 0 refusals, 2 releases"
 status 2 "$lockstep" run "$scenario" --lock-command false --with '/algorithm={"name":"set-token"}'
 status 2 "$lockstep" run "$scenario" --lock-command 'sh lock.sh' --with /algorithm/name=set-token
 says err "contradicts --lock-command"
+export XDG_CACHE_HOME="$PWD/cache"
 status 1 "$lockstep" explore "$scenario" --lock-command 'sh lock.sh' --faults pause --max-faults 1 \
   --check foreign_release --jobs 2 --out found
-says out "--lock-command, where FILE is"
+says "cache/$(grep -o 'lockstep/[0-9a-f]*\.sh' out)" "foreign_delete.json --lock-command 'sh lock.sh'"
 
 # A file names no program, and runs none.
 set -- found/*.json

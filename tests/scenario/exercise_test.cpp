@@ -42,7 +42,7 @@ TEST_CASE("what came of a change is said in words", "[exercise]") {
   CHECK(judgement_at("overrun", "/algorithm/ttl=20s").sentence == "You have fixed it: no violation remains.");
   CHECK(judgement_at("overrun", "/algorithm/ttl=9s").sentence.find("It still fails. Data corrupted") == 0);
   CHECK(judgement_at("gc-pause", "/algorithm/fencing=true; /storage/checks_fencing_token=true").sentence.find(
-            "You have fixed the data corruption. Mutual exclusion violated") == 0);
+            "You have fixed the data corruption in this run. Mutual exclusion violated") == 0);
   CHECK(judgement_at("fencing", "/storage/checks_fencing_token=false").sentence.find("You have broken it. ") == 0);
   CHECK(judgement_at("redlock-calm", "/seed=5").sentence.find("It still holds.") == 0);
   // A lock that nobody gets is not mended.
