@@ -20,6 +20,8 @@ export interface RecorderOptions {
   takes?: Duration | [Duration, Duration];
   /** Whether a call may be rejected, before or after it took effect, and with which error. */
   fails?: boolean | (new (message: string) => Error);
+  /** A search may pass although no process calls it. */
+  optional?: boolean;
 }
 
 /** Stands for a service outside Redis. Its functions need no `this`. */

@@ -52,8 +52,9 @@ struct RunRecord {
   std::vector<std::size_t> order;  ///< of those that took effect. Expiries go on beyond `end`
   std::vector<Visit> visits;
   std::optional<Failure> failure;
-  Duration end{0};            ///< without the final check
-  bool is_cut_short = false;  ///< by the budget or by `steps_max`, and so not judged
+  Duration end{0};                       ///< without the final check
+  bool is_cut_short = false;             ///< by the budget or by `steps_max`, and so not judged
+  std::vector<Visit> unfinished_sleeps;  ///< of daemons, at the times when they would end
   std::set<std::string> hosts;
   std::uint64_t digest = 0;
   std::string difference;  ///< between a real Redis and the model

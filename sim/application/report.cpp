@@ -31,12 +31,16 @@ std::vector<ToldStep> most_telling(const std::vector<ToldStep>& all, const RunRe
       anchors.push_back(i);
   if (run.failure->process < run.schedule.starts.size()) anchors.push_back(all.size());
   if (anchors.empty()) anchors.push_back(0);
+  const bool shows_all_effects = std::count_if(all.begin(), all.end(), [](const ToldStep& one) {
+                                   return one.step->kind == effect;
+                                 }) <= std::ptrdiff_t{step_lines / 2};
   std::set<std::pair<std::size_t, std::size_t>> ranked;
   for (std::size_t i = 0; i < all.size(); ++i) {
     std::size_t distance = none;
     for (const std::size_t anchor : anchors) distance = std::min(distance, std::max(anchor, i) - std::min(anchor, i));
     const Step& step = *all[i].step;
     const bool writes = std::any_of(step.accesses.begin(), step.accesses.end(), std::mem_fn(&Access::writes));
+    if (step.kind == effect && shows_all_effects) distance = 0;
     ranked.emplace(distance * (step.kind != command ? 1 : writes ? 3 : 4), i);
   }
   std::set<std::size_t> chosen;
@@ -135,6 +139,7 @@ std::string coverage_report(const Subject& subject, const RunRecord& plain, cons
   std::string text = test.has_check ? "" : " There is no final check.";
   for (const auto& [name, recorder] : test.recorders)
     if (!coverage.effects.contains(name)) text += fmt::format(" No process ever called {}.", name);
+  if (!coverage.has_write) text += " No process ever changed anything.";
   text += '\n';
   const auto line = [&text](std::string_view label, const std::string& words) {
     for (const std::string& part : wrapped(words, 96))
@@ -184,12 +189,15 @@ std::string coverage_report(const Subject& subject, const RunRecord& plain, cons
   for (const Fault::Kind kind : {crash, pause, disconnect, data_loss})
     if (!coverage.faults.contains(kind)) untested.emplace_back(name_of(kind));
   if (test.max_faults == 1 && !test.menu.empty()) untested.emplace_back("two faults in a run");
+  untested.emplace_back("clock skew and other times of day");
+  if (std::any_of(test.processes.begin(), test.processes.end(), std::mem_fn(&ProcessSpec::is_daemon)))
+    untested.push_back("daemons beyond the duration of " + length_text(test.duration));
   if (!lasting.empty()) untested.push_back("the expiry of " + some_of(lasting));
   if (plain.hosts.size() > 1)
     untested.push_back("separate servers for " + some_of({plain.hosts.begin(), plain.hosts.end()}));
   if (coverage.too_long > 0)
     untested.push_back(fmt::format("{} of over {} steps", counted(coverage.too_long, "run"), grouped(steps_max)));
-  if (!untested.empty()) line("Not tested", fmt::format("{}.", fmt::join(untested, "; ")));
+  line("Not tested", fmt::format("{}.", fmt::join(untested, "; ")));
   return text;
 }
 

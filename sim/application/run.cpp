@@ -36,6 +36,9 @@ class Runner {
       start_after(processes_[i], schedule_.starts[i] + static_cast<int>(i) * 10us);
     run_to_the_end();
     record_.end = now();
+    for (const Process& process : processes_)
+      if (process.life && process.life->wake != never && !awaits_redis(process))
+        record_.unfinished_sleeps.push_back({{process.number}, process.life->wake, none, process.life->wake_place});
     if (!is_over() && test_.has_check) run_check();
     for (const auto& [deadline, key] : redis_.deadlines())
       note({.kind = Step::Kind::expiry, .accesses = {{key, true, true, false, true}}}).at = deadline;
@@ -258,7 +261,8 @@ class Runner {
       std::vector<std::size_t>& heard = life.last_heard[event.thread];
       std::erase_if(heard, [&](std::size_t step) { return std::count(causes.begin(), causes.end(), step) > 0; });
       heard.push_back(event.step);
-      if (planned(Fault::Kind::disconnect, Side::after, event.step)) return reset(life.connections.at(event.socket));
+      if (event.socket >= 0 && planned(Fault::Kind::disconnect, Side::after, event.step))
+        return reset(life.connections.at(event.socket));
     }
     tell(process, event.fields);
   }
@@ -406,6 +410,11 @@ class Runner {
   void add_link(Process& process, std::int64_t socket, std::uint64_t connection) {
     process.life->connections[socket] = connection;
     links_[connection] = {&process, process.starts, socket};
+  }
+
+  bool awaits_redis(const Process& process) const {
+    return std::any_of(process.life->connections.begin(), process.life->connections.end(),
+                       [this](const auto& entry) { return !links_.at(entry.second).unanswered.empty(); });
   }
 
   void hang_up(std::uint64_t connection) {

@@ -1,5 +1,6 @@
 #include "sim/application/search.hpp"
 
+#include <algorithm>
 #include <numeric>
 
 #include "sim/application/neighbours.hpp"
@@ -163,6 +164,8 @@ class Search {
     for (const std::size_t index : run.order) {
       const Step& step = run.steps[index];
       if (step.at > run.end) break;
+      coverage_.has_write |= step.is_request() && std::any_of(step.accesses.begin(), step.accesses.end(),
+                                                              std::mem_fn(&Access::changes_value));
       if (step.kind == Step::Kind::effect) counters.insert(&coverage_.effects[step.name]);
       for (const Access& access : step.accesses)
         if (const auto key = coverage_.keys.find(access.key); key != coverage_.keys.end()) {

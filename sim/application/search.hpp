@@ -21,6 +21,7 @@ struct Coverage {
   std::uint64_t orders = 0;    ///< without a fault
   std::uint64_t too_long = 0;  ///< runs
   std::uint64_t digest = 0;
+  bool has_write = false;
   std::map<Fault::Kind, std::uint64_t> faults;   ///< the runs that each has struck
   std::map<std::string, KeyUse> keys;            ///< of the plain run
   std::map<std::string, std::uint64_t> effects;  ///< the runs that called each recorder

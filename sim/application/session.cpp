@@ -146,9 +146,12 @@ class Exploration {
     if (found) return failed(shrink(subject_, std::move(*found), within_budget(Cache::used)), "");
 
     const bool has_verdict = coverage_.is_complete[Coverage::single];
-    const std::string limit = coverage_.all_runs() >= test_.max_runs ? "max_runs"
-                              : is_spent(budget(has_verdict)) ? "the budget of " + length_text(budget(has_verdict))
-                                                              : "the limit on a run's steps";
+    if (has_verdict) require_progress(plain);
+    const std::string limit =
+        coverage_.all_runs() >= test_.max_runs ? "max_runs"
+        : is_spent(budget(has_verdict))
+            ? (test_.budget ? "the budget of " + length_text(*test_.budget) : "the default budget")
+            : "the limit on a run's steps";
     const std::string runs = counted(coverage_.all_runs(), "run");
     const std::string answer =
         !has_verdict
@@ -176,6 +179,23 @@ class Exploration {
     if (test_.has_check && !has_request(true))
       throw RunError(
           "No verdict: the final check reads neither Redis nor a recorder. Processes share no memory with it.");
+  }
+
+  /// Whatever is to happen at most once also passes if it never happens.
+  void require_progress(const RunRecord& plain) const {
+    for (const Visit& sleep : plain.unfinished_sleeps) {
+      const auto is_same_line = [&](const Visit& other) { return other.step == none && other.place == sleep.place; };
+      if (!test_.has_own_duration && !sleep.place.empty() &&
+          std::none_of(plain.visits.begin(), plain.visits.end(), is_same_line))
+        throw RunError(fmt::format(
+            "No verdict: {} sleeps at {} until {} s, but daemons run for only {}. Set the option duration.",
+            test_.processes[sleep.point.process].name, sleep.place, sleep.at / 1s, length_text(test_.duration)));
+    }
+    for (const auto& [name, recorder] : test_.recorders)
+      if (!recorder.is_optional && !coverage_.effects.contains(name))
+        throw RunError(fmt::format(
+            "No verdict: no process called {} in any of {}. If that is right, give the recorder the option `optional`.",
+            name, counted(coverage_.all_runs(), "run")));
   }
 
   Json failed(const RunRecord& run, const std::string& note) {

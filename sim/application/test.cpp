@@ -73,6 +73,7 @@ class TestReader {
       test_.seed = number(name, value, 0, UINT32_MAX);
     } else if (name == "duration") {
       test_.duration = duration(name, value, 1ms);
+      test_.has_own_duration = true;
     } else if (name == "timeout") {
       test_.timeout = duration(name, value, 1ms);
       test_.has_own_timeout = true;
@@ -107,7 +108,8 @@ class TestReader {
 
   void read_recorder(const Json& recorder) {
     const std::string name = recorder.at("name"), place = name + ": takes";
-    RecorderSpec spec{.fails = flag(name + ": fails", given(recorder, "fails"))};
+    RecorderSpec spec{.fails = flag(name + ": fails", given(recorder, "fails")),
+                      .is_optional = flag(name + ": optional", given(recorder, "optional"))};
     if (const Json takes = given(recorder, "takes"); takes.is_array() && takes.size() == 2) {
       spec.takes = duration(place, takes[0]);
       spec.takes_at_most = duration(place, takes[1], spec.takes);

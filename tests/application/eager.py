@@ -7,7 +7,7 @@ from uuid import uuid4
 from redis import Redis
 
 NAME = uuid4().hex
-redis = Redis.from_url(os.environ["REDIS_URL"], single_connection_client=True)
+redis = Redis.from_url(os.environ["REDIS_URL"]).client()
 redis.ping()
 
 

@@ -50,7 +50,7 @@ def alarmed():
     (in_task, "ZeroDivisionError"),
     (alarmed, "ZeroDivisionError"),
     (lambda: threading.Timer(1, lambda: 1 / 0).start(), "ZeroDivisionError"),
-    (lambda: ThreadPoolExecutor().submit(wrong), "AssertionError"),
+    (lambda: ThreadPoolExecutor().submit(lambda: 1 / 0), "ZeroDivisionError"),
     (lambda: sys.exit(3), "SystemExit: 3"),
     (lambda: os._exit(1), r"os._exit\(1\)"),
     (lambda: threading.Event().wait(), r"does not end within the timeout of 10 min[\s\S]*Event\(\).wait"),

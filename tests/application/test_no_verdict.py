@@ -3,6 +3,8 @@ import io
 import socket
 import sqlite3
 import subprocess
+import time
+from contextlib import nullcontext
 from types import SimpleNamespace
 from unittest.mock import Mock
 
@@ -72,6 +74,23 @@ def test_nothing_exercised(sim):
     sim.at_end(lambda: None)
     with pytest.raises(NoVerdict, match="reads neither Redis nor a recorder"):
         sim.explore()
+
+
+@pytest.mark.parametrize("optional", [False, True])
+def test_job_that_never_runs(sim, optional):
+    mail = sim.recorder(optional=optional)
+
+    def scheduler():
+        sim.redis.incr("started")
+        time.sleep(60)
+        mail.record()
+
+    sim.processes(scheduler, daemon=True)
+    with pytest.raises(NoVerdict, match=r"sleeps at \S+ until 60 s, but daemons run for only 10 s"):
+        sim.explore("", max_runs=5)
+    with nullcontext() if optional else pytest.raises(NoVerdict, match="no process called mail"):
+        assert "No process ever called mail" in sim.explore("", max_runs=5, duration=30).report
+    assert "daemons beyond the duration of 70 s" in sim.explore("", max_runs=5, duration=70).report
 
 
 def test_real_randomness(sim):

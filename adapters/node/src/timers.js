@@ -4,6 +4,7 @@ const { AsyncResource } = require("node:async_hooks");
 class Timeout extends AsyncResource {
   dueUs = 0;
   isCleared = false;
+  #hasRef = true;
   #timers;
 
   /**
@@ -31,15 +32,17 @@ class Timeout extends AsyncResource {
   }
 
   ref() {
+    this.#hasRef = true;
     return this;
   }
 
   unref() {
+    this.#hasRef = false;
     return this;
   }
 
   hasRef() {
-    return true;
+    return this.#hasRef;
   }
 
   [Symbol.toPrimitive]() {

@@ -8,11 +8,13 @@ import sys
 import threading
 import traceback
 from concurrent.futures import Future
+from functools import partialmethod
 from typing import Any
 
 from _pytest.assertion import rewrite
 
 from lockstep_adapter.errors import refuse
+from lockstep_adapter.patching import replace
 
 from . import places
 from .process import ApplicationProcess
@@ -21,6 +23,8 @@ _BUSY_SECONDS = 10
 _FILE_CHANGES = ("os.remove", "os.rename", "fcntl.flock", "fcntl.lockf")
 _SHARED_TOOLS = ("logging", "tempfile", "pdb", "importlib._bootstrap_external", "_pytest.assertion.rewrite")
 
+_unread: dict[object, BaseException] = {}
+
 
 def restart_busy_timer() -> None:
     _signal.setitimer(_signal.ITIMER_VIRTUAL, _BUSY_SECONDS)
@@ -28,11 +32,26 @@ def restart_busy_timer() -> None:
 
 def report_unseen_errors(process: ApplicationProcess) -> None:
     for found in gc.get_objects():
-        kind = type(found)
-        if issubclass(kind, asyncio.Task) and found._log_traceback:
+        if issubclass(type(found), asyncio.Task) and found._log_traceback:
             process.fail(found.exception())
-        elif kind is Future and isinstance(found._exception, AssertionError):
-            process.fail(found._exception)
+    for error in _unread.values():
+        if places.innermost(traceback.walk_tb(error.__traceback__)):
+            process.fail(error)
+
+
+def _track_pool_errors() -> None:
+    def set_exception(future: Any, error: BaseException, real: Any = Future.set_exception) -> None:
+        _unread[future] = error
+        real(future, error)
+
+    def read(future: Any, real: Any, timeout: float | None = None) -> Any:
+        try:
+            return real(future, timeout)
+        finally:
+            _unread.pop(future, None)
+
+    replace(Future, set_exception=set_exception, result=partialmethod(read, Future.result),
+            exception=partialmethod(read, Future.exception))
 
 
 def _changed_file(event: str, arguments: tuple[Any, ...]) -> object:
@@ -61,6 +80,7 @@ def install(process: ApplicationProcess) -> None:
         process.fail(AssertionError(real(explanation)), places.callers())
         process.halt()
 
+    _track_pool_errors()
     sys.addaudithook(audit)
     threading.excepthook = on_thread_error
     setattr(rewrite, "_format_explanation", explain)

@@ -1,5 +1,7 @@
 """Has Lockstep start child.py for one test."""
 
+from __future__ import annotations
+
 import fcntl
 import json
 import os

@@ -1,5 +1,7 @@
 """The hooks in the user's own pytest."""
 
+from __future__ import annotations  # it is also loaded by a pytest that is too old for these types
+
 import os
 import re
 from typing import Any, Generator, Literal
@@ -56,7 +58,10 @@ def pytest_make_collect_report(collector: pytest.Collector) -> Generator[None, A
     report = (yield).get_result()
     if (report.failed and isinstance(collector, pytest.Module) and not _child(collector.config)
             and collector.path.is_file() and b"sim.explore(" in collector.path.read_bytes()):
-        if names := launch(collector.config, collector.path, "", None).answer:
+        names, _, error = launch(collector.config, collector.path, "", None)
+        if error:
+            report.sections.append(("With the simulated Redis", error))
+        if names:
             report.outcome, report.longrepr = "passed", None
             report.result = [_CollectedInSimulation.from_parent(collector, name=name) for name in names]
 
@@ -103,7 +108,7 @@ def pytest_runtest_protocol(item: pytest.Item, nextitem: pytest.Item | None) -> 
 
 
 def pytest_terminal_summary(terminalreporter: Any) -> None:
-    passes = [(report.head_line, str(text)) for report in terminalreporter.stats.get("passed", ())
+    passes = [(report.nodeid, str(text)) for report in terminalreporter.stats.get("passed", ())
               for name, text in getattr(report, "user_properties", ()) if name == "lockstep"]
     if passes:
         terminalreporter.section("Lockstep")

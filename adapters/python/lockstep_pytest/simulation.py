@@ -84,7 +84,7 @@ class Simulation:
         self._groups.append({"name": str(name), "count": count, "restart": restart, "start": start, "daemon": daemon})
 
     def recorder(self, name: str | None = None, *, takes: Length | tuple[Length, Length] = 0,
-                 fails: bool | type[BaseException] | BaseException = False) -> Recorder:
+                 fails: bool | type[BaseException] | BaseException = False, optional: bool = False) -> Recorder:
         """By default it is named after its variable."""
         self._child.declare()
         if name is None:
@@ -96,7 +96,7 @@ class Simulation:
             raise ValueError(f"each recorder needs a name of its own, not {name!r}")
         error: Any = fails
         is_error = issubclass(error if isinstance(error, type) else type(error), BaseException)
-        self._recorders[name] = {"name": name, "takes": takes, "fails": is_error or fails}
+        self._recorders[name] = {"name": name, "takes": takes, "fails": is_error or fails, "optional": optional}
         return Recorder(self._child.process, name, error if is_error else ConnectionError)
 
     def at_end(self, check: Check) -> Check:

@@ -104,8 +104,14 @@ class ApplicationProcess extends Process {
     return this.#commands.size + this.#calls.size > 0 || [...this.sockets.values()].some((it) => it.connecting || it.awaitsReply);
   }
 
+  /** The user's lines that have set a timer which keeps a real process alive. */
+  get timerLines() {
+    const timers = this.timers.pending.filter((timer) => timer.hasRef());
+    return timers.map((timer) => lineOf(this.timers.origins.get(timer)?.frames ?? [])).filter(Boolean);
+  }
+
   onStuck() {
-    const sleeps = this.timers.pending.flatMap((timer) => this.timers.origins.get(timer) ?? []).filter(({ repeats }) => !repeats);
+    const sleeps = this.timers.pending.flatMap((timer) => this.timers.origins.get(timer) ?? []).sort((a, b) => +a.repeats - +b.repeats);
     const wait = [...this.#commands, ...this.#calls.values(), ...sleeps].find(({ frames }) => frames.length > 0);
     this.#fail(wait ? "it waits here" : "it waits for a promise that never settles, after this line", wait?.frames ?? []);
   }

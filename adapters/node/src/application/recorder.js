@@ -22,11 +22,12 @@ function createRecorder(host, name, Failure) {
   /** @param {any[]} args */
   function record(...args) {
     const options = Object(args.at(-1));
-    if (args.length > 1 && Object.keys(options).join() === "idempotencyKey") args.pop();
+    if (args.length > 1 && /^idempotency(K|_k)ey$/.test(Object.keys(options).join())) args.pop();
+    const given = options.idempotencyKey ?? options.idempotency_key ?? null;
     let value, key;
     try {
       value = encode(args);
-      key = (options.idempotencyKey ?? null) === null ? undefined : encode(options.idempotencyKey);
+      key = given === null ? undefined : encode(given);
     } catch (error) {
       return host.refuse(`${name} cannot record ${/** @type {Error} */ (error).message}: pass it data`);
     }

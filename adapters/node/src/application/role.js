@@ -29,6 +29,8 @@ class Role {
   #searches = 0;
   #hasReturned = false;
   #requestsAtStart = 0;
+  /** @type {string[]} the timers of the imports do not keep the process alive */
+  #earlierTimers = [];
   #start;
   #selection;
 
@@ -90,6 +92,7 @@ class Role {
     const others = plan.groups.filter((other) => other !== own || own.options.count > 1 || own.options.restart !== false);
     const [workers, checks] = [others, plan.checks].map((tasks) => (role === "check" ? [] : tasks.map(({ run }) => run)));
     this.state.watch(workers, checks);
+    this.#earlierTimers = this.process.timerLines;
     this.#requestsAtStart = this.process.requests;
     for (const { run, frames } of own ? [own] : role === "setup" ? plan.setups : plan.checks) {
       this.#declaredAt = this.process.seenAt(frames);
@@ -114,6 +117,7 @@ class Role {
 
   #end() {
     const { role } = this.#start;
+    if (role === "process" && this.process.timerLines.some((line) => !this.#earlierTimers.includes(line))) return;
     if (role === "check" && this.process.requests === this.#requestsAtStart) {
       const at = lineOf(this.#declaredAt);
       fail(`${at}: sim.atEnd() reads neither Redis nor a recorder, and processes share no memory: use sim.recorder()`);

@@ -92,9 +92,9 @@ class Sim {
 
   /** @param {import("../../test").RecorderOptions} options */
   recorder(options = {}) {
-    this.#validate("recorder", options, ["name", "takes", "fails"]);
-    const { name = unusedName("recorder", this.#plan.recorders), takes = 0, fails = false } = options;
-    const recorder = { name, takes: inSeconds(takes), fails: typeof fails === "function" || fails };
+    this.#validate("recorder", options, ["name", "takes", "fails", "optional"]);
+    const { name = unusedName("recorder", this.#plan.recorders), takes = 0, fails = false, optional = false } = options;
+    const recorder = { name, takes: inSeconds(takes), fails: typeof fails === "function" || fails, optional };
     this.#plan.recorders.push(recorder);
     return createRecorder(this.#host, name, typeof fails === "function" ? fails : Error);
   }

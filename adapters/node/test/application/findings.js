@@ -64,3 +64,13 @@ test("assert.ok quotes its own expression", async (sim) => {
   sim.processes(() => { const one = 1; assert.ok(one > 2); assert.ok(one > 0); assert.ok(one < 5); });
   await fails(sim.explore(races), "falsy value: assert.ok(one > 2)");
 });
+
+test("a process lives until its timers have fired, unless they are unreferenced", async (sim) => {
+  const bank = sim.recorder();
+  sim.processes(() => {
+    setInterval(() => bank.record("never"), 1000).unref();
+    setTimeout(() => bank.record("late"), 100);
+  });
+  sim.atEnd(async () => assert.deepEqual(await bank.calls(), ["late"]));
+  assert.equal((await sim.explore(races)).complete, true);
+});
