@@ -64,6 +64,15 @@ def test_state_of_a_worker_is_its_own(sim):
     assert "The final check read n." in sim.explore("", max_runs=20).report
 
 
+def test_state_of_a_framework_is_its_own(sim):
+    class Task(type("Base", (), {"__module__": "framework"})):
+        def run(self):
+            self.request = sim.redis.incr("n")
+
+    sim.processes(Task().run, count=2)
+    assert sim.explore("", max_runs=5).runs == 5
+
+
 def test_nothing_exercised(sim):
     sim.processes(lambda: None)
     with pytest.raises(NoVerdict, match="no process sent a command"):
@@ -90,7 +99,7 @@ def test_job_that_never_runs(sim, optional):
         sim.explore("", max_runs=5)
     with nullcontext() if optional else pytest.raises(NoVerdict, match="no process called mail"):
         assert "No process ever called mail" in sim.explore("", max_runs=5, duration=30).report
-    assert "daemons beyond the duration of 70 s" in sim.explore("", max_runs=5, duration=70).report
+    assert "daemons beyond the duration of 70 s" in " ".join(sim.explore("", max_runs=5, duration=70).report.split())
 
 
 def test_real_randomness(sim):

@@ -163,7 +163,9 @@ class Sharing:
             members = [vars(base)[key] for base in classes for key in vars(base) if key in named]
             methods = [getattr(member, "fget", None) or getattr(member, "__func__", member) for member in members]
             named = named.union(*(_names_in(method.__code__) for method in methods if type(method) is FunctionType))
-        is_fake = _package(kind) in _PLAIN_STATE or self._is_of_test(file) or named and is_own_file(file)
+        # A framework keeps its own state in the objects of derived classes, such as a Celery task.
+        is_own = all(base in classes or is_standard(base.__module__) for base in kind.__mro__)
+        is_fake = _package(kind) in _PLAIN_STATE or is_own and (self._is_of_test(file) or named and is_own_file(file))
         is_whole = is_fake and kind is not ModuleType and not _has_client(value)
         for owner in [value, *classes]:
             table = partial(getattr, owner, "__dict__") if kind is ModuleType else partial(_attributes, owner)
