@@ -222,7 +222,7 @@ void write_cause(TextPage& page, const Summary& summary) {
   }
   for (const ReportedViolation& violation : summary.violations)
     page.hanging(
-        padded(seconds_of(violation.at), 11, Align::right) + "  " + padded(std::string(title_of(violation.check)) + " ", 18),
+        padded(seconds_of(violation.at), 11, Align::right) + "  " + padded(std::string(name_of(violation.check)) + " ", 18),
         violation.text);
   std::int64_t untold = 0;
   for (const std::size_t i : check_numbers()) untold += summary.violation_counts[i];
