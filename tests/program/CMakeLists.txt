@@ -11,6 +11,9 @@ if(LOCKSTEP_SANITIZE)
   list(APPEND environment "CXXFLAGS=-fsanitize=address,undefined")
 endif()
 
+# Without it, Node.js would resolve lockstep-adapter to the checkout around the build, whatever a test has installed.
+file(WRITE ${CMAKE_CURRENT_BINARY_DIR}/package.json "{}\n")
+
 # lockstep_script_test(NAME [LONG|EXHAUSTIVE]): NAME_test.sh. Either runs only with ./lockstep test --all.
 function(lockstep_script_test name)
   cmake_parse_arguments(SCRIPT "LONG;EXHAUSTIVE" "" "" ${ARGN})

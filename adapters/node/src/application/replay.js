@@ -12,7 +12,7 @@ function readReplay() {
   if (!file) return undefined;
   let saved;
   try {
-    saved = JSON.parse(readFileSync(file, "utf8"));
+    saved = JSON.parse(readFileSync(file, "utf8").trimStart()); // also of a byte order mark
   } catch (error) {
     throw plainError(`LOCKSTEP_REPLAY: cannot read ${file}: ${/** @type {Error} */ (error).message}`);
   }
