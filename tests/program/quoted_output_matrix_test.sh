@@ -1,6 +1,13 @@
-# The matrix in the documentation is what the program prints. LOCKSTEP_UPDATE_DOCS=1 rewrites it.
+# The tables of README.md, and the first ten locks of the matrix in the manual, are what the program prints.
+# LOCKSTEP_UPDATE_DOCS=1 rewrites them.
 . "$(dirname "$0")/support.sh"
 . "$here/docs_support.sh"
+
+"$lockstep" choose --libraries >libraries
+table tests/program/README.md libraries sed 's/^/    /' libraries
+
 case "${CXXFLAGS:-}" in *sanitize*) exit 77 ;; esac # a search for every cell
 
-table docs/explanation/which-lock-breaks.md matrix "$lockstep" matrix --markdown
+"$lockstep" matrix --markdown >whole
+table tests/program/README.md matrix cat whole
+table docs/explanation/which-lock-breaks.md matrix head -n 12 whole # two lines are the header
