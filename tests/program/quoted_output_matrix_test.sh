@@ -1,11 +1,7 @@
-# The tables of README.md, and the first ten locks of the matrix in the manual, are what the program prints.
+# The matrix in README.md, and its first ten locks in the manual, are what the program prints.
 # LOCKSTEP_UPDATE_DOCS=1 rewrites them.
 . "$(dirname "$0")/support.sh"
 . "$here/docs_support.sh"
-
-"$lockstep" choose --libraries >libraries
-table tests/program/README.md libraries sed 's/^/    /' libraries
-
 case "${CXXFLAGS:-}" in *sanitize*) exit 77 ;; esac # a search for every cell
 
 "$lockstep" matrix --markdown >whole
