@@ -3,21 +3,13 @@
 #include <algorithm>
 
 #include "algorithms/user/lock_call.hpp"
+#include "sim/child/protocol.hpp"
 #include "sim/kernel/lock_error.hpp"
 #include "sim/services/redis/number.hpp"
 #include "sim/trace/abbreviated.hpp"
 
 namespace lockstep::application {
 namespace {
-
-std::string latin1_of(const std::string& utf8) {
-  std::string bytes;
-  for (std::size_t i = 0; i < utf8.size(); ++i) {
-    const auto lead = static_cast<unsigned char>(utf8[i]);
-    bytes += lead < 0x80 ? utf8[i] : static_cast<char>(lead << 6 | (utf8[++i] & 0x3f));
-  }
-  return bytes;
-}
 
 /// A script appears without its source and number of keys.
 std::string text_of(const Command& command) {
@@ -53,7 +45,9 @@ void ActionQueue::add(Json& answer) {
       continue;
     }
     RespParser& parser = parsers_[fields.at("socket")];
-    parser.add(latin1_of(fields.at("bytes")));
+    const std::optional<std::string> bytes = protocol::bytes_of_text(fields.at("bytes"));
+    if (!bytes) throw RunError("the adapter has sent a character beyond U+00FF in \"bytes\"");
+    parser.add(*bytes);
     fields.erase("bytes");
     while (std::optional<Command> command = parser.next()) {
       const bool is_in_transaction = !pending.empty() && pending.back().kind == kind &&

@@ -94,19 +94,10 @@ class AnswerReader {
     return 0;
   }
 
-  /// The parser has checked that it is UTF-8.
   std::string bytes(const Value& object) {
-    const std::string utf8 = text(object, "bytes");
-    std::string latin1;
-    for (std::size_t i = 0; i < utf8.size(); ++i) {
-      const auto lead = static_cast<unsigned char>(utf8[i]);
-      if (lead > 0xc3) {
-        expected("only characters up to U+00FF in \"bytes\"");
-        break;
-      }
-      latin1 += lead < 0x80 ? utf8[i] : static_cast<char>(lead << 6 | (utf8[++i] & 0x3f));
-    }
-    return latin1;
+    if (std::optional<std::string> latin1 = bytes_of_text(text(object, "bytes"))) return std::move(*latin1);
+    expected("only characters up to U+00FF in \"bytes\"");
+    return "";
   }
 
   Action read_action(const Value& object) {
@@ -177,5 +168,15 @@ bool greets_as_isolated(std::string_view line) {
 
 std::string json_of_text(std::string_view text) { return json_string(text, false); }
 std::string json_of_bytes(std::string_view bytes) { return json_string(bytes, true); }
+
+std::optional<std::string> bytes_of_text(const std::string& utf8) {
+  std::string bytes;
+  for (std::size_t i = 0; i < utf8.size(); ++i) {
+    const auto lead = static_cast<unsigned char>(utf8[i]);
+    if (lead > 0xc3) return std::nullopt;
+    bytes += lead < 0x80 ? utf8[i] : static_cast<char>(lead << 6 | (utf8[++i] & 0x3f));
+  }
+  return bytes;
+}
 
 }  // namespace lockstep::protocol
