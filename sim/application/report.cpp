@@ -113,7 +113,7 @@ std::string failure_report(const Test& test, const RunRecord& run) {
     text += fmt::format("At\n  {}: {}\n", failure.place, source_line(failure.place));
   text += '\n';
   if (failure.kind == Failure::Kind::obligation)
-    text += "If this key is no lock, list it in the option ignore_locks.\n";
+    text += "If this key is no lock, list it in the option " + test.option_name("ignore_locks") + ".\n";
   if (failure.kind == Failure::Kind::stuck)
     text += "If it may take longer, raise the option timeout. If it need not end, make it a daemon.\n";
   if (failure.message.starts_with("TimeoutError") &&

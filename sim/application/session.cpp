@@ -148,7 +148,7 @@ class Exploration {
     const bool has_verdict = coverage_.is_complete[Coverage::single];
     if (has_verdict) require_progress(plain);
     const std::string limit =
-        coverage_.all_runs() >= test_.max_runs ? "max_runs"
+        coverage_.all_runs() >= test_.max_runs ? test_.option_name("max_runs")
         : is_spent(budget(has_verdict))
             ? (test_.budget ? "the budget of " + length_text(*test_.budget) : "the default budget")
             : "the limit on a run's steps";

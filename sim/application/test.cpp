@@ -26,6 +26,7 @@ class TestReader {
     test_.replay_command = action.at("replay");
     test_.confirm_command = action.at("confirm");
     test_.has_check = action.at("check");
+    test_.has_camel_case = action.value("camel_case", false);
     const Json& options = action.at("options");
     read_menu(given(options, "faults").is_null() ? Json("crash,pause") : options["faults"]);
     for (const auto& [name, value] : options.items())
@@ -66,9 +67,9 @@ class TestReader {
 
   void read_option(const std::string& name, const Json& value) {
     if (name == "max_faults") {
-      test_.max_faults = number(name, value, 0, 3);
+      test_.max_faults = number(test_.option_name(name), value, 0, 3);
     } else if (name == "max_runs") {
-      test_.max_runs = number(name, value, 1, UINT32_MAX);
+      test_.max_runs = number(test_.option_name(name), value, 1, UINT32_MAX);
     } else if (name == "seed") {
       test_.seed = number(name, value, 0, UINT32_MAX);
     } else if (name == "duration") {
@@ -81,7 +82,8 @@ class TestReader {
       test_.budget = duration(name, value, 1ms);
     } else if (name == "ignore_locks") {
       for (const Json& pattern : value)
-        pattern.is_string() ? test_.ignored_locks.push_back(pattern) : expected(name, "patterns of keys", pattern);
+        pattern.is_string() ? test_.ignored_locks.push_back(pattern)
+                            : expected(test_.option_name(name), "patterns of keys", pattern);
     } else {
       problems_.push_back(fmt::format("explore has no option {}", quote(name)));
     }
@@ -148,6 +150,12 @@ class TestReader {
 };
 
 }  // namespace
+
+std::string Test::option_name(std::string option) const {
+  for (std::size_t at; has_camel_case && (at = option.find('_')) != std::string::npos;)
+    option.replace(at, 2, 1, static_cast<char>(option[at + 1] - 'a' + 'A'));
+  return option;
+}
 
 Schedule Test::plain_schedule() const {
   Schedule schedule{.seed = seed};

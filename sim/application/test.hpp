@@ -55,7 +55,10 @@ struct Test {
   std::optional<Duration> budget;
   std::uint64_t max_runs = UINT64_MAX, seed = 1;
   std::vector<std::string> ignored_locks;
+  bool has_camel_case = false;
 
+  /// As the test's language spells it: max_runs or maxRuns.
+  std::string option_name(std::string option) const;
   /// All start together, and nothing goes wrong.
   Schedule plain_schedule() const;
 };

@@ -20,6 +20,7 @@ status 1 node_test
 saved=$(echo .lockstep/broken-each-order-*.json)
 says out "LOCKSTEP_REPLAY=$saved node --test test/billing.test.js"
 says out "billing.js:9"
+says out "maxRuns ended the search"
 
 export LOCKSTEP_REPLAY="$saved"
 sed -i 's/await charge(order);/console.log("charging", order); &/' src/billing.js

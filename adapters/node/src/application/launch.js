@@ -54,6 +54,7 @@ function identify(test, title, file) {
     file: `.lockstep/${short}-${createHash("sha256").update(test).digest("hex").slice(0, 6)}`,
     replay: `LOCKSTEP_REPLAY={} ${command}`,
     confirm: `LOCKSTEP_CONFIRM=1 LOCKSTEP_REPLAY={} ${command}`,
+    camel_case: true,
   };
 }
 
