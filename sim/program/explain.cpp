@@ -113,6 +113,11 @@ std::string explanation_page(const Console& console, const Explanation& explanat
                         "set to its maximum, or its 99.9th percentile. A longer fault, or one of another kind, may "
                         "defeat a remedy: `explore` it.",
                         explanation.timing)));
+  if (console.is_brief && !explanation.remedies.empty()) {
+    page.part(Shown::if_room);
+    page.heading("Next");
+    page.paragraph("To get each remedy as a scenario for run and explore, add --save DIR.");
+  }
   return page.take();
 }
 

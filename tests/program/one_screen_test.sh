@@ -54,6 +54,7 @@ cp "$source_folder/docs/examples/two-workers.json" .
 fits explore two-workers.json --faults pause --max-faults 1 --timing fixed --out found
 fits explain found/*paused_past_expiry.json --timing fixed
 says out "in this schedule only"
+says out "add --save DIR"
 status 0 "$lockstep" explain found/*paused_past_expiry.json --timing fixed --save saved
 # The first experiment is the run without its fault.
 says out "run saved/experiment-1.json"
