@@ -42,6 +42,17 @@ status 1 "$lockstep" explore "$scenario" --lock-command 'sh lock.sh' --faults pa
   --check foreign_release --jobs 2 --out found
 says "cache/$(grep -o 'lockstep/[0-9a-f]*\.sh' out)" "foreign_delete.json --lock-command 'sh lock.sh'"
 
+# Errors in a pipelined handshake are no reason for a warning, but those of other commands are.
+for command in CLIENT:0 STRLEN:1; do
+  request='*1\\r\\n$6\\r\\n'${command%:*}'\\r\\n'
+  sed "/act '{\"do\":\"write\"/i\\
+bytes='$request$request'\$bytes
+/^ *\*'\"data\"'/i\\
+*-ERR*) act '' ;;" lock.sh >errors.sh
+  "$lockstep" explore "$scenario" --lock-command 'sh errors.sh' --max-faults 0 --timing fixed --json >out || [ $? -eq 1 ]
+  [ "$(grep -c 'Redis answers the lock' out)" -eq "${command#*:}" ] || fail "the warning after $command: $(cat out)"
+done
+
 # A file names no program, and runs none.
 set -- found/*.json
 status 0 "$lockstep" run "$1" --lock-command 'sh lock.sh'
