@@ -87,9 +87,11 @@ TEST_CASE("remedies against a pause are told apart") {
 TEST_CASE("a remedy gets no credit for avoiding the test") {
   CHECK(effect_of(explained(two_writers("{}", R"({"at": "2s", "pause": "a", "for": "8s"})")), "stop at expiry") ==
         "check_too_early");
-  CHECK(effect_of(explained(catalogue_story("cluster-partition")), "WAIT") == "nobody_acquires");
-  CHECK(effect_of(explained(catalogue_story("setnx-crash-before-expire")), "set-token") == "fault_missed");
-  CHECK(effect_of(explained(catalogue_story("redlock-clock-jump")), "7 nodes") == "coincidental");
+  CHECK(effect_of(explained(catalogue_story("cluster-partition"), explore::fixed_timing), "WAIT") == "nobody_acquires");
+  CHECK(effect_of(explained(catalogue_story("setnx-crash-before-expire"), explore::fixed_timing), "set-token") ==
+        "fault_missed");
+  CHECK(effect_of(explained(catalogue_story("redlock-clock-jump"), explore::fixed_timing), "7 nodes") ==
+        "coincidental");
   CHECK(effect_of(explained(two_writers(R"({"duration": "15s"})", R"({"at": "2s", "pause": "a"})")), "TTL") ==
         "postponed");
 }

@@ -35,7 +35,7 @@ struct Pair {
   Obligation obligation;
 };
 
-/// `menu` is what the quick test searches; the long one searches all kinds.
+/// `menu` is what the long test searches; the exhaustive one searches all kinds.
 std::vector<Pair> pairs() {
   using enum Obligation;
   return {
@@ -48,7 +48,7 @@ std::vector<Pair> pairs() {
       {"setnx-then-expire", "set-nx-px", on_one, "crash", 1, expiry},
       {"token-reuse", "fresh-token", on_one, "partition", 1, ownership},
       {"clock-fence", "etcd-key", on_etcd, "step_clock", 1, fencing},
-      {"etcd-no-recheck", "etcd-queue", with_long_work(with_carol(on_etcd)), "pause@clients", 1, grant},
+      {"etcd-no-recheck", "etcd-queue", with_long_work(with_carol(on_etcd)), "pause@bob<=20s", 1, grant},
       {"zk-create-retry", "zk-queue", on_zookeeper, "partition", 1, availability},
       {"zk-no-second-look", "zk-queue", with_carol(on_zookeeper), "shutdown", 1, grant},
       {"wall-validity", "monotonic-validity", on_one, "step_clock@clients", 1, validity},
@@ -81,7 +81,9 @@ void check_pair(const Pair& pair, const std::string& menu) {
 }
 
 TEST_CASE("a mistake is one finding, and the correct twin has none", "[explore][long]") {
-  for (const Pair& pair : pairs()) check_pair(pair, pair.menu);
+  for (const Pair& pair : pairs()) DYNAMIC_SECTION(pair.broken) {
+      check_pair(pair, pair.menu);
+    }
 }
 
 TEST_CASE("the same among all kinds of fault", "[explore][exhaustive]") {
