@@ -1,4 +1,4 @@
-// Whole failovers, against what was observed on a real Redis 7.0.15 (docs/explanation/redis.md has both side by side).
+// Whole failovers, against what was observed on a real Redis 7.0.15 (tests/services/README.md has both side by side).
 //
 // The table there is printed by:  test-redis "[failover-table]"
 #include <catch2/catch_test_macros.hpp>
@@ -119,7 +119,7 @@ TEST_CASE("an old master that goes on acknowledges writes for about ten seconds,
   CHECK(world.redis[0]->replication()->is_replica());
 }
 
-// Not a test: the simulated side of the tables in docs/explanation/redis.md.
+// Not a test: the simulated side of the tables in tests/services/README.md.
 TEST_CASE("the failover table", "[.][failover-table]") {
   for (const bool frozen : {false, true}) {
     std::printf("%s\n", frozen ? "SIGSTOP" : "kill -9");
