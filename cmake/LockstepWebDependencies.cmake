@@ -1,6 +1,6 @@
 # The targets of LockstepDependencies.cmake and LockstepGui.cmake for Emscripten: header-only libraries from the system's
 # packages, and the others compiled from LOCKSTEP_WEB_SOURCES, which web/fetch-sources.sh fills.
-set(LOCKSTEP_WEB_SOURCES "" CACHE PATH "Folder with the sources of imgui, lua5.1, libcsv and zlib")
+set(LOCKSTEP_WEB_SOURCES "" CACHE PATH "Folder with the sources of imgui, lua5.1, fmtlib, libcsv and zlib")
 if(NOT EXISTS ${LOCKSTEP_WEB_SOURCES}/imgui/imgui.cpp)
   message(FATAL_ERROR "LOCKSTEP_WEB_SOURCES does not name the libraries' sources. Use: ./lockstep web")
 endif()
@@ -11,15 +11,14 @@ add_link_options(-fwasm-exceptions)
 # Links to single libraries, since all of /usr/include would bring the system's C library along.
 set(web_headers ${PROJECT_BINARY_DIR}/system-headers)
 file(MAKE_DIRECTORY ${web_headers})
-foreach(library boost nlohmann fmt CLI stb)
+foreach(library boost nlohmann CLI stb)
   file(CREATE_LINK /usr/include/${library} ${web_headers}/${library} SYMBOLIC)
 endforeach()
-foreach(target Boost::headers nlohmann_json::nlohmann_json fmt::fmt CLI11::CLI11 Threads::Threads)
+foreach(target Boost::headers nlohmann_json::nlohmann_json CLI11::CLI11 Threads::Threads)
   add_library(${target} INTERFACE IMPORTED)
   target_include_directories(${target} INTERFACE ${web_headers})
 endforeach()
 target_compile_definitions(Boost::headers INTERFACE BOOST_NO_CXX98_FUNCTION_BASE)  # libc++ has no std::unary_function
-target_compile_definitions(fmt::fmt INTERFACE FMT_HEADER_ONLY)
 
 function(lockstep_web_library name alias folder)
   list(TRANSFORM ARGN PREPEND ${folder}/)
@@ -30,6 +29,7 @@ function(lockstep_web_library name alias folder)
   set_target_properties(${name} PROPERTIES UNITY_BUILD OFF)
 endfunction()
 
+lockstep_web_library(web_fmt fmt::fmt ${LOCKSTEP_WEB_SOURCES}/fmtlib/include ../src/format.cc)
 lockstep_web_library(web_csv Libcsv::Libcsv ${LOCKSTEP_WEB_SOURCES}/libcsv libcsv.c)
 lockstep_web_library(web_zlib ZLIB::ZLIB ${LOCKSTEP_WEB_SOURCES}/zlib
                      adler32.c compress.c crc32.c deflate.c inffast.c inflate.c inftrees.c trees.c uncompr.c zutil.c)

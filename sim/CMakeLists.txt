@@ -1,12 +1,12 @@
 # The libraries. Ninja begins them in this order, so those that take longest come first. docs/performance.md says why
 # each is optimised as it is.
 
-# Precompiled headers can be shared only by libraries with the same flags, which those of a release build are not.
-if(CMAKE_UNITY_BUILD AND NOT CMAKE_BUILD_TYPE STREQUAL "Release" AND NOT CMAKE_CONFIGURATION_TYPES)
+# A release build mixes optimisation levels, and g++ generates other code with a header precompiled at another level.
+if(CMAKE_UNITY_BUILD AND (EMSCRIPTEN OR NOT CMAKE_BUILD_TYPE STREQUAL "Release") AND NOT CMAKE_CONFIGURATION_TYPES)
   add_library(lockstep_headers OBJECT ${PROJECT_SOURCE_DIR}/cmake/precompiled.cpp)
-  target_include_directories(lockstep_headers PRIVATE ${PROJECT_SOURCE_DIR})
-  target_link_libraries(lockstep_headers PRIVATE Boost::headers fmt::fmt)
-  target_precompile_headers(lockstep_headers PRIVATE <fmt/format.h> <set> model/world.hpp)
+  target_link_libraries(lockstep_headers PRIVATE Boost::headers fmt::fmt nlohmann_json::nlohmann_json)
+  target_precompile_headers(lockstep_headers PRIVATE ${PROJECT_SOURCE_DIR}/cmake/precompiled.hpp)
+  target_compile_options(lockstep_headers PRIVATE "$<$<CXX_COMPILER_ID:Clang>:SHELL:-Xclang -fno-pch-timestamp>")  # for ccache
 endif()
 
 # A sweep runs these after every run, so they need -O2.

@@ -10,9 +10,9 @@ include(Catch)
 
 # The headers that most tests need, compiled once for all.
 add_library(test_headers OBJECT ${PROJECT_SOURCE_DIR}/cmake/precompiled.cpp)
-target_link_libraries(test_headers PRIVATE lockstep::core Catch2::Catch2)
-target_precompile_headers(test_headers PRIVATE <catch2/catch_test_macros.hpp> <filesystem> <fstream>
-                          ${PROJECT_SOURCE_DIR}/sim/model/world.hpp)
+target_link_libraries(test_headers PRIVATE lockstep::core Catch2::Catch2 nlohmann_json::nlohmann_json)
+target_precompile_headers(test_headers PRIVATE <catch2/catch_test_macros.hpp> ${PROJECT_SOURCE_DIR}/cmake/precompiled.hpp
+                          ${PROJECT_SOURCE_DIR}/sim/model/world.hpp ${PROJECT_SOURCE_DIR}/sim/scenario/run.hpp)
 
 function(lockstep_tests folder)
   cmake_parse_arguments(TESTS "" "NAME" "LINKS" ${ARGN})
@@ -123,7 +123,7 @@ if(LOCKSTEP_SANITIZE)
                  algorithms/user/lua_file_test.cpp algorithms/user/lua_sandbox_test.cpp algorithms/user/parsers_test.cpp
                  teach/grade/link_test.cpp ../sim/teach/classroom/archive.cpp ../sim/teach/classroom/entry_name.cpp
                  ../sim/teach/classroom/handed_file.cpp)
-  target_link_libraries(test-inputs PRIVATE lockstep::search PkgConfig::LIBZIP ZLIB::ZLIB Catch2::Catch2WithMain)
+  target_link_libraries(test-inputs PRIVATE lockstep::scenario PkgConfig::LIBZIP ZLIB::ZLIB Catch2::Catch2WithMain)
   target_precompile_headers(test-inputs REUSE_FROM test_headers)
   target_compile_definitions(test-inputs PRIVATE LOCKSTEP_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 endif()

@@ -50,7 +50,7 @@ fi
 "$root/web/fetch-sources.sh" "$work/sources" || stop "could not fetch the libraries' Debian source packages"
 
 say "compiling for WebAssembly; the first time takes several minutes"
-if command -v ccache >/dev/null; then export EM_COMPILER_WRAPPER=ccache; fi
+if command -v ccache >/dev/null; then export EM_COMPILER_WRAPPER=ccache CCACHE_DEPEND=1 CCACHE_SLOPPINESS=pch_defines,time_macros; fi
 [ -f "$work/cmake/build.ninja" ] ||
   emcmake cmake -S "$root" -B "$work/cmake" -G Ninja -DCMAKE_BUILD_TYPE=Release -DCMAKE_UNITY_BUILD=ON \
     -DLOCKSTEP_TESTS=OFF -DLOCKSTEP_MPI=OFF -DLOCKSTEP_WEB_SOURCES="$work/sources" >&2 || stop "cmake failed"

@@ -6,7 +6,7 @@
 set -eu
 mkdir -p "$1"
 cd "$1"
-packages='imgui lua5.1 libcsv zlib'
+packages='imgui lua5.1 fmtlib libcsv zlib'
 
 missing=
 for package in $packages; do [ -d "$package" ] || missing="$missing $package"; done
@@ -33,6 +33,7 @@ for package in $missing; do
   case $package in
     imgui) binary=libimgui-dev ;;
     lua5.1) binary=liblua5.1-0-dev ;;
+    fmtlib) binary=libfmt-dev ;;
     libcsv) binary=libcsv-dev ;;
     zlib) binary=zlib1g-dev ;;
   esac

@@ -93,6 +93,8 @@ lockstep_script_test(application_examples LONG)
 lockstep_script_test(python_newest_client)
 lockstep_script_test(python_package EXHAUSTIVE)
 lockstep_script_test(go_adapter)
+# One after the other, so that the second finds Go's standard library compiled.
+set_tests_properties("program: go_adapter" "program: released_go_adapter" PROPERTIES RESOURCE_LOCK go)
 lockstep_script_test(go_install EXHAUSTIVE)
 lockstep_script_test(redsync_port EXHAUSTIVE)
 lockstep_script_test(node_redlock_port EXHAUSTIVE)
