@@ -44,13 +44,14 @@ says "cache/$(grep -o 'lockstep/[0-9a-f]*\.sh' out)" "foreign_delete.json --lock
 
 # Errors in a pipelined handshake are no reason for a warning, but those of other commands are.
 for command in CLIENT:0 STRLEN:1; do
+  # shellcheck disable=SC2016 # a length in RESP
   request='*1\\r\\n$6\\r\\n'${command%:*}'\\r\\n'
   sed "/act '{\"do\":\"write\"/i\\
 bytes='$request$request'\$bytes
 /^ *\*'\"data\"'/i\\
 *-ERR*) act '' ;;" lock.sh >errors.sh
-  "$lockstep" explore "$scenario" --lock-command 'sh errors.sh' --max-faults 0 --timing fixed --json >out || [ $? -eq 1 ]
-  [ "$(grep -c 'Redis answers the lock' out)" -eq "${command#*:}" ] || fail "the warning after $command: $(cat out)"
+  status 0 "$lockstep" explore "$scenario" --lock-command 'sh errors.sh' --max-faults 0 --timing fixed --json
+  [ "$(grep -c 'Redis answers the lock' err)" -eq "${command#*:}" ] || fail "the warning after $command: $(cat err)"
 done
 
 # A file names no program, and runs none.
