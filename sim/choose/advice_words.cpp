@@ -348,7 +348,8 @@ std::optional<Monthly> harm_when_fenced(const Findings& found) {
 std::string safety_words(const JobSystem& system, const Findings& found) {
   const std::optional<Monthly> fenced = harm_when_fenced(found);
   if (system.fencing && fenced)
-    return fmt::format("Stale writes that pass your fencing: {}; other duplicates only repeat work.",
+    return fmt::format("Stale writes that pass your fencing{}: {}; other duplicates only repeat work.",
+                       system.writes == Writes::at_the_end ? "" : ", if the store checks the token on reads too",
                        per_month(*fenced));
   if (found.doubled.value <= 0 || system.tolerates_none()) return "";
   const bool fencing_helps = fenced && fenced->value < 0.5 * found.harmed.value && system.shape != Workload::scheduled;

@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <filesystem>
 
 #include "sim/program/common/failure_command.hpp"
@@ -113,7 +114,8 @@ std::string explanation_page(const Console& console, const Explanation& explanat
                         "set to its maximum, or its 99.9th percentile. A longer fault, or one of another kind, may "
                         "defeat a remedy: `explore` it.",
                         explanation.timing)));
-  if (console.is_brief && !explanation.remedies.empty()) {
+  if (console.is_brief && std::any_of(explanation.remedies.begin(), explanation.remedies.end(),
+                                      [](const Experiment& remedy) { return helps(remedy.effect); })) {
     page.part(Shown::if_room);
     page.heading("Next");
     page.paragraph("To get each remedy as a scenario for run and explore, add --save DIR.");

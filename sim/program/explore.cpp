@@ -300,7 +300,7 @@ Action add_explore(CLI::App& app, const CommandContext& context) {
   command->add_option("--budget", arguments->budget, "Stop after this much real time (default: 30s)")->type_name("T");
   command->add_option("--require-complete", arguments->required, "Fail unless the search with N faults is complete")
       ->type_name("N");
-  command->add_flag("--details", arguments->details, "Also every finding, and all that was searched");
+  command->add_flag("--details", arguments->details, "Also more findings, and all that was searched");
   command->add_flag("--first", arguments->first, "Stop at the first violation");
   CLI::Option* out =
       command->add_option("--out", arguments->out, "Save the counterexamples there; replay saved ones first")

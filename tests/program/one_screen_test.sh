@@ -47,6 +47,11 @@ grep -Eq '^  alice .*X' out || fail "the rejected write"
 
 fits choose --ttl 30s --takes 2s..40s --jobs 20/min
 says out "SET key token NX PX 120000"
+# A condition of good news is in the short answer too.
+fits choose --ttl 10s --takes 2s..40s --jobs 5/s --fencing
+tr -s ' \n' ' ' <out | grep -q 'checks the token on reads too' || fail "the condition of fencing"
+fits explore "$source_folder/docs/examples/two-workers.json" --check lost_update --faults pause --max-faults 1 --timing fixed
+says out "no obligation that --check selects"
 fits choose --lock redisson --symptom stuck
 says out " 3. "
 

@@ -111,11 +111,12 @@ std::string headline_of(const Exploration& search, const analysis::Verdict& verd
                            ? "No obligation was broken: look at the settings and the programs. "
                            : "",
                        causes);
+  const bool is_filtered = search.options.checks.any() || search.options.only_expectations;
   const bool is_cut_short = !verdict.passed() && !result.coverage.empty() && !result.is_complete(1);
   return fmt::format(
       "{}{}. {}",
       result.is_judged && !search.options.against
-          ? lock + " broke no obligation"
+          ? lock + " broke no obligation" + (is_filtered ? " that --check selects (omit it to test all)" : "")
           : fmt::format("{} has no failure that {} lacks", lock, result.reference),
       is_cut_short                               ? ", but the search of single faults is not complete"
       : !verdict.passed() && result.keeps_starts ? ", but no client's start time could be searched"
