@@ -59,6 +59,8 @@ jobs:
           path: /var/cache/ccache
           key: archive-${{ github.sha }}
           restore-keys: archive-
+      - run: ./lockstep run redlock-pause-after-check # a first command builds a smaller program of its own
+      - run: ./lockstep choose --ttl 30s --takes 2s..40s --jobs 20/min # so does this one
       - run: ./lockstep generate man >/dev/null # builds the program alone
       - run: cmake/packages/pack.sh archive build/release
       - run: ./lockstep export overrun --out overrun.png # adds the viewer
