@@ -81,9 +81,7 @@ void check_pair(const Pair& pair, const std::string& menu) {
 }
 
 TEST_CASE("a mistake is one finding, and the correct twin has none", "[explore][long]") {
-  for (const Pair& pair : pairs()) DYNAMIC_SECTION(pair.broken) {
-      check_pair(pair, pair.menu);
-    }
+  for (const Pair& pair : pairs()) check_pair(pair, pair.menu);
 }
 
 TEST_CASE("the same among all kinds of fault", "[explore][exhaustive]") {
