@@ -207,8 +207,8 @@ constexpr auto library_rows = std::to_array<LibraryTerms>({
     shedlock_terms("shedlock-db-time", "JdbcTemplateLockProvider.Configuration.builder().usingDbTime()",
                    "With the database's clock, only lockAtLeastFor keeps a late host from repeating a short run."),
     shedlock_terms("shedlock", "",
-                   "These numbers are for the hosts' clocks. Ask again with --lock shedlock-db-time before you add "
-                   "usingDbTime(): it can add duplicates."),
+                   "These numbers are for the hosts' clocks. With usingDbTime() or Redis, clock skew adds duplicates: "
+                   "if you use them, ask again with --lock shedlock-db-time or --servers redis."),
     {.prefix = "quartz-cluster",
      .set_ttl = "org.quartz.jobStore.clusterCheckinInterval = {renew_ms}",
      .note = "Quartz declares a node failed 7.5 s after a missed check-in, whatever the interval. So a longer one "

@@ -54,6 +54,7 @@ struct Advice {
   /// The likeliest first: of the symptom, or else what would still break a lock that is kept.
   std::vector<PossibleCause> causes;
   bool is_kept = false;
+  std::vector<std::string> minor_caveats{};  ///< those of `caveats` that the short answer leaves out
 };
 
 /// Sets `answer` from its parts.

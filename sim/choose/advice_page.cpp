@@ -53,13 +53,14 @@ void write_causes(TextPage& out, const JobSystem& system, const Advice& advice, 
   constexpr std::size_t in_full = 3;
   if (advice.causes.empty()) return;
   const bool has_symptom = system.symptom != Symptom::none;
+  if (!has_symptom) out.part(Shown::if_room);
   if (!has_symptom) out.raw("\n" + std::string(causes_title(system)));
   for (std::size_t i = 0; i < advice.causes.size(); ++i) {
     const PossibleCause& cause = advice.causes[i];
     if (!has_symptom && !all && i == in_full + 1)
       return out.append(paragraph(fmt::format("and {} more: see --symptom ran-twice", advice.causes.size() - i), width, "  - "));
     const bool is_full = has_symptom && (all || i < in_full);
-    out.part(i < in_full || !has_symptom ? Shown::always : Shown::in_details);
+    if (has_symptom) out.part(i < in_full ? Shown::always : Shown::in_details);
     if (has_symptom && (i == 0 || all || i == in_full)) out.raw("");
     out.append(paragraph(cause_sentence(cause), width, has_symptom ? fmt::format("{:>2}. ", i + 1) : "  - "));
     if (!is_full) continue;
@@ -71,6 +72,21 @@ void write_causes(TextPage& out, const JobSystem& system, const Advice& advice, 
 std::string flag_name(std::string key) {
   std::replace(key.begin(), key.end(), '_', '-');
   return key;
+}
+
+/// Every input that was not given, since any of them may decide the answer. Each has its value without the remark on it.
+std::string guesses_text(const std::vector<Assumption>& assumptions) {
+  std::vector<std::string> values, off;
+  for (const Assumption& one : assumptions) {
+    if (one.is_given) continue;
+    const std::string value = one.text.substr(0, std::min(one.text.find(": "), one.text.find(" (")));
+    if (value == "no" || value == "false" || value == "never" || value == "none" || value == "no limit")
+      off.push_back("--" + flag_name(one.key));
+    else
+      values.push_back(fmt::format("--{} {}", flag_name(one.key), value));
+  }
+  if (!off.empty()) values.push_back(fmt::format("no {}", fmt::join(off, ", ")));
+  return values.empty() ? "" : fmt::format("Guessed: {}.", fmt::join(values, "; "));
 }
 
 Json json_of(const Monthly& monthly) { return {{"value", monthly.value}, {"low", monthly.low}, {"high", monthly.high}}; }
@@ -120,11 +136,14 @@ std::string advice_text(const Console& console, const AdvicePage& page, bool all
     out.raw(styled(console, Style::strong, text));
   }
   const bool has_symptom = page.system.symptom != Symptom::none;
-  write_causes(out, page.system, advice, all, width);
+  write_causes(out, page.system, advice, all || (!has_symptom && !console.is_brief), width);
   out.part(Shown::always);
   if (console.is_brief && has_symptom && advice.causes.size() > 3)
     out.raw(fmt::format("    and {} less likely", advice.causes.size() - 3));
-  if (!advice.caveats.empty()) out.append("\n" + paragraph(fmt::format("{}", fmt::join(advice.caveats, " ")), width));
+  std::vector<std::string> caveats = advice.caveats;
+  if (console.is_brief)
+    for (const std::string& minor : advice.minor_caveats) std::erase(caveats, minor);
+  if (!advice.caveats.empty()) out.append("\n" + paragraph(fmt::format("{}", fmt::join(caveats, " ")), width));
 
   out.part(Shown::in_details);
   if (!has_symptom) {
@@ -135,12 +154,8 @@ std::string advice_text(const Console& console, const AdvicePage& page, bool all
     for (const std::string& line : advice.watch) out.append(paragraph(line, width, "  - "));
   }
   out.raw("\nAssumed (? not given: a guess)");
-  std::vector<std::string> guessed;
   for (const Assumption& assumption : page.assumptions) {
     out.append(paragraph(assumption.text, width, fmt::format("  {} {:<15}", assumption.is_given ? ' ' : '?', flag_name(assumption.key))));
-    if (!assumption.is_given && (assumption.key == "lock" || assumption.key == "servers" || assumption.key == "takes" || assumption.key == "jobs" ||
-                                 (assumption.key == "tolerate" && advice.is_kept)))
-      guessed.push_back(fmt::format("--{} ({})", assumption.key, assumption.text));
   }
   if (has_symptom) {
     if (!advice.causes.empty())
@@ -154,13 +169,11 @@ std::string advice_text(const Console& console, const AdvicePage& page, bool all
                                           all ? "" : "; --all compares every lock"), width));
 
   out.part(Shown::always);
-  if (console.is_brief && !guessed.empty())
-    out.append(paragraph(fmt::format("Not given, and so guessed: {}.", fmt::join(guessed, ", ")), width));
+  if (console.is_brief) out.append(paragraph(guesses_text(page.assumptions), width));
   if (console.is_brief) out.append(paragraph(not_simulated, width));
-  out.raw(fmt::format("\nSettings for {}", title_of(advice.findings.front().option)));
   out.part(Shown::if_room);
+  out.raw(fmt::format("\nSettings for {}", title_of(advice.findings.front().option)));
   for (const std::string& note : advice.notes) out.append(paragraph(note, width, "  "));
-  out.part(Shown::always);
   for (const std::string& line : advice.settings) out.raw("    " + styled(console, Style::strong, line));
   return out.take();
 }

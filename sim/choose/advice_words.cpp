@@ -112,11 +112,12 @@ std::string price_words(const JobSystem& system, const Findings& from, const Fin
 
 /// The change with what it gains. Where it has more duplicates, those are its price.
 std::string gain_words(const Findings& from, const Findings& to) {
-  const std::string gain = !from.survives_outage && to.survives_outage ? "the leader then survives the outage"
-                           : !adds_duplicates(from, to)                ? "that leaves " + per_month(to.doubled)
-                           : is_quicker(from, to)                      ? "recovery then takes " + recovery_words(to)
-                                                                       : "that removes this risk";
-  return fmt::format("{}: {}.", capitalised(action_words(from.option, to.option)), gain);
+  std::vector<std::string> gains;
+  if (!adds_duplicates(from, to)) gains.push_back("that leaves " + per_month(to.doubled));
+  if (!from.survives_outage && to.survives_outage) gains.emplace_back("the leader then survives the outage");
+  if (adds_duplicates(from, to) && is_quicker(from, to)) gains.push_back("recovery then takes " + recovery_words(to));
+  if (gains.empty()) gains.emplace_back("that removes this risk");
+  return fmt::format("{}: {}.", capitalised(action_words(from.option, to.option)), fmt::join(gains, ", and "));
 }
 
 std::string change_words(const JobSystem& system, const Findings& from, const Findings& to) {
@@ -187,7 +188,7 @@ std::string failover_words(const Findings& present) {
       main_cause(present) == Cause::failover)
     return "";
   const double count = present.caused_by(Cause::failover);
-  return count > 0 ? "Failover causes " + number_words({.value = count}) + " of them."
+  return count > 0 ? "Failover causes " + number_words({.value = count}) + " a month."
                    : "Failover caused none in any trial.";
 }
 
@@ -255,12 +256,15 @@ std::string lack_of_advice(const JobSystem& system, const Changes& changes) {
   return "";
 }
 
-std::string target_words(const JobSystem& system, const Changes& changes) {
+std::string slow_recovery_words(const JobSystem& system, const Changes& changes) {
+  return changes.advised == changes.present && changes.advised->recovery > 1h && !system.recover_within
+             ? "If that recovery is too slow, ask again with --recover-within."
+             : "";
+}
+
+std::string missed_target_words(const JobSystem& system, const Changes& changes) {
   const Findings& advised = *changes.advised;
-  if (advised.doubled.value <= system.target())
-    return &advised == changes.present && advised.recovery > 1h && !system.recover_within
-               ? "If that recovery is too slow, ask again with --recover-within."
-               : "";
+  if (advised.doubled.value <= system.target()) return "";
   if (changes.own == nullptr && !system.recover_within)
     return "That misses the target; to tune its TTL, ask again with --lock " + advised.option.lock + ".";
   return fmt::format("No setting {} reaches the target of {} a month.",
@@ -279,6 +283,7 @@ std::vector<AnswerLine> opening_for(const JobSystem& system, const Changes& chan
   const std::string lack = lack_of_advice(system, changes);
   if (advice.is_partial && !meets_target(system, advised) && &advised == &present) return {today};
   if (!lack.empty()) return {today, {"Change", lack}};
+  const std::string missed = advice.is_partial ? "" : missed_target_words(system, changes);
   const auto price = [](const std::string& text) { return AnswerLine{"Price", capitalised(text) + "."}; };
   if (leads_with_ttl(system, changes)) {
     Findings chosen = advised;
@@ -286,12 +291,15 @@ std::vector<AnswerLine> opening_for(const JobSystem& system, const Changes& chan
     Findings unknown{.option = present.option, .doubled = advised.doubled};
     unknown.option.ttl = 0s;
     return {{"Choose", capitalised(action_words(unknown.option, advised.option)) + "."},
-            {"Then", diagnosis(system, chosen)},
+            {"Then", sentences({diagnosis(system, chosen), missed})},
             price(price_words(system, unknown, advised))};
   }
   if (&advised == &present)
-    return {today, {"Change", "Keep the lock as it is."}, price(blocking_words(system, advised))};
-  return {today, {"Change", gain_words(present, advised)}, price(price_words(system, present, advised))};
+    return {
+        today, {"Change", missed.empty() ? "Keep the lock as it is." : missed}, price(blocking_words(system, advised))};
+  return {today,
+          {"Change", sentences({gain_words(present, advised), missed})},
+          price(price_words(system, present, advised))};
 }
 
 /// Quartz's number depends on a setting of each job, which users seldom know to name.
@@ -311,9 +319,8 @@ std::string recovery_setting_words(const JobSystem& system, const Option& option
 /// Where the TTL is the library's default, or a guess.
 std::string ttl_words(const JobSystem& system, const Option& option) {
   if (system.has_guessed_ttl)
-    return fmt::format(
-        "You gave no TTL, so the lines marked * have a guess of {}: give yours (--ttl) for today's number.",
-        setting_words(option.ttl));
+    return fmt::format("You gave no TTL, so {} is guessed: give yours (--ttl) for today's number.",
+                       setting_words(option.ttl));
   const LibrarySetting* own = setting_for_key(option, "ttl");
   if (own == nullptr || system.is_given("ttl") || !algorithm_of(option).uses("ttl")) return "";
   if (const LibrarySetting* limit = terms_of(option).setting(LibrarySetting::Means::ttl_limit)) own = limit;
@@ -345,16 +352,19 @@ std::optional<Monthly> harm_when_fenced(const Findings& found) {
   return terms_of(found.option).hides_token ? std::nullopt : found.fenced;
 }
 
+std::string fencing_condition(const JobSystem& system) {
+  return fmt::format("if the store checks the token{}", system.writes == Writes::at_the_end ? "" : " on reads too");
+}
+
 std::string safety_words(const JobSystem& system, const Findings& found) {
   const std::optional<Monthly> fenced = harm_when_fenced(found);
   if (system.fencing && fenced)
-    return fmt::format("Stale writes that pass your fencing{}: {}; other duplicates only repeat work.",
-                       system.writes == Writes::at_the_end ? "" : ", if the store checks the token on reads too",
-                       per_month(*fenced));
+    return fmt::format("Stale writes that pass your fencing: {}, {}. Other duplicates only repeat work.",
+                       per_month(*fenced), fencing_condition(system));
   if (found.doubled.value <= 0 || system.tolerates_none()) return "";
   const bool fencing_helps = fenced && fenced->value < 0.5 * found.harmed.value && system.shape != Workload::scheduled;
   return fmt::format("If even one is too many, make the work idempotent{}.",
-                     fencing_helps ? " or fence its writes" : "");
+                     fencing_helps ? ", or fence its writes " + fencing_condition(system) : "");
 }
 
 std::string fence_step(const JobSystem& system, const Findings& found) {
@@ -372,9 +382,9 @@ std::string fence_step(const JobSystem& system, const Findings& found) {
                             ? "the stale write arrives before the store has seen a newer token"
                             : "a crash resets the token counter along with the lock");
   } else if (found.harmed.value > 0) {
-    text += fmt::format(" {} stale writes from {} to {}, if the store checks the token{}.",
+    text += fmt::format(" {} stale writes from {} to {}, {}.",
                         system.fencing ? "Your fencing takes" : "Or fence: that takes", per_month(found.harmed),
-                        per_month(*fenced), system.writes == Writes::at_the_end ? "" : " on reads too");
+                        per_month(*fenced), fencing_condition(system));
     if (!token.empty()) text += fmt::format(" Token: {}.", token);
   }
   return text + " Price: changes to the job and its store.";
@@ -446,7 +456,8 @@ std::string shared_key_words(const JobSystem& system) {
                      rate_words(mean));
 }
 
-std::vector<std::string> caveats(const JobSystem& system, const Changes& changes) {
+/// The short answer names these guesses elsewhere.
+std::vector<std::string> what_to_measure(const JobSystem& system, const Changes& changes) {
   const Findings& present = leads_with_ttl(system, changes) ? *changes.advised : *changes.present;
   const Findings& advised = *changes.advised;
   const bool lacks_rate = system.shape != Workload::leader && !system.is_given("jobs");
@@ -458,11 +469,14 @@ std::vector<std::string> caveats(const JobSystem& system, const Changes& changes
           is_one && !is_pooled
               ? ""
               : guess_words(system, advised, advised.doubled.value > 0 ? "What remains" : "The advice"),
-          lacks_rate ? "The job rate (--jobs) is a guess." : "",
-          sample_words(system, advised),
-          rival_words(system, present),
-          shared_key_words(system),
-          pooler_words(system, changes)};
+          lacks_rate ? "The job rate (--jobs) is a guess." : "", rival_words(system, present)};
+}
+
+std::vector<std::string> caveats(const JobSystem& system, const Changes& changes) {
+  const Findings& advised = *changes.advised;
+  return {sample_words(system, advised),
+          system.crashes == never_happens ? "" : std::string(advised.option.setup->failover_limit),
+          shared_key_words(system), pooler_words(system, changes)};
 }
 
 }  // namespace
@@ -517,7 +531,8 @@ std::string guess_words(const JobSystem& system, const Findings& found, std::str
   const Guess* guess = main_guess(system, found);
   if (guess == nullptr) return "";
   return fmt::format("{} rests mostly on {}{}: {}.", subject, guess->what,
-                     guess->key == "pause" ? " (" + pause_count_words(system, found.option) + ")" : "", guess->measure);
+                     guess->key == "pause" ? ", of which there are " + pause_count_words(system, found.option) : "",
+                     guess->measure);
 }
 
 void write_answer(const JobSystem& system, const Changes& changes, Advice& advice) {
@@ -535,13 +550,20 @@ void write_answer(const JobSystem& system, const Changes& changes, Advice& advic
           fmt::format("You gave no TTL: the conditions are for a guess of {}.", setting_words(system.ttl));
   } else if (is_overloaded(present)) {
     advice.opening = {{"Today", load_words(system, present)}, {"Change", overload_answer(system, advice)}};
+    // The answer ends with the advised settings, so it needs their reason and price too.
+    if (changes.advised != &present) {
+      const std::vector<AnswerLine> lines = opening_for(system, changes, advice);
+      advice.opening.push_back({"Also", sentences({lines[0].text, lines[1].text})});
+      advice.opening.insert(advice.opening.end(), lines.begin() + 2, lines.end());
+      for (const std::string& caveat : caveats(system, changes)) advice.caveats.push_back(caveat);
+    }
   } else {
     advice.opening = opening_for(system, changes, advice);
     const bool has_advice = advice.opening.size() == 3, is_known = !leads_with_ttl(system, changes);
     advice.is_kept = has_advice && changes.advised == &present && !advice.is_partial;
     const bool stays_leader = system.shape == Workload::leader && changes.watching != nullptr;
     std::vector<std::string> more = {
-        has_advice && !advice.is_partial ? target_words(system, changes) : "",
+        has_advice && !advice.is_partial ? slow_recovery_words(system, changes) : "",
         recovery_setting_words(system, present.option),
         load_words(system, present),
         tail_words(system, is_known ? present : *changes.advised),
@@ -552,8 +574,10 @@ void write_answer(const JobSystem& system, const Changes& changes, Advice& advic
         stays_leader ? "Make the leader exit when it loses the lock (--watch), or the split brain never ends." : "",
         comparison_words(system, changes, advice),
         safety_words(system, *changes.advised)};
-    for (const auto& part : {more, caveats(system, changes)})
+    advice.minor_caveats = what_to_measure(system, changes);
+    for (const auto& part : {more, advice.minor_caveats, caveats(system, changes)})
       advice.caveats.insert(advice.caveats.end(), part.begin(), part.end());
+    advice.minor_caveats.push_back(comparison_words(system, changes, advice));
   }
   std::erase(advice.warnings, "");
   std::erase(advice.caveats, "");

@@ -47,7 +47,8 @@ std::string rival_words(const JobSystem& system, const Findings& found) {
   if (system.shape != Workload::jobs || system.is_given("polls") || system.recovers || found.doubled.value < 0.01)
     return "";
   return fmt::format(
-      "It assumes that a second worker tries each job every {}. If that is so for only some jobs, give their rate as "
+      "The numbers assume that a second worker tries each job every {}. If that is so for only some jobs, give their "
+      "rate as "
       "--jobs.",
       setting_words(system.polls));
 }
@@ -55,7 +56,7 @@ std::string rival_words(const JobSystem& system, const Findings& found) {
 std::string pooler_words(const JobSystem& system, const Changes& changes) {
   if (system.pooled)
     return terms_of(changes.present->option).belongs_to_session
-               ? "A direct connection also removes the pooler's duplicates, which the table counts as overruns."
+               ? "A direct connection also removes the pooler's duplicates, which count as overruns."
                : "";
   for (const Findings* found : {changes.advised, changes.present})
     if (terms_of(found->option).belongs_to_session)

@@ -89,7 +89,9 @@ void choose_own(const JobSystem& system, const std::vector<Findings>& findings, 
       first_sufficient(system, {changes.setting, changes.renewal}) == changes.setting)
     changes.renewal = nullptr;
   std::erase_if(renewed, [&](const Findings* row) { return row->option.ttl != present.option.ttl; });
-  if (!renewed.empty()) changes.renewal_only = if_it_helps(renewed.front());
+  const std::optional<Duration> usual_period = renewed.empty() ? std::nullopt : renewed.front()->option.renew;
+  std::erase_if(renewed, [&](const Findings* row) { return row->option.renew != usual_period; });
+  if (!renewed.empty()) changes.renewal_only = if_it_helps(cheapest_sufficient(system, renewed));
   changes.own = is_renewal_cheaper(system, changes)
                     ? first_sufficient(system, {kept, changes.renewal, changes.setting})
                     : first_sufficient(system, {kept, changes.setting, changes.renewal});

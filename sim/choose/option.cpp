@@ -54,6 +54,10 @@ bool is_renewed(const Option& option) {
   return option.renew || (algorithm_of(option).stays_alive && !option.has_fixed_lease && !option.expires_when_idle);
 }
 
+bool holds_by_itself(const Option& option) {
+  const std::string_view key = terms_of(option).hold_key;
+  return !key.empty() && algorithm_of(option).uses(key);
+}
 bool can_overrun(const Option& option) { return has_ttl(option) && !is_renewed(option); }
 
 bool can_watch(const Option& option) {

@@ -44,6 +44,8 @@ bool can_set_ttl(const Option& option);
 bool can_renew(const Option& option);
 /// By the program or by its library.
 bool is_renewed(const Option& option);
+/// Whether the simulated lock has a minimum hold time. If not, the program waits before it releases.
+bool holds_by_itself(const Option& option);
 /// Whether a healthy holder loses it by working for too long.
 bool can_overrun(const Option& option);
 /// Whether its holder has a loss signal that it is free to watch or to ignore.

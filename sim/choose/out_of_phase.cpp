@@ -22,7 +22,7 @@ Scenario scenario_out_of_phase(const JobSystem& system, const Option& option, st
   json["algorithm"]["retry_count"] = 0;
   Json acquire = {{"acquire", lock_name}, {"if_refused", "next_round"}};
   if (!algorithm_of(option).retries_itself) acquire["within"] = "0s";
-  const Duration rest = terms_of(option).hold_key.empty() ? option.hold_at_least - system.takes.smallest() : 0s;
+  const Duration rest = !holds_by_itself(option) ? option.hold_at_least - system.takes.smallest() : 0s;
   const Json round = Json::array({{{"sleep", format_duration(system.jobs)}},
                                   acquire,
                                   {{"work", "1s"}},

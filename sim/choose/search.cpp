@@ -66,6 +66,7 @@ class Search {
       base.durable = true;
       tune(base);
     }
+    try_smaller_changes();
     // A lock that excludes nobody sets no recovery time for the others to match.
     if (system_->pooled) search_advised();
     compare();
@@ -220,6 +221,19 @@ class Search {
     climb(base, ttls, 0);
     if (!is_renewed(base) && can_renew(base)) climb(base, ttls, usual_renewals);
     if (Option watched = base; std::exchange(watched.has_fixed_lease, false)) climb(watched, ttls, 0);
+  }
+
+  /// A setting that helped at the first TTL may be needless at the last.
+  void try_smaller_changes() {
+    const auto try_without = [this](auto setting) {
+      const Changes found = changes();
+      std::vector<Option> smaller;
+      for (const Findings* change : {found.setting, found.renewal, found.renewal_only})
+        if (change != nullptr) smaller.emplace_back(change->option).*setting = locks_.front().*setting;
+      add(smaller);
+    };
+    try_without(&Option::durable);
+    try_without(&Option::hold_at_least);
   }
 
   void compare() {

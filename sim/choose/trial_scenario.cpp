@@ -193,7 +193,7 @@ StepLengths lengths_of(const JobSystem& system, const Option& option, const Tria
     lengths.cycles = work / cycle + 1;
     lengths.work = cycle * lengths.cycles;
   }
-  if (terms_of(option).hold_key.empty()) lengths.hold = option.hold_at_least - work;
+  if (!holds_by_itself(option)) lengths.hold = option.hold_at_least - work;
   return lengths;
 }
 

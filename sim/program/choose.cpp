@@ -23,6 +23,7 @@
 #include "sim/choose/diagnosis/diagnosis.hpp"
 #include "sim/choose/library_settings.hpp"
 #include "sim/choose/search.hpp"
+#include "sim/choose/sensitivity.hpp"
 #include "sim/choose/trial.hpp"
 #include "sim/choose/unused_options.hpp"
 #include "sim/scenario/variation.hpp"
@@ -201,6 +202,8 @@ int choose_command(const ChooseOptions& options, const CommandContext& context) 
   if (status == as_expected)
     choose::add_causes(read.system, {.jobs = options.jobs, .is_interrupted = context.is_interrupted}, advice);
   if (options.show > 0 && status == as_expected) return show(read.system, advice, options, console);
+  if (status == as_expected)
+    choose::add_sensitivity(read.system, {.jobs = options.jobs, .is_interrupted = context.is_interrupted}, advice);
   const choose::AdvicePage page{read.system, advice, choose::assumptions_of(*values, read.system), command_for(options)};
   console.out << (options.json ? choose::advice_json(page) : choose::advice_text(brief_unless(options.details || options.all, console), page, options.all));
   console.out.flush();

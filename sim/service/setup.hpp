@@ -24,6 +24,7 @@ struct Setup {
   bool keeps_data = false;    ///< over a crash
   Duration ready{10ms};       ///< so long after its start it knows all its servers
   std::string_view quick_failover = "{}";  ///< a patch to `scenario`, where it would take more than seconds to replace `first`
+  std::string_view failover_limit = {};    ///< a sentence on the default that makes it take so long
 };
 
 }  // namespace lockstep

@@ -123,7 +123,7 @@ std::string model_words(const JobSystem& system, const Findings& present, const 
   if (system.symptom == Symptom::stuck) return "It does not count how often a lock is stuck.";
   const double rate = system.symptom == Symptom::ran_twice ? present.doubled.value : advice.step_downs.value_or(0);
   const std::string counted = fmt::format(
-      "The faults that it counts give {}{}", rate >= 0.01 ? number_words({.value = rate}) + " a month" : "next to none",
+      "The simulated faults give {}{}", rate >= 0.01 ? number_words({.value = rate}) + " a month" : "next to none",
       system.symptom == Symptom::ran_twice                         ? assumed_words(system, present)
       : system.is_given("pause") || system.pauses == never_happens ? ""
                                                                    : " (with guessed pauses)");

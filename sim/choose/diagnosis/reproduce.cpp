@@ -85,7 +85,7 @@ class Reproducer {
     Json steps = Json::array({acquire, {{"read", "data"}}, work, {{"write", "data"}}});
     if (program == nested_acquire) steps = Json::array({acquire, acquire, work, release});
     if (program == nested_acquire && !is_holder) steps = Json::array({acquire, work});
-    if (terms_of(option_).hold_key.empty() && option_.hold_at_least > work_ && !is_long)
+    if (!holds_by_itself(option_) && option_.hold_at_least > work_ && !is_long)
       steps.push_back({{"sleep", text_of(option_.hold_at_least - work_)}});
     if (program == early_release)
       steps = Json::array({acquire, {{"read", "data"}}, release, work, {{"write", "data"}}});

@@ -9,6 +9,7 @@
 #include "sim/choose/plot_marks.hpp"
 #include "sim/choose/quantities.hpp"
 #include "sim/choose/search.hpp"
+#include "sim/choose/sensitivity.hpp"
 #include "sim/choose/unused_options.hpp"
 #include "sim/scenario/format/write.hpp"
 #include "sim/scenario/link/link.hpp"
@@ -123,6 +124,7 @@ std::optional<FormAnswer> answer_form(Form form, TrialOptions options) {
     if (tried.is_interrupted) return std::nullopt;
     answer.advice = advise_on(answer.system, std::move(tried));
     add_causes(answer.system, options, answer.advice);
+    add_sensitivity(answer.system, options, answer.advice);
     if (options.is_interrupted()) return std::nullopt;
   } catch (const UnsupportedOption& refused) {
     return FormAnswer{.problems = {{"lock", refused.what()}}};
