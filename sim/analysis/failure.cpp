@@ -73,6 +73,12 @@ std::vector<std::string> check_names(const CheckSet& checks) {
   return names;
 }
 
+std::string check_titles(const CheckSet& checks, Mechanism mechanism) {
+  std::string text;
+  for (const Check check : listed_checks(checks)) text.append(text.empty() ? "" : ", ") += title_of(check, mechanism);
+  return text;
+}
+
 bool corrupts_data(const CheckSet& checks) {
   const auto list = listed_checks(checks);
   return std::any_of(list.begin(), list.end(), is_about_data);

@@ -30,6 +30,8 @@ std::vector<Failure> failures_in(const Run& run, std::span<const std::size_t> vi
 CheckSet violated_checks(const Run& run);
 std::vector<Check> listed_checks(const CheckSet& checks);
 std::vector<std::string> check_names(const CheckSet& checks);
+/// "two holders, lost update"
+std::string check_titles(const CheckSet& checks, Mechanism mechanism = Mechanism::unknown);
 bool corrupts_data(const CheckSet& checks);
 /// Whether the check is about something that fails to happen.
 bool is_liveness(Check check);

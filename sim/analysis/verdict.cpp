@@ -231,7 +231,8 @@ CheckSet checks_named(std::string_view name) {
   CheckSet named;
   for (const std::size_t i : check_numbers()) {
     const auto check = static_cast<Check>(i);
-    named[i] = name == name_of(check) || name == "any" || (name == "data" && is_about_data(check));
+    named[i] =
+        name == name_of(check) || name == title_of(check) || name == "any" || (name == "data" && is_about_data(check));
   }
   return named;
 }

@@ -202,8 +202,8 @@ std::string confirmation_page(const Console& console, const Plan& plan, const Co
 
   page.part(Shown::always);
   page.heading("Scope");
-  page.paragraph(
-      fmt::format("Simulated: {}. Real: the lock command on {}.", simulated_lock(plan.scenario), typical.real.server));
+  page.paragraph(fmt::format("Simulated: {}. Real: the lock command on {}. Nothing after {} was tested.",
+                             simulated_lock(plan.scenario), typical.real.server, seconds_text(plan.scenario.duration)));
   if (!changes.empty())
     page.paragraph(fmt::format("To leave room for jitter, both have these changes (--exact: none): {}.",
                                fmt::join(changes, "; ")));

@@ -4,7 +4,6 @@
 #include <fmt/format.h>
 
 #include <CLI/CLI.hpp>
-#include <algorithm>
 #include <filesystem>
 
 #include "sim/program/common/failure_command.hpp"
@@ -66,23 +65,31 @@ std::string explanation_page(const Console& console, const Explanation& explanat
   TextPage page(console, page_width_of(console));
   bool lacks_commands = false;
   const auto show = [&](const Experiment& experiment, std::string_view outcome) {
-    std::vector<std::string> violated;
-    for (const std::size_t i : check_numbers())
-      if (experiment.violated[i] && experiment.violated != explanation.failure.checks)
-        violated.emplace_back(title_of(static_cast<Check>(i)));
+    const CheckSet violated =
+        experiment.violated | (helps(experiment.effect) ? experiment.violated_in_search : CheckSet());
+    const bool differs = violated.any() && violated != explanation.failure.checks;
     page.paragraph(
-        fmt::format("{}: {}{}", experiment.what, outcome, violated.empty() ? "" : " (" + listed(violated) + ')'));
+        fmt::format("{}: {}{}", experiment.what, outcome, differs ? " (" + check_titles(violated) + ')' : ""));
     const std::string command = commands.of(experiment);
     lacks_commands = lacks_commands || command.empty();
     if (!command.empty()) page.line("  " + styled(console, Style::faint, command));
   };
   page.heading(fmt::format("Cause ({})", name_of(explanation.failure.mechanism)));
   page.paragraph(page.in_brief(explanation.failure.cause + ". " + explanation.verdict));
-  const Summary summary = summarise_with_cause(chosen.scenario, run(chosen.scenario));
-  if (!summary.broken.empty()) page.paragraph(page.in_brief(summary.broken) + " Fix that first.");
+  if (const std::optional<Failure>& worse = explanation.worse)
+    page.paragraph(
+        fmt::format("At another timing the data is corrupted ({}). To see how, use explore with --check data.",
+                    check_titles(worse->checks)));
+  const Run unchanged = run(chosen.scenario);
+  const Summary summary = summarise_with_cause(chosen.scenario, unchanged);
+  const std::string broken =
+      summary.broken.empty() ? broken_obligation_text(chosen.scenario, unchanged) : summary.broken;
+  if (!broken.empty())
+    page.paragraph(page.in_brief(broken) +
+                   (summary.broken.empty() ? " A remedy below may only hide that." : " Fix that first."));
   for (const std::string& warning : summary.warnings) page.hanging("Warning: ", warning);
   page.raw("");
-  page.paragraph(summary_of(explanation));
+  for (const std::string& sentence : summary_sentences(explanation)) page.hanging("- ", sentence);
   page.part(Shown::in_details);
   if (!explanation.without_fault.empty()) page.heading("Faults");
   for (const Experiment& experiment : explanation.without_fault) show(experiment, title_of(experiment.effect));
@@ -114,11 +121,10 @@ std::string explanation_page(const Console& console, const Explanation& explanat
                         "set to its maximum, or its 99.9th percentile. A longer fault, or one of another kind, may "
                         "defeat a remedy: `explore` it.",
                         explanation.timing)));
-  if (console.is_brief && std::any_of(explanation.remedies.begin(), explanation.remedies.end(),
-                                      [](const Experiment& remedy) { return helps(remedy.effect); })) {
+  if (console.is_brief) {
     page.part(Shown::if_room);
     page.heading("Next");
-    page.paragraph("To get each remedy as a scenario for run and explore, add --save DIR.");
+    page.paragraph("To get each experiment as a scenario for run and explore, add --save DIR.");
   }
   return page.take();
 }

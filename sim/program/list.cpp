@@ -100,6 +100,9 @@ std::vector<Entry> list_checks(const CommandContext&) {
   for (const std::size_t i : check_numbers()) {
     const Check check = static_cast<Check>(i);
     entries.push_back({std::string(name_of(check)), std::string(explain(check))});
+    std::string spelled = entries.back().name;
+    std::replace(spelled.begin(), spelled.end(), '_', ' ');
+    if (spelled != title_of(check)) entries.back() = {entries.back().name, fmt::format("{}; printed as \"{}\"", explain(check), title_of(check))};
   }
   return entries;
 }

@@ -44,15 +44,16 @@ std::string_view code_of(Style style) {
 std::string save_in_cache(std::string_view command) {
   const bool has_own = is_set("XDG_CACHE_HOME");
   if (!has_own && !is_set("HOME")) return "";
-  const std::string name = fmt::format("{}lockstep/{:010x}.sh", has_own ? "" : ".cache/", random::hash(command) >> 24);
-  const std::filesystem::path path = std::filesystem::path(std::getenv(has_own ? "XDG_CACHE_HOME" : "HOME")) / name;
   std::error_code error;
+  const std::string script = fmt::format("cd {} || exit\nexec {} \"$@\"\n", shell_word(std::filesystem::current_path(error).string()), command);
+  const std::string name = fmt::format("{}lockstep/{:010x}.sh", has_own ? "" : ".cache/", random::hash(script) >> 24);
+  const std::filesystem::path path = std::filesystem::path(std::getenv(has_own ? "XDG_CACHE_HOME" : "HOME")) / name;
   std::filesystem::create_directories(path.parent_path(), error);
   std::ofstream file(path);
   // The program may be in an environment that is not on the PATH.
   if (const auto self = std::filesystem::read_symlink("/proc/self/exe", error); !error)
     file << "PATH=$PATH:" << shell_word(self.parent_path().string()) << '\n';
-  if (!(file << "exec " << command << " \"$@\"\n" << std::flush)) return "";
+  if (!(file << script << std::flush)) return "";
   return has_own ? "sh \"$XDG_CACHE_HOME/" + name + '"' : "sh ~/" + name;
 }
 

@@ -69,7 +69,10 @@ Judgement judgement_of(std::span<const Check> expected, const Scenario& scenario
   if (before == Harm::none) return {Result::holds, (verdict.is_clean() ? "It still holds. " : "") + conclusion};
   if (now == before) {
     const bool is_other = std::none_of(expected.begin(), expected.end(), happened);
-    return {Result::same, (is_other ? "It now fails in another way. " : "It still fails. ") + conclusion};
+    if (is_other) return {Result::same, "It now fails in another way. " + conclusion};
+    CheckSet gone;
+    for (const Check check : expected) gone[static_cast<std::size_t>(check)] = !happened(check);
+    return {Result::same, "It still fails. " + conclusion + (gone.any() ? " No longer in this run: " + check_titles(gone) + '.' : "")};
   }
   const bool is_whole = run.trace.end().since_zero() >= scenario.duration;
   if (!is_whole) return {Result::same, "No violation so far, but the run was cut short."};

@@ -147,8 +147,10 @@ void write_counts(TextPage& page, const Summary& summary) {
 
 void write_verdict(TextPage& page, const Summary& summary) {
   page.heading("Verdict");
-  page.paragraph(page.in_brief(summary.conclusion));
+  // The bad news comes first.
+  if (!summary.violations.empty() || summary.broken.empty()) page.paragraph(page.in_brief(summary.conclusion));
   if (!summary.broken.empty()) page.paragraph(page.in_brief(summary.broken));
+  if (summary.violations.empty() && !summary.broken.empty()) page.hanging("Other checks: ", page.in_brief(summary.conclusion));
   if (!summary.verdict.passed() && !summary.verdict.caveats.empty())
     page.hanging("Also: ", fmt::format("{}.", fmt::join(summary.verdict.caveats, "; ")));
   for (const std::string& warning : summary.warnings) page.hanging("Warning: ", warning);
@@ -156,9 +158,7 @@ void write_verdict(TextPage& page, const Summary& summary) {
   page.part(is_good_news ? Shown::if_room : Shown::in_details);
   std::vector<std::string_view> passed;
   for (const Check check : summary.passed)
-    passed.push_back(check == Check::mutual_exclusion && summary.has_shared_locks ? "too many holders"
-                     : check == Check::stale_write                                ? "accepted stale write"
-                                                                                  : title_of(check));
+    passed.push_back(check == Check::mutual_exclusion && summary.has_shared_locks ? "too many holders" : title_of(check));
   if (!passed.empty()) page.hanging("Checked, none found: ", fmt::format("{}.", fmt::join(passed, ", ")));
   page.part(summary.harm != Harm::data ? Shown::always : Shown::in_details);  // "intact" is good news too
   if (const std::string idle = summary.verdict.not_exercised_text(); !idle.empty()) page.hanging("Not exercised: ", idle + ".");
@@ -195,9 +195,12 @@ void write_brief(TextPage& page, const Summary& summary, bool is_changed) {
   if (!summary.timeline.empty()) page.raw("");
   for (const std::string& line : summary.timeline) page.line(line);
   page.part(Shown::always);
-  if (!summary.ok() && !is_changed) page.heading("Expectations");
-  for (const JudgedExpectation& one : summary.expectations)
-    if (!one.held && !is_changed) page.hanging("NOT HELD  ", one.text + " (" + one.found + ")");
+  if (!summary.ok() && !is_changed) page.heading(fmt::format("Expectations ({} not held)", failures_of(summary).size()));
+  for (const JudgedExpectation& one : summary.expectations) {
+    if (one.held || is_changed) continue;
+    page.hanging("NOT HELD  ", one.text + " (" + one.found + ")");
+    page.part(Shown::if_room);  // the heading counts them
+  }
 }
 
 void write_next(TextPage& page, const Summary& summary, const std::string& arguments) {
@@ -210,6 +213,7 @@ void write_next(TextPage& page, const Summary& summary, const std::string& argum
     suggest("Search for a failure: ", "explore");
   else
     suggest("Find a remedy: ", "explain");
+  if (summary.harm == Harm::blemish && has_written(summary)) suggest("Search for corrupted data: ", "explore --check data");
   suggest("Draw it: ", "export");
 }
 
@@ -332,17 +336,21 @@ std::string full_report(const Console& console, const Summary& summary, const Re
   const auto held = std::count_if(summary.expectations.begin(), summary.expectations.end(),
                                   [](const JudgedExpectation& e) { return e.held; });
   page.raw("");
-  if (options.is_changed && !summary.expectations.empty()) {
+  const bool is_judged = options.is_changed && !summary.expectations.empty();
+  if (!summary.broken.empty() && (is_judged ? summary.judgement.is_good() || summary.violations.empty() : summary.expectations.empty())) {
+    page.raw(styled(console, Style::bad, "The lock breaks an obligation.") + fmt::format(" Digest {}.", to_hex(summary.digest)));
+  } else if (is_judged) {
     const std::string sentence = page.in_brief(summary.judgement.sentence);
     const std::size_t command = sentence.find(program_name() + " grade ");  // it is never broken
     for (const std::string& line : wrapped(sentence.substr(0, command), page_width_of(console)))
       page.raw(styled(console, summary.judgement.is_good() ? Style::good : Style::bad, line));
     if (command != std::string::npos) page.raw(sentence.substr(command));
-    page.raw(fmt::format("Digest {}.", to_hex(summary.digest)));
+    page.raw(fmt::format("{}Digest {}.", summary.judgement.is_good() ? "Another timing may still fail. " : "", to_hex(summary.digest)));
   } else if (summary.expectations.empty()) {
     page.raw(fmt::format("ok: the scenario expects nothing. Digest {}.", to_hex(summary.digest)));
   } else {
-    page.raw(styled(console, summary.ok() ? Style::good : Style::bad, summary.ok() ? "ok" : "FAILED") +
+    const bool fails = console.is_brief && !(summary.violations.empty() && summary.broken.empty());
+    page.raw(styled(console, summary.ok() ? Style::good : Style::bad, !summary.ok() ? "FAILED" : fails ? "The scenario allows this" : "ok") +
              fmt::format(": {} of {} held. Digest {}.", held, counted(summary.expectations.size(), "expectation"),
                          to_hex(summary.digest)));
   }

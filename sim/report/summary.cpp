@@ -110,7 +110,7 @@ Summary summarise_with_cause(const Scenario& scenario, const Run& run) {
   Summary summary = summarise(scenario, run);
   if (summary.harm != Harm::data)
     for (std::string& sentence : near_misses(run)) summary.warnings.push_back(std::move(sentence));
-  summary.timeline = text_timeline(run, summary.stuck_title);
+  summary.timeline = text_timeline(run);
   if (const std::optional<std::size_t> worst = headline_violation(run.violations))
     summary.cause = describe(run.trace, tested_cause_of(scenario, run, run.violations[*worst]));
   // A contract takes further runs, which a child process with its output and side effects gets only for a reason.
@@ -119,12 +119,16 @@ Summary summarise_with_cause(const Scenario& scenario, const Run& run) {
   if (run.is_real || !(find_algorithm(scenario.algorithm.name)->terms_are_declared || shows_only_breach) ||
       (scenario.algorithm.name == command_algorithm && !is_suspected))
     return summary;
-  if (const std::optional<analysis::Breach> breach = first_breach(analysis::contract_of(scenario), scenario, run)) {
-    const std::string place = place_of(*breach, scenario);
-    summary.broken = fmt::format("The lock breaks the obligation {}: {}{}.", name_of(breach->obligation), breach->what,
-                                 place.empty() ? "" : " (" + place + ")");
-  }
+  summary.broken = broken_obligation_text(scenario, run);
   return summary;
+}
+
+std::string broken_obligation_text(const Scenario& scenario, const Run& run) {
+  const std::optional<analysis::Breach> breach = first_breach(analysis::contract_of(scenario), scenario, run);
+  if (!breach) return "";
+  const std::string place = place_of(*breach, scenario);
+  return fmt::format("The lock breaks the obligation {}: {}{}.", name_of(breach->obligation), breach->what,
+                     place.empty() ? "" : " (" + place + ")");
 }
 
 }  // namespace lockstep

@@ -76,5 +76,7 @@ inline constexpr std::size_t violations_kept = 10;
 Summary summarise(const Scenario& scenario, const Run& run);
 /// For the page about one run. Finding the cause takes about as long as the run.
 Summary summarise_with_cause(const Scenario& scenario, const Run& run);
+/// A sentence; empty: the lock keeps its contract in this run. Takes further runs.
+std::string broken_obligation_text(const Scenario& scenario, const Run& run);
 
 }  // namespace lockstep

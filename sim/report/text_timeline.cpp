@@ -37,7 +37,7 @@ constexpr auto drawn_faults = std::to_array<DrawnFault>({
 
 class TextTimeline {
  public:
-  TextTimeline(const Run& run, std::string_view stuck_title) : run_(run), stuck_title_(stuck_title) {
+  explicit TextTimeline(const Run& run) : run_(run) {
     if (const std::optional<std::size_t> worst = headline_violation(run.violations)) worst_ = &run.violations[*worst];
   }
 
@@ -216,7 +216,7 @@ class TextTimeline {
     const auto is_shared = [](const Acquisition* one) { return one->others_max > 0; };
     if (violation.check == Check::mutual_exclusion && std::any_of(main_.begin(), main_.end(), is_shared))
       return "too many holders";
-    return std::string(violation.check == Check::stuck_lock ? stuck_title_ : title_of(violation.check));
+    return std::string(title_of(violation.check));
   }
 
   /// The worst first, then those that corrupt data.
@@ -263,7 +263,6 @@ class TextTimeline {
   }
 
   const Run& run_;
-  std::string_view stuck_title_;
   const Violation* worst_ = nullptr;
   std::vector<const Acquisition*> main_;
   TimeSpan window_;
@@ -273,8 +272,6 @@ class TextTimeline {
 
 }  // namespace
 
-std::vector<std::string> text_timeline(const Run& run, std::string_view stuck_title) {
-  return TextTimeline(run, stuck_title).draw();
-}
+std::vector<std::string> text_timeline(const Run& run) { return TextTimeline(run).draw(); }
 
 }  // namespace lockstep

@@ -9,6 +9,6 @@
 namespace lockstep {
 
 /// Lines of at most 78 columns. None if nobody asked for a lock, or the run is too busy for so few columns.
-std::vector<std::string> text_timeline(const Run& run, std::string_view stuck_title);
+std::vector<std::string> text_timeline(const Run& run);
 
 }  // namespace lockstep

@@ -34,7 +34,7 @@ for table in "$root"/examples/*/libraries/setups.tsv; do
     common=$(part "partitions, at the scenario's timing: ([^,.]*)")
     runs=$(sed -E "s/Single pauses[^.]*\\.//; s/([0-9]) ([0-9]{3})/\\1\\2/g" <<<"$verdict" |
       { grep -oE '[0-9]+ runs' || true; } | awk '{ sum += $1 } END { print sum + 0 }')
-    rest=$(part 'would take about ([0-9]+ [a-z]+) more')
+    rest=$(part 'would take a[a-z ]+ ([0-9]+ [a-z]+) more')
     own=$(part 'breaks [a-z0-9]+ obligations?: ([^.]*)')
     awk -v name="$name" -v runs="$runs" -v cpu="$ticks" -v hz="$(getconf CLK_TCK)" -v races="$(part 'Races: ([^,.]*)')" \
       -v common="${common:-$(part 'from this menu: ([^,.]*)')}" -v whole="${rest:+$rest more}" -v real="$real" -v own="${own:-none}" 'BEGIN {

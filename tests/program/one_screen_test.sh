@@ -40,7 +40,7 @@ says out "Warning: the run ends with alice still in the critical section"
 export XDG_CACHE_HOME="$PWD/my cache"
 fits run redlock-pause-after-check --with /algorithm/ttl=9s --with "/title=Alice's long pause, and no fencing"
 ln -sf "$lockstep" lockstep
-status 0 env PATH="$PWD:$PATH" sh -c "$(sed -n 's/^  Draw it: sh/sh/p' out) --out saved.txt"
+status 0 env PATH="$PWD:$PATH" sh -c "cd / && $(sed -n 's/^  Draw it: sh/sh/p' out) --out saved.txt"
 says saved.txt "Alice's long pause"
 fits run fencing
 grep -Eq '^  alice .*X' out || fail "the rejected write"
@@ -51,7 +51,20 @@ says out "SET key token NX PX 120000"
 fits choose --ttl 10s --takes 2s..40s --jobs 5/s --fencing
 tr -s ' \n' ' ' <out | grep -q 'checks the token on reads too' || fail "the condition of fencing"
 fits explore "$source_folder/docs/examples/two-workers.json" --check lost_update --faults pause --max-faults 1 --timing fixed
-says out "no obligation that --check selects"
+tr -s ' \n' ' ' <out | grep -q 'no obligation that --check selects' || fail "the condition of --check"
+fits explain get-then-del --timing fixed
+says out "breaks the obligation ownership"
+fits choose --ttl 60s --takes 5s..20s --jobs 1000/s --pauses never
+says out "Keep the lock"
+says out "(--downtime)"
+# Every guess of the details is in the short answer.
+"$lockstep" choose --ttl 60s --takes 5s..20s --jobs 1000/s --pauses never --details | awk '$1 == "?" { print $2 }' >guesses
+says guesses shape
+while read -r guess; do grep -Eq -- "--$guess([ ,.]|$)" out || fail "the guess --$guess"; done <guesses
+fits choose --shape hot-key --jobs 5000rps --takes 5-20ms --ttl 3s --clients 3
+says out "Price   A crashed holder"
+fits explain redlock-pause-after-check --with '/algorithm/fencing=true; /storage/checks_fencing_token=true' --check 'two holders'
+says out "At another timing the data is corrupted"
 fits choose --lock redisson --symptom stuck
 says out " 3. "
 

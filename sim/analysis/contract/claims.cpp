@@ -153,7 +153,7 @@ void LockJudge::judge_grant(const Call& call) {
   const std::string lack = contract_.key == Contract::Key::head_of_queue ? "although its key had not been the oldest"
                            : keys.empty()
                                ? "without its key on any server"
-                               : fmt::format("with its key on {} of the {} servers that it needs", keys.size(), needed);
+                               : fmt::format("with its key on too few servers: {} instead of {}", keys.size(), needed);
   hearing_.blame(Obligation::grant, last_request(call),
                  fmt::format("{} was granted the lock at {} {}", client, words_of(hearing_.now), lack));
 }

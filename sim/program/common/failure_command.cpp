@@ -5,10 +5,14 @@
 
 #include <algorithm>
 
+#include "sim/analysis/verdict.hpp"
 #include "sim/program/common/output_file.hpp"
 #include "sim/program/common/run_options.hpp"
 #include "sim/program/common/scenario_files.hpp"
 #include "sim/report/progress.hpp"
+#include "sim/report/summary.hpp"
+#include "sim/report/table.hpp"
+#include "sim/report/text_page.hpp"
 #include "sim/scenario/program_name.hpp"
 
 namespace lockstep {
@@ -21,8 +25,7 @@ struct FailureArguments {
 };
 
 bool has_check_named(const CheckSet& checks, const std::string& name) {
-  const std::vector<std::string> names = check_names(checks);
-  return std::find(names.begin(), names.end(), name) != names.end();
+  return (checks & analysis::checks_named(name)).any();
 }
 
 bool names_check_or_mechanism(const std::string& name) {
@@ -61,7 +64,8 @@ int choose_failure(const FailureArguments& arguments, const CommandContext& cont
   const std::string input = shell_word(arguments.path.starts_with('-') ? "./" + arguments.path : arguments.path) +
                             parsed.options.changes + lock_command_flag() +
                             (parsed.options.seed ? fmt::format(" --seed {}", scenario.seed) : "");
-  const std::vector<Failure> failures = failures_in(run(scenario));
+  const Run done = run(scenario);
+  const std::vector<Failure> failures = failures_in(done);
   const auto chosen = std::find_if(failures.begin(), failures.end(), [&](const Failure& one) {
     return arguments.check.empty() || name_of(one.mechanism) == arguments.check ||
            has_check_named(one.checks, arguments.check);
@@ -69,13 +73,17 @@ int choose_failure(const FailureArguments& arguments, const CommandContext& cont
   int status = expectation_failed;
   if (chosen != failures.end())
     status = work({scenario, *source, *chosen, program_name() + " run " + input, arguments.json, arguments.out});
+  else if (const std::string broken = failures.empty() ? summarise_with_cause(scenario, done).broken : "";
+           !broken.empty())
+    console.err << fmt::format("{}\nNothing to {} beyond that: this run has no violation.\n",
+                               fmt::join(wrapped(plain(broken), page_width_of(console)), "\n"), arguments.command);
   else
-    console.err << fmt::format("Nothing to {}: this run has no {}. To search for one: {} explore {}\n",
+    console.err << fmt::format("Nothing to {}: this run has no {}. To search for one:\n  {} explore {}\n",
                                arguments.command, arguments.check.empty() ? "violation" : arguments.check,
                                program_name(), input);
   for (auto other = failures.begin(); other != failures.end(); ++other)
     if (other != chosen)
-      console.err << fmt::format("The run has another failure ({}): select it with --check {}\n", name_of(other->check),
+      console.err << fmt::format("For another failure ({}), add --check {}\n", title_of(other->check),
                                  name_of(other->mechanism));
   return status;
 }

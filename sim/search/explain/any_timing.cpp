@@ -177,17 +177,30 @@ std::vector<Change> TimingSearch::changes_for(std::vector<Change> changes, const
   return changes;
 }
 
+const std::vector<Failure>& TimingSearch::unchanged_failures() {
+  if (unchanged_failures_) return *unchanged_failures_;
+  std::vector<Failure>& failures = unchanged_failures_.emplace();
+  for (const auto& [failure, scenario] : search(scenario_, {}).failures) failures.push_back(failure);
+  return failures;
+}
+
+std::optional<Failure> TimingSearch::worse_failure() {
+  if (!is_possible() || scenario_.stores.empty() || corrupts_data(violated_checks(lab_.baseline())))
+    return std::nullopt;
+  for (const Failure& failure : unchanged_failures())
+    if (harms_data(failure.checks, scenario_)) return failure;
+  return std::nullopt;
+}
+
 void TimingSearch::examine(Experiment& remedy) {
   const std::optional<Scenario> changed = lab_.changed(remedy.changes);
   if (!is_possible() || !changed) return;
   const Found found = search(*changed, {});
   remedy.scope = found.scope;
   const auto is_new = [this](const CheckSet& checks) {
-    if (!violated_anyway_) {
-      violated_anyway_ = violated_checks(lab_.baseline());
-      for (const auto& [failure, scenario] : search(scenario_, {}).failures) *violated_anyway_ |= failure.checks;
-    }
-    return (checks & ~*violated_anyway_).any();
+    CheckSet anyway = violated_checks(lab_.baseline());
+    for (const Failure& failure : unchanged_failures()) anyway |= failure.checks;
+    return (checks & ~anyway).any();
   };
   const std::vector<Change> changes = remedy.changes;
   for (const auto& [failure, scenario] : found.failures) {
@@ -195,6 +208,7 @@ void TimingSearch::examine(Experiment& remedy) {
                           : is_same(failure)             ? Effect::data_intact
                           : is_new(failure.checks)       ? Effect::other_failure
                                                          : Effect::others_remain;
+    remedy.violated_in_search |= failure.checks;
     if (effect <= remedy.effect) continue;
     remedy.effect = effect;
     remedy.violated = failure.checks;

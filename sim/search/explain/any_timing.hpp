@@ -32,6 +32,8 @@ class TimingSearch {
   void examine(Experiment& remedy);
   /// Sets `any_timing`. `change_to` sets the threshold's value, in steps.
   void examine(Threshold& threshold, const std::function<std::vector<Change>(std::int64_t)>& change_to);
+  /// See Explanation::worse.
+  std::optional<Failure> worse_failure();
 
   struct Found {
     SearchScope scope{};
@@ -45,6 +47,8 @@ class TimingSearch {
   Found search(const Scenario& scenario, const CheckSet& checks, std::size_t victims_of = SIZE_MAX);
 
  private:
+  /// Of a search without a remedy.
+  const std::vector<Failure>& unchanged_failures();
   bool is_same(const Failure& found) const;
   bool still_fails(const Failure& found, const Scenario& scenario) const;
   std::optional<Scenario> failing_variant(const Json& json, const std::vector<Change>& changes);
@@ -57,8 +61,8 @@ class TimingSearch {
   const ExplainOptions& options_;
   Experimenter& lab_;
   std::vector<std::size_t> needed_;
-  std::optional<CheckSet> violated_anyway_;  // in a search without a remedy
-  CheckSet watched_;                         // by the threshold that is examined
+  std::optional<std::vector<Failure>> unchanged_failures_;
+  CheckSet watched_;  // by the threshold that is examined
   std::uint64_t runs_max_ = 0, runs_ = 0;
   std::string timing_;
 };

@@ -86,6 +86,7 @@ class FailureExplainer {
     examine_settings();
     for (const std::vector<Experiment>& variants : candidate_remedies(scenario_, lab_.source(), failure_))
       try_remedy(variants);
+    result_.worse = search_->worse_failure();
     result_.runs = lab_.runs() + search_->runs();
     result_.timing = search_->timing();
     result_.is_complete = !lab_.is_stopped();

@@ -50,6 +50,7 @@ struct Experiment {
   CheckSet violated{};
   std::optional<SearchScope> scope{};  ///< of the search with a remedy that helped in the explained schedule
   bool has_other_timing = false;       ///< `changes` go on with the schedule in which that search saw it fail
+  CheckSet violated_in_search{};       ///< in any run of that search
 };
 
 /// What a threshold is a value of. It is counted in whole steps: 1 us, 1 ppm, or a factor of 0.001.
@@ -93,6 +94,8 @@ struct Explanation {
   std::uint64_t runs = 0;
   bool is_complete = true;  ///< false: it was stopped, and lacks some experiments
   std::string timing{};     ///< the ranges of start times and delays that were searched; empty: none
+  /// A failure of the unchanged scenario at another timing that corrupts the data, if the explained run does not.
+  std::optional<Failure> worse{};
 };
 
 struct ExplainOptions {
@@ -113,14 +116,15 @@ double number_of(Quantity quantity, std::int64_t steps);
 std::string amount_text(Quantity quantity, std::int64_t steps);
 /// "alice's pause is at most 9.98 s", of the explained schedule.
 std::string threshold_text(const Threshold& threshold);
-/// "No failure was found while alice's pause is at most 7.7 s (...); it fails at 7.987 s. ...". Needs: `any_timing`.
+/// "This failure was not found while alice's pause is at most 7.7 s (...); it fails at ...". Needs: `any_timing`.
 std::string worst_case_text(const Threshold& threshold);
 /// A value beyond the safe one, which leaves room for what was not searched. Needs: there is one.
 std::int64_t advised_value(const Threshold& threshold);
 /// Its effect, and what was searched for that: "no violation (pause@clients<=9s at any point: complete, 812 runs)".
 std::string outcome_text(const Experiment& experiment);
-/// "No failure was found if ... The data stays intact with ... It still happens with ..."
+/// "This failure was not found if ...; still found: ... It still happens with ..."
 std::string summary_of(const Explanation& explanation);
+std::vector<std::string> summary_sentences(const Explanation& explanation);
 /// `run_command`, such as "lockstep run mine.json", followed by the experiment's changes, quoted for a POSIX shell.
 std::string command_of(const Experiment& experiment, const std::string& run_command);
 Json to_json(const Explanation& explanation, const std::string& run_command);

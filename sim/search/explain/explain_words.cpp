@@ -1,5 +1,6 @@
 // An explanation as sentences, commands and JSON.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include "sim/analysis/index/wording.hpp"
 #include "sim/report/plain_numbers.hpp"
@@ -27,9 +28,10 @@ constexpr EffectWords effect_words[] = {
 };
 static_assert(std::size(effect_words) == static_cast<std::size_t>(Effect::still_fails) + 1);
 
-void add_alternatives(std::string& text, std::string_view opening, const std::vector<std::string>& clauses) {
+void add_alternatives(std::vector<std::string>& lines, std::string_view opening,
+                      const std::vector<std::string>& clauses) {
   if (clauses.empty()) return;
-  text += fmt::format("{}{} {}", text.empty() ? "" : " ", opening, clauses.front());
+  std::string& text = lines.emplace_back(fmt::format("{} {}", opening, clauses.front()));
   for (std::size_t i = 1; i < clauses.size(); ++i) text += (i + 1 == clauses.size() ? ", or " : ", ") + clauses[i];
   text += '.';
 }
@@ -56,6 +58,38 @@ std::string_view caveat_of(const SearchScope* scope) {
   if (scope->keeps_starts) return " (at the scenario's start times)";
   return scope->is_complete ? "" : " (as far as it was searched)";
 }
+
+/// Changes that help, grouped by what they achieve and by the violations that they leave.
+class Improvements {
+ public:
+  /// `watches_all`: its search looked for every check, not only for those of the failure.
+  void add(const Experiment& experiment, std::string clause, bool watches_all) {
+    const CheckSet left = experiment.violated | experiment.violated_in_search;
+    const std::string_view claim = left.none() && watches_all                 ? "No failure was found"
+                                   : left.none()                              ? "This failure was not found"
+                                   : experiment.effect != Effect::data_intact ? "Only failures of other causes remained"
+                                   : corrupts_data(left)                      ? "It did less harm"
+                                                                              : "It no longer corrupted the data";
+    const auto same = std::find_if(groups_.begin(), groups_.end(),
+                                   [&](const Group& one) { return one.claim == claim && one.left == left; });
+    (same != groups_.end() ? *same : groups_.emplace_back(Group{claim, left, {}})).clauses.push_back(std::move(clause));
+  }
+
+  void write(std::vector<std::string>& lines) const {
+    for (const Group& group : groups_) {
+      add_alternatives(lines, group.claim, group.clauses);
+      if (group.left.any()) lines.back().insert(lines.back().size() - 1, "; still found: " + check_titles(group.left));
+    }
+  }
+
+ private:
+  struct Group {
+    std::string_view claim;
+    CheckSet left;
+    std::vector<std::string> clauses;
+  };
+  std::vector<Group> groups_;
+};
 
 Json to_json(const SearchScope& scope) {
   return {{"faults", scope.faults},
@@ -89,7 +123,7 @@ std::string worst_case_text(const Threshold& threshold) {
   if (worst.is_undecided)
     return fmt::format("No safe value is known ({}); it fails at {}", scope_text(worst.scope), fails);
   if (!worst.safe) return fmt::format("No safe value was found: at another timing it fails at {} too", fails);
-  return fmt::format("No failure was found while {} ({}); it fails at {}. For headroom, see that {}",
+  return fmt::format("This failure was not found while {} ({}); it fails at {}. For headroom, see that {}",
                      limit_text(threshold, *worst.safe), scope_text(worst.scope), fails,
                      limit_text(threshold, advised_value(threshold)));
 }
@@ -103,26 +137,33 @@ std::int64_t advised_value(const Threshold& threshold) {
 }
 
 std::string outcome_text(const Experiment& experiment) {
+  if (experiment.effect == Effect::data_intact && experiment.scope && corrupts_data(experiment.violated_in_search))
+    return "less harm (" + scope_text(*experiment.scope) + ")";
   if (experiment.has_other_timing) return std::string(title_of(experiment.effect)) + ", at another timing";
   return std::string(title_of(experiment.effect)) +
          (experiment.scope ? " (" + scope_text(*experiment.scope) + ")" : "");
 }
 
-std::string summary_of(const Explanation& explanation) {
-  std::vector<std::string> prevents, protects, useless, abandoning, different, inconclusive;
+std::vector<std::string> summary_sentences(const Explanation& explanation) {
+  Improvements improvements;
+  std::vector<std::string> unbounded, useless, abandoning, different, inconclusive;
   std::string faults;
   bool has_ttl_threshold = false, has_remedy = false;
   for (const Threshold& threshold : explanation.thresholds) {
     const std::optional<WorstCase>& worst = threshold.any_timing;
-    if (threshold.passing.effect > Effect::others_remain || is_longer_fault(threshold) || (worst && !worst->safe))
+    if (threshold.passing.effect > Effect::others_remain || is_longer_fault(threshold)) continue;
+    if (worst && !worst->safe) {
+      unbounded.push_back("for " + threshold.subject);
       continue;
-    prevents.push_back(fmt::format("if {}{}", limit_text(threshold, worst ? *worst->safe : threshold.passes),
-                                   caveat_of(worst ? &worst->scope : nullptr)));
+    }
+    const bool is_setting = !threshold.pointer.starts_with("/faults/");
+    std::string clause = fmt::format("if {}{}", limit_text(threshold, worst ? *worst->safe : threshold.passes),
+                                     caveat_of(worst ? &worst->scope : nullptr));
+    if (worst && is_setting)
+      clause += fmt::format(" ({} leaves headroom)", amount_text(threshold.quantity, advised_value(threshold)));
+    improvements.add(threshold.passing, std::move(clause), !worst);
     has_ttl_threshold = has_ttl_threshold || threshold.pointer == "/algorithm/ttl";
-    if (threshold.pointer.starts_with("/faults/")) continue;
-    if (worst)
-      prevents.back() +=
-          fmt::format(" ({} leaves headroom)", amount_text(threshold.quantity, advised_value(threshold)));
+    if (!is_setting) continue;
     has_remedy = true;
     if (worst) faults = worst->scope.faults;
   }
@@ -131,34 +172,40 @@ std::string summary_of(const Explanation& explanation) {
         (remedy.changes.size() == 1 || !helps(remedy.effect)))
       continue;
     if (helps(remedy.effect)) {
-      (remedy.effect == Effect::data_intact ? protects : prevents)
-          .push_back(remedy.what + std::string(caveat_of(remedy.scope ? &*remedy.scope : nullptr)));
+      improvements.add(remedy, remedy.what + std::string(caveat_of(remedy.scope ? &*remedy.scope : nullptr)), true);
       has_remedy = true;
       if (remedy.scope) faults = remedy.scope->faults;
     } else if (remedy.effect == Effect::work_not_done) {
       abandoning.push_back(remedy.what);
-    } else if (remedy.effect == Effect::postponed || remedy.effect == Effect::still_fails) {
-      useless.push_back(remedy.what);
+    } else if (remedy.effect == Effect::postponed || remedy.effect == Effect::check_too_early ||
+               remedy.effect == Effect::still_fails) {
+      useless.push_back(remedy.what + (remedy.has_other_timing ? " (at another timing)" : ""));
     } else {
       (remedy.effect == Effect::other_failure ? different : inconclusive).push_back(remedy.what);
     }
   }
   const bool is_uncaught = explanation.failure.mechanism == Mechanism::uncaught_exception;
-  std::string text = is_uncaught ? "Handle this error, in the library or around it." : "";
+  std::vector<std::string> lines;
+  if (is_uncaught) lines.emplace_back("Handle this error, in the library or around it.");
   has_remedy = has_remedy || is_uncaught;
   if (!has_remedy && explanation.is_complete)
-    text = explanation.remedies.empty() ? "No remedy was tried: none of the known ones fits this lock and cause."
-                                        : "No remedy was found among those tried.";
-  add_alternatives(text, "No failure was found", prevents);
-  add_alternatives(text, "The data stayed intact", protects);
-  if (!faults.empty()) text += fmt::format(" Each remedy was tested against these faults: {}.", faults);
-  add_alternatives(text, "It still happens", useless);
-  add_alternatives(text, "The work is not done", abandoning);
-  if (has_remedy || !explanation.is_complete) return text;
-  add_alternatives(text, "It fails in another way", different);
-  add_alternatives(text, "The result is inconclusive", inconclusive);
-  text += " A different lock or a restructured client program may still help.";
-  return text;
+    lines.emplace_back(explanation.remedies.empty()
+                           ? "No remedy was tried: none of the known ones fits this lock and cause."
+                           : "No remedy was found among those tried.");
+  improvements.write(lines);
+  if (!faults.empty()) lines.push_back(fmt::format("Each remedy was tested against these faults: {}.", faults));
+  add_alternatives(lines, "It still happens", useless);
+  add_alternatives(lines, "The work is abandoned", abandoning);
+  add_alternatives(lines, "It fails in another way", different);
+  const bool lacks_remedy = !has_remedy && explanation.is_complete;
+  if (lacks_remedy) add_alternatives(lines, "The result is inconclusive", inconclusive);
+  add_alternatives(lines, "No safe value was found", unbounded);
+  if (lacks_remedy) lines.emplace_back("A different lock or a restructured client program may still help.");
+  return lines;
+}
+
+std::string summary_of(const Explanation& explanation) {
+  return fmt::to_string(fmt::join(summary_sentences(explanation), " "));
 }
 
 std::string command_of(const Experiment& experiment, const std::string& run_command) {

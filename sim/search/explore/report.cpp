@@ -24,17 +24,10 @@
 namespace lockstep::explore {
 namespace {
 
-std::string titles_of(const CheckSet& checks, Mechanism mechanism = Mechanism::unknown) {
-  std::vector<std::string_view> titles;
-  for (const std::size_t i : check_numbers())
-    if (checks[i]) titles.push_back(title_of(static_cast<Check>(i), mechanism));
-  return fmt::format("{}", fmt::join(titles, ", "));
-}
-
 std::string titles_of(const Finding& finding) {
   if (finding.breach && !finding.is_violation) return "broken obligation";
   return finding.expectation ? "expectation " + finding.expectation->text
-                             : titles_of(finding.failure.checks, finding.failure.mechanism);
+                             : check_titles(finding.failure.checks, finding.failure.mechanism);
 }
 
 /// Without the faults and timings that the search has added.
@@ -93,6 +86,10 @@ std::string headline_of(const Exploration& search, const analysis::Verdict& verd
                                                                : "No violation found, but some runs have no verdict.";
   if (result.violations() == 0) return fmt::format("No violation found{}.", caveats);
   const Finding& first = result.findings.front();
+  // The findings may not all fit the screen.
+  const auto damage = [](const CheckSet& checks, const char* lead) {
+    return checks.any() ? lead + check_titles(checks) : "";
+  };
   if (first.breach) {
     std::vector<std::string_view> names;
     for (const Finding& one : result.findings)
@@ -104,26 +101,27 @@ std::string headline_of(const Exploration& search, const analysis::Verdict& verd
   const std::string failure = !result.no_progress.empty() && first.size.front() == 0
                                   ? "makes no progress: " + result.no_progress
                                   : failure_text(first, base_of(first, search));
-  const std::string causes = counted(result.violations(), "cause");
+  const std::string causes = counted(result.violations(), "cause") + " found" +
+                             damage(result.violated() & ~first.failure.checks, ", which also lead to ");
   if (!first.is_shared())
-    return fmt::format("{} {}. {}{} found.", lock, failure,
+    return fmt::format("{} {}. {}{}.", lock, failure,
                        first.blame == Blame::scenario && result.program_of(first) == nullptr
                            ? "No obligation was broken: look at the settings and the programs. "
                            : "",
                        causes);
   const bool is_filtered = search.options.checks.any() || search.options.only_expectations;
   const bool is_cut_short = !verdict.passed() && !result.coverage.empty() && !result.is_complete(1);
-  return fmt::format(
-      "{}{}. {}",
-      result.is_judged && !search.options.against
-          ? lock + " broke no obligation" + (is_filtered ? " that --check selects (omit it to test all)" : "")
-          : fmt::format("{} has no failure that {} lacks", lock, result.reference),
-      is_cut_short                               ? ", but the search of single faults is not complete"
-      : !verdict.passed() && result.keeps_starts ? ", but no client's start time could be searched"
-                                                 : caveats,
-      search.options.counts_own_only
-          ? fmt::format("Faults that it does not promise to survive cause {}.", counted(result.violations(), "failure"))
-          : fmt::format("Beyond what it promises to survive, it {}. {} found.", failure, causes));
+  const std::string no_own_failure =
+      (result.is_judged && !search.options.against
+           ? lock + " broke no obligation" + (is_filtered ? " that --check selects (omit it to test all)" : "")
+           : fmt::format("{} has no failure that {} lacks", lock, result.reference)) +
+      (is_cut_short                               ? ", but the search of single faults is not complete"
+       : !verdict.passed() && result.keeps_starts ? ", but no client's start time could be searched"
+                                                  : caveats);
+  if (search.options.counts_own_only)
+    return fmt::format("{}. Faults that it does not promise to survive cause {}{}.", no_own_failure,
+                       counted(result.violations(), "failure"), damage(result.violated(), ": "));
+  return fmt::format("{}. Beyond what it promises to survive, it {}. {}.", no_own_failure, failure, causes);
 }
 
 /// What else than the lock's code may be wrong.
@@ -183,15 +181,17 @@ std::string limit_text(const Finding& finding, const Scenario& scenario) {
 
 /// From the finding with this index on.
 void write_limits(TextPage& page, std::size_t first, const Exploration& search) {
-  constexpr std::size_t lines_max = 4;
   const Result& result = search.result;
-  const std::size_t end = result.violations(), shown = end - first > lines_max ? first + lines_max - 1 : end;
+  const std::size_t end = result.violations();
   if (first == end) return;
-  page.heading(result.is_judged && !search.options.against ? "Other failures, in which no obligation was broken"
-                                                           : "Limits that " + result.reference + " shares");
-  for (std::size_t i = first; i < shown; ++i)
+  page.part(Shown::if_room);
+  page.heading((result.is_judged && !search.options.against ? "Other failures, not caused by a broken obligation"
+                                                            : "Limits that " + result.reference + " shares") +
+               fmt::format(" ({} in all)", end - first));
+  for (std::size_t i = first; i < end; ++i) {
     page.hanging("- ", limit_text(result.findings[i], base_of(result.findings[i], search)));
-  if (shown < end) page.hanging("- ", fmt::format("and {} more, which --json lists and --out saves", end - shown));
+    page.part(Shown::if_room);
+  }
 }
 
 void write_scope(TextPage& page, const Exploration& search, const analysis::Verdict& verdict) {
@@ -212,10 +212,13 @@ void write_scope(TextPage& page, const Exploration& search, const analysis::Verd
       lock.ttl + lock.lock_delay >= result.horizon)
     page.hanging("Warning: ", "the runs are too short for the lock to expire; lengthen them with --until.");
   // It limits good news.
-  page.part(result.violations() == 0 || verdict.passed() ? Shown::always : Shown::in_details);
+  const Shown shown = result.violations() == 0 || verdict.passed() ? Shown::always : Shown::in_details;
+  page.part(shown);
   page.heading("Searched");
   page.hanging("menu       ", result.menu.empty() ? "no kind of fault fits" : result.menu);
+  page.part(result.violations() == 0 ? shown : Shown::in_details);
   page.hanging("checks     ", checked.empty() ? "none was exercised" : fmt::format("{}", fmt::join(checked, ", ")));
+  page.part(shown);
   if (!left_out.empty())
     page.hanging("left out   ", fmt::format("the expectation{} {}; add --check expect", left_out.size() == 1 ? "" : "s",
                                             fmt::join(left_out, ", ")));
@@ -305,7 +308,6 @@ TextPage Report::page_for(const Console& console) const {
     write_finding(page, i + 1, result.findings[i], search);
     if (!folder.empty()) page.line("file   " + plain(file_of(result.findings[i])));
   }
-  page.part(Shown::if_room);
   write_limits(page, in_full, search);
   page.part(Shown::in_details);
   std::set<std::vector<std::string>> listed_as_blocking;
@@ -327,7 +329,12 @@ std::string Report::text(const Console& console) const {
   page.part(Shown::always);
   page.heading("Next");
   const Finding& first = search.result.findings.front();
-  const std::string command = program_name() + (first.is_violation ? " explain" : " run");
+  std::string command = program_name() + (first.is_violation ? " explain" : " run");
+  // The run has other failures too, of which `explain` would take the worst.
+  if (first.is_violation && first.scenario.expect.sometimes != listed_checks(first.failure.checks))
+    command +=
+        fmt::format(" --check {}", first.failure.mechanism == Mechanism::unknown ? name_of(first.failure.check)
+                                                                                 : name_of(first.failure.mechanism));
   if (folder.empty())
     page.paragraph("To save these as scenarios for run, view, shrink and explain, add --out DIR.");
   else

@@ -203,14 +203,18 @@ std::string remaining_text(const Result& result, double seconds_so_far) {
   const auto whole_of = [](const Coverage& level) { return static_cast<double>(level.runs) / share_of(level); };
   if (result.coverage.empty() || seconds_so_far <= 0) return "";
   const Coverage& singles = result.coverage.front();
-  std::string_view what = "single faults";
+  std::string_view what;
   double runs = 0;
   if (!result.races.is_complete() && result.races.done > 0) {
     what = "races alone";
     runs = whole_of(result.races) * left_of(result.races);
-  } else if (!result.is_complete(1) && singles.done > 0) {
+  }
+  // The races yield the timings at which single faults are searched again.
+  const bool is_lower_bound = !result.races.is_complete() && singles.done > 0;
+  if (!result.is_complete(1) && singles.done > 0) {
+    what = "single faults";
     const double timings = static_cast<double>(result.retimed.parents) * left_of(result.retimed);
-    runs = whole_of(singles) * (left_of(singles) + timings);
+    runs += whole_of(singles) * (left_of(singles) + timings);
   } else if (result.coverage.size() > 1 && result.coverage[1].done > 0) {
     what = "pairs";
     runs = whole_of(result.coverage[1]) * left_of(result.coverage[1]);
@@ -220,8 +224,8 @@ std::string remaining_text(const Result& result, double seconds_so_far) {
   const auto [unit, name] = seconds < 100    ? std::pair(1.0, "s")
                             : seconds < 6000 ? std::pair(60.0, "min")
                                              : std::pair(3600.0, "h");
-  return fmt::format("At this speed, completing the {} would take about {:.0f} {} more: raise --budget.", what,
-                     std::ceil(seconds / unit), name);
+  return fmt::format("At this speed, completing the {} would take {} {:.0f} {} more: raise --budget.", what,
+                     is_lower_bound ? "at least" : "about", std::ceil(seconds / unit), name);
 }
 
 std::string timing_text(const Result& result) {

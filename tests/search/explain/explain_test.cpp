@@ -35,6 +35,26 @@ TEST_CASE("a failing timing of a scenario that has only a population can be repl
   CHECK_FALSE(run(read_scenario_json(json, "", "").scenario.value()).violations.empty());
 }
 
+TEST_CASE("the sentence that credits a remedy names each violation of a run with it") {
+  int named = 0;
+  for (const char* name : {"gc-pause", "redlock-pause-after-check", "redlock-fast-node"}) {
+    const Scenario scenario = catalogue_story(name);
+    const Explanation explanation = explained(scenario, explore::fixed_timing);
+    for (const Experiment& remedy : explanation.remedies) {
+      if (!helps(remedy.effect)) continue;
+      Json json = to_json(scenario);
+      for (const Change& change : remedy.changes) REQUIRE_FALSE(make_change(change, json));
+      const CheckSet left = violated_checks(run(read_scenario_json(json, "", "").scenario.value()));
+      for (const std::string& sentence : summary_sentences(explanation)) {
+        if (left.none() || sentence.find(remedy.what) == std::string::npos) continue;
+        CHECK(sentence.ends_with("still found: " + check_titles(left) + '.'));
+        ++named;
+      }
+    }
+  }
+  CHECK(named >= 2);
+}
+
 TEST_CASE("a threshold is exact to a microsecond") {
   // A request takes 2.005 ms. Unpaused, a leaves at 6 s plus three requests; b enters at 12 s plus one.
   const Explanation explanation = explained(
