@@ -359,8 +359,9 @@ std::string fencing_condition(const JobSystem& system) {
 std::string safety_words(const JobSystem& system, const Findings& found) {
   const std::optional<Monthly> fenced = harm_when_fenced(found);
   if (system.fencing && fenced)
-    return fmt::format("Stale writes that pass your fencing: {}, {}. Other duplicates only repeat work.",
-                       per_month(*fenced), fencing_condition(system));
+    return fmt::format(
+        "Stale writes that pass your fencing, with the advised settings: {}, {}. Other duplicates only repeat work.",
+        per_month(*fenced), fencing_condition(system));
   if (found.doubled.value <= 0 || system.tolerates_none()) return "";
   const bool fencing_helps = fenced && fenced->value < 0.5 * found.harmed.value && system.shape != Workload::scheduled;
   return fmt::format("If even one is too many, make the work idempotent{}.",

@@ -48,8 +48,7 @@ std::string rival_words(const JobSystem& system, const Findings& found) {
     return "";
   return fmt::format(
       "The numbers assume that a second worker tries each job every {}. If that is so for only some jobs, give their "
-      "rate as "
-      "--jobs.",
+      "rate as --jobs.",
       setting_words(system.polls));
 }
 

@@ -99,7 +99,8 @@ std::string sensitivity_text(const Sensitivity& found, std::size_t in_full) {
     else
       others.push_back(one.key);
   }
-  if (!clauses.empty()) parts.push_back(fmt::format("Some inputs are guessed. Expect {}.", fmt::join(clauses, "; ")));
+  if (!clauses.empty())
+    parts.push_back(fmt::format("This advice rests on guesses. Expect {}.", fmt::join(clauses, "; ")));
   if (!others.empty()) parts.push_back(fmt::format("Check {} too.", flags_text(others)));
   if (!found.untested.empty())
     parts.push_back(fmt::format("Other values of {} could not be tested.", flags_text(found.untested)));

@@ -6,6 +6,8 @@
 #include <CLI/CLI.hpp>
 #include <filesystem>
 
+#include "sim/input/units.hpp"
+#include "sim/kernel/phrases.hpp"
 #include "sim/program/common/failure_command.hpp"
 #include "sim/program/common/output_file.hpp"
 #include "sim/program/common/timing_options.hpp"
@@ -86,7 +88,7 @@ std::string explanation_page(const Console& console, const Explanation& explanat
       summary.broken.empty() ? broken_obligation_text(chosen.scenario, unchanged) : summary.broken;
   if (!broken.empty())
     page.paragraph(page.in_brief(broken) +
-                   (summary.broken.empty() ? " A remedy below may only hide that." : " Fix that first."));
+                   (summary.broken.empty() ? " Other settings may only hide that." : " Fix that first."));
   for (const std::string& warning : summary.warnings) page.hanging("Warning: ", warning);
   page.raw("");
   for (const std::string& sentence : summary_sentences(explanation)) page.hanging("- ", sentence);
@@ -113,14 +115,20 @@ std::string explanation_page(const Console& console, const Explanation& explanat
   page.part(Shown::always);
   page.heading("Scope");
   page.paragraph(fmt::format(
-      "{}{} runs with seed {}, one change at a time. {}", explanation.is_complete ? "" : "Interrupted after ",
-      explanation.runs, chosen.scenario.seed,
+      "{}{} with seed {}, one change at a time. {}", explanation.is_complete ? "" : "Interrupted after ",
+      counted(explanation.runs, "run"), chosen.scenario.seed,
       explanation.timing.empty()
           ? "All have this schedule; another timing may fail where it passes."
           : fmt::format("The searches tried {}, and moved one fault at a time. Work of random length was "
                         "set to its maximum, or its 99.9th percentile. A longer fault, or one of another kind, may "
                         "defeat a remedy: `explore` it.",
                         explanation.timing)));
+  const Bounds& bounds = chosen.scenario.bounds;
+  for (const auto& [check, bound] :
+       {std::pair(Check::stuck_lock, bounds.stuck_lock), {Check::starvation, bounds.starvation}})
+    if (explanation.failure.checks[static_cast<std::size_t>(check)])
+      page.paragraph(fmt::format("A wait counts only above {} (/bounds/{}).", format_duration(bound), name_of(check)));
+  page.paragraph("The values hold only for this scenario's other settings, work and sleeps.");
   if (console.is_brief) {
     page.part(Shown::if_room);
     page.heading("Next");

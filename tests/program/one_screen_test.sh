@@ -52,6 +52,8 @@ fits choose --ttl 10s --takes 2s..40s --jobs 5/s --fencing
 tr -s ' \n' ' ' <out | grep -q 'checks the token on reads too' || fail "the condition of fencing"
 fits explore "$source_folder/docs/examples/two-workers.json" --check lost_update --faults pause --max-faults 1 --timing fixed
 tr -s ' \n' ' ' <out | grep -q 'no obligation that --check selects' || fail "the condition of --check"
+fits explain orphan-key --timing fixed
+says out "A wait counts only above 5s"
 fits explain get-then-del --timing fixed
 says out "breaks the obligation ownership"
 fits choose --ttl 60s --takes 5s..20s --jobs 1000/s --pauses never

@@ -188,7 +188,7 @@ std::optional<Failure> TimingSearch::worse_failure() {
   if (!is_possible() || scenario_.stores.empty() || corrupts_data(violated_checks(lab_.baseline())))
     return std::nullopt;
   for (const Failure& failure : unchanged_failures())
-    if (harms_data(failure.checks, scenario_)) return failure;
+    if (corrupts_data(failure.checks)) return failure;
   return std::nullopt;
 }
 

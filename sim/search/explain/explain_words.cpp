@@ -180,8 +180,10 @@ std::vector<std::string> summary_sentences(const Explanation& explanation) {
     } else if (remedy.effect == Effect::postponed || remedy.effect == Effect::check_too_early ||
                remedy.effect == Effect::still_fails) {
       useless.push_back(remedy.what + (remedy.has_other_timing ? " (at another timing)" : ""));
+    } else if (remedy.effect == Effect::other_failure) {
+      different.push_back(fmt::format("{} ({})", remedy.what, check_titles(remedy.violated)));
     } else {
-      (remedy.effect == Effect::other_failure ? different : inconclusive).push_back(remedy.what);
+      inconclusive.push_back(remedy.what);
     }
   }
   const bool is_uncaught = explanation.failure.mechanism == Mechanism::uncaught_exception;
