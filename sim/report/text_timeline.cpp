@@ -253,7 +253,7 @@ class TextTimeline {
 
   std::string legend() const {
     constexpr auto meanings = std::to_array<std::string_view>(
-        {". waits", "= holds the lock", "! no lease by its clock", "W write", "X rejected"});
+        {". waits", "= holds the lock", "! has no valid lease", "W write", "X rejected"});
     std::vector<std::string_view> used;
     for (const std::string_view meaning : meanings)
       if (std::any_of(rows_.begin(), rows_.end(),
