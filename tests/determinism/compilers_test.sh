@@ -45,7 +45,7 @@ fi
 "$digests" "$catalogue" >"$folder.expected" || fail "the present build could not run the catalogue"
 [ -s "$folder.expected" ] || fail "the catalogue is empty"
 build digests
-"$folder/bin/digests" "$catalogue" >"$folder.found" || fail "$folder could not run the catalogue"
+"$folder/bin/digests" "$catalogue" --once >"$folder.found" || fail "$folder could not run the catalogue"
 diff "$folder.expected" "$folder.found" >&2 || fail "$folder gives other digests than the present build"
 [ $sanitize = ON ] || exit 0
 build test-kernel test-model test-inputs

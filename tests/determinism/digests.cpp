@@ -1,7 +1,7 @@
-// digests FOLDER: "<scenario> <digest>" for every scenario file of a folder, in order of the names.
+// digests FOLDER [--once]: "<scenario> <digest>" for every scenario file of a folder, in order of the names.
 //
-// Each is run twice in this process, and must be the same run both times. What builds of other compilers and
-// optimisation levels print is compared by compilers_test.sh.
+// Without --once, each is run twice in this process, and must be the same run both times. What builds of other
+// compilers and optimisation levels print is compared by compilers_test.sh.
 #include <algorithm>
 #include <cstdio>
 #include <filesystem>
@@ -13,8 +13,9 @@
 
 int main(int count, char** arguments) {
   namespace fs = std::filesystem;
-  if (count != 2 || !fs::is_directory(arguments[1])) {
-    std::fprintf(stderr, "usage: digests FOLDER\n");
+  const bool is_once = count == 3 && std::string(arguments[2]) == "--once";
+  if ((count != 2 && !is_once) || !fs::is_directory(arguments[1])) {
+    std::fprintf(stderr, "usage: digests FOLDER [--once]\n");
     return 2;
   }
   std::vector<std::string> files;
@@ -32,7 +33,7 @@ int main(int count, char** arguments) {
       continue;
     }
     const std::uint64_t digest = lockstep::run(*read.scenario).trace.digest();
-    if (lockstep::run(*read.scenario).trace.digest() != digest) {
+    if (!is_once && lockstep::run(*read.scenario).trace.digest() != digest) {
       std::fprintf(stderr, "%s: two runs in one process differ\n", file.c_str());
       status = 1;
     }

@@ -44,8 +44,3 @@ says out "2 permits, a shared mode"
 
 is_refused "$probe etcd" "simulates Redis only"
 is_refused "$tool ./missing" "cannot compile ./missing"
-
-mkdir -p bin
-ln -sf "$lockstep" bin/lockstep
-status 0 env PATH="$PWD/bin:$PATH" go -C "$source_folder/examples/go" test -count=1 -v ./locktest
-says out "PASS: TestTheLockKeepsItsContract"

@@ -22,9 +22,7 @@ class Dice {
   std::uint64_t state_;
 };
 
-}  // namespace
-
-TEST_CASE("five thousand random events leave the viewer whole", "[viz][monkey]") {
+void check_random_events(int events) {
   std::filesystem::current_path(LOCKSTEP_ARTEFACTS);  // what it saves, under whatever name, goes there
   Viewer viewer("redlock-pause-after-check", 1000, 700);
   Dice dice(20261121);
@@ -33,7 +31,7 @@ TEST_CASE("five thousand random events leave the viewer whole", "[viz][monkey]")
   ImGuiIO& io = ImGui::GetIO();
   const std::vector<Action>& actions = viewer.app().actions().all();
   int plots_seen = 0;
-  for (int i = 0; i < 5000; ++i) {
+  for (int i = 0; i < events; ++i) {
     // Chance alone seldom finds a slider's plot.
     if (i % 100 == 0) {
       const std::vector<Offer> sliders = viewer.app().actions().find("lab.plot")->offers(viewer.model());
@@ -116,5 +114,10 @@ TEST_CASE("five thousand random events leave the viewer whole", "[viz][monkey]")
   }
   CHECK(plots_seen > 0);
 }
+
+}  // namespace
+
+TEST_CASE("a thousand random events leave the viewer whole", "[viz]") { check_random_events(1000); }
+TEST_CASE("five thousand random events leave the viewer whole", "[viz][monkey][exhaustive]") { check_random_events(5000); }
 
 }  // namespace lockstep::viz

@@ -30,7 +30,8 @@ export async function startBrowser() {
   const { server, origin } = await serveSite();
   const browser = await chromium.launch({
     executablePath: process.env.CHROMIUM ?? programNamed("chromium"),
-    args: ["--disable-quic", "--use-angle=swiftshader", "--enable-unsafe-swiftshader"],
+    // Only WebGL needs the emulated GPU, on which drawing a page is slow.
+    args: ["--disable-quic", "--use-angle=swiftshader", "--enable-unsafe-swiftshader", "--disable-gpu-compositing", "--disable-gpu-rasterization"],
   });
   /** Errors of any page, and requests to other sites. */
   const faults = [];

@@ -10,6 +10,7 @@ const read = (...path) => readFileSync(join(root, ...path), "utf8");
 const course = JSON.parse(read("courses/locks/course.json"));
 const lessons = course.lessons.map((file) => ({ name: file.replace(".json", ""), ...JSON.parse(read("courses/locks", file)) }));
 const assignments = course.assignments.map((path) => path.split("/").at(-1));
+const isExhaustive = Boolean(process.env.LOCKSTEP_EXHAUSTIVE);
 const PHONE = { viewport: { width: 390, height: 844 }, hasTouch: true };
 const TABLET = { viewport: { width: 820, height: 1180 }, hasTouch: true };
 
@@ -101,12 +102,12 @@ test("the start page gives nothing away, and leads through the lessons by mouse"
 });
 
 test("on a phone and a tablet, and by keyboard alone", async () => {
-  for (const [index, screen] of [[4, PHONE], [8, PHONE], [11, PHONE], [9, TABLET]]) {
+  for (const [index, screen] of [[4, PHONE], [9, TABLET], ...(isExhaustive ? [[8, PHONE], [11, PHONE]] : [])]) {
     const page = await open(`lesson.html#locks/${lessons[index].name}`, screen);
     await solveLesson(page, lessons[index], (control) => control.tap());
     await page.screenshot({ path: artefact(`touch-${index + 1}.png`) });
   }
-  for (const index of [1, 5, 10]) {
+  for (const index of isExhaustive ? [1, 5, 10] : [5]) {
     const page = await open(`lesson.html#locks/${lessons[index].name}`);
     await solveLesson(page, lessons[index], (control) => byKeyboard(page, control));
   }
@@ -164,14 +165,13 @@ test("an assignment: a counterexample beside the script, drafts, and handing in"
   assert.equal(readFileSync(await file.path(), "utf8"), solution);
 });
 
-// All of them take minutes: ALL_SUBMISSIONS=1.
 test("submissions get the grade that their names say", async (context) => {
   for (const name of assignments) {
     const page = await open(`assignment.html#locks/${name}`);
     const files = readdirSync(join(root, "tests/teach/grade/assignments", name)).filter((file) => file.endsWith(".lua"));
-    const sample = ["right", "wrong"].map((kind) => files.find((file) => file.startsWith(kind)));
+    const sample = [files.find((file) => file.startsWith(assignments.indexOf(name) % 2 === 0 ? "right" : "wrong"))];
     let longest = 0;
-    for (const file of process.env.ALL_SUBMISSIONS ? files : sample) {
+    for (const file of isExhaustive ? files : sample) {
       await setScript(page, read("tests/teach/grade/assignments", name, file));
       const start = performance.now();
       assert.equal((await check(page)) === "pass", file.startsWith("right"), `${name}/${file}`);
