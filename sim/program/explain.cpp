@@ -88,7 +88,7 @@ std::string explanation_page(const Console& console, const Explanation& explanat
       summary.broken.empty() ? broken_obligation_text(chosen.scenario, unchanged) : summary.broken;
   if (!broken.empty())
     page.paragraph(page.in_brief(broken) +
-                   (summary.broken.empty() ? " Other settings may only hide that." : " Fix that first."));
+                   (summary.broken.empty() ? " A change of settings may only hide this bug." : " Fix that first."));
   for (const std::string& warning : summary.warnings) page.hanging("Warning: ", warning);
   page.raw("");
   for (const std::string& sentence : summary_sentences(explanation)) page.hanging("- ", sentence);
@@ -114,25 +114,27 @@ std::string explanation_page(const Console& console, const Explanation& explanat
   if (lacks_commands) page.paragraph("Commands that are longer than a line are left out: add --save DIR.");
   page.part(Shown::always);
   page.heading("Scope");
+  const bool has_faults = !chosen.scenario.faults.empty();
   page.paragraph(fmt::format(
       "{}{} with seed {}, one change at a time. {}", explanation.is_complete ? "" : "Interrupted after ",
       counted(explanation.runs, "run"), chosen.scenario.seed,
       explanation.timing.empty()
           ? "All have this schedule; another timing may fail where it passes."
-          : fmt::format("The searches tried {}, and moved one fault at a time. Work of random length was "
-                        "set to its maximum, or its 99.9th percentile. A longer fault, or one of another kind, may "
-                        "defeat a remedy: `explore` it.",
-                        explanation.timing)));
+          : fmt::format("The searches tried {}. {}Work of random length was set to its maximum, or its 99.9th "
+                        "percentile. {} may defeat a remedy.",
+                        explanation.timing,
+                        has_faults ? "Each run changed the time, length or target of at most one fault. " : "",
+                        has_faults ? "A longer, different or additional fault" : "A fault")));
   const Bounds& bounds = chosen.scenario.bounds;
   for (const auto& [check, bound] :
        {std::pair(Check::stuck_lock, bounds.stuck_lock), {Check::starvation, bounds.starvation}})
     if (explanation.failure.checks[static_cast<std::size_t>(check)])
       page.paragraph(fmt::format("A wait counts only above {} (/bounds/{}).", format_duration(bound), name_of(check)));
-  page.paragraph("The values hold only for this scenario's other settings, work and sleeps.");
+  page.paragraph("If you change another setting or a client's program, run explain again.");
   if (console.is_brief) {
     page.part(Shown::if_room);
     page.heading("Next");
-    page.paragraph("To get each experiment as a scenario for run and explore, add --save DIR.");
+    page.paragraph("To get a command that runs each experiment, add --save DIR.");
   }
   return page.take();
 }

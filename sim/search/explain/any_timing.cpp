@@ -213,7 +213,9 @@ void TimingSearch::examine(Experiment& remedy) {
     remedy.effect = effect;
     remedy.violated = failure.checks;
     remedy.has_other_timing = !helps(effect);
-    if (!helps(effect)) remedy.changes = changes_for(changes, scenario);
+    if (helps(effect)) continue;
+    remedy.changes = changes_for(changes, scenario);
+    remedy.other_cause = failure.mechanism != failure_.mechanism ? std::optional(failure.mechanism) : std::nullopt;
   }
 }
 

@@ -48,9 +48,10 @@ struct Experiment {
   std::vector<Change> changes;
   Effect effect = Effect::still_fails;
   CheckSet violated{};
-  std::optional<SearchScope> scope{};  ///< of the search with a remedy that helped in the explained schedule
-  bool has_other_timing = false;       ///< `changes` go on with the schedule in which that search saw it fail
-  CheckSet violated_in_search{};       ///< in any run of that search
+  std::optional<SearchScope> scope{};      ///< of the search with a remedy that helped in the explained schedule
+  bool has_other_timing = false;           ///< `changes` go on with the schedule in which that search saw it fail
+  CheckSet violated_in_search{};           ///< in any run of that search
+  std::optional<Mechanism> other_cause{};  ///< of the failure in that schedule, if it is not the explained one
 };
 
 /// What a threshold is a value of. It is counted in whole steps: 1 us, 1 ppm, or a factor of 0.001.
@@ -122,7 +123,7 @@ std::string worst_case_text(const Threshold& threshold);
 std::int64_t advised_value(const Threshold& threshold);
 /// Its effect, and what was searched for that: "no violation (pause@clients<=9s at any point: complete, 812 runs)".
 std::string outcome_text(const Experiment& experiment);
-/// "This failure was not found if ...; still found: ... It still happens with ..."
+/// "This failure was not found if ...; still found: ... It still fails with ..."
 std::string summary_of(const Explanation& explanation);
 std::vector<std::string> summary_sentences(const Explanation& explanation);
 /// `run_command`, such as "lockstep run mine.json", followed by the experiment's changes, quoted for a POSIX shell.

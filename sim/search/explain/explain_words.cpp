@@ -2,6 +2,8 @@
 #include <fmt/format.h>
 #include <fmt/ranges.h>
 
+#include <map>
+
 #include "sim/analysis/index/wording.hpp"
 #include "sim/report/plain_numbers.hpp"
 #include "sim/search/explain/any_timing.hpp"
@@ -20,13 +22,19 @@ constexpr EffectWords effect_words[] = {
     {"other_failure", "fails in another way"},
     {"nobody_acquires", "inconclusive, nobody acquires the lock"},
     {"fault_missed", "inconclusive, the fault no longer strikes"},
-    {"coincidental", "inconclusive, it only sidesteps this schedule"},
+    {"coincidental", "inconclusive, this run passes only by luck"},
     {"postponed", "fails later, in a longer run"},
     {"check_too_early", "fails if the pause comes between check and write"},
     {"work_not_done", "no remedy, the work is abandoned"},
     {"still_fails", "still fails"},
 };
 static_assert(std::size(effect_words) == static_cast<std::size_t>(Effect::still_fails) + 1);
+
+/// Why an experiment is inconclusive.
+std::string_view reason_of(Effect effect) {
+  const std::string_view title = title_of(effect);
+  return title.substr(title.find(' ') + 1);
+}
 
 void add_alternatives(std::vector<std::string>& lines, std::string_view opening,
                       const std::vector<std::string>& clauses) {
@@ -139,6 +147,7 @@ std::int64_t advised_value(const Threshold& threshold) {
 std::string outcome_text(const Experiment& experiment) {
   if (experiment.effect == Effect::data_intact && experiment.scope && corrupts_data(experiment.violated_in_search))
     return "less harm (" + scope_text(*experiment.scope) + ")";
+  if (experiment.other_cause) return fmt::format("another schedule fails, by {}", name_of(*experiment.other_cause));
   if (experiment.has_other_timing) return std::string(title_of(experiment.effect)) + ", at another timing";
   return std::string(title_of(experiment.effect)) +
          (experiment.scope ? " (" + scope_text(*experiment.scope) + ")" : "");
@@ -147,22 +156,25 @@ std::string outcome_text(const Experiment& experiment) {
 std::vector<std::string> summary_sentences(const Explanation& explanation) {
   Improvements improvements;
   std::vector<std::string> unbounded, useless, abandoning, different, inconclusive;
+  std::map<Mechanism, std::vector<std::string>> by_other_cause;
   std::string faults;
-  bool has_ttl_threshold = false, has_remedy = false;
+  bool has_ttl_threshold = false, has_remedy = false, has_named_limit = false;
   for (const Threshold& threshold : explanation.thresholds) {
     const std::optional<WorstCase>& worst = threshold.any_timing;
     if (threshold.passing.effect > Effect::others_remain || is_longer_fault(threshold)) continue;
     if (worst && !worst->safe) {
-      unbounded.push_back("for " + threshold.subject);
+      unbounded.push_back(fmt::format("for {} (it fails at {})", threshold.subject,
+                                      amount_text(threshold.quantity, std::abs(worst->fails))));
       continue;
     }
     const bool is_setting = !threshold.pointer.starts_with("/faults/");
     std::string clause = fmt::format("if {}{}", limit_text(threshold, worst ? *worst->safe : threshold.passes),
                                      caveat_of(worst ? &worst->scope : nullptr));
     if (worst && is_setting)
-      clause += fmt::format(" ({} leaves headroom)", amount_text(threshold.quantity, advised_value(threshold)));
+      clause += fmt::format(" (use {} for headroom)", amount_text(threshold.quantity, advised_value(threshold)));
     improvements.add(threshold.passing, std::move(clause), !worst);
     has_ttl_threshold = has_ttl_threshold || threshold.pointer == "/algorithm/ttl";
+    has_named_limit = has_named_limit || !is_setting;
     if (!is_setting) continue;
     has_remedy = true;
     if (worst) faults = worst->scope.faults;
@@ -177,13 +189,15 @@ std::vector<std::string> summary_sentences(const Explanation& explanation) {
       if (remedy.scope) faults = remedy.scope->faults;
     } else if (remedy.effect == Effect::work_not_done) {
       abandoning.push_back(remedy.what);
+    } else if (remedy.effect == Effect::still_fails && remedy.other_cause) {
+      by_other_cause[*remedy.other_cause].push_back(remedy.what);
     } else if (remedy.effect == Effect::postponed || remedy.effect == Effect::check_too_early ||
                remedy.effect == Effect::still_fails) {
       useless.push_back(remedy.what + (remedy.has_other_timing ? " (at another timing)" : ""));
     } else if (remedy.effect == Effect::other_failure) {
       different.push_back(fmt::format("{} ({})", remedy.what, check_titles(remedy.violated)));
     } else {
-      inconclusive.push_back(remedy.what);
+      inconclusive.push_back(fmt::format("{} ({})", remedy.what, reason_of(remedy.effect)));
     }
   }
   const bool is_uncaught = explanation.failure.mechanism == Mechanism::uncaught_exception;
@@ -195,9 +209,14 @@ std::vector<std::string> summary_sentences(const Explanation& explanation) {
                            ? "No remedy was tried: none of the known ones fits this lock and cause."
                            : "No remedy was found among those tried.");
   improvements.write(lines);
-  if (!faults.empty()) lines.push_back(fmt::format("Each remedy was tested against these faults: {}.", faults));
-  add_alternatives(lines, "It still happens", useless);
-  add_alternatives(lines, "The work is abandoned", abandoning);
+  if (has_named_limit) lines.emplace_back("On another client or server, a smaller fault may be enough to fail.");
+  if (!faults.empty()) lines.push_back(fmt::format("Those settings were tested against --faults '{}'.", faults));
+  for (const auto& [cause, remedies] : by_other_cause) {
+    add_alternatives(lines, "This run improves", remedies);
+    lines.back() += fmt::format(" But another schedule then fails, for another cause: {}.", name_of(cause));
+  }
+  add_alternatives(lines, "It still fails", useless);
+  add_alternatives(lines, "The job is left unfinished", abandoning);
   add_alternatives(lines, "It fails in another way", different);
   const bool lacks_remedy = !has_remedy && explanation.is_complete;
   if (lacks_remedy) add_alternatives(lines, "The result is inconclusive", inconclusive);

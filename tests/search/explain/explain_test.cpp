@@ -35,6 +35,23 @@ TEST_CASE("a failing timing of a scenario that has only a population can be repl
   CHECK_FALSE(run(read_scenario_json(json, "", "").scenario.value()).violations.empty());
 }
 
+TEST_CASE("a remedy that another cause defeats is reported with that cause") {
+  const Scenario scenario = catalogue_story("redlock-restart-without-persistence");
+  const Explanation explanation = explained(scenario);
+  int defeated = 0;
+  for (const Experiment& remedy : explanation.remedies) {
+    if (!remedy.other_cause) continue;
+    ++defeated;
+    Json json = to_json(scenario);
+    for (const Change& change : remedy.changes) REQUIRE_FALSE(make_change(change, json));
+    const Mechanism replayed = worst_failure(read_scenario_json(json, "", "").scenario.value()).mechanism;
+    CHECK(replayed != explanation.failure.mechanism);
+    for (const std::string& sentence : summary_sentences(explanation))
+      if (sentence.find(remedy.what) != std::string::npos) CHECK(sentence.find(name_of(replayed)) != std::string::npos);
+  }
+  CHECK(defeated >= 2);
+}
+
 TEST_CASE("the sentence that credits a remedy names each violation of a run with it") {
   int named = 0;
   for (const char* name : {"gc-pause", "redlock-pause-after-check", "redlock-fast-node"}) {
