@@ -208,6 +208,7 @@ int choose_command(const ChooseOptions& options, const CommandContext& context) 
   console.out << (options.json ? choose::advice_json(page) : choose::advice_text(brief_unless(options.details || options.all, console), page, options.all));
   console.out.flush();
   // A partial result does not replace an earlier report.
+  if (context.is_interrupted()) return interrupted;
   if (options.out.empty() || advice.is_partial) return status;
   if (const auto failed = write_file(options.out, choose::advice_html(page))) return refuse(console, "choose", *failed);
   return status;
