@@ -17,21 +17,10 @@ namespace {
 
 constexpr std::size_t page_columns = 80, narrowest_text = 20;
 
-/// Like wrapped(), but a number stays with what follows it: "220 000 jobs", "30 s".
-std::vector<std::string> lines_of(std::string_view text, std::size_t width) {
-  constexpr char glue = '\x1f';
-  std::string glued = plain(text);
-  for (std::size_t i = 1; i < glued.size(); ++i)
-    if (glued[i] == ' ' && glued[i - 1] >= '0' && glued[i - 1] <= '9') glued[i] = glue;
-  std::vector<std::string> lines = wrapped(glued, width);
-  for (std::string& line : lines) std::replace(line.begin(), line.end(), glue, ' ');
-  return lines;
-}
-
 /// With `label` in front of its first line, and as many spaces in front of the others.
 std::string paragraph(std::string_view text, std::size_t width, const std::string& label = "") {
   std::string out;
-  for (const std::string& line : lines_of(text, std::max(width, label.size() + narrowest_text) - label.size()))
+  for (const std::string& line : wrapped(plain(text), std::max(width, label.size() + narrowest_text) - label.size()))
     out += (out.empty() ? label : std::string(label.size(), ' ')) + line + "\n";
   return out;
 }

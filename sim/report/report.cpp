@@ -349,10 +349,11 @@ std::string full_report(const Console& console, const Summary& summary, const Re
   } else if (summary.expectations.empty()) {
     page.raw(fmt::format("ok: the scenario expects nothing. Digest {}.", to_hex(summary.digest)));
   } else {
+    const auto missed = std::ssize(summary.expectations) - held;
     const bool fails = console.is_brief && !(summary.violations.empty() && summary.broken.empty());
-    page.raw(styled(console, summary.ok() ? Style::good : Style::bad, !summary.ok() ? "FAILED" : fails ? "The scenario allows this" : "ok") +
-             fmt::format(": {} of {} held. Digest {}.", held, counted(summary.expectations.size(), "expectation"),
-                         to_hex(summary.digest)));
+    page.raw(styled(console, summary.ok() ? Style::good : Style::bad, !summary.ok() ? "FAILED" : fails ? "Despite this failure" : "ok") +
+             fmt::format(": {} of {} {}. Digest {}.", missed > 0 ? missed : held, counted(summary.expectations.size(), "expectation"),
+                         missed > 0 ? "did not hold" : "held", to_hex(summary.digest)));
   }
   return page.take();
 }

@@ -44,12 +44,24 @@ std::string plain(std::string_view text) {
   return result;
 }
 
+/// Whether the space at this index is within a quantity, such as "220 000" or "30 s".
+static bool is_within_quantity(std::string_view text, std::size_t space) {
+  constexpr std::string_view digits = "0123456789";
+  if (space == 0 || space >= text.size() || digits.find(text[space - 1]) == std::string_view::npos) return false;
+  const std::string_view next = text.substr(space + 1, text.find_first_of(" .,;:)", space + 1) - space - 1);
+  for (const std::string_view unit : {"%", "ns", "us", "ms", "s", "min", "h"})
+    if (next == unit) return true;
+  return next.size() == 3 && next.find_first_not_of(digits) == std::string_view::npos;
+}
+
 std::vector<std::string> wrapped(std::string_view text, std::size_t columns) {
   std::vector<std::string> lines;
   std::string line;
   std::size_t at = 0;
   while (at < text.size()) {
-    const std::size_t space = std::min(text.find(' ', at), text.size());
+    const auto space_from = [text](std::size_t from) { return std::min(text.find(' ', from), text.size()); };
+    std::size_t space = space_from(at);
+    while (is_within_quantity(text, space) && space_from(space + 1) - at <= columns) space = space_from(space + 1);
     const std::string_view word = text.substr(at, space - at);
     at = space + 1;
     if (word.empty()) continue;

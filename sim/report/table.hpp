@@ -19,7 +19,7 @@ std::string shortened(std::string_view text, std::size_t columns);
 /// Control characters become spaces: a scenario's title must not be able to steer a terminal.
 std::string plain(std::string_view text);
 
-/// Lines of at most `columns`, broken at spaces; a longer word has a line to itself.
+/// Lines of at most `columns`, broken at spaces but not within "220 000" or "30 s"; a longer word has a line to itself.
 std::vector<std::string> wrapped(std::string_view text, std::size_t columns);
 
 enum class Align : unsigned char { left, right };

@@ -26,12 +26,12 @@ for table in "$root"/examples/*/libraries/setups.tsv; do
     [[ $name =~ $pattern ]] || continue
     "$lockstep" run "$root/docs/examples/two-workers.json" --lock-command "$command" >"$page" </dev/null || true # may compile
     ticks=$(cpu_ticks) began=$SECONDS
-    "$lockstep" explore "$root/docs/examples/two-workers.json" --max-faults 1 --lock-command "$command" "$@" \
+    "$lockstep" explore "$root/docs/examples/two-workers.json" --max-faults 1 --lock-command "$command" --details "$@" \
       >"$page" 2>&1 </dev/null || true
     ticks=$(($(cpu_ticks) - ticks)) real=$((SECONDS - began))
     [ -z "${PAGES:-}" ] || cp "$page" "$PAGES/${name//[^[:alnum:]]/-}.txt"
-    verdict=$(sed -n '2,/^$/p' "$page" | tr -s ' \n' ' ')
-    common=$(part "partitions, at the scenario's timing: ([^,.]*)")
+    verdict=$(sed -n '2,/^$/p; /^Searched/,/^$/p' "$page" | tr -s ' \n' ' ')
+    common=$(part "partitions at the scenario's timing: ([^,.]*)")
     runs=$(sed -E "s/Single pauses[^.]*\\.//; s/([0-9]) ([0-9]{3})/\\1\\2/g" <<<"$verdict" |
       { grep -oE '[0-9]+ runs' || true; } | awk '{ sum += $1 } END { print sum + 0 }')
     rest=$(part 'would take a[a-z ]+ ([0-9]+ [a-z]+) more')

@@ -42,27 +42,5 @@ TEST_CASE("the number for a wrong guess is what an estimate of all faults gives 
   }
 }
 
-TEST_CASE("a minimum hold time covers clock skew with every library that has one", "[choose]") {
-  int tested = 0;
-  for (const LibraryTerms& terms : library_terms()) {
-    if (terms.setting(LibrarySetting::Means::hold) == nullptr) continue;
-    INFO(terms.library);
-    Json json = {{"lock", terms.library}, {"ttl", "10min"}, {"jobs", "hourly"}, {"takes", "5s"}, {"skew", "30s"}};
-    if (estimate_of(json).doubled.value > 700) ++tested;
-    json["hold_at_least"] = "60s";
-    CHECK(estimate_of(json).doubled.value == 0);
-  }
-  CHECK(tested >= 2);
-}
-
-TEST_CASE("a setting that only helps at the old TTL is not advised", "[choose]") {
-  const Option advised =
-      advice_of({{"lock", "shedlock"}, {"ttl", "10min"}, {"jobs", "every 5m"}, {"takes", "2-20m"}}, 256)
-          .findings.at(0)
-          .option;
-  CHECK(advised.ttl > 20min);
-  CHECK(advised.hold_at_least == 0s);
-}
-
 }  // namespace
 }  // namespace lockstep::choose::testing

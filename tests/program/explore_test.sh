@@ -63,3 +63,10 @@ rm -rf fenced
   --timing fixed --budget 5min --out fenced >out 2>&1 || true
 status 0 "$lockstep" run fenced/*.obligation.availability.json
 says out "breaks the obligation availability"
+
+# The bug comes before the statistics.
+status 1 "$lockstep" explore get-then-del --faults pause --max-faults 1 --timing fixed --details
+sed '/^Searched/q' out >answer.txt
+says answer.txt "1. ownership"
+if grep -q 'from this menu' answer.txt; then fail "statistics before the finding"; fi
+says out "from this menu"

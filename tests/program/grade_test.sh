@@ -139,6 +139,9 @@ status 0 "$lockstep" run gc-pause --with '/faults=[]'
 says out "This does not solve the exercise: /faults may not be changed"
 status 0 "$lockstep" run overrun --with /algorithm/ttl=20s --seed 2
 says out "/seed may not be changed"
+"$lockstep" run redlock-pause-after-check --with "/algorithm/lua=$source_folder/examples/lua/redlock.lua" \
+  --with /algorithm/ttl=30s | tr '\n' ' ' >out
+says out "it allows no Lua lock"
 status 1 "$lockstep" run fencing --with /storage/checks_fencing_token=false
 says out "You have broken it."
 status 0 "$lockstep" run "$exercise" --with "/algorithm/lua=$assignments/solutions/3-owner-token.lua"

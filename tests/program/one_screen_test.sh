@@ -20,6 +20,7 @@ done
 
 fits run redlock-pause-after-check
 says out "Data corrupted"
+says out "Despite this failure: 15 of 15 expectations held"
 # From 0 to 16.1 s in 56 columns: alice's lease ends at 9.9 s and bob's begins at 10.1 s; both write.
 grep -Eq '^  alice +={34}!{18}W$' out || fail "alice's row"
 grep -Eq '^  bob {45}={7}W={13}$' out || fail "bob's row"

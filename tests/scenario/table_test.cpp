@@ -23,6 +23,8 @@ TEST_CASE("text is broken at spaces, and a word that is too long stands alone", 
   CHECK(wrapped("one two three", 7) == std::vector<std::string>{"one two", "three"});
   CHECK(wrapped("a unbelievable b", 5) == std::vector<std::string>{"a", "unbelievable", "b"});
   CHECK(wrapped("", 5).empty());
+  CHECK(wrapped("after 30 s, or 220 000 runs", 9) == std::vector<std::string>{"after", "30 s, or", "220 000", "runs"});
+  CHECK(wrapped("1 000 000 ms", 6) == std::vector<std::string>{"1 000", "000 ms"});
 }
 
 TEST_CASE("a title cannot steer the terminal", "[table]") { CHECK(plain("a\033[2Jb\nc") == "a [2Jb c"); }

@@ -119,9 +119,32 @@ std::string headline_of(const Exploration& search, const analysis::Verdict& verd
        : !verdict.passed() && result.keeps_starts ? ", but no client's start time could be searched"
                                                   : caveats);
   if (search.options.counts_own_only)
-    return fmt::format("{}. Faults that it does not promise to survive cause {}{}.", no_own_failure,
-                       counted(result.violations(), "failure"), damage(result.violated(), ": "));
-  return fmt::format("{}. Beyond what it promises to survive, it {}. {}.", no_own_failure, failure, causes);
+    return fmt::format("{}. Faults outside its contract cause {}{}.", no_own_failure,
+                       counted(result.violations(), "failure"), damage(result.violated(), ", of these kinds: "));
+  return fmt::format("{}. Even so, it {}. {}.", no_own_failure, failure, causes);
+}
+
+/// The headline, and the warnings about it.
+std::vector<std::string> opening_of(const Exploration& search, const analysis::Verdict& verdict) {
+  std::vector<std::string> lines = {headline_of(search, verdict)};
+  if (lines.front().starts_with("the ")) lines.front().front() = 'T';
+  for (const std::string& warning : search.result.warnings) lines.push_back("Warning: " + warning);
+  return lines;
+}
+
+bool has_searched(const Result& result) { return result.no_progress.empty() || result.runs() > 0; }
+
+/// The checks, and the functions of the lock, that no run exercised.
+std::vector<std::string> omissions_of(const Exploration& search, const analysis::Verdict& verdict) {
+  std::vector<std::string> lines;
+  if (const std::string idle = verdict.not_exercised_text(); !idle.empty())
+    lines.push_back("Not exercised: " + idle + ".");
+  const Result& result = search.result;
+  if (result.is_judged && !result.programs.empty() && !search.options.has_suite && result.own_failures() == 0 &&
+      (search.options.counts_own_only || find_algorithm(search.scenario.algorithm.name)->terms_are_declared))
+    if (const auto unused = analysis::unused_text(result.programs.front().contract, result.used); !unused.empty())
+      lines.push_back(fmt::format("In these programs, {}: add --suite.", fmt::join(unused, ", ")));
+  return lines;
 }
 
 /// What else than the lock's code may be wrong.
@@ -194,7 +217,25 @@ void write_limits(TextPage& page, std::size_t first, const Exploration& search) 
   }
 }
 
-void write_scope(TextPage& page, const Exploration& search, const analysis::Verdict& verdict) {
+void write_coverage(TextPage& page, const Result& result, bool is_good_news, double seconds, RunCounts counts) {
+  // A headline that clears the lock says itself whether the search was complete.
+  const bool clears_lock = result.own_failures() == 0;
+  const bool may_have_more = !clears_lock && !result.is_complete(1);
+  page.part(clears_lock || may_have_more ? Shown::always : Shown::in_details);
+  page.heading("Searched");
+  page.hanging("Fault menu: ", result.menu.empty() ? "no kind of fault fits" : result.menu);
+  if (!has_searched(result)) return;
+  page.part(clears_lock ? Shown::always : Shown::in_details);
+  for (const std::string& line : timing_lines(result, counts)) page.paragraph(line);
+  const Shown otherwise = clears_lock ? Shown::if_room : Shown::in_details;
+  page.part(is_good_news || may_have_more ? Shown::always : otherwise);
+  for (const std::string& line : coverage_lines(result, counts)) page.paragraph(line);
+  page.part(is_good_news ? Shown::always : otherwise);
+  page.paragraph(remaining_text(result, seconds));
+}
+
+void write_scope(TextPage& page, const Exploration& search, const analysis::Verdict& verdict, double seconds,
+                 RunCounts counts) {
   const Result& result = search.result;
   Scenario as_run = search.scenario;
   as_run.duration = result.horizon;
@@ -213,17 +254,15 @@ void write_scope(TextPage& page, const Exploration& search, const analysis::Verd
     page.hanging("Warning: ", "the runs are too short for the lock to expire; lengthen them with --until.");
   // It limits good news.
   const Shown shown = result.violations() == 0 || verdict.passed() ? Shown::always : Shown::in_details;
-  page.part(shown);
-  page.heading("Searched");
-  page.hanging("menu       ", result.menu.empty() ? "no kind of fault fits" : result.menu);
+  write_coverage(page, result, shown == Shown::always, seconds, counts);
   page.part(result.violations() == 0 ? shown : Shown::in_details);
-  page.hanging("checks     ", checked.empty() ? "none was exercised" : fmt::format("{}", fmt::join(checked, ", ")));
+  page.hanging("Checks: ", checked.empty() ? "none was exercised" : fmt::format("{}", fmt::join(checked, ", ")));
   page.part(shown);
   if (!left_out.empty())
-    page.hanging("left out   ", fmt::format("the expectation{} {}; add --check expect", left_out.size() == 1 ? "" : "s",
-                                            fmt::join(left_out, ", ")));
+    page.hanging("Left out: ", fmt::format("the expectation{} {}; add --check expect", left_out.size() == 1 ? "" : "s",
+                                           fmt::join(left_out, ", ")));
   page.hanging(
-      "runs       ",
+      "Runs: ",
       fmt::format(
           "{} each, with this scenario's programs{}{}{}", format_duration(result.horizon),
           as_run.faults.empty() ? "" : ", its own " + counted(as_run.faults.size(), "fault"),
@@ -232,18 +271,18 @@ void write_scope(TextPage& page, const Exploration& search, const analysis::Verd
   std::vector<std::string_view> suite;
   for (const analysis::Program& program : result.programs)
     if (!program.name.empty()) suite.push_back(program.name);
-  if (!suite.empty()) page.hanging("suite      ", fmt::format("{}", fmt::join(suite, ", ")));
+  if (!suite.empty()) page.hanging("Suite: ", fmt::format("{}", fmt::join(suite, ", ")));
   if (result.is_judged && !result.programs.empty()) {
     const analysis::Contract& contract = result.programs.front().contract;
-    page.hanging("terms      ", contract.text() + (contract.key == analysis::Contract::Key::none
-                                                       ? "; judged by what its clients see, not by its keys"
-                                                       : ""));
+    page.hanging("Contract: ", contract.text() + (contract.key == analysis::Contract::Key::none
+                                                      ? "; judged by what its clients see, not by its keys"
+                                                      : ""));
   } else if (search.options.compares && result.reference.empty() &&
              (result.violations() > 0 || search.options.has_suite)) {
-    page.hanging("terms      ", "no contract fits these clients and their lock, so every failure counts");
+    page.hanging("Contract: ", "no contract fits these clients and their lock, so every failure counts");
   }
   page.part(Shown::in_details);
-  if (suite.empty()) page.hanging("lock loss  ", describe_lock_loss(as_run));
+  if (suite.empty()) page.hanging("Lock loss: ", describe_lock_loss(as_run));
 }
 
 }  // namespace
@@ -263,19 +302,11 @@ std::string Report::file_of_incident(std::size_t index) const {
 
 std::vector<std::string> Report::summary() const {
   const analysis::Verdict found = verdict();
-  std::vector<std::string> lines = {headline_of(search, found)};
-  if (lines.front().starts_with("the ")) lines.front().front() = 'T';
-  for (const std::string& warning : search.result.warnings) lines.push_back("Warning: " + warning);
-  if (search.result.no_progress.empty() || search.result.runs() > 0)
+  std::vector<std::string> lines = opening_of(search, found);
+  if (has_searched(search.result))
     lines.insert(lines.end(), {timing_text(search.result), coverage_text(search.result)});
   if (std::string rest = remaining_text(search.result, seconds); !rest.empty()) lines.push_back(std::move(rest));
-  if (const std::string idle = found.not_exercised_text(); !idle.empty())
-    lines.push_back("Not exercised: " + idle + ".");
-  const Result& result = search.result;
-  if (result.is_judged && !result.programs.empty() && !search.options.has_suite && result.own_failures() == 0 &&
-      (search.options.counts_own_only || find_algorithm(search.scenario.algorithm.name)->terms_are_declared))
-    if (const auto unused = analysis::unused_text(result.programs.front().contract, result.used); !unused.empty())
-      lines.push_back(fmt::format("In these programs, {}: add --suite.", fmt::join(unused, ", ")));
+  for (std::string& line : omissions_of(search, found)) lines.push_back(std::move(line));
   return lines;
 }
 
@@ -283,8 +314,11 @@ TextPage Report::page_for(const Console& console) const {
   const Result& result = search.result;
   TextPage page(console, page_width_of(console));
   page.heading("Verdict");
-  for (const std::string& line : summary()) page.paragraph(line);
-  if (result.violations() == 0) write_scope(page, search, verdict());
+  const analysis::Verdict found = verdict();
+  const RunCounts counts = console.is_brief ? RunCounts::total : RunCounts::each;
+  for (const std::string& line : opening_of(search, found)) page.paragraph(line);
+  for (const std::string& line : omissions_of(search, found)) page.paragraph(line);
+  if (result.violations() == 0) write_scope(page, search, found, seconds, counts);
   page.part(Shown::always);
   if (!replays.empty()) {
     const auto skipped =
@@ -308,6 +342,7 @@ TextPage Report::page_for(const Console& console) const {
     write_finding(page, i + 1, result.findings[i], search);
     if (!folder.empty()) page.line("file   " + plain(file_of(result.findings[i])));
   }
+  if (result.violations() > 0) write_scope(page, search, found, seconds, counts);
   write_limits(page, in_full, search);
   page.part(Shown::in_details);
   std::set<std::vector<std::string>> listed_as_blocking;
@@ -317,7 +352,6 @@ TextPage Report::page_for(const Console& console) const {
     if (i == result.violations()) page.heading("Clients block while these faults last (not counted as violations)");
     if (listed_as_blocking.insert(faults).second) page.hanging("- ", fmt::format("{}", fmt::join(faults, "; ")));
   }
-  if (result.violations() > 0) write_scope(page, search, verdict());
   return page;
 }
 

@@ -1,6 +1,7 @@
 #include "sim/search/explore/result.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <cmath>
@@ -21,19 +22,32 @@ double share_of(const Coverage& level) {
          static_cast<double>(std::max<std::uint64_t>(level.parents, 1) * Coverage::whole);
 }
 
-std::string level_text(const Coverage& level, bool is_complete, double share) {
-  if (is_complete) return "complete, " + runs_text(level.runs);
+std::string level_text(const Coverage& level, RunCounts counts, bool is_complete, double share) {
+  const std::string runs = counts == RunCounts::each || level.incidents > 0 ? ", " + runs_text(level.runs) : "";
+  if (is_complete) return "complete" + runs;
   if (level.runs == 0) return "not begun";
   const int percent = static_cast<int>(share * 100);
-  return fmt::format("{}, {}{}",
+  return fmt::format("{}{}{}",
                      percent == 0     ? "under 1 % searched"
                      : percent == 100 ? "incomplete"
                                       : fmt::format("{} % searched", percent),
-                     runs_text(level.runs),
-                     level.incidents == 0 ? "" : fmt::format(", {} of them without a verdict", level.incidents));
+                     runs, level.incidents == 0 ? "" : fmt::format(", {} of them without a verdict", level.incidents));
 }
 
-std::string level_text(const Coverage& level) { return level_text(level, level.is_complete(), share_of(level)); }
+std::string level_text(const Coverage& level, RunCounts counts) {
+  return level_text(level, counts, level.is_complete(), share_of(level));
+}
+
+/// They are complete only at all timings, and the search for races yields those.
+std::string single_faults_text(const Result& result, RunCounts counts) {
+  Coverage singles = result.coverage.front();
+  if (singles.is_complete() && !result.retimed.is_complete())
+    return fmt::format("{} at the scenario's timing; {} at other timings", level_text(singles, counts),
+                       level_text(result.retimed, counts));
+  singles.add(result.retimed);
+  return level_text(singles, counts) +
+         (singles.is_complete() && !result.races.is_complete() ? ", but only at the timings searched so far" : "");
+}
 
 bool has_same_cause(const Finding& a, const Finding& b) {
   if (a.is_shared() != b.is_shared()) return false;
@@ -169,33 +183,39 @@ bool Result::is_complete(std::size_t faults) const {
                      [](const Coverage& level) { return level.is_complete(); });
 }
 
-std::string coverage_text(const Result& result) {
-  const std::string drawn =
-      result.random.runs == 0 ? "" : fmt::format(" Random schedules: {}.", runs_text(result.random.runs));
-  if (result.coverage.empty()) return "No fault was injected." + drawn;
-  const bool fails_with_one = std::any_of(result.findings.begin(), result.findings.end(),
-                                          [](const Finding& one) { return !one.only_blocks && one.size.front() <= 1; });
-  std::string text = !fails_with_one && result.is_complete(1) ? "No violation with one fault from this menu: "
-                                                              : "Single faults from this menu: ";
-  Coverage singles = result.coverage.front();
-  if (result.common.parents > 0 && !singles.is_complete())
-    text.insert(0, fmt::format("Single pauses, crashes and partitions, at the scenario's timing: {}. ",
-                               level_text(result.common)));
-  if (singles.is_complete() && !result.retimed.is_complete()) {
-    text +=
-        fmt::format("{}, at the scenario's timing; at others: {}.", level_text(singles), level_text(result.retimed));
+std::vector<std::string> coverage_lines(const Result& result, RunCounts counts) {
+  std::vector<std::string> lines, last;
+  if (result.coverage.empty()) {
+    last.emplace_back("No fault was injected.");
   } else {
-    singles.add(result.retimed);
-    text += level_text(singles) + ".";
+    if (result.common.parents > 0 && !result.coverage.front().is_complete())
+      lines.push_back(fmt::format("Single pauses, crashes and partitions at the scenario's timing: {}.",
+                                  level_text(result.common, counts)));
+    const bool fails_with_one = std::any_of(result.findings.begin(), result.findings.end(), [](const Finding& one) {
+      return !one.only_blocks && one.size.front() <= 1;
+    });
+    lines.push_back(
+        fmt::format("{} from this menu: {}.",
+                    !fails_with_one && result.is_complete(1) ? "No violation with one fault" : "Single faults",
+                    single_faults_text(result, counts)));
+    double share = share_of(result.coverage.front());
+    for (std::size_t faults = 2; faults <= result.coverage.size(); ++faults) {
+      const Coverage& level = result.coverage[faults - 1];
+      share *= share_of(level);
+      last.push_back(fmt::format("{}: {}.", faults == 2 ? "Pairs" : "Triples",
+                                 level_text(level, counts, result.is_complete(faults), share)));
+    }
   }
-  double share = share_of(result.coverage.front());
-  for (std::size_t faults = 2; faults <= result.coverage.size(); ++faults) {
-    const Coverage& level = result.coverage[faults - 1];
-    share *= share_of(level);
-    text += fmt::format(" {}: {}.", faults == 2 ? "Pairs" : "Triples",
-                        level_text(level, result.is_complete(faults), share));
-  }
-  return text + drawn;
+  if (counts == RunCounts::total)
+    last.push_back(fmt::format("In all, {}.", runs_text(result.runs())));
+  else if (result.random.runs > 0)
+    last.push_back(fmt::format("Random schedules: {}.", runs_text(result.random.runs)));
+  if (!last.empty()) lines.push_back(fmt::to_string(fmt::join(last, " ")));
+  return lines;
+}
+
+std::string coverage_text(const Result& result) {
+  return fmt::to_string(fmt::join(coverage_lines(result, RunCounts::each), " "));
 }
 
 std::string remaining_text(const Result& result, double seconds_so_far) {
@@ -228,10 +248,14 @@ std::string remaining_text(const Result& result, double seconds_so_far) {
                      is_lower_bound ? "at least" : "about", std::ceil(seconds / unit), name);
 }
 
+std::vector<std::string> timing_lines(const Result& result, RunCounts counts) {
+  if (result.timing.empty()) return {"Timing: only the scenario's start times and delays, so races were not searched."};
+  return {fmt::format("Timing: {}.", result.timing),
+          result.races.parents == 0 ? "Races were not searched." : "Races: " + level_text(result.races, counts) + "."};
+}
+
 std::string timing_text(const Result& result) {
-  if (result.timing.empty()) return "Timing: only the scenario's start times and delays, so races were not searched.";
-  if (result.races.parents == 0) return fmt::format("Timing: {}. Races were not searched.", result.timing);
-  return fmt::format("Timing: {}. Races: {}.", result.timing, level_text(result.races));
+  return fmt::to_string(fmt::join(timing_lines(result, RunCounts::each), " "));
 }
 
 }  // namespace lockstep::explore

@@ -131,4 +131,10 @@ std::string remaining_text(const Result& result, double seconds_so_far);
 /// "Timing: starts from 0s to 40s and one-way delays from 1ms to 3ms. Races: complete, 312 runs."
 std::string timing_text(const Result& result);
 
+/// Whether each part of the search has its number of runs.
+enum class RunCounts : unsigned char { each, total };
+/// The sentences of timing_text() and coverage_text(), as the lines of a page.
+std::vector<std::string> timing_lines(const Result& result, RunCounts counts);
+std::vector<std::string> coverage_lines(const Result& result, RunCounts counts);
+
 }  // namespace lockstep::explore

@@ -57,7 +57,12 @@ bool understates_validity(const Exercise& exercise, const Scenario& scenario) {
 std::string objection_to_changes(const Exercise& exercise, const Json& values, const Scenario& scenario) {
   if (has_lock(scenario, [](const LockOptions& lock) { return lock.name == command_algorithm; }))
     return "a lock in another program is not graded";
-  if (const std::string pointer = forbidden_change(exercise, values, scenario); !pointer.empty())
+  const std::string pointer = forbidden_change(exercise, values, scenario);
+  // Naming a script sets the name, which the student has not typed.
+  if (pointer == "/algorithm/name" && lua_source_of(scenario.algorithm) != nullptr)
+    return fmt::format("it allows no Lua lock, since {} may not be changed, only {}", pointer,
+                       fmt::join(exercise.may_change, ", "));
+  if (!pointer.empty())
     return fmt::format("{} may not be changed, only {}", pointer, fmt::join(exercise.may_change, ", "));
   if (!exercise.is_fix) return "";
   if (scenario.duration < exercise.scenario.duration) return "the run is shorter than the exercise's";

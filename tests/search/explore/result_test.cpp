@@ -24,4 +24,14 @@ TEST_CASE("the time for the rest of a search follows from its speed so far", "[e
   CHECK(remaining_text(result, 10).empty());
 }
 
+TEST_CASE("single faults are not complete while the races may yield other timings", "[explore]") {
+  Result result;
+  result.races = {.runs = 100, .parents = 4, .done = Coverage::whole};
+  result.coverage = {{.runs = 400, .parents = 1, .done = Coverage::whole}};
+  CHECK(coverage_text(result) ==
+        "Single faults from this menu: complete, 400 runs, but only at the timings searched so far.");
+  CHECK(remaining_text(result, 10) ==
+        "At this speed, completing the single faults would take at least 6 s more: raise --budget.");
+}
+
 }  // namespace lockstep::explore
