@@ -119,7 +119,7 @@ std::string explanation_page(const Console& console, const Explanation& explanat
       "{}{} with seed {}, one change at a time. {}", explanation.is_complete ? "" : "Interrupted after ",
       counted(explanation.runs, "run"), chosen.scenario.seed,
       explanation.timing.empty()
-          ? "All have this schedule; another timing may fail where it passes."
+          ? "Only this scenario's timing was tested; another may fail."
           : fmt::format("The searches tried {}. {}Work of random length was set to its maximum, or its 99.9th "
                         "percentile. {} may defeat a remedy.",
                         explanation.timing,

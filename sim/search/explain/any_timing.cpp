@@ -86,13 +86,16 @@ TimingSearch::Found TimingSearch::search(const Scenario& drawn, const CheckSet& 
   explore::Menu all;
   bool is_decided = false;
   const std::uint64_t runs_max = runs_max_ / std::max<std::size_t>(needed_.size(), 1);
+  const auto is_set_aside = [&](const explore::Finding& one) {
+    return checks.any() && independent_.contains(one.failure.mechanism);
+  };
   const auto search_once = [&](const Scenario& base, const explore::Menu& menu, std::size_t moved_fault, bool aims) {
     if (is_decided || (checks.any() && !found.failures.empty())) return;
     std::uint64_t runs = 0;
     explore::Options options{.menu = menu,
                              .max_faults = menu.size(),
                              .checks = checks,
-                             .stops_at_first = checks.any(),
+                             .stops_at_first = checks.any() && independent_.empty(),
                              .finishes = false,
                              .timing = options_.timing,
                              .compares = false};
@@ -102,7 +105,8 @@ TimingSearch::Found TimingSearch::search(const Scenario& drawn, const CheckSet& 
     options.progress = [&](const explore::Result& so_far) {
       runs = so_far.runs();
       for (const explore::Finding& one : so_far.findings)
-        is_decided = is_decided || (&drawn != &scenario_ && !one.only_blocks && still_fails(one.failure, base));
+        is_decided = is_decided ||
+                     (&drawn != &scenario_ && !one.only_blocks && !is_set_aside(one) && still_fails(one.failure, base));
     };
     options.should_stop = [&] { return lab_.should_stop() || is_decided || runs > runs_max; };
     try {
@@ -115,6 +119,10 @@ TimingSearch::Found TimingSearch::search(const Scenario& drawn, const CheckSet& 
       timing_ = result.timing;
       for (explore::Finding& one : result.findings)
         if (!one.only_blocks && (checks.none() || (one.is_violation && (one.failure.checks & checks).any()))) {
+          if (is_set_aside(one)) {
+            found.has_independent_failure = true;
+            continue;
+          }
           if (found.failures.empty() && one.size.front() > 0) found.moved_fault = moved_fault;
           found.failures.emplace_back(std::move(one.failure), std::move(one.scenario));
         }
@@ -177,10 +185,28 @@ std::vector<Change> TimingSearch::changes_for(std::vector<Change> changes, const
   return changes;
 }
 
+std::size_t TimingSearch::faults_needed_for(Mechanism cause, const Scenario& scenario) {
+  std::size_t needed = 0;
+  for (std::size_t i = 0; i < scenario.faults.size(); ++i) {
+    Scenario without = scenario;
+    shrinking::remove_faults(without, i, 1);
+    const std::optional<Run> done = lab_.try_run(without);
+    const std::vector<Failure> left = done ? failures_in(*done) : std::vector<Failure>();
+    if (std::none_of(left.begin(), left.end(), [cause](const Failure& one) { return one.mechanism == cause; }))
+      ++needed;
+  }
+  return needed;
+}
+
 const std::vector<Failure>& TimingSearch::unchanged_failures() {
   if (unchanged_failures_) return *unchanged_failures_;
   std::vector<Failure>& failures = unchanged_failures_.emplace();
-  for (const auto& [failure, scenario] : search(scenario_, {}).failures) failures.push_back(failure);
+  for (const auto& [failure, scenario] : search(scenario_, {}).failures) {
+    failures.push_back(failure);
+    if (needed_.size() > 1 && failure.mechanism != failure_.mechanism &&
+        faults_needed_for(failure.mechanism, scenario) < needed_.size())
+      independent_.insert(failure.mechanism);
+  }
   return failures;
 }
 
@@ -272,6 +298,7 @@ bool TimingSearch::climb(Scenario& failing, bool moves_last_fault, std::int64_t&
 /// Each round searches at the value that seems safe, and bisects the failure that it finds there.
 void TimingSearch::examine(Threshold& threshold, const std::function<std::vector<Change>(std::int64_t)>& change_to) {
   if (!is_possible()) return;
+  if (needed_.size() > 1) unchanged_failures();  // finds the independent causes
   constexpr int rounds_max = 8;
   const std::size_t fault = fault_at(threshold.pointer);
   // The search has each link fast or slow. A worse run has one message fast and the next slow.
@@ -301,8 +328,8 @@ void TimingSearch::examine(Threshold& threshold, const std::function<std::vector
     if (!changed) break;
     const Found found = search(*changed, watched_, fault);
     worst.scope = found.scope;
-    if (found.failures.empty() && found.scope.is_complete) worst.safe = safe;
-    worst.is_undecided = found.failures.empty() && !found.scope.is_complete;
+    if (found.failures.empty() && found.scope.is_complete && !found.has_independent_failure) worst.safe = safe;
+    worst.is_undecided = found.failures.empty() && !worst.safe;
     if (found.failures.empty() || round == rounds_max || lab_.is_stopped()) break;
 
     is_by_chance = is_by_chance || found.scope.random_runs > 0;

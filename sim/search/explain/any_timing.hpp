@@ -3,6 +3,7 @@
 // digits, and searches there. Where that fails, it bisects again.
 #pragma once
 
+#include <set>
 #include "sim/search/explain/experiment.hpp"
 
 namespace lockstep {
@@ -38,7 +39,8 @@ class TimingSearch {
   struct Found {
     SearchScope scope{};
     std::vector<std::pair<Failure, Scenario>> failures{};
-    std::size_t moved_fault = SIZE_MAX;  // that the last of them has at another point, as its last fault
+    std::size_t moved_fault = SIZE_MAX;    // that the last of them has at another point, as its last fault
+    bool has_independent_failure = false;  // which `failures` leaves out
   };
 
   /// The scenario as it is, and with each needed fault in turn at any point: aimed, then at random. It ends at the
@@ -49,6 +51,7 @@ class TimingSearch {
  private:
   /// Of a search without a remedy.
   const std::vector<Failure>& unchanged_failures();
+  std::size_t faults_needed_for(Mechanism cause, const Scenario& scenario);
   bool is_same(const Failure& found) const;
   bool still_fails(const Failure& found, const Scenario& scenario) const;
   std::optional<Scenario> failing_variant(const Json& json, const std::vector<Change>& changes);
@@ -62,6 +65,8 @@ class TimingSearch {
   Experimenter& lab_;
   std::vector<std::size_t> needed_;
   std::optional<std::vector<Failure>> unchanged_failures_;
+  /// Other causes that fewer of the faults bring about. They say nothing about where this failure begins.
+  std::set<Mechanism> independent_;
   CheckSet watched_;  // by the threshold that is examined
   std::uint64_t runs_max_ = 0, runs_ = 0;
   std::string timing_;

@@ -64,7 +64,7 @@ struct WorstCase {
   std::int64_t fails = 0;  ///< the nearest value at which a run failed
   Experiment failing{};
   SearchScope scope{};
-  bool is_undecided = false;  ///< the last search ended before it was complete
+  bool is_undecided = false;  ///< the last search was not complete, or found only other causes
 };
 
 /// Two values, one step apart, between which the failure begins in the explained schedule.

@@ -21,8 +21,8 @@ constexpr EffectWords effect_words[] = {
     {"data_intact", "data intact, but still a violation"},
     {"other_failure", "fails in another way"},
     {"nobody_acquires", "inconclusive, nobody acquires the lock"},
-    {"fault_missed", "inconclusive, the fault no longer strikes"},
-    {"coincidental", "inconclusive, this run passes only by luck"},
+    {"fault_missed", "inconclusive, the scenario's fault is no longer triggered, or misses the holder"},
+    {"coincidental", "inconclusive, it avoids only this schedule, not the cause"},
     {"postponed", "fails later, in a longer run"},
     {"check_too_early", "fails if the pause comes between check and write"},
     {"work_not_done", "no remedy, the work is abandoned"},
@@ -207,13 +207,16 @@ std::vector<std::string> summary_sentences(const Explanation& explanation) {
   if (!has_remedy && explanation.is_complete)
     lines.emplace_back(explanation.remedies.empty()
                            ? "No remedy was tried: none of the known ones fits this lock and cause."
-                           : "No remedy was found among those tried.");
+                       : by_other_cause.empty() ? "No remedy was found among those tried."
+                                                : "No single change that was tried prevents every failure.");
   improvements.write(lines);
-  if (has_named_limit) lines.emplace_back("On another client or server, a smaller fault may be enough to fail.");
   if (!faults.empty()) lines.push_back(fmt::format("Those settings were tested against --faults '{}'.", faults));
+  if (has_named_limit)
+    lines.emplace_back("The limit for a fault holds only for the client or server that it hits here.");
   for (const auto& [cause, remedies] : by_other_cause) {
     add_alternatives(lines, "This run improves", remedies);
-    lines.back() += fmt::format(" But another schedule then fails, for another cause: {}.", name_of(cause));
+    lines.back() +=
+        fmt::format(" But at another timing or fault target, it fails for another cause: {}.", name_of(cause));
   }
   add_alternatives(lines, "It still fails", useless);
   add_alternatives(lines, "The job is left unfinished", abandoning);

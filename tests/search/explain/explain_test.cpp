@@ -52,6 +52,23 @@ TEST_CASE("a remedy that another cause defeats is reported with that cause") {
   CHECK(defeated >= 2);
 }
 
+TEST_CASE("the run that shows a fault's threshold needs that fault") {
+  const Scenario scenario = catalogue_story("redlock-clock-jump");
+  const Explanation explanation = explained(scenario);
+  const auto step = std::find_if(explanation.thresholds.begin(), explanation.thresholds.end(),
+                                 [](const Threshold& one) { return one.pointer.ends_with("/by"); });
+  REQUIRE(step != explanation.thresholds.end());
+  const WorstCase& worst = step->any_timing.value();
+  CHECK_FALSE(worst.safe);  // a partition from the store fails at any step
+  Json json = to_json(scenario);
+  for (const Change& change : worst.failing.changes) REQUIRE_FALSE(make_change(change, json));
+  Scenario failing = read_scenario_json(json, "", "").scenario.value();
+  CHECK_FALSE(run(failing).violations.empty());
+  REQUIRE(std::erase_if(failing.faults, [](const FaultSpec& one) { return one.kind == FaultKind::step_clock; }) == 1);
+  CHECK_FALSE(violated_checks(run(failing))[static_cast<std::size_t>(Check::lease_overlap)]);
+  CHECK(worst.failing.violated[static_cast<std::size_t>(Check::lease_overlap)]);
+}
+
 TEST_CASE("the sentence that credits a remedy names each violation of a run with it") {
   int named = 0;
   for (const char* name : {"gc-pause", "redlock-pause-after-check", "redlock-fast-node"}) {
