@@ -260,7 +260,7 @@ std::string Contract::text() const {
   if (fair) terms.emplace_back("fair");
   if (voters > 1) terms.push_back(fmt::format("a majority of {} nodes", voters));
   if (replicas > 0) terms.push_back(fmt::format("{} replica{}", replicas, replicas == 1 ? "" : "s"));
-  if (!renews) terms.emplace_back(can_extend ? "its program may renew it" : "no renewal");
+  if (!renews) terms.emplace_back(can_extend ? "the holder may renew it" : "no renewal");
   if (renews) terms.emplace_back(loss_signal ? "renews and signals a loss" : "renews without a loss signal");
   return fmt::format("{}", fmt::join(terms, ", "));
 }

@@ -122,10 +122,11 @@ std::string Retiming::text() const {
   std::vector<std::string> moved, kept;
   for (std::size_t i = 0; i < base_.clients.size(); ++i)
     (is_movable_[i] ? moved : kept).push_back(base_.clients[i].name);
-  const std::string starts = movers_.empty()
-                                 ? "the scenario's start times"
-                                 : fmt::format("starts from {}{}", range_text(starts_),
-                                               kept.empty() ? "" : fmt::format(" (not for {})", list_of(kept)));
+  const std::string starts =
+      movers_.empty()
+          ? "the scenario's start times"
+          : fmt::format("starts from {}{}", range_text(starts_),
+                        kept.empty() ? "" : fmt::format(" (not for {}, whose start is fixed)", list_of(kept)));
   const std::string delays = links_.empty()
                                  ? "the scenario's delays"
                                  : fmt::format("one-way delays from {}{}", range_text(delays_),

@@ -147,7 +147,7 @@ TEST_CASE("a correct lock keeps the terms that it declares or shows", "[explore]
   const auto [lock, terms] = GENERATE(
       table<std::string, std::string>({{plain, "one holder, no renewal"},
                                        {watchdog, "one holder, renews and signals a loss"},
-                                       {majority, "one holder, a majority of 3 nodes, its program may renew it"},
+                                       {majority, "one holder, a majority of 3 nodes, the holder may renew it"},
                                        {replicated, "one holder, 2 replicas, no renewal"},
                                        {reentrant, "one holder, reentrant, no renewal"},
                                        {fair, "one holder, fair, no renewal"},
