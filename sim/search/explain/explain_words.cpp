@@ -208,7 +208,7 @@ std::vector<std::string> summary_sentences(const Explanation& explanation) {
     lines.emplace_back(explanation.remedies.empty()
                            ? "No remedy was tried: none of the known ones fits this lock and cause."
                        : by_other_cause.empty() ? "No remedy was found among those tried."
-                                                : "No single change that was tried prevents every failure.");
+                                                : "No single change was shown to prevent every failure.");
   improvements.write(lines);
   if (!faults.empty()) lines.push_back(fmt::format("Those settings were tested against --faults '{}'.", faults));
   if (has_named_limit)
