@@ -7,6 +7,20 @@ const { loader, running } = require("./process");
 
 /** @typedef {Record<string, any>} Owner */
 
+const fileFunctions = `access appendFile chmod chown close copyFile cp exists fchmod fchown fdatasync fstat fsync ftruncate futimes glob
+  lchmod lchown link lstat lutimes mkdir mkdtemp open opendir read readdir readFile readlink readv realpath rename rm rmdir stat statfs
+  symlink truncate unlink utimes write writeFile writev`;
+
+/**
+ * Functions with a callback, whose twin with the suffix Sync takes the same arguments.
+ * @type {[Owner, string][]}
+ */
+const twins = [
+  [fs, fileFunctions],
+  [zlib, "brotliCompress brotliDecompress deflate deflateRaw gunzip gzip inflate inflateRaw unzip zstdCompress zstdDecompress"],
+  [crypto, "argon2 checkPrime generateKey generateKeyPair generatePrime hkdf pbkdf2 scrypt"],
+];
+
 /**
  * Replaces a function for the clients. Node.js itself keeps the original, to load files with.
  * @param {Owner} owner
@@ -44,27 +58,31 @@ function callBackAtOnce(owner, name, synchronous) {
   });
 }
 
-/** @param {Owner} owner */
-const withTwins = (owner) => Object.keys(owner).filter((name) => `${name}Sync` in owner);
+/**
+ * Those of the functions that this version of Node.js has.
+ * @param {Owner} owner
+ * @param {string} names
+ */
+const present = (owner, names) => names.split(/\s+/).filter((name) => typeof owner[name] === "function");
 
 function installThreadPool() {
-  for (const owner of /** @type {Owner[]} */ ([fs, zlib, crypto])) {
-    for (const name of withTwins(owner)) {
-      if (name !== "randomFill" && owner[name]) callBackAtOnce(owner, name, owner[`${name}Sync`]);
-    }
+  for (const [owner, names] of twins) {
+    for (const name of present(owner, names)) callBackAtOnce(owner, name, owner[`${name}Sync`]);
   }
-  for (const name of /** @type {const} */ (["sign", "verify"])) callBackAtOnce(crypto, name, crypto[name]);
-  for (const name of withTwins(fs).filter((name) => name in fs.promises)) {
+  for (const name of present(crypto, "sign verify diffieHellman encapsulate decapsulate")) {
+    callBackAtOnce(crypto, name, Reflect.get(crypto, name));
+  }
+  for (const name of present(fs.promises, fileFunctions)) {
     replace(fs.promises, name, async (args) => /** @type {Owner} */ (fs)[`${name}Sync`](...args));
   }
-  /** @type {(owner: Owner, names: string[]) => void} */
+  /** @type {(owner: Owner, names: string) => void} */
   const waitFor = (owner, names) => {
-    for (const name of names) replace(owner, name, (args, original) => running.process.immediates.inTurn(original()));
+    for (const name of present(owner, names)) replace(owner, name, (args, original) => running.process.immediates.inTurn(original()));
   };
   const subtle = Object.getPrototypeOf(crypto.subtle);
-  waitFor(subtle, Object.keys(subtle));
-  waitFor(/** @type {Owner} */ (globalThis).WebAssembly, ["compile", "instantiate"]);
-  waitFor(Blob.prototype, ["arrayBuffer", "text"]);
+  waitFor(subtle, Object.keys(subtle).join(" ")); // By its standard, each returns a promise.
+  waitFor(/** @type {Owner} */ (globalThis).WebAssembly, "compile instantiate");
+  waitFor(Blob.prototype, "arrayBuffer bytes text");
 }
 
 module.exports = { installThreadPool };
