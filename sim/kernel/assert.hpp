@@ -4,7 +4,22 @@
 
 #include <string>
 
+#if defined(__SANITIZE_ADDRESS__)
+#define LOCKSTEP_ADDRESS_SANITIZER
+#elif defined(__has_feature)
+#if __has_feature(address_sanitizer)
+#define LOCKSTEP_ADDRESS_SANITIZER
+#endif
+#endif
+
 namespace lockstep {
+
+/// Whether pools use freed memory again. Under AddressSanitizer it goes to the quarantine, where a use is reported.
+#ifdef LOCKSTEP_ADDRESS_SANITIZER
+inline constexpr bool pools_recycle = false;
+#else
+inline constexpr bool pools_recycle = true;
+#endif
 
 /// What a failed assertion on this thread prints after "replay with: "; set by the code that starts a run.
 void set_replay_hint(std::string command);

@@ -10,7 +10,9 @@ void* FramePool::count_and_allocate(std::size_t size) {
   static thread_local const AtThreadEnd at_thread_end{};
   static_cast<void>(at_thread_end);
   ++system_allocations_;
-  return ::operator new(size);
+  // Rounded here, so that it fits its class also if only the caller was compiled with AddressSanitizer.
+  const std::size_t cls = class_of(size);
+  return ::operator new(is_pooled(cls) ? (cls + 1) * granule : size);
 }
 
 void FramePool::clear() {

@@ -7,6 +7,8 @@
 #include <cstdint>
 #include <new>
 
+#include "sim/kernel/assert.hpp"
+
 namespace lockstep {
 
 class FramePool {
@@ -23,17 +25,17 @@ class FramePool {
 
   void* allocate(std::size_t size) {
     const std::size_t cls = class_of(size);
-    if (cls >= classes) [[unlikely]] return count_and_allocate(size);
+    if (!is_pooled(cls)) [[unlikely]] return count_and_allocate(size);
     if (Free* head = free_[cls]; head != nullptr) [[likely]] {
       free_[cls] = head->next;
       return head;
     }
-    return count_and_allocate((cls + 1) * granule);
+    return count_and_allocate(size);
   }
 
   void release(void* frame, std::size_t size) {
     const std::size_t cls = class_of(size);
-    if (cls >= classes) [[unlikely]] {
+    if (!is_pooled(cls)) [[unlikely]] {
       ::operator delete(frame);
       return;
     }
@@ -52,6 +54,7 @@ class FramePool {
   };
   static constexpr std::size_t granule = 16, classes = 128;
   static std::size_t class_of(std::size_t size) { return (size - 1) / granule; }
+  static bool is_pooled(std::size_t cls) { return pools_recycle && cls < classes; }
   void* count_and_allocate(std::size_t size);
 
   std::array<Free*, classes> free_{};

@@ -62,7 +62,7 @@ class LuaHeap {
   }
 
   void* allocate(std::size_t size) {
-    if (size <= block_max) {
+    if (pools_recycle && size <= block_max) {
       if (void*& first = free_list(size); first != nullptr) {
         void* block = first;
         std::memcpy(&first, block, sizeof first);

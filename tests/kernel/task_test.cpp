@@ -75,7 +75,7 @@ TEST_CASE("children that end at once, one after another, need no new memory", "[
   Task<void> task = many_children(children, sum);
   task.start();
   CHECK(sum == children + 10);
-  CHECK(FramePool::of_this_thread().system_allocations() <= before + 1);
+  if (pools_recycle) CHECK(FramePool::of_this_thread().system_allocations() <= before + 1);
 }
 
 TEST_CASE("destroying a waiting task destroys the tasks that it waits for", "[task]") {
@@ -96,6 +96,7 @@ TEST_CASE("destroying a waiting task destroys the tasks that it waits for", "[ta
   CHECK(diary.empty());
 }
 
+#ifndef LOCKSTEP_ADDRESS_SANITIZER
 TEST_CASE("frames of one size are used again, and large ones come from the heap", "[task][pool]") {
   FramePool pool;
   void* first = pool.allocate(100);
@@ -111,5 +112,6 @@ TEST_CASE("frames of one size are used again, and large ones come from the heap"
   pool.release(first, 112);
   pool.clear();
 }
+#endif
 
 }  // namespace lockstep
