@@ -3,7 +3,6 @@
 #pragma once
 
 #include <algorithm>
-#include <memory>
 #include <optional>
 #include <utility>
 
@@ -26,12 +25,7 @@ class LongPoll {
 
   /// Nothing: the time is over. With a reply it is closed.
   Task<std::optional<Reply>> wait(Client& client, Duration timeout) {
-    if (!reply_) {
-      Sleep sleep = client.sleep_for(std::min(timeout, LockOptions::no_ttl));
-      const auto while_it_sleeps = std::make_shared<Sleep*>(&sleep);
-      sleeper_ = while_it_sleeps;
-      co_await sleep;
-    }
+    if (!reply_) co_await sleeper_.sleep_for(client.strand(), std::min(timeout, LockOptions::no_ttl));
     const std::optional<Reply> reply = reply_;
     if (reply) close();
     co_return reply;
@@ -40,11 +34,11 @@ class LongPoll {
  private:
   Task<void> keep_reply(Task<Reply> ask) {
     reply_ = co_await std::move(ask);
-    if (const std::shared_ptr<Sleep*> sleep = sleeper_.lock()) (*sleep)->end_now();
+    sleeper_.wake();
   }
 
   std::optional<Reply> reply_;
-  std::weak_ptr<Sleep*> sleeper_;
+  Waker sleeper_;
   Task<void> asking_;
 };
 

@@ -19,12 +19,7 @@ Task<void> ZooKeeperSession::connected(Client& client) {
     living_ = live(client);
     living_.start();
   }
-  while (!is_connected_) {
-    Sleep wait = client.sleep_for(options_.ttl);
-    waits_ = &wait;
-    co_await wait;
-    waits_ = nullptr;
-  }
+  while (!is_connected_) co_await waits_.sleep_for(client.strand(), options_.ttl);
 }
 
 Task<Outcome> ZooKeeperSession::connected_again(Client& client, OwnerToken session) {
@@ -60,7 +55,7 @@ Task<void> ZooKeeperSession::live(Client& client) {
   for (;;) {
     co_await connect(client);
     is_connected_ = true;
-    if (waits_ != nullptr) waits_->end_now();
+    waits_.wake();
     holder_->leases_extended(valid_until_);  // those of a session that has ended stay lost
     co_await stay_connected(client);
     is_connected_ = false;
@@ -138,10 +133,7 @@ Task<void> ZooKeeperSession::stay_connected(Client& client) {
     const Duration to_read_timeout = timeout_ * 2 / 3 - (now - last_heard_), to_ping = timeout_ / 3 - (now - last_sent_);
     if (to_read_timeout <= Duration(0)) co_return;
     if (to_ping > Duration(0)) {
-      Sleep pause = client.sleep_for(std::min(to_ping, to_read_timeout));
-      next_ping_ = &pause;
-      co_await pause;
-      next_ping_ = nullptr;
+      co_await next_ping_.sleep_for(client.strand(), std::min(to_ping, to_read_timeout));
       continue;
     }
     const LocalTime sent = client.now(options_.clock);
@@ -155,7 +147,7 @@ Task<void> ZooKeeperSession::stay_connected(Client& client) {
 Task<void> ZooKeeperSession::hear_of_the_end(Client& client) {
   co_await client.ask(server(), zookeeper::await_end(id_), Client::no_timeout);
   is_connected_ = false;
-  if (next_ping_ != nullptr) next_ping_->end_now();
+  next_ping_.wake();
 }
 
 Task<void> ZooKeeperSession::close(Client& client) {

@@ -63,8 +63,8 @@ class ZooKeeperSession {
   LocalTime valid_until_{};
   MonotonicTime last_sent_{}, last_heard_{};
   bool lives_ = false, is_connected_ = false;
-  Sleep* next_ping_ = nullptr;
-  Sleep* waits_ = nullptr;  // for a connection
+  Waker next_ping_;
+  Waker waits_;  // for a connection
   Task<void> living_, hearing_;
 };
 

@@ -1,6 +1,8 @@
 // Waiting for time to pass on a strand's clock: a sleep, or a computation.
 #pragma once
 
+#include <utility>
+
 #include "sim/kernel/strand.hpp"
 
 namespace lockstep {
@@ -9,7 +11,7 @@ namespace lockstep {
 class [[nodiscard]] Sleep : public Waiter {
  public:
   Sleep(Strand& strand, Duration length) : Waiter(strand), length_(length) {}
-  /// Cuts it short: its coroutine goes on within this instant.
+  /// Cuts it short: its coroutine goes on within this instant. Keep a Waker for that, never a pointer to the Sleep.
   void end_now();
 
   bool await_ready() const noexcept { return length_ <= Duration(0) && strand().running(); }
@@ -21,6 +23,44 @@ class [[nodiscard]] Sleep : public Waiter {
 };
 
 inline Sleep sleep_for(Strand& strand, Duration length) { return Sleep(strand, length); }
+
+/// `co_await waker.sleep_for(strand, 5s)`: a sleep that wake() cuts short. A sleeping coroutine can be cancelled at any
+/// time, so each of the two lets go of the other when it is destroyed.
+class Waker {
+ public:
+  class [[nodiscard]] Sleeping : public Sleep {
+   public:
+    Sleeping(Waker& waker, Strand& strand, Duration length) : Sleep(strand, length), waker_(&waker) {
+      waker.forget();
+      waker.sleeping_ = this;
+    }
+    ~Sleeping() {
+      if (waker_ != nullptr) waker_->forget();
+    }
+
+   private:
+    friend class Waker;
+    Waker* waker_;
+  };
+
+  Waker() = default;
+  Waker(const Waker&) = delete;
+  Waker& operator=(const Waker&) = delete;
+  ~Waker() { forget(); }
+
+  Sleeping sleep_for(Strand& strand, Duration length) { return Sleeping(*this, strand, length); }
+  /// Ends the latest sleep, if that is still under way.
+  void wake() {
+    if (sleeping_ != nullptr) sleeping_->end_now();
+  }
+  /// The present sleep can no longer be woken.
+  void forget() {
+    if (sleeping_ != nullptr) std::exchange(sleeping_, nullptr)->waker_ = nullptr;
+  }
+
+ private:
+  Sleeping* sleeping_ = nullptr;
+};
 
 /// `co_await work_for(strand, 5s)`: as a sleep, but the time in which the strand is stopped does not count. A timer
 /// runs while a process is stopped; a computation does not.

@@ -67,6 +67,7 @@ class Strand {
   void set_clock(const ClockSegment& segment);
 
   /// Starts a coroutine of its own; its frame lives until it ends or the strand is killed.
+  /// Needs: it uses nothing that another coroutine owns, since that one may end first.
   void spawn(Task<void> task);
 
   /// From now on nothing of this strand runs: what becomes due waits.

@@ -4,6 +4,10 @@
 // whoever awaits it, directly. Destroying a Task destroys its frame with everything it was waiting for:
 // that is how cancellation, a timeout and a crash are modelled. An exception that leaves a coroutine does
 // not reach its awaiter: it leaves the event loop and ends the run.
+//
+// No coroutine outlives an object that it uses. So a Task has one of three owners: the coroutine that awaits it; that
+// object or its owner, as a member declared after what it uses; or a strand, if it uses only what lasts as long as the
+// strand's process.
 #pragma once
 
 #include <optional>

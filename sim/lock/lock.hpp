@@ -2,6 +2,8 @@
 //
 // Every client has a lock object of its own, which lives as long as the client's program: it is made when the program
 // starts, and made anew when the client comes back from a crash, which has destroyed all that the old one knew.
+// No call of it outlives it, but any call, end() too, may be cancelled where it waits; after a shutdown, releases and
+// another end() follow. So nothing may keep a pointer into a call's frame: see Waker.
 //
 // Most locks keep nothing in it. A lock that hangs on a session with its service (a lease that is kept alive, a
 // connection, a watch) keeps the session there, opens it with the first acquire, or earlier, and runs what must go on

@@ -21,10 +21,12 @@ class ClientProcess : public Process, public Endpoint {
 
   ClientProcess(Simulator& simulator, Recorder& recorder, Network& network, Choices& choices, ProcessId id,
                 const std::string& name, const ClockStart& clocks);
+  ~ClientProcess() override { strand().kill(); }  // its coroutines use the program and the router
 
   Client& view() { return view_; }
   void set_program(Program program) { program_ = std::move(program); }
   /// What it does when it is told to end, before it does. Nothing: it ends at once.
+  /// It runs beside the program, which may end first: see Strand::spawn.
   void set_farewell(Program farewell) { farewell_ = std::move(farewell); }
   /// Before it runs: who finds the node for each request to a place.
   void set_router(std::unique_ptr<Router> router) {

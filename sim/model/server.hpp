@@ -29,6 +29,7 @@ class Server : public Process, public Endpoint, public ServerMessageReceiver {
   /// `kind` is the event kind of service ends, registered once for all servers; `index` names this one in it.
   Server(Simulator& simulator, Recorder& recorder, Network& network, ProcessId id, const ClockStart& clocks,
          ServiceTimes times, Stream draws, EventKind kind, std::uint32_t index, std::unique_ptr<Service> service);
+  ~Server() override { strand().kill(); }  // its coroutines use the service
 
   Service& service() { return *service_; }
 

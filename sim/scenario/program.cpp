@@ -56,19 +56,24 @@ Task<void> ClientProgram::run(Client& client) {
   if (memory.declaration != nullptr) world_->trace().set_terms(memory.declaration->terms);
   memory.doing = do_all(client);
   co_await std::move(memory.doing);
-  co_await memory.lock->end(client);
 }
 
 Task<void> ClientProgram::do_all(Client& client) {
   if (jobs_ != nullptr && jobs_->every) co_await do_planned_jobs(client);
   if (jobs_ != nullptr && jobs_->between) co_await do_jobs(client);
   co_await run_steps(client, *steps_);
+  co_await memory_->lock->end(client);
 }
 
+/// It runs beside run(), which owns the lock. So it does not use the lock itself, but replaces what run() waits for.
+/// Then run() never goes on, and the end of the process destroys the calls of the lock before the lock.
 Task<void> ClientProgram::take_leave(Client& client) {
   if (memory_ == nullptr || memory_->lock == nullptr) co_return;  // it has done all it had to do, or not begun
-  memory_->doing.reset();
-  memory_->work = nullptr;
+  memory_->doing = release_all_and_end(client);
+  co_await std::move(memory_->doing);
+}
+
+Task<void> ClientProgram::release_all_and_end(Client& client) {
   memory_->timer = MonotonicTime::max();
   for (; !memory_->held.empty(); memory_->held.pop_back()) {
     Held& last = *memory_->held.back();
@@ -259,10 +264,7 @@ Task<void> ClientProgram::work(Client& client, Duration length) {
     const Duration whole = client.stretched(length);
     const MonotonicTime began = client.monotonic_now();
     const Duration stopped = client.strand().stopped_for();
-    Sleep work = client.sleep_for(std::min(whole, left));
-    memory_->work = &work;
-    co_await work;
-    memory_->work = nullptr;
+    co_await memory_->work.sleep_for(client.strand(), std::min(whole, left));
     const Duration done = client.monotonic_now() - began - (client.strand().stopped_for() - stopped);
     if (done >= whole) break;
     length -= whole == length ? done
@@ -343,7 +345,7 @@ ClientProgram::Held& ClientProgram::Memory::add(Resource name) {
 void ClientProgram::Memory::drop(const Held& dropped) {
   const auto at = std::find_if(held.begin(), held.end(), [&dropped](const auto& one) { return one.get() == &dropped; });
   **at = Held();
-  free.push_back(std::move(*at));
+  if (pools_recycle) free.push_back(std::move(*at));
   held.erase(at);
 }
 

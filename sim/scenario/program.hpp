@@ -101,11 +101,11 @@ class ClientProgram final : private LeaseHolder {
     std::vector<std::unique_ptr<Held>> held;  // in the order of acquisition
     std::vector<std::unique_ptr<Held>> free;  // for the next ones: who acquires again and again allocates nothing
     std::vector<LastRead> reads;
-    Sleep* work = nullptr;  // under way, and given up when a lease is over
+    Waker work;  // it is given up when a lease is over
     MonotonicTime timer = MonotonicTime::max();  // when the present sleep step is due
     Duration paused_before_timer{0};             // how long the process had been paused when that step began
     bool was_turned_away = false;  // by the store, since the present job began
-    Task<void> doing;       // all that it does; goes first, since it uses the rest
+    Task<void> doing;       // owns every call of the lock but renewals; is destroyed first, since it uses the rest
   };
 
   void leases_extended(LocalTime valid_until) override;
@@ -127,6 +127,7 @@ class ClientProgram final : private LeaseHolder {
   bool listens() const { return watches_ || spec_->on_failed_renewal == OnNews::act; }
 
   Task<void> do_all(Client& client);
+  Task<void> release_all_and_end(Client& client);
   Task<void> do_jobs(Client& client);
   Task<void> do_planned_jobs(Client& client);
   Task<void> do_job(Client& client, Job& job);

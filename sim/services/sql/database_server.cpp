@@ -247,21 +247,19 @@ Task<void> DatabaseServer::watch_limits() {
   for (;;) {
     const MonotonicTime now = server_->monotonic_now();
     alarm_at_ = std::min(database_->next_limit(), now + 24h);
-    Sleep sleep(server_->strand(), alarm_at_ - now);
-    alarm_ = &sleep;
-    co_await sleep;
-    alarm_ = nullptr;
+    co_await alarm_.sleep_for(server_->strand(), alarm_at_ - now);
     database_->pass(clocks());
     answer_finished();
   }
 }
 
 void DatabaseServer::set_alarm() {
-  if (alarm_ != nullptr && database_->next_limit() < alarm_at_) std::exchange(alarm_, nullptr)->end_now();
+  if (database_->next_limit() >= alarm_at_) return;
+  alarm_.wake();
+  alarm_.forget();
 }
 
 void DatabaseServer::crashed(Ending) {
-  alarm_ = nullptr;
   for (Connection& connection : connections_) record_loss_of_locks(connection);
   connections_.clear();
   free_.clear();

@@ -110,7 +110,7 @@ class DatabaseServer : public Service {
   std::vector<Session*> finished_;
   MessageId present_{};                 // the request that execute() is at,
   Reply answer_{};                      // and its answer
-  Sleep* alarm_ = nullptr;
+  Waker alarm_;
   MonotonicTime alarm_at_;
   std::vector<std::uint64_t> owners_;   // by resource number: whose name is in the row. For the trace
 };

@@ -40,7 +40,6 @@ MonotonicTime Broadcast::now() const { return server_->monotonic_now(); }
 
 void Broadcast::started(Server& server) {
   server_ = &server;
-  pause_ = nullptr;
   if (!ever_started_) {
     ever_started_ = true;
     constexpr Link first_link = 1;
@@ -75,10 +74,7 @@ void Broadcast::lose_memory() {
 
 Task<void> Broadcast::keep_time() {
   for (;;) {
-    Sleep pause = sleep_for(server_->strand(), due_ - now());
-    pause_ = &pause;
-    co_await pause;
-    pause_ = nullptr;
+    co_await pause_.sleep_for(server_->strand(), due_ - now());
     if (now() >= due_) look_at_the_time();
   }
 }
@@ -86,7 +82,7 @@ Task<void> Broadcast::keep_time() {
 void Broadcast::look_again_at(MonotonicTime when) {
   const bool is_sooner = when < due_;
   due_ = when;
-  if (is_sooner && pause_ != nullptr) pause_->end_now();
+  if (is_sooner) pause_.wake();
 }
 
 MonotonicTime Broadcast::next_half_tick() const {

@@ -164,7 +164,7 @@ class Broadcast {
   bool decides_ = false;
 
   MonotonicTime due_;        // when to look at the time next
-  Sleep* pause_ = nullptr;   // until then
+  Waker pause_;              // until then
 };
 
 }  // namespace lockstep::zookeeper
