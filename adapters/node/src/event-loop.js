@@ -1,5 +1,6 @@
 // The event loop: one event, all that follows from it at that instant, one answer.
 "use strict";
+const { isAddonWorking } = require("./addons");
 const { exit, receive, send } = require("./channel");
 const { fail, wording } = require("./errors");
 const { disableStorages, switchTo } = require("./globals");
@@ -14,6 +15,7 @@ const { loader, running } = require("./process");
  * @property {(event: Event) => boolean} handle an event that is not for a timer or socket; false if it is unknown
  * @property {(event: Event) => import("./protocol").Answer} answer
  * @property {() => void} reset
+ * @property {(event: Event) => Event[]} [prelude] events to handle before this one, whose answers are dropped
  */
 
 const realSetImmediate = setImmediate;
@@ -38,6 +40,8 @@ class EventLoop {
   #clients = new Map();
   /** @type {Event | undefined} the event that is not answered yet */
   #event;
+  /** @type {Event[]} the last is the one that was received */
+  #queue = [];
   #immediatesRun = 0;
   #handler;
 
@@ -58,22 +62,31 @@ class EventLoop {
     realSetImmediate(this.#turn);
     for (let count = 0; count < eventsPerTurn; count++) {
       if (!this.#event) {
-        this.#event = receive() ?? exit(0);
+        this.#event = this.#next();
         this.#immediatesRun = 0;
         this.#begin(this.#event);
       }
       if (!this.#settle()) return;
       const answer = this.#event.event === "reset" ? {} : this.#handler.answer(this.#event);
       this.#event = undefined;
-      send(answer);
+      if (this.#queue.length === 0) send(answer);
     }
   };
+
+  #next() {
+    if (this.#queue.length === 0) {
+      const event = receive() ?? exit(0);
+      this.#queue = [...(this.#handler.prelude?.(event) ?? []), event];
+    }
+    return /** @type {Event} */ (this.#queue.shift());
+  }
 
   /** Runs all that is left to do at this instant. False if real work must end first. */
   #settle() {
     const current = running.process;
     const { immediates, timers } = current;
     for (runTicks(); !current.hasCrashed; runTicks()) {
+      if (isAddonWorking()) return false;
       if (immediates.queue.length > 0) {
         if (!immediates.queue[0].isReady) return false;
         if (++this.#immediatesRun > maxImmediates) {
@@ -84,7 +97,7 @@ class EventLoop {
         break;
       }
     }
-    return true;
+    return !isAddonWorking();
   }
 
   /** @param {Event} event */

@@ -85,7 +85,7 @@ function installGlobals(onUncaught) {
   loader.globals = Object.assign(new Globals(), { env });
   const current = () => /** @type {Globals} */ (running.process.globals);
   Object.defineProperty(process, "env", {
-    get: () => (current().env ??= { ...initial.env }),
+    get: () => (current().env ??= new Proxy({ ...initial.env }, { set: (variables, name, value) => Reflect.set(variables, name, `${value}`) })),
     set(value) {
       current().env = value;
     },

@@ -3,6 +3,7 @@ const { AsyncResource } = require("node:async_hooks");
 
 class Immediate extends AsyncResource {
   isReady = true;
+  #hasRef = true;
 
   /** @param {(() => void) | undefined} callback */
   constructor(callback) {
@@ -11,15 +12,21 @@ class Immediate extends AsyncResource {
   }
 
   ref() {
+    this.#hasRef = true;
     return this;
   }
 
   unref() {
+    this.#hasRef = false;
     return this;
   }
 
   hasRef() {
-    return true;
+    return this.#hasRef;
+  }
+
+  [Symbol.dispose]() {
+    this.callback = undefined;
   }
 }
 

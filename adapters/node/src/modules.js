@@ -81,7 +81,7 @@ class Modules {
     const isMain = source === this.#entry;
     const require = this.requireFrom(source);
     const parent = isMain ? null : (this.#main ?? {});
-    const module = { id: file, filename: file, path: folder, exports: {}, loaded: false, parent, children: [], require };
+    const module = { id: file, filename: file, path: folder, exports: {}, loaded: false, parent, children: [], paths: source.paths, require };
     if (isMain) this.#main = require.main = module;
     this.#cache[file] = module;
     evaluate.call(module.exports, module, module.exports, require, file, folder, this.#importFrom(source));

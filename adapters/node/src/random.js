@@ -4,6 +4,8 @@ const crypto = require("node:crypto");
 const os = require("node:os");
 const { running } = require("./process");
 
+const { randomInt: realRandomInt } = crypto;
+
 const random = () => running.process.randomBytes(6).readUIntBE(0, 6) / 2 ** 48;
 
 /** @param {number} size */
@@ -28,12 +30,15 @@ function randomFillSync(target, offset = 0, size = undefined) {
  */
 function randomInt(first, second) {
   const [min, max] = second === undefined ? [0, first] : [first, second];
+  realRandomInt(min, max); // It rejects a wrong range.
   return min + Math.floor(random() * (max - min));
 }
 
-function randomUUID() {
+/** @param {4 | 7} version */
+function uuid(version) {
   const bytes = randomBytes(16);
-  bytes[6] = (bytes[6] & 0x0f) | 0x40;
+  if (version === 7) bytes.writeUIntBE(Date.now(), 0, 6);
+  bytes[6] = (bytes[6] & 0x0f) | (version << 4);
   bytes[8] = (bytes[8] & 0x3f) | 0x80;
   return bytes.toString("hex").replace(/(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-");
 }
@@ -69,7 +74,9 @@ class StrongRef extends WeakRef {
 }
 
 function installRandom() {
+  const randomUUID = () => uuid(4);
   Math.random = random;
+  if ("randomUUIDv7" in crypto) crypto.randomUUIDv7 = () => uuid(7);
   Object.assign(crypto, {
     randomBytes: withCallback(randomBytes),
     pseudoRandomBytes: withCallback(randomBytes),

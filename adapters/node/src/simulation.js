@@ -1,5 +1,6 @@
 // Takes over the process for a simulation: its clocks, randomness and sockets.
 "use strict";
+const { installAddons } = require("./addons");
 const { installExits, onUncaught } = require("./crashes");
 const { installLookup } = require("./dns");
 const { installGlobals } = require("./globals");
@@ -14,6 +15,7 @@ const { installTime } = require("./time");
 function install(uncaughtListener = onUncaught) {
   installTime();
   installThreadPool();
+  installAddons();
   installRandom();
   installSockets();
   installLookup();

@@ -8,10 +8,15 @@ const { loader, running } = require("./process");
 
 /** @typedef {(error?: Error | null) => void} Done */
 
-/** The part of net.Socket that Redis clients use. */
+/** Stands in for net.Socket. */
 class VirtualSocket extends Duplex {
   connecting = true;
   awaitsReply = false;
+  bytesRead = 0;
+  bytesWritten = 0;
+  localAddress = "127.0.0.1";
+  localFamily = "IPv4";
+  remoteFamily = "IPv4";
   #owner = running.process;
   #id = ++this.#owner.socketsOpened;
   /** @type {import("./timers").Timeout | undefined} */
@@ -25,6 +30,7 @@ class VirtualSocket extends Duplex {
     super({ allowHalfOpen: false, emitClose: false });
     this.remoteAddress = host;
     this.remotePort = port;
+    this.localPort = 32768 + (this.#id % 28000);
     this.#owner.sockets.set(this.#id, this);
     this.#owner.actions.push({ do: "connect", socket: this.#id, host });
   }
@@ -39,6 +45,7 @@ class VirtualSocket extends Duplex {
   /** @param {string} bytes */
   onData(bytes) {
     this.awaitsReply = false;
+    this.bytesRead += bytes.length;
     this.#owner.hasReceived = true;
     this.#idleTimer?.refresh();
     this.push(Buffer.from(bytes, "latin1"));
@@ -80,6 +87,7 @@ class VirtualSocket extends Duplex {
     }
     this.#idleTimer?.refresh();
     this.awaitsReply = true;
+    this.bytesWritten += chunk.length;
     this.#owner.write(this.#id, chunk.toString("latin1"));
     done();
   }
@@ -116,6 +124,27 @@ class VirtualSocket extends Duplex {
     if (listener && ms > 0) this.once("timeout", listener);
     else if (listener) this.off("timeout", listener);
     return this;
+  }
+
+  get pending() {
+    return this.connecting || this.destroyed;
+  }
+
+  get readyState() {
+    if (this.connecting) return "opening";
+    return this.writable ? (this.readable ? "open" : "writeOnly") : this.readable ? "readOnly" : "closed";
+  }
+
+  address() {
+    return { address: this.localAddress, family: this.localFamily, port: this.localPort };
+  }
+
+  destroySoon() {
+    this.end(() => this.destroy());
+  }
+
+  resetAndDestroy() {
+    return this.destroy();
   }
 
   setNoDelay() {
@@ -158,6 +187,10 @@ function connect(...args) {
 
 function installSockets() {
   Object.assign(net, { connect, createConnection: connect });
+  for (const [name, { value }] of Object.entries(Object.getOwnPropertyDescriptors(net.Socket.prototype))) {
+    if (typeof value !== "function" || name.startsWith("_") || name in VirtualSocket.prototype) continue;
+    Reflect.set(VirtualSocket.prototype, name, () => refuse(`socket.${name}() is not simulated`));
+  }
 }
 
 module.exports = { VirtualSocket, installSockets };

@@ -112,6 +112,8 @@ class Source {
   #compiled;
   /** @type {NodeJS.Require | undefined} */
   #require;
+  /** @type {string[] | null | undefined} */
+  #paths;
   /** @type {Record<"require" | "import", Map<string, Source | Error>>} */
   #resolved = { require: new Map(), import: new Map() };
 
@@ -145,6 +147,10 @@ class Source {
       if (!/\.[cm]?tsx?$/.test(this.file)) throw error;
       fail(`${this.file} cannot be compiled for each client: ${error}\nRun it with tsx and without a top-level await${wording.insteadOfCompiling}`);
     }
+  }
+
+  get paths() {
+    return (this.#paths ??= this.nativeRequire.resolve.paths("a-package"));
   }
 
   get nativeRequire() {

@@ -48,6 +48,7 @@ function callBackAtOnce(owner, name, synchronous) {
   replace(owner, name, (args) => {
     if (typeof args.at(-1) !== "function") return synchronous(...args);
     const callback = args.pop();
+    if (name === "read" && !ArrayBuffer.isView(args[1])) args.splice(1, 1, args[1]?.buffer ?? Buffer.alloc(16384), args[1] ?? {});
     try {
       const result = synchronous(...args);
       if (name === "exists") setImmediate(callback, result);

@@ -1,23 +1,24 @@
 // Replaces the clocks and timers of Node.js by those of the running process. nextTick stays real.
 "use strict";
 const os = require("node:os");
-const timersPromises = require("node:timers/promises");
-const { promisify } = require("node:util");
 const { dependency } = require("./dependencies");
 const { Immediate } = require("./immediates");
 const { loader, running } = require("./process");
+const { installTimerPromises } = require("./timer-promises");
+const { checkCallback } = require("./timers");
 
 /** @typedef {(...args: unknown[]) => void} Callback */
 
 /** @type {typeof import("@sinonjs/fake-timers")} */
 const { install } = dependency("@sinonjs/fake-timers");
 const real = { setImmediate, clearImmediate };
+const wallMs = () => Math.floor(running.process.wallUs / 1000);
 
 const immediates = {
   /** @type {(callback: Callback, ...args: unknown[]) => unknown} */
   setImmediate(callback, ...args) {
     if (running.process === loader) return real.setImmediate(callback, ...args);
-    if (typeof callback !== "function") throw new TypeError("The callback of an immediate must be a function");
+    checkCallback(callback);
     return running.process.immediates.add(() => callback(...args));
   },
   /** @param {Immediate | NodeJS.Immediate} immediate */
@@ -27,10 +28,11 @@ const immediates = {
   },
 };
 
-function installTimersAndDate() {
-  // The installed globals, node:timers and node:timers/promises all forward to this clock's members.
+function installTimers() {
+  // The installed globals and node:timers forward to this clock's members.
   const clock = install({
-    toFake: ["setTimeout", "clearTimeout", "setInterval", "clearInterval", "setImmediate", "clearImmediate", "Date"],
+    toFake: ["setTimeout", "clearTimeout", "setInterval", "clearInterval", "setImmediate", "clearImmediate", "Temporal"],
+    ignoreMissingTimers: true,
   });
   /** @param {boolean} repeats */
   const add = (repeats) => (/** @type {Callback} */ callback, /** @type {unknown} */ delay, /** @type {unknown[]} */ ...args) =>
@@ -38,18 +40,27 @@ function installTimersAndDate() {
   /** @param {NodeJS.Timeout} timeout */
   const clear = (timeout) => running.process.timers.clear(timeout);
   Object.assign(clock, { setTimeout: add(false), setInterval: add(true), clearTimeout: clear, clearInterval: clear }, immediates);
-  Object.defineProperty(clock, "now", { get: () => Math.floor(running.process.wallUs / 1000) });
+  Object.defineProperty(clock, "now", { get: wallMs });
+}
 
-  Object.defineProperty(setTimeout, promisify.custom, { value: timersPromises.setTimeout });
-  Object.defineProperty(setImmediate, promisify.custom, { value: timersPromises.setImmediate });
-  timersPromises.scheduler.yield = () => timersPromises.setImmediate();
-  timersPromises.scheduler.wait = (delay, options) => timersPromises.setTimeout(delay, undefined, options);
-  AbortSignal.timeout = (delay) => {
-    const controller = new AbortController();
-    const reason = Object.assign(new Error("The operation timed out"), { name: "TimeoutError" });
-    setTimeout(() => controller.abort(reason), delay);
-    return controller.signal;
+/** Dates stay those of the engine, so that they equal the ones that Node.js creates. */
+function installDate() {
+  Date.now = wallMs;
+  globalThis.Date = Date.prototype.constructor = new Proxy(Date, {
+    apply: (Native) => new Native(wallMs()).toString(),
+    construct: (Native, args, newTarget) => Reflect.construct(Native, args.length > 0 ? args : [wallMs()], newTarget),
+  });
+  const { prototype } = Intl.DateTimeFormat;
+  const { formatToParts } = prototype;
+  const { get: formatOf } = /** @type {{get(): (date: unknown) => string}} */ (Object.getOwnPropertyDescriptor(prototype, "format"));
+  prototype.formatToParts = function (date = wallMs()) {
+    return formatToParts.call(this, date);
   };
+  Object.defineProperty(prototype, "format", {
+    get() {
+      return (date = wallMs()) => formatOf.call(this)(date);
+    },
+  });
 }
 
 function installMonotonicClocks() {
@@ -68,7 +79,9 @@ function installMonotonicClocks() {
 }
 
 function installTime() {
-  installTimersAndDate();
+  installTimers();
+  installTimerPromises();
+  installDate();
   installMonotonicClocks();
 }
 

@@ -1,6 +1,12 @@
 "use strict";
 const { AsyncResource } = require("node:async_hooks");
 
+/** @param {unknown} callback */
+function checkCallback(callback) {
+  if (typeof callback === "function") return;
+  throw Object.assign(new TypeError('The "callback" argument must be of type function'), { code: "ERR_INVALID_ARG_TYPE" });
+}
+
 class Timeout extends AsyncResource {
   dueUs = 0;
   isCleared = false;
@@ -45,6 +51,10 @@ class Timeout extends AsyncResource {
     return this.#hasRef;
   }
 
+  [Symbol.dispose]() {
+    this.close();
+  }
+
   [Symbol.toPrimitive]() {
     return this.id;
   }
@@ -65,7 +75,7 @@ class Timers {
    * @param {boolean} repeats
    */
   add(callback, delay, args, repeats) {
-    if (typeof callback !== "function") throw new TypeError("The callback of a timer must be a function");
+    checkCallback(callback);
     const ms = Number(delay);
     /** @type {Timeout} */
     const timeout = new Timeout(this, ++this.#created, (ms >= 1 && ms < 2 ** 31 ? Math.trunc(ms) : 1) * 1000, () => {
@@ -114,4 +124,4 @@ class Timers {
   }
 }
 
-module.exports = { Timeout, Timers };
+module.exports = { Timeout, Timers, checkCallback };

@@ -7,7 +7,7 @@ const { Source } = require("../sources");
 /** @param {(...args: any[]) => void} declare */
 function withVariants(declare) {
   const variant = async (/** @type {unknown[]} */ ...args) => declare(...args);
-  return Object.assign(variant, { only: variant, skip: variant, todo: variant });
+  return Object.assign(variant, { expectFailure: variant, only: variant, skip: variant, todo: variant });
 }
 
 /**
@@ -32,6 +32,7 @@ function installDeclarations({ names, occurrence }, currentRole) {
   for (const name of ["test", "it", "before", "after", "beforeEach", "afterEach"]) Object.assign(ignore, { [name]: ignore });
   const { mock, snapshot, assert } = nodeTest;
   Object.defineProperty(mock, "timers", { get: () => refuse("mock.timers is not allowed: time is simulated already") });
+  Object.defineProperty(mock, "module", { value: () => refuse("mock.module is not simulated: pass the application its recorder") });
   Source.of("node:test").substitute(Object.assign(ignore, { describe, suite: describe, mock, snapshot, assert }));
   Source.of(require.resolve("./runner")).substitute({ test });
 }
