@@ -62,6 +62,8 @@ export interface Result {
   saved?: string;
   timeline?: string;
   confirmed?: boolean;
+  /** Assertions of the final check that read nothing simulated. `at` is `path:line`. */
+  warnings: { at: string; message: string }[];
 }
 
 export interface Sim {

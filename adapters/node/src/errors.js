@@ -14,6 +14,7 @@ class Ended extends Error {}
  * @returns {never}
  */
 function fail(text) {
+  if (running.process?.isTentative) running.process.crash(text);
   if (running.process?.hasCrashed) throw new Ended();
   if (isWorker) say(`error ${text}`);
   else send({ error: text });

@@ -26,7 +26,10 @@ class Process {
   globals;
   /** @type {((setup: import("./api").Setup<unknown>) => void) | undefined} */
   onServe;
-  #draws = 0;
+  /** The calls of `randomBytes` so far. */
+  draws = 0;
+  /** Whether what would end the whole search ends only this process. */
+  isTentative = false;
 
   /** @param {Pick<import("./protocol").Start, "name" | "seed" | "nodes">} start */
   constructor({ name, seed, nodes }) {
@@ -52,7 +55,7 @@ class Process {
 
   /** @param {number} size */
   randomBytes(size) {
-    return createHash("shake128", { outputLength: size }).update(`${this.seed} ${this.#draws++}`).digest();
+    return createHash("shake128", { outputLength: size }).update(`${this.seed} ${this.draws++}`).digest();
   }
 
   /**

@@ -14,6 +14,7 @@ export type Start = ClientEvent & {
   nodes: { host: string; port: number }[];
   role?: "setup" | "process" | "check";
   group?: number;
+  inspect?: boolean;
 };
 
 export type Call = { call: number } & (
@@ -45,6 +46,7 @@ export type Event =
   | Start
   | (ClientEvent & (Call | Recorded | Records))
   | (ClientEvent & { event: "stuck" | "explored" })
+  | (ClientEvent & { event: "check"; seed: number })
   | (ClientEvent & { event: "timer" })
   | (ClientEvent & { event: "connected" | "closed"; socket: number })
   | (ClientEvent & { event: "data"; socket: number; bytes: string });
@@ -67,6 +69,7 @@ export type Action =
   | Report
   | (RecorderRequest & { call: number; at: string })
   | { do: "explore" | "exit" }
+  | { do: "assertion"; at: string; values: string; reads: boolean }
   | { do: "fail"; message: string; at: string; traceback: string }
   | { do: "crash"; reason: string };
 

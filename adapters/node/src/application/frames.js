@@ -38,8 +38,13 @@ function toFrame(site) {
   for (const { line, column, length } of insertions.get(file) ?? []) {
     if (line === frame.line && column < frame.column) frame.column -= length;
   }
+  return compiled === file ? frame : beforeCompiling(frame);
+}
+
+/** @param {Frame} frame of a file that may have a source map */
+function beforeCompiling(frame) {
   /** @type {{originalLine?: number, originalColumn?: number} | undefined} */
-  const entry = compiled === file ? undefined : findSourceMap(compiled)?.findEntry(frame.line - 1, frame.column - 1);
+  const entry = findSourceMap(`${frame.file}.cjs`)?.findEntry(frame.line - 1, frame.column - 1);
   return entry?.originalLine === undefined ? frame : { ...frame, line: entry.originalLine + 1, column: (entry.originalColumn ?? 0) + 1 };
 }
 
@@ -85,6 +90,9 @@ function attribute(error, frames) {
 /** @param {Frame[]} frames */
 const lineOf = ([frame]) => (frame ? `${shorten(frame.file)}:${frame.line}` : "");
 
+/** @type {(file: string, line: number, column: number) => string} */
+const lineAt = (file, line, column) => lineOf([beforeCompiling({ file, line, column, name: null })]);
+
 /** @param {Frame} frame */
 function sourceLine({ file, line }) {
   try {
@@ -98,4 +106,4 @@ function sourceLine({ file, line }) {
 const traceback = (frames) =>
   frames.map((frame) => `at ${frame.name ? `${frame.name} (${lineOf([frame])})` : lineOf([frame])}\n  ${sourceLine(frame)}`).join("\n");
 
-module.exports = { attribute, callSites, insertions, lineOf, originOf, ownFrames, shorten, traceback, trackErrors };
+module.exports = { attribute, callSites, insertions, lineAt, lineOf, originOf, ownFrames, shorten, traceback, trackErrors };

@@ -40,7 +40,7 @@ function nodeFlags(wanted = /^-/) {
 }
 
 /**
- * The fields of `explore` that say where a failure is saved and how to repeat it.
+ * The fields of `explore` that say where a failure is saved, how to repeat it, and what the adapter can do.
  * @param {string} test unique in the project
  * @param {string} title
  * @param {string} file
@@ -55,6 +55,7 @@ function identify(test, title, file) {
     replay: `LOCKSTEP_REPLAY={} ${command}`,
     confirm: `LOCKSTEP_CONFIRM=1 LOCKSTEP_REPLAY={} ${command}`,
     camel_case: true,
+    inspects: true,
   };
 }
 
@@ -72,13 +73,14 @@ async function launch(selection, replay, signal) {
     ...(replay && { LOCKSTEP_LOCK_OUTPUT: "1" }),
     ...process.env,
     REDIS_URL: redisUrl,
+    UV_THREADPOOL_SIZE: "1", // The work of native addons then ends in the order in which it began.
     LOCKSTEP_TEST: JSON.stringify({ ...selection, inspectorPort: replay ? releaseInspector() : undefined }),
   };
   const program = spawn(findProgram(), ["application", ...flags.flat(), command], { env, signal, stdio: ["ignore", "pipe", "inherit"] });
   let output = "";
   program.stdout.setEncoding("utf8").on("data", (text) => (output += text));
   const [status, killedBy] = await once(program, "close");
-  if (!/^\{.*\}\n$/.test(output)) throw plainError(`lockstep ended with ${killedBy ?? `status ${status}`} and no result`);
+  if (!/^\{[^\n]*\}\n$/.test(output)) throw plainError(`lockstep ended with ${killedBy ?? `status ${status}`} and no result`);
   return JSON.parse(output);
 }
 

@@ -2,6 +2,7 @@
 "use strict";
 const { asLoader } = require("../globals");
 const { Modules } = require("../modules");
+const { watchDriver } = require("./databases");
 
 /** @typedef {import("../sources").Source} Source */
 
@@ -33,6 +34,7 @@ class ApplicationModules extends Modules {
   load(source) {
     const name = source.compiled.kind === "shared" ? undefined : packageOf(source);
     if (name && this.#shared.includes(name)) return asLoader(() => /** @type {Modules} */ (common).load(source));
+    if (/sql/.test(source.file) && /sql/.test(packageOf(source) ?? (source.code ? "" : source.file))) return watchDriver(super.load(source));
     if (!source.code || this.#seen.has(source)) return super.load(source);
     this.#seen.add(source);
     const instance = super.load(source);

@@ -2,6 +2,7 @@
 const { inspect, stripVTControlCharacters } = require("node:util");
 const { Process, running } = require("../process");
 const { Timers } = require("../timers");
+const { Databases } = require("./databases");
 const { attribute, lineOf, originOf, ownFrames, traceback } = require("./frames");
 const { CommandSplitter, connectionCommands } = require("./resp");
 
@@ -36,11 +37,14 @@ function messageOf(error) {
 /** A process of an application test, which knows what it waits for and at which line. */
 class ApplicationProcess extends Process {
   timers = new TracedTimers();
+  databases = new Databases();
   portOfAnyHost = 6379;
   /** @type {Frame[]} where the user's code was last seen */
   lastFrames = [];
   /** The commands and calls of recorders so far. */
   requests = 0;
+  /** Grows whenever such a request is issued, sent or answered. */
+  exchanges = 0;
   /** @type {typeof process.exitCode} */
   exitCode;
   /** @type {Set<{name: string, key: string, frames: Frame[], socket?: number}>} */
@@ -68,7 +72,9 @@ class ApplicationProcess extends Process {
     if (frames.length === 0 && connectionCommands.has(nameOf(name))) return undefined; // Dropped if the connection fails.
     const command = { name: nameOf(name), key: String(key), frames: this.seenAt(frames) };
     this.#commands.add(command);
+    this.exchanges++;
     return (error) => {
+      this.exchanges++;
       this.#commands.delete(command);
       attribute(error, frames);
     };
@@ -76,26 +82,33 @@ class ApplicationProcess extends Process {
 
   /** @type {Process["write"]} */
   write(socket, written) {
+    if (this.isTentative && !this.sockets.has(socket)) return this.crash("its connection is still in use");
     for (const { args, bytes } of (this.#splitters[socket] ??= new CommandSplitter()).push(written)) {
       const name = nameOf(args[0]);
       const unsent = [...this.#commands].filter((command) => command.name === name && !this.sockets.has(command.socket ?? 0));
       const command = unsent.find(({ key }) => key === args[1]) ?? unsent.at(0);
       if (command) command.socket = socket;
-      if (!connectionCommands.has(name)) this.requests++;
+      if (!connectionCommands.has(name)) this.#count();
       this.actions.push({ do: "write", socket, bytes, at: lineOf(command?.frames ?? this.seenAt(ownFrames())) });
     }
   }
 
   /** @param {import("../protocol").RecorderRequest} request */
   request(request) {
-    const call = ++this.requests;
+    const call = this.#count();
     const frames = this.seenAt(ownFrames());
     this.actions.push({ ...request, call, at: lineOf(frames) });
     return new Promise((resolve) => this.#calls.set(call, { frames, resolve }));
   }
 
+  #count() {
+    this.exchanges++;
+    return ++this.requests;
+  }
+
   /** @param {{call: number}} event */
   onReply(event) {
+    this.exchanges++;
     this.#calls.get(event.call)?.resolve(event);
     this.#calls.delete(event.call);
   }
@@ -118,6 +131,7 @@ class ApplicationProcess extends Process {
 
   /** @param {unknown} error */
   onError(error, frames = originOf(error), hint = "") {
+    this.databases.refuseIfWrite(error, frames);
     const text = messageOf(error);
     const { code, actual, expected, cause } = Object(error);
     const show = (/** @type {unknown} */ value) => inspect(value, { breakLength: Infinity, compact: true });
@@ -155,6 +169,17 @@ class ApplicationProcess extends Process {
     if (this.hasCrashed) return;
     this.hasCrashed = true;
     this.#lastActions = [...this.actions, action];
+  }
+
+  /** Lets a process that has ended go on with nothing but its memory and its idle connections. */
+  revive() {
+    const busy = [...this.#commands].map(({ socket }) => socket);
+    for (const [id, socket] of this.sockets) if (socket.connecting || socket.awaitsReply || busy.includes(id)) this.sockets.delete(id);
+    for (const timer of [...this.timers.pending]) timer.close();
+    this.#commands.clear();
+    this.#calls.clear();
+    this.immediates.queue = [];
+    Object.assign(this, { actions: [], exitCode: undefined, hasCrashed: false, isTentative: true });
   }
 
   takeAnswer() {

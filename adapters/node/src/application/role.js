@@ -3,6 +3,7 @@
 const { fail, refuse } = require("../errors");
 const { outsideProcess } = require("./advice");
 const { lineOf } = require("./frames");
+const { Inspection } = require("./inspection");
 const { ApplicationProcess, currentProcess } = require("./process");
 const { unwrap } = require("./results");
 const { SharedState } = require("./shared-state");
@@ -22,6 +23,12 @@ class Role {
   suites = [];
   /** @type {import("../../test").Body | undefined} */
   body;
+  /** @type {unknown} */
+  redis;
+  /** @type {import("../protocol").Event[]} those that it has answered */
+  events = [];
+  /** @type {Inspection | undefined} while the checks of an inspection run are running */
+  inspection;
   /** @type {Plan | undefined} */
   #plan;
   /** @type {import("./frames").Frame[]} where the test gave the running function */
@@ -29,19 +36,23 @@ class Role {
   #searches = 0;
   #hasReturned = false;
   #requestsAtStart = 0;
+  #drawsAtStart = 0;
   /** @type {string[]} the timers of the imports do not keep the process alive */
   #earlierTimers = [];
   #start;
   #selection;
+  #probed;
 
   /**
    * @param {import("../protocol").Start} start
    * @param {import("./launch").Selection} selection
+   * @param {import("./probed-file").ProbedFile} [probed] in an inspection run
    */
-  constructor(start, selection) {
+  constructor(start, selection, probed) {
     this.process = new ApplicationProcess(start);
     this.file = selection.file;
     this.state = new SharedState(selection.file);
+    this.#probed = probed;
     this.#start = start;
     this.#selection = selection;
   }
@@ -91,14 +102,40 @@ class Role {
     const own = role === "process" ? plan.groups[group] : undefined;
     const others = plan.groups.filter((other) => other !== own || own.options.count > 1 || own.options.restart !== false);
     const [workers, checks] = [others, plan.checks].map((tasks) => (role === "check" ? [] : tasks.map(({ run }) => run)));
-    this.state.watch(workers, checks);
+    if (!this.#probed) this.state.watch(workers, checks);
+    this.process.databases.protect(role === "setup");
     this.#earlierTimers = this.process.timerLines;
-    this.#requestsAtStart = this.process.requests;
-    for (const { run, frames } of own ? [own] : role === "setup" ? plan.setups : plan.checks) {
+    this.#drawsAtStart = this.process.draws;
+    if (role === "check") return this.#check(plan);
+    for (const { run, frames } of own ? [own] : plan.setups) {
       this.#declaredAt = this.process.seenAt(frames);
-      if ((await run()) === false && role === "check") this.process.crash("the function of sim.atEnd() returned false");
+      await run();
     }
-    this.#hasReturned = !own?.options.daemon;
+    if (this.#start.role === role) this.#hasReturned = !own?.options.daemon;
+  }
+
+  /** @param {Plan} plan */
+  async #check({ checks }) {
+    this.#requestsAtStart = this.process.requests;
+    if (this.#probed) this.inspection = new Inspection(this.#probed.sites, this.process);
+    for (const { run, frames } of checks) {
+      this.#declaredAt = this.process.seenAt(frames);
+      const result = await run();
+      this.inspection?.onResult(result);
+      if (result === false) this.process.crash("the function of sim.atEnd() returned false");
+    }
+    this.#hasReturned = true;
+  }
+
+  /** @param {number} seed that a clean copy would have for the checks */
+  checkInOwnMemory(seed) {
+    this.process.revive();
+    Object.assign(this.process, { seed, draws: this.#drawsAtStart });
+    this.#start = { ...this.#start, role: /** @type {const} */ ("check") };
+    this.#hasReturned = false;
+    this.redis = undefined;
+    if (this.#plan) this.#check(this.#plan).catch((error) => this.process.onError(error));
+    else this.process.crash("it has not reached its function");
   }
 
   /** Called when nothing is left to run at this instant. */
@@ -112,13 +149,16 @@ class Role {
       };
     }
     if (this.#hasReturned && !this.process.hasCrashed && !this.process.awaitsReply) this.#end();
-    return this.process.takeAnswer();
+    const answer = this.process.takeAnswer();
+    const [probed, { actions = [] }] = [this.#probed, answer];
+    if (!probed || !this.inspection || !this.process.hasCrashed) return answer;
+    return { actions: [...actions.slice(0, -1), ...this.inspection.takeActions((site) => probed.lineOf(site)), ...actions.slice(-1)] };
   }
 
   #end() {
     const { role } = this.#start;
     if (role === "process" && this.process.timerLines.some((line) => !this.#earlierTimers.includes(line))) return;
-    if (role === "check" && this.process.requests === this.#requestsAtStart) {
+    if (role === "check" && !this.#probed && this.process.requests === this.#requestsAtStart) {
       const at = lineOf(this.#declaredAt);
       fail(`${at}: sim.atEnd() reads neither Redis nor a recorder, and processes share no memory: use sim.recorder()`);
     }

@@ -16,7 +16,9 @@ const { installFileGuards } = require("./files");
 const { installExit, onUncaught, watchAssertions } = require("./findings");
 const { lineOf, ownFrames, trackErrors } = require("./frames");
 const { exposeLateUses } = require("./instrument");
+const { idleProbe } = require("./inspection");
 const { ApplicationModules } = require("./packages");
+const { ProbedFile } = require("./probed-file");
 const { currentProcess } = require("./process");
 const { Role } = require("./role");
 
@@ -38,11 +40,15 @@ const applicationWording = {
 class ApplicationSession {
   /** @type {Map<import("../process").Process, Role>} */
   #roles = new Map();
+  /** @type {Map<number, Role>} */
+  #clients = new Map();
   #selection;
+  #probed;
 
   /** @param {import("./launch").Selection} selection */
   constructor(selection) {
     this.#selection = selection;
+    this.#probed = new ProbedFile(selection.file);
   }
 
   get #role() {
@@ -68,6 +74,7 @@ class ApplicationSession {
     Object.defineProperty(globalThis, "$lockstepLater", {
       value: (/** @type {Function} */ reader) => this.#roles.get(running.process)?.state.lateReaders.push(reader),
     });
+    Object.defineProperty(globalThis, "$probe", { get: () => this.#roles.get(running.process)?.inspection ?? idleProbe });
     await prepareSources([...redisClients, ...shared]);
     await new EventLoop(this).run(true);
   }
@@ -76,21 +83,37 @@ class ApplicationSession {
   create(start) {
     const { inspectorPort } = this.#selection;
     if (inspectorPort !== undefined && start.role !== "setup") waitForDebugger(inspectorPort); // The setup has a child of its own.
-    const role = new Role(start, this.#selection);
+    const role = new Role(start, this.#selection, start.inspect ? this.#probed : undefined);
     this.#roles.set(role.process, role);
+    this.#clients.set(start.client, role);
     return role.process;
+  }
+
+  /**
+   * A worker learns only at its end that it is inspected. It then lives its life again, with probes.
+   * @param {Event} event
+   */
+  prelude(event) {
+    const events = (event.event === "check" && this.#clients.get(event.client)?.events) || [];
+    return events.map((past) => (past.event === "start" ? { ...past, inspect: true } : past));
   }
 
   reset() {
     this.#roles.clear();
+    this.#clients.clear();
     mock.reset();
   }
 
   /** @param {Event} event */
   handle(event) {
     switch (event.event) {
-      case "start":
-        this.#role.run(new ApplicationModules(Source.of(this.#selection.file), this.#selection.shared, this.#role.state));
+      case "start": {
+        const entry = event.inspect ? this.#probed : Source.of(this.#selection.file);
+        this.#role.run(new ApplicationModules(entry, this.#selection.shared, this.#role.state));
+        return true;
+      }
+      case "check":
+        this.#role.checkInOwnMemory(event.seed);
         return true;
       case "recorded":
       case "records":
@@ -109,6 +132,7 @@ class ApplicationSession {
    * @returns {import("../protocol").Answer}
    */
   answer(event) {
+    this.#role.events.push(event);
     // Node.js does not let this property be redefined for each process.
     if (process.exitCode !== undefined) {
       this.#role.process.exitCode = process.exitCode;

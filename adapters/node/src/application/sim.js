@@ -10,6 +10,7 @@ const { createRecorder } = require("./recorder");
 /**
  * @typedef {object} Host
  * @property {string} file of the test
+ * @property {unknown} [redis] the client of `sim.redis`
  * @property {(text: string) => never} refuse
  * @property {(request: import("../protocol").RecorderRequest) => Promise<any>} request
  * @property {(plan: Plan, options: object, shared: string[]) => Promise<import("../../test").Result>} explore
@@ -54,8 +55,6 @@ class Sim {
   redisUrl = redisUrl;
   /** @type {Plan} */
   #plan = { setups: [], groups: [], checks: [], recorders: [] };
-  /** @type {unknown} */
-  #redis;
   #host;
 
   /** @param {Host} host */
@@ -64,7 +63,7 @@ class Sim {
   }
 
   get redis() {
-    return (this.#redis ??= connect(this.#host));
+    return (this.#host.redis ??= connect(this.#host));
   }
 
   /** @param {() => unknown} action */

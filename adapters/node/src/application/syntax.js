@@ -107,4 +107,4 @@ function assignedIn(node) {
 const waits = (node) =>
   node.type === "AwaitExpression" || node.type === "YieldExpression" || pathOf(node)?.at(-1) === "then" || childrenOf(node).some(waits);
 
-module.exports = { assignedIn, childrenOf, freeUses, parse, parseFunction, waits };
+module.exports = { aliasesIn, assignedIn, childrenOf, declarationsIn, freeUses, parse, parseFunction, pathOf, waits };

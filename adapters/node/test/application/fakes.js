@@ -1,4 +1,5 @@
 "use strict";
+const assert = require("node:assert");
 const Redis = require("ioredis");
 
 let sent = 0;
@@ -43,4 +44,28 @@ class Service {
   }
 }
 
-module.exports = { Mailer, Service, createCounter, send: () => sent++, count: () => sent };
+/** A fake that awaits, as those of libraries do. */
+class Outbox {
+  #sent = [];
+
+  async send() {
+    this.#sent.push(await "mail");
+  }
+
+  async count() {
+    return (await this.#sent).length;
+  }
+}
+
+/** No fake: each process caches what it reads. */
+class Prices {
+  #price;
+
+  async get() {
+    return (this.#price ??= await new Redis(process.env.REDIS_URL).get("price"));
+  }
+}
+
+const expect = (actual) => ({ toBeAtMost: (limit) => assert.ok(actual <= limit) });
+
+module.exports = { Mailer, Outbox, Prices, Service, createCounter, expect, send: () => sent++, count: () => sent };
