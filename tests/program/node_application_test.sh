@@ -46,8 +46,15 @@ status 1 node_test test/billing.test.js
 says out "there is no test"
 unset LOCKSTEP_REPLAY
 
-status 0 node_test findings.js refusals.js passes.mjs
+status 0 node_test findings.js refusals.js passes.mjs databases.js inspections.js
+says out "Warning: inspections.js:"
 [ ! -e receipt.txt ] || fail "a process wrote a file"
+
+status 1 env EXCUSE=exit node --test excuses.js
+status 1 env EXCUSE=todo-no-verdict node --test excuses.js
+says out "not an expected failure"
+status 0 env EXCUSE=todo-failure node --test --test-reporter=tap excuses.js
+says out "not ok 1 - fails # TODO"
 
 status 1 node_test mistakes.js
 says out "# pass 0"
@@ -80,3 +87,7 @@ says out "2 !== 1"
 says out "typed.mts:7"
 says out "typed.mts:8"
 [ "$(grep -c 'large is loaded' err)" -le 3 ] || fail "a shared package was loaded for each process"
+sed -i 's/count: 2/count: 1/; s/^  await sim.explore({/  sim.atEnd(() => assert.equal(expected, 1));\n& maxRuns: 3,/' typed.mts
+status 0 node --import tsx typed.mts
+says out "Warning: typed.mts:9:"
+[ "$(grep -c Warning: out)" -eq 1 ] || fail "expected one warning: $(cat out)"

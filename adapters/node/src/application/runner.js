@@ -9,7 +9,7 @@ const { identify, launch } = require("./launch");
 const { mayRunElsewhere, readReplay } = require("./replay");
 const { plainError, unwrap } = require("./results");
 const { Sim, outline, redisUrl } = require("./sim");
-const { BodyContext, currentBody, currentSuites, isInOrdinaryTest, trackContexts } = require("./test-context");
+const { BodyContext, currentBody, currentSuites, isInOrdinaryTest, mayFail, trackContexts } = require("./test-context");
 
 /** @typedef {import("../../test").Body} Body */
 /** @typedef {{id: string, file: string, names: string[], occurrence: number}} Declared */
@@ -18,6 +18,8 @@ const replay = readReplay();
 /** @type {Declared[]} */
 const declared = [];
 let hasReplayed = false;
+/** @type {Map<TestRun, string>} what keeps each test from passing, whatever becomes of its result in node:test */
+const unpassed = new Map();
 
 /** One execution of a test's body. */
 class TestRun {
@@ -44,6 +46,21 @@ class TestRun {
 
   /** @param {Body} body */
   async run(body) {
+    const isExcused = mayFail();
+    if (!isExcused) unpassed.set(this, `"${this.#test.id}" has not passed`);
+    try {
+      await this.#runBody(body);
+      unpassed.delete(this);
+    } catch (error) {
+      if (isExcused && Object(error).result?.outcome === "error") {
+        unpassed.set(this, `"${this.#test.id}" has no verdict, which is not an expected failure`);
+      }
+      throw error;
+    }
+  }
+
+  /** @param {Body} body */
+  async #runBody(body) {
     try {
       await new BodyContext(this.refuse).runInAsyncScope(body, undefined, new Sim(this));
     } finally {
@@ -87,6 +104,7 @@ class TestRun {
       this.#isExploring = false;
     }
     this.#results.push(result);
+    for (const { at, message } of (result.warnings ??= [])) this.#context.diagnostic(`Warning: ${at}: ${message}`);
     for (const line of unwrap(result).report.split("\n").filter(Boolean)) this.#context.diagnostic(line);
     return result;
   }
@@ -133,8 +151,15 @@ function failIfNotReplayed() {
   process.exitCode = 1;
 }
 
+/** After process.exit(0), or under todo, node:test would report a success. */
+function failIfUnpassed() {
+  if (unpassed.size === 0 || Number(process.exitCode ?? 0) !== 0) return;
+  for (const reason of unpassed.values()) console.error(`Lockstep: ${reason}`);
+  process.exitCode = 1;
+}
+
 process.env.REDIS_URL = redisUrl;
-process.on("exit", failIfNotReplayed);
+process.on("exit", failIfNotReplayed).on("exit", failIfUnpassed);
 trackContexts();
 idleApplication();
 

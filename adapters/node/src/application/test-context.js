@@ -2,7 +2,7 @@
 "use strict";
 const { AsyncResource, createHook, executionAsyncResource } = require("node:async_hooks");
 
-/** @typedef {{name?: string, parent?: Context}} Context */
+/** @typedef {{name?: string, parent?: Context, isTodo?: boolean, expectFailure?: unknown}} Context */
 
 /** @type {WeakMap<object, Context | undefined>} */
 const contexts = new WeakMap();
@@ -38,4 +38,7 @@ function currentSuites() {
   return names;
 }
 
-module.exports = { BodyContext, currentBody, currentSuites, isInOrdinaryTest, trackContexts };
+/** @type {(context?: Context) => boolean} */
+const mayFail = (context = current()) => Boolean(context?.isTodo || context?.expectFailure || (context?.parent && mayFail(context.parent)));
+
+module.exports = { BodyContext, currentBody, currentSuites, isInOrdinaryTest, mayFail, trackContexts };

@@ -74,3 +74,16 @@ test("a process lives until its timers have fired, unless they are unreferenced"
   sim.atEnd(async () => assert.deepEqual(await bank.calls(), ["late"]));
   assert.equal((await sim.explore(races)).complete, true);
 });
+
+test("a line separator in a message keeps the report", async (sim) => {
+  sim.processes(() => sim.redis.get("a\u2028b").then(() => assert.fail("one\u2028two")));
+  await fails(sim.explore(races), "AssertionError: one");
+});
+
+test("a failure on a key that is not UTF-8 is found again from its file", async (sim) => {
+  const key = Buffer.from([0xff, 0xfe, 0x80]);
+  const bank = sim.recorder();
+  sim.processes(async () => (await sim.redis.exists(key)) || bank.record(key).then(() => sim.redis.set(key, key)), { restart: true });
+  sim.atEnd(async () => assert.deepEqual(await bank.calls(), [await sim.redis.getBuffer(key)])); // bytes
+  await fails(sim.explore({ faults: "crash" }), "after a crash", at("bytes"));
+});
