@@ -26,6 +26,9 @@ for package in "$PWD/lockstep-adapter-$version.tgz" "git+file://$PWD/repository"
   # Under npm test, the launcher comes first on PATH.
   status 0 env PATH="$PWD/project/node_modules/.bin:$PWD/bin:$PATH" lockstep --version
   says out "lockstep $version"
+  status 0 env -C project PATH="$PWD/bin:$PATH" sh -c "$(grep -o 'npx .*--help' "$source_folder/docs/installing.md")"
+  says out explore
+  ! grep -q "npm exec" out || fail "npx printed its own help"
   cp "$node_examples/plain-del.js" "$node_examples/lock.test.js" "$node_examples/short-job.json" project
   runs_cleanly project/short-job.json "node project/plain-del.js"
 done
