@@ -2,11 +2,25 @@
 add_executable(digests digests.cpp)
 target_link_libraries(digests PRIVATE lockstep::scenario)
 
+# compilers_test.sh runs these under the sanitizers.
+add_executable(freed-frame EXCLUDE_FROM_ALL freed_frame.cpp)
+target_link_libraries(freed-frame PRIVATE lockstep::core)
+add_executable(random-faults EXCLUDE_FROM_ALL random_faults.cpp)
+
 if(LOCKSTEP_SANITIZE)
+  # It needs only the search's generator of schedules, which compiles in a fraction of the time of the libraries.
+  set(generator explore/menu explore/placements explore/random_schedule explore/retiming explore/symmetry explore/trial
+                shrink/draws shrink/edits ../analysis/programs ../analysis/waits)
+  list(TRANSFORM generator REPLACE ".+" "${PROJECT_SOURCE_DIR}/sim/search/\\0.cpp")
+  target_sources(random-faults PRIVATE ${generator})
+  target_compile_options(random-faults PRIVATE -ffunction-sections)
+  target_link_options(random-faults PRIVATE LINKER:--gc-sections)
+  target_link_libraries(random-faults PRIVATE lockstep::scenario)
   return()
 endif()
+target_link_libraries(random-faults PRIVATE lockstep::search)
 
-# compilers_test(NAME LABEL COMPILER LEVEL [viewer])
+# compilers_test(NAME LABEL COMPILER LEVEL [viewer|faults])
 function(compilers_test name label compiler level)
   add_test(NAME "determinism: ${name}"
            COMMAND sh ${CMAKE_CURRENT_SOURCE_DIR}/compilers_test.sh $<TARGET_FILE:digests> ${PROJECT_SOURCE_DIR}
@@ -23,3 +37,4 @@ if(NOT CMAKE_CXX_COMPILER_ID STREQUAL "GNU" OR NOT CMAKE_BUILD_TYPE STREQUAL "Re
   compilers_test("the same digests from g++ -O3" "slow;exhaustive" g++ -O3)
 endif()
 compilers_test("random input to the viewer under the sanitizers" "slow;exhaustive" clang++ -O0 viewer)
+compilers_test("many random faults under the sanitizers" "slow;exhaustive" clang++ -O0 faults)

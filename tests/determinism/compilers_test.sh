@@ -1,9 +1,9 @@
-# compilers_test.sh DIGESTS SOURCE COMPILER LEVEL [viewer]: a build with this compiler and level, made below the working
-# directory and kept for the next time, gives the whole catalogue the digests that the program DIGESTS does.
+# compilers_test.sh DIGESTS SOURCE COMPILER LEVEL [viewer|faults]: a build with this compiler and level, made below the
+# working directory and kept for the next time, gives the whole catalogue the digests that the program DIGESTS does.
 #
 # With LOCKSTEP_SANITIZERS=1 the build of clang++ -O0, which is the fastest to make, has AddressSanitizer and
-# UndefinedBehaviorSanitizer and also runs the tests of kernel, model, parsers, archives and Lua limits.
-# `viewer` runs random input to the viewer in it.
+# UndefinedBehaviorSanitizer and also runs the tests of kernel, model, parsers, archives and Lua limits, and random
+# faults on every lock. `faults` runs many more of those in it, and `viewer` random input to the viewer.
 set -eu
 digests=$1 source_folder=$2 compiler=$3 level=$4 what=${5:-catalogue}
 cmake=${LOCKSTEP_CMAKE:-cmake}
@@ -42,11 +42,19 @@ if [ "$what" = viewer ]; then
   exec "$folder/bin/test-viz" '[monkey]'
 fi
 
+if [ "$what" = faults ]; then
+  [ $sanitize = ON ] || exit 77
+  build random-faults
+  exec "$folder/bin/random-faults" "$source_folder" 6
+fi
+
 "$digests" "$catalogue" >"$folder.expected" || fail "the present build could not run the catalogue"
 [ -s "$folder.expected" ] || fail "the catalogue is empty"
 build digests
 "$folder/bin/digests" "$catalogue" --once >"$folder.found" || fail "$folder could not run the catalogue"
 diff "$folder.expected" "$folder.found" >&2 || fail "$folder gives other digests than the present build"
 [ $sanitize = ON ] || exit 0
-build test-kernel test-model test-inputs
+build test-kernel test-model test-inputs freed-frame random-faults
+"$folder/bin/freed-frame" 2>&1 | grep -q heap-use-after-free || fail "the use of a freed coroutine frame goes unnoticed"
+"$folder/bin/random-faults" "$source_folder" 1 || fail "random faults under the sanitizers"
 for tests in kernel model inputs; do "$folder/bin/test-$tests" '~[long]' || fail "test-$tests under the sanitizers"; done
