@@ -1,5 +1,6 @@
 // An application test in the process of `node --test`. Simulated processes get declarations.js instead.
 "use strict";
+const { AsyncResource } = require("node:async_hooks");
 const nodeTest = require("node:test");
 const { compileFunction } = require("node:vm");
 const { outsideProcess } = require("./advice");
@@ -20,6 +21,7 @@ const declared = [];
 let hasReplayed = false;
 /** @type {Map<TestRun, string>} what keeps each test from passing, whatever becomes of its result in node:test */
 const unpassed = new Map();
+const declareAtRoot = AsyncResource.bind((/** @type {string} */ name, /** @type {() => Promise<void>} */ body) => nodeTest.test(name, body));
 
 /** One execution of a test's body. */
 class TestRun {
@@ -53,7 +55,9 @@ class TestRun {
       unpassed.delete(this);
     } catch (error) {
       if (isExcused && Object(error).result?.outcome === "error") {
-        unpassed.set(this, `"${this.#test.id}" has no verdict, which is not an expected failure`);
+        const reason = `${this.#test.names.join(" > ")}: no verdict is not an expected failure`;
+        unpassed.set(this, reason);
+        declareAtRoot(reason, () => Promise.reject(error));
       }
       throw error;
     }
@@ -151,7 +155,7 @@ function failIfNotReplayed() {
   process.exitCode = 1;
 }
 
-/** After process.exit(0), or under todo, node:test would report a success. */
+/** After process.exit(0), node:test would report a success. */
 function failIfUnpassed() {
   if (unpassed.size === 0 || Number(process.exitCode ?? 0) !== 0) return;
   for (const reason of unpassed.values()) console.error(`Lockstep: ${reason}`);
