@@ -27,8 +27,8 @@ const { redisUrl } = require("./sim");
 /** @param {string} word */
 const quote = (word) => (/^[\w./=:@-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
 
-/** Node.js 24 passes a test file the defaults of many other flags, which would clutter a suggested command. */
-const loaderFlags = /^(-r|-C|--(require|import|loader|conditions|env-file|experimental|preserve-symlinks))/;
+/** Since version 24, Node.js passes a test file the defaults of many other flags, which would clutter a suggested command. */
+const loaderFlags = /^(-r|-C|--(require|import|conditions|env-file|preserve-symlinks|(experimental-)?(loader|sqlite|\w+-types|(detect|require)-module)))/;
 
 /** The flags of Node.js, such as `--import tsx`, without those of the test runner and the inspector. */
 function nodeFlags(wanted = /^-/) {
