@@ -47,7 +47,7 @@ bool LockJudge::is_split_by_scenario(const Call& call, TrueTime since) const {
   const auto is_rival = [&call](const Call& other) {
     return other.client != call.client && other.state == Call::State::waiting;
   };
-  const auto had_quorum = [&](const Call& one) { return one.had_quorum > since + contract_.ttl; };
+  const auto had_quorum = [&](const Call& one) { return one.had_quorum - since > contract_.ttl; };
   return conditions_.has_fault_in_force() && hearing_.scenario.algorithm.retry_delay.is_constant() &&
          std::any_of(calls_.begin(), calls_.end(), is_rival) && std::none_of(calls_.begin(), calls_.end(), had_quorum);
 }
