@@ -1,7 +1,8 @@
 # The script ./lockstep, in a copy of the tree's outline, with every tool it calls replaced by one that only notes
 # how it was called. So nothing is installed, built or asked of the network.
 . "$(dirname "$0")/support.sh"
-rm -rf tree tools calls installed catch2
+rm -rf tree tools calls installed catch2 pytest
+unset LOCKSTEP_QUICK
 mkdir -p tree/sim tree/cmake tools
 cp "$source_folder/lockstep" tree/lockstep
 cp "$source_folder/cmake/bookworm-backports.awk" tree/cmake/
@@ -42,7 +43,9 @@ esac
 TOOL
 }
 tool ninja </dev/null
-tool ctest </dev/null
+tool ctest <<'TOOL'
+echo "quick: ${LOCKSTEP_QUICK:-0}"
+TOOL
 tool sudo <<'TOOL'
 exec "$@"
 TOOL
@@ -58,12 +61,13 @@ build_works
 tool dpkg-query <<'TOOL'
 case $* in
   *libfmt-dev*) [ -e installed ] && echo installed || { echo "not here" >&2; exit 1; } ;;
+  *python3-pytest*) [ -e pytest ] && echo installed ;;
   *libcatch2-dev*) cat catch2 2>/dev/null ;;
   *) echo installed ;;
 esac
 TOOL
 tool apt-get <<'TOOL'
-case $* in *install*libfmt-dev*) : >installed ;; esac
+case $* in *install*libfmt-dev*) : >installed ;; *install*python3-pytest*) : >pytest ;; esac
 TOOL
 forget
 status 5 entry run "two words" --seed 7
@@ -72,6 +76,7 @@ says err "missing packages: libfmt-dev"
 called "apt-get -q install -y --no-install-recommends libfmt-dev"
 called "cmake --preset release -DLOCKSTEP_TESTS=OFF"
 called "--target lockstep-plain"
+[ ! -e pytest ] || fail "only the tests need pytest"
 [ "$(readlink tree/build/bin)" = release/bin ] || fail "build/bin does not lead to release/bin"
 
 # The second time there is nothing to do, and nothing is said.
@@ -124,9 +129,30 @@ status 2 entry list
 says err "expected a semicolon"
 says err "the build failed"
 is_empty out
+
+# Without a terminal there is a line a minute. Here the first minute passes within a step, and each other with one.
+tool cmake <<'TOOL'
+printf '[%s/3] Building CXX object one.o\n' 1 2 3
+echo "the last line"
+TOOL
+tool timeout <<'TOOL'
+case $(grep -c '^timeout' calls) in
+  1) ;;
+  2 | 3) read -r line && echo "$line" ;;
+  *) shift && exec "$@" ;;
+esac
+exit 124
+TOOL
+forget
+status 5 entry list
+called "timeout 60 "
+grep ' min$' err >progress
+printf 'lockstep: building %s/3 after %s min\n' 1 1 2 2 3 3 | diff - progress || fail "other lines of progress"
+[ "$(wc -l <tree/build/release/lockstep-build.log)" -eq 4 ] || fail "the log is not whole"
+ln -sf "$(command -v timeout)" tools/timeout
 build_works
 
-# The tests need Catch2 3: here the release has it.
+# The tests need pytest, and Catch2 3: here the release has it.
 forget
 tool dpkg <<'TOOL'
 [ "${2%%.*}" -ge 3 ]
@@ -135,6 +161,7 @@ tool apt-cache <<'TOOL'
 printf 'libcatch2-dev:\n  Candidate: 3.4.0-1\n'
 TOOL
 status 0 entry test -R redlock
+called "apt-get -q install -y --no-install-recommends python3-pytest"
 says err "Catch2 3"
 called "apt-get -q install -y --no-install-recommends libcatch2-dev"
 called "cmake --preset release -DLOCKSTEP_TESTS=ON"
@@ -142,12 +169,14 @@ called "ctest --test-dir"
 called "--target quick-tests lockstep"
 called '--no-tests=error --output-on-failure -LE ^long$ -R redlock'
 says err "--all adds the long ones"
+says out "quick: 1"
 
 # --all, wherever it stands, builds everything and leaves nothing out.
 forget
 status 0 entry test -R "two words" --all -V
 called "--target all lockstep"
 called "--output-on-failure -R two words -V"
+says out "quick: 0"
 
 # Excluding another label does not bring the long tests back.
 forget
