@@ -1,12 +1,17 @@
-# Tests every push and pull request, and exhaustively once a week. Builds the archive of the programs, the wheel and
-# the npm package. When main has passed, publishes the site that was tested; in the repository's settings, Pages
-# must use GitHub Actions.
+# Tests every push and pull request, and exhaustively once a week or on request. Builds the archive of the programs, the
+# wheel and the npm package. When main has passed, publishes the site that was tested; in the repository's settings,
+# Pages must use GitHub Actions.
 name: Test and publish
 
 on:
   push:
   pull_request:
   workflow_dispatch:
+    inputs:
+      exhaustive:
+        description: Also run the exhaustive tests
+        type: boolean
+        default: false
   schedule:
     - cron: "17 3 * * 0"
 
@@ -39,7 +44,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v3
         with:
           init-shell: none
-      - run: .ci/run ${{ github.event_name == 'schedule' && '--exhaustive' || '' }}
+      - run: .ci/run ${{ (github.event_name == 'schedule' || inputs.exhaustive) && '--exhaustive' || '' }}
         env:
           HOME: /root # Firefox refuses to run as root in the runner's home folder, which is another user's
       - uses: actions/upload-pages-artifact@v5
