@@ -87,7 +87,7 @@ says out "2 !== 1"
 says out "typed.mts:7"
 says out "typed.mts:8"
 [ "$(grep -c 'large is loaded' err)" -le 3 ] || fail "a shared package was loaded for each process"
-sed -i 's/count: 2/count: 1/; s/^  await sim.explore({/  sim.atEnd(() => assert.equal(expected, 1));\n& maxRuns: 3,/' typed.mts
+sed -i 's/count: 2/count: 1/; s/^  await sim.explore({/  sim.atEnd(() => assert.equal(expected, 1));\n& faults: "", maxRuns: 3,/' typed.mts
 status 0 node --import tsx typed.mts
 says out "Warning: typed.mts:9:"
 [ "$(grep -c Warning: out)" -eq 1 ] || fail "expected one warning: $(cat out)"

@@ -45,9 +45,9 @@ test("300 runs give the same digest twice", async (sim) => {
     for (let step = 0; step < 3; step++) await client.rpush("log", `${Math.random()} ${Date.now()}`);
   }
   sim.processes(work, { count: 2, restart: true });
-  const first = await sim.explore({ maxRuns: 300 });
+  const first = await sim.explore({ maxRuns: 300, budget: "5min" });
   assert.equal(first.runs, 300);
-  assert.equal((await sim.explore({ maxRuns: 300 })).digest, first.digest);
+  assert.equal((await sim.explore({ maxRuns: 300, budget: "5min" })).digest, first.digest);
 });
 
 test("a service may have state of its own", async (sim) => {
