@@ -1,5 +1,6 @@
 // SQL is not simulated. SQLite itself tells a write from a read: a connection that outlasts its process is made read-only.
 "use strict";
+const { EventEmitter } = require("node:events");
 const { fail } = require("../errors");
 const { running } = require("../running");
 const { lineOf, ownFrames } = require("./frames");
@@ -84,11 +85,11 @@ class Databases {
   #protect({ name, isFile, connection }) {
     if (isFile && this.#mayWriteFiles) return;
     this.#protected.push(name);
-    const ignore = () => {}; // It is closed.
+    const callback = connection instanceof EventEmitter ? [() => {}] : []; // sqlite3 would emit its error.
     try {
-      connection.exec("PRAGMA query_only = ON", ...("serialize" in connection && "parallelize" in connection ? [ignore] : []));
+      connection.exec("PRAGMA query_only = ON", ...callback);
     } catch {
-      ignore();
+      // It is closed.
     }
   }
 

@@ -12,6 +12,9 @@ let common;
 /** @param {Source} source */
 const packageOf = ({ file }) => /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(file)?.[1];
 
+/** @param {Source} source */
+const mayBeSqlDriver = (source) => source.file === "node:sqlite" || (source.file.includes("sql") && packageOf(source)?.includes("sql"));
+
 class ApplicationModules extends Modules {
   #shared;
   #state;
@@ -34,7 +37,7 @@ class ApplicationModules extends Modules {
   load(source) {
     const name = source.compiled.kind === "shared" ? undefined : packageOf(source);
     if (name && this.#shared.includes(name)) return asLoader(() => /** @type {Modules} */ (common).load(source));
-    if (/sql/.test(source.file) && /sql/.test(packageOf(source) ?? (source.code ? "" : source.file))) return watchDriver(super.load(source));
+    if (mayBeSqlDriver(source)) return watchDriver(super.load(source));
     if (!source.code || this.#seen.has(source)) return super.load(source);
     this.#seen.add(source);
     const instance = super.load(source);
