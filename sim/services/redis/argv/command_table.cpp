@@ -345,7 +345,7 @@ constexpr Spec table[] = {
     {"xlen", 2, Spec::readonly, commands::xlen, 1, 1, 1},
     {"xpending", -3, Spec::readonly, commands::not_modelled, 1, 1, 1},
     {"xrange", -4, Spec::readonly, commands::xrange, 1, 1, 1},
-    {"xread", -4, Spec::readonly | Spec::blocking | Spec::movable_keys, commands::not_modelled},
+    {"xread", -4, Spec::readonly | Spec::blocking | Spec::movable_keys, commands::xread},
     {"xreadgroup", -7, Spec::write | Spec::blocking | Spec::movable_keys, commands::not_modelled},
     {"xrevrange", -4, Spec::readonly, commands::xrevrange, 1, 1, 1},
     {"xsetid", -3, Spec::write | Spec::deny_oom, commands::not_modelled, 1, 1, 1},

@@ -16,7 +16,7 @@ using Arguments = std::vector<std::string>;
 
 /// What a blocked session waits for.
 struct Wait {
-  enum class For : std::uint8_t { list_pop, list_move, list_multi_pop, zset_pop, zset_multi_pop, replicas };
+  enum class For : std::uint8_t { list_pop, list_move, list_multi_pop, zset_pop, zset_multi_pop, replicas, stream_read };
   enum class End : std::uint8_t { left, right };  ///< for sorted sets: lowest, highest
 
   For kind{};
@@ -28,6 +28,7 @@ struct Wait {
   std::int64_t count = -1;
   UnixMs until = 0;  ///< zero: for ever
   std::int64_t offset = 0;  ///< replicas: so much of the stream they must have
+  std::vector<StreamId> after;  ///< stream_read: for each key
 };
 
 /// CLIENT TRACKING.

@@ -7,6 +7,7 @@
 
 #include "sim/services/redis/argv/commands/commands.hpp"
 #include "sim/services/redis/argv/commands/list_ends.hpp"
+#include "sim/services/redis/argv/commands/streams.hpp"
 #include "sim/services/redis/argv/commands/zset_pops.hpp"
 #include "sim/services/redis/argv/engine.hpp"
 #include "sim/services/redis/replication/replication.hpp"
@@ -66,6 +67,7 @@ std::optional<RespReply> serve_blocked(Engine& engine, Connection& session, std:
   Call call(engine, engine.data(), session, served, {}, engine.now_ms(), false);
   const Wait& wait = *session.wait;
   const Key key = call.key_of(wait.database, name);
+  if (wait.kind == Wait::For::stream_read) return commands::serve_stream_read(call, wait, key);
   if (key.type() != (is_zset_wait(wait.kind) ? Type::zset : Type::list)) return std::nullopt;
   return serve(call, wait, key);
 }

@@ -272,6 +272,7 @@ RespReply xadd(Call& call);
 RespReply xdel(Call& call);
 RespReply xlen(Call& call);
 RespReply xrange(Call& call);
+RespReply xread(Call& call);
 RespReply xrevrange(Call& call);
 RespReply xtrim(Call& call);
 RespReply zadd(Call& call);

@@ -1,10 +1,13 @@
-// Streams, as far as they go without consumer groups: XADD, XLEN, XRANGE, XREVRANGE, XDEL, XTRIM.
+// Streams, as far as they go without consumer groups: XADD, XLEN, XRANGE, XREVRANGE, XREAD, XDEL, XTRIM.
 // Source: redis/redis 7.0, src/t_stream.c.
+#include "sim/services/redis/argv/commands/streams.hpp"
+
 #include <fmt/format.h>
 
 #include <algorithm>
 
 #include "sim/services/redis/argv/commands/commands.hpp"
+#include "sim/services/redis/argv/engine.hpp"
 
 namespace lockstep::redis::commands {
 namespace {
@@ -143,7 +146,95 @@ RespReply range_generic(Call& call, bool reverse) {
   return found;
 }
 
+/// A count of 0 means all.
+RespReply entries_after(const StreamValue& stream, const StreamId& after, std::int64_t count) {
+  RespReply found = array();
+  auto entry = std::partition_point(stream.entries.begin(), stream.entries.end(),
+                                    [&](const StreamValue::Entry& one) { return one.id <= after; });
+  for (; entry != stream.entries.end() && (count == 0 || std::ssize(found.items) < count); ++entry)
+    found.items.push_back(entry_reply(*entry));
+  return found;
+}
+
+/// `streams` is a map in RESP3, and an array of pairs in RESP2.
+void add_stream(const Call& call, RespReply& streams, std::string_view name, RespReply entries) {
+  if (call.session.protocol == Protocol::resp2) return streams.items.push_back(array({bulk(name), std::move(entries)}));
+  streams.resp3 = RespReply::Resp3::map;
+  streams.items.push_back(bulk(name));
+  streams.items.push_back(std::move(entries));
+}
+
+Call::Problem read_block_time(const Call& call, std::size_t i, UnixMs& until) {
+  if (call.scripted) return error("ERR xread command is not allowed with BLOCK option from scripts");
+  if (!parse_integer(call.argv[i], until)) return error("ERR timeout is not an integer or out of range");
+  if (until < 0) return error("ERR timeout is negative");
+  if (until > 0 && !add(until, call.now(), until)) until = 0;
+  return std::nullopt;
+}
+
+/// Sets `first_key` to the argument after STREAMS.
+Call::Problem parse_read_options(const Call& call, Wait& wait, bool& blocks, std::size_t& first_key) {
+  for (std::size_t i = 1; i < call.count(); ++i) {
+    const std::size_t more = call.count() - i - 1;
+    if (call.word(i, "block") && more > 0) {
+      blocks = true;
+      if (Call::Problem problem = read_block_time(call, ++i, wait.until)) return problem;
+    } else if (call.word(i, "count") && more > 0) {
+      if (Call::Problem problem = call.read_integer(++i, wait.count)) return problem;
+      wait.count = std::max<std::int64_t>(wait.count, 0);
+    } else if (call.word(i, "streams") && more > 0) {
+      first_key = i + 1;
+      if (more % 2 == 0) return std::nullopt;
+      return error("ERR Unbalanced XREAD list of streams: for each stream key an ID or '$' must be specified.");
+    } else if ((call.word(i, "group") && more > 1) || call.word(i, "noack")) {
+      return error(fmt::format("ERR The {} option is only supported by XREADGROUP. You called XREAD instead.",
+                               upper_case(call.argv[i])));
+    } else {
+      break;
+    }
+  }
+  return syntax_error();
+}
+
 }  // namespace
+
+std::optional<RespReply> serve_stream_read(const Call& call, const Wait& wait, const Key& key) {
+  if (key.type() != Type::stream) return std::nullopt;
+  const StreamValue& stream = key.as<StreamValue>();
+  const StreamId after = wait.after.at(static_cast<std::size_t>(std::ranges::find(wait.keys, key.name) - wait.keys.begin()));
+  if (stream.last <= after) return std::nullopt;
+  RespReply streams = array();
+  add_stream(call, streams, key.name, entries_after(stream, after, wait.count));
+  return streams;
+}
+
+RespReply xread(Call& call) {
+  Wait wait{.kind = Wait::For::stream_read, .database = call.session.database, .count = 0};
+  bool blocks = false;
+  std::size_t first_key = 0;
+  if (Call::Problem problem = parse_read_options(call, wait, blocks, first_key)) return std::move(*problem);
+  const std::size_t count = (call.count() - first_key) / 2;
+  RespReply streams = array();
+  for (std::size_t i = first_key; i < first_key + count; ++i) {
+    const Key key = call.key(call.argv[i]);
+    if (key.is_other_than<StreamValue>()) return wrong_type();
+    const std::string_view id = call.argv[i + count];
+    StreamId after = key.exists() ? key.as<StreamValue>().last : StreamId{};
+    if (id == ">")
+      return error("ERR The > ID can be specified only when calling XREADGROUP using the GROUP <group> <consumer> option.");
+    if (id != "$" && !parse_id(id, 0, after)) return invalid_id();
+    wait.keys.emplace_back(call.argv[i]);
+    wait.after.push_back(after);
+    if (!key.exists()) continue;
+    if (RespReply entries = entries_after(key.as<StreamValue>(), after, wait.count); !entries.items.empty())
+      add_stream(call, streams, call.argv[i], std::move(entries));
+  }
+  if (!streams.items.empty()) return streams;
+  if (!blocks || call.session.blocking_denied) return nil_array();
+  if (wait.count == 0) wait.count = 1000;  // XREAD_BLOCKED_DEFAULT_COUNT
+  call.engine.block(call.session, std::move(wait));
+  return no_reply();
+}
 
 RespReply xadd(Call& call) {
   bool make = true;
@@ -186,6 +277,7 @@ RespReply xadd(Call& call) {
   stream.last = id;
   apply(trim, stream);
   call.changed(key);
+  if (key.record->awaited) call.engine.key_appeared(key.id);
   return bulk(text_of(id));
 }
 
