@@ -1,5 +1,6 @@
 #include "sim/application/adapter.hpp"
 
+#include <fcntl.h>
 #include <fmt/format.h>
 #include <poll.h>
 #include <sys/socket.h>
@@ -106,11 +107,15 @@ std::string Conversations::ask_child(std::string_view input, std::size_t lines) 
 /// Gives fewer lines if the process dies.
 std::string Conversations::ask_fork(Conversation& process) {
   if (process.socket < 0) {
+    // By a descriptor, since an address has room for only about 100 bytes of a path.
+    const int file = open(adapter_.forks(process.identity).c_str(), O_PATH | O_CLOEXEC);
     sockaddr_un address{.sun_family = AF_UNIX};
-    adapter_.forks(process.identity).copy(address.sun_path, sizeof address.sun_path - 1);
+    fmt::format("/proc/self/fd/{}", file).copy(address.sun_path, sizeof address.sun_path - 1);
     process.socket = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    if (connect(process.socket, reinterpret_cast<const sockaddr*>(&address), sizeof address) != 0)
-      throw RunError(fmt::format("cannot start {}: {}", process.name, std::strerror(errno)));
+    const int error =
+        connect(process.socket, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0 ? 0 : errno;
+    close(file);
+    if (error != 0) throw RunError(fmt::format("cannot start {}: {}", process.name, std::strerror(error)));
   }
   std::string_view input = process.unsent;
   std::string output;

@@ -10,6 +10,10 @@ namespace lockstep::application {
 struct SeenLock {
   Duration ttl{0};          ///< zero: it has none
   bool is_released = true;  ///< by each holder that ends
+
+  /// How long a run may have to wait for its expiry. None waits for more than ten years, so that no time overflows.
+  Duration time_to_expiry() const { return ttl <= 24h * 3650 ? ttl : 0ns; }
+  friend bool operator==(const SeenLock&, const SeenLock&) = default;
 };
 using SeenLocks = std::map<std::string, SeenLock>;
 

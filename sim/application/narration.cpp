@@ -1,7 +1,6 @@
 #include "sim/application/narration.hpp"
 
 #include <algorithm>
-#include <boost/algorithm/string/erase.hpp>
 #include <boost/algorithm/string/trim.hpp>
 #include <fstream>
 
@@ -47,6 +46,29 @@ std::string fault_sentence(const Test& test, const Fault& fault, const std::stri
   return fmt::format("Redis restarts without its data {} {}", side, own);
 }
 
+std::string time_text(Duration time) { return fmt::format("{}.{:04} s", time / 1s, time % 1s / 100us); }
+
+/// By the number of steps before them. A request that a fault of its process overtakes is told where it began too.
+std::multimap<std::size_t, ToldStep> remarks_of(const Test& test, const RunRecord& run) {
+  std::multimap<std::size_t, ToldStep> remarks;
+  const auto add = [&](const Step& step, const std::string& text) {
+    if (step.process < test.processes.size())
+      remarks.emplace(step.sent_after,
+                      ToldStep{&step, time_text(step.sent), test.processes[step.process].name, plain(text), 0, true});
+  };
+  for (const Step& remark : run.remarks) add(remark, remark.text);
+  std::map<std::size_t, std::size_t> last_stop;
+  for (std::size_t position = 0; position < run.order.size(); ++position) {
+    const Step& step = run.steps[run.order[position]];
+    if (step.kind == Step::Kind::fault &&
+        (step.name == name_of(Fault::Kind::crash) || step.name == name_of(Fault::Kind::pause)))
+      last_stop[step.process] = position;
+    if (step.is_request() && last_stop.contains(step.process) && last_stop[step.process] >= step.sent_after)
+      add(step, (step.kind == Step::Kind::command ? "sends " : "calls ") + step.text);
+  }
+  return remarks;
+}
+
 }  // namespace
 
 std::string length_text(Duration length) {
@@ -54,14 +76,29 @@ std::string length_text(Duration length) {
   return text.insert(text.find_first_not_of("0123456789."), " ");
 }
 
-std::string source_line(const std::string& place) {
+std::string source_line(const std::string& place, std::size_t columns) {
   const std::size_t colon = place.rfind(':');
   if (colon == std::string::npos) return "";
   std::ifstream file(place.substr(0, colon));
   std::string line;
   for (long number = std::strtol(place.c_str() + colon + 1, nullptr, 10); number > 0; --number)
     if (!std::getline(file, line)) return "";
-  return shortened(boost::trim_copy(plain(line)), 100);
+  return shortened(boost::trim_copy(plain(line)), columns);
+}
+
+std::string printable(std::string_view text) {
+  std::string result;
+  for (std::size_t i = 0; i < text.size(); ++i) {
+    const std::string_view rest = text.substr(i);
+    const auto byte = [rest](std::size_t at) { return at < rest.size() ? static_cast<unsigned char>(rest[at]) : 0; };
+    if (rest.starts_with("\x1b["))
+      i += std::min(rest.find_first_not_of("0123456789;:?", 2), rest.size());
+    else if (byte(0) == 0xc2 && byte(1) >= 0x80 && byte(1) < 0xa0)
+      ++i;
+    else
+      result += byte(0) == '\n' || (byte(0) >= ' ' && byte(0) != 0x7f) ? rest[0] : ' ';
+  }
+  return result;
 }
 
 std::string headline_of(const Test& test, const RunRecord& run) {
@@ -101,17 +138,24 @@ std::vector<ToldStep> told_steps(const Test& test, const RunRecord& run) {
   const PartialOrder order = partial_order_of(test, run);
   std::vector<ToldStep> told;
   std::map<std::size_t, std::size_t> last_told;
-  for (const std::size_t index : run.order) {
+  const std::multimap<std::size_t, ToldStep> remarks = remarks_of(test, run);
+  std::set<const Step*> begun;
+  for (std::size_t position = 0; position < run.order.size(); ++position) {
+    for (auto [remark, end] = remarks.equal_range(position); remark != end; ++remark) {
+      told.push_back(remark->second);
+      begun.insert(remark->second.step);
+    }
+    const std::size_t index = run.order[position];
     const Step& step = run.steps[index];
     const bool is_check = step.process == test.processes.size();
     if (step.kind == handshake || step.reply.starts_with("-NOSCRIPT") ||
         ((is_check || step.at > run.end) && step.kind != failure))
       continue;
-    if (order.is_repeat[index]) {
+    if (order.is_repeat[index] && !begun.contains(&step)) {
       ++told[last_told.at(step.process)].repeats;
       continue;
     }
-    ToldStep one{&step, fmt::format("{}.{:04} s", step.at / 1s, step.at % 1s / 100us),
+    ToldStep one{&step, time_text(step.at),
                  step.process == none ? "Redis"
                  : is_check           ? "check"
                                       : test.processes[step.process].name,
@@ -123,8 +167,8 @@ std::vector<ToldStep> told_steps(const Test& test, const RunRecord& run) {
       if (kind == Fault::Kind::data_loss) one.who = "Redis";
       if (one.what.empty()) continue;
     }
-    if (!step.reply.empty())
-      one.what += " -> " + boost::erase_all_copy(step.reply.substr(step.reply[0] == '+' ? 1 : 0), "(integer) ");
+    if (begun.contains(&step)) one.what += step.kind == effect && step.reply.empty() ? " takes effect" : " arrives";
+    if (!step.reply.empty()) one.what += " -> " + step.reply;
     last_told[step.process] = told.size();
     told.push_back(std::move(one));
   }

@@ -13,12 +13,15 @@ struct ToldStep {
   const Step* step = nullptr;
   std::string time, who, what;
   std::size_t repeats = 0;  ///< requests of its process that follow it and are left out
+  bool is_remark = false;   ///< on a connection, or the beginning of a request: nothing takes effect
 };
 
 /// "3.1 s", with all the digits that it has.
 std::string length_text(Duration length);
 /// The line of a place's file, without indentation; empty if it cannot be read.
-std::string source_line(const std::string& place);
+std::string source_line(const std::string& place, std::size_t columns = 100);
+/// Without what a terminal would obey: escape sequences, and control characters other than the newline.
+std::string printable(std::string_view text);
 
 std::string headline_of(const Test& test, const RunRecord& run);
 std::vector<Sentence> schedule_sentences(const Test& test, const RunRecord& run);

@@ -40,6 +40,19 @@ bool replies_agree(const Command& command, std::string one, std::string other) {
   return one == other || is_handshake(command);
 }
 
+/// As redis-cli's, but without the types of numbers and statuses.
+std::string reply_text(const redis::RespReply& reply) {
+  using enum redis::RespReply::Type;
+  if (reply.kind == status) return reply.text;
+  if (reply.kind == integer && reply.resp3 == redis::RespReply::Resp3::same) return std::to_string(reply.number);
+  if (reply.kind != array) return redis::to_text(reply);
+  const bool is_map = reply.resp3 == redis::RespReply::Resp3::map;
+  std::string text;
+  for (std::size_t i = 0; i < reply.items.size(); ++i)
+    text += (i == 0 ? "" : is_map && i % 2 == 1 ? ": " : ", ") + reply_text(reply.items[i]);
+  return is_map || reply.resp3 == redis::RespReply::Resp3::set ? "{" + text + "}" : "[" + text + "]";
+}
+
 }  // namespace
 
 bool is_handshake(const Command& command) {
@@ -74,6 +87,17 @@ std::uint64_t ObservedRedis::open() {
   redis::Connection& session = engine_.connect(ProcessId());
   sessions_[session.id] = &session;
   return session.id;
+}
+
+std::uint64_t ObservedRedis::open(Mode mode) {
+  redis::Connection& session = *sessions_.at(open());
+  session.database = mode.database;
+  session.protocol = mode.protocol;
+  return session.id;
+}
+
+ObservedRedis::Mode ObservedRedis::mode_of(std::uint64_t connection) const {
+  return {sessions_.at(connection)->database, sessions_.at(connection)->protocol};
 }
 
 std::uint64_t ObservedRedis::open_like(std::int64_t socket) {
@@ -143,7 +167,7 @@ std::vector<ObservedRedis::Output> ObservedRedis::take_output() {
     Output output{.connection = connection, .closes = session->closed};
     while (const std::optional<redis::RespReply> value = session->next()) {
       output.bytes += redis::to_resp(*value);
-      if (session->outbox.empty()) output.text = abbreviated(redis::to_text(*value), 200);
+      if (session->outbox.empty()) output.text = abbreviated(reply_text(*value), 200);
     }
     if (real_ != nullptr) {
       const std::string modelled = std::exchange(output.bytes, real_->take_output(connection));

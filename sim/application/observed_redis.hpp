@@ -47,11 +47,20 @@ class ObservedRedis final : private redis::Data::Observer {
     bool closes = false;
   };
 
+  /// What a client has chosen for a connection.
+  struct Mode {
+    unsigned database = 0;
+    redis::Protocol protocol = redis::Protocol::resp2;
+  };
+
   /// Time zero is the end of the setup. `real` may be null.
   ObservedRedis(const Simulator& simulator, const InitialData& initial, RealRedis* real);
 
   Duration wall_at(Duration time) const { return wall_at_zero_ + time; }
   std::uint64_t open();
+  /// Needs: there is no real server.
+  std::uint64_t open(Mode mode);
+  Mode mode_of(std::uint64_t connection) const;
   /// With the database, protocol and subscriptions of this socket of the setup.
   std::uint64_t open_like(std::int64_t socket);
   bool is_open(std::uint64_t connection) const { return sessions_.contains(connection); }

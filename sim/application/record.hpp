@@ -21,6 +21,7 @@ struct Step {
   std::vector<Access> accesses{};
   std::vector<std::size_t> causes{};  ///< the steps of its own process that had to come first
   bool can_block = false;
+  std::size_t sent_after = 0;  ///< so many steps had taken effect by then
 
   bool is_request() const { return kind == Kind::command || kind == Kind::effect || kind == Kind::read; }
 };
@@ -45,12 +46,20 @@ struct Failure {
   }
 };
 
+/// One execution of an assertion of the final check, in an inspection (inspection.hpp).
+struct Assertion {
+  std::string place, values;
+  bool reads = false;  ///< it depends on Redis, a recorder or the clock
+};
+
 struct RunRecord {
   Schedule schedule;                 ///< with the faults that have struck, in that order
   std::vector<std::size_t> strikes;  ///< the visit of each
   std::vector<Step> steps;
   std::vector<std::size_t> order;  ///< of those that took effect. Expiries go on beyond `end`
+  std::vector<Step> remarks;       ///< on connections, for the report alone. `name` is the error that closed one
   std::vector<Visit> visits;
+  std::vector<Assertion> assertions;
   std::optional<Failure> failure;
   Duration end{0};                       ///< without the final check
   bool is_cut_short = false;             ///< by the budget or by `steps_max`, and so not judged

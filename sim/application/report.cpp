@@ -23,11 +23,11 @@ std::vector<ToldStep> most_telling(const std::vector<ToldStep>& all, const RunRe
   using enum Step::Kind;
   std::vector<std::size_t> anchors;
   for (std::size_t i = 0; i < all.size(); ++i)
-    if (const Step& step = *all[i].step; step.kind == fault || step.kind == resume || step.kind == start ||
-                                         std::any_of(run.strikes.begin(), run.strikes.end(), [&](std::size_t visit) {
-                                           return run.visits[visit].step ==
-                                                  static_cast<std::size_t>(&step - run.steps.data());
-                                         }))
+    if (const Step& step = *all[i].step;
+        all[i].is_remark || step.kind == fault || step.kind == resume || step.kind == start ||
+        std::any_of(run.strikes.begin(), run.strikes.end(), [&](std::size_t visit) {
+          return run.visits[visit].step == static_cast<std::size_t>(&step - run.steps.data());
+        }))
       anchors.push_back(i);
   if (run.failure->process < run.schedule.starts.size()) anchors.push_back(all.size());
   if (anchors.empty()) anchors.push_back(0);
@@ -116,9 +116,11 @@ std::string failure_report(const Test& test, const RunRecord& run) {
     text += "If this key is no lock, list it in the option " + test.option_name("ignore_locks") + ".\n";
   if (failure.kind == Failure::Kind::stuck)
     text += "If it may take longer, raise the option timeout. If it need not end, make it a daemon.\n";
-  if (failure.message.starts_with("TimeoutError") &&
-      std::any_of(run.schedule.faults.begin(), run.schedule.faults.end(),
-                  [](const Fault& fault) { return fault.kind == Fault::Kind::pause; }))
+  const bool has_timed_out = failure.message.starts_with("TimeoutError") ||
+                             std::any_of(run.remarks.begin(), run.remarks.end(),
+                                         [](const Step& remark) { return remark.name == "TimeoutError"; });
+  if (has_timed_out && std::any_of(run.schedule.faults.begin(), run.schedule.faults.end(),
+                                   [](const Fault& fault) { return fault.kind == Fault::Kind::pause; }))
     text += "A timeout, such as the client's socket_timeout, also runs while its process is paused.\n";
   for (const Fault& fault : run.schedule.faults)
     if (fault.kind == Fault::Kind::pause && fault.length >= 1s && test.menu.contains(fault.kind) &&
@@ -156,9 +158,7 @@ std::string coverage_report(const Subject& subject, const RunRecord& plain, cons
   line("Plain run",
        fmt::format("{} and {} in {}.{}", counted(steps(Step::Kind::command), "command"),
                    counted(steps(Step::Kind::effect), "effect"), short_time(static_cast<double>(plain.end.count())),
-                   checked.empty() ? ""
-                                   : " The final check read " + some_of({checked.begin(), checked.end()}) +
-                                         ". It cannot see the processes' memory."));
+                   checked.empty() ? "" : " The final check read " + some_of({checked.begin(), checked.end()}) + '.'));
   line("Races", fmt::format("{}, by late starts and by delays of up to {}: {}.", counted(coverage.orders, "order"),
                             length_text(jitter), tier(Coverage::races)));
   if (const std::string faults = faults_text(subject, coverage); !faults.empty())

@@ -8,6 +8,7 @@
 
 #include "sim/application/actions.hpp"
 #include "sim/application/effects.hpp"
+#include "sim/application/narration.hpp"
 #include "sim/child/protocol.hpp"
 #include "sim/kernel/lock_error.hpp"
 #include "sim/kernel/random.hpp"
@@ -59,7 +60,7 @@ class Runner {
   /// From a start to an exit or crash.
   struct Life {
     std::size_t conversation = 0;
-    bool is_paused = false, is_timer_visited = false;
+    bool is_paused = false, is_timer_visited = false, has_lost_connection = false;
     std::deque<Event> inbox{};
     ActionQueue actions{};
     std::map<std::int64_t, std::uint64_t> connections{};            // by socket
@@ -81,6 +82,12 @@ class Runner {
     Duration busy_until{0};
     std::size_t last_step = none;
     std::deque<Event> unanswered{};
+    bool is_awaited = false;  // the process has not read the reply to its last request
+  };
+  /// What the inspected process leaves to the final check.
+  struct Memory {
+    std::size_t conversation = 0;
+    std::map<std::int64_t, ObservedRedis::Mode> idle_sockets{};
   };
 
   Duration now() const { return simulator_.now().since_zero(); }
@@ -91,6 +98,11 @@ class Runner {
   }
   std::string name_of(const Process& process) const {
     return is_check(process) ? "check" : test_.processes[process.number].name;
+  }
+
+  /// Inspections are compared, so their clocks must agree although only some have to connect first.
+  Duration latency_of(const Process& process) const {
+    return is_check(process) && settings_.inspected != none ? 0ns : latency;
   }
 
   void at(Duration time, std::function<void()> task) {
@@ -111,6 +123,14 @@ class Runner {
     step.sent = now();
     record_.steps.push_back(std::move(step));
     return take_effect(record_.steps.size() - 1);
+  }
+
+  void remark(const Process& process, std::string text, std::string error = "") {
+    record_.remarks.push_back({.process = process.number,
+                               .name = std::move(error),
+                               .text = std::move(text),
+                               .sent = now(),
+                               .sent_after = record_.order.size()});
   }
 
   Step& take_effect(std::size_t index) {
@@ -164,9 +184,11 @@ class Runner {
     for (Process& process : processes_)
       if (process.life) {
         had_daemon = true;
+        keep_memory(process);
         end_life(process);
       }
     run_to_the_end();
+    if (settings_.inspected < test_.processes.size() && !memory_) return;  // it has crashed
     start_after(processes_.back(), had_daemon ? 0ns : jitter - now() % jitter);
     run_to_the_end();
   }
@@ -184,23 +206,40 @@ class Runner {
     const std::string name = name_of(process);
     const std::size_t restarts = process.starts++;
     process.is_due = false;
-    process.life = Life{.conversation = conversations_.add(name, restarts)};
+    const bool has_memory = is_check(process) && memory_;
+    process.life = Life{.conversation = has_memory ? memory_->conversation : conversations_.add(name, restarts)};
     process.life->last_heard[0] = {record_.steps.size()};
     note({.kind = Step::Kind::start,
           .process = process.number,
           .text = restarts > 0 ? "restarts" : "starts",
           .causes = process.last_step});
+    const std::uint64_t seed =
+        random::hash(fmt::format("{} {} {}", is_check(process) ? 0 : schedule_.seed, name, restarts)) >> 32;
+    if (has_memory) {
+      for (const auto& [socket, mode] : memory_->idle_sockets) add_link(process, socket, redis_.open(mode));
+      process.life->inbox.push_back({fmt::format(R"("event":"check","seed":{})", seed)});
+      return go_on(process);
+    }
     if (inherits_sockets_)
       for (const std::int64_t socket : test_.initial.open_sockets) add_link(process, socket, redis_.open_like(socket));
-    const std::uint64_t seed =
-        random::hash(fmt::format("{} {} {}", is_check(process) ? 0 : schedule_.seed, name, restarts));
     process.life->inbox.push_back({fmt::format(
-        R"("event":"start","role":"{}","name":{},"seed":{},"group":{},"nodes":[{{"host":"lockstep","port":6379}}])",
+        R"("event":"start","role":"{}","name":{},"seed":{},"group":{},"nodes":[{{"host":"lockstep","port":6379}}]{})",
         settings_.explore   ? "setup"
         : is_check(process) ? "check"
                             : "process",
-        protocol::json_of_text(name), seed >> 32, is_check(process) ? 0 : test_.processes[process.number].group)});
+        protocol::json_of_text(name), seed, is_check(process) ? 0 : test_.processes[process.number].group,
+        settings_.inspected == process.number && is_check(process) ? R"(,"inspect":true)" : "")});
     go_on(process);
+  }
+
+  /// Its connections close as in any run, and open again for the final check. On one that still awaits a reply, the
+  /// check's reply would be taken for that one.
+  void keep_memory(const Process& process) {
+    if (process.number != settings_.inspected || is_check(process)) return;
+    memory_ = {process.life->conversation};
+    for (const auto& [socket, connection] : process.life->connections)
+      if (redis_.is_open(connection) && !links_.at(connection).is_awaited && process.life->actions.pending.empty())
+        memory_->idle_sockets[socket] = redis_.mode_of(connection);
   }
 
   /// What it has sent still arrives.
@@ -263,12 +302,16 @@ class Runner {
       heard.push_back(event.step);
       if (event.socket >= 0 && planned(Fault::Kind::disconnect, Side::after, event.step))
         return reset(life.connections.at(event.socket));
+      if (event.socket >= 0) {
+        Link& link = links_.at(life.connections.at(event.socket));
+        link.is_awaited = event.step != link.last_step;
+      }
     }
     tell(process, event.fields);
   }
 
   void deliver(Process& process, std::size_t starts, Event event, Duration delay = 0ns) {
-    in_flight_until(now() + latency + delay, [this, &process, starts, event = std::move(event)] {
+    in_flight_until(now() + latency_of(process) + delay, [this, &process, starts, event = std::move(event)] {
       if (!process.life || process.starts != starts) return;
       process.life->inbox.push_back(event);
       go_on(process);
@@ -286,21 +329,28 @@ class Runner {
     const Json& fields = action.fields;
     if (action.is_request()) {
       record_.steps[action.step].sent = now();
+      record_.steps[action.step].sent_after = record_.order.size();
       action.kind == "write" ? send_commands(process, action) : call_recorder(process, action);
     } else if (action.kind == "connect") {
       const std::int64_t socket = fields.at("socket");
       record_.hosts.insert(fields.value("host", ""));
       add_link(process, socket, redis_.open());
-      deliver(process, process.starts, {fmt::format(R"("event":"connected","socket":{})", socket), socket}, latency);
+      if (std::exchange(life.has_lost_connection, false)) remark(process, "reconnects");
+      deliver(process, process.starts, {fmt::format(R"("event":"connected","socket":{})", socket), socket},
+              latency_of(process));
     } else if (action.kind == "close") {
-      if (const auto entry = life.connections.extract(fields.at("socket").get<std::int64_t>())) hang_up(entry.mapped());
+      close_socket(process, fields);
+    } else if (action.kind == "assertion") {
+      record_.assertions.push_back({fields.at("at"), fields.at("values"), fields.at("reads")});
     } else if (action.kind == "exit") {
       note({.kind = Step::Kind::exit, .process = process.number, .text = "ends", .causes = process.last_step});
       if (!is_daemon(process)) last_exit_ = now();
+      life.actions.pending.clear();
+      keep_memory(process);
       end_life(process);
     } else if (action.kind == "fail") {
-      record_.failure = {Failure::Kind::error, process.number, fields.at("message"), fields.value("at", ""),
-                         fields.value("traceback", "")};
+      record_.failure = {Failure::Kind::error, process.number, printable(fields.at("message").get<std::string>()),
+                         fields.value("at", ""), printable(fields.value("traceback", ""))};
       note({.kind = Step::Kind::failure,
             .process = process.number,
             .text = record_.failure->message,
@@ -422,13 +472,26 @@ class Runner {
                     [this, connection] { redis_.close(connection); });
   }
 
+  void close_socket(Process& process, const Json& action) {
+    const auto entry = process.life->connections.extract(action.at("socket").get<std::int64_t>());
+    if (!entry) return;
+    const std::string error = action.value("after", "");
+    if (!error.empty() || links_.at(entry.mapped()).is_awaited) {
+      remark(process, "closes its connection " + (error.empty() ? "before the reply" : "after " + error), error);
+      process.life->has_lost_connection = true;
+    }
+    hang_up(entry.mapped());
+  }
+
   /// What is under way on the connection is lost.
   void reset(std::uint64_t connection) {
     redis_.close(connection);
     const Link& link = links_.at(connection);
     Process& process = *link.process;
-    if (process.life && process.starts == link.starts && process.life->connections.erase(link.socket) > 0)
+    if (process.life && process.starts == link.starts && process.life->connections.erase(link.socket) > 0) {
+      process.life->has_lost_connection = true;
       deliver(process, link.starts, {fmt::format(R"("event":"closed","socket":{})", link.socket)});
+    }
   }
 
   void send_commands(Process& process, const ProcessAction& action) {
@@ -440,8 +503,10 @@ class Runner {
     std::vector<std::size_t>& causes = record_.steps[action.step].causes;
     if (link.last_step != none && link.busy_until > now()) causes.push_back(link.last_step);
     link.last_step = action.step;
-    link.busy_until = std::max(link.busy_until,
-                               now() + latency + planned(Fault::Kind::delay, Side::before, action.step).value_or(0ns));
+    link.is_awaited = true;
+    link.busy_until =
+        std::max(link.busy_until,
+                 now() + latency_of(process) + planned(Fault::Kind::delay, Side::before, action.step).value_or(0ns));
     in_flight_until(link.busy_until, [this, connection, &link, action] {
       advance_redis();
       if (!redis_.is_open(connection)) return;
@@ -490,24 +555,25 @@ class Runner {
     const Duration takes = action.kind == "record" && spec != test_.recorders.end() ? spec->second.takes : 0ns;
     const Duration late =
         planned(delay, Side::before, index).value_or(0ns) + planned(slow_effect, Side::before, index).value_or(0ns);
-    in_flight_until(now() + latency + takes + late, [this, &process, starts = process.starts, action, index] {
-      Step& step = take_effect(index);
-      Json event = {{"event", action.kind == "read" ? "records" : "recorded"}, {"call", action.fields.at("call")}};
-      if (action.kind == "read")
-        event.update(read_effects(effects_[step.name], action.fields.value("log", false), step));
-      else if (!planned(failed_effect, Side::before, index))
-        event["number"] = add_effect(effects_[step.name], effect_of(process, action.fields), step);
-      if (action.kind == "record" && (!event.contains("number") || planned(failed_effect, Side::after, index))) {
-        step.reply = event.erase("number") > 0 ? "done, but raises" : "raises";
-        event["failed"] = true;
-      }
-      const std::string text = compact_text(event);
-      deliver(process, starts,
-              {.fields = text.substr(1, text.size() - 2),
-               .step = index,
-               .thread = action.fields.value("thread", std::int64_t{0})},
-              planned(slow_effect, Side::during, index).value_or(0ns));
-    });
+    in_flight_until(
+        now() + latency_of(process) + takes + late, [this, &process, starts = process.starts, action, index] {
+          Step& step = take_effect(index);
+          Json event = {{"event", action.kind == "read" ? "records" : "recorded"}, {"call", action.fields.at("call")}};
+          if (action.kind == "read")
+            event.update(read_effects(effects_[step.name], action.fields.value("log", false), step));
+          else if (!planned(failed_effect, Side::before, index))
+            event["number"] = add_effect(effects_[step.name], effect_of(process, action.fields), step);
+          if (action.kind == "record" && (!event.contains("number") || planned(failed_effect, Side::after, index))) {
+            step.reply = event.erase("number") > 0 ? "done, but raises" : "raises";
+            event["failed"] = true;
+          }
+          const std::string text = compact_text(event);
+          deliver(process, starts,
+                  {.fields = text.substr(1, text.size() - 2),
+                   .step = index,
+                   .thread = action.fields.value("thread", std::int64_t{0})},
+                  planned(slow_effect, Side::during, index).value_or(0ns));
+        });
     if (action.kind == "record" && spec != test_.recorders.end() && spec->second.takes_at_most > 0ns)
       visit(process, Side::during, index);
   }
@@ -532,6 +598,7 @@ class Runner {
   std::map<std::string, std::vector<Effect>> effects_;
   std::vector<InitialData::Sent> sent_by_setup_;
   std::vector<Process> processes_;
+  std::optional<Memory> memory_;
   RunRecord record_;
   std::size_t in_flight_ = 0, timers_ = 0;
   Duration calm_from_{0};  // all have started, and no fault lasts

@@ -10,6 +10,8 @@ struct RunSettings {
   Conversations::Cache cache = Conversations::Cache::used;
   std::function<bool()> should_stop = [] { return false; };
   RealRedis* real = nullptr;
+  /// The process in whose memory the final check runs and reports its assertions. Its own number means a clean copy.
+  std::size_t inspected = none;
   /// If given, the only process is the setup. Gives the result of its `explore`, or nothing to end the run there.
   std::function<std::optional<Json>(const Json& action, const InitialData&)> explore{};
 };

@@ -2,6 +2,7 @@
 
 #include <fmt/ranges.h>
 
+#include <boost/algorithm/hex.hpp>
 #include <filesystem>
 
 #include "sim/input/units.hpp"
@@ -12,6 +13,11 @@ namespace lockstep::application {
 namespace {
 
 constexpr const char* version_key = "application_failure";
+/// Of a TTL, and of the latest start and all faults together. A run's clock has room for as much again.
+constexpr Duration longest{std::int64_t{1} << 62};
+
+/// Whether JSON can hold these bytes.
+bool is_text(const std::string& bytes) { return Json::parse(compact_text(bytes)) == bytes; }
 
 class FailureReader {
  public:
@@ -24,25 +30,40 @@ class FailureReader {
       return saved_;
     }
     saved_.schedule.seed = get("/seed", 0U, "a whole number");
-    const Json starts = get("/starts", Json::object(), "an object"), locks = get("/locks", Json::object(), "an object");
+    const Json starts = get("/starts", Json::object(), "an object");
     for (const auto& start : starts.items())
       saved_.schedule.starts[process_named(start.key())] = duration(pointer_to("/starts", start.key()));
-    for (const auto& lock : locks.items()) {
-      const std::string at = pointer_to("/locks", lock.key());
-      saved_.locks[lock.key()] = {duration(at + "/ttl"), get(at + "/released", false, "true or false")};
-    }
+    read_locks("/locks", false);
+    if (root_.contains("binary_locks")) read_locks("/binary_locks", true);
+    Duration left = longest;
+    for (const Duration start : saved_.schedule.starts) left = std::min(left, longest - start);
     for (std::size_t i = 0, count = get("/faults", Json::array(), "a list").size(); i < count; ++i) {
       const std::string at = pointer_to("/faults", i);
       saved_.schedule.faults.push_back({static_cast<Fault::Kind>(one_of(at + "/kind", kind_names)),
                                         {process_named(get(at + "/process", "", "a name")),
                                          static_cast<Point::Side>(one_of(at + "/when", side_names)),
                                          get(at + "/step", "", "a name"), get(at + "/nth", 1U, "a whole number")},
-                                        duration(at + "/for")});
+                                        duration(at + "/for", left)});
+      left -= saved_.schedule.faults.back().length;
     }
     return saved_;
   }
 
  private:
+  void read_locks(const std::string& place, bool is_hex) {
+    const Json locks = get(place, Json::object(), "an object");
+    for (const auto& lock : locks.items()) {
+      const std::string at = pointer_to(place, lock.key());
+      std::string key = lock.key();
+      try {
+        if (is_hex) key = boost::algorithm::unhex(key);
+      } catch (const boost::algorithm::hex_decode_error&) {
+        problems_.push_back({at, "a key in hexadecimal digits", quote(key)});
+      }
+      saved_.locks[key] = {duration(at + "/ttl"), get(at + "/released", false, "true or false")};
+    }
+  }
+
   Json value_at(const std::string& at) const {
     return root_.contains(Json::json_pointer(at)) ? root_.at(Json::json_pointer(at)) : Json();
   }
@@ -58,11 +79,12 @@ class FailureReader {
     return like;
   }
 
-  Duration duration(const std::string& at) {
+  Duration duration(const std::string& at, Duration most = longest) {
     const Json value = value_at(at);
-    const std::optional<Duration> length = parse_duration(value.is_string() ? value.get<std::string>() : "").value;
-    if (length && *length >= 0ns && *length <= 24h * 3650) return *length;
-    complain(at, std::string(a_duration));
+    const std::optional<Duration> length =
+        parse_duration(value.is_string() ? value.get<std::string>() : "", most).value;
+    if (length && *length >= 0ns) return *length;
+    complain(at, std::string(a_duration) + ", within 146 years for the whole run");
     return 0ns;
   }
 
@@ -88,12 +110,12 @@ class FailureReader {
 
 }  // namespace
 
-std::string saved_failure_text(const Test& test, const SeenLocks& locks, const RunRecord& run) {
-  Json file = {{version_key, 1},           {"test", test.name},       {"seed", run.schedule.seed},
+std::string saved_failure_text(const Test& test, const SeenLocks& locks, const Schedule& schedule) {
+  Json file = {{version_key, 1},           {"test", test.name},       {"seed", schedule.seed},
                {"starts", Json::object()}, {"faults", Json::array()}, {"locks", Json::object()}};
   for (std::size_t i = 0; i < test.processes.size(); ++i)
-    file["starts"][test.processes[i].name] = format_duration(run.schedule.starts[i]);
-  for (const auto& [kind, point, length] : run.schedule.faults)
+    file["starts"][test.processes[i].name] = format_duration(schedule.starts[i]);
+  for (const auto& [kind, point, length] : schedule.faults)
     file["faults"].push_back({{"kind", name_of(kind)},
                               {"process", test.processes[point.process].name},
                               {"when", side_names.at(static_cast<std::size_t>(point.side))},
@@ -101,7 +123,8 @@ std::string saved_failure_text(const Test& test, const SeenLocks& locks, const R
                               {"nth", point.nth},
                               {"for", format_duration(length)}});
   for (const auto& [key, lock] : locks)
-    file["locks"][key] = {{"ttl", format_duration(lock.ttl)}, {"released", lock.is_released}};
+    (is_text(key) ? file["locks"][key] : file["binary_locks"][boost::algorithm::hex_lower(key)]) = {
+        {"ttl", format_duration(lock.ttl)}, {"released", lock.is_released}};
   return file.dump(2, ' ', false, Json::error_handler_t::replace) + '\n';
 }
 

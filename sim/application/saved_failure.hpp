@@ -11,7 +11,7 @@ struct SavedFailure {
   std::string misfit;  ///< why it is not one of this test as that is now; empty: it is
 };
 
-std::string saved_failure_text(const Test& test, const SeenLocks& locks, const RunRecord& run);
+std::string saved_failure_text(const Test& test, const SeenLocks& locks, const Schedule& schedule);
 /// Errors: RunError, with all problems.
 SavedFailure read_saved_failure(const std::string& path, const Test& test);
 bool is_saved_failure(const std::string& path);

@@ -38,6 +38,8 @@ struct Fault {
   Kind kind{};
   Point point;
   Duration length{0};  ///< of a crash: until the restart, if there is one
+
+  friend bool operator==(const Fault&, const Fault&) = default;
 };
 inline constexpr std::array<std::string_view, 7> kind_names = {"delay",      "crash", "failed_effect", "slow_effect",
                                                                "disconnect", "pause", "data_loss"};
@@ -53,6 +55,7 @@ struct Schedule {
     for (const Fault& fault : faults) count += fault.kind == Fault::Kind::delay ? 0 : 1;
     return count;
   }
+  friend bool operator==(const Schedule&, const Schedule&) = default;
 };
 
 }  // namespace lockstep::application

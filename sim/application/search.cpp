@@ -10,7 +10,7 @@
 namespace lockstep::application {
 namespace {
 
-constexpr std::size_t batch_size = 32, queue_max = 100'000, random_runs = 64;
+constexpr std::size_t batch_size = 32, queue_max = 100'000, random_runs = 64, samples_max = 8;
 /// The user's own assertion says more than a broken obligation, so the search goes on for so many runs.
 constexpr std::uint64_t runs_after_breach = 300;
 
@@ -25,6 +25,12 @@ std::uint64_t hash_of(const Schedule& schedule) {
     hash += own;
   }
   return hash;
+}
+
+std::uint64_t kind_of_reply(const Step& step) {
+  const bool is_error = step.reply.starts_with('-') || step.reply.ends_with("raises");
+  const bool is_nothing = step.reply == "0" || step.reply == "[]" || step.reply.starts_with("(nil");
+  return random::hash_of_parts({step.place, step.name, is_error ? "error" : is_nothing ? "nothing" : "value"});
 }
 
 class Search {
@@ -133,6 +139,8 @@ class Search {
     if (!subject_.admits(run)) return;
     const bool is_plain = coverage_.all_runs() == 0;
     count(tier, run);
+    if (coverage_.samples.size() < samples_max && has_new_reply(run) && !is_plain)
+      coverage_.samples.push_back(run.schedule);
     if (run.failure && (!failed_ || run.failure->kind != Failure::Kind::obligation)) {
       failed_ = run;
       failed_at_ = coverage_.all_runs();
@@ -153,6 +161,13 @@ class Search {
       if (reached_.insert(goal).second || is_plain)
         enqueue(is_plain ? Coverage::single : faults == 0 ? Coverage::retimed : Coverage::several, std::move(next));
     }
+  }
+
+  bool has_new_reply(const RunRecord& run) {
+    const std::size_t known = replies_.size();
+    for (const Step& step : run.steps)
+      if (step.is_request() && step.at != never) replies_.insert(kind_of_reply(step));
+    return replies_.size() > known;
   }
 
   void count(Tier tier, const RunRecord& run) {
@@ -182,7 +197,7 @@ class Search {
   Coverage& coverage_;
   std::array<std::multimap<std::size_t, Neighbour>, Coverage::tiers> queues_;
   std::map<std::uint64_t, std::size_t> uses_;
-  std::set<std::uint64_t> planned_, reached_, signatures_;
+  std::set<std::uint64_t> planned_, reached_, signatures_, replies_;
   std::optional<RunRecord> failed_;
   std::uint64_t failed_at_ = 0;
 };

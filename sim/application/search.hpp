@@ -25,6 +25,8 @@ struct Coverage {
   std::map<Fault::Kind, std::uint64_t> faults;   ///< the runs that each has struck
   std::map<std::string, KeyUse> keys;            ///< of the plain run
   std::map<std::string, std::uint64_t> effects;  ///< the runs that called each recorder
+  /// The first few runs after the plain one in which a line got a new kind of reply, and so may take a new branch.
+  std::vector<Schedule> samples;
 
   std::uint64_t all_runs() const;
   bool is_all_complete() const;

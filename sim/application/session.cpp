@@ -1,10 +1,12 @@
 #include "sim/application/session.hpp"
 
 #include <algorithm>
+#include <atomic>
 #include <boost/algorithm/string/replace.hpp>
 #include <filesystem>
 #include <ostream>
 
+#include "sim/application/inspection.hpp"
 #include "sim/application/narration.hpp"
 #include "sim/application/report.hpp"
 #include "sim/application/saved_failure.hpp"
@@ -65,11 +67,13 @@ class Exploration {
     if (!own.path.empty()) return own.path;
     own.adapter.command = fmt::format("export LOCKSTEP_IMPORT_AS={}; {}", shell_word(identity), session_.command);
     std::size_t calls = 0;
+    const Stopwatch stopwatch;
     run_setup(own.adapter, session_, [&](const Json& action, const InitialData&) -> std::optional<Json> {
       if (calls < earlier_.size()) return earlier_[calls++];
       own.path = action.at("forks");
       return std::nullopt;
     });
+    seconds_in_setups_ += stopwatch.seconds();
     return own.path;
   }
 
@@ -77,33 +81,41 @@ class Exploration {
   void set_locks(const SeenLocks& locks) {
     subject_.locks = locks;
     for (const auto& entry : locks)
-      if (!test_.has_own_timeout) test_.timeout = std::max(test_.timeout, 2 * entry.second.ttl);
+      if (!test_.has_own_timeout) test_.timeout = std::max(test_.timeout, 2 * entry.second.time_to_expiry());
   }
 
   Duration budget(bool has_all_single_faults) const {
     return test_.budget.value_or(has_all_single_faults ? usual_budget : longest_usual_budget);
   }
   bool is_spent(Duration budget) const {
-    return session_.is_interrupted() || stopwatch_.seconds() > std::chrono::duration<double>(budget).count();
+    return session_.is_interrupted() ||
+           stopwatch_.seconds() - seconds_in_setups_ > std::chrono::duration<double>(budget).count();
   }
   RunSettings within_budget(Cache cache) const {
     return {.cache = cache, .should_stop = [this] { return is_spent(budget(false)); }};
   }
+
+  RunSettings unlimited(Cache cache) const { return {.cache = cache, .should_stop = session_.is_interrupted}; }
 
   Json verdict(std::string_view outcome, const std::string& report) const {
     return {{"outcome", outcome},
             {"report", report},
             {"complete", outcome == "passed" && coverage_.is_all_complete()},
             {"runs", coverage_.all_runs()},
-            {"digest", to_hex(coverage_.digest)}};
+            {"digest", to_hex(coverage_.digest)},
+            {"warnings", inspection_.warnings()}};
   }
 
   Json replay() {
     const SavedFailure saved = read_saved_failure(session_.replay, test_);
     if (!saved.misfit.empty()) throw RunError(session_.replay + ": " + saved.misfit);
-    set_locks(saved.locks);
-    const RunRecord run =
-        subject_.run(saved.schedule, {.cache = Cache::unused, .should_stop = session_.is_interrupted});
+    // Version 0.5.0 wrote U+FFFD for a key's bytes that are not UTF-8.
+    const bool has_lost_bytes = std::any_of(saved.locks.begin(), saved.locks.end(), [](const auto& entry) {
+      return entry.first.find("\uFFFD") != std::string::npos;
+    });
+    set_locks(has_lost_bytes ? locks_in(test_, subject_.run(test_.plain_schedule(), unlimited(Cache::unused)))
+                             : saved.locks);
+    const RunRecord run = subject_.run(saved.schedule, unlimited(Cache::unused));
     coverage_.runs[Coverage::single] = 1;
     coverage_.digest = run.digest;
     if (run.failure) return failed(run, "");
@@ -132,6 +144,7 @@ class Exploration {
     if (!plain.is_cut_short) plain = subject_.run(schedule, within_budget(Cache::compared));
     if (plain.failure && plain.failure->kind != Failure::Kind::obligation) return failed(plain, "");
     require_substance(plain);
+    inspection_.inspect(schedule);
     if (std::optional<RunRecord> again = saved_failure())
       return failed(shrink(subject_, std::move(*again), within_budget(Cache::used)),
                     "This is the saved failure, which is tried first.\n");
@@ -146,7 +159,10 @@ class Exploration {
     if (found) return failed(shrink(subject_, std::move(*found), within_budget(Cache::used)), "");
 
     const bool has_verdict = coverage_.is_complete[Coverage::single];
-    if (has_verdict) require_progress(plain);
+    if (has_verdict) {
+      require_progress(plain);
+      for (const Schedule& sample : coverage_.samples) inspection_.inspect(sample);
+    }
     const std::string limit =
         coverage_.all_runs() >= test_.max_runs ? test_.option_name("max_runs")
         : is_spent(budget(has_verdict))
@@ -198,14 +214,33 @@ class Exploration {
             name, counted(coverage_.all_runs(), "run")));
   }
 
+  /// Why the failure does not repeat with new processes, from what `file` holds; empty if it does.
+  std::string replay_problem(const RunRecord& run, const std::optional<std::string>& file) try {
+    const SavedFailure saved = file ? read_saved_failure(*file, test_) : SavedFailure{run.schedule, subject_.locks, ""};
+    const RunRecord again = Subject{test_, adapter_, saved.locks}.run(saved.schedule, unlimited(Cache::compared));
+    if (!again.failure) return "It does not fail.";
+    return again.failure->is_like(*run.failure) ? "" : "It fails in another way: " + headline_of(test_, again);
+  } catch (const RunError& error) {
+    return error.what();
+  }
+
   Json failed(const RunRecord& run, const std::string& note) {
+    if (session_.replay.empty() && run.failure->process == test_.processes.size()) inspection_.inspect(run.schedule);
     const std::string saved = session_.replay.empty() ? test_.file + ".json" : session_.replay,
                       timeline = test_.file + ".html";
     std::error_code error;
     std::filesystem::create_directories(std::filesystem::path(timeline).parent_path(), error);
     std::optional<std::string> unsaved = session_.write_file(timeline, timeline_page(subject_, run));
     if (!unsaved && session_.replay.empty())
-      unsaved = session_.write_file(saved, saved_failure_text(test_, subject_.locks, run));
+      unsaved = session_.write_file(saved, saved_failure_text(test_, subject_.locks, run.schedule));
+    if (session_.replay.empty())
+      if (const std::string problem = replay_problem(run, unsaved ? std::nullopt : std::optional(saved));
+          !problem.empty()) {
+        if (!unsaved) std::filesystem::remove(saved, error);
+        return verdict("error",
+                       fmt::format("No verdict: a run failed, but its replay differs. {}\n\nThe run that failed:\n{}",
+                                   problem, failure_report(test_, run)));
+      }
     const auto command = [&](const std::string& text) {
       return boost::replace_all_copy(text, "{}", shell_word(saved));
     };
@@ -248,9 +283,11 @@ class Exploration {
   const Session& session_;
   const std::vector<Json>& earlier_;
   Stopwatch stopwatch_;
+  std::atomic<double> seconds_in_setups_ = 0;  // the budget is for the search
   Test test_;
   Adapter adapter_;
   Subject subject_{test_, adapter_};
+  Inspection inspection_{subject_, unlimited(Cache::used)};
   Coverage coverage_;
   std::mutex mutex_;
   std::map<std::string, OwnSetup> own_setups_;
@@ -260,13 +297,19 @@ class Exploration {
 
 std::vector<Json> run_session(const Session& session) {
   std::vector<Json> results;
-  const auto add = [&](const Json& result) -> std::optional<Json> {
+  const auto add = [&](Json result) -> std::optional<Json> {
     if (session.is_interrupted()) return std::nullopt;
+    result["report"] = printable(result["report"].get<std::string>());
     session.out << compact_text(result) << '\n' << std::flush;
     return results.emplace_back(result);
   };
   const auto add_error = [&](const RunError& error) {
-    return add({{"outcome", "error"}, {"report", error.what()}, {"complete", false}, {"runs", 0}, {"digest", ""}});
+    return add({{"outcome", "error"},
+                {"report", error.what()},
+                {"complete", false},
+                {"runs", 0},
+                {"digest", ""},
+                {"warnings", Json::array()}});
   };
   Adapter adapter{session.command, patience_of(session)};
   try {

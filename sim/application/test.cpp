@@ -26,6 +26,7 @@ class TestReader {
     test_.replay_command = action.at("replay");
     test_.confirm_command = action.at("confirm");
     test_.has_check = action.at("check");
+    test_.can_inspect = test_.has_check && action.value("inspects", false);
     test_.has_camel_case = action.value("camel_case", false);
     const Json& options = action.at("options");
     read_menu(given(options, "faults").is_null() ? Json("crash,pause") : options["faults"]);

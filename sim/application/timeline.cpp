@@ -41,21 +41,22 @@ std::string timeline_page(const Subject& subject, const RunRecord& run) {
   Duration previous{0};
   for (const ToldStep& one : std::span(told).first(std::min(told.size(), timeline_rows_max))) {
     const Step& step = *one.step;
-    for (const Access& access : step.accesses) {
+    for (const Access& access : std::span(step.accesses).first(one.is_remark ? 0 : step.accesses.size())) {
       if (access.claims && !access.existed && subject.locks.contains(access.key)) holders[access.key] = step.process;
       if (!access.exists) holders.erase(access.key);
     }
     if (step.kind == fault && (step.name == name_of(Fault::Kind::crash) || step.name == name_of(Fault::Kind::pause)))
       stopped.insert(step.process);
     if (step.kind == resume || step.kind == start) stopped.erase(step.process);
-    page += fmt::format("<tr{}><td>{}</td>", step.at - previous > jitter ? " class=\"later\"" : "", one.time);
-    previous = step.at;
+    const Duration time = one.is_remark ? step.sent : step.at;
+    page += fmt::format("<tr{}><td>{}</td>", time - previous > jitter ? " class=\"later\"" : "", one.time);
+    previous = time;
     for (std::size_t column = 0; column <= test.processes.size(); ++column) {
       const bool is_own = column == (one.who == "Redis" ? test.processes.size() : step.process);
       const bool holds =
           std::any_of(holders.begin(), holders.end(), [&](const auto& entry) { return entry.second == column; });
       page += fmt::format("<td class=\"{}{}{}\">", holds ? "holds " : "", stopped.contains(column) ? "stopped " : "",
-                          !is_own                                      ? ""
+                          !is_own || one.is_remark                     ? ""
                           : step.kind == effect                        ? "effect"
                           : step.kind == fault || step.kind == failure ? "fault"
                                                                        : "");

@@ -142,7 +142,9 @@ std::optional<Duration> unit_named(std::string_view name) {
   return std::nullopt;
 }
 
-ParsedDuration parse_duration(std::string_view text) {
+ParsedDuration parse_duration(std::string_view text) { return parse_duration(text, limits::any_duration); }
+
+ParsedDuration parse_duration(std::string_view text, Duration longest) {
   std::string_view rest = text;
   while (!rest.empty() && rest.front() == ' ') rest.remove_prefix(1);
   const std::string_view from_number = rest;
@@ -152,9 +154,9 @@ ParsedDuration parse_duration(std::string_view text) {
   const std::optional<Duration> unit = unit_named(rest);
   if (!unit || from_number.size() != text.size()) return {std::nullopt, "", suggest_duration(digits, rest)};
   const Scaled scaled = scale(*number, *unit);
-  const Int128 limit = limits::any_duration.count();
+  const Int128 limit = longest.count();
   if (scaled.too_large || scaled.value > limit || scaled.value < -limit) {
-    return {std::nullopt, "longer than " + format_duration(limits::any_duration), ""};
+    return {std::nullopt, "longer than " + format_duration(longest), ""};
   }
   if (!scaled.exact) return {std::nullopt, "finer than a nanosecond", ""};
   return {Duration(static_cast<std::int64_t>(scaled.value)), "", ""};

@@ -27,6 +27,8 @@ struct ParsedDuration {
 /// A decimal number directly followed by ns, us, ms, s, min or h. A minus sign in front is read; whether it
 /// makes sense is the caller's to judge.
 ParsedDuration parse_duration(std::string_view text);
+/// With another limit than that of scenarios.
+ParsedDuration parse_duration(std::string_view text, Duration longest);
 
 /// The shortest exact way to write it that a person would choose: "10s", "1.5s", "250us", "2min".
 std::string format_duration(Duration duration);
