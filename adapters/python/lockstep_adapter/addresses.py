@@ -58,6 +58,8 @@ def hide_in_new_classes() -> None:
     metaclasses = {kind for kind in kinds if issubclass(kind, type)}
     rehashed = set()
     for kind in [found for found in objects if type(found) in metaclasses and is_library_class(found)]:
+        if vars(kind).get("_is_protocol"):  # it has no instances, and a further method would be demanded of others
+            continue
         if kind.__repr__ is object.__repr__:
             type.__setattr__(kind, "__repr__", _repr)
         if kind.__hash__ is object.__hash__ and kind.__flags__ & _KNOWN_TO_GC:

@@ -3,7 +3,7 @@
 import ctypes
 import gc
 import time
-from datetime import datetime, timezone, tzinfo
+from datetime import date, datetime, timezone, tzinfo
 from typing import Callable
 
 from .patching import replace
@@ -44,11 +44,15 @@ def _now(kind: type[datetime], tz: tzinfo | None = None) -> datetime:
     return kind.fromtimestamp(_wall(), tz)
 
 
+def _set_class_methods(kind: type, **methods: Callable[..., object]) -> None:
+    """In the class itself: a subclass would break exact type checks, and libraries that derive their own."""
+    gc.get_referents(vars(kind))[0].update({name: classmethod(method) for name, method in methods.items()})
+    ctypes.pythonapi.PyType_Modified(ctypes.py_object(kind))
+
+
 def install() -> None:
-    # In the class itself: a subclass would break exact type checks, and libraries that derive their own.
-    gc.get_referents(vars(datetime))[0].update(
-        now=classmethod(_now), utcnow=classmethod(lambda kind: _now(kind, timezone.utc).replace(tzinfo=None)))
-    ctypes.pythonapi.PyType_Modified(ctypes.py_object(datetime))
+    _set_class_methods(datetime, now=_now, utcnow=lambda kind: _now(kind, timezone.utc).replace(tzinfo=None))
+    _set_class_methods(date, today=lambda kind: kind.fromtimestamp(_wall()))
     replace(
         time,
         time=_wall,
@@ -60,7 +64,9 @@ def install() -> None:
         clock_gettime=lambda clock: _clock_ns(clock) / 1e9,
         clock_gettime_ns=_clock_ns,
         process_time=lambda: 0.0,
+        process_time_ns=lambda: 0,
         thread_time=lambda: 0.0,
+        thread_time_ns=lambda: 0,
         gmtime=_by_default_now(time.gmtime),
         localtime=_by_default_now(time.localtime),
         ctime=_by_default_now(time.ctime),

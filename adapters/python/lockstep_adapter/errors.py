@@ -1,11 +1,12 @@
 """Tells bugs from failed requests, and reports bugs with their place."""
 
+import errno
 import os
 import re
 import sys
 import sysconfig
 import traceback
-from typing import Any, NoReturn
+from typing import Any, Callable, NoReturn
 
 from . import channel
 from .patching import is_standard
@@ -52,6 +53,22 @@ def place_of_caller() -> str:
 def refuse(text: str) -> NoReturn:
     """Fails at the place that called into the adapter."""
     fail(place_of_caller() + text)
+
+
+def refuse_if_unsimulated(error: BaseException) -> None:
+    """An exception is no failure of the application if it only shows where a replacement differs from Python."""
+    owner = getattr(error, "obj", None) if isinstance(error, AttributeError) else None
+    module = getattr(owner if isinstance(owner, type) or callable(owner) else type(owner), "__module__", None)
+    files = [frame.f_code.co_filename for frame, _ in traceback.walk_tb(error.__traceback__)]
+    is_ours = bool(files) and files[-1].startswith(_ADAPTER[0])
+    if str(module).startswith("lockstep_adapter") or is_ours and isinstance(error, AttributeError):
+        fail(f"{describe(error)}. Lockstep replaces this part of Python, and cannot simulate that")
+    if isinstance(error, OSError) and error.errno == errno.EBADF and not is_ours:
+        fail(f"{describe(error)}. A simulated socket has no real file descriptor, so this cannot be simulated")
+
+
+def refusing(reason: str) -> Callable[..., NoReturn]:
+    return lambda *args, **kwargs: refuse(reason)
 
 
 def _origin(error: BaseException | None) -> tuple[dict[str, object], int]:

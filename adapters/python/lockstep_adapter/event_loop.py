@@ -3,6 +3,7 @@
 import asyncio
 import signal
 import socket
+import warnings
 from asyncio.selector_events import BaseSelectorEventLoop
 from typing import Any, Callable
 
@@ -12,6 +13,7 @@ from .native_state import next_number
 from .patching import replace
 from .polling import Selector
 from .process import MAIN_THREAD, Running
+from .sockets import FIRST_DESCRIPTOR
 
 
 class _Future(asyncio.Future[Any]):
@@ -23,7 +25,7 @@ class _Task(asyncio.Task[Any]):
     __hash__ = numbered_hash
 
 
-class _Loop(BaseSelectorEventLoop):
+class Loop(BaseSelectorEventLoop):
     def __init__(self, selector: object = None) -> None:
         self._waiter = Selector()
         super().__init__(self._waiter)
@@ -42,6 +44,12 @@ class _Loop(BaseSelectorEventLoop):
 
     def remove_signal_handler(self, sig: int) -> bool:
         return callable(signal.signal(sig, signal.SIG_DFL))
+
+    def _remove_reader(self, descriptor: int) -> Any:
+        """A transport closes its socket later, when the exception that made it do so is gone."""
+        if closing := Running.process.sockets.get(descriptor - FIRST_DESCRIPTOR):
+            closing.note_error()
+        return getattr(super(), "_remove_reader")(descriptor)
 
     def create_future(self) -> _Future:
         return _Future(loop=self)
@@ -65,20 +73,25 @@ class _Loop(BaseSelectorEventLoop):
         """There is nothing real to close."""
 
 
-class _Policy(asyncio.DefaultEventLoopPolicy):
-    def new_event_loop(self) -> _Loop:
-        return _Loop()
+with warnings.catch_warnings():
+    warnings.simplefilter("ignore", DeprecationWarning)  # since Python 3.14, but asyncio itself has no other hook
+    _DefaultPolicy: Any = asyncio.DefaultEventLoopPolicy
+
+
+class _Policy(_DefaultPolicy):  # type: ignore[misc]
+    def new_event_loop(self) -> Loop:
+        return Loop()
 
     def set_event_loop(self, loop: asyncio.AbstractEventLoop | None) -> None:
-        Running.process.storage[_Loop, Running.process.thread] = loop
+        Running.process.storage[Loop, Running.process.thread] = loop
 
     def get_event_loop(self) -> asyncio.AbstractEventLoop:
         process = Running.process
-        loop: asyncio.AbstractEventLoop | None = process.storage.get((_Loop, process.thread))
+        loop: asyncio.AbstractEventLoop | None = process.storage.get((Loop, process.thread))
         if loop is None:
             if process.thread != MAIN_THREAD:
                 raise RuntimeError("There is no current event loop in this thread.")
-            self.set_event_loop(loop := _Loop())
+            self.set_event_loop(loop := Loop())
         return loop
 
 
@@ -102,13 +115,15 @@ def start_task(work: Callable[[], Any]) -> "asyncio.Task[Any]":
     async def run() -> Any:
         return await work()
 
-    loop: _Loop = process.storage[_run]
+    loop: Loop = process.storage[_run]
     loop._write_to_self()
     task: asyncio.Task[Any] = loop.create_task(run())
     return task
 
 
 def install() -> None:
-    asyncio.set_event_loop_policy(_policy)
+    with warnings.catch_warnings():
+        warnings.simplefilter("ignore", DeprecationWarning)
+        asyncio.set_event_loop_policy(_policy)
     setattr(getattr(asyncio.tasks, "_GatheringFuture"), "__hash__", numbered_hash)
-    replace(asyncio, SelectorEventLoop=_Loop)
+    replace(asyncio, SelectorEventLoop=Loop)

@@ -6,10 +6,10 @@ import socket
 import ssl
 import sys
 from contextlib import contextmanager
-from typing import Callable, Iterator, NoReturn
+from typing import Iterator
 
 from .channel import IS_APPLICATION
-from .errors import REDIS_ONLY, refuse
+from .errors import REDIS_ONLY, refuse, refusing
 from .patching import replace
 
 _NODES = "sim.redis_url" if IS_APPLICATION else "the client's nodes"
@@ -40,10 +40,6 @@ def _audit(event: str, arguments: object) -> None:
         refuse(f"{_AUDIT_EVENTS[event]} ({event})")
 
 
-def _refusing(reason: str) -> Callable[..., NoReturn]:
-    return lambda *args, **kwargs: refuse(reason)
-
-
 @contextmanager
 def lifted() -> Iterator[None]:
     events = _AUDIT_EVENTS.copy()
@@ -54,14 +50,14 @@ def lifted() -> Iterator[None]:
 
 def guard_module(name: str, module: object) -> None:
     for function in _NATIVE_CLIENTS.get(name, []):
-        replace(module, **{function: _refusing(f"{name} is the client of another service. {REDIS_ONLY}")})
+        replace(module, **{function: refusing(f"{name} is the client of another service. {REDIS_ONLY}")})
 
 
 def install() -> None:
     sys.addaudithook(_audit)
-    timer = _refusing("a timer signal is not allowed: it would fire in real time")
+    timer = refusing("a timer signal is not allowed: it would fire in real time")
     replace(signal, alarm=timer, setitimer=timer)
-    replace(socket, socketpair=_refusing(f"a real socket is not allowed (socketpair). {REDIS_ONLY}"))
-    tls = _refusing("TLS is not allowed: the simulated nodes use plain TCP")
+    replace(socket, socketpair=refusing(f"a real socket is not allowed (socketpair). {REDIS_ONLY}"))
+    tls = refusing("TLS is not allowed: the simulated nodes use plain TCP")
     replace(ssl.SSLContext, wrap_socket=tls, wrap_bio=tls)
-    replace(multiprocessing.process.BaseProcess, start=_refusing(_CHILD))
+    replace(multiprocessing.process.BaseProcess, start=refusing(_CHILD))

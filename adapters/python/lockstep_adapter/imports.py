@@ -3,9 +3,9 @@
 import functools
 import sys
 from types import ModuleType
-from typing import Any
+from typing import Any, Callable
 
-from . import addresses, guards
+from . import addresses, event_loop, guards
 from .memory import Memory
 from .patching import is_standard, replace
 from .process import Running, loader
@@ -15,15 +15,35 @@ def adjust(name: str, module: ModuleType) -> None:
     if name == "importlib.metadata":
         # redis-py searches the disk for its own version whenever it creates a connection.
         replace(module, version=functools.cache(module.version))
+    if name == "uvloop":  # which would use real sockets and clocks
+        replace(module, Loop=event_loop.Loop)
     guards.guard_module(name, module)
 
 
-def install(memory: Memory) -> None:
+def intercept(around: Callable[[str, Callable[[], Any]], Any]) -> None:
+    """Calls `around` with the name of each new module and a function that imports it.
+
+    No public hook surrounds every import: pytest's finder goes first in sys.meta_path, and importlib.import_module
+    bypasses __import__.
+    """
     bootstrap: Any = sys.modules["_frozen_importlib"]
-    real_import = bootstrap._find_and_load_unlocked
+    real = bootstrap._find_and_load_unlocked
+
+    def load(name: str, *args: object, **kwargs: object) -> Any:
+        if (module := real(name, *args, **kwargs)) is not None:
+            adjust(name, module)
+        return module
+
+    bootstrap._find_and_load_unlocked = lambda name, *args, **kwargs: around(
+        name, functools.partial(load, name, *args, **kwargs))
+    for name, module in list(sys.modules.items()):
+        adjust(name, module)
+
+
+def install(memory: Memory) -> None:
     depth = 0
 
-    def find_and_load(name: str, *arguments: object) -> ModuleType:
+    def as_loader(name: str, load: Callable[[], Any]) -> Any:
         nonlocal depth
         process, modules = Running.process, len(sys.modules)
         if process is not loader:
@@ -31,9 +51,7 @@ def install(memory: Memory) -> None:
             loader.random.seed(f"{loader.seed} {name}")
         depth += 1
         try:
-            module: ModuleType = real_import(name, *arguments)
-            adjust(name, module)
-            return module
+            return load()
         finally:
             depth -= 1
             if depth == 0 and any(not is_standard(new) for new in list(sys.modules)[modules:]):
@@ -43,6 +61,4 @@ def install(memory: Memory) -> None:
                     memory.take_snapshot()
                 memory.switch_to(process)
 
-    bootstrap._find_and_load_unlocked = find_and_load
-    for name, module in list(sys.modules.items()):
-        adjust(name, module)
+    intercept(as_loader)

@@ -9,6 +9,7 @@ import threading
 from concurrent.futures import ThreadPoolExecutor
 from typing import Any, Callable
 
+from .channel import IS_APPLICATION
 from .patching import is_standard, replace
 from .process import Running
 
@@ -57,12 +58,13 @@ def _cache(function: Callable[..., Any], *options: object) -> Any:
 
 
 def install() -> None:
-    replace(itertools, count=_Count)
-    setattr(functools, "_lru_cache_wrapper", _cache)
+    if not IS_APPLICATION:  # a fork has its own
+        replace(itertools, count=_Count)
+        setattr(functools, "_lru_cache_wrapper", _cache)
+        replace(gc, collect=lambda generation=2: 0)  # it would run the finalizers of other clients
     setattr(threading, "_counter", lambda: next_number("thread name"))
     setattr(ThreadPoolExecutor, "_counter", staticmethod(lambda: next_number("pool name") - 1))
-    # A collection would run the finalizers of other clients.
-    replace(gc, collect=lambda generation=2: 0, enable=lambda: None)
+    replace(gc, enable=lambda: None)
     # These never run, and would keep their clients' objects alive.
     replace(atexit, register=lambda function, *args, **kwargs: function)
     replace(os, register_at_fork=lambda **hooks: None)

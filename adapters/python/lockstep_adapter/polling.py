@@ -1,5 +1,6 @@
-"""select, poll and the selectors, for simulated sockets."""
+"""select, poll, epoll and the selectors, for simulated sockets."""
 
+import errno
 import select
 import selectors
 from select import POLLIN, POLLOUT
@@ -33,7 +34,8 @@ class Poll:
     def register(self, file: object, events: int = POLLIN | POLLOUT) -> None:
         self._wanted[_descriptor(file)] = events
 
-    modify = register
+    def modify(self, file: object, events: int) -> None:
+        self.register(file, events)
 
     def unregister(self, file: object) -> None:
         del self._wanted[_descriptor(file)]
@@ -47,6 +49,43 @@ class Poll:
             Running.process.wait(lambda: self.is_interrupted or self._ready(), seconds)
         self.is_interrupted = False
         return self._ready()
+
+
+class _Epoll(Poll):
+    def __init__(self, *args: object, **kwargs: object) -> None:
+        super().__init__()
+        self.closed = False
+
+    def register(self, fd: object, eventmask: int = POLLIN | POLLOUT) -> None:
+        if _descriptor(fd) in self._wanted:
+            raise FileExistsError(errno.EEXIST, "File exists")
+        self.modify(fd, eventmask)
+
+    def modify(self, fd: object, eventmask: int = POLLIN | POLLOUT) -> None:
+        if eventmask & (select.EPOLLET | select.EPOLLONESHOT):
+            refuse("only level-triggered epoll can be simulated")
+        super().register(fd, eventmask)
+
+    def unregister(self, fd: object) -> None:
+        if self._wanted.pop(_descriptor(fd), None) is None:
+            raise FileNotFoundError(errno.ENOENT, "No such file or directory")
+
+    def _ready(self) -> list[tuple[int, int]]:
+        """Unlike poll, it forgets a socket that was closed."""
+        closed = Running.process.closed_sockets
+        return [entry for entry in super()._ready() if entry[0] - FIRST_DESCRIPTOR not in closed]
+
+    def poll(self, timeout: float | None = None, maxevents: int = -1) -> list[tuple[int, int]]:
+        return super().poll(timeout and timeout * 1000)[:maxevents if maxevents > 0 else None]
+
+    def close(self) -> None:
+        self.closed = True
+
+    def __enter__(self) -> "_Epoll":
+        return self
+
+    def __exit__(self, *exception: object) -> None:
+        self.close()
 
 
 class Selector(selectors.PollSelector):
@@ -69,5 +108,5 @@ def _select(readers: Iterable[Any], writers: Iterable[Any], others: Iterable[Any
 
 
 def install() -> None:
-    replace(select, select=_select, poll=Poll)
-    replace(selectors, DefaultSelector=Selector, PollSelector=Selector, SelectSelector=Selector)
+    replace(select, select=_select, poll=Poll, epoll=_Epoll)
+    replace(selectors, DefaultSelector=Selector, EpollSelector=Selector, PollSelector=Selector, SelectSelector=Selector)

@@ -41,6 +41,8 @@ class Process:
         self.actions: list[Message] = []
         self.sockets: dict[int, "VirtualSocket"] = {}
         self.sockets_opened = 0
+        self.closed_sockets: set[int] = set()
+        self.may_listen = False
         self.thread = MAIN_THREAD
         # What the replacements of the standard library keep for this process, each under a key of its own.
         self.storage: dict[object, Any] = {}

@@ -13,8 +13,9 @@ from .errors import is_own_file, module_of_caller, place_of_caller
 from .patching import replace
 from .process import Process, Running, loader
 
-# redis-py labels a connection pool's metrics, and Celery's billiard makes a key for its child processes.
-DRAW_NO_IDENTITY = ("redis.connection", "redis.asyncio.connection", "billiard.process")
+# redis-py labels a connection pool's metrics, Celery's billiard makes a key for its child processes, and OpenTelemetry
+# names context variables.
+DRAW_NO_IDENTITY = ("redis.connection", "redis.asyncio.connection", "billiard.process", "opentelemetry.context")
 
 _real_seed = random.Random.seed
 # Generators that a module has created without a seed.

@@ -4,8 +4,8 @@ import os
 import sys
 from typing import Callable, NoReturn
 
-from . import (addresses, channel, clocks, event_loop, exits, guards, imports, logs, native_state, patching, polling,
-               randomness, sockets, threads, waiting)
+from . import (addresses, channel, clocks, event_loop, exits, guards, imports, logs, machine, native_state, patching,
+               polling, randomness, sockets, threads, waiting)
 from .api import Client
 from .calls import Refusals
 from .memory import Memory
@@ -17,7 +17,7 @@ _memory = Memory()
 
 def install() -> None:
     for module in (clocks, randomness, addresses, native_state, waiting, threads, sockets, polling, event_loop, exits,
-                   logs, guards):
+                   logs, machine, guards):
         module.install()
     if not channel.IS_APPLICATION:  # whose processes are forks
         imports.install(_memory)

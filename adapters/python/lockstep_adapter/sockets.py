@@ -3,11 +3,13 @@
 import errno
 import io
 import socket
+import sys
 from select import POLLIN, POLLOUT
-from typing import Any, Iterable, NoReturn
+from typing import Any, Iterable
 
 from .api import host_name
-from .errors import REDIS_ONLY, refuse
+from .channel import IS_APPLICATION
+from .errors import REDIS_ONLY, refuse, refusing
 from .patching import replace
 from .process import Running, loader
 
@@ -36,10 +38,12 @@ class VirtualSocket:
         self._peer = ("", 0)
         self._timeout = socket.getdefaulttimeout()
         self._received = b""
+        self._is_bound = False
         self._is_connected = False
         self._is_ended = False
         self._is_closed = False
         self._files = 0
+        self._error = ""
 
     def on_connected(self) -> None:
         self._is_connected = True
@@ -69,6 +73,13 @@ class VirtualSocket:
         if not self._is_connected:
             raise ConnectionRefusedError(errno.ECONNREFUSED, "Connection refused")
 
+    def connect_ex(self, address: tuple[str, int] | str) -> int:
+        try:
+            self.connect(address)
+        except OSError as error:
+            return error.errno or errno.EAGAIN
+        return 0
+
     def _check_usable(self) -> None:
         if self._owner is not Running.process and not Running.process.has_ended:
             refuse("a connection is shared between clients or runs: create it in the lock given to serve()")
@@ -84,7 +95,7 @@ class VirtualSocket:
     def sendall(self, data: bytes, flags: int = 0) -> None:
         self.send(data)
 
-    def sendmsg(self, buffers: Iterable[bytes]) -> int:
+    def sendmsg(self, buffers: Iterable[bytes], *others: object) -> int:
         return self.send(b"".join(buffers))
 
     def recv(self, size: int, flags: int = 0) -> bytes:
@@ -99,8 +110,8 @@ class VirtualSocket:
             self._received = self._received[size:]
         return data
 
-    def recv_into(self, buffer: Any, size: int = 0, flags: int = 0) -> int:
-        data = self.recv(size or len(buffer), flags)
+    def recv_into(self, buffer: Any, nbytes: int = 0, flags: int = 0) -> int:
+        data = self.recv(nbytes or len(buffer), flags)
         buffer[:len(data)] = data
         return len(data)
 
@@ -115,16 +126,24 @@ class VirtualSocket:
         if self._is_closed:
             self.close()
 
+    def note_error(self) -> None:
+        """Remembers the exception that is being handled as the reason to close."""
+        if IS_APPLICATION and isinstance(error := sys.exc_info()[1], Exception):
+            self._error = type(error).__name__
+
     def shutdown(self, how: int = socket.SHUT_RDWR) -> None:
         """There is no half-closed state: replies that are still to come are lost."""
         self._is_ended = True
         if self._owner.sockets.pop(self._id, None):
-            self._owner.actions.append({"do": "close", "socket": self._id})
+            self.note_error()
+            reason = {"after": self._error} if self._error else {}
+            self._owner.actions.append({"do": "close", "socket": self._id, **reason})
 
     def close(self) -> None:
         self._is_closed = True
         if not self._files:
             self.shutdown()
+            self._owner.closed_sockets.add(self._id)
 
     def __enter__(self) -> "VirtualSocket":
         return self
@@ -138,13 +157,16 @@ class VirtualSocket:
     def gettimeout(self) -> float | None:
         return self._timeout
 
+    def getblocking(self) -> bool:
+        return self._timeout != 0
+
     def setblocking(self, blocking: bool) -> None:
         self._timeout = None if blocking else 0
 
     def setsockopt(self, *option: object) -> None:
         """Options have no effect."""
 
-    def getsockopt(self, level: int, option: int) -> int:
+    def getsockopt(self, level: int, option: int, *size: int) -> int:
         is_refused = self._is_ended and not self._is_connected
         return errno.ECONNREFUSED if (level, option) == (socket.SOL_SOCKET, socket.SO_ERROR) and is_refused else 0
 
@@ -154,16 +176,53 @@ class VirtualSocket:
     def getsockname(self) -> tuple[str, int]:
         return (self._owner.name, 32768 + self._id)
 
-    def bind(self, address: object) -> NoReturn:
+    def bind(self, address: object) -> None:
         if Running.process is loader or Running.process.imports:  # urllib3 probes for IPv6 when it is imported
             raise OSError(errno.EADDRNOTAVAIL, "a real socket is not allowed under Lockstep")
-        refuse(f"a real socket is not allowed (bind). {REDIS_ONLY}")
+        if not Running.process.may_listen:
+            refuse(f"a real socket is not allowed (bind). {REDIS_ONLY}")
+        self._is_bound = True
+
+    def listen(self, *backlog: int) -> None:
+        if not self._is_bound:
+            self.bind(None)
+
+    def accept(self) -> None:
+        """Nobody ever connects."""
+        Running.process.wait(lambda: False, None)
 
     def fileno(self) -> int:
         return -1 if self._is_closed and not self._files else FIRST_DESCRIPTOR + self._id
 
     def readiness(self) -> int:
         return (POLLIN if self._received or self._is_ended else 0) | (POLLOUT if self._is_connected else 0)
+
+
+class _PairedSocket(VirtualSocket):
+    """One end of a socketpair, with which a process wakes its own event loop."""
+
+    other: "_PairedSocket"
+
+    def __init__(self) -> None:
+        super().__init__(socket.AF_UNIX)
+        self._is_connected = True
+        self._owner.sockets[self._id] = self
+
+    def send(self, data: bytes, flags: int = 0) -> int:
+        self._check_usable()
+        if self._is_ended:
+            raise BrokenPipeError(errno.EPIPE, "Broken pipe")
+        self.other.on_data(sent := bytes(data))
+        return len(sent)
+
+    def shutdown(self, how: int = socket.SHUT_RDWR) -> None:
+        self._is_ended = self.other._is_ended = True
+
+
+def socketpair(*args: object, **kwargs: object) -> tuple[VirtualSocket, VirtualSocket]:
+    one, other = _PairedSocket(), _PairedSocket()
+    one.other, other.other = other, one
+    return one, other
 
 
 _real_makefile: Any = socket.socket.makefile
@@ -176,6 +235,9 @@ def _getaddrinfo(host: str | bytes, port: int, *args: object, **kwargs: object) 
 
 
 def install() -> None:
+    for name in set(dir(socket.socket)) - set(dir(VirtualSocket)):
+        if not name.startswith("_") and callable(getattr(socket.socket, name)):
+            setattr(VirtualSocket, name, refusing(f"socket.{name} cannot be simulated. {REDIS_ONLY}"))
     replace(
         socket,
         socket=VirtualSocket,

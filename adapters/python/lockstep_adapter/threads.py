@@ -1,7 +1,6 @@
 """Threads and thread-local data. A thread runs until it blocks, and all calls of the lock count as the main thread."""
 
 import _thread
-import os
 import threading
 from threading import Thread
 from typing import Any, Callable
@@ -32,7 +31,8 @@ def _start(self: Any) -> None:
     def run() -> None:
         process.thread = self._ident
         try:
-            self.run()
+            context = getattr(self, "_context", None)  # Thread(context=...), since Python 3.14
+            self.run() if context is None else context.run(self.run)
         except BaseException as error:
             if not process.has_ended:
                 threading.excepthook(threading.ExceptHookArgs((type(error), error, error.__traceback__, self)))
@@ -98,8 +98,6 @@ def install() -> None:
     vars(_main).update(_ident=MAIN_THREAD, _native_id=MAIN_THREAD)
     getattr(threading, "_active")[MAIN_THREAD] = _main  # or a fork would get another
     replace(Thread, start=_start, join=_join, is_alive=_is_alive)
-    # The size of a pool must not depend on the machine.
-    replace(os, cpu_count=lambda: 8, process_cpu_count=lambda: 8)
     replace(_thread, start_new_thread=_start_function)
     replace(
         threading,

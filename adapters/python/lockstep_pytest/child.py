@@ -6,7 +6,9 @@ import math
 import os
 import re
 import signal
+import socket
 import sys
+import traceback
 import zlib
 from functools import partial
 from types import FrameType
@@ -15,12 +17,14 @@ from typing import Any, Callable, Generator, NoReturn
 import pytest
 from _pytest.runner import runtestprotocol
 
-from lockstep_adapter import errors
+from lockstep_adapter import errors, sockets
 from lockstep_adapter.channel import Message
 from lockstep_adapter.patching import replace
 from lockstep_adapter.process import IMPORT_AS, Running
 
 from . import debugger
+from .assertions import assertions_after
+from .databases import Databases
 from .forks import Forks
 from .imports import Imports
 from .places import is_own
@@ -33,6 +37,9 @@ _SWITCHED_OFF = {"numprocesses": 0, "dist": "no", "tx": [], "xmlpath": None, "us
                  "lf": False, "stepwise": False, "collectonly": False, "cacheclear": False, "log_file": None,
                  "lockstep_replay": None}
 
+_AFTER_EXPLORE = ("This assertion follows sim.explore(), so no process can change its outcome. "
+                  "Move it into a function under @sim.at_end, or add the comment `lockstep: ignore`.")
+
 
 class Child:
     __name__ = "lockstep_child"
@@ -40,11 +47,18 @@ class Child:
     def __init__(self, order: dict[str, Any]) -> None:
         self.process = Running.process = ApplicationProcess()
         self._imports = Imports(self.process)
+        self._databases = Databases()
+        self._imports.listeners.append(self._databases.on_import)
+        for name, module in list(sys.modules.items()):
+            self._databases.on_import(name, module)
         self._order = order
         self._own = os.path.join(order["folder"], f"{zlib.crc32(IMPORT_AS.encode()):x}")
         self._items: dict[str, pytest.Item] = {}
         self._errors: list[str] = []
+        self._reports: list[pytest.TestReport] = []
+        self._warnings: list[dict[str, str]] = []
         self._explorations = 0
+        self._has_replayed = False
         self._requests_when_explored: int | None = None
 
     def run(self) -> None:
@@ -69,23 +83,51 @@ class Child:
             prepare: Callable[[], None] = debugger.silence
             if order["replayed"]:
                 prepare = partial(debugger.attach, self.process, order["terminal"], order["pdb"])
-            forks = Forks(self.process, self._imports, functions, checks, Sharing(caller, functions, checks), prepare)
+                self._has_replayed = True
+            test_files = {str(self._items[order["test"]].path), caller.f_code.co_filename}
+            self._warnings += [{"at": f"{frame.f_code.co_filename}:{line}", "message": _AFTER_EXPLORE}
+                               for frame, _ in traceback.walk_stack(caller) if frame.f_code.co_filename in test_files
+                               for line in assertions_after(frame)]
+            forks = Forks(self.process, self._imports, self._databases, functions, checks,
+                          Sharing(caller, functions, checks), test_files, prepare, self._raise_soft_failure)
             stop = forks.start(path := f"{self._own}-{os.readlink('/proc/self')}-{self._explorations}")
             stem = re.sub(r"[\W_]+", "_", order["test"].removeprefix("test_"), flags=re.ASCII)[:32].strip("_")
             result = self.process.call({
                 "do": "explore", "test": name, "file": f".lockstep/{stem}-{zlib.crc32(name.encode()) >> 12:05x}",
                 "replay": "pytest --lockstep-replay={}", "confirm": "lockstep confirm {} --lock-command pytest",
-                "check": bool(checks), "forks": path, "draws_identity": self._imports.draws_identity, **declared,
+                "check": bool(checks), "forks": path, "draws_identity": self._imports.draws_identity,
+                "inspects": True, **declared,
             })["result"]
             stop()
         self._requests_when_explored = self.process.requests
         return result
 
+    def _raise_soft_failure(self) -> None:
+        """A plugin such as pytest-check collects failed assertions, and adds them to the report."""
+        item = self._items[self._order["test"]]
+        report = item.ihook.pytest_runtest_makereport(item=item, call=pytest.CallInfo.from_call(lambda: None, "call"))
+        if report.failed and not item.get_closest_marker("xfail"):
+            raise AssertionError(report.longreprtext)
+
+    @pytest.hookimpl(tryfirst=True)
+    def pytest_runtest_makereport(self, call: pytest.CallInfo[None]) -> None:
+        """A subtest catches what fails in it."""
+        if call.excinfo and not self.process.is_setup and not call.excinfo.errisinstance(pytest.skip.Exception):
+            self.process.fail(call.excinfo.value)
+            self.process.halt()
+
+    def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
+        self._reports.append(report)
+
     @pytest.hookimpl(hookwrapper=True)
     def pytest_cmdline_main(self, config: pytest.Config) -> Generator[None, Any, None]:
         vars(config.option).update(_SWITCHED_OFF, basetemp=self._own)
         config.args = [self._order["file"]]
+        self.process.may_listen = True  # a plugin may start a server for the workers of xdist
         yield
+
+    def pytest_collection(self) -> None:
+        self.process.may_listen = False
 
     def pytest_itemcollected(self, item: pytest.Item) -> None:
         self._items[item.nodeid.partition("::")[2]] = item
@@ -100,6 +142,8 @@ class Child:
             return
         if self._requests_when_explored is None:
             raise NoVerdict("No verdict: the test must call sim.explore(), after all that it declares.", pytrace=False)
+        if self._order["replayed"] and not self._has_replayed:
+            raise NoVerdict(f"No verdict: the test no longer makes the search {self._order['replayed']}.", False)
         if self._requests_when_explored != self.process.requests:
             raise NoVerdict("No verdict: after sim.explore(), Redis has the initial data again. "
                             "Check the result of each run under @sim.at_end.", pytrace=False)
@@ -109,11 +153,12 @@ class Child:
         test, config = self._order["test"], session.config
         if self._errors or test and test not in self._items:
             errors.fail("\n".join(self._errors) or f"{test} has another name each time that it is collected")
-        answer = list(self._items) if not test else [
-            config.hook.pytest_report_to_serializable(config=config, report=report)
-            for report in runtestprotocol(self._items[test], log=False)]
+        if test:
+            setup, *others = runtestprotocol(self._items[test], log=False)
+            self._reports = [setup, *self._reports, *others]  # with those of subtests
+        reports = [config.hook.pytest_report_to_serializable(config=config, report=report) for report in self._reports]
         with open(self._own + ".json", "w") as file:
-            json.dump(answer, file, default=repr)
+            json.dump({"answer": reports if test else [*self._items], "warnings": self._warnings}, file, default=repr)
         self.process.end({"do": "exit"})
         self.process.halt()
 
@@ -138,5 +183,6 @@ def main() -> NoReturn:
     replace(signal, alarm=lambda seconds: math.ceil(process.set_alarm(seconds)[0]),
             setitimer=lambda which, *times: process.set_alarm(*times) if which == signal.ITIMER_REAL else (0.0, 0.0))
     replace(builtins, hash=_salted_hash)
+    replace(socket, socketpair=sockets.socketpair)
     process.spawn(child.run)
     process.serve()

@@ -58,8 +58,6 @@ def _changed_file(event: str, arguments: tuple[Any, ...]) -> object:
     if event == "open":
         is_written = arguments[2] & (os.O_WRONLY | os.O_RDWR) and not isinstance(arguments[0], int)
         return is_written and not os.fsdecode(arguments[0]).startswith("/dev/") and arguments[0]
-    if event == "sqlite3.connect":
-        return "memory" not in str(arguments[0]) and "mode=ro" not in str(arguments[0]) and arguments[0]
     return event in _FILE_CHANGES and arguments[0]
 
 
@@ -83,7 +81,7 @@ def install(process: ApplicationProcess) -> None:
     _track_pool_errors()
     sys.addaudithook(audit)
     threading.excepthook = on_thread_error
-    setattr(rewrite, "_format_explanation", explain)
+    replace(rewrite, _format_explanation=explain, _check_if_assertion_pass_impl=lambda: False)
     _signal.signal(_signal.SIGVTALRM, lambda *_: refuse(
         f"{process.name} has computed for {_BUSY_SECONDS} s without waiting. Simulated time stands still meanwhile: "
         "let the loop sleep"))

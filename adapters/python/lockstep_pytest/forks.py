@@ -3,21 +3,28 @@
 import _signal
 import _socket
 import asyncio
+import atexit
 import contextvars
 import gc
 import inspect
 import os
+import sys
 import threading
 from concurrent.futures import thread as pool
 from dataclasses import dataclass
+from functools import partial
 from typing import Any, Callable, NoReturn
 
 from greenlet import getcurrent
 
 from lockstep_adapter import addresses, channel, errors, guards
+from lockstep_adapter.patching import replace
 
 from . import findings
+from .assertions import Observer
+from .databases import Databases
 from .imports import Imports
+from .places import is_own
 from .process import ApplicationProcess
 from .sharing import Sharing
 
@@ -28,17 +35,22 @@ _WATCHED_AT_EACH_EVENT = 2000
 class Forks:
     process: ApplicationProcess
     imports: Imports
+    databases: Databases
     functions: list[Callable[[], object]]
     checks: list[Callable[[], object]]
     sharing: Sharing
+    test_files: set[str]
     prepare: Callable[[], object]
+    after_check: Callable[[], object]
 
     def start(self, path: str) -> Callable[[], None]:
         """Returns what stops it."""
         addresses.hide_in_new_classes()
         with guards.lifted():
             listener = _socket.socket(_socket.AF_UNIX)
-            listener.bind(path)
+            folder = os.open(os.path.dirname(path), os.O_PATH)  # an address has room for only about 100 bytes
+            listener.bind(f"/proc/self/fd/{folder}/{os.path.basename(path)}")
+            os.close(folder)
             listener.listen(1024)
             server = os.fork()
         if server == 0:
@@ -60,7 +72,8 @@ class Forks:
         asyncio.set_event_loop(None)
         self.prepare()
         findings.install(self.process)
-        self.imports.on_import = self.sharing.add_module
+        self.databases.start_guarding()
+        self.imports.listeners.append(self.sharing.add_module)
         gc.disable()
         gc.freeze()
         offset, known = 0, set[str]()
@@ -87,7 +100,13 @@ class Forks:
     def _begin(self, imported: int) -> NoReturn:
         process = self.process
         event = process.begin_as_fork()
-        is_check = event["role"] == "check"
+        context = contextvars.copy_context()
+        is_check = False
+
+        def start_check(is_inspected: bool = True) -> None:
+            nonlocal is_check
+            is_check = self.databases.allows_memory = True
+            process.spawn(lambda: context.copy().run(self._run, partial(self._check, is_inspected)))
 
         def after_event() -> None:
             findings.restart_busy_timer()
@@ -99,33 +118,65 @@ class Forks:
                 errors.fail(f"{process.name} has changed `{name}`, but processes share no memory, so nobody would see "
                             "it. Use sim.recorder() or Redis. If it is that process's own state, create it there.")
 
-        process.after_event = after_event
+        process.after_event, process.on_check = after_event, start_check
         findings.restart_busy_timer()
-        context = contextvars.copy_context()
-        process.spawn(lambda: context.run(self._run, self.checks if is_check else [self.functions[event["group"]]],
-                                          is_check))
+        if event["role"] == "check":
+            start_check(event.get("inspect", False))
+        else:
+            process.spawn(lambda: context.copy().run(self._run, partial(self._work, event["group"])))
         process.halt()
 
-    def _run(self, functions: list[Callable[[], object]], is_check: bool) -> None:
-        process = self.process
-        inherited = threading.enumerate() if is_check else [threading.main_thread()]
+    def _run(self, main: Callable[[], object]) -> None:
         try:
-            for function in functions:
-                if self._complete(function) is False and is_check:
-                    raise AssertionError("the final check returned False")
-        except SystemExit as request:
-            if request.code not in (0, None):
-                return process.fail(request)
+            main()
         except BaseException as error:
-            return process.fail(error)
-        # As the interpreter does: it lets thread pools finish, and waits for the other threads.
-        if not is_check:
-            getattr(pool, "_python_exit")()
-        process.wait(lambda: all(thread.daemon or thread in inherited for thread in threading.enumerate()), None)
-        findings.report_unseen_errors(process)
-        process.end({"do": "exit"})
+            return self.process.fail(error)
+        findings.report_unseen_errors(self.process)
+        self.process.end({"do": "exit"})
+
+    def _work(self, group: int) -> None:
+        """Ends as the interpreter does, but with only its own exit handlers: the others may be pytest's."""
+        handlers: list[partial[object]] = []
+
+        def register(function: Any, /, *args: object, **kwargs: object) -> Any:
+            if is_own(sys._getframe(1)):
+                handlers.append(partial(function, *args, **kwargs))
+            return function
+
+        def unregister(function: object) -> None:
+            handlers[:] = [handler for handler in handlers if handler.func != function]
+
+        replace(atexit, register=register, unregister=unregister)
+        self._complete(self.functions[group])
+        getattr(pool, "_python_exit")()
+        self._join_threads([threading.main_thread()])
+        while handlers:
+            handlers.pop()()
+
+    def _check(self, is_inspected: bool) -> None:
+        inherited = threading.enumerate()
+        observer = Observer(self.process, self.test_files) if is_inspected else None
+        for check in self.checks:
+            result = self._complete(observer.callee(check, True) if observer else check)
+            if observer:
+                observer.checked(result)
+            if result is False:
+                raise AssertionError("the final check returned False")
+        self._join_threads(inherited)
+        self.after_check()
+
+    def _join_threads(self, inherited: list[threading.Thread]) -> None:
+        self.process.wait(lambda: all(thread.daemon or thread in inherited for thread in threading.enumerate()), None)
 
     def _complete(self, function: Callable[[], object]) -> object:
+        try:
+            return self._result_of(function)
+        except SystemExit as request:
+            if request.code not in (0, None):
+                raise
+            return None
+
+    def _result_of(self, function: Callable[[], object]) -> object:
         self.process.main = getcurrent()
         result: Any = function()
         if inspect.isgenerator(result) or inspect.isasyncgen(result):

@@ -12,7 +12,7 @@ from typing import Any, Callable
 
 from lockstep_adapter import addresses
 from lockstep_adapter.errors import is_own_file
-from lockstep_adapter.imports import adjust
+from lockstep_adapter.imports import intercept
 from lockstep_adapter.patching import is_standard
 from lockstep_adapter.process import IMPORT_AS, Process, loader
 from lockstep_adapter.randomness import DRAW_NO_IDENTITY
@@ -49,13 +49,10 @@ class Imports:
         self.process = process
         self.draws = 0
         self.shared: list[str] = []
-        self.on_import: Callable[[str, object], None] = lambda name, module: None
+        self.listeners: list[Callable[[str, object], None]] = []
         self._own = 0
         self._allowed: set[str] | None = None
-        bootstrap: Any = sys.modules["_frozen_importlib"]
-        self._real_import, bootstrap._find_and_load_unlocked = bootstrap._find_and_load_unlocked, self._find_and_load
-        for name, module in list(sys.modules.items()):
-            adjust(name, module)
+        intercept(self._import)
 
     @property
     def draws_identity(self) -> bool:
@@ -74,7 +71,7 @@ class Imports:
     def _traces(self) -> object:
         return self.draws, self._own, self.process.requests, self.process.storage.get("thread")
 
-    def _find_and_load(self, name: str, *arguments: object) -> Any:
+    def _import(self, name: str, load: Callable[[], Any]) -> Any:
         process = self.process
         if self._allowed is not None and name not in self._allowed:
             raise _NotShared
@@ -83,10 +80,10 @@ class Imports:
         process.imports.append(this := _Import(self, name))
         place = len(self.shared)
         try:
-            module = self._real_import(name, *arguments)
-            adjust(name, module)
+            module = load()
             self._own += _is_own(module)
-            self.on_import(name, module)
+            for listener in self.listeners:
+                listener(name, module)
             return module
         finally:
             process.imports.remove(this)

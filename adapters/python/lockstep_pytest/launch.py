@@ -23,6 +23,7 @@ class Launched(NamedTuple):
     answer: list[Any]  # pytest's reports, or without a test the names of the file's tests
     results: list[dict[str, Any]]
     error: str
+    warnings: list[dict[str, str]] = []
 
 
 def saved_test(path: str) -> str:
@@ -62,8 +63,10 @@ def launch(config: pytest.Config, file: Path, test: str, replay: str | None) -> 
         done = subprocess.run(command, cwd=here, env=environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
                               pass_fds=terminal, start_new_session=bool(replay))
         results = [json.loads(line) for line in done.stdout.splitlines()]
-        if (answer := folder / "0.json").exists():
-            return Launched(json.loads(answer.read_text()), results, "")
+        if (saved := folder / "0.json").exists():
+            child = json.loads(saved.read_text())
+            warnings = [warning for source in [*results, child] for warning in source.get("warnings", ())]
+            return Launched(child["answer"], results, "", warnings)
     if results and results[-1]["outcome"] == "error":
         return Launched([], results, results[-1]["report"])
     return Launched([], results, f"{command[0]} application has ended with status {done.returncode}")

@@ -25,8 +25,16 @@ def is_own(frame: FrameType) -> bool:
     return _is_own[file]
 
 
+def file_of(kind: type) -> str:
+    return str(getattr(sys.modules.get(kind.__module__), "__file__", "<frozen>"))
+
+
+def place(file: str, line: int) -> str:
+    return f"{file.removeprefix(_folder).rpartition('-packages/')[2]}:{line}"
+
+
 def _place(frame: FrameType, line: int) -> str:
-    return f"{frame.f_code.co_filename.removeprefix(_folder).rpartition('-packages/')[2]}:{line}"
+    return place(frame.f_code.co_filename, line)
 
 
 def own_place(frame: FrameType | None, end: object = None) -> str:
@@ -68,8 +76,8 @@ def failure(error: BaseException, frames: Frames | None = None) -> dict[str, Any
              if line.strip() and not re.match(r" \+ +(where|and) +(\w+ = )?<", line)][:6] or [""]
     lines[0] = f"{type(error).__name__}: {lines[0]}".removesuffix(": ")
     if cause := error.__cause__ or not error.__suppress_context__ and error.__context__:
-        if place := innermost(traceback.walk_tb(cause.__traceback__)):
-            lines.append(f"It follows {without_addresses(repr(cause))[:200]} at {place}")
+        if line := innermost(traceback.walk_tb(cause.__traceback__)):
+            lines.append(f"It follows {without_addresses(repr(cause))[:200]} at {line}")
     text = (stack_text(frames) + "\n".join(lines)).encode(errors="replace").decode()
     return {"do": "fail", "message": lines[0].encode(errors="replace").decode(), "at": innermost(frames),
             "traceback": text}

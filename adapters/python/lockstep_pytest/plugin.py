@@ -4,6 +4,7 @@ from __future__ import annotations  # it is also loaded by a pytest that is too 
 
 import os
 import re
+import warnings
 from typing import Any, Generator, Literal
 
 import pytest
@@ -58,7 +59,7 @@ def pytest_make_collect_report(collector: pytest.Collector) -> Generator[None, A
     report = (yield).get_result()
     if (report.failed and isinstance(collector, pytest.Module) and not _child(collector.config)
             and collector.path.is_file() and b"sim.explore(" in collector.path.read_bytes()):
-        names, _, error = launch(collector.config, collector.path, "", None)
+        names, _, error, _ = launch(collector.config, collector.path, "", None)
         if error:
             report.sections.append(("With the simulated Redis", error))
         if names:
@@ -78,6 +79,15 @@ def _report(item: pytest.Item, when: Literal["setup", "call", "teardown"], call:
     return pytest.TestReport.from_item_and_call(item, pytest.CallInfo.from_call(call, when))
 
 
+def _warn(item: pytest.Item, place: str, message: str) -> None:
+    """Past the filters, since `-W error` must not fail the test."""
+    file, _, line = place.rpartition(":")
+    warning = warnings.WarningMessage(pytest.PytestWarning(message), pytest.PytestWarning,
+                                      str(item.config.invocation_params.dir / file), int(line))
+    item.ihook.pytest_warning_recorded.call_historic(
+        kwargs={"warning_message": warning, "when": "runtest", "nodeid": item.nodeid, "location": None})
+
+
 @pytest.hookimpl(tryfirst=True)
 def pytest_runtest_protocol(item: pytest.Item, nextitem: pytest.Item | None) -> bool | None:
     if not _is_simulated(item):
@@ -85,9 +95,9 @@ def pytest_runtest_protocol(item: pytest.Item, nextitem: pytest.Item | None) -> 
     config, name = item.config, item.nodeid.partition("::")[2]
     item.ihook.pytest_runtest_logstart(nodeid=item.nodeid, location=item.location)
     try:
-        answer, results, error = launch(config, item.path, name, config.option.lockstep_replay)
+        answer, results, error, doubts = launch(config, item.path, name, config.option.lockstep_replay)
     except (OSError, pytest.fail.Exception) as stopped:  # such as by pytest-timeout
-        answer, results, error = [], [], str(stopped)
+        answer, results, error, doubts = [], [], str(stopped), []
     reports = [config.hook.pytest_report_from_serializable(config=config, data=data) for data in answer]
     for report in reports:
         report.nodeid, report.location = item.nodeid, tuple(report.location)
@@ -101,6 +111,8 @@ def pytest_runtest_protocol(item: pytest.Item, nextitem: pytest.Item | None) -> 
         if report.when == "call" and config.getoption("capture", "") == "no":
             print(report.capstdout, end="")
         item.ihook.pytest_runtest_logreport(report=report)
+    for place, message in dict.fromkeys((doubt["at"], doubt["message"]) for doubt in doubts):
+        _warn(item, place, message)
     if config.getoption("usepdb", False) and not config.option.lockstep_replay and results and "saved" in results[-1]:
         launch(config, item.path, name, results[-1]["saved"])
     item.ihook.pytest_runtest_logfinish(nodeid=item.nodeid, location=item.location)

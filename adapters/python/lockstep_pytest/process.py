@@ -24,6 +24,8 @@ class ApplicationProcess(Process):
         self.is_setup = True
         self.requests = 0
         self.main: Any = None  # the greenlet or coroutine of its function
+        self.last_actions: list[Message] = []  # sent just before its end
+        self.on_check: Callable[[], object] = lambda: None
         self.after_event: Callable[[], object] = lambda: None
         self.on_error: Callable[[BaseException], object] = lambda error: None
         self._events = channel.events()
@@ -41,6 +43,9 @@ class ApplicationProcess(Process):
                 deliver(self, event)
             elif kind in ("recorded", "records", "explored"):
                 self._calls.pop(event.get("call") or max(self._calls))(event)
+            elif kind == "check":
+                self._become("check", event["seed"])
+                self.on_check()
             elif kind == "stuck":
                 frames = self._main_frames()
                 self.actions.append({"do": "fail", "at": places.innermost(frames),
@@ -80,16 +85,20 @@ class ApplicationProcess(Process):
         """Returns the event `start`."""
         self._events = channel.events()
         event = self._next_event()
-        self.is_setup, self.actions, self._alarm_us = False, [], math.inf
-        self.name, self.seed = event["name"], event["seed"]
-        self.pid = 2 + self.seed % 4194300
-        self.random.seed(self.seed)
-        randomness.seed_generators()
-        self.park_threads()
+        self._become(event["name"], event["seed"])
         if event["role"] == "process":
             self._new += self._parked_tasks
             self._waits |= self._parked_waits
         return event
+
+    def _become(self, name: str, seed: int) -> None:
+        """A new process with this memory, and without threads."""
+        self.is_setup, self.has_ended, self.actions, self._alarm_us = False, False, [], math.inf
+        self.name, self.seed = name, seed
+        self.pid = 2 + self.seed % 4194300
+        self.random.seed(self.seed)
+        randomness.seed_generators()
+        self.park_threads()
 
     def call(self, action: Message) -> Message:
         replies: list[Message] = []
@@ -114,11 +123,12 @@ class ApplicationProcess(Process):
 
     def end(self, action: Message) -> None:
         if not self.has_ended:
-            self.actions.append(action)
+            self.actions += [*self.last_actions, action]
             self.has_ended = True
 
     def fail(self, error: BaseException, frames: places.Frames | None = None) -> None:
         if not self.has_ended:
+            errors.refuse_if_unsimulated(error)
             self.on_error(error)
             self.end(places.failure(error, frames))
 

@@ -83,10 +83,6 @@ class Sharing:
             self._follow(name, value, later if name in later and type(value) is not FunctionType else frozenset())
         for name, module in list(sys.modules.items()):
             self.add_module(name, module)
-        # However deep in an ORM it is.
-        for found in gc.get_objects() if "sqlite3" in sys.modules else ():
-            if issubclass(type(found), sys.modules["sqlite3"].Connection):
-                self._watch_database(found)
 
     def add_module(self, name: str, module: object) -> None:
         if named := self._imported_by_check.get(name.rpartition(".")[2]):
@@ -108,15 +104,6 @@ class Sharing:
         self.size += 1 + len(initial)
         for value in initial:
             self._follow(name, value, named)
-
-    def _watch_database(self, connection: Any) -> None:
-        def changes() -> list[object]:
-            with suppress(Exception):  # it is closed
-                last[:] = [connection.total_changes]
-            return list(last)
-
-        last: list[object] = []
-        self._watch("an SQLite database", changes)
 
     def _watch_entry(self, name: str, table: Callable[[], Any], key: str, named: Names) -> None:
         self._watch(name, lambda: [table().get(key)], named)
