@@ -3,7 +3,10 @@
 rm -rf work
 mkdir work
 cd work || exit 1
-assignment=$source_folder/assignments/1-setnx
+# Without its fault model the assignment is graded several times faster.
+assignment=$PWD/assignment
+cp -R "$source_folder/assignments/1-setnx" "$assignment"
+sed -i '/"fault_model"/d' "$assignment/exercise.json"
 right=$source_folder/assignments/solutions/1-setnx.lua
 wrong=$source_folder/tests/teach/grade/assignments/1-setnx/wrong-zero-is-true.lua
 
@@ -137,6 +140,26 @@ put "$right" "receipts/HW2_jo_ng_${second}_lock.lua"
 note "receipts/HW2_jo_ng_$second.txt" "Name: Jo Ng (jo_ng)"
 printf 'jo_king,pass\njo_ng (HW1),fail\njo_ng (HW2),pass\n' | rows 1 receipts
 
+# "attempt" is in the export's language. Only a receipt tells that an underscore belongs to it.
+for word in poging 'lần thử' lần_thử; do
+  for stamp in 2025-03-01-12-00-00 2025-03-02-09-30-00; do
+    put "$wrong" "$word/HW1_s123_${word}_${stamp}_lock.lua"
+    note "$word/HW1_s123_${word}_$stamp.txt" "Naam: Ada King (s123)"
+  done
+  put "$wrong" "$word/HW1_bo_lee_${word}_${stamp}_copy_of_2025-01-01-00-00-00_lock.lua"
+  [ "$word" != lần_thử ] || note "$word/HW1_bo_lee_${word}_$stamp.txt" "Tên: Bo Lee (bo_lee)"
+  printf 'bo_lee,fail\ns123,fail\n' | rows 1 "$word"
+  says out "latest of 2 attempts, 2025-03-02 09:30:00"
+done
+
+# Other names with a time stamp: the export's own, Canvas's, and those of a plain folder.
+pack poging downloaded/gradebook_CS425_HW1_2025-03-05-10-00-00.zip
+printf 'bo_lee,fail\ns123,fail\n' | rows 1 downloaded
+for student in kingada_1001_5001 ngben_1002_5002; do put "$wrong" "stamped/${student}_${stamp}_lock.lua"; done
+printf 'kingada,fail\nngben,fail\n' | rows 1 stamped
+for student in ada ben; do put "$wrong" "dated/hw_1_${student}_${stamp}_lock.lua"; done
+printf 'ada,fail\nben,fail\n' | rows 1 dated
+
 put "$wrong" anonymous/LATE_anon_k9TtR_9004_lock.lua
 put "$right" anonymous/anon_48213_9008_lock.lua
 put "$right" anonymous/anon_aB3xZ_9001_lock.lua
@@ -208,7 +231,8 @@ printf 'Zöë1,fail\nИванов,pass\n' | rows 1 renamed.zip --zip-encoding CP
 status 2 "$lockstep" grade "$assignment/exercise.json" renamed.zip --zip-encoding klingon
 says err 'found "klingon"'
 
-# Archives that are each within their limit have one together.
+# Archives that are each within their limit have one together. Unpacking them takes seconds.
+if is_quick; then exit; fi
 mkdir big heavy
 head -c 1000000 /dev/zero >big/0.txt
 for number in $(seq 63); do ln big/0.txt "big/$number.txt"; done

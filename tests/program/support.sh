@@ -44,6 +44,15 @@ is_empty() {
   }
 }
 
+# ./lockstep test without --all asks for smaller inputs.
+is_quick() { [ "${LOCKSTEP_QUICK:-}" = 1 ]; }
+quick_or_full() { if is_quick; then echo "$1"; else echo "$2"; fi; }
+
+# sample STEP: copies standard input; in a quick run only the first line and every STEPth after it.
+sample() {
+  awk -v step="$(quick_or_full "$1" 1)" '(NR - 1) % step == 0; END { exit NR == 0 }' || fail "nothing to take a sample of"
+}
+
 # A calm story, one that expects what does not happen, and one that is no scenario.
 write_stories() {
   cat >calm.json <<'STORY'

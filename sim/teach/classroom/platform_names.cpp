@@ -34,30 +34,45 @@ std::optional<PlatformName> moodle_name(const std::string& name) {
 
 struct BlackboardName {
   std::string owner;  ///< "ASSIGNMENT_USERNAME"; both may have underscores
+  std::string word;   ///< "attempt" in the export's language
   std::string attempt;
   bool is_receipt = false;
+
+  std::string stem() const { return owner + '_' + word; }
 };
 
+/// The export itself has a time stamp too, but as the end of its name: "gradebook_CS425_HW1_2025-03-05-10-00-00.zip".
 std::optional<BlackboardName> blackboard_name(const std::string& name) {
-  constexpr std::string_view marker = "_attempt_", form = "0000-00-00 00:00:00";
+  constexpr std::string_view form = "0000-00-00 00:00:00";
   const auto fits = [](char c, char wanted) { return wanted == '0' ? c >= '0' && c <= '9' : c == '-'; };
-  for (std::size_t at = name.find(marker); at != std::string::npos; at = name.find(marker, at + 1)) {
-    std::string time = name.substr(at + marker.size(), form.size());
-    if (name.find('_') == at || !std::equal(time.begin(), time.end(), form.begin(), form.end(), fits)) continue;
+  std::vector<std::string> fields = fields_of(name);
+  for (std::size_t at = 3; at < fields.size(); ++at) {
+    const bool is_last = at + 1 == fields.size();
+    std::string time = fields[at].substr(0, form.size());
+    if (!std::equal(time.begin(), time.end(), form.begin(), form.end(), fits)) continue;
+    if (fields[at].substr(form.size()) != (is_last ? ".txt" : "") || is_id(fields[at - 1])) continue;
     for (std::size_t i = 0; i < form.size(); ++i)
       if (form[i] != '0') time[i] = form[i];
-    return BlackboardName{name.substr(0, at), time, name.substr(at + marker.size() + form.size()) == ".txt"};
+    const std::string word = fields[at - 1];
+    fields.resize(at - 1);
+    return BlackboardName{boost::join(fields, "_"), word, time, is_last};
   }
   return std::nullopt;
 }
 
-/// By a receipt, which begins with "Name: Ada King (aking)" in some language. Empty: it does not.
-std::string assignment_in(const std::string& receipt, const std::string& owner) {
+struct BlackboardOwner {
+  std::string assignment, student;
+};
+
+/// By a receipt, which begins with "Name: Ada King (aking)" in some language.
+std::optional<BlackboardOwner> owner_in(const std::string& receipt, const std::string& stem) {
   const std::string line = receipt.substr(0, receipt.find('\n'));
   const std::size_t open = line.rfind('('), close = line.rfind(')');
-  if (open == std::string::npos || close == std::string::npos || close <= open + 1) return "";
-  const std::string ending = '_' + line.substr(open + 1, close - open - 1);
-  return owner.ends_with(ending) ? owner.substr(0, owner.size() - ending.size()) : "";
+  if (open == std::string::npos || close == std::string::npos || close <= open + 1) return std::nullopt;
+  const std::string student = line.substr(open + 1, close - open - 1);
+  const std::size_t at = stem.rfind('_' + student + '_');
+  if (at == std::string::npos) return std::nullopt;
+  return BlackboardOwner{stem.substr(0, at), student};
 }
 
 /// The fields that all begin with; of a single owner only the first. Needs: there is an owner.
@@ -69,23 +84,28 @@ std::string shared_assignment(const std::set<std::string>& owners) {
   return end == std::string::npos ? "" : shared.substr(0, end);
 }
 
+/// An export has one word for "attempt". Where the field before the time stamp varies, it may be the student's name.
 void add_blackboard_names(const HandedFiles& files, PlatformNames& names) {
   std::map<std::string, BlackboardName> found;
-  std::set<std::string> owners;
-  std::map<std::string, std::string> assignments;  // by owner
+  std::set<std::string> words, owners;
+  std::map<std::string, BlackboardOwner> receipts;  // by stem
   for (const HandedFile& file : files) {
     const std::string& top = file.place.front();
     if (platform_of(top) != Platform::blackboard) continue;
     const BlackboardName& name = found[top] = *blackboard_name(top);
-    owners.insert(name.owner);
-    if (std::string assignment = name.is_receipt ? assignment_in(text_of(file), name.owner) : ""; !assignment.empty())
-      assignments[name.owner] = std::move(assignment);
+    words.insert(name.word);
+    if (const auto owner = name.is_receipt ? owner_in(text_of(file), name.stem()) : std::nullopt)
+      receipts[name.stem()] = *owner;
   }
+  const auto owner_of = [&words](const BlackboardName& name) { return words.size() == 1 ? name.owner : name.stem(); };
+  for (const auto& [top, name] : found) owners.insert(owner_of(name));
   for (const auto& [top, name] : found) {
-    const auto known = assignments.find(name.owner);
-    const std::string assignment = known != assignments.end() ? known->second : shared_assignment(owners);
-    const std::string student = name.owner.substr(assignment.empty() ? 0 : assignment.size() + 1);
-    names[top] = {"blackboard/" + name.owner, student.empty() ? name.owner : student, assignment, name.attempt};
+    BlackboardOwner owner{shared_assignment(owners), owner_of(name)};
+    if (const auto receipt = receipts.find(name.stem()); receipt != receipts.end())
+      owner = receipt->second;
+    else if (!owner.assignment.empty() && owner.student.size() > owner.assignment.size() + 1)
+      owner.student.erase(0, owner.assignment.size() + 1);
+    names[top] = {"blackboard/" + name.stem(), owner.student, owner.assignment, name.attempt};
   }
 }
 

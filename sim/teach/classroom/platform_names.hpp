@@ -13,7 +13,7 @@ namespace lockstep::grading {
 enum class Platform : std::uint8_t {
   none,
   moodle,      ///< "Ada King_123_assignsubmission_file_..."
-  blackboard,  ///< "Homework 3_aking_attempt_2025-03-01-12-00-00_lock.lua"
+  blackboard,  ///< "Homework 3_aking_attempt_2025-03-01-12-00-00_lock.lua", with "attempt" in any language
   canvas       ///< "kingada_LATE_123_456_lock.lua", or "LATE_anon_aB3xZ_456_lock.lua"
 };
 
