@@ -13,21 +13,26 @@ namespace {
 
 constexpr std::string_view exemption = "lockstep: ignore";
 
-bool are_alike(const Assertion& one, const Assertion& other) {
-  return one.place == other.place && one.values == other.values;
+/// By place, the first values of `one` that `other` lacks. Concurrent assertions may come in any order.
+std::map<std::string, std::string> unmatched(const std::vector<Assertion>& one, const std::vector<Assertion>& other) {
+  std::multiset<std::pair<std::string, std::string>> others;
+  for (const Assertion& assertion : other) others.emplace(assertion.place, assertion.values);
+  std::map<std::string, std::string> left;
+  for (const Assertion& assertion : one)
+    if (!others.extract({assertion.place, assertion.values})) left.emplace(assertion.place, assertion.values);
+  return left;
 }
 
-std::string values_at(const std::vector<Assertion>& assertions, std::size_t index, const std::string& place) {
-  return index < assertions.size() && assertions[index].place == place ? shortened(plain(assertions[index].values), 100)
-                                                                       : "not reached";
+std::string values_at(const std::map<std::string, std::string>& values, const std::string& place) {
+  return values.contains(place) ? shortened(plain(values.at(place)), 100) : "not reached";
 }
 
 }  // namespace
 
 /// A check that cannot run in that memory, as when a stopped thread holds a mutex, gives only its first assertions.
-Inspection::View Inspection::view(const Schedule& schedule, std::size_t process, Conversations::Cache cache) const try {
+Inspection::View Inspection::view(const Schedule& schedule, std::size_t process, std::uint64_t seed) const try {
   RunSettings settings = settings_;
-  settings.cache = cache;
+  settings.check_seed = seed;
   settings.inspected = process;
   RunRecord run = run_test(subject_.test, schedule, subject_.adapter, settings);
   const bool has_passed = std::any_of(run.steps.begin(), run.steps.end(), [&](const Step& step) {
@@ -47,31 +52,36 @@ Inspection::View Inspection::view(const Schedule& schedule, std::size_t process,
 void Inspection::inspect(const Schedule& schedule) {
   const Test& test = subject_.test;
   if (!test.can_inspect) return;
-  const View clean = view(schedule, test.processes.size(), settings_.cache);
+  const View clean = view(schedule, test.processes.size());
   for (const Assertion& one : clean.assertions)
     if (!one.reads && std::find(unfed_.begin(), unfed_.end(), one.place) == unfed_.end()) unfed_.push_back(one.place);
-  std::optional<View> again;
   for (std::size_t process = 0; process < test.processes.size(); ++process) {
-    const View own = view(schedule, process, settings_.cache);
-    const std::size_t common = std::min(clean.assertions.size(), own.assertions.size());
-    for (std::size_t i = 0; i <= common; ++i) {
-      const bool is_in_clean = i < clean.assertions.size(), is_in_own = i < own.assertions.size();
-      if (i < common ? are_alike(clean.assertions[i], own.assertions[i])
-                     : !(is_in_clean && own.has_passed) && !(is_in_own && (clean.has_passed || clean.has_failed)))
-        continue;
-      // What differs between two clean copies too comes from outside, such as a file's time.
-      if (!again) again = view(schedule, test.processes.size(), Conversations::Cache::unused);
-      if (is_in_clean && (i >= again->assertions.size() || !are_alike(clean.assertions[i], again->assertions[i])))
-        continue;
-      const std::string &place = (is_in_own ? own : clean).assertions[i].place, &name = test.processes[process].name;
-      throw RunError(fmt::format(
-          "No verdict: the assertion at {0} depends on memory that {1} changes, but processes share no memory.\n"
-          "  {2}\n  in the final check: {3}\n  in the memory of {1}: {4}\n"
-          "Use sim.recorder() or Redis in the place of the fake. If it is each process's own state, add the comment "
-          "`{5}` to that line.",
-          place, name, source_line(place), values_at(clean.assertions, i, place), values_at(own.assertions, i, place),
-          exemption));
+    const View own = view(schedule, process);
+    const auto in_clean = unmatched(clean.assertions, own.assertions),
+               in_own = unmatched(own.assertions, clean.assertions);
+    std::vector<std::string> places;
+    for (const auto& entry : in_clean)
+      if (in_own.contains(entry.first)) places.push_back(entry.first);
+    if (places.empty()) {
+      for (const auto& entry : in_own)
+        if (clean.has_passed || clean.has_failed) places.push_back(entry.first);
+      for (const auto& entry : in_clean)
+        if (own.has_passed) places.push_back(entry.first);
     }
+    if (places.empty()) continue;
+    // What differs between two clean copies too is random, or comes from outside.
+    const View again = view(schedule, test.processes.size(), 1);
+    const auto random = unmatched(clean.assertions, again.assertions);
+    const auto place =
+        std::find_if(places.begin(), places.end(), [&](const auto& one) { return !random.contains(one); });
+    if (place == places.end()) continue;
+    throw RunError(fmt::format(
+        "No verdict: the assertion at {0} depends on memory that {1} changes, but processes share no memory.\n"
+        "  {2}\n  in the final check: {3}\n  in the memory of {1}: {4}\n"
+        "Use sim.recorder() or Redis in the place of the fake. If it is each process's own state, add the comment "
+        "`{5}` to that line.",
+        *place, test.processes[process].name, source_line(*place), values_at(in_clean, *place),
+        values_at(in_own, *place), exemption));
   }
 }
 

@@ -24,7 +24,7 @@ class Inspection {
     bool has_passed = false, has_failed = false;
   };
 
-  View view(const Schedule& schedule, std::size_t process, Conversations::Cache cache) const;
+  View view(const Schedule& schedule, std::size_t process, std::uint64_t seed = 0) const;
 
   const Subject& subject_;
   RunSettings settings_;

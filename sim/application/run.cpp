@@ -214,7 +214,9 @@ class Runner {
           .text = restarts > 0 ? "restarts" : "starts",
           .causes = process.last_step});
     const std::uint64_t seed =
-        random::hash(fmt::format("{} {} {}", is_check(process) ? 0 : schedule_.seed, name, restarts)) >> 32;
+        random::hash(
+            fmt::format("{} {} {}", is_check(process) ? settings_.check_seed : schedule_.seed, name, restarts)) >>
+        32;
     if (has_memory) {
       for (const auto& [socket, mode] : memory_->idle_sockets) add_link(process, socket, redis_.open(mode));
       process.life->inbox.push_back({fmt::format(R"("event":"check","seed":{})", seed)});

@@ -122,9 +122,13 @@ std::string saved_failure_text(const Test& test, const SeenLocks& locks, const S
                               {"step", point.step},
                               {"nth", point.nth},
                               {"for", format_duration(length)}});
-  for (const auto& [key, lock] : locks)
-    (is_text(key) ? file["locks"][key] : file["binary_locks"][boost::algorithm::hex_lower(key)]) = {
-        {"ttl", format_duration(lock.ttl)}, {"released", lock.is_released}};
+  for (const auto& [key, lock] : locks) {
+    const Json fields = {{"ttl", format_duration(lock.ttl)}, {"released", lock.is_released}};
+    if (is_text(key))
+      file["locks"][key] = fields;
+    else
+      file["binary_locks"][boost::algorithm::hex_lower(key)] = fields;
+  }
   return file.dump(2, ' ', false, Json::error_handler_t::replace) + '\n';
 }
 

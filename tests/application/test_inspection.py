@@ -13,6 +13,7 @@ from functools import cache
 
 import pytest
 from mail_fake import Outbox
+from redis.asyncio import Redis
 
 from lockstep_pytest import Failure, NoVerdict
 
@@ -122,6 +123,20 @@ def test_innocent_check(sim):
         assert outbox.count() <= len(bank.calls)  # lockstep: ignore
 
     assert sim.explore("", max_runs=10).runs == 10
+
+
+def test_innocent_concurrent_check(sim):
+    client = Redis.from_url(sim.redis_url)
+
+    async def has(key):
+        assert await client.exists(key) == (key == "n")
+
+    async def check():
+        await asyncio.gather(has("n"), has("other"))
+
+    sim.processes(lambda: sim.redis.incr("n"))
+    sim.at_end(check)
+    assert sim.explore("", max_runs=3).runs == 3
 
 
 def test_real_failure_is_still_one(sim):

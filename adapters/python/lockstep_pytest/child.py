@@ -140,6 +140,8 @@ class Child:
     def pytest_runtest_call(self, item: pytest.Item) -> None:
         if "sim" not in getattr(item, "fixturenames", ()):
             return
+        if failed := sum(report.failed for report in self._reports):
+            pytest.fail(f"{failed} of its subtests failed", pytrace=False)
         if self._requests_when_explored is None:
             raise NoVerdict("No verdict: the test must call sim.explore(), after all that it declares.", pytrace=False)
         if self._order["replayed"] and not self._has_replayed:
