@@ -24,8 +24,6 @@ class Inspection {
   #operands = [];
   /** @type {Map<Binding, string[]>} the operands that a boolean variable comes from */
   #compared = new Map();
-  /** @type {Map<Promise<unknown>, number>} those that have not settled, with the number of assertions before them */
-  #joins = new Map();
   /** @type {Span[]} the latest of each site */
   #spans = [];
   /** Whether the arguments of the call that is beginning have read. Those of a callback are taken to. */
@@ -77,7 +75,6 @@ class Inspection {
     const reads = this.#hasRead(span);
     if (reads) for (const binding of site.changes) this.#haveRead.add(binding);
     this.#passesRead = true;
-    if (site.isJoin && types.isPromise(value)) this.#join(value);
     if (site.kind === "call") return value;
     const operands = this.#takeOperands(span, [value]);
     switch (site.kind) {
@@ -102,21 +99,6 @@ class Inspection {
       }
     }
     return value;
-  }
-
-  /**
-   * The order of concurrent assertions depends on which connections are open already, so they are sorted.
-   * @param {Promise<unknown>} all
-   */
-  #join(all) {
-    const first = this.#assertions.length;
-    this.#joins.set(all, first);
-    const sort = () => {
-      this.#joins.delete(all);
-      const concurrent = this.#assertions.splice(first);
-      this.#assertions.push(...concurrent.sort((a, b) => a.site.start - b.site.start || +(a.values > b.values) - +(a.values < b.values)));
-    };
-    all.then(sort, sort);
   }
 
   /** @param {number} index of a function that is called */
@@ -162,19 +144,15 @@ class Inspection {
   }
 
   /**
-   * Lockstep warns by line, so a line reads only if each of its assertions has.
+   * An assertion reads if any of its executions has.
    * @param {(site: Site) => string} lineOf
    * @returns {import("../protocol").Action[]}
    */
   takeActions(lineOf) {
-    const assertions = this.#assertions.splice(0).slice(0, Math.min(...this.#joins.values()));
+    const assertions = this.#assertions.splice(0);
     const lines = new Map([...new Set(assertions.map(({ site }) => site))].map((site) => [site, lineOf(site)]));
     const reading = new Set(assertions.filter(({ reads }) => reads).map(({ site }) => site));
-    const blind = new Set([...lines].filter(([site]) => !reading.has(site)).map(([, line]) => line));
-    return assertions.map(({ site, values }) => {
-      const at = lines.get(site) ?? "";
-      return { do: "assertion", at, values, reads: !blind.has(at) };
-    });
+    return assertions.map(({ site, values }) => ({ do: "assertion", at: lines.get(site) ?? "", values, reads: reading.has(site) }));
   }
 }
 

@@ -17,7 +17,6 @@ const { childrenOf, freeUses, parse, pathOf } = require("./syntax");
  * @property {Binding[]} uses
  * @property {Binding[]} changes the variables whose values may depend on it
  * @property {boolean} isSimulated whether it reads even if it sends no request, as the clock or a stream does
- * @property {boolean} [isJoin] whether it is a call of Promise.all or Promise.allSettled
  */
 
 const clocks = /^(Date\.now|performance\.now|process\.(hrtime|uptime)|Temporal\.Now)\b/;
@@ -123,7 +122,6 @@ class Prober {
   #call(node) {
     const site = this.#observe("call", node);
     const { callee } = node;
-    this.sites[site].isJoin = /^Promise\.all/.test(pathOf(callee)?.join(".") ?? "");
     // A search of a collection compares too.
     const isSearch = callee.type === "MemberExpression" && /^(every|some|includes|has)$/.test(pathOf(callee.property)?.[0] ?? "");
     if (isSearch && callee.object.type !== "Super") this.#wrap(callee.object, " $probe.operand((", "))");
