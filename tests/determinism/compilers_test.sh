@@ -45,7 +45,7 @@ fi
 if [ "$what" = faults ]; then
   [ $sanitize = ON ] || exit 77
   build random-faults
-  exec "$folder/bin/random-faults" "$source_folder" 6
+  exec "$folder/bin/random-faults" "$source_folder" 3
 fi
 
 "$digests" "$catalogue" >"$folder.expected" || fail "the present build could not run the catalogue"

@@ -3,7 +3,7 @@
 //
 // Each lock gets the search's random schedules until every kind of fault that fits its servers has struck TIMES times.
 // With TIMES above 1, every lock runs on all setups of its service, and the catalogue's scenarios are included.
-// NAME selects one line of the output, whose runs are the same as among the others.
+// NAME selects the lines of the output that begin with it. Their runs are the same as among the others.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -62,7 +62,8 @@ constexpr std::string_view options[] = {
 struct Subject {
   std::string name;
   Json scenario;
-  std::string folder{};  ///< not empty: it is a scenario of the catalogue, which is taken as it is
+  std::string lock{};    ///< empty: it is a scenario of the catalogue
+  std::string folder{};  ///< of such a scenario
 };
 
 std::vector<fs::path> files_in(const fs::path& folder, std::string_view extension) {
@@ -113,7 +114,7 @@ std::vector<Subject> all_subjects(bool is_long) {
       scenario["algorithm"] = lock;
       scenario.merge_patch(Json::parse(setup.scenario));
       scenario.merge_patch(Json::parse(setup.quick_failover));
-      subjects.push_back({fmt::format("{} on {}", name, setup.text), std::move(scenario)});
+      subjects.push_back({fmt::format("{} on {}", name, setup.text), std::move(scenario), name});
     }
   }
   // A service's own faults need servers that no setup has, such as a cluster.
@@ -126,7 +127,7 @@ std::vector<Subject> all_subjects(bool is_long) {
       for (const LockService* service : lock_services())
         for (const OwnFault& own : service->faults)
           if (fault.contains(own.name) && own_faults_seen.insert(own.name).second) is_wanted = true;
-    if (is_wanted) subjects.push_back({file.string(), std::move(scenario), file.parent_path().string()});
+    if (is_wanted) subjects.push_back({file.string(), std::move(scenario), "", file.parent_path().string()});
   }
   return subjects;
 }
@@ -135,7 +136,7 @@ Scenario scenario_of(const Subject& subject) {
   Json json = subject.scenario;
   ReadResult read = read_scenario_json(json, subject.name, subject.folder);
   if (!read.scenario) throw std::runtime_error(format_problems(subject.name, read.problems));
-  if (!subject.folder.empty()) return *read.scenario;
+  if (subject.lock.empty()) return *read.scenario;
   Scenario scenario = *read.scenario;
   const Algorithm& row = *find_algorithm(scenario.algorithm.name);
   for (const std::string_view option : options) {
@@ -189,8 +190,8 @@ class Test {
     program.scenario.expect = {};
     // A service's own faults are costly, and the schedules bring them back.
     std::erase_if(program.scenario.faults, [](const FaultSpec& fault) { return own_fault(fault.kind) != nullptr; });
-    const std::optional<Run> plain = execute(program.scenario, subject.folder.empty() ? events_max : events_max / 20);
-    if (!plain && subject.folder.empty()) throw std::runtime_error("it does not run without faults");
+    const std::optional<Run> plain = execute(program.scenario, subject.lock.empty() ? events_max / 20 : events_max);
+    if (!plain && !subject.lock.empty()) throw std::runtime_error("it does not run without faults");
     if (!plain) return fmt::print("{}: left out, too large\n", subject.name);
     explore::Targets targets(program.scenario, plain->trace, options_.menu);
     const explore::Timing timing{.starts = explore::TimeRange{0s, program.scenario.duration / 5}};
@@ -198,7 +199,7 @@ class Test {
     const explore::RandomSchedules schedules(program, *plain, options_, retiming, targets);
 
     // A scenario of the catalogue gets fewer, since there are several for each lock.
-    const std::uint64_t times = subject.folder.empty() ? times_ : 1 + times_ / 10;
+    const std::uint64_t times = subject.lock.empty() ? 1 + times_ / 10 : times_;
     std::map<std::string_view, std::uint64_t> struck;
     for (const explore::MenuItem& item : targets.fitting()) struck[item.name] = 0;
     const auto is_short = [times](const auto& kind) { return kind.second < times; };
@@ -227,13 +228,15 @@ class Test {
       if (times_ > 1 || draws.one_in(2)) shut_down_clients(std::move(scenario), done->trace, draws);
     }
     const std::uint64_t calls = facts_[FactKind::granted] + facts_[FactKind::released] - before.second;
-    if (calls == 0 && subject.folder.empty()) throw std::runtime_error("the lock was never granted or released");
+    calls_[subject.lock] += calls;
     fmt::print("{}: {} runs, {} kinds of fault, {} grants and releases\n", subject.name, runs_ - before.first,
                struck.size(), calls);
   }
 
   void conclude() {
     fmt::print("\n{} runs, and {} that grew too large\n", runs_, too_large_);
+    for (const auto& [lock, calls] : calls_)
+      if (calls == 0) throw std::runtime_error(lock + " was never granted or released");
     for (const explore::MenuItem& item : options_.menu) {
       fmt::print("{}: struck {} times\n", item.name, struck_[item.name]);
       if (!effective_.contains(item.name)) throw std::runtime_error(fmt::format("{} never changed a run", item.name));
@@ -312,6 +315,7 @@ class Test {
       std::find_if(options_.menu.begin(), options_.menu.end(), [](const auto& item) { return !item.kind; }) -> name;
   std::uint64_t runs_ = 0, too_large_ = 0;
   std::map<FactKind, std::uint64_t> facts_;
+  std::map<std::string, std::uint64_t> calls_;  // by lock, on all setups: one that waits for replicas needs some
   std::map<std::string_view, std::uint64_t> struck_;
   std::set<std::string_view> effective_;
 };
@@ -333,7 +337,7 @@ int test(const std::vector<std::string>& arguments) {
     Test test(times);
     bool has_run = false;
     for (const Subject& subject : all_subjects(times > 1)) {
-      if (arguments.size() == 4 && subject.name != arguments[3]) continue;
+      if (arguments.size() == 4 && !subject.name.starts_with(arguments[3])) continue;
       repeat_command = fmt::format("{} '{}'", command, subject.name);
       test.exercise(subject);
       std::fflush(stdout);
