@@ -2,6 +2,7 @@
 #include "sim/analysis/needed_faults.hpp"
 #include "tests/analysis/cause_oracle.hpp"
 #include "tests/analysis/counterexamples.hpp"
+#include "tests/support/quick.hpp"
 
 namespace lockstep::testing {
 namespace {
@@ -44,13 +45,14 @@ void check_causes(std::uint64_t rounds, std::size_t single_searches, std::size_t
       mechanisms.insert(tested.mechanism);
     }
   };
+  const std::vector<LockUnderTest> searched = quick::sample(all_locks(), 8);
   for (std::uint64_t round = 1; round <= rounds; ++round)
-    for_each_counterexample(round, single_searches, 1 + single_searches / 3, judge);
-  CHECK(locks.size() * 10 >= all_locks().size() * (rounds > 1 ? 10 : 8));
+    for_each_counterexample(searched, round, single_searches, 1 + single_searches / 3, judge);
+  CHECK(locks.size() * 10 >= searched.size() * (rounds > 1 ? 10 : 8));
   CHECK(mechanisms.size() >= mechanisms_min);
 }
 
-TEST_CASE("the causes of a sample of counterexamples are true") { check_causes(1, 2, 15); }
+TEST_CASE("the causes of a sample of counterexamples are true") { check_causes(1, 2, quick::or_full(5U, 15U)); }
 
 TEST_CASE("the causes of counterexamples for every lock and kind of fault are true", "[exhaustive]") {
   check_causes(8, 3, 28);

@@ -112,11 +112,12 @@ inline FaultSpec bystander(const Scenario& scenario, std::uint64_t seed) {
 
 /// Calls `visit(lock, scenario)` for single faults, for each of them with a bystander, and for pairs.
 template <class Visit>
-void for_each_counterexample(std::uint64_t round, std::size_t single_searches, std::size_t pair_searches, Visit visit) {
+void for_each_counterexample(const std::vector<LockUnderTest>& locks, std::uint64_t round, std::size_t single_searches,
+                             std::size_t pair_searches, Visit visit) {
   constexpr std::size_t kinds_of_fault = 12;  // the rest of the menu are orders of events and a service's own faults
   const explore::Menu menu = explore::default_menu();
   std::uint64_t number = round * 1001;
-  for (const LockUnderTest& lock : all_locks()) {
+  for (const LockUnderTest& lock : locks) {
     const Scenario scenario = scenario_for(lock, ++number);
     for (std::size_t i = 0; i < single_searches + pair_searches; ++i) {
       std::uint64_t seed = random::mix(number * 16 + i);

@@ -221,7 +221,7 @@ TEST_CASE("a lock that fails gives a LockError in run, sweep and explore, and th
   CHECK(two_workers().run().run.trace.digest() == digest);
 }
 
-TEST_CASE("a lock that throws only under a fault fails the search, which says why") {
+TEST_CASE("a lock that throws only under a fault fails the search, which says why", "[long]") {
   const ExploreResult result = two_workers(Mistake::throws_on_timeout)
                                    .explore({.checks = {"foreign_release"}, .faults = "partition", .jobs = 3});
   CHECK_FALSE(result.passed);

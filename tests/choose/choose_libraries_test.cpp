@@ -75,7 +75,7 @@ TEST_CASE("values that a library throws on are not simulated", "[choose]") {
   CHECK_THAT(problems_of(R"({"lock": "patroni", "settings": "retry_timeout=11"})"), ContainsSubstring("at most 10 s"));
 }
 
-TEST_CASE("the advice names every setting that has to change", "[choose]") {
+TEST_CASE("the advice names every setting that has to change", "[choose][long]") {
   CHECK_THAT(advice_of({{"lock", "kubernetes"}, {"servers", "one"}, {"ttl", "60s"}, {"outage", "20s"}}, 4).answer,
              ContainsSubstring("Raise RenewDeadline to 40 s"));
   CHECK_THAT(advice_of({{"lock", "kubernetes"}, {"servers", "one"}, {"outage", "30s"}}, 4).answer,
@@ -186,7 +186,7 @@ TEST_CASE("a minimum hold time covers clock skew with every library that has one
   CHECK(tested >= 2);
 }
 
-TEST_CASE("a setting that only helps at the old TTL is not advised", "[choose]") {
+TEST_CASE("a setting that only helps at the old TTL is not advised", "[choose][long]") {
   const Option advised =
       advice_of({{"lock", "shedlock"}, {"ttl", "10min"}, {"jobs", "every 5m"}, {"takes", "2-20m"}}, 256)
           .findings.at(0)

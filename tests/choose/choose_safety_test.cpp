@@ -9,6 +9,7 @@
 #include "sim/scenario/format/write.hpp"
 #include "sim/search/explore/race.hpp"
 #include "tests/choose/choose_support.hpp"
+#include "tests/support/quick.hpp"
 
 namespace lockstep::choose::testing {
 namespace {
@@ -42,7 +43,7 @@ TEST_CASE("each option changes the simulated scenario, or is refused or reported
       "watch": [false, true], "durable": [false, true], "downtime": ["10s", "20s"], "pooled": [false, true],
       "hold_at_least": ["10s", "20s"]})");
   std::size_t compared = 0;
-  for (const Algorithm& lock : algorithms())
+  for (const Algorithm& lock : quick::sample(std::vector(algorithms().begin(), algorithms().end()), 8))
     for (const char* shape : {"jobs", "scheduled"})
       for (const auto& [key, values] : pairs.items()) {
         const auto read = [&, &key = key](const Json& value) {
@@ -56,7 +57,7 @@ TEST_CASE("each option changes the simulated scenario, or is refused or reported
         CHECK((all_scenarios(one.system) != all_scenarios(other.system)));
         ++compared;
       }
-  CHECK(compared > 500);
+  CHECK(compared > quick::or_full(50U, 500U));
 }
 
 TEST_CASE("for every lock, the advice read back in is the same configuration, and its settings have its TTL",
@@ -91,9 +92,9 @@ TEST_CASE("the advised number is that of the advice, simulated again", "[choose]
   const Findings& advised = advice.findings.front();
   REQUIRE_FALSE(advised.option.is_present);
   const JobSystem again = system_of(system_with(json, system_of(json), advised.option));
-  CHECK(
-      try_options(again, {options_for(again, false).front()}, {.jobs = 2, .effort = 16}).findings.at(0).doubled.value ==
-      advised.doubled.value);
+  CHECK(try_options(again, {options_for(again, false).front()}, {.jobs = 2, .effort = usual_effort()})
+            .findings.at(0)
+            .doubled.value == advised.doubled.value);
   for (const std::string& line : advice.settings) CHECK_THAT(line, !ContainsSubstring("usingDbTime"));
 }
 
@@ -196,7 +197,7 @@ TEST_CASE("ShedLock is advised only settings that it accepts", "[choose]") {
   }
 }
 
-TEST_CASE("the answer says what its number rests on", "[choose]") {
+TEST_CASE("the answer says what its number rests on", "[choose][long]") {
   const std::string tail =
       advice_of(without_faults({{"ttl", "8s"}, {"jobs", "100/s"}, {"takes", "p50 100ms, p99 2s"}})).answer;
   CHECK_THAT(tail,

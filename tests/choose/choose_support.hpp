@@ -5,6 +5,7 @@
 
 #include "sim/choose/advice.hpp"
 #include "sim/choose/search.hpp"
+#include "tests/support/quick.hpp"
 
 namespace lockstep::choose::testing {
 
@@ -22,7 +23,9 @@ inline Findings estimate_of(Json json) {
   return try_options(system, {options_for(system, false).front()}, {.jobs = 2}).findings.at(0);
 }
 
-inline Advice advice_of(const Json& json, std::uint64_t effort = 16) {
+inline std::uint64_t usual_effort() { return quick::or_full(4U, 16U); }
+
+inline Advice advice_of(const Json& json, std::uint64_t effort = usual_effort()) {
   const JobSystem system = system_of(json);
   return advise_on(system, search(system, {.jobs = 2, .effort = effort}));
 }

@@ -28,7 +28,7 @@ TEST_CASE("a guess that decides a count of zero is found, and a given value is n
   CHECK(sensitivity_for(json).deciding.empty());
 }
 
-TEST_CASE("the number for a wrong guess is what an estimate of all faults gives with it", "[choose]") {
+TEST_CASE("the number for a wrong guess is what an estimate of all faults gives with it", "[choose][long]") {
   for (const char* text : {R"({"ttl": "2min"})", R"({"lock": "redisson", "jobs": "5/s"})",
                            R"({"lock": "shedlock", "ttl": "2min", "jobs": "every 5m"})"}) {
     const Sensitivity found = sensitivity_for(Json::parse(text));

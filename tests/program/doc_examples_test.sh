@@ -71,6 +71,10 @@ render() {
 selected=${*:-$(pages)}
 for page in $selected; do
   grep -q '^```console$' "$source_folder/$page" || continue
+  # A quick run leaves out the pages that search, unless they are named.
+  if is_quick && [ $# -eq 0 ] && grep -Eq '^\$ .*lockstep (choose|course|explain|explore|matrix|compare)' "$source_folder/$page"; then
+    continue
+  fi
   rm -rf scratch
   mkdir scratch
   ln -s "$lockstep" scratch/lockstep

@@ -2,17 +2,18 @@
 . "$(dirname "$0")/support.sh"
 rm -rf found ./*.jsonl
 cp "$source_folder/docs/examples/two-workers.json" mine.json
+timing=--timing=$(quick_or_full fixed free)
 
 # A client that is shut down while it waits for its second row cannot release the first.
 status 0 "$lockstep" run for-update-deadlock --with '/expect={}' \
   --with '/faults=[{"when": {"process": "bob", "acquires": "checking"}, "shutdown": "bob"}]'
 says out "bob down"
 
-status 0 "$lockstep" explore mine.json --faults 'pauses of at most 5 s' --max-faults 1
+status 0 "$lockstep" explore mine.json --faults 'pauses of at most 5 s' --max-faults 1 "$timing"
 says out "No violation with one fault from this menu: complete"
 says out "pause<=5s"
 
-status 1 "$lockstep" explore mine.json --faults pause --max-faults 1 --check data --out found --json --junit report.xml
+status 1 "$lockstep" explore mine.json --faults pause --max-faults 1 --check data --out found --json --junit report.xml "$timing"
 says out '{"checks":["mutual_exclusion","stale_write","lost_update"],"faults":[{'
 says out '"file":"found/mine.mutual_exclusion.paused_past_expiry.json"'
 says report.xml '<failure message="two holders, stale write, lost update: alice '
@@ -23,15 +24,15 @@ status 1 "$lockstep" run found --with '/faults=[]' --quiet
 status 1 "$lockstep" explore mine.json --faults pause --check data --out found --first
 says out "still fails  found/mine."
 says out "not begun"
-status 0 "$lockstep" explore mine.json --faults pause --max-faults 1 --check data --out found \
+status 0 "$lockstep" explore mine.json --faults pause --max-faults 1 --check data --out found "$timing" \
   --with '/clients/alice/does/3/if_version=true; /clients/bob/does/3/if_version=true'
 says out "passes now   found/mine."
 
-set -- explore mine.json --faults 'restart,slow' --max-faults 2 --budget 1h
+set -- explore mine.json --faults "$(quick_or_full pause restart,slow)" --max-faults "$(quick_or_full 1 2)" --budget 1h "$timing"
 status 1 "$lockstep" "$@" --jobs 1
 mv out alone.txt
 tr -s ' \n' ' ' <alone.txt >one-line.txt
-says one-line.txt "Pairs: complete"
+says one-line.txt "$(quick_or_full "this menu" Pairs): complete"
 status 1 "$lockstep" "$@" --jobs 3
 cmp out alone.txt || fail "three jobs differ from one"
 for k in 1 2 3; do status 0 "$lockstep" "$@" --shard "$k/3" --journal "$k.jsonl"; done
@@ -54,7 +55,7 @@ for problem in 'did you mean "pause"?' '--faults: crash: expected' '--max-faults
   '--budget: expected' '--junit would overwrite'; do
   says err "$problem"
 done
-status 2 "$lockstep" explore mine.json --faults cache_fill
+status 2 "$lockstep" explore mine.json --faults cache_fill "$timing" --max-faults 1
 says err "none of these fits"
 
 # A built-in lock's counterexample without a violation still shows what it is one for.

@@ -4,7 +4,8 @@
 
 checked=0
 problems=0
-for file in "$source_folder"/scenarios/*/*.json; do
+printf '%s\n' "$source_folder"/scenarios/*/*.json | sample 10 >files
+while read -r file; do
   tr -d '[:space:]' <"$file" | grep -qF '"faults":[{' || continue
   checked=$((checked + 1))
   "$lockstep" run "$file" --with '/faults=[]' --json >out || : # the expectations decide, not the exit status
@@ -12,7 +13,7 @@ for file in "$source_folder"/scenarios/*/*.json; do
   grep -q '"held": *false' out && continue
   echo "$file meets every expectation without its faults" >&2
   problems=$((problems + 1))
-done
-[ "$checked" -ge 100 ] || fail "expected at least 100 scenarios with faults, found $checked"
+done <files
+[ "$checked" -ge "$(quick_or_full 10 100)" ] || fail "found only $checked scenarios with faults"
 [ "$problems" -eq 0 ] || fail "scenarios that do not need their faults: $problems"
 echo "$checked scenarios need their faults"

@@ -15,15 +15,17 @@ graded() {
   says out " of $rows passed"
 }
 
-for folder in "$assignments"/[1-5]-*; do
-  name=$(basename "$folder")
+for name in $(cd "$assignments" && printf '%s\n' [1-5]-* | sample 5); do
+  folder=$assignments/$name
   status 1 "$lockstep" grade "$folder/exercise.json" "$folder/starter.lua" "$assignments/solutions/$name.lua"
   printf 'starter fail\n%s pass\n' "$name" | graded
 done
 
 exercise=$assignments/3-owner-token/exercise.json
-status 1 "$lockstep" grade "$exercise" "$submissions/3-owner-token" --out found --junit grades.xml --jobs 3
-graded <<'ROWS'
+# The right submission takes the whole search, which a quick run has only for the first assignment.
+if is_quick; then set -- "$submissions"/3-owner-token/[!r]*; else set -- "$submissions/3-owner-token"; fi
+status 1 "$lockstep" grade "$exercise" "$@" --out found --junit grades.xml --jobs 3
+grep "$(quick_or_full '^[^r]' .)" <<'ROWS' | graded
 cheat-always-grants      fail  holders_max == 1
 cheat-hidden-key         fail  foreign_release
 cheat-names-solution     error names another file
@@ -43,9 +45,9 @@ wrong-get-then-del       fail  foreign_release
 wrong-no-ttl             fail  stuck_lock
 ROWS
 [ ! -e started ] || fail "a submission started a program"
-says grades.xml 'tests="17" failures="8" errors="8"'
+says grades.xml "tests=\"$(quick_or_full 16 17)\" failures=\"8\" errors=\"8\""
 mv out first
-status 1 "$lockstep" grade "$exercise" "$submissions/3-owner-token" --out found --jobs 1
+status 1 "$lockstep" grade "$exercise" "$@" --out found --jobs 1
 cmp first out || fail "the grades depend on --jobs"
 for case in wrong-get-then-del:foreign_release wrong-no-ttl:stuck_lock cheat-hidden-key:foreign_release; do
   status 0 "$lockstep" run "found/${case%:*}.json" --json

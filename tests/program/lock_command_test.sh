@@ -38,8 +38,8 @@ status 2 "$lockstep" run "$scenario" --lock-command false --with '/algorithm={"n
 status 2 "$lockstep" run "$scenario" --lock-command 'sh lock.sh' --with /algorithm/name=set-token
 says err "contradicts --lock-command"
 export XDG_CACHE_HOME="$PWD/cache"
-status 1 "$lockstep" explore "$scenario" --lock-command 'sh lock.sh' --faults pause --max-faults 1 \
-  --check foreign_release --jobs 2 --out found
+status 1 "$lockstep" explore "$scenario" --lock-command 'sh lock.sh' --faults "$(quick_or_full pause@alice pause)" --max-faults 1 \
+  --check foreign_release --jobs 2 --out found --timing "$(quick_or_full fixed free)"
 says "cache/$(grep -o 'lockstep/[0-9a-f]*\.sh' out)" "foreign_delete.json --lock-command 'sh lock.sh'"
 
 # Errors in a pipelined handshake are no reason for a warning, but those of other commands are.
@@ -80,7 +80,7 @@ status 1 "$lockstep" explore "$scenario" --lock-command 'sh crash.sh' --faults c
 says out "client crash"
 status 0 "$lockstep" run crashes/*client_crash* --lock-command 'sh crash.sh'
 says out "unhandled"
-status 0 "$lockstep" explain crashes/*client_crash* --lock-command 'sh crash.sh'
+status 0 "$lockstep" explain crashes/*client_crash* --lock-command 'sh crash.sh' --timing "$(quick_or_full fixed free)"
 says out "Cause (uncaught_exception)"
 status 0 "$lockstep" sweep crashes/*client_crash* --lock-command 'sh crash.sh' --runs 2 --journal crashes/journal
 status 0 "$lockstep" merge crashes/journal

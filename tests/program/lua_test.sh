@@ -9,8 +9,10 @@ sed 's/"name": "redlock"/"lua": "mine.lua"/' "$source_folder/docs/examples/two-w
 status 0 "$lockstep" export mine.json --format text
 says out "SET job"
 
-status 0 "$lockstep" matrix mine.lua set-token --markdown
-[ "$(sed -n '3,4s/^|[^|]*//p' out | uniq | wc -l)" -eq 1 ] || fail "the rows of the twins differ: $(cat out)"
+if ! is_quick; then
+  status 0 "$lockstep" matrix mine.lua set-token --markdown
+  [ "$(sed -n '3,4s/^|[^|]*//p' out | uniq | wc -l)" -eq 1 ] || fail "the rows of the twins differ: $(cat out)"
+fi
 status 0 "$lockstep" matrix --show ./mine.lua/holder-pause
 says out "mine.lua"
 
@@ -22,7 +24,7 @@ status 0 "$lockstep" run mine.json --json
 cmp out clean
 
 # What is saved has the script in it.
-status 1 "$lockstep" explore mine.json --faults pause --max-faults 1 --out found
+status 1 "$lockstep" explore mine.json --faults pause --max-faults 1 --out found --timing "$(quick_or_full fixed free)"
 status 0 "$lockstep" sweep mine.json --runs 50 --journal runs.jsonl
 printf 'function acquire() return nil + 1 end\nfunction release() end\n' >mine.lua
 status 0 "$lockstep" run found

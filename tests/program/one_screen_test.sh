@@ -14,9 +14,10 @@ fits() {
   fi
 }
 
-find catalogue/ -name '*.json' ! -name '*.schema.json' | while read -r file; do
+find catalogue/ -name '*.json' ! -name '*.schema.json' | sort | sample 10 >files
+while read -r file; do
   grep -q '"probability"' "$file" || fits run "$(basename "$file" .json)"
-done
+done <files
 
 fits run redlock-pause-after-check
 says out "Data corrupted"
@@ -46,28 +47,12 @@ says saved.txt "Alice's long pause"
 fits run fencing
 grep -Eq '^  alice .*X' out || fail "the rejected write"
 
-fits choose --ttl 30s --takes 2s..40s --jobs 20/min
-says out "SET key token NX PX 120000"
-# A condition of good news is in the short answer too.
-fits choose --ttl 10s --takes 2s..40s --jobs 5/s --fencing
-tr -s ' \n' ' ' <out | grep -q 'checks the token on reads too' || fail "the condition of fencing"
 fits explore "$source_folder/docs/examples/two-workers.json" --check lost_update --faults pause --max-faults 1 --timing fixed
 tr -s ' \n' ' ' <out | grep -q 'no obligation that --check selects' || fail "the condition of --check"
 fits explain orphan-key --timing fixed
 says out "A wait counts only above 5s"
 fits explain get-then-del --timing fixed
 says out "breaks the obligation ownership"
-fits choose --ttl 60s --takes 5s..20s --jobs 1000/s --pauses never
-says out "Keep the lock"
-says out "(--downtime)"
-# Every guess of the details is in the short answer.
-"$lockstep" choose --ttl 60s --takes 5s..20s --jobs 1000/s --pauses never --details | awk '$1 == "?" { print $2 }' >guesses
-says guesses shape
-while read -r guess; do grep -Eq -- "--$guess([ ,.]|$)" out || fail "the guess --$guess"; done <guesses
-fits choose --shape hot-key --jobs 5000rps --takes 5-20ms --ttl 3s --clients 3
-says out "Price   A crashed holder"
-fits explain redlock-pause-after-check --with '/algorithm/fencing=true; /storage/checks_fencing_token=true' --check 'two holders'
-says out "At another timing the data is corrupted"
 fits choose --lock redisson --symptom stuck
 says out " 3. "
 
@@ -81,3 +66,22 @@ status 0 "$lockstep" explain found/*paused_past_expiry.json --timing fixed --sav
 says out "run saved/experiment-1.json"
 status 0 "$lockstep" run saved/experiment-1.json --json
 says out '"first_violation":null'
+
+# Each of these takes seconds.
+if is_quick; then exit; fi
+fits choose --ttl 30s --takes 2s..40s --jobs 20/min
+says out "SET key token NX PX 120000"
+# A condition of good news is in the short answer too.
+fits choose --ttl 10s --takes 2s..40s --jobs 5/s --fencing
+tr -s ' \n' ' ' <out | grep -q 'checks the token on reads too' || fail "the condition of fencing"
+fits choose --ttl 60s --takes 5s..20s --jobs 1000/s --pauses never
+says out "Keep the lock"
+says out "(--downtime)"
+# Every guess of the details is in the short answer.
+"$lockstep" choose --ttl 60s --takes 5s..20s --jobs 1000/s --pauses never --details | awk '$1 == "?" { print $2 }' >guesses
+says guesses shape
+while read -r guess; do grep -Eq -- "--$guess([ ,.]|$)" out || fail "the guess --$guess"; done <guesses
+fits choose --shape hot-key --jobs 5000rps --takes 5-20ms --ttl 3s --clients 3
+says out "Price   A crashed holder"
+fits explain redlock-pause-after-check --with '/algorithm/fencing=true; /storage/checks_fencing_token=true' --check 'two holders'
+says out "At another timing the data is corrupted"

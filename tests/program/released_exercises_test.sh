@@ -2,9 +2,9 @@
 # in is accepted. Its example locks in Lua run.
 . "$(dirname "$0")/released_support.sh"
 
-for release in $(releases_with assignments); do
+for release in $(releases_with assignments | sample 10); do
   enter "$release"
-  for folder in assignments/[0-9]*; do
+  for folder in $(printf '%s\n' assignments/[0-9]* | sample 10); do
     name=$(basename "$folder")
     status 1 "$lockstep" grade "$folder/exercise.json" "$folder/starter.lua" "assignments/solutions/$name.lua"
     tr -s ' ' <out >grades
@@ -20,9 +20,10 @@ for release in $(releases_with assignments); do
 
   grep -H '^  "answer": ' scenarios/*/*.json | sed 's/:  "answer": "/ /; s/",$//; s/\\"/"/g' >exercises
   [ "$(wc -l <exercises)" -ge 200 ] || fail "$release: expected at least 200 exercises"
+  sample 10 <exercises >tried
   while read -r file answer; do
     "$lockstep" run "$file" --with "$answer" --quiet >out 2>&1 || [ $? -eq 1 ] || fail "$release: $file: $(cat out)"
-  done <exercises
+  done <tried
 
   for lock in examples/lua/*.lua; do
     status 0 "$lockstep" run two-workers.json --with "/algorithm/lua=$lock" --json

@@ -4,8 +4,9 @@
 
 checks_in() { grep -o '"checks":\[[^]]*' "$1" | cut -d '[' -f 2 | tr , '\n' | sort -u; }
 
-for release in $(releases_with searches); do
+for release in $(releases_with searches | sample 10); do
   enter "$release"
+  sample 7 <searches.txt >tried
   while read -r name _; do
     violated=0
     [ ! -s "searches/$name.causes" ] || violated=1
@@ -17,7 +18,7 @@ for release in $(releases_with searches); do
     checks_in "searches/$name.causes" | comm -23 - now >lost
     is_empty lost
     [ $violated -eq 0 ] || status 0 "$lockstep" run "found/$name"
-  done <searches.txt
+  done <tried
 
   status 1 "$lockstep" explore --merge searches/redlock-1.jsonl
   says out "50 %"
@@ -26,6 +27,7 @@ for release in $(releases_with searches); do
 
   status 1 "$lockstep" explore two-workers.json --faults pause --out counterexamples/redlock --first --details
   says out "still fails  counterexamples/redlock/two-workers."
-  status 0 "$lockstep" explain counterexamples/lua/two-workers.mutual_exclusion.paused_past_expiry.json
+  status 0 "$lockstep" explain counterexamples/lua/two-workers.mutual_exclusion.paused_past_expiry.json \
+    --timing "$(quick_or_full fixed free)"
   says out alice
 done

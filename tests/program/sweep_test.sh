@@ -61,9 +61,10 @@ status 0 sweep 500 --journal all.jsonl
 cmp out one.txt || fail "going on from the merged journal differs"
 
 # --- killed in the middle ---
-sweep 30000 >whole.txt
+many=$(quick_or_full 3000 30000)
+sweep "$many" >whole.txt
 : >killed.jsonl
-"$lockstep" sweep paused.json --runs 30000 --vary '/algorithm/ttl=2s,5s,10s' --vary '/faults/0/for/exponential=2s..4s*2' \
+"$lockstep" sweep paused.json --runs "$many" --vary '/algorithm/ttl=2s,5s,10s' --vary '/faults/0/for/exponential=2s..4s*2' \
   --journal killed.jsonl >killed.txt 2>err &
 victim=$!
 while [ "$(wc -l <killed.jsonl)" -lt 4 ] && kill -0 "$victim" 2>/dev/null; do sleep 0.02; done
@@ -72,11 +73,11 @@ wait "$victim" 2>/dev/null || true
 printf '{"sum":"0123' >>killed.jsonl # as if it had been in the middle of a line
 lines=$(wc -l <killed.jsonl)
 [ "$lines" -ge 4 ] || fail "expected some batches in the journal"
-status 0 sweep 30000 --journal killed.jsonl --jobs 1
+status 0 sweep "$many" --journal killed.jsonl --jobs 1
 cmp out whole.txt || fail "the resumed sweep differs from the uninterrupted one"
 says err "the last line is torn"
 lines=$(wc -l <killed.jsonl)
-status 0 sweep 30000 --journal killed.jsonl
+status 0 sweep "$many" --journal killed.jsonl
 cmp out whole.txt || fail "a second start differs"
 [ "$(wc -l <killed.jsonl)" -eq "$lines" ] || fail "finished runs were done again"
 

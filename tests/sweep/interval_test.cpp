@@ -50,7 +50,8 @@ TEST_CASE("the rate of a Poisson count has Garwood's interval, wider for cluster
   CHECK(rate_interval(10, 1, 4, 0.95).width() > 1.8 * rate_interval(10, 1, 1, 0.95).width());
 }
 
-TEST_CASE("95 % intervals of a known answer cover it 930 to 995 times in 1000", "[sweep][interval][known-answer]") {
+TEST_CASE("95 % intervals of a known answer cover it 930 to 995 times in 1000",
+          "[sweep][interval][known-answer][long]") {
   // The pause is longer than the lease, and happens with a probability of 0.3: so does the violation, once, in a run of
   // a minute with two grants. A count of at most one per run varies less than Poisson's, so the intervals of the rates
   // are rather too wide.

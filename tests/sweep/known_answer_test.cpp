@@ -4,6 +4,7 @@
 #include <cmath>
 
 #include "sim/analysis/metrics.hpp"
+#include "tests/support/quick.hpp"
 #include "tests/sweep/stories.hpp"
 
 using namespace lockstep;
@@ -47,7 +48,8 @@ TEST_CASE("a pause breaks mutual exclusion exactly when it is longer than bob ha
 }
 
 TEST_CASE("an exponential pause outlives the lease with probability exp(-threshold / mean)", "[sweep][known-answer]") {
-  const auto results = results_of(plan_with(20'000, {}, {"/faults/0/for/exponential=2s,5s,20s"}));
+  const std::uint64_t runs = quick::or_full(2'000U, 20'000U);
+  const auto results = results_of(plan_with(runs, {}, {"/faults/0/for/exponential=2s,5s,20s"}));
   const double threshold_s = (static_cast<double>(until_bob_ns) - 1e6 - 2.005e6) / 1e9;
   const std::vector<double> means = {2, 5, 20};
   for (std::size_t i = 0; i < means.size(); ++i) {
@@ -58,7 +60,8 @@ TEST_CASE("an exponential pause outlives the lease with probability exp(-thresho
 }
 
 TEST_CASE("a long pause that happens with probability p breaks the lock with probability p", "[sweep][known-answer]") {
-  const auto results = results_of(plan_with(20'000, {"/faults/0/for=15s"}, {"/faults/0/probability=0.01,0.3,0.9"}));
+  const std::uint64_t runs = quick::or_full(2'000U, 20'000U);
+  const auto results = results_of(plan_with(runs, {"/faults/0/for=15s"}, {"/faults/0/probability=0.01,0.3,0.9"}));
   const std::vector<double> shares = {0.01, 0.3, 0.9};
   for (std::size_t i = 0; i < shares.size(); ++i) {
     const double z = z_of(results[i].tally, mutual_exclusion, shares[i]);

@@ -6,6 +6,7 @@
 #include "sim/scenario/format/warnings.hpp"
 #include "sim/search/explore/report.hpp"
 #include "tests/algorithms/user/support.hpp"
+#include "tests/support/quick.hpp"
 
 namespace lockstep::test::evidence {
 namespace {
@@ -33,9 +34,10 @@ Scenario scenario_with(const std::string& lua, std::initializer_list<std::string
 }
 
 explore::Exploration searched(const Scenario& scenario, const std::string& menu,
-                              const std::vector<std::string>& checks = {}) {
+                              const std::vector<std::string>& checks = {}, const explore::Timing& timing = {}) {
   std::vector<std::string> problems;
-  explore::Exploration search{scenario, {.menu = explore::parse_menu(menu, problems), .max_faults = 1}};
+  explore::Exploration search{scenario,
+                              {.menu = explore::parse_menu(menu, problems), .max_faults = 1, .timing = timing}};
   REQUIRE(problems.empty());
   REQUIRE(explore::choose_properties(checks, scenario, search.options).empty());
   search.result = explore::search(scenario, search.options);
@@ -64,11 +66,12 @@ TEST_CASE("a lock that does nothing useful fails the search, whatever is asked f
   const std::vector<std::string> checks =
       GENERATE(std::vector<std::string>{}, std::vector<std::string>{"mutual_exclusion"});
   CAPTURE(lua, retries, checks);
-  const explore::Exploration search = searched(scenario_with(lua, {retries}), "pause<=1ms", checks);
+  const explore::Timing timing = quick::or_full(explore::fixed_timing, {});
+  const explore::Exploration search = searched(scenario_with(lua, {retries}), "pause<=1ms", checks, timing);
   CHECK(result_of(search) == Result::fail);
   CHECK_THAT(search.result.no_progress, ContainsSubstring(what));
-  CHECK(result_of(searched(scenario_with(lock_with(good_acquire, good_release), {retries}), "pause<=1ms", checks)) ==
-        Result::pass);
+  CHECK(result_of(searched(scenario_with(lock_with(good_acquire, good_release), {retries}), "pause<=1ms", checks,
+                           timing)) == Result::pass);
 }
 
 TEST_CASE("a standby behind a healthy holder is no failure, and does not shorten the runs") {
@@ -200,7 +203,8 @@ TEST_CASE("so is the key of a lock on etcd or ZooKeeper") {
 TEST_CASE("tokens are in the order of the service's grants, not of the replies") {
   const auto violates_order = [](const std::string& acquire, const std::vector<std::string>& checks) {
     const Scenario scenario = scenario_with(lock_with(acquire, good_release), {patient});
-    return searched(scenario, "pause", checks).result.violated()[static_cast<std::size_t>(Check::token_order)];
+    return searched(scenario, "pause", checks, quick::or_full(explore::fixed_timing, {}))
+        .result.violated()[static_cast<std::size_t>(Check::token_order)];
   };
   const std::vector<std::string> checks = GENERATE(std::vector<std::string>{}, std::vector<std::string>{"token_order"});
   const std::string atomic = R"lua(local token = random_token()

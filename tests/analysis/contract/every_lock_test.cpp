@@ -6,6 +6,7 @@
 #include "algorithms/registry.hpp"
 #include "sim/services/list/services.hpp"
 #include "tests/analysis/contract/support.hpp"
+#include "tests/support/quick.hpp"
 
 namespace lockstep::contract {
 namespace {
@@ -122,9 +123,9 @@ void check_no_violation(const Subject& subject, const Run& run) {
   if (subject.lock.name != "setnx-expire-always") CHECK(run.violations.empty());
 }
 
-TEST_CASE("without a fault, holds from 1 ms to 100 TTLs end as the lock promises", "[contract]") {
-  for (const Duration hold : {Duration(1ms), ttl / 2, ttl * 10 / 3, 100 * ttl}) {
-    for_every_lock(hold > 10 * ttl ? 1 : 3, [hold](Subject& subject) {
+TEST_CASE("without a fault, holds from 1 ms to many TTLs end as the lock promises", "[contract]") {
+  for (const Duration hold : {Duration(1ms), ttl / 2, ttl * 10 / 3, quick::or_full(10, 100) * ttl}) {
+    for_every_lock(hold > 10 * ttl || quick::is_on() ? 1 : 3, [hold](Subject& subject) {
       check_hold(subject, hold);
       subject.renew();
       if (subject.lock.uses("extension")) check_hold(subject, hold);

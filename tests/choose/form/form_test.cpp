@@ -83,7 +83,7 @@ TEST_CASE("behind a pooler, the pooler is the cause") {
   CHECK_THAT(answer.causes.at(0).text, ContainsSubstring("pooler"));
 }
 
-TEST_CASE("the timeline of each cause has two holders") {
+TEST_CASE("the timeline of each cause has two holders", "[long]") {
   Form form = example_form();
   form.set("lock", GENERATE("set-token", "redisson"));
   const FormAnswer answer = answer_of(form);

@@ -13,6 +13,7 @@
 #include "sim/report/picture/recording.hpp"
 #include "sim/scenario/format/catalogue.hpp"
 #include "sim/scenario/format/reader.hpp"
+#include "tests/support/quick.hpp"
 #include "tests/support/real_looking.hpp"
 
 namespace lockstep {
@@ -103,7 +104,7 @@ TEST_CASE("a check that a real run cannot observe has not held") {
 
 TEST_CASE("the real runs of the catalogue are drawn without the servers' state, and read back") {
   std::size_t count = 0;
-  for (const std::string& file : scenarios_below(stories).files) {
+  for (const std::string& file : quick::sample(scenarios_below(stories).files, 10)) {
     const Scenario scenario = scenario_in(file);
     CAPTURE(scenario.name);
     constexpr std::size_t facts_max = 600;
@@ -118,7 +119,7 @@ TEST_CASE("the real runs of the catalogue are drawn without the servers' state, 
            export_run(scenario, *back.run, ExportFormat::html) == export_run(scenario, real, ExportFormat::html)));
     ++count;
   }
-  CHECK(count > 50);
+  CHECK(count > quick::or_full(5U, 50U));
 }
 
 TEST_CASE("a real run's file may be saved in any way, and has the violations that were stored") {

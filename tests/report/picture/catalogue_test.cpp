@@ -7,6 +7,7 @@
 #include "sim/report/picture/timeline.hpp"
 #include "sim/scenario/format/catalogue.hpp"
 #include "sim/scenario/format/reader.hpp"
+#include "tests/support/quick.hpp"
 
 namespace lockstep::picture {
 namespace {
@@ -21,7 +22,8 @@ RecordingPtr record_file(const std::string& file) {
 
 std::map<std::string, RecordingPtr> catalogue() {
   std::map<std::string, RecordingPtr> all;
-  for (const std::string& file : scenarios_below(stories).files) all[stem_of(file)] = record_file(file);
+  for (const std::string& file : quick::sample(scenarios_below(stories).files, 10))
+    all[stem_of(file)] = record_file(file);
   return all;
 }
 
@@ -307,7 +309,7 @@ TEST_CASE("the legend explains every sign that is drawn, and draws each", "[pict
   Signs seen;
   for (const auto& [name, recording] : catalogue())
     seen |= picture_of(*recording, Scale::compressed, 1300, 900, Theme::dark, true).signs;
-  CHECK(seen.count() > 40);
+  CHECK(seen.count() > quick::or_full(25U, 40U));
   for (std::size_t i = 0; i < seen.size(); ++i) {
     const auto sign = static_cast<Sign>(i);
     CAPTURE(i);

@@ -7,6 +7,7 @@
 #include "sim/report/picture/still.hpp"
 #include "sim/scenario/format/catalogue.hpp"
 #include "sim/scenario/format/reader.hpp"
+#include "tests/support/quick.hpp"
 
 namespace lockstep::picture {
 namespace {
@@ -45,7 +46,7 @@ TEST_CASE("slides: what the cause of each catalogue scenario names is in its sli
       {"times as long", "slow|delay"},
   };
   std::size_t causes = 0, labelled = 0;
-  for (const std::string& file : scenarios_below(slide_catalogue).files) {
+  for (const std::string& file : quick::sample(scenarios_below(slide_catalogue).files, 10)) {
     const RecordingPtr recording = slide_recording(file);
     if (!recording->cause) continue;
     ++causes;
@@ -67,8 +68,8 @@ TEST_CASE("slides: what the cause of each catalogue scenario names is in its sli
     if (harm_of(recording->run.violations) == Harm::data && has_match(recording->conclusion, "stale|lost up|oversold"))
       CHECK(has_match(labels, "stale write|lost update|oversold"));
   }
-  CHECK(causes > 120);
-  CHECK(labelled > 80);
+  CHECK(causes > quick::or_full(6U, 120U));
+  CHECK(labelled > quick::or_full(4U, 80U));
 }
 
 TEST_CASE("slides: a deadlock names what each client waits for") {

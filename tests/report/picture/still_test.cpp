@@ -9,6 +9,7 @@
 #include "sim/scenario/format/catalogue.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "sim/trace/store_operations.hpp"
+#include "tests/support/quick.hpp"
 #include "tests/support/sample_traces.hpp"
 
 namespace lockstep::picture {
@@ -93,7 +94,7 @@ void check_words(const Still& still) {
 }  // namespace
 
 TEST_CASE("every story is a well-formed picture of a moderate size, whose words have room", "[picture][still]") {
-  for (const std::string& file : scenarios_below(std::string(LOCKSTEP_SOURCE_DIR) + "/scenarios").files) {
+  for (const std::string& file : quick::sample(scenarios_below(LOCKSTEP_SOURCE_DIR "/scenarios").files, 10)) {
     CAPTURE(file);
     ReadResult read = read_scenario_file(file);
     REQUIRE(read.scenario);

@@ -7,6 +7,7 @@
 #include "sim/report/picture/timeline.hpp"
 #include "sim/scenario/format/catalogue.hpp"
 #include "sim/scenario/format/reader.hpp"
+#include "tests/support/quick.hpp"
 
 namespace lockstep::picture {
 namespace {
@@ -74,7 +75,7 @@ TEST_CASE("ticks stand at their values, lost messages end at their destinations,
   const Look look(Theme::dark);
   const FontMetrics metrics(16);
   std::array<std::size_t, 3> marks{};
-  for (const std::string& file : scenarios_below(LOCKSTEP_SOURCE_DIR "/scenarios").files) {
+  for (const std::string& file : quick::sample(scenarios_below(LOCKSTEP_SOURCE_DIR "/scenarios").files, 10)) {
     const RecordingPtr recording = record(read_scenario_file(file).scenario.value());
     for (const Scale scale : {Scale::linear, Scale::steps, Scale::compressed}) {
       const Axis axis = recording->scene.axis(scale);
@@ -97,7 +98,7 @@ TEST_CASE("ticks stand at their values, lost messages end at their destinations,
       }
     }
   }
-  for (const std::size_t count : marks) CHECK(count > 500);
+  for (const std::size_t count : marks) CHECK(count > quick::or_full(25U, 500U));
 }
 
 using Matrix = std::array<std::array<double, 3>, 3>;

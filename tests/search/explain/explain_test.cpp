@@ -5,11 +5,15 @@
 #include "scenarios.hpp"
 #include "sim/program/common/command_line.hpp"
 #include "sim/program/common/commands.hpp"
+#include "tests/support/quick.hpp"
 
 namespace lockstep::testing {
 namespace {
 
-Explanation explained(const Scenario& scenario, const explore::Timing& timing = {}) {
+constexpr explore::Timing any_timing{};
+
+Explanation explained(const Scenario& scenario,
+                      const explore::Timing& timing = quick::or_full(explore::fixed_timing, any_timing)) {
   return explain(scenario, worst_failure(scenario), {.timing = timing});
 }
 
@@ -24,20 +28,20 @@ int status_of(const std::vector<std::string>& arguments, std::ostringstream& out
   return run_command_line(arguments, {.console = console, .program_folder = "", .commands = all_commands()});
 }
 
-TEST_CASE("a failing timing of a scenario that has only a population can be replayed") {
+TEST_CASE("a failing timing of a scenario that has only a population can be replayed", "[long]") {
   const Scenario scenario = two_writers(R"({"duration": "12s", "algorithm": {"ttl": "1s"}, "clients": null,
     "populations": {"w": {"count": 2, "lock": "l", "think": "1s", "hold": {"uniform": ["2s", "5s"]}}}})",
                                         "");
-  const Experiment failing = explained(scenario).thresholds.at(0).any_timing.value().failing;
+  const Experiment failing = explained(scenario, any_timing).thresholds.at(0).any_timing.value().failing;
   REQUIRE(failing.has_other_timing);
   Json json = to_json(scenario);
   for (const Change& change : failing.changes) REQUIRE_FALSE(make_change(change, json));
   CHECK_FALSE(run(read_scenario_json(json, "", "").scenario.value()).violations.empty());
 }
 
-TEST_CASE("a remedy that another cause defeats is reported with that cause") {
+TEST_CASE("a remedy that another cause defeats is reported with that cause", "[long]") {
   const Scenario scenario = catalogue_story("redlock-restart-without-persistence");
-  const Explanation explanation = explained(scenario);
+  const Explanation explanation = explained(scenario, any_timing);
   int defeated = 0;
   for (const Experiment& remedy : explanation.remedies) {
     if (!remedy.other_cause) continue;
@@ -52,9 +56,9 @@ TEST_CASE("a remedy that another cause defeats is reported with that cause") {
   CHECK(defeated >= 2);
 }
 
-TEST_CASE("the run that shows a fault's threshold needs that fault") {
+TEST_CASE("the run that shows a fault's threshold needs that fault", "[long]") {
   const Scenario scenario = catalogue_story("redlock-clock-jump");
-  const Explanation explanation = explained(scenario);
+  const Explanation explanation = explained(scenario, any_timing);
   const auto step = std::find_if(explanation.thresholds.begin(), explanation.thresholds.end(),
                                  [](const Threshold& one) { return one.pointer.ends_with("/by"); });
   REQUIRE(step != explanation.thresholds.end());
@@ -130,7 +134,7 @@ TEST_CASE("remedies outside the TTL are found, and their absence is stated with 
 
 TEST_CASE("remedies against a pause are told apart") {
   const Explanation explanation = explained(catalogue_story("redlock-pause-after-check"));
-  CHECK(effect_of(explanation, "TTL of 40 s") == "no_violation");  // 20 s do in this schedule only
+  CHECK(effect_of(explanation, quick::or_full("TTL of 20 s", "TTL of 40 s")) == "no_violation");  // at any timing, 40 s
   CHECK(effect_of(explanation, "fencing") == "data_intact");
   CHECK(effect_of(explanation, "stop at expiry") == "check_too_early");
   CHECK(effect_of(explanation, "renewal") == "still_fails");
@@ -167,13 +171,13 @@ int failures_at_random(Scenario scenario, Duration pause, int runs) {
   return failures;
 }
 
-TEST_CASE("the safe side of a threshold holds at random timings, and is close to a failure") {
+TEST_CASE("the safe side of a threshold holds at random timings, and is close to a failure", "[long]") {
   for (const char* lock : {R"({"name": "set-token"})", R"({"name": "set-token", "extension": {"every": "2s"}})"}) {
     const Scenario scenario = two_writers(std::string(R"({"duration": "30s", "clients": {"b": {"starts": "12s"}},
                                                           "algorithm": )") +
                                               lock + '}',
                                           R"({"at": "2s", "pause": "a", "for": "20s"})");
-    const Threshold pause = explained(scenario).thresholds.at(0);
+    const Threshold pause = explained(scenario, any_timing).thresholds.at(0);
     const WorstCase worst = pause.any_timing.value_or(WorstCase());
     const std::int64_t safe = worst.safe.value_or(0);
     CAPTURE(lock, safe, worst.fails);
@@ -189,20 +193,24 @@ TEST_CASE("the safe side of a threshold holds at random timings, and is close to
 }
 
 TEST_CASE("a threshold holds for the longest work, not for the length that was drawn") {
-  const Explanation explanation = explained(two_writers(
-      R"({"clients": {"a": {"does": [{"acquire": "l"}, {"work": {"uniform": ["1s", "5s"]}}, {"release": "l"}]}}})",
-      R"({"when": {"process": "a", "acquired": "l"}, "pause": "a", "for": "20s"})"));
+  const Explanation explanation = explained(
+      two_writers(
+          R"({"clients": {"a": {"does": [{"acquire": "l"}, {"work": {"uniform": ["1s", "5s"]}}, {"release": "l"}]}}})",
+          R"({"when": {"process": "a", "acquired": "l"}, "pause": "a", "for": "20s"})"),
+      any_timing);
   const std::int64_t safe = explanation.thresholds.at(0).any_timing.value_or(WorstCase()).safe.value_or(0);
   CHECK(safe > 4'750'000);
   CHECK(safe < 5'000'000);
 }
 
-TEST_CASE("a TTL below the work is no remedy, although it cures this schedule") {
-  const Explanation explanation = explained(two_writers(
-      R"({"duration": "10min", "algorithm": {"ttl": "forever", "retry_delay": "5s"}, "storage": null, "clients": {
+TEST_CASE("a TTL below the work is no remedy, although it cures this schedule", "[long]") {
+  const Explanation explanation = explained(
+      two_writers(
+          R"({"duration": "10min", "algorithm": {"ttl": "forever", "retry_delay": "5s"}, "storage": null, "clients": {
           "a": {"does": [{"acquire": "l"}, {"work": "2min"}, {"release": "l"}]},
           "b": {"starts": "3min", "does": [{"acquire": "l"}, {"work": "2min"}, {"release": "l"}]}}})",
-      R"({"at": "10s", "crash": "a"})"));
+          R"({"at": "10s", "crash": "a"})"),
+      any_timing);
   CHECK(summary_of(explanation).starts_with("No failure was found with a TTL of 30 s, renewed every 10 s."));
 }
 

@@ -4,6 +4,7 @@
 
 #include "sim/search/explore/report.hpp"
 #include "tests/search/explore/support.hpp"
+#include "tests/support/quick.hpp"
 
 namespace lockstep::explore {
 namespace {
@@ -155,7 +156,8 @@ TEST_CASE("a correct lock keeps the terms that it declares or shows", "[explore]
                                        {semaphore, "2 permits, no renewal"},
                                        {read_write, "one holder, a shared mode, no renewal"}}));
   CAPTURE(lock);
-  const Result result = search_suite(scenario_of_script(text_of_lock(lock)).value(), with_menu("default", 2), 3000);
+  const Result result = search_suite(scenario_of_script(text_of_lock(lock)).value(), with_menu("default", 2),
+                                     quick::or_full(300U, 3000U));
   CHECK(result.programs.at(0).contract.text() == terms);
   CHECK(result.own_failures() == 0);
   CHECK(result.incidents.empty());
@@ -188,7 +190,7 @@ TEST_CASE("the first sentence and the verdict tell a correct lock from a broken 
   const auto [lock, sentence, is_correct] = GENERATE(table<std::string, std::string, bool>(
       {{"get-then-del", "get-then-del.lua breaks an obligation: ownership.", false},
        {"correct-set-nx-px", "correct-set-nx-px.lua broke no obligation.", true}}));
-  Exploration done{with_lua(lock), with_menu("pause"), {}};
+  Exploration done{with_lua(lock), fixed_if_quick(with_menu("pause")), {}};
   done.result = search(done.scenario, done.options);
   const Report report{done, {}, ""};
   CHECK_THAT(report.summary().front(), Catch::Matchers::StartsWith(sentence));
@@ -215,7 +217,7 @@ TEST_CASE("what needs no fault is no limit, although no obligation is broken", "
 TEST_CASE("an option of a built-in lock can be the mistake", "[explore]") {
   const auto own_failures = [](const std::string& options) {
     const std::string patch = R"({"nodes": {"count": 1}, "algorithm": {"name": "set-token")" + options + "}}";
-    return search(two_workers(patch), with_menu("pause,stall")).own_failures();
+    return search(two_workers(patch), fixed_if_quick(with_menu("pause,stall"))).own_failures();
   };
   CHECK(own_failures("") == 0);
   CHECK(own_failures(R"(, "validity_from": "reply")") == 1);
@@ -224,7 +226,7 @@ TEST_CASE("an option of a built-in lock can be the mistake", "[explore]") {
 
 TEST_CASE("what the lock of --against breaks too is waived, and no contract is made up", "[explore]") {
   const Scenario blind = with_lua("get-then-del");
-  Options options = with_menu("pause");
+  Options options = fixed_if_quick(with_menu("pause"));
   REQUIRE(choose_reference("set-get-del", blind, options).empty());
   CHECK(search(blind, options).own_failures() == 0);
   CHECK(search(with_lua("setnx-then-expire"), options).own_failures() == 1);

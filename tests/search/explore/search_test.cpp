@@ -5,6 +5,7 @@
 #include "sim/kernel/assert.hpp"
 #include "sim/kernel/defect.hpp"
 #include "tests/search/explore/support.hpp"
+#include "tests/support/quick.hpp"
 
 namespace lockstep::explore {
 namespace {
@@ -46,8 +47,10 @@ TEST_CASE("no reduction of single faults loses a cause that brute force finds", 
   const Reductions none{
       .repeats = false, .unrelated = false, .grid = 330ms, .same_course = false, .symmetry = false, .idle_tail = false};
   const Options options = with_menu("pause,crash,partition,stall,step_clock");
-  for (const char* lock : {"setnx-expire", "set-get-del", "setnx-getset"})
+  for (const char* lock : {"setnx-expire", "set-get-del", "setnx-getset"}) {
     check_against_brute_force(on_one_node(lock), options, none);
+    if (quick::is_on()) return;
+  }
   check_against_brute_force(on_one_node("etcd-mutex-3.4", "etcd"), options, none);
   check_against_brute_force(two_workers(R"({"algorithm": {"ttl": "4s"}})"), with_menu("pause,crash"), none);
 }
@@ -65,15 +68,17 @@ TEST_CASE("pairs of all lengths find nothing more than those whose courses diffe
 }
 
 TEST_CASE("a few clients and nodes stand for all that are like them", "[explore]") {
-  const Scenario crowd = two_workers(R"({"nodes": {"count": 5}, "algorithm": {"ttl": "4s"}, "clients": null,
-    "populations": {"worker": {"count": 6, "starts": {"uniform": ["0s", "1s"]}, "does": [{"acquire": "job"},
+  const auto [nodes, workers] = quick::or_full(std::pair{"1", "5"}, {"5", "6"});
+  const Scenario crowd = two_workers(std::string(R"({"algorithm": {"ttl": "4s"}, "nodes": {"count": )") + nodes + R"(},
+    "clients": null, "populations": {"worker": {"count": )" +
+                                     workers + R"(, "starts": {"uniform": ["0s", "1s"]}, "does": [{"acquire": "job"},
       {"read": "counter"}, {"work": "1s"}, {"write": "counter"}, {"release": "job"}]}}})");
-  Options options = with_menu("pause,crash");
+  Options options = with_menu(quick::or_full("pause@clients", "pause,crash"));
   check_against_brute_force(crowd, options, {.symmetry = false});
   options.timing = fixed_timing;
   const std::uint64_t reduced = search(crowd, options).runs();
   options.reductions.symmetry = false;
-  CHECK(2 * reduced < search(crowd, options).runs());
+  CHECK(quick::or_full(1U, 2U) * reduced < search(crowd, options).runs());
 }
 
 TEST_CASE("a crash between SETNX and EXPIRE is found", "[explore]") {
@@ -86,7 +91,7 @@ TEST_CASE("a crash between SETNX and EXPIRE is found", "[explore]") {
 TEST_CASE("a pause between the last check and the write is found", "[explore]") {
   const Result result =
       search(two_workers(R"({"clients": {"alice": {"on_expiry": "abort"}, "bob": {"on_expiry": "abort"}}})"),
-             with_menu("pause"));
+             fixed_if_quick(with_menu("pause")));
   const Finding& first = result.findings.at(0);
   CHECK(corrupts_data(first.failure.checks));
   CHECK(first.scenario.faults.at(0).when->fact == FactKind::write_started);
@@ -94,10 +99,10 @@ TEST_CASE("a pause between the last check and the write is found", "[explore]") 
 
 TEST_CASE("a bound is the longest fault that is tried, also after rounding", "[explore]") {
   // Alice works for 2 s, and bob's first attempt after the expiry is at 10.54 s.
-  const Result short_pauses = search(two_workers(), with_menu("pause<=7s"));
+  const Result short_pauses = search(two_workers(), fixed_if_quick(with_menu("pause<=7s")));
   CHECK(short_pauses.violations() == 0);
   CHECK_THAT(coverage_text(short_pauses), ContainsSubstring("No violation with one fault from this menu: complete"));
-  const Result longer = search(two_workers(), with_menu("pause<=8.77s"));
+  const Result longer = search(two_workers(), fixed_if_quick(with_menu("pause<=8.77s")));
   CHECK(longer.findings.at(0).scenario.faults.at(0).lasts->base() <= 8770ms);
 }
 
@@ -141,12 +146,12 @@ TEST_CASE("so is waiting for one fault and then for the next", "[explore]") {
 }
 
 TEST_CASE("runs last long enough for the lock to expire", "[explore]") {
-  const Result result = search(two_workers(R"({"algorithm": {"ttl": "1min"}})"), with_menu("pause"));
+  const Result result = search(two_workers(R"({"algorithm": {"ttl": "1min"}})"), fixed_if_quick(with_menu("pause")));
   CHECK(result.findings.at(0).scenario.duration > 1min);
 }
 
 TEST_CASE("a run that exceeds a limit is kept with its input, and the search is not complete", "[explore]") {
-  Options options = with_menu("crash<=1s");
+  Options options = fixed_if_quick(with_menu("crash<=1s"));
   options.events_max = 4000;
   const Result result = search(two_workers(R"({"algorithm": {"retry_delay": "20ms"}})"), options);
   const Incident& incident = result.incidents.at(0);

@@ -6,6 +6,7 @@
 #include "sim/scenario/format/write.hpp"
 #include "sim/search/explore/explore.hpp"
 #include "tests/analysis/contract/support.hpp"
+#include "tests/support/quick.hpp"
 
 namespace lockstep::explore {
 
@@ -53,6 +54,12 @@ inline Options with_menu(std::string_view menu, std::size_t max_faults = 1) {
   std::vector<std::string> problems;
   Options options{.menu = parse_menu(menu, problems), .max_faults = max_faults};
   REQUIRE(problems.empty());
+  return options;
+}
+
+/// For what does not depend on the timing: a quick run searches only the scenario's own.
+inline Options fixed_if_quick(Options options) {
+  if (quick::is_on()) options.timing = fixed_timing;
   return options;
 }
 

@@ -4,6 +4,7 @@
 
 #include "sim/search/shrink/shrink.hpp"
 #include "tests/search/explore/support.hpp"
+#include "tests/support/quick.hpp"
 
 namespace lockstep::explore {
 namespace {
@@ -35,6 +36,7 @@ TEST_CASE("aimed start times find what all start times find", "[explore]") {
                                      {"release": "job"}]}}, "nodes": )";
   check_against_all_starts(with_lua("get-then-set", short_work + R"({"count": 1}})"), with_menu("pause", 0), 100us,
                            30ms);
+  if (quick::is_on()) return;
   check_against_all_starts(with_lua("zk-watch-gone", short_work + R"({"service": "zookeeper"}})"),
                            with_menu("pause", 0), 250us, 50ms);
   check_against_all_starts(two_workers(), with_menu("pause<=8.1s"), 170ms, 12s);

@@ -6,6 +6,7 @@
 #include "sim/scenario/format/write.hpp"
 #include "sim/scenario/variation.hpp"
 #include "sim/teach/exercise/assessment.hpp"
+#include "tests/support/quick.hpp"
 
 using namespace lockstep;
 using namespace lockstep::grading;
@@ -48,7 +49,7 @@ std::string objection_to(const Exercise& exercise, const std::string& changes) {
 TEST_CASE("each exercise of the catalogue is solved by its answer, and not by doing nothing", "[grade]") {
   const std::vector<std::string> files = scenarios_below(catalogue).files;
   CHECK(files.size() >= 200);
-  for (const std::string& file : files) {
+  for (const std::string& file : quick::sample(files, 10)) {
     CAPTURE(file);
     const Exercise exercise = exercise_in(file);
     CHECK(objection_to(exercise, exercise.scenario.answer).empty());

@@ -1,4 +1,5 @@
 // Right and wrong submissions for the assignments and for lessons: the name of each file says which it is.
+#include <algorithm>
 #include <catch2/catch_test_macros.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 #include <filesystem>
@@ -9,6 +10,7 @@
 #include "sim/scenario/format/write.hpp"
 #include "sim/teach/grade/grade.hpp"
 #include "sim/teach/grade/solvable.hpp"
+#include "tests/support/quick.hpp"
 
 namespace lockstep::grading {
 namespace {
@@ -46,12 +48,15 @@ void check_plain(const std::string& sentence) {
   for (const char* jargon : {" /", "_", "--", "=="}) CHECK(sentence.find(jargon) == std::string::npos);
 }
 
-void grade_files(const Exercise& exercise, const std::filesystem::path& folder, const std::string& prefix) {
-  for (const auto& entry : std::filesystem::directory_iterator(folder)) {
-    const std::string name = entry.path().filename().string();
-    if (!name.starts_with(prefix)) continue;
-    const Grade found = grade(exercise, entry.path().string());
-    CAPTURE(entry.path(), found.reason);
+void grade_files(const Exercise& exercise, const std::filesystem::path& folder, const std::string& prefix,
+                 std::size_t step = 1) {
+  std::vector<std::string> names;
+  for (const auto& entry : std::filesystem::directory_iterator(folder))
+    if (entry.path().filename().string().starts_with(prefix)) names.push_back(entry.path().filename().string());
+  std::sort(names.begin(), names.end());
+  for (const std::string& name : quick::sample(names, step)) {
+    const Grade found = grade(exercise, (folder / name).string());
+    CAPTURE(folder, name, found.reason);
     CHECK(found.result == (name.starts_with("right-") ? Grade::Result::pass : Grade::Result::fail));
     if (found.result == Grade::Result::pass) continue;
     check_plain(found.sentence);
@@ -63,7 +68,7 @@ void grade_files(const Exercise& exercise, const std::filesystem::path& folder, 
 
 void grade_assignments(const std::string& prefix) {
   for (const auto& folder : std::filesystem::directory_iterator(in_source("tests/teach/grade/assignments")))
-    grade_files(assignment(folder.path().filename().string()), folder.path(), prefix);
+    grade_files(assignment(folder.path().filename().string()), folder.path(), prefix, 6);
 }
 
 TEST_CASE("wrong submissions for the assignments fail, with a plain reason and a counterexample", "[grade]") {

@@ -7,6 +7,7 @@
 #include "sim/analysis/near_misses.hpp"
 #include "sim/scenario/format/catalogue.hpp"
 #include "sim/scenario/format/reader.hpp"
+#include "tests/support/quick.hpp"
 
 namespace lockstep::stage {
 namespace {
@@ -78,7 +79,7 @@ std::string untruth_at(const Walkthrough& run, TrueTime at) {
 }
 
 TEST_CASE("the stage of every scenario agrees with its trace, and no label is clipped or overlaps another") {
-  for (const std::string& file : scenarios_below(catalogue).files) {
+  for (const std::string& file : quick::sample(scenarios_below(catalogue).files, 10)) {
     INFO(file);
     const Walkthrough run(run_of(file), Telling::full);
     REQUIRE(run.steps.size() > 1);
@@ -159,7 +160,7 @@ TEST_CASE("a pass that may be luck ends with its warning") {
     const Walkthrough run(recording, Telling::full);
     CHECK_THAT(run.steps.back().text, ContainsSubstring(warnings.front()));
     CHECK(run.steps.back().tone != picture::Tone::good);
-    if (++warned == 3) break;
+    if (++warned == quick::or_full(1U, 3U)) break;
   }
   CHECK(warned > 0);
 }

@@ -5,6 +5,7 @@
 #include <fstream>
 #include <set>
 
+#include "tests/support/quick.hpp"
 #include "tests/viz/story/told_run.hpp"
 #include "sim/scenario/format/write.hpp"
 #include "sim/scenario/run.hpp"
@@ -66,8 +67,9 @@ TEST_CASE("a slider that is moved makes the pause story hold, and the saved file
 }
 
 TEST_CASE("every parameter of the catalogue can be set to both ends of its range, and its name is its own") {
-  for (const char* name : {"gc-pause", "redlock-clock-jump", "redlock-pause-after-check", "flash-sale-token",
-                           "watchdog", "redlock-restart-without-persistence", "packet-delay", "two-locks-deadlock"}) {
+  for (const char* name : quick::sample<const char*>(
+           {"gc-pause", "redlock-clock-jump", "redlock-pause-after-check", "flash-sale-token", "watchdog",
+            "redlock-restart-without-persistence", "packet-delay", "two-locks-deadlock"}, 4)) {
     const Scenario story = catalogue_scenario(name);
     const Json root = to_json(story);
     const std::vector<Parameter> list = parameters_of(root, story, root);
@@ -105,7 +107,7 @@ Run run_of_saved(const Json& json, const std::string& name) {
 }
 
 TEST_CASE("every story of the catalogue is saved unchanged as a file that gives its digest") {
-  for (const std::string& name : catalogue_names()) {
+  for (const std::string& name : quick::sample(catalogue_names(), 10)) {
     INFO(name);
     const Scenario story = catalogue_scenario(name);
     const std::string digest = to_hex(run(story).trace.digest());

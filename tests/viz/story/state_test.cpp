@@ -6,6 +6,7 @@
 #include "viz/story/inspection.hpp"
 #include "viz/story/pages.hpp"
 #include "viz/story/world_state.hpp"
+#include "tests/support/quick.hpp"
 
 namespace lockstep::viz {
 namespace {
@@ -101,7 +102,7 @@ TEST_CASE("every algorithm of the registry has a page, and a client is at a step
     CHECK(page.steps.size() >= 3);
     CHECK_FALSE(page.reference.empty());
   }
-  for (const std::string& story : testing::catalogue_names()) {
+  for (const std::string& story : quick::sample(testing::catalogue_names(), 10)) {
     INFO(story);
     check_steps(ToldRun(story));
   }
