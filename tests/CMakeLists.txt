@@ -72,6 +72,7 @@ lockstep_tests(report/picture LINKS lockstep::picture)
 lockstep_tests(confirm/record LINKS lockstep::other_commands)
 if(TARGET lockstep::confirm)
   lockstep_tests(confirm LINKS lockstep::confirm)
+  lockstep_tests(application LINKS lockstep::application)
 endif()
 lockstep_tests(choose/diagnosis LINKS lockstep::choose)
 lockstep_tests(choose/form LINKS lockstep::teach)
@@ -137,6 +138,8 @@ add_test(NAME "known answers: the simulator agrees with the closed forms, and th
          COMMAND known-answers ${PROJECT_SOURCE_DIR})
 set_tests_properties("known answers: the simulator agrees with the closed forms, and the document with the simulator"
                      PROPERTIES TIMEOUT 900 COST 100 LABELS "long;exhaustive")
+add_test(NAME "known answers: fewer runs agree with the closed forms" COMMAND known-answers --small ${PROJECT_SOURCE_DIR})
+set_tests_properties("known answers: fewer runs agree with the closed forms" PROPERTIES LABELS long)
 
 # What a real Redis answered: see redis-corpus/README.md.
 file(GLOB corpus CONFIGURE_DEPENDS ${CMAKE_CURRENT_SOURCE_DIR}/redis-corpus/*.jsonl)
@@ -166,4 +169,5 @@ add_executable(redis-differential services/redis/differential/differential_main.
                                   services/redis/differential/real_server.cpp services/redis/differential/resp3.cpp)
 target_link_libraries(redis-differential PRIVATE lockstep::scripting CLI11::CLI11 fmt::fmt)
 add_test(NAME "redis: random commands get the answers of a real redis-server" COMMAND redis-differential)
-set_tests_properties("redis: random commands get the answers of a real redis-server" PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 600)
+set_tests_properties("redis: random commands get the answers of a real redis-server" PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 600
+                     LABELS long)

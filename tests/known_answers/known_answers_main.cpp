@@ -1,8 +1,9 @@
 // Walks the table of known answers, prints it, and fails when an estimate is too far from its closed form.
 //
-//   known-answers [--write] SOURCE_FOLDER [SECTION]
+//   known-answers [--write|--small] SOURCE_FOLDER [SECTION]
 //
 // Without a section it also compares its tables with those in tests/known_answers/README.md; --write puts them there.
+// --small does a twentieth of the runs of each large estimate, and leaves the document alone.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -101,11 +102,12 @@ bool settle_document(const std::string& path, const std::vector<Table>& tables, 
   return same || write;
 }
 
-int walk(const std::string& source, std::string_view section, bool write) {
+int walk(const std::string& source, std::string_view section, bool write, bool is_small) {
   std::vector<Line> lines;
   bool met = true;
   for (Answer& answer : all_answers()) {
     if (!section.empty() && answer.section != section) continue;
+    if (is_small) answer.runs = std::min(answer.runs, std::max<std::uint64_t>(answer.runs / 20, 10));
     const Found found = find(answer, source + "/tests/known_answers/files");
     if (!found.met)
       fmt::print(stderr, "NOT MET: {}, {}: expected {:.9g}, found {:.9g}, z = {:.2f}\n", answer.section, answer.what,
@@ -115,7 +117,8 @@ int walk(const std::string& source, std::string_view section, bool write) {
   }
   const std::vector<Table> tables = tables_of(lines);
   for (const Table& table : tables) fmt::print("{}\n\n{}\n", table.name, table.text);
-  if (section.empty()) met = settle_document(source + "/tests/known_answers/README.md", tables, write) && met;
+  if (section.empty() && !is_small)
+    met = settle_document(source + "/tests/known_answers/README.md", tables, write) && met;
   return met && !lines.empty() ? 0 : 1;
 }
 
@@ -124,13 +127,14 @@ int walk(const std::string& source, std::string_view section, bool write) {
 int main(int count, char** arguments) {
   std::vector<std::string> words(arguments + 1, arguments + count);
   const bool write = !words.empty() && words.front() == "--write";
-  if (write) words.erase(words.begin());
+  const bool is_small = !words.empty() && words.front() == "--small";
+  if (write || is_small) words.erase(words.begin());
   if (words.empty() || words.size() > 2) {
-    fmt::print(stderr, "usage: known-answers [--write] SOURCE_FOLDER [SECTION]\n");
+    fmt::print(stderr, "usage: known-answers [--write|--small] SOURCE_FOLDER [SECTION]\n");
     return 2;
   }
   try {
-    return walk(words[0], words.size() == 2 ? std::string_view(words[1]) : std::string_view(), write);
+    return walk(words[0], words.size() == 2 ? std::string_view(words[1]) : std::string_view(), write, is_small);
   } catch (const std::exception& error) {
     fmt::print(stderr, "known-answers: {}\n", error.what());
     return 2;
