@@ -5,7 +5,7 @@ viewer=$(dirname "$lockstep")/lockstep-viz
 
 content() { tr -d ' \n' <"$1" | sed 's/"digest":"[0-9a-f]*",//'; }
 
-for release in $releases; do
+for release in $(cd "$released" && dirname -- */saved.view.json); do
   enter "$release"
   printf 'wait\ndo view.save again.view.json\nwait\n' >again.script
   status 0 "$viewer" --view saved.view.json --gui-script again.script

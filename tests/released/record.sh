@@ -38,6 +38,9 @@ for shard in 1 2; do
 done
 set +f
 
+# b6396052 changed no format of the viewer, of courses or of real runs.
+has_viewer() { [ "$release" != b6396052 ]; }
+
 case $release in
   2f03d8b)
     sed -i s/details.toggle/messages.toggle/ view.script
@@ -46,8 +49,10 @@ case $release in
   83a18df) ;;
   *) sed -i 's/server-1/alice/; s/server-2/bob/' view.script ;;
 esac
-"$bin/lockstep-viz" gc-pause.json --gui-script view.script
-cp ./*.view.json "$out"
+if has_viewer; then
+  "$bin/lockstep-viz" gc-pause.json --gui-script view.script
+  cp ./*.view.json "$out"
+fi
 
 # The first two releases have nothing of what follows.
 case $release in 2f03d8b | 83a18df) exit 0 ;; esac
@@ -57,14 +62,19 @@ archive programs examples/cpp examples/lua
 set -- adapters/node/package.json adapters/node/src adapters/python/lockstep_adapter \
   examples/node/redlock-5.js examples/node/plain-del.js examples/python
 [ "$release" = 2506326 ] || set -- "$@" adapters/go examples/go/go.mod examples/go/go.sum examples/go/redsync
+case $release in
+  2506326 | a2303824) ;;
+  *) set -- "$@" adapters/node/test.js adapters/python/lockstep_pytest ;;
+esac
 archive adapters "$@"
 (cd "$prefix/include/lockstep" && find . -type f | cut -c 3- | LC_ALL=C sort) >"$out/headers.txt"
 find "$prefix" -name lockstepTargets.cmake -exec sed -n 's/^add_library(lockstep::\([a-z_]*\) .*/\1/p' {} + |
   LC_ALL=C sort >"$out/targets.txt"
 
 mkdir searches counterexamples
-# With every fault and timing, later releases take too long over this one.
+# With every fault and timing, later releases take too long over these.
 [ "$release" = 2506326 ] || sed -i '/^sql /s/$/ --faults pause,crash --timing fixed/' searches.txt
+case $release in 2506326 | a2303824) ;; *) sed -i '/^\(etcd\|zookeeper\) /s/$/ --timing fixed/' searches.txt ;; esac
 cp scenarios/*/*-calm.json scenarios/*/fencing.json .
 set -f
 while read -r name options; do
@@ -78,6 +88,24 @@ done <searches.txt
 set +f
 pack searches
 pack counterexamples
+
+# Application tests, and the failures that they save.
+if [ -d adapters/python/lockstep_pytest ]; then
+  archive applications examples/node/application examples/python/application
+  mkdir failures node_modules
+  ln -s "$here"/../../examples/node/node_modules/* node_modules/
+  ln -sfn ../adapters/node node_modules/lockstep-adapter
+  cp test_keys.py examples/python/application
+  export LOCKSTEP_PROGRAM="$bin/lockstep" PYTHONPATH="$work/adapters/python"
+  (cd examples/python/application && ! /usr/bin/python3 -m pytest -p lockstep_pytest.plugin -k 'billed and broken or keys')
+  (cd examples/node/application && ! node --test --test-name-pattern=broken test/billing.test.js)
+  for language in python node; do
+    mkdir "failures/$language"
+    cp "examples/$language/application"/.lockstep/*.json "failures/$language"
+  done
+  pack failures
+fi
+has_viewer || exit 0
 
 # What a student hands in: for a scenario of the catalogue, and for a file, which a link then carries.
 mkdir answers

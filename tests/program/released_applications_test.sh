@@ -1,0 +1,34 @@
+# A release's application tests find their bugs and replay the failures that they saved: with today's adapters, and
+# with the release's own.
+# shellcheck disable=SC2086 # $pytest is a command
+. "$(dirname "$0")/released_support.sh"
+. "$here/adapters_support.sh"
+needs_pytest
+needs_node
+not_under_sanitizers
+export LOCKSTEP_JOBS=1
+
+for release in $(releases_with applications); do
+  for adapters in "$source_folder/adapters" "$work/$release/adapters"; do
+    enter "$release"
+    PYTHONPATH=$adapters/python
+    cp test_keys.py examples/python/application
+    cd "$work/$release/examples/python/application" || exit
+    for saved in "$work/$release"/failures/python/*.json; do
+      status 1 $pytest "--lockstep-replay=$saved"
+      grep -q '^FAILED.* - Failure' out || fail "$saved is not replayed: $(cat out)"
+    done
+    status 1 $pytest -k 'billed and broken'
+    says out "The final check fails after a crash"
+
+    cd "$work/$release" || exit
+    mkdir node_modules
+    ln -s "$node_examples"/node_modules/* node_modules/
+    ln -sfn "$adapters/node" node_modules/lockstep-adapter
+    cd examples/node/application || exit
+    for saved in "$(echo "$work/$release"/failures/node/*.json)" ""; do
+      status 1 env LOCKSTEP_REPLAY="$saved" node --test --test-name-pattern=broken test/billing.test.js
+      says out "The final check fails after a crash"
+    done
+  done
+done
