@@ -38,7 +38,7 @@ std::string action_text(const Json& answer, std::size_t index) {
       static_cast<std::size_t>(std::mismatch(one.begin(), one.end(), other.begin(), other.end()).first - one.begin());
   throw RunError(fmt::format(
       "{} is not deterministic. After the same replies:\n  in one run: {}\n  in another: {}\n"
-      "Does a value come from native code or a file? Take it from the language's own clock or random generator.",
+      "Take times and random numbers from the language, not from native code, and read no file that a run changes.",
       process, action_text(earlier, index), action_text(later, index)));
 }
 

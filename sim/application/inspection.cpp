@@ -77,7 +77,7 @@ void Inspection::inspect(const Schedule& schedule) {
     if (place == places.end()) continue;
     throw RunError(fmt::format(
         "No verdict: the assertion at {0} depends on memory that {1} changes, but processes share no memory.\n"
-        "  {2}\n  in the final check: {3}\n  in the memory of {1}: {4}\n"
+        "  {2}\n  its values in the final check: {3}\n  in the memory of {1}: {4}\n"
         "Use sim.recorder() or Redis in the place of the fake. If it is each process's own state, add the comment "
         "`{5}` to that line.",
         *place, test.processes[process].name, source_line(*place), values_at(in_clean, *place),

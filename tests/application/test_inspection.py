@@ -10,6 +10,7 @@ import unittest
 import uuid
 from contextlib import closing
 from functools import cache
+from unittest.mock import Mock
 
 import pytest
 from mail_fake import Outbox
@@ -53,6 +54,14 @@ def of_the_fake(redis, outbox):
     outbox.assert_sent_at_most(number(redis) - 1)
 
 
+def assert_that(value):
+    return Mock(spec=["is_at_most"])
+
+
+def fluent(redis, outbox):
+    assert_that(outbox.sent()).is_at_most(number(redis))
+
+
 def raising(redis, outbox):
     if outbox.count() > number(redis):
         raise RuntimeError("sent too often")
@@ -76,8 +85,8 @@ def test_check_that_depends_on_memory(sim):
     outbox, current = Outbox(), []
     sim.processes(lambda: (sim.redis.incr("n"), outbox.send()), name="mailer")
     sim.at_end(lambda: current[0](sim.redis, outbox))
-    for check in (mixed, through_a_variable, returned, in_all, in_a_loop, of_unittest, of_the_fake, raising,
-                  failing_in_the_clean_copy, crashing_in_the_clean_copy, asynchronous):
+    for check in (mixed, through_a_variable, returned, in_all, in_a_loop, of_unittest, of_the_fake, fluent,
+                  raising, failing_in_the_clean_copy, crashing_in_the_clean_copy, asynchronous):
         current[:] = [check]
         with pytest.raises(NoVerdict, match=r"assertion at \S*test_inspection.py:\d+ depends on memory that mailer"):
             print(check.__name__, sim.explore(""))

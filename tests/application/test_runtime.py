@@ -1,6 +1,7 @@
 """Correct code does what it does outside Lockstep. What cannot be simulated is no failure of the application."""
 import asyncio
 import atexit
+import ctypes.util
 import datetime
 import functools
 import gc
@@ -33,6 +34,7 @@ def test_standard_library(sim):
         assert isinstance({}, HasItems)
         assert repr(itertools.count(3)) == "count(3)"
         assert isinstance(functools.cache(worker), type(functools.cache(len)))
+        assert ctypes.util.find_library("c")
         reference = weakref.ref(Cycle())
         gc.collect()
         assert reference() is None
@@ -69,6 +71,12 @@ def test_what_our_replacements_lack(sim):
         current[:] = [act]
         with pytest.raises(NoVerdict, match=rf"test_runtime.py:{act.__code__.co_firstlineno}: .*simulate"):
             sim.explore("")
+
+
+def test_wait_in_native_code(sim):
+    sim.processes(lambda: os.read(os.pipe()[0], 1))
+    with pytest.raises(NoVerdict, match=r"test_runtime.py:\d+: worker waits in native code"):
+        sim.explore("")
 
 
 def test_report_of_a_timeout(sim):

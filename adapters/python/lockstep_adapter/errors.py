@@ -36,9 +36,10 @@ def _place(stack: traceback.StackSummary) -> str:
     """The innermost frame in the user's own code, or else in a library, as "file:line: "."""
     frames = [frame for frame in stack if not frame.filename.startswith(_ADAPTER)]
     own = [frame for frame in frames if is_own_file(frame.filename)]
+    installed = [frame for frame in frames if "-packages/" in frame.filename and "/_pytest/" not in frame.filename]
     if not frames:
         return ""
-    frame = (own or frames)[-1]
+    frame = (own or installed or frames)[-1]
     return f"{frame.filename.removeprefix(os.getcwd() + os.sep)}:{frame.lineno}: "
 
 

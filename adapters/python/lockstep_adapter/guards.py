@@ -6,7 +6,7 @@ import socket
 import ssl
 import sys
 from contextlib import contextmanager
-from typing import Iterator
+from typing import Any, Iterator
 
 from .channel import IS_APPLICATION
 from .errors import REDIS_ONLY, refuse, refusing
@@ -44,11 +44,20 @@ def _audit(event: str, arguments: object) -> None:
 def lifted() -> Iterator[None]:
     events = _AUDIT_EVENTS.copy()
     _AUDIT_EVENTS.clear()
-    yield
-    _AUDIT_EVENTS.update(events)
+    try:
+        yield
+    finally:
+        _AUDIT_EVENTS.update(events)
 
 
-def guard_module(name: str, module: object) -> None:
+def guard_module(name: str, module: Any) -> None:
+    loop = refusing("gevent cannot be simulated: its event loop runs in real time")
+    if name == "gevent.hub":
+        replace(module.Hub, __init__=loop)
+    if name == "gevent.monkey":
+        replace(module, patch_all=loop)
+    if name == "ctypes.util":  # it asks ldconfig, which has the same answer for all
+        replace(module, find_library=lifted()(module.find_library))
     for function in _NATIVE_CLIENTS.get(name, []):
         replace(module, **{function: refusing(f"{name} is the client of another service. {REDIS_ONLY}")})
 

@@ -89,7 +89,8 @@ class Child:
                                for frame, _ in traceback.walk_stack(caller) if frame.f_code.co_filename in test_files
                                for line in assertions_after(frame)]
             forks = Forks(self.process, self._imports, self._databases, functions, checks,
-                          Sharing(caller, functions, checks), test_files, prepare, self._raise_soft_failure)
+                          Sharing(caller, functions, checks), test_files, bool(order["replayed"]), prepare,
+                          self._raise_soft_failure)
             stop = forks.start(path := f"{self._own}-{os.readlink('/proc/self')}-{self._explorations}")
             stem = re.sub(r"[\W_]+", "_", order["test"].removeprefix("test_"), flags=re.ASCII)[:32].strip("_")
             result = self.process.call({

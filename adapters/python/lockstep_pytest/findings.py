@@ -13,21 +13,36 @@ from typing import Any
 
 from _pytest.assertion import rewrite
 
+from lockstep_adapter import channel
 from lockstep_adapter.errors import refuse
 from lockstep_adapter.patching import replace
 
 from . import places
 from .process import ApplicationProcess
 
-_BUSY_SECONDS = 10
+_BUSY_SECONDS, _BLOCKED_SECONDS = 10, 5
 _FILE_CHANGES = ("os.remove", "os.rename", "fcntl.flock", "fcntl.lockf")
 _SHARED_TOOLS = ("logging", "tempfile", "pdb", "importlib._bootstrap_external", "_pytest.assertion.rewrite")
 
 _unread: dict[object, BaseException] = {}
+_last_seen: list[float] = []
 
 
 def restart_busy_timer() -> None:
     _signal.setitimer(_signal.ITIMER_VIRTUAL, _BUSY_SECONDS)
+    _last_seen.clear()
+
+
+def watch_for_blocking(process: ApplicationProcess) -> None:
+    """Notices a wait in native code: no event has ended and no processor time was used since the last look."""
+    def look(number: int, frame: Any) -> None:
+        left = _signal.getitimer(_signal.ITIMER_VIRTUAL)[0]
+        if _last_seen and _last_seen[0] - left < 0.02 and frame.f_globals is not vars(channel):
+            refuse(f"{process.name} waits in native code, as for a pipe or a real mutex, which cannot be simulated")
+        _last_seen[:] = [] if frame.f_globals is vars(channel) else [left]
+
+    _signal.signal(_signal.SIGALRM, look)
+    _signal.setitimer(_signal.ITIMER_REAL, _BLOCKED_SECONDS, _BLOCKED_SECONDS)
 
 
 def report_unseen_errors(process: ApplicationProcess) -> None:

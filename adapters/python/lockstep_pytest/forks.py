@@ -40,6 +40,7 @@ class Forks:
     checks: list[Callable[[], object]]
     sharing: Sharing
     test_files: set[str]
+    is_replay: bool
     prepare: Callable[[], object]
     after_check: Callable[[], object]
 
@@ -120,6 +121,8 @@ class Forks:
 
         process.after_event, process.on_check = after_event, start_check
         findings.restart_busy_timer()
+        if not self.is_replay:  # which may stand in a debugger
+            findings.watch_for_blocking(process)
         if event["role"] == "check":
             start_check(event.get("inspect", False))
         else:

@@ -10,6 +10,8 @@ OBSERVER = "__lockstep__"
 Variable = tuple[object, str]  # the function or file that it belongs to, and its name
 _Function = ast.FunctionDef | ast.AsyncFunctionDef | ast.Lambda
 _FUNCTIONS = (ast.FunctionDef, ast.AsyncFunctionDef, ast.Lambda)
+_ASSERTS = r"_?(assert|expect|should|must|verify|check)([A-Z_]\w*)?"
+_PREFIXES = ("should", "must", "check")
 _FAILS = r"fail|fail_?[A-Z_]\w*"
 
 
@@ -33,8 +35,19 @@ def _called(node: ast.AST | None) -> str:
     return str(getattr(call.func, "attr", "") or getattr(call.func, "id", "")) if isinstance(call, ast.Call) else ""
 
 
+def _links(node: ast.expr) -> Iterator[ast.expr]:
+    """The calls and attributes of `a(b).c.d(e)`, from the outside in, and at last `a`."""
+    yield node
+    if isinstance(node, (ast.Await, ast.Attribute, ast.Call)):
+        yield from _links(node.func if isinstance(node, ast.Call) else node.value)
+
+
 def is_assertion(node: ast.AST) -> bool:
-    return isinstance(node, ast.Assert) or isinstance(node, ast.Expr) and _called(node.value).startswith("assert")
+    """Also a statement such as `mock.assert_called()`, `assert_that(a).is_empty()` or `a.should.equal(b)`."""
+    if not isinstance(node, ast.Expr):
+        return isinstance(node, ast.Assert)
+    return any(re.fullmatch(_ASSERTS, _called(link)) or getattr(link, "attr", getattr(link, "id", "")) in _PREFIXES
+               for link in _links(node.value))
 
 
 def _fails(node: ast.stmt) -> bool:
@@ -86,23 +99,26 @@ def _value(node: ast.expr) -> ast.expr:
 
 
 def _tested(node: ast.expr) -> ast.expr:
-    """Observes what decides a condition. The operands of its comparisons are observed already."""
+    """Observes what decides a condition. The operands of comparisons are observed in any statement."""
     if isinstance(node, ast.BoolOp):
         node.values = list(map(_tested, node.values))
     elif isinstance(node, ast.UnaryOp) and isinstance(node.op, ast.Not):
         node.operand = _tested(node.operand)
-    elif isinstance(node, ast.Await):
-        return _value(node) if not isinstance(node.value, ast.Call) else _value(_with_arguments(node, node.value))
     elif not isinstance(node, ast.Compare):
-        return _value(_with_arguments(node, node) if isinstance(node, ast.Call) else node)
+        _observe_chain(node)
+        return _value(node)
     return node
 
 
-def _with_arguments(whole: ast.expr, call: ast.Call) -> ast.expr:
-    call.args = list(map(_value, call.args))
-    for keyword in call.keywords:
-        keyword.value = _value(keyword.value)
-    return whole
+def _observe_chain(node: ast.expr) -> None:
+    """Observes what the calls of a chain are given, and what stands before a `should`."""
+    for link in list(_links(node)):
+        if isinstance(link, ast.Call):
+            link.args = list(map(_value, link.args))
+            for keyword in link.keywords:
+                keyword.value = _value(keyword.value)
+        elif isinstance(link, ast.Attribute) and link.attr.startswith(("should", "must")):
+            link.value = _value(link.value)
 
 
 class Prober(ast.NodeTransformer):
@@ -129,8 +145,7 @@ class Prober(ast.NodeTransformer):
         number = self._add(node.lineno, uses=self._variables(names) + ([] if asserts else self._conditions),
                            assigns=(assigns or []) + self._variables(names_in(node, ast.Store)), is_assertion=asserts,
                            **fields)
-        observed = self.visit(node)
-        return _observe("end", node, _observe("begin", node, number), _tested(observed) if asserts else observed)
+        return _observe("end", node, _observe("begin", node, number), self.visit(_tested(node) if asserts else node))
 
     def _function(self, node: _Function) -> _Function:
         parameters = [one.arg for one in ast.walk(node.args) if isinstance(one, ast.arg)]
@@ -153,7 +168,8 @@ class Prober(ast.NodeTransformer):
     def visit_Call(self, node: ast.Call) -> ast.AST:
         is_statement = node is self._statement_call
         self.generic_visit(node)
-        node.func = _observe("callee", node.func, node.func, ast.Constant(is_statement))
+        if getattr(getattr(node.func, "value", None), "id", "") != OBSERVER:
+            node.func = _observe("callee", node.func, node.func, ast.Constant(is_statement))
         return node
 
     def visit_Compare(self, node: ast.Compare) -> ast.AST:

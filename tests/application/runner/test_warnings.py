@@ -37,6 +37,8 @@ def test_warnings(sim):
             assert name == "ada"
         if sim.redis.exists("n"):
             assert alerts.count() == 0  # warns
+        expected = []
+        expected.append(1)
         assert LIMIT == 3  # lockstep: ignore
 
         total = int(sim.redis.get("n"))

@@ -196,6 +196,9 @@ class Prober {
       case "CallExpression":
       case "MemberExpression": {
         if (this.#asserting.has(node) || this.#isOptional(node)) return;
+        if (node.type === "MemberExpression" && /^(should|must)$/.test(pathOf(node.property)?.[0] ?? "")) {
+          return this.#wrap(node.object, ` $probe.give(${this.#observe("assertion", node.object)}, [(`, ")], 1, true)[0]");
+        }
         const assertion = assertionAt(node, this.#bindings);
         if (assertion) this.#assertion(node, assertion);
         else if (node.type === "CallExpression") this.#call(node);

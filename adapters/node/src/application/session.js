@@ -28,8 +28,8 @@ const { Role } = require("./role");
 const applicationWording = {
   subject: "a process",
   place() {
-    const line = lineOf(ownFrames()) || lineOf(currentProcess()?.lastFrames ?? []);
-    return line && `${line}: `;
+    const [own, last] = [ownFrames(), currentProcess()?.lastFrames ?? []].map(lineOf);
+    return own ? `${own}: ` : last && `after ${last}: `;
   },
   redisOnly: () => redisOnly,
   ownConnection: "a built-in module or a package in the option shared must not keep one",

@@ -22,6 +22,7 @@ const mixed = {
     if ((await outbox.count()) > (await redis.get("sent"))) throw new Error("too many"); // thrown
   },
   expected: async (outbox, redis) => expect(await outbox.count()).toBeAtMost(await redis.get("sent")), // expected
+  should: async (outbox, redis) => Object.assign([await outbox.count(), await redis.get("sent")], { should: { hold() {} } }).should.hold(), // should
 };
 for (const [form, check] of Object.entries(mixed)) {
   test(`values that differ in a worker's memory stop the test: ${form}`, async (sim) => {
