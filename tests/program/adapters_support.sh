@@ -99,3 +99,18 @@ needs_pytest() {
   export LOCKSTEP_PROGRAM="$lockstep"
   pytest="$python -m pytest -p lockstep_pytest.plugin -p no:cacheprovider"
 }
+
+# needs_runtime oldest|newest: as needs_pytest, with that Python and the packages of tests/application/requirements.txt.
+needs_runtime() {
+  python=$source_folder/build/runtimes/python-$1/bin/python
+  needs_pytest
+  export PYTEST_DISABLE_PLUGIN_AUTOLOAD=1
+  unset PYTHONDONTWRITEBYTECODE
+  export PYTHONPYCACHEPREFIX="$LOCKSTEP_BUILD/pycache"
+}
+
+# tutorial_block LANGUAGE N: of the tutorial on application tests.
+tutorial_block() {
+  awk -v start="\`\`\`$1" -v wanted="$2" '/^```/ { on = $0 == start && ++seen == wanted; next } on' \
+    "$source_folder/docs/tutorials/application.md"
+}

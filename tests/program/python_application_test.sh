@@ -6,15 +6,10 @@ needs_pytest
 rm -rf .lockstep
 echo '[pytest]' >pytest.ini
 
-# block LANGUAGE N
-block() {
-  awk -v start="\`\`\`$1" -v wanted="$2" '/^```/ { on = $0 == start && ++seen == wanted; next } on' \
-    "$source_folder/docs/tutorials/application.md"
-}
-block python 1 >billing.py
-block python 2 >test_billing.py
+tutorial_block python 1 >billing.py
+tutorial_block python 2 >test_billing.py
 status 1 $pytest test_billing.py
-block text 1 | while IFS= read -r line; do says out "$line"; done
+tutorial_block text 1 | while IFS= read -r line; do says out "$line"; done
 saved=$(echo .lockstep/*.json)
 says out "pytest --lockstep-replay=$saved"
 says "${saved%.json}.html" 'billing.py:7: charge(order)'
@@ -47,7 +42,7 @@ status 1 $pytest --lockstep-replay=edited.json
 says out "/faults/0/kind"
 says out "/faults/0/for"
 
-block python 1 | sed "s/.*charge(order)/$(block python 3)/" >billing.py
+tutorial_block python 1 | sed "s/.*charge(order)/$(tutorial_block python 3)/" >billing.py
 sed -i 's/sim.explore(\(.*\))/print("digest", sim.explore(\1, max_runs=300, budget="10min").digest)/' test_billing.py
 for jobs in 1 3; do
   status 0 $pytest test_billing.py -s --lockstep-jobs $jobs
