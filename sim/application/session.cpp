@@ -184,8 +184,8 @@ class Exploration {
       });
     };
     if (plain.is_cut_short && is_spent(budget(false)))
-      throw RunError(fmt::format("No verdict: the budget of {} ended the first run, after {} steps.",
-                                 length_text(budget(false)), plain.steps.size()));
+      throw RunError(fmt::format("No verdict: the budget of {} ended the first run, after {}.",
+                                 length_text(budget(false)), counted(plain.steps.size(), "step")));
     if (plain.is_cut_short)
       throw RunError(
           fmt::format("No verdict: the first run has over {} steps. Does a process loop without sleeping, or should it "

@@ -183,18 +183,27 @@ class Observer:
         return value
 
 
+def _statements(block: list[ast.stmt], line: int) -> Iterator[ast.stmt]:
+    """From the one in that line on. A `with` around it is opened."""
+    for node in block:
+        if isinstance(node, (ast.With, ast.AsyncWith)) and node.body[0].lineno <= line <= (node.end_lineno or 0):
+            yield from (ast.copy_location(ast.Expr(item.optional_vars), node) for item in node.items
+                        if item.optional_vars and "raises" in ast.dump(item.context_expr))
+            yield from _statements(node.body, line)
+        elif (node.end_lineno or 0) >= line and not isinstance(node, (ast.FunctionDef, ast.AsyncFunctionDef)):
+            yield node
+
+
 def assertions_after(frame: FrameType) -> Iterator[int]:
     """The lines of those that follow the frame's present statement, and use nothing of what it gives."""
-    line = frame.f_lineno
-    functions = [node for node in ast.walk(_parse(frame.f_code.co_filename))
-                 if isinstance(node, (ast.FunctionDef, ast.AsyncFunctionDef))
+    line, file = frame.f_lineno, frame.f_code.co_filename
+    functions = [node for node in ast.walk(_parse(file)) if isinstance(node, (ast.FunctionDef, ast.AsyncFunctionDef))
                  and node.lineno <= line <= (node.end_lineno or 0) and node.name == frame.f_code.co_name]
     given: set[str] = set()
-    for node in functions[-1].body if functions else ():
-        if (node.end_lineno or 0) < line or isinstance(node, (ast.FunctionDef, ast.AsyncFunctionDef)):
-            continue
+    for node in _statements(functions[-1].body, line) if functions else ():
         searches = any(isinstance(one, ast.Attribute) and one.attr == "explore" for one in ast.walk(node))
         if node.lineno <= line or searches or not given.isdisjoint(names_in(node)):
             given.update(names_in(node, ast.Store))
-        elif is_assertion(node) and "lockstep: ignore" not in linecache.getline(frame.f_code.co_filename, node.lineno):
-            yield node.lineno
+        else:
+            yield from (one.lineno for one in ast.walk(node) if isinstance(one, ast.stmt) and is_assertion(one)
+                        and "lockstep: ignore" not in linecache.getline(file, one.lineno))

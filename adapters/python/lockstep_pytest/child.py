@@ -1,6 +1,7 @@
 """The pytest that Lockstep starts for one test. It runs under the adapter, as the setup, and saves its reports."""
 
 import builtins
+import gc
 import json
 import math
 import os
@@ -11,7 +12,7 @@ import sys
 import traceback
 import zlib
 from functools import partial
-from types import FrameType
+from types import FrameType, GeneratorType
 from typing import Any, Callable, Generator, NoReturn
 
 import pytest
@@ -86,8 +87,7 @@ class Child:
                 self._has_replayed = True
             test_files = {str(self._items[order["test"]].path), caller.f_code.co_filename}
             self._warnings += [{"at": f"{frame.f_code.co_filename}:{line}", "message": _AFTER_EXPLORE}
-                               for frame, _ in traceback.walk_stack(caller) if frame.f_code.co_filename in test_files
-                               for line in assertions_after(frame)]
+                               for frame in self._frames_that_go_on(caller) for line in assertions_after(frame)]
             forks = Forks(self.process, self._imports, self._databases, functions, checks,
                           Sharing(caller, functions, checks), test_files, bool(order["replayed"]), prepare,
                           self._raise_soft_failure)
@@ -102,6 +102,13 @@ class Child:
             stop()
         self._requests_when_explored = self.process.requests
         return result
+
+    def _frames_that_go_on(self, caller: FrameType) -> list[FrameType]:
+        """The user's frames around `explore`, and those of the fixtures that have a teardown."""
+        names = getattr(self._items[self._order["test"]], "fixturenames", ())
+        fixtures = [found.gi_frame for found in gc.get_objects()
+                    if type(found) is GeneratorType and found.gi_frame and found.__name__ in names]
+        return list(filter(is_own, [*(frame for frame, _ in traceback.walk_stack(caller)), *fixtures]))
 
     def _raise_soft_failure(self) -> None:
         """A plugin such as pytest-check collects failed assertions, and adds them to the report."""

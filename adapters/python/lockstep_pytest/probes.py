@@ -69,8 +69,14 @@ def _own_nodes(node: ast.AST) -> Iterator[ast.AST]:
             yield from _own_nodes(child)
 
 
+def _named(node: ast.AST, context: type[ast.expr_context]) -> list[str]:
+    if isinstance(node, ast.pattern) and issubclass(ast.Store, context):
+        return [name for name in (getattr(node, "name", None), getattr(node, "rest", None)) if name]
+    return [node.id] if isinstance(node, ast.Name) and isinstance(node.ctx, context) else []
+
+
 def names_in(node: ast.AST, context: type[ast.expr_context] = ast.expr_context) -> list[str]:
-    return [one.id for one in ast.walk(node) if isinstance(one, ast.Name) and isinstance(one.ctx, context)]
+    return [name for one in ast.walk(node) for name in _named(one, context)]
 
 
 def _changed_in(node: ast.AST) -> Iterator[str]:
@@ -150,7 +156,7 @@ class Prober(ast.NodeTransformer):
     def _function(self, node: _Function) -> _Function:
         parameters = [one.arg for one in ast.walk(node.args) if isinstance(one, ast.arg)]
         nodes = list(_own_nodes(node))
-        own = {one.id for one in nodes if isinstance(one, ast.Name) and not isinstance(one.ctx, ast.Load)}
+        own = {name for one in nodes for name in _named(one, ast.Store)}
         own.difference_update(*(one.names for one in nodes if isinstance(one, (ast.Global, ast.Nonlocal))))
         self._scopes.append((node, own.union(parameters)))
         conditions, self._conditions = self._conditions, []

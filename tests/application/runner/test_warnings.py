@@ -1,7 +1,9 @@
 """Each test passes, and exactly the marked lines get a warning."""
 import time
+from contextlib import nullcontext
 from dataclasses import dataclass
 
+import pytest
 from mail_fake import Outbox
 
 LIMIT = 3
@@ -20,8 +22,15 @@ def check_total(total):
     assert total == 1
 
 
-def test_warnings(sim):
-    alerts, bank = Outbox(), sim.recorder()
+@pytest.fixture
+def alerts():
+    with nullcontext(Outbox()) as outbox:
+        yield outbox
+        assert outbox.count() == 0  # warns
+
+
+def test_warnings(sim, alerts):
+    bank = sim.recorder()
     sim.processes(lambda: bank.record(sim.redis.incr("n")))
 
     @sim.at_end
@@ -57,6 +66,9 @@ def test_warnings(sim):
             assert sim.redis.exists(key)
         first, = bank.calls
         assert first == 1
+        match bank.calls:
+            case [only, *others]:
+                assert only == 1 and not others
         assert time.time() > 0
         with sim.redis.pipeline() as pipeline:
             value, = pipeline.get("n").execute()

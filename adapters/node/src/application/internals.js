@@ -29,12 +29,24 @@ function connect() {
 const callOnBox = (functionDeclaration, args) =>
   post("Runtime.callFunctionOn", { objectId: box.id, functionDeclaration, arguments: args, objectGroup }).result;
 
+/** @type {Map<object, Record<string, any>>} asking the inspector is slow */
+const known = new Map();
+
+/** To be called when other code may have run. */
+const forgetInternals = () => known.clear();
+
 /**
  * A copy of members such as `#count` and `[[Scopes]]`.
  * @param {object} target
- * @returns {Record<string, any>}
  */
 function internalsOf(target) {
+  const internals = known.get(target) ?? readInternals(target);
+  known.set(target, internals);
+  return internals;
+}
+
+/** @type {(target: object) => Record<string, any>} */
+function readInternals(target) {
   if (!session) connect();
   box.value = target;
   const { objectId } = callOnBox("function () { return this.value; }");
@@ -55,4 +67,4 @@ function internalsOf(target) {
  */
 const scopesOf = (target) => Array.from(internalsOf(target)["[[Scopes]]"] ?? [], ({ object }) => object).slice(0, -1);
 
-module.exports = { internalsOf, scopesOf };
+module.exports = { forgetInternals, internalsOf, scopesOf };

@@ -4,7 +4,7 @@
 "use strict";
 const { types } = require("node:util");
 const { codeOf, factsOf } = require("./functions");
-const { internalsOf, scopesOf } = require("./internals");
+const { forgetInternals, internalsOf, scopesOf } = require("./internals");
 const { isRecorder } = require("./recorder");
 const { Sim } = require("./sim");
 
@@ -109,6 +109,7 @@ class SharedState {
    * @param {Function[]} checks
    */
   watch(workers, checks) {
+    forgetInternals();
     for (const target of [...checks, ...this.lateReaders, ...workers]) {
       const root = { isCheck: !workers.includes(target), isTest: true, places: [], callees: [] };
       this.#roots.push(root);
@@ -120,11 +121,13 @@ class SharedState {
   onLoaded(source, exports) {
     if (this.#exports.has(source)) return;
     this.#exports.set(source, exports);
+    forgetInternals();
     for (const { follow } of this.#pending.filter((use) => use.source === source)) follow();
   }
 
   /** The name of a watched place that has changed. */
   findChange() {
+    forgetInternals();
     for (const watch of this.#watched) {
       const { place, reader, initial } = watch;
       const value = place.read();
