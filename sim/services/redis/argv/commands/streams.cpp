@@ -201,7 +201,8 @@ Call::Problem parse_read_options(const Call& call, Wait& wait, bool& blocks, std
 std::optional<RespReply> serve_stream_read(const Call& call, const Wait& wait, const Key& key) {
   if (key.type() != Type::stream) return std::nullopt;
   const StreamValue& stream = key.as<StreamValue>();
-  const StreamId after = wait.after.at(static_cast<std::size_t>(std::ranges::find(wait.keys, key.name) - wait.keys.begin()));
+  const auto place = std::find(wait.keys.begin(), wait.keys.end(), key.name) - wait.keys.begin();
+  const StreamId after = wait.after.at(static_cast<std::size_t>(place));
   if (stream.last <= after) return std::nullopt;
   RespReply streams = array();
   add_stream(call, streams, key.name, entries_after(stream, after, wait.count));
