@@ -57,6 +57,7 @@ void Inspection::inspect(const Schedule& schedule) {
     if (!one.reads && std::find(unfed_.begin(), unfed_.end(), one.place) == unfed_.end()) unfed_.push_back(one.place);
   for (std::size_t process = 0; process < test.processes.size(); ++process) {
     const View own = view(schedule, process);
+    if (clean.has_passed && own.has_passed) compared_.insert(process);
     const auto in_clean = unmatched(clean.assertions, own.assertions),
                in_own = unmatched(own.assertions, clean.assertions);
     std::vector<std::string> places;
@@ -83,6 +84,14 @@ void Inspection::inspect(const Schedule& schedule) {
         *place, test.processes[process].name, source_line(*place), values_at(in_clean, *place),
         values_at(in_own, *place), exemption));
   }
+}
+
+std::vector<std::string> Inspection::unseen() const {
+  std::vector<std::string> names;
+  for (std::size_t process = 0; process < subject_.test.processes.size(); ++process)
+    if (subject_.test.can_inspect && !compared_.contains(process))
+      names.push_back(subject_.test.processes[process].name);
+  return names;
 }
 
 Json Inspection::warnings() const {

@@ -15,8 +15,11 @@ class Inspection {
 
   /// Errors: RunError, if an assertion's values differ.
   void inspect(const Schedule& schedule);
-  /// The field of the result, for all schedules so far.
+  // For all schedules so far.
+  /// The field of the result.
   Json warnings() const;
+  /// The processes in whose memory the check has never run to its end.
+  std::vector<std::string> unseen() const;
 
  private:
   struct View {
@@ -28,6 +31,7 @@ class Inspection {
 
   const Subject& subject_;
   RunSettings settings_;
+  std::set<std::size_t> compared_;
   std::vector<std::string> unfed_;  // the places of assertions that have read nothing simulated
 };
 

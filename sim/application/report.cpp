@@ -131,7 +131,8 @@ std::string failure_report(const Test& test, const RunRecord& run) {
   return text;
 }
 
-std::string coverage_report(const Subject& subject, const RunRecord& plain, const Coverage& coverage) {
+std::string coverage_report(const Subject& subject, const RunRecord& plain, const Coverage& coverage,
+                            const std::vector<std::string>& uninspected) {
   const Test& test = subject.test;
   std::set<std::string> checked;
   for (const Step& step : plain.steps)
@@ -195,6 +196,8 @@ std::string coverage_report(const Subject& subject, const RunRecord& plain, cons
   if (!lasting.empty()) untested.push_back("the expiry of " + some_of(lasting));
   if (plain.hosts.size() > 1)
     untested.push_back("separate servers for " + some_of({plain.hosts.begin(), plain.hosts.end()}));
+  if (!uninspected.empty())
+    untested.push_back("fakes in the memory of " + some_of(uninspected) + ", where the final check could not run");
   if (coverage.too_long > 0)
     untested.push_back(fmt::format("{} of over {} steps", counted(coverage.too_long, "run"), grouped(steps_max)));
   line("Not tested", fmt::format("{}.", fmt::join(untested, "; ")));

@@ -174,7 +174,8 @@ class Exploration {
             ? fmt::format("No verdict: {} ended the search after {}, before each single fault was tried.", limit, runs)
         : coverage_.is_all_complete() ? fmt::format("No failure in {}, which are all that were planned.", runs)
                                       : fmt::format("No failure in {}, but {} ended the search.", runs, limit);
-    return verdict(has_verdict ? "passed" : "error", answer + coverage_report(subject_, plain, coverage_));
+    return verdict(has_verdict ? "passed" : "error",
+                   answer + coverage_report(subject_, plain, coverage_, inspection_.unseen()));
   }
 
   void require_substance(const RunRecord& plain) const {

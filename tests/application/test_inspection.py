@@ -1,4 +1,5 @@
 """A final check that depends on a worker's memory stops the test, and one that does not is left alone."""
+import ast
 import asyncio
 import itertools
 import os
@@ -10,6 +11,7 @@ import unittest
 import uuid
 from contextlib import closing
 from functools import cache
+from pathlib import Path
 from unittest.mock import Mock
 
 import pytest
@@ -17,6 +19,15 @@ from mail_fake import Outbox
 from redis.asyncio import Redis
 
 from lockstep_pytest import Failure, NoVerdict
+from lockstep_pytest.probes import Prober
+
+
+def test_code_of_others_compiles_with_probes():
+    files = [*Path(asyncio.__file__).parent.glob("t*.py"), *Path(pytest.__file__).parents[1].glob("_pytest/[osw]*.py")]
+    probes = []
+    for file in files:
+        compile(ast.fix_missing_locations(Prober(str(file), probes).visit(ast.parse(file.read_text()))), file, "exec")
+    assert len(files) > 10 and any(probe.is_assertion for probe in probes)
 
 
 def number(redis):
@@ -131,7 +142,20 @@ def test_innocent_check(sim):
             assert len(bank.calls) != real.read(8)
         assert outbox.count() <= len(bank.calls)  # lockstep: ignore
 
-    assert sim.explore("", max_runs=10).runs == 10
+    assert "memory" not in sim.explore("", max_runs=10).report
+
+
+def test_check_that_cannot_run_in_a_memory(sim):
+    outbox = Outbox()
+    sim.processes(lambda: (sim.redis.incr("n"), outbox.send()), name="holder")
+
+    @sim.at_end
+    def check():
+        while outbox.count():
+            threading.Event().wait()
+        assert number(sim.redis) == 1
+
+    assert "fakes in the memory of holder" in " ".join(sim.explore("", max_runs=3).report.split())
 
 
 def test_innocent_concurrent_check(sim):

@@ -42,7 +42,7 @@ class Forks:
     test_files: set[str]
     is_replay: bool
     prepare: Callable[[], object]
-    after_check: Callable[[], object]
+    before_exit: Callable[[], object]
 
     def start(self, path: str) -> Callable[[], None]:
         """Returns what stops it."""
@@ -132,6 +132,7 @@ class Forks:
     def _run(self, main: Callable[[], object]) -> None:
         try:
             main()
+            self.before_exit()
         except BaseException as error:
             return self.process.fail(error)
         findings.report_unseen_errors(self.process)
@@ -166,7 +167,6 @@ class Forks:
             if result is False:
                 raise AssertionError("the final check returned False")
         self._join_threads(inherited)
-        self.after_check()
 
     def _join_threads(self, inherited: list[threading.Thread]) -> None:
         self.process.wait(lambda: all(thread.daemon or thread in inherited for thread in threading.enumerate()), None)

@@ -194,7 +194,7 @@ class Prober(ast.NodeTransformer):
         return node
 
     def _simple(self, node: Any) -> Any:
-        if node.value is None:
+        if node.value is None or not self._scopes:
             return node
         if isinstance(node, ast.Expr):
             self._statement_call = node.value.value if isinstance(node.value, ast.Await) else node.value
