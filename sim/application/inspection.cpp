@@ -30,9 +30,9 @@ std::string values_at(const std::map<std::string, std::string>& values, const st
 }  // namespace
 
 /// A check that cannot run in that memory, as when a stopped thread holds a mutex, gives only its first assertions.
-Inspection::View Inspection::view(const Schedule& schedule, std::size_t process, std::uint64_t seed) const try {
+Inspection::View Inspection::view(const Schedule& schedule, std::size_t process, bool is_varied) const try {
   RunSettings settings = settings_;
-  settings.check_seed = seed;
+  settings.varies_check = is_varied;
   settings.inspected = process;
   RunRecord run = run_test(subject_.test, schedule, subject_.adapter, settings);
   const bool has_passed = std::any_of(run.steps.begin(), run.steps.end(), [&](const Step& step) {
@@ -71,7 +71,7 @@ void Inspection::inspect(const Schedule& schedule) {
     }
     if (places.empty()) continue;
     // What differs between two clean copies too is random, or comes from outside.
-    const View again = view(schedule, test.processes.size(), 1);
+    const View again = view(schedule, test.processes.size(), true);
     const auto random = unmatched(clean.assertions, again.assertions);
     const auto place =
         std::find_if(places.begin(), places.end(), [&](const auto& one) { return !random.contains(one); });

@@ -27,7 +27,7 @@ class Inspection {
     bool has_passed = false, has_failed = false;
   };
 
-  View view(const Schedule& schedule, std::size_t process, std::uint64_t seed = 0) const;
+  View view(const Schedule& schedule, std::size_t process, bool is_varied = false) const;
 
   const Subject& subject_;
   RunSettings settings_;

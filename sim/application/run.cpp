@@ -189,6 +189,12 @@ class Runner {
       }
     run_to_the_end();
     if (settings_.inspected < test_.processes.size() && !memory_) return;  // it has crashed
+    if (settings_.varies_check) {
+      const std::uint64_t spare = redis_.open();
+      redis_.execute(spare, {{"PING"}});
+      redis_.close(spare);
+      redis_.open();
+    }
     start_after(processes_.back(), had_daemon ? 0ns : jitter - now() % jitter);
     run_to_the_end();
   }
@@ -214,8 +220,8 @@ class Runner {
           .text = restarts > 0 ? "restarts" : "starts",
           .causes = process.last_step});
     const std::uint64_t seed =
-        random::hash(
-            fmt::format("{} {} {}", is_check(process) ? settings_.check_seed : schedule_.seed, name, restarts)) >>
+        random::hash(fmt::format("{} {} {}", is_check(process) ? std::uint64_t{settings_.varies_check} : schedule_.seed,
+                                 name, restarts)) >>
         32;
     if (has_memory) {
       for (const auto& [socket, mode] : memory_->idle_sockets) add_link(process, socket, redis_.open(mode));

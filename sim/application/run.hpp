@@ -12,7 +12,8 @@ struct RunSettings {
   RealRedis* real = nullptr;
   /// The process in whose memory the final check runs and reports its assertions. Its own number means a clean copy.
   std::size_t inspected = none;
-  std::uint64_t check_seed = 0;
+  /// Changes what may differ between two final checks anyway: their random numbers, and the server's statistics.
+  bool varies_check = false;
   /// If given, the only process is the setup. Gives the result of its `explore`, or nothing to end the run there.
   std::function<std::optional<Json>(const Json& action, const InitialData&)> explore{};
 };

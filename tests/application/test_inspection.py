@@ -137,6 +137,7 @@ def test_innocent_check(sim):
     def check():
         assert sim.redis.get(key()) == "1" and 0 < sim.redis.pttl(key()) < 60_000
         assert time.time() > bank.log[-1].time
+        assert sim.redis.info()["connected_clients"] < 9 and "redis_version" in sim.redis.info()
         assert not sim.redis.exists(uuid.uuid4().hex) and random.random() < len(bank.calls)
         with open("/dev/urandom", "rb") as real:
             assert len(bank.calls) != real.read(8)
