@@ -16,7 +16,7 @@ for release in $(releases_with applications); do
     cd "$work/$release/examples/python/application" || exit
     for saved in "$work/$release"/failures/python/*.json; do
       status 1 $pytest "--lockstep-replay=$saved"
-      grep -q '^FAILED.* - Failure' out || fail "$saved is not replayed: $(cat out)"
+      says out "Replay    pytest --lockstep-replay="
     done
     status 1 $pytest -k 'billed and broken'
     says out "The final check fails after a crash"
