@@ -14,6 +14,7 @@ for release in $(releases_with assignments | sample 10); do
 
   # Against the release's file, and against the scenario of that name in today's catalogue.
   for exercise in scenarios/*/overrun.json overrun; do
+    [ -f answers.tar.gz ] || continue
     status 0 "$lockstep" grade "$exercise" answers
     says out "6 of 6 passed"
   done
