@@ -30,6 +30,13 @@ const redis::CommandSpec* spec_of(const Command& command) {
   return redis::find_command(std::vector<std::string_view>(command.begin(), command.end()), container);
 }
 
+/// Redis serves blocked clients in the order of their arrival, so two that wait to take from one key conflict.
+bool may_queue_for_key(const redis::Call& call) {
+  if (call.spec.name == "xreadgroup")
+    return std::any_of(call.argv.begin(), call.argv.end(), [](auto word) { return is_among(word, {"block"}); });
+  return call.spec.has(redis::CommandSpec::blocking) && call.spec.has(redis::CommandSpec::write);
+}
+
 /// Two real servers differ too in a handshake, and in the order of a set.
 bool replies_agree(const Command& command, std::string one, std::string other) {
   if (const redis::CommandSpec* spec = spec_of(command);
@@ -123,6 +130,7 @@ std::vector<Access> ObservedRedis::advance(Duration now) {
     data_.expire(key, data_.record(key));
   }
   if (next_due() <= now) engine_.advance(WallTime(wall_at(now)));
+  engine_.unblock_readers_of_deleted_streams(WallTime(wall_at(now)));
   if (real_ != nullptr) real_->set_clock(wall_at(now));
   return take_accesses();
 }
@@ -204,8 +212,7 @@ void ObservedRedis::note(const redis::Call& call) {
     access.claims |= name != "hsetnx" && sets_if_absent(Command(call.argv.begin(), call.argv.end()));
     access.claims |=
         tested_.contains(key) && !access.exists && is_among(name, {"set", "setex", "psetex", "hset", "hincrby"});
-    // Redis serves blocked clients in the order of their arrival.
-    if (call.spec.has(redis::CommandSpec::blocking) && call.spec.has(redis::CommandSpec::write)) access.writes = true;
+    if (may_queue_for_key(call)) access.writes = true;
   }
 }
 

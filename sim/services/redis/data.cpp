@@ -181,6 +181,11 @@ std::optional<UnixMs> Data::next_deadline(UnixMs now) {
   return next;
 }
 
+void Data::groups_changed(Resource key, const Record& record) {
+  ++changes_;
+  for (Observer* observer : observers_) observer->changed(key, record);
+}
+
 void Data::tell(Resource key, Record& record) {
   for (Observer* observer : observers_) observer->changed(key, record);
   if (record.watched) listener_->key_changed(key);

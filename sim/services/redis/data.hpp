@@ -106,6 +106,8 @@ class Data {
     if (static_cast<int>(record.watched) | static_cast<int>(observed_)) [[unlikely]]
       tell(key, record);
   }
+  /// The same for a stream's consumer groups, whose changes are stored and replicated but break no WATCH.
+  void groups_changed(Resource key, const Record& record);
 
   void remove(Resource key, Record& record, const Cause& cause);
   /// `deadline` may be Record::no_deadline; one that is not in the future is for the caller to treat as a removal.

@@ -8,6 +8,7 @@
 namespace lockstep::conformance {
 namespace {
 
+using Resp3 = redis::RespReply::Resp3;
 using Type = redis::RespReply::Type;
 
 std::string code_of(const std::string& error) { return error.substr(0, error.find(' ')); }
@@ -46,6 +47,8 @@ bool fits_in_some_order(const nlohmann::json& items, std::size_t next, const red
 
 bool is_as_expected(const nlohmann::json& expected, const redis::RespReply& reply, std::int64_t start_ms, Level level) {
   const std::string type = expected.at("type").get<std::string>();
+  const std::string wire = expected.value("wire", "");
+  if ((wire == "%") != (reply.resp3 == Resp3::map) || (wire == "_") != (reply.resp3 == Resp3::null)) return false;
   if (type == "none") return reply.kind == Type::none;
   if (type == "simple") return reply.kind == Type::status && reply.text == expected.at("value").get<std::string>();
   if (type == "error") {
@@ -55,7 +58,7 @@ bool is_as_expected(const nlohmann::json& expected, const redis::RespReply& repl
   }
   if (type == "int") return reply.kind == Type::integer && integer_fits(expected, reply.number, start_ms);
   if (type == "bulk") return reply.kind == Type::bulk && bulk_fits(expected, reply.text);
-  if (type == "nil") return reply.kind == (expected.value("wire", "$-1") == "*-1" ? Type::nil_array : Type::nil);
+  if (type == "nil") return reply.kind == (wire == "*-1" ? Type::nil_array : Type::nil);
   if (type != "array" || reply.kind != Type::array) return false;
   const nlohmann::json& items = expected.at("value");
   if (items.size() != reply.items.size()) return false;

@@ -29,6 +29,11 @@ struct Wait {
   UnixMs until = 0;  ///< zero: for ever
   std::int64_t offset = 0;  ///< replicas: so much of the stream they must have
   std::vector<StreamId> after;  ///< stream_read: for each key
+  struct GroupRead {
+    std::string group, consumer;
+    bool no_ack = false;
+  };
+  std::optional<GroupRead> group_read;  ///< stream_read: only of XREADGROUP
 };
 
 /// CLIENT TRACKING.

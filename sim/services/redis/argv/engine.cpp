@@ -240,6 +240,8 @@ RespReply Engine::run(Connection& session, const CommandSpec& spec, std::span<co
   if (observe_) [[unlikely]]
     observe_(call);
   RespReply reply = spec.run(call);
+  if (!blocked_.empty()) [[unlikely]]
+    signal_deleted_streams();
   // Each reply of a transaction is in the protocol of its moment: a HELLO may be among the commands.
   if (reply.kind == RespReply::Type::array && spec.name == "exec") return reply;
   return in_protocol(session.protocol, std::move(reply));
@@ -396,6 +398,27 @@ void Engine::key_appeared(Resource key) {
   if (std::find(ready_.begin(), ready_.end(), key) == ready_.end()) ready_.push_back(key);
 }
 
+// A group goes with its stream, so XREADGROUP cannot wait for the key to come back. Returns whether any key has gone.
+bool Engine::signal_deleted_streams() {
+  bool any = false;
+  for (const Connection* session : blocked_) {
+    if (!session->wait->group_read) continue;
+    for (const std::string& name : session->wait->keys) {
+      const Resource key = data_->names().find(session->wait->database, name);
+      if (data_->record(key).type == Type::stream) continue;
+      key_appeared(key);
+      any = true;
+    }
+  }
+  return any;
+}
+
+void Engine::unblock_readers_of_deleted_streams(WallTime now) {
+  if (!signal_deleted_streams()) return;
+  now_ = now;
+  serve_ready();
+}
+
 // Source: handleClientsBlockedOnKeys. Serving one session may fill a key that others wait for.
 void Engine::serve_ready() {
   while (!ready_.empty()) {
@@ -473,6 +496,7 @@ void Engine::advance(WallTime now) {
     data_->sweep(now_ms());
     next_sweep_ = now_ms() / sweep_period * sweep_period + sweep_period;
   }
+  unblock_readers_of_deleted_streams(now);
 }
 
 // Each command that had to wait is tried again once; one that still has to waits on, with those after it.

@@ -100,6 +100,8 @@ class Engine : public Data::Listener, public ArgvDoor {
   /// Blocks the session; the command then answers with no_reply().
   void block(Connection& session, Wait wait);
   void unblock(Connection& session, RespReply reply);
+  /// Ends each blocked XREADGROUP whose stream has gone between commands, as by expiry.
+  void unblock_readers_of_deleted_streams(WallTime now);
 
   /// CLIENT PAUSE and UNPAUSE.
   void pause(UnixMs until, bool all);
@@ -146,6 +148,7 @@ class Engine : public Data::Listener, public ArgvDoor {
   bool must_wait(const Connection& session, std::span<const std::string_view> argv) const;
   void run_postponed();
   void serve_ready();
+  bool signal_deleted_streams();
   void await_key(Connection& session, Resource key);
   void end_script(RespReply reply);
   UnixMs busy_threshold() const;

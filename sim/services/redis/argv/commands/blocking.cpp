@@ -7,7 +7,7 @@
 
 #include "sim/services/redis/argv/commands/commands.hpp"
 #include "sim/services/redis/argv/commands/list_ends.hpp"
-#include "sim/services/redis/argv/commands/streams.hpp"
+#include "sim/services/redis/argv/commands/stream_reads.hpp"
 #include "sim/services/redis/argv/commands/zset_pops.hpp"
 #include "sim/services/redis/argv/engine.hpp"
 #include "sim/services/redis/replication/replication.hpp"
