@@ -5,5 +5,5 @@
 needs_pytest
 rm -rf .lockstep
 status 1 $pytest -rfp "$python_examples/application"
-[ "$(grep -c '^The final check fails' out)" -eq 5 ] || fail "expected five failed checks: $(cat out)"
-[ "$(grep -c '^PASSED.*\[fixed\]' out)" -eq 5 ] || fail "expected five fixed workers to pass: $(cat out)"
+[ "$(grep -c '^The final check fails' out)" -eq 6 ] || fail "expected six failed checks: $(cat out)"
+[ "$(grep -c '^PASSED.*\[fixed\]' out)" -eq 6 ] || fail "expected six fixed workers to pass: $(cat out)"

@@ -3,7 +3,7 @@ import time
 
 import pytest
 
-from shop import billing, leader, sale, wallet
+from shop import billing, events, leader, sale, wallet
 
 
 @pytest.mark.parametrize("bill_all", [billing.broken, billing.fixed])
@@ -71,3 +71,18 @@ def test_one_leader(sim, lead):
         assert len(leaders) == 1
 
     sim.explore(faults="crash,pause<=5s", duration="6s", max_runs=600)
+
+
+@pytest.mark.parametrize("consume", [events.broken, events.fixed])
+def test_no_lost_event(sim, consume):
+    sim.redis.xgroup_create("events", "shipping", mkstream=True)
+    for order in ("a", "b"):
+        sim.redis.xadd("events", {"order": order})
+    warehouse = sim.recorder()
+    sim.processes(consume, sim.redis_url, warehouse.record, name="shipper", count=1, restart=True)
+
+    @sim.at_end
+    def check():
+        assert sorted(warehouse.calls) == ["a", "b"]
+
+    sim.explore(faults="crash")
