@@ -12,7 +12,7 @@ foreach(program lockstep lockstep-viz)
   endif()
 endforeach()
 if(TARGET lockstep-clock)
-  install(TARGETS lockstep-clock LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR}/lockstep)
+  install(TARGETS lockstep-clock lockstep-postgres lockstep-sockets LIBRARY DESTINATION ${CMAKE_INSTALL_LIBDIR}/lockstep)
 endif()
 
 # Side by side as in the source tree, so that the links between them work.

@@ -109,19 +109,27 @@ lockstep_optimise(-Og lockstep lockstep-search)
 
 # Application tests, and runs on real servers. The program `lockstep` alone has them, and only on Linux.
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
-  lockstep_library(application OPTIMISE -O1 PARTS application LINKS lockstep::report lockstep::scripting)
+  lockstep_library(postgres OPTIMISE -O1 PARTS application/postgres spawn LINKS lockstep::application)
+  lockstep_library(application OPTIMISE -O1 PARTS application LINKS lockstep::postgres lockstep::report lockstep::scripting)
   lockstep_library(confirm OPTIMISE -Og PARTS confirm program/confirm.cpp program/application.cpp
                    LINKS lockstep::application lockstep::other_commands $<BUILD_INTERFACE:CLI11::CLI11>)
   file(RELATIVE_PATH installed_shim "/${CMAKE_INSTALL_BINDIR}" "/${CMAKE_INSTALL_LIBDIR}/lockstep")
-  target_compile_definitions(lockstep_confirm PRIVATE LOCKSTEP_INSTALLED_SHIM="${installed_shim}")
+  target_compile_definitions(lockstep_postgres PRIVATE LOCKSTEP_INSTALLED_SHIM="${installed_shim}")
   target_link_libraries(lockstep PRIVATE lockstep::confirm)
   target_compile_definitions(lockstep PRIVATE LOCKSTEP_WITH_CONFIRM)
 
+  # These are loaded into other programs.
   add_library(lockstep-clock MODULE confirm/shim/clock_shim.cpp)
-  set_target_properties(lockstep-clock PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
-  target_compile_options(lockstep-clock PRIVATE -fno-sanitize=all -fno-exceptions)  # it is loaded into other programs
-  target_link_options(lockstep-clock PRIVATE -fno-sanitize=all -Wl,--as-needed)
-  add_dependencies(lockstep lockstep-clock)
+  add_library(lockstep-postgres MODULE application/shim/postgres_shim.cpp)
+  add_library(lockstep-sockets MODULE application/shim/sockets_shim.cpp)
+  foreach(shim lockstep-clock lockstep-postgres lockstep-sockets)
+    set_target_properties(${shim} PROPERTIES PREFIX "" LIBRARY_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY})
+    target_include_directories(${shim} PRIVATE ${PROJECT_SOURCE_DIR})
+    target_compile_options(${shim} PRIVATE -fno-sanitize=all -fno-exceptions -U_FORTIFY_SOURCE)
+    target_link_options(${shim} PRIVATE -fno-sanitize=all -Wl,--as-needed)
+    target_link_libraries(${shim} PRIVATE ${CMAKE_DL_LIBS})
+    add_dependencies(lockstep ${shim})
+  endforeach()
 endif()
 
 # A sweep's journal knows from which sources its program was built.

@@ -1,15 +1,11 @@
 #include "sim/application/adapter.hpp"
 
-#include <fcntl.h>
 #include <fmt/format.h>
 #include <poll.h>
 #include <sys/socket.h>
-#include <sys/un.h>
 #include <unistd.h>
 
 #include <algorithm>
-#include <cerrno>
-#include <cstring>
 #include <sstream>
 #include <utility>
 
@@ -45,8 +41,6 @@ std::string action_text(const Json& answer, std::size_t index) {
 }  // namespace
 
 Conversations::~Conversations() {
-  for (const Conversation& process : processes_)
-    if (process.socket >= 0) close(process.socket);
   const std::lock_guard guard(adapter_.mutex);
   if (child_) adapter_.idle.push_back(std::move(child_));
 }
@@ -106,30 +100,20 @@ std::string Conversations::ask_child(std::string_view input, std::size_t lines) 
 
 /// Gives fewer lines if the process dies.
 std::string Conversations::ask_fork(Conversation& process) {
-  if (process.socket < 0) {
-    // By a descriptor, since an address has room for only about 100 bytes of a path.
-    const int file = open(adapter_.forks(process.identity).c_str(), O_PATH | O_CLOEXEC);
-    sockaddr_un address{.sun_family = AF_UNIX};
-    fmt::format("/proc/self/fd/{}", file).copy(address.sun_path, sizeof address.sun_path - 1);
-    process.socket = socket(AF_UNIX, SOCK_STREAM | SOCK_CLOEXEC, 0);
-    const int error =
-        connect(process.socket, reinterpret_cast<const sockaddr*>(&address), sizeof address) == 0 ? 0 : errno;
-    close(file);
-    if (error != 0) throw RunError(fmt::format("cannot start {}: {}", process.name, std::strerror(error)));
-  }
+  if (process.socket.get() < 0) process.socket = connect_to_socket(adapter_.forks(process.identity));
   std::string_view input = process.unsent;
   std::string output;
   for (std::ptrdiff_t missing = std::ssize(process.unsent_histories); missing > 0;) {
     if (!input.empty())
       input.remove_prefix(static_cast<std::size_t>(
-          std::max<ssize_t>(send(process.socket, input.data(), input.size(), MSG_DONTWAIT | MSG_NOSIGNAL), 0)));
-    pollfd watched{process.socket, static_cast<short>(input.empty() ? POLLIN : POLLIN | POLLOUT), 0};
+          std::max<ssize_t>(send(process.socket.get(), input.data(), input.size(), MSG_DONTWAIT | MSG_NOSIGNAL), 0)));
+    pollfd watched{process.socket.get(), static_cast<short>(input.empty() ? POLLIN : POLLIN | POLLOUT), 0};
     if (poll(&watched, 1, static_cast<int>(adapter_.patience.count() * 1000)) == 0)
       throw RunError(fmt::format("{} has blocked outside the simulation for {} s of real time", process.name,
                                  adapter_.patience.count()));
     if ((watched.revents & ~POLLOUT) == 0) continue;
     std::array<char, 16384> block;
-    const ssize_t size = read(process.socket, block.data(), block.size());
+    const ssize_t size = read(process.socket.get(), block.data(), block.size());
     if (size <= 0) break;
     missing -= std::count(block.begin(), block.begin() + size, '\n');
     output.append(block.data(), static_cast<std::size_t>(size));

@@ -11,6 +11,7 @@
 #include "sim/child/child_process.hpp"
 #include "sim/child/known_answers.hpp"
 #include "sim/input/json_text.hpp"
+#include "sim/spawn/local_socket.hpp"
 
 namespace lockstep::application {
 
@@ -47,7 +48,7 @@ class Conversations {
     std::uint64_t history = 0;
     std::string unsent{};
     std::vector<std::uint64_t> unsent_histories{};
-    int socket = -1;
+    Descriptor socket{-1};
   };
 
   std::string ask_child(std::string_view input, std::size_t lines);

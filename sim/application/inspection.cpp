@@ -99,9 +99,10 @@ Json Inspection::warnings() const {
   for (const std::string& place : unfed_)
     warnings.push_back(
         {{"at", place},
-         {"message", fmt::format("This assertion reads neither Redis nor a recorder, so no process can change its "
-                                 "outcome. Use sim.recorder() in the place of a fake, or add the comment `{}`.",
-                                 exemption)}});
+         {"message",
+          fmt::format("This assertion reads neither Redis nor a recorder nor PostgreSQL, so no process can change its "
+                      "outcome. Use sim.recorder() in the place of a fake, or add the comment `{}`.",
+                      exemption)}});
   return warnings;
 }
 

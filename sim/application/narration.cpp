@@ -27,7 +27,7 @@ std::string fault_sentence(const Test& test, const Fault& fault, const std::stri
   const std::string own = process.name + "'s " + request, length = length_text(fault.length);
   switch (fault.kind) {
     case delay:
-      return fmt::format("{} arrives {} late", own, length);
+      return fmt::format("{} {} {} late", own, is_before ? "arrives" : "commits", length);
     case crash:
       return fmt::format("{} crashes {}, and {}", process.name, when,
                          process.restarts ? "restarts " + length + " later" : "stays down");
@@ -64,7 +64,7 @@ std::multimap<std::size_t, ToldStep> remarks_of(const Test& test, const RunRecor
         (step.name == name_of(Fault::Kind::crash) || step.name == name_of(Fault::Kind::pause)))
       last_stop[step.process] = position;
     if (step.is_request() && last_stop.contains(step.process) && last_stop[step.process] >= step.sent_after)
-      add(step, (step.kind == Step::Kind::command ? "sends " : "calls ") + step.text);
+      add(step, (step.is_on_connection() ? "sends " : "calls ") + step.text);
   }
   return remarks;
 }
@@ -74,6 +74,13 @@ std::multimap<std::size_t, ToldStep> remarks_of(const Test& test, const RunRecor
 std::string length_text(Duration length) {
   std::string text = format_duration(length);
   return text.insert(text.find_first_not_of("0123456789."), " ");
+}
+
+std::string request_text(const Step& step, const std::string& text, std::size_t columns) {
+  constexpr std::size_t end = 28;
+  if (step.kind != Step::Kind::statement) return shortened(text, columns);
+  if (text.size() <= columns + end) return text;
+  return shortened(text, columns) + text.substr(std::min(text.find(' ', text.size() - end), text.size()));
 }
 
 std::string source_line(const std::string& place, std::size_t columns) {
@@ -122,7 +129,8 @@ std::vector<Sentence> schedule_sentences(const Test& test, const RunRecord& run)
       timed.emplace(start, Sentence{fmt::format("{} starts at {}.", test.processes[i].name, length_text(start))});
   for (std::size_t i = 0; i < run.strikes.size(); ++i) {
     const Visit& visit = run.visits[run.strikes[i]];
-    const std::string request = visit.step == none ? "" : shortened(plain(run.steps[visit.step].text), 48);
+    const std::string request =
+        visit.step == none ? "" : request_text(run.steps[visit.step], plain(run.steps[visit.step].text), 48);
     timed.emplace(visit.at, Sentence{fault_sentence(test, run.schedule.faults[i], request) + '.', visit.place});
   }
   std::vector<Sentence> sentences;
@@ -168,7 +176,7 @@ std::vector<ToldStep> told_steps(const Test& test, const RunRecord& run) {
       if (one.what.empty()) continue;
     }
     if (begun.contains(&step)) one.what += step.kind == effect && step.reply.empty() ? " takes effect" : " arrives";
-    if (!step.reply.empty()) one.what += " -> " + step.reply;
+    if (!step.reply.empty()) one.reply = " -> " + step.reply;
     last_told[step.process] = told.size();
     told.push_back(std::move(one));
   }

@@ -14,10 +14,13 @@ struct ToldStep {
   std::string time, who, what;
   std::size_t repeats = 0;  ///< requests of its process that follow it and are left out
   bool is_remark = false;   ///< on a connection, or the beginning of a request: nothing takes effect
+  std::string reply{};      ///< with its arrow
 };
 
 /// "3.1 s", with all the digits that it has.
 std::string length_text(Duration length);
+/// Of a request. A statement keeps its end, which has its condition and its lock.
+std::string request_text(const Step& step, const std::string& text, std::size_t columns);
 /// The line of a place's file, without indentation; empty if it cannot be read.
 std::string source_line(const std::string& place, std::size_t columns = 100);
 /// Without what a terminal would obey: escape sequences, and control characters other than the newline.

@@ -53,7 +53,7 @@ bool can_strike(Fault::Kind kind, const Visit& visit, const RunRecord& run) {
     case slow_effect:
       return step.kind == Step::Kind::effect && side != Side::after;
     case disconnect:
-      return step.kind == Step::Kind::command;
+      return step.is_on_connection() && side != Side::during;
     case data_loss:
       return side != Side::during;
     case delay:
@@ -102,10 +102,11 @@ class Retimer {
     offer_it(moved(second, -gap), 2);
   }
 
-  std::optional<Schedule> delayed(const Step& step, Duration by) const {
+  std::optional<Schedule> delayed(const Step& late, Duration by) const {
+    const Step& step = late.request == none ? late : run_.steps[late.request];
     if (!step.is_request()) return std::nullopt;
     Schedule schedule = run_.schedule;
-    const Point point{step.process, Point::Side::before, step.name, step.nth};
+    const Point point{step.process, late.side, step.name, step.nth};
     for (Fault& fault : schedule.faults)
       if (fault.point == point && (fault.kind == Fault::Kind::delay || fault.kind == Fault::Kind::pause) &&
           fault.length + by <= subject_.lengths_of(fault).second) {

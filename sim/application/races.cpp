@@ -11,6 +11,13 @@ namespace {
 
 std::uint64_t combined(std::uint64_t one, std::uint64_t other) { return random::mix(random::mix(one + 1) ^ other); }
 
+/// A poll may name the present time, as in '2023-11-14 22:13:20.5'.
+std::uint64_t hash_without_times(std::string sql) {
+  for (std::size_t at = 0; (at = sql.find(':', at)) != std::string::npos; ++at)
+    sql.erase(at + 1, sql.find_first_not_of("0123456789.", at + 1) - at - 1);
+  return random::hash(sql);
+}
+
 class Orderer {
  public:
   Orderer(const Test& test, const RunRecord& run)
@@ -52,21 +59,26 @@ class Orderer {
     std::vector<Access> all = step.accesses;
     if (std::erase_if(all, [](const Access& access) { return access.key == every_key; }) > 0)
       for (const auto& entry : keys_) all.push_back({entry.first});
+    if (std::erase_if(all, [](const Access& access) { return access.key == every_sql_key; }) > 0)
+      for (const auto& entry : keys_)
+        if (entry.first.starts_with(sql_key(""))) all.push_back({entry.first});
     return all;
   }
 
   bool repeats(std::size_t index, const std::vector<Access>& accesses, std::uint64_t seen) {
     const Step& step = run_.steps[index];
-    std::set<std::uint64_t>& polls = polls_[actor_of(index)];
+    std::map<std::uint64_t, int>& polls = polls_[actor_of(index)];
     if (step.kind == Step::Kind::handshake) return true;
-    if (!step.is_request() || std::any_of(accesses.begin(), accesses.end(), std::mem_fn(&Access::changes_value))) {
+    if ((!step.is_request() && (step.kind != Step::Kind::continuation || accesses.empty())) ||
+        std::any_of(accesses.begin(), accesses.end(), std::mem_fn(&Access::changes_value))) {
       polls.clear();
       return false;
     }
     const bool tells_time = step.name.ends_with("TTL") || step.name == "TIME";
     std::uint64_t poll = combined(seen, random::hash_of_parts({step.place, step.name, tells_time ? "" : step.reply}));
     for (const Access& access : accesses) poll += random::hash(access.key);
-    return !polls.insert(poll).second;
+    // An ORM often reads a row twice, and a write in between may matter.
+    return step.kind == Step::Kind::statement ? ++polls[poll + hash_without_times(step.sql)] > 2 : ++polls[poll] > 1;
   }
 
   void add(std::size_t index) {
@@ -136,7 +148,7 @@ class Orderer {
   PartialOrder result_;
   std::vector<Node> nodes_;
   std::map<std::string, Key> keys_;
-  std::vector<std::set<std::uint64_t>> polls_;  // of each process, since its last write
+  std::vector<std::map<std::uint64_t, int>> polls_;  // of each process, since its last write
   std::size_t ordered_ = 0;
   std::uint64_t faults_ = 0;
 };

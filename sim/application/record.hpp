@@ -1,15 +1,36 @@
 // What happened in one run of an application test.
 #pragma once
 
+#include <algorithm>
+
 #include "sim/application/observed_redis.hpp"
 
 namespace lockstep::application {
 
 inline constexpr std::size_t none = SIZE_MAX;
 
+/// For an Access to a part of PostgreSQL's state: postgres/conflicts.hpp.
+inline std::string sql_key(const std::string& name) { return std::string(2, '\0') + name; }
+inline std::string table_key(const std::string& name) { return sql_key("table " + name); }
+inline const std::string every_sql_key = sql_key("*");
+
 struct Step {
-  /// A transaction is one command. A read asks a recorder for its effects.
-  enum class Kind : std::uint8_t { command, handshake, effect, read, expiry, start, exit, fault, resume, failure };
+  /// A transaction of Redis is one command. A read asks a recorder for its effects. A continuation is what PostgreSQL
+  /// does later: the rest of a statement that has waited, or the end of a session.
+  enum class Kind : std::uint8_t {
+    command,
+    statement,
+    continuation,
+    handshake,
+    effect,
+    read,
+    expiry,
+    start,
+    exit,
+    fault,
+    resume,
+    failure
+  };
 
   Kind kind{};
   std::size_t process = none;  ///< none: Redis. After the test's processes comes the final check
@@ -22,8 +43,13 @@ struct Step {
   std::vector<std::size_t> causes{};  ///< the steps of its own process that had to come first
   bool can_block = false;
   std::size_t sent_after = 0;  ///< so many steps had taken effect by then
+  std::int64_t thread = 0;
+  std::string sql{};           ///< of a statement, in full
+  std::size_t request = none;  ///< with `side`: where a delay puts off a continuation
+  Point::Side side = Point::Side::before;
 
-  bool is_request() const { return kind == Kind::command || kind == Kind::effect || kind == Kind::read; }
+  bool is_on_connection() const { return kind == Kind::command || kind == Kind::statement; }
+  bool is_request() const { return is_on_connection() || kind == Kind::effect || kind == Kind::read; }
 };
 
 /// A point that the run has passed.
@@ -49,7 +75,7 @@ struct Failure {
 /// One execution of an assertion of the final check, in an inspection (inspection.hpp).
 struct Assertion {
   std::string place, values;
-  bool reads = false;  ///< it depends on Redis, a recorder or the clock
+  bool reads = false;  ///< it depends on a server, a recorder or the clock
 };
 
 struct RunRecord {
@@ -61,12 +87,20 @@ struct RunRecord {
   std::vector<Visit> visits;
   std::vector<Assertion> assertions;
   std::optional<Failure> failure;
-  Duration end{0};                       ///< without the final check
-  bool is_cut_short = false;             ///< by the budget or by `steps_max`, and so not judged
-  std::vector<Visit> unfinished_sleeps;  ///< of daemons, at the times when they would end
-  std::set<std::string> hosts;
+  Duration end{0};                                  ///< without the final check
+  bool is_cut_short = false;                        ///< by the budget or by `steps_max`, and so not judged
+  std::vector<Visit> unfinished_sleeps;             ///< of daemons, at the times when they would end
+  std::set<std::string> hosts, merged_databases;    ///< names that lead to the one Redis, and to one database
+  std::set<std::string> batches;                    ///< the places that send several statements as one step
+  std::map<std::size_t, std::size_t> declined_tls;  ///< by process: its request for TLS, until it goes on without
   std::uint64_t digest = 0;
   std::string difference;  ///< between a real Redis and the model
+
+  /// Of the test's processes, without the final check.
+  std::ptrdiff_t count(Step::Kind kind) const {
+    return std::count_if(steps.begin(), steps.end(),
+                         [&](const Step& step) { return step.kind == kind && step.process < schedule.starts.size(); });
+  }
 };
 
 /// Requests and timers of one run.

@@ -41,7 +41,11 @@ std::vector<ToldStep> most_telling(const std::vector<ToldStep>& all, const RunRe
     const Step& step = *all[i].step;
     const bool writes = std::any_of(step.accesses.begin(), step.accesses.end(), std::mem_fn(&Access::writes));
     if (step.kind == effect && shows_all_effects) distance = 0;
-    ranked.emplace(distance * (step.kind != command ? 1 : writes ? 3 : 4), i);
+    ranked.emplace(distance * (!step.is_on_connection()                          ? 1
+                               : writes                                          ? 3
+                               : step.kind == statement && step.accesses.empty() ? 100
+                                                                                 : 4),
+                   i);
   }
   std::set<std::size_t> chosen;
   for (auto next = ranked.begin(); next != ranked.end() && chosen.size() < step_lines; ++next)
@@ -60,9 +64,9 @@ std::string step_table(const Test& test, const RunRecord& run) {
   std::vector<std::array<std::string, 4>> rows;
   std::array<std::size_t, 3> widths{};
   for (const ToldStep& one : most_telling(all, run)) {
-    const std::size_t arrow = std::min(one.what.find(" -> "), one.what.size());
     rows.push_back({one.time, one.who, one.step->place.substr(one.step->place.rfind('/') + 1),
-                    shortened(one.what.substr(0, arrow), 52) + shortened(one.what.substr(arrow), 24) +
+                    request_text(*one.step, one.what, 52) +
+                        shortened(one.reply, one.step->kind == Step::Kind::command ? 24 : 44) +
                         (one.repeats > 0 ? ", and " + counted(one.repeats, "repeat") : "")});
     for (std::size_t i = 0; i < widths.size(); ++i) widths[i] = std::max(widths[i], columns_of(rows.back()[i]));
   }
@@ -137,8 +141,9 @@ std::string coverage_report(const Subject& subject, const RunRecord& plain, cons
   std::set<std::string> checked;
   for (const Step& step : plain.steps)
     for (const Access& access : step.accesses)
-      if (step.process == test.processes.size())
-        checked.insert(abbreviated(access.key.substr(access.key.starts_with('\0') ? 1 : 0), 40));
+      if (step.process == test.processes.size() &&
+          (!access.key.starts_with(sql_key("")) || access.key.starts_with(table_key(""))))
+        checked.insert(abbreviated(boost::trim_left_copy_if(access.key, std::logical_not()), 40));
   std::string text = test.has_check ? "" : " There is no final check.";
   for (const auto& [name, recorder] : test.recorders)
     if (!coverage.effects.contains(name)) text += fmt::format(" No process ever called {}.", name);
@@ -152,13 +157,14 @@ std::string coverage_report(const Subject& subject, const RunRecord& plain, cons
     if (coverage.runs[one] == 0 && !coverage.is_complete[one]) return std::string("not begun");
     return counted(coverage.runs[one], "run") + (coverage.is_complete[one] ? "" : ", not complete");
   };
-  const auto steps = [&](Step::Kind kind) {
-    return std::count_if(plain.steps.begin(), plain.steps.end(),
-                         [&](const Step& step) { return step.kind == kind && step.process < test.processes.size(); });
-  };
+  const bool has_sql = plain.count(Step::Kind::statement) > 0,
+             has_redis = plain.count(Step::Kind::command) > 0 || !has_sql;
+  std::vector<std::string> requests;
+  if (has_redis) requests.push_back(counted(plain.count(Step::Kind::command), "command"));
+  if (has_sql) requests.push_back(counted(plain.count(Step::Kind::statement), "SQL statement"));
+  requests.push_back(counted(plain.count(Step::Kind::effect), "effect"));
   line("Plain run",
-       fmt::format("{} and {} in {}.{}", counted(steps(Step::Kind::command), "command"),
-                   counted(steps(Step::Kind::effect), "effect"), short_time(static_cast<double>(plain.end.count())),
+       fmt::format("{} in {}.{}", in_a_row(requests), short_time(static_cast<double>(plain.end.count())),
                    checked.empty() ? "" : " The final check read " + some_of({checked.begin(), checked.end()}) + '.'));
   line("Races", fmt::format("{}, by late starts and by delays of up to {}: {}.", counted(coverage.orders, "order"),
                             length_text(jitter), tier(Coverage::races)));
@@ -183,12 +189,13 @@ std::string coverage_report(const Subject& subject, const RunRecord& plain, cons
                                     length_text(use.ttl > 10s ? std::chrono::round<std::chrono::seconds>(use.ttl)
                                                               : (use.ttl + 5ms) / 10ms * 10ms)));
   }
-  line("Locks",
-       (locks.empty() ? "none recognised." : some_of(locks) + " kept the obligations ownership, expiry and release.") +
-           (claims.empty() ? "" : " Not judged as a lock: " + some_of(claims) + '.'));
+  if (has_redis)
+    line("Locks", (locks.empty() ? "none recognised."
+                                 : some_of(locks) + " kept the obligations ownership, expiry and release.") +
+                      (claims.empty() ? "" : " Not judged as a lock: " + some_of(claims) + '.'));
   using enum Fault::Kind;
   for (const Fault::Kind kind : {crash, pause, disconnect, data_loss})
-    if (!coverage.faults.contains(kind)) untested.emplace_back(name_of(kind));
+    if (!coverage.faults.contains(kind) && (kind != data_loss || has_redis)) untested.emplace_back(name_of(kind));
   if (test.max_faults == 1 && !test.menu.empty()) untested.emplace_back("two faults in a run");
   untested.emplace_back("clock skew and other times of day");
   if (std::any_of(test.processes.begin(), test.processes.end(), std::mem_fn(&ProcessSpec::is_daemon)))
@@ -196,6 +203,14 @@ std::string coverage_report(const Subject& subject, const RunRecord& plain, cons
   if (!lasting.empty()) untested.push_back("the expiry of " + some_of(lasting));
   if (plain.hosts.size() > 1)
     untested.push_back("separate servers for " + some_of({plain.hosts.begin(), plain.hosts.end()}));
+  if (has_sql)
+    untested.emplace_back("races within an SQL statement or function, other than at its waits and its commit");
+  if (!plain.batches.empty())
+    untested.push_back("races between the statements that are sent together at " +
+                       some_of({plain.batches.begin(), plain.batches.end()}));
+  if (plain.merged_databases.size() > 1)
+    untested.push_back("separate databases for " +
+                       some_of({plain.merged_databases.begin(), plain.merged_databases.end()}));
   if (!uninspected.empty())
     untested.push_back("fakes in the memory of " + some_of(uninspected) + ", where the final check could not run");
   if (coverage.too_long > 0)

@@ -1,4 +1,4 @@
-// One run of an application test: its processes, Redis and the recorders under a schedule, and then the final check.
+// One run of an application test: its processes, servers and recorders under a schedule, and then the final check.
 #pragma once
 
 #include "sim/application/adapter.hpp"
@@ -15,7 +15,8 @@ struct RunSettings {
   /// Changes what may differ between two final checks anyway: their random numbers, and the server's statistics.
   bool varies_check = false;
   /// If given, the only process is the setup. Gives the result of its `explore`, or nothing to end the run there.
-  std::function<std::optional<Json>(const Json& action, const InitialData&)> explore{};
+  std::function<std::optional<Json>(const Json& action, const std::function<InitialData()>& save)> explore{};
+  postgres::Installation* postgres = nullptr;  ///< with `explore`
 };
 
 /// Ends at the first failure. Errors: RunError.

@@ -28,8 +28,10 @@ std::uint64_t hash_of(const Schedule& schedule) {
 }
 
 std::uint64_t kind_of_reply(const Step& step) {
-  const bool is_error = step.reply.starts_with('-') || step.reply.ends_with("raises");
-  const bool is_nothing = step.reply == "0" || step.reply == "[]" || step.reply.starts_with("(nil");
+  const bool is_error =
+      step.reply.starts_with('-') || step.reply.starts_with("ERROR") || step.reply.ends_with("raises");
+  const bool is_nothing = step.reply == "0" || step.reply == "[]" || step.reply == "0 rows" || step.reply == "false" ||
+                          step.reply.starts_with("(nil");
   return random::hash_of_parts({step.place, step.name, is_error ? "error" : is_nothing ? "nothing" : "value"});
 }
 

@@ -28,9 +28,11 @@ void run_setup(Adapter& adapter, const Session& session, decltype(RunSettings::e
   Test setup;
   setup.processes = {{.name = "setup"}};
   setup.timeout = 24h;
-  const RunRecord run =
-      run_test(setup, setup.plain_schedule(), adapter,
-               {.cache = Cache::unused, .should_stop = session.is_interrupted, .explore = std::move(explore)});
+  const RunRecord run = run_test(setup, setup.plain_schedule(), adapter,
+                                 {.cache = Cache::unused,
+                                  .should_stop = session.is_interrupted,
+                                  .explore = std::move(explore),
+                                  .postgres = session.postgres});
   if (run.failure)
     throw RunError(
         fmt::format("the test's setup {}\n{}",
@@ -68,7 +70,7 @@ class Exploration {
     own.adapter.command = fmt::format("export LOCKSTEP_IMPORT_AS={}; {}", shell_word(identity), session_.command);
     std::size_t calls = 0;
     const Stopwatch stopwatch;
-    run_setup(own.adapter, session_, [&](const Json& action, const InitialData&) -> std::optional<Json> {
+    run_setup(own.adapter, session_, [&](const Json& action, const auto&) -> std::optional<Json> {
       if (calls < earlier_.size()) return earlier_[calls++];
       own.path = action.at("forks");
       return std::nullopt;
@@ -192,10 +194,12 @@ class Exploration {
           fmt::format("No verdict: the first run has over {} steps. Does a process loop without sleeping, or should it "
                       "be a daemon?",
                       steps_max));
-    if (!has_request(false)) throw RunError("No verdict: no process sent a command to Redis or called a recorder.");
+    if (!has_request(false))
+      throw RunError("No verdict: no process sent a command to Redis or called a recorder, or ran SQL.");
     if (test_.has_check && !has_request(true))
       throw RunError(
-          "No verdict: the final check reads neither Redis nor a recorder. Processes share no memory with it.");
+          "No verdict: the final check reads neither Redis nor a recorder, and runs no SQL. Processes share no memory "
+          "with it.");
   }
 
   /// Whatever is to happen at most once also passes if it never happens.
@@ -253,7 +257,7 @@ class Exploration {
       const std::string words = confirm(run, result);
       result["confirmation"] = words;
       report += words;
-    } else if (!unsaved) {
+    } else if (!unsaved && run.count(Step::Kind::command) > 0) {
       report += "Confirm   " + command(test_.confirm_command) + '\n';
     }
     result.update({{"report", report}, {"saved", saved}, {"timeline", timeline}});
@@ -314,9 +318,9 @@ std::vector<Json> run_session(const Session& session) {
   };
   Adapter adapter{session.command, patience_of(session)};
   try {
-    run_setup(adapter, session, [&](const Json& action, const InitialData& initial) {
+    run_setup(adapter, session, [&](const Json& action, const auto& save) {
       try {
-        return add(Exploration(session, action, initial, results).result());
+        return add(Exploration(session, action, save(), results).result());
       } catch (const RunError& error) {
         return add_error(error);
       }

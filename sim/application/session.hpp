@@ -19,6 +19,7 @@ struct Session {
   std::function<std::optional<std::string>(const std::string& path, std::string_view text)> write_file;
   /// If given, a failure is confirmed.
   std::function<std::unique_ptr<RealRedis>()> start_redis{};
+  postgres::Installation* postgres = nullptr;
 };
 
 /// Prints each result, and returns them.

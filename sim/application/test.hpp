@@ -2,12 +2,19 @@
 #pragma once
 
 #include <map>
+#include <memory>
 #include <optional>
 
+#include "sim/application/postgres/sql_session.hpp"
 #include "sim/application/schedule.hpp"
 #include "sim/input/json_text.hpp"
 
 namespace lockstep::application {
+
+namespace postgres {
+class Installation;
+class Snapshot;
+}  // namespace postgres
 
 using Command = std::vector<std::string>;
 
@@ -40,6 +47,8 @@ struct InitialData {
   std::vector<std::int64_t> open_sockets;  ///< a forked process inherits them
   std::map<std::string, std::vector<Effect>> effects;
   Duration length{0};
+  std::map<std::int64_t, postgres::SqlSession> sql_sessions{};  ///< by socket
+  std::shared_ptr<postgres::Snapshot> database{};               ///< valid while the setup waits in `explore`
 };
 
 struct Test {

@@ -61,7 +61,8 @@ std::string timeline_page(const Subject& subject, const RunRecord& run) {
                           : step.kind == fault || step.kind == failure ? "fault"
                                                                        : "");
       if (is_own)
-        page += "<code>" + xml_escaped(one.what) + "</code>" +
+        page += (step.sql.empty() ? "<code>" : "<code title=\"" + xml_escaped(step.sql) + "\">") +
+                xml_escaped(one.what + one.reply) + "</code>" +
                 (one.repeats > 0 ? ", and " + counted(one.repeats, "repeat") : "");
       if (is_own && !step.place.empty())
         page += "<small>" + xml_escaped(step.place + ": " + source_line(step.place)) + "</small>";

@@ -4,7 +4,7 @@
 #include <string>
 #include <vector>
 
-#include "sim/confirm/process_tree.hpp"
+#include "sim/spawn/process_tree.hpp"
 
 namespace lockstep::confirm {
 

@@ -12,7 +12,7 @@
 #include "sim/analysis/contract/contract.hpp"
 #include "sim/analysis/failure.hpp"
 #include "sim/confirm/fault_points.hpp"
-#include "sim/confirm/process_tree.hpp"
+#include "sim/spawn/process_tree.hpp"
 
 namespace lockstep::confirm {
 

@@ -4,8 +4,8 @@
 #include <array>
 #include <string_view>
 
-#include "sim/confirm/process_tree.hpp"
 #include "sim/scenario/format/scenario.hpp"
+#include "sim/spawn/process_tree.hpp"
 
 namespace lockstep::confirm {
 

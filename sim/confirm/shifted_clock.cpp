@@ -10,6 +10,7 @@
 #include <iterator>
 
 #include "sim/confirm/error.hpp"
+#include "sim/spawn/shims.hpp"
 
 namespace lockstep::confirm {
 namespace {
@@ -26,10 +27,7 @@ bool is_go_program(pid_t id) {
 }  // namespace
 
 std::filesystem::path find_clock_shim(const std::string& program_folder) {
-  std::error_code error;
-  for (const char* folder : {".", LOCKSTEP_INSTALLED_SHIM})
-    if (auto path = std::filesystem::path(program_folder) / folder / shim_name; std::filesystem::exists(path, error))
-      return path;
+  if (const auto path = find_shim(program_folder, shim_name)) return *path;
   throw CannotEnact(
       fmt::format("shifting a wall clock needs {}, which was not installed with this program", shim_name));
 }

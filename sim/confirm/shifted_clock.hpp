@@ -3,8 +3,8 @@
 
 #include <string_view>
 
-#include "sim/confirm/process_tree.hpp"
 #include "sim/kernel/time.hpp"
+#include "sim/spawn/process_tree.hpp"
 
 namespace lockstep::confirm {
 

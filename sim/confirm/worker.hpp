@@ -10,9 +10,9 @@
 #include <boost/asio/posix/stream_descriptor.hpp>
 
 #include "sim/confirm/lock_names.hpp"
-#include "sim/confirm/process_tree.hpp"
 #include "sim/confirm/worker_line.hpp"
 #include "sim/lock/options.hpp"
+#include "sim/spawn/process_tree.hpp"
 
 namespace lockstep::confirm {
 

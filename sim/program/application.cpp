@@ -8,14 +8,16 @@
 #include <csignal>
 #include <cstdlib>
 
+#include "sim/application/postgres/installation.hpp"
 #include "sim/application/session.hpp"
-#include "sim/confirm/process_tree.hpp"
 #include "sim/confirm/stepped_redis.hpp"
 #include "sim/program/common/commands.hpp"
 #include "sim/program/common/output_file.hpp"
 #include "sim/scenario/batch.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/variation.hpp"
+#include "sim/spawn/process_tree.hpp"
+#include "sim/spawn/shims.hpp"
 
 namespace lockstep {
 
@@ -29,7 +31,7 @@ int confirm_saved_failure(const std::string& path, const std::string& runner, co
   if (runner.empty())
     return refuse(console, "confirm",
                   "this is the failure of an application test: add --lock-command pytest, or 'node --test'");
-  const confirm::TemporaryFolder folder;
+  const TemporaryFolder folder;
   const std::string file = folder.path() / "result.json";
   ChildProcess child(fmt::format("export LOCKSTEP_REPLAY={} LOCKSTEP_CONFIRM=1 {}={}\n({}\n) </dev/null >&2; echo",
                                  shell_word(path), result_variable, shell_word(file), runner));
@@ -60,6 +62,10 @@ Action add_application(CLI::App& app, const CommandContext& context) {
     prctl(PR_SET_PDEATHSIG, SIGTERM);  // if the test runner is killed
     if (confirms->count() > 0)
       session->start_redis = [context] { return confirm::start_stepped_redis(context.program_folder); };
+    if (const auto shim = find_shim(context.program_folder, "lockstep-sockets.so"))
+      session->command = fmt::format("LOCKSTEP_SOCKETS={}; {}", shell_word(shim->string()), session->command);
+    application::postgres::Installation postgres(context.program_folder, context.is_interrupted);
+    session->postgres = &postgres;
     const std::vector<Json> results = application::run_session(*session);
     if (const char* path = std::getenv(result_variable); path != nullptr && !results.empty())
       write_file(path, compact_text(results.back()));

@@ -18,7 +18,7 @@ for needed in libc6 libstdc++6 liblua5.1-0; do says out "$needed"; done
 if grep -E -- '-dev|cmake|g\+\+|pkg-config' out; then fail "the main package needs development packages"; fi
 {
   find root/usr/* -maxdepth 0 ! -name bin ! -name lib ! -name share
-  find root/usr/lib -type f ! -name lockstep-clock.so
+  find root/usr/lib -type f ! -name 'lockstep-*.so'
   find root/usr/bin -type f ! -name lockstep ! -name lockstep-viz
   find root -name node_modules -o -name __pycache__ -o -name pyvenv.cfg
 } >litter

@@ -1,4 +1,4 @@
-#include "sim/confirm/process_tree.hpp"
+#include "sim/spawn/process_tree.hpp"
 
 #include <fcntl.h>
 #include <fmt/format.h>
@@ -22,9 +22,9 @@
 #include <set>
 #include <sstream>
 
-#include "sim/confirm/error.hpp"
+#include "sim/kernel/lock_error.hpp"
 
-namespace lockstep::confirm {
+namespace lockstep {
 namespace {
 
 namespace fs = std::filesystem;
@@ -32,7 +32,7 @@ namespace fs = std::filesystem;
 constexpr uid_t nobody = 65534;
 
 [[noreturn]] void fail_call(std::string_view what) {
-  throw CannotEnact(fmt::format("cannot {}: {}", what, std::strerror(errno)));
+  throw RunError(fmt::format("cannot {}: {}", what, std::strerror(errno)));
 }
 
 struct Relative {
@@ -198,7 +198,7 @@ fs::path TemporaryFolder::make(const std::string& name, bool for_unprivileged) c
   fs::path made = path_ / name;
   std::error_code error;
   fs::create_directory(made, error);
-  if (error) throw CannotEnact(fmt::format("cannot create {}: {}", made.string(), error.message()));
+  if (error) throw RunError(fmt::format("cannot create {}: {}", made.string(), error.message()));
   if (for_unprivileged && geteuid() == 0 && chown(made.c_str(), nobody, nobody) != 0)
     fail_call("hand a folder to nobody");
   return made;
@@ -242,4 +242,4 @@ std::optional<int> ProcessTree::status() {
   return status_;
 }
 
-}  // namespace lockstep::confirm
+}  // namespace lockstep

@@ -12,7 +12,7 @@
 #include <string>
 #include <vector>
 
-namespace lockstep::confirm {
+namespace lockstep {
 
 /// It is removed by a process of its own, when Lockstep and all guards are done with it.
 class TemporaryFolder {
@@ -65,4 +65,4 @@ class ProcessTree {
   std::optional<int> status_;
 };
 
-}  // namespace lockstep::confirm
+}  // namespace lockstep

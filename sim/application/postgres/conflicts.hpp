@@ -1,0 +1,54 @@
+// Which statements conflict, as accesses to keys (races.hpp). By default any two do. These are the exceptions:
+//
+// 1. SELECT, INSERT, UPDATE, DELETE and MERGE use only the tables that they name and the neighbours of those, unless a
+//    name is opaque (catalog.hpp) or the session has asked for more isolation than READ COMMITTED.
+// 2. Such a statement only reads, unless it has a transaction id, waits, or names a function that changes state.
+// 3. Others see a write when its transaction ends. Until then it conflicts only with writes and row locks.
+//
+// LOCKSTEP_SQL_UNREDUCED=1 turns the exceptions off, so that tests can compare both searches.
+#pragma once
+
+#include "sim/application/postgres/catalog.hpp"
+#include "sim/application/postgres/sql_text.hpp"
+#include "sim/application/record.hpp"
+
+namespace lockstep::application::postgres {
+
+/// What the statements of a request may do.
+struct Footprint {
+  std::set<std::string> tables;
+  bool locks_rows = false;
+  bool has_query = false;    ///< so what it writes may depend on rows that it does not lock
+  bool is_opaque = false;    ///< it may use any table
+  bool is_stateful = false;  ///< it may change anything, even without a transaction id
+  bool changes_schema = false;
+  bool ends_transaction = false;  ///< or a part of one
+  bool unlocks_all = false;
+  std::size_t advisory_calls = 0;
+  /// It only sets up its session, as drivers do when they connect, and so is no step.
+  bool is_handshake = true;
+};
+
+Footprint footprint_of(const std::vector<SqlStatement>& statements, const Catalog& catalog);
+
+/// What a backend has done for a request, from one wait to the next.
+struct Stretch {
+  bool has_written = false, waits = false;
+  bool has_failed = false, is_idle = false;  ///< idle: outside any transaction
+  bool is_refused = false;                   ///< its only result is `false`, as of a lock that is taken
+};
+
+/// What one session will release or publish later.
+class Holdings {
+ public:
+  std::vector<Access> accesses(const Footprint& footprint, const Stretch& stretch, const Catalog& catalog);
+  /// Of the end of the session. Empty: it holds nothing.
+  std::vector<Access> release_all();
+
+ private:
+  using Keys = std::map<std::string, bool>;  // whether each is written
+
+  Keys of_transaction_, of_session_;
+};
+
+}  // namespace lockstep::application::postgres

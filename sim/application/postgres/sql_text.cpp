@@ -1,0 +1,141 @@
+#include "sim/application/postgres/sql_text.hpp"
+
+#include <algorithm>
+#include <boost/algorithm/string/replace.hpp>
+#include <cstdint>
+#include <cstdlib>
+#include <utility>
+
+#include "sim/kernel/ascii.hpp"
+
+namespace lockstep::application::postgres {
+namespace {
+
+struct SqlToken {
+  enum class Kind : std::uint8_t { space, word, quoted_name, parameter, other };
+
+  Kind kind{};
+  std::string_view text;
+
+  bool is_name() const { return kind == Kind::word || kind == Kind::quoted_name; }
+  std::string name() const {
+    return kind == Kind::word ? std::string(text)
+                              : boost::replace_all_copy(std::string(text.substr(1, text.size() - 2)), "\"\"", "\"");
+  }
+};
+
+bool is_sql_letter(char c) { return (lower(c) >= 'a' && lower(c) <= 'z') || c == '_' || (c & 0x80) != 0; }
+bool is_sql_digit(char c) { return c >= '0' && c <= '9'; }
+
+std::size_t end_of_quotes(std::string_view sql, std::size_t opening, bool has_escapes) {
+  for (std::size_t i = opening + 1; i < sql.size(); ++i) {
+    if (sql[i] == sql[opening] && !sql.substr(i + 1).starts_with(sql[opening])) return i + 1;
+    if (sql[i] == sql[opening] || (has_escapes && sql[i] == '\\')) ++i;
+  }
+  return sql.size();
+}
+
+std::size_t end_of_comment(std::string_view sql) {
+  std::size_t i = 2;
+  for (int depth = 1; depth > 0 && i < sql.size();) {
+    const int change = sql.substr(i, 2) == "/*" ? 1 : sql.substr(i, 2) == "*/" ? -1 : 0;
+    depth += change;
+    i += change == 0 ? 1 : 2;
+  }
+  return i;
+}
+
+SqlToken first_token(std::string_view sql) {
+  using enum SqlToken::Kind;
+  const auto name_length = [sql](bool has_dollars) {
+    std::size_t i = 1;
+    while (i < sql.size() && (is_sql_letter(sql[i]) || is_sql_digit(sql[i]) || (has_dollars && sql[i] == '$'))) ++i;
+    return i;
+  };
+  if (static_cast<unsigned char>(sql[0]) <= ' ') return {space, sql.substr(0, 1)};
+  if (sql.starts_with("--")) return {space, sql.substr(0, sql.find_first_of("\r\n"))};
+  if (sql.starts_with("/*")) return {space, sql.substr(0, end_of_comment(sql))};
+  if (equal_ignoring_case(sql.substr(0, 2), "e'")) return {other, sql.substr(0, end_of_quotes(sql, 1, true))};
+  if (sql[0] == '\'' || sql[0] == '"')
+    return {sql[0] == '"' ? quoted_name : other, sql.substr(0, end_of_quotes(sql, 0, false))};
+  if (is_sql_letter(sql[0])) return {word, sql.substr(0, name_length(true))};
+  if (sql[0] != '$' || sql.size() == 1) return {other, sql.substr(0, 1)};
+  if (is_sql_digit(sql[1])) return {parameter, sql.substr(0, name_length(false))};
+  const std::string_view tag = sql.substr(0, name_length(false) + 1);
+  return {other, sql.substr(0, std::min(sql.find(tag, tag.size()), sql.size()) + tag.size())};
+}
+
+std::vector<SqlToken> tokens_in(std::string_view sql) {
+  std::vector<SqlToken> tokens;
+  for (; !sql.empty(); sql.remove_prefix(tokens.back().text.size())) tokens.push_back(first_token(sql));
+  return tokens;
+}
+
+}  // namespace
+
+bool is_listed(std::string_view word, std::string_view list) {
+  for (std::size_t start = 0; start < list.size();) {
+    const std::string_view entry = list.substr(start, list.find(' ', start) - start);
+    if (entry == word) return true;
+    start += entry.size() + 1;
+  }
+  return false;
+}
+
+bool SqlStatement::begins_with(std::string_view any_of) const { return is_listed(words[0], any_of); }
+
+bool SqlStatement::has(std::string_view any_of) const {
+  return std::any_of(words.begin(), words.end(), [any_of](const std::string& word) { return is_listed(word, any_of); });
+}
+
+std::vector<SqlStatement> statements_in(std::string_view sql) {
+  constexpr std::size_t name_bytes = 63;  // the server cuts longer ones
+  std::vector<SqlStatement> statements;
+  bool is_new = true;
+  for (const SqlToken& token : tokens_in(sql)) {
+    is_new |= token.text == ";";
+    if (token.is_name() && std::exchange(is_new, false)) statements.emplace_back();
+    if (!is_new) statements.back().sql += token.text;
+    if (token.is_name()) statements.back().words.push_back(lower(token.name().substr(0, name_bytes)));
+  }
+  return statements;
+}
+
+std::string with_parameters(std::string_view sql, const std::vector<std::optional<std::string>>& values) {
+  std::string line;
+  for (const SqlToken& token : tokens_in(sql)) {
+    const std::string text(token.text);
+    const std::size_t index =
+        token.kind == SqlToken::Kind::parameter ? std::strtoul(text.c_str() + 1, nullptr, 10) - 1 : SIZE_MAX;
+    if (token.kind != SqlToken::Kind::space)
+      line += index < values.size() ? values[index].value_or(text) : text;
+    else if (!line.empty() && !line.ends_with(' '))
+      line += ' ';
+  }
+  return line.erase(line.find_last_not_of("; ") + 1);
+}
+
+std::string brief_sql(std::string_view sql) {
+  constexpr std::size_t columns_end = 30;
+  const std::vector<SqlToken> tokens = tokens_in(sql);
+  const auto count = [&tokens](std::string_view words) {
+    return std::count_if(tokens.begin(), tokens.end(),
+                         [words](const SqlToken& token) { return is_listed(lower(token.text), words); });
+  };
+  const bool has_one_table = count("from join excluded using set") <= 1;
+  std::string brief;
+  for (std::size_t i = 0; i < tokens.size(); ++i) {
+    const SqlToken& token = tokens[i];
+    if (has_one_table && token.is_name() && i + 1 < tokens.size() && tokens[i + 1].text == ".") {
+      ++i;
+      continue;
+    }
+    if (equal_ignoring_case(token.text, "from") && equal_ignoring_case(tokens[0].text, "select") &&
+        brief.size() > columns_end && brief.find('(') == std::string::npos)
+      brief = brief.substr(0, tokens[0].text.size()) + " ... ";
+    brief += token.is_name() ? token.name() : std::string(token.text);
+  }
+  return brief;
+}
+
+}  // namespace lockstep::application::postgres

@@ -1,0 +1,75 @@
+#include "sim/application/recorders.hpp"
+
+namespace lockstep::application {
+namespace {
+
+/// Returns its number from 1, or that of the earlier effect with the same idempotency key.
+std::size_t add_effect(std::vector<Effect>& effects, Effect effect, Step& step) {
+  Access& access = step.accesses.emplace_back(Access{'\0' + step.name});
+  for (std::size_t i = 0; effect.key && i < effects.size(); ++i)
+    if (effects[i].key == effect.key) {
+      step.reply = "same key, ignored";
+      return i + 1;
+    }
+  access.writes = access.changes_value = true;
+  effects.push_back(std::move(effect));
+  return effects.size();
+}
+
+}  // namespace
+
+void Recorders::describe(const ProcessAction& request, Step& step) {
+  const bool reads = request.kind == "read";
+  step.kind = reads ? Step::Kind::read : Step::Kind::effect;
+  step.name = request.fields.at("recorder");
+  step.text = step.name + (reads ? ".calls" : "(" + request.fields.value("text", "") + ")");
+}
+
+bool Recorders::call(ProcessState& process, const ProcessAction& request) {
+  using enum Fault::Kind;
+  using enum Point::Side;
+  const bool reads = request.kind == "read";
+  const auto found = run_.test.recorders.find(run_.record.steps[request.step].name);
+  const RecorderSpec spec = reads || found == run_.test.recorders.end() ? RecorderSpec() : found->second;
+  const Duration late = run_.planned(delay, before, request.step).value_or(0ns) +
+                        run_.planned(slow_effect, before, request.step).value_or(0ns);
+  const Duration arrival = run_.now() + run_.latency_of(process.number) + spec.takes + late;
+  run_.in_flight_until(arrival, [this, &process, start = process.starts, request, reads] {
+    Step& step = run_.take_effect(request.step);
+    Json event = {{"event", reads ? "records" : "recorded"}, {"call", request.fields.at("call")}};
+    event.update(reads ? read(request, step) : record(request, step));
+    const std::string text = compact_text(event);
+    deliver_(process, start, {.fields = text.substr(1, text.size() - 2), .step = request.step},
+             run_.planned(slow_effect, during, request.step).value_or(0ns));
+  });
+  return spec.takes_at_most > 0ns;
+}
+
+Json Recorders::record(const ProcessAction& request, Step& step) {
+  if (run_.planned(Fault::Kind::failed_effect, Point::Side::before, request.step)) {
+    step.reply = "raises";
+    return {{"failed", true}};
+  }
+  const Json key = request.fields.value("key", Json());
+  const std::size_t number = add_effect(effects_[step.name],
+                                        {request.fields.at("value"), run_.name_of(step.process),
+                                         key.is_null() ? std::nullopt : std::optional(key.dump()), run_.wall()},
+                                        step);
+  if (!run_.planned(Fault::Kind::failed_effect, Point::Side::after, request.step)) return {{"number", number}};
+  step.reply = "done, but raises";
+  return {{"failed", true}};
+}
+
+Json Recorders::read(const ProcessAction& request, Step& step) {
+  step.accesses = {{.key = '\0' + step.name}};
+  Json values = Json::array(), names = Json::array(), times = Json::array();
+  for (const Effect& effect : effects_[step.name]) {
+    values.push_back(effect.value);
+    names.push_back(effect.process);
+    times.push_back(effect.wall / 1us);
+  }
+  return request.fields.value("log", false) ? Json{{"values", values}, {"processes", names}, {"times_us", times}}
+                                            : Json{{"values", values}};
+}
+
+}  // namespace lockstep::application
