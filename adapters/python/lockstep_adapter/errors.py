@@ -11,7 +11,8 @@ from typing import Any, Callable, NoReturn
 from . import channel
 from .patching import is_standard
 
-REDIS_ONLY = ("Only Redis on port 6379 is simulated: use sim.recorder() in the place of anything else"
+REDIS_ONLY = ("Only Redis on port 6379, PostgreSQL on 5432 and the hosts of sim.http() are simulated: "
+              "use sim.recorder() in the place of anything else"
               if channel.IS_APPLICATION else "--lock-command simulates Redis only")
 
 _ADAPTER = (os.path.dirname(__file__) + os.sep, "<frozen",

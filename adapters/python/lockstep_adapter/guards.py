@@ -19,7 +19,7 @@ _SOCKET = f"a real socket is not allowed: connect to {_NODES}. {REDIS_ONLY}"
 _DNS = f"a DNS query is not allowed: connect to {_NODES} by name. {REDIS_ONLY}"
 
 # These open their sockets in native code, out of sight of the other guards.
-_NATIVE_CLIENTS = {
+NATIVE_CLIENTS = {
     "grpc": ["insecure_channel", "secure_channel"],
     "grpc.aio": ["insecure_channel", "secure_channel"],
     "psycopg": ["connect"],
@@ -58,7 +58,7 @@ def guard_module(name: str, module: Any) -> None:
         replace(module, patch_all=loop)
     if name == "ctypes.util":  # it asks ldconfig, which has the same answer for all
         replace(module, find_library=lifted()(module.find_library))
-    for function in _NATIVE_CLIENTS.get(name, []):
+    for function in NATIVE_CLIENTS.get(name, []):
         replace(module, **{function: refusing(f"{name} is the client of another service. {REDIS_ONLY}")})
 
 

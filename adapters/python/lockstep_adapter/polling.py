@@ -9,20 +9,20 @@ from typing import Any, Iterable
 from .errors import REDIS_ONLY, refuse
 from .patching import replace
 from .process import Running
-from .sockets import FIRST_DESCRIPTOR
+from .sockets import FIRST_DESCRIPTOR, lent_descriptors
 
 
 def _descriptor(file: Any) -> int:
     descriptor: int = file if isinstance(file, int) else file.fileno()
     if descriptor < 0:
         raise ValueError("file descriptor cannot be a negative integer")
-    if descriptor < FIRST_DESCRIPTOR:
+    if descriptor < FIRST_DESCRIPTOR and descriptor not in lent_descriptors:
         refuse(f"waiting for a real file descriptor is not allowed. {REDIS_ONLY}")
     return descriptor
 
 
 def _readiness(descriptor: int) -> int:
-    socket = Running.process.sockets.get(descriptor - FIRST_DESCRIPTOR)
+    socket = lent_descriptors.get(descriptor) or Running.process.sockets.get(descriptor - FIRST_DESCRIPTOR)
     return socket.readiness() if socket else POLLIN | POLLOUT
 
 

@@ -65,6 +65,10 @@ class Process:
             refuse(f"a real socket to {address} is not allowed: connect to the client's nodes "
                    f"({', '.join(self.hosts)}). {REDIS_ONLY}")
 
+    def local_server(self, client: "VirtualSocket") -> Callable[[bytes], None] | None:
+        """What gets the bytes of a new connection, if that ends in this process."""
+        return None
+
     def identity(self) -> "Process":
         """Whose name, process id and random numbers the caller gets."""
         return self

@@ -5,7 +5,7 @@ import io
 import socket
 import sys
 from select import POLLIN, POLLOUT
-from typing import Any, Iterable
+from typing import Any, Callable, Iterable
 
 from .api import host_name
 from .channel import IS_APPLICATION
@@ -15,6 +15,14 @@ from .process import Running, loader
 
 # Beyond any real descriptor, so that native code which is given one fails.
 FIRST_DESCRIPTOR = 1 << 30
+# The real descriptors that stand for simulated sockets in native code.
+lent_descriptors: dict[int, "VirtualSocket"] = {}
+
+
+def is_postgres(address: tuple[object, ...] | str) -> bool:
+    if not isinstance(address, tuple):
+        return IS_APPLICATION and str(address).endswith(".s.PGSQL.5432")
+    return IS_APPLICATION and str(address[1]) == "5432"
 
 
 def _check_address(host: object, port: object, address: str) -> None:
@@ -26,7 +34,7 @@ def _check_address(host: object, port: object, address: str) -> None:
 
 
 class VirtualSocket:
-    """The part of a TCP socket that Redis clients use."""
+    """The part of a TCP socket that clients use."""
 
     def __init__(self, family: int = socket.AF_INET, type: int = socket.SOCK_STREAM, proto: int = 0,
                  fileno: int | None = None) -> None:
@@ -44,6 +52,7 @@ class VirtualSocket:
         self._is_closed = False
         self._files = 0
         self._error = ""
+        self._local_server: Callable[[bytes], None] | None = None
 
     def on_connected(self) -> None:
         self._is_connected = True
@@ -53,7 +62,7 @@ class VirtualSocket:
 
     def on_closed(self) -> None:
         self._is_ended = True
-        del self._owner.sockets[self._id]
+        self._owner.sockets.pop(self._id, None)
 
     def connect(self, address: tuple[str, int] | str) -> None:
         host, port = (host_name(address[0]), address[1]) if isinstance(address, tuple) else (None, None)
@@ -64,7 +73,11 @@ class VirtualSocket:
             self._owner = owner
             self._id = owner.sockets_opened = owner.sockets_opened + 1
         owner.sockets[self._id] = self
-        owner.actions.append({"do": "connect", "socket": self._id, "host": host})
+        self._local_server = owner.local_server(self)
+        if self._local_server:
+            return self.on_connected()
+        service = {"service": "postgres"} if is_postgres(address) else {}
+        owner.actions.append({"do": "connect", "socket": self._id, "host": host, **service})
         if self._timeout == 0:
             raise BlockingIOError(errno.EINPROGRESS, "Operation now in progress")
         if not owner.wait(lambda: self._is_connected or self._is_ended, self._timeout):
@@ -89,7 +102,10 @@ class VirtualSocket:
     def send(self, data: bytes, flags: int = 0) -> int:
         self._check_usable()
         text = str(data, "latin-1")
-        self._owner.actions.append({"do": "write", "socket": self._id, "bytes": text, **self._owner.origin()})
+        if not self._local_server:
+            self._owner.actions.append({"do": "write", "socket": self._id, "bytes": text, **self._owner.origin()})
+        elif not self._is_ended:
+            self._local_server(bytes(data))
         return len(text)
 
     def sendall(self, data: bytes, flags: int = 0) -> None:
@@ -134,7 +150,7 @@ class VirtualSocket:
     def shutdown(self, how: int = socket.SHUT_RDWR) -> None:
         """There is no half-closed state: replies that are still to come are lost."""
         self._is_ended = True
-        if self._owner.sockets.pop(self._id, None):
+        if self._owner.sockets.pop(self._id, None) and not self._local_server:
             self.note_error()
             reason = {"after": self._error} if self._error else {}
             self._owner.actions.append({"do": "close", "socket": self._id, **reason})

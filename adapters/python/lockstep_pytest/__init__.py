@@ -6,7 +6,8 @@ There the fixtures and the body run once, as the setup, and each simulated proce
 PYTEST_DONT_REWRITE
 """
 
+from .http_recorder import HttpRecorder, Request
 from .recorder import Effect, Recorder
 from .simulation import Failure, NoVerdict, Result, Simulation
 
-__all__ = ["Effect", "Failure", "NoVerdict", "Recorder", "Result", "Simulation"]
+__all__ = ["Effect", "Failure", "HttpRecorder", "NoVerdict", "Recorder", "Request", "Result", "Simulation"]

@@ -18,12 +18,12 @@ from typing import Any, Callable, Generator, NoReturn
 import pytest
 from _pytest.runner import runtestprotocol
 
-from lockstep_adapter import errors, sockets
+from lockstep_adapter import errors, guards, sockets
 from lockstep_adapter.channel import Message
 from lockstep_adapter.patching import replace
 from lockstep_adapter.process import IMPORT_AS, Running
 
-from . import debugger
+from . import debugger, native_sockets, postgres
 from .assertions import assertions_after
 from .databases import Databases
 from .forks import Forks
@@ -49,7 +49,7 @@ class Child:
         self.process = Running.process = ApplicationProcess()
         self._imports = Imports(self.process)
         self._databases = Databases()
-        self._imports.listeners.append(self._databases.on_import)
+        self._imports.listeners += [self._databases.on_import, postgres.on_import]
         for name, module in list(sys.modules.items()):
             self._databases.on_import(name, module)
         self._order = order
@@ -74,7 +74,7 @@ class Child:
         self._requests_when_explored = None
 
     def explore(self, declared: Message, functions: list[Callable[[], object]], checks: list[Callable[[], object]],
-                caller: FrameType) -> Message:
+                handlers: list[object], caller: FrameType) -> Message:
         self.declare()
         self._explorations += 1
         order = self._order
@@ -89,8 +89,8 @@ class Child:
             self._warnings += [{"at": f"{frame.f_code.co_filename}:{line}", "message": _AFTER_EXPLORE}
                                for frame in self._frames_that_go_on(caller) for line in assertions_after(frame)]
             forks = Forks(self.process, self._imports, self._databases, functions, checks,
-                          Sharing(caller, functions, checks), test_files, bool(order["replayed"]), prepare,
-                          self._raise_soft_failure)
+                          Sharing(caller, functions, [*checks, *handlers]), test_files, bool(order["replayed"]),
+                          prepare, self._raise_soft_failure)
             stop = forks.start(path := f"{self._own}-{os.readlink('/proc/self')}-{self._explorations}")
             stem = re.sub(r"[\W_]+", "_", order["test"].removeprefix("test_"), flags=re.ASCII)[:32].strip("_")
             result = self.process.call({
@@ -164,6 +164,7 @@ class Child:
         if self._errors or test and test not in self._items:
             errors.fail("\n".join(self._errors) or f"{test} has another name each time that it is collected")
         if test:
+            postgres.let_django_commit(self._items[test])
             setup, *others = runtestprotocol(self._items[test], log=False)
             self._reports = [setup, *self._reports, *others]  # with those of subtests
         reports = [config.hook.pytest_report_to_serializable(config=config, report=report) for report in self._reports]
@@ -188,6 +189,9 @@ def _salted_hash(value: object, /, real: Callable[[object], int] = hash) -> int:
 def main() -> NoReturn:
     order = json.loads(os.environ.pop("LOCKSTEP_PYTEST"))
     sys.path[:] = order["path"]
+    if native_sockets.install():
+        del guards.NATIVE_CLIENTS["psycopg"], guards.NATIVE_CLIENTS["psycopg2"]
+    postgres.set_environment()
     child = Child(order)
     process = child.process
     replace(signal, alarm=lambda seconds: math.ceil(process.set_alarm(seconds)[0]),

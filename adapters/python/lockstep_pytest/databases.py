@@ -16,7 +16,7 @@ from lockstep_adapter.process import Running
 
 # Each change of a schema is also one of the table sqlite_master.
 _WRITES = ("SQLITE_INSERT", "SQLITE_UPDATE", "SQLITE_DELETE")
-_INSTEAD = "use sim.recorder() in its place"
+_INSTEAD = "use sim.postgres_url, or sim.recorder() in its place"
 
 
 class Databases:

@@ -18,6 +18,10 @@ import pytest
 from .program import find_program
 from .simulation import REDIS_URL
 
+# For native_sockets.py. By a descriptor, since LD_PRELOAD cannot hold a path with a space.
+_PRELOAD = ('if [ "$LOCKSTEP_SOCKETS" ]; then '
+            'exec 9<"$LOCKSTEP_SOCKETS"; export LD_PRELOAD="$LD_PRELOAD /proc/self/fd/9"; fi; ')
+
 
 class Launched(NamedTuple):
     answer: list[Any]  # pytest's reports, or without a test the names of the file's tests
@@ -42,7 +46,7 @@ def launch(config: pytest.Config, file: Path, test: str, replay: str | None) -> 
     command += ["--confirm"] if config.option.lockstep_confirm else []
     command += [f"--jobs={config.option.lockstep_jobs}"] if config.option.lockstep_jobs else []
     start = f"import sys; sys.path[0] = {str(Path(__file__).parent.parent)!r}; from lockstep_pytest.child import main"
-    command.append(shlex.join(["exec", sys.executable, "-c", start + "; main()"]))
+    command.append(_PRELOAD + shlex.join(["exec", sys.executable, "-c", start + "; main()"]))
     here = config.invocation_params.dir
     with ExitStack() as stack:
         folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="lockstep-")))

@@ -6,7 +6,8 @@ import signal
 import sys
 import traceback
 import zlib
-from typing import Any, Callable, NoReturn
+from contextlib import contextmanager
+from typing import Any, Callable, Iterator, NamedTuple, NoReturn
 
 from greenlet import getcurrent, greenlet
 
@@ -14,8 +15,17 @@ from lockstep_adapter import channel, errors, randomness
 from lockstep_adapter.channel import Message
 from lockstep_adapter.process import MAIN_THREAD, Process
 from lockstep_adapter.session import deliver
+from lockstep_adapter.sockets import VirtualSocket, is_postgres
 
 from . import places
+
+
+class Handling(NamedTuple):
+    """A call of an HTTP handler."""
+
+    recorder: str
+    number: int
+    identity: Process
 
 
 class ApplicationProcess(Process):
@@ -28,6 +38,8 @@ class ApplicationProcess(Process):
         self.on_check: Callable[[], object] = lambda: None
         self.after_event: Callable[[], object] = lambda: None
         self.on_error: Callable[[BaseException], object] = lambda error: None
+        self.http_servers: dict[tuple[str, int | None], Callable[[VirtualSocket], Callable[[bytes], None]]] = {}
+        self._handlings: dict[greenlet, Handling] = {}
         self._events = channel.events()
         self._calls: dict[int, Callable[[Message], object]] = {}
         self._alarm_us, self._interval_us = math.inf, 0.0
@@ -102,7 +114,7 @@ class ApplicationProcess(Process):
 
     def call(self, action: Message) -> Message:
         replies: list[Message] = []
-        self._request(action, replies.append)
+        self.request(action, replies.append)
         self.wait(lambda: replies, None)
         return replies[0]
 
@@ -114,11 +126,11 @@ class ApplicationProcess(Process):
             if not reply.done():
                 reply.set_result(event)
 
-        self._request(action, lambda event: loop.is_closed() or loop.call_soon_threadsafe(settle, event))
+        self.request(action, lambda event: loop.is_closed() or loop.call_soon_threadsafe(settle, event))
         return await reply
 
-    def _request(self, action: Message, on_reply: Callable[[Message], object]) -> None:
-        self.actions.append({**action, **self.origin(), "call": self.requests})
+    def request(self, action: Message, on_reply: Callable[[Message], object]) -> None:
+        self.actions.append({**action, **self.origin(action["do"] == "read"), "call": self.requests})
         self._calls[self.requests] = on_reply
 
     def end(self, action: Message) -> None:
@@ -146,6 +158,22 @@ class ApplicationProcess(Process):
         self._interval_us = interval * 1e6
         return before[0] / 1e6, before[1] / 1e6
 
+    @contextmanager
+    def as_handler(self, recorder: str, number: int) -> Iterator[None]:
+        """With random numbers of its own, so that a repeated request gets the same response in any process."""
+        identity = Process(recorder, zlib.crc32(f"{recorder} {number}".encode()), [])
+        self._handlings[getcurrent()] = Handling(recorder, number, identity)
+        yield
+        del self._handlings[getcurrent()]
+
+    def handling(self) -> Handling | None:
+        return self._handlings.get(getcurrent())
+
+    def _http_server(self, host: object, port: Any) -> Any:
+        name = str(host).lower().rstrip(".")
+        if str(port) not in ("6379", "5432"):
+            return self.http_servers.get((name, port)) or self.http_servers.get((name, None))
+
     # What the adapter asks of a process
 
     def wait(self, is_over: Callable[[], object], seconds: float | None) -> bool:
@@ -165,19 +193,30 @@ class ApplicationProcess(Process):
         return super().wait(is_over, seconds)
 
     def check_address(self, host: object, port: object, address: str) -> None:
-        if str(port) != "6379":
+        if str(port) not in ("6379", "5432") and not is_postgres(address) and not self._http_server(host, port):
             self.refuse(f"a connection to {address} cannot be simulated. {errors.REDIS_ONLY}")
 
+    def local_server(self, client: VirtualSocket) -> Callable[[bytes], None] | None:
+        accept = self._http_server(*client.getpeername())
+        return accept(client) if accept else None
+
     def identity(self) -> Process:
+        if not self.imports and (handling := self.handling()):
+            return handling.identity
         drawn: Process = self.imports[-1].identity() if self.imports else self
         return drawn
 
-    def origin(self) -> Message:
+    def origin(self, only_reads: bool = False) -> Message:
         """A task without code of the user's counts as part of the one that has created it."""
+        if not only_reads and (handling := self.handling()):
+            self.refuse(f"the handler of {handling.recorder} would crash and pause with its caller, so it can have no "
+                        "effects of its own: compute the response from the request and the recorder's `calls`")
         self.requests += 1
         task = asyncio.current_task() if asyncio._get_running_loop() else None
         outermost = task and getattr(task.get_coro(), "cr_frame", None)
         place = places.own_place(sys._getframe(2), outermost and outermost.f_back)
+        if not place and (waiting := getcurrent().parent) and waiting.parent:  # as under SQLAlchemy's asyncio
+            place = places.own_place(waiting.gr_frame, outermost and outermost.f_back)
         if not place and hasattr(task, "origin"):
             return dict(getattr(task, "origin"))
         return {"at": place, "thread": zlib.crc32(task.get_name().encode()) if task else self.thread - MAIN_THREAD}

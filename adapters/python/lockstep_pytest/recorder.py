@@ -36,10 +36,10 @@ class Recorder:
 
     def record(self, /, *args: object, **kwargs: object) -> int:
         """Returns the effect's number, from 1. Calls with the same `idempotency_key` count once."""
-        return self._number(self._process.call(self._request(args, kwargs)))
+        return self._number(self._process.call(self.action(args, kwargs)))
 
     async def record_async(self, /, *args: object, **kwargs: object) -> int:
-        return self._number(await self._process.call_async(self._request(args, kwargs)))
+        return self._number(await self._process.call_async(self.action(args, kwargs)))
 
     @property
     def calls(self) -> list[Any]:
@@ -59,7 +59,7 @@ class Recorder:
             self._process.refuse(f"each run has its own {self.name}: read it in a process, or under @sim.at_end")
         return self._process.call({"do": "read", "recorder": self.name, "log": log})
 
-    def _request(self, args: tuple[object, ...], kwargs: dict[str, object]) -> dict[str, Any]:
+    def action(self, args: tuple[object, ...], kwargs: dict[str, object]) -> dict[str, Any]:
         pickler = pickle.Pickler(value := io.BytesIO())
         pickler.fast = True  # equal values get equal bytes, whichever objects they share
         try:

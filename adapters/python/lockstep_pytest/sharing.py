@@ -1,7 +1,7 @@
 """Processes share no memory. A test that counts in a list or a fake would pass and see nothing, so it is stopped.
 
 No process may change what the final check can reach, nor the test's own variables. Of a module, and of an object that
-has a Redis client, the check reaches only the attributes that its code names.
+has a client of Redis or PostgreSQL, the check reaches only the attributes that its code names.
 """
 
 import dis
@@ -25,7 +25,8 @@ Names = frozenset[str]
 _VALUES = (str, bytes, int, float, bool, type(None))
 _CONTAINERS = (list, dict, set, deque, tuple, bytearray, array)
 _PLAIN_STATE = ("types", "queue", "threading", "asyncio", "collections", "lockstep_adapter")
-_CLIENTS = ("redis", "valkey", "aioredis", "coredis", "lockstep_pytest")
+_CLIENTS = ("redis", "valkey", "aioredis", "coredis", "psycopg", "psycopg2", "psycopg_pool", "asyncpg", "pg8000",
+            "lockstep_pytest")
 
 
 def _names_in(code: CodeType) -> Names:

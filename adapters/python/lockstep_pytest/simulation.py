@@ -2,14 +2,18 @@
 
 import linecache
 import math
+import os
 import re
 import sys
 from datetime import timedelta
 from functools import cached_property, partial
 from typing import TYPE_CHECKING, Any, Callable, NamedTuple, Sequence, TypeVar
+from urllib.parse import urlsplit
 
 from _pytest.outcomes import Failed
 
+from .http_recorder import HttpRecorder, Request
+from .postgres import POSTGRES_URL
 from .recorder import Recorder
 
 if TYPE_CHECKING:
@@ -60,11 +64,13 @@ def _check_call(function: object) -> None:
 
 class Simulation:
     redis_url = REDIS_URL
+    postgres_url = POSTGRES_URL
 
     def __init__(self, child: "Child") -> None:
         self._child = child
         self._functions: list[Callable[[], object]] = []
         self._checks: list[Callable[[], object]] = []
+        self._handlers: list[object] = []
         self._groups: list[dict[str, object]] = []
         self._recorders: dict[str, dict[str, object]] = {}
 
@@ -99,6 +105,30 @@ class Simulation:
         self._recorders[name] = {"name": name, "takes": takes, "fails": is_error or fails, "optional": optional}
         return Recorder(self._child.process, name, error if is_error else ConnectionError)
 
+    def http(self, host: str, handler: Callable[[Request], object] = lambda request: None, *, name: str | None = None,
+             takes: Length | tuple[Length, Length] = 0, fails: bool | int = False, optional: bool = False,
+             idempotent: bool = False) -> HttpRecorder:
+        """Records the requests to this host, and answers them with what the handler returns."""
+        __tracebackhide__ = True
+        from lockstep_adapter import tls  # only the simulated interpreter may import the adapter
+
+        from . import http_server
+
+        _check_call(handler)
+        process, url = self._child.process, urlsplit(host if "://" in host else f"//{host}")
+        if not url.hostname or url.path.strip("/") or (url.hostname, url.port) in process.http_servers:
+            raise ValueError(f"sim.http() takes each host once, as in \"api.example.com\", and no path: not {host!r}")
+        if fails not in (False, True, *range(400, 600)):
+            raise ValueError(f"fails is True, or a status such as 503, and not {fails!r}")
+        recorder = self.recorder(name or url.netloc, takes=takes, fails=bool(fails), optional=optional)
+        service = HttpRecorder(process, recorder, handler, None if isinstance(fails, bool) else fails, idempotent)
+        if not process.http_servers:
+            tls.install(lambda asked: any(asked.lower() == served for served, _ in process.http_servers))
+            os.environ["no_proxy"] = "*"
+        process.http_servers[url.hostname, url.port] = partial(http_server.HttpConnection, process, service)
+        self._handlers.append(handler)
+        return service
+
     def at_end(self, check: Check) -> Check:
         """Runs it after each run, in a process of its own."""
         __tracebackhide__ = True
@@ -115,7 +145,7 @@ class Simulation:
         options = {"faults": faults, "max_faults": max_faults, "duration": duration, "timeout": timeout,
                    "budget": budget, "max_runs": max_runs, "ignore_locks": ignore_locks, "seed": seed}
         declared = {"groups": self._groups, "recorders": list(self._recorders.values()), "options": options}
-        result = self._child.explore(_plain(declared), self._functions, self._checks, sys._getframe(1))
+        result = self._child.explore(_plain(declared), self._functions, self._checks, self._handlers, sys._getframe(1))
         if result["outcome"] != "passed":
             raise (Failure if result["outcome"] == "failed" else NoVerdict)(result["report"].rstrip(), pytrace=False)
         return Result(*(result[field] for field in Result._fields))

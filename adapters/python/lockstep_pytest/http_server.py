@@ -1,0 +1,101 @@
+"""The server's end of an HTTP connection, inside the client's process. Only the recorded request leaves that."""
+
+import http.client
+import inspect
+import json
+from functools import partial
+from typing import Any
+
+import h11
+
+from lockstep_adapter.channel import Message
+from lockstep_adapter.sockets import VirtualSocket
+
+from .http_recorder import HttpRecorder, request_of
+from .process import ApplicationProcess
+
+
+def _response(result: Any) -> tuple[int, bytes, dict[str, str]]:
+    if isinstance(result, int) and not isinstance(result, bool):
+        result = (result, {})
+    status, body, given = (*result, {})[:3] if isinstance(result, tuple) else (200, result, {})
+    if not isinstance(status, int) or not 200 <= status <= 599:
+        raise ValueError(f"{status!r} is no status")
+    if isinstance(body, (str, bytes)):
+        kind = "text/plain; charset=utf-8" if isinstance(body, str) else "application/octet-stream"
+    else:
+        body, kind = json.dumps({} if body is None else body), "application/json"
+    data = b"" if status in (204, 304) else body.encode() if isinstance(body, str) else body
+    headers = {"content-type": kind, **{name.lower(): str(value) for name, value in given.items()}}
+    return int(status), data, {**headers, "content-length": str(len(data))}
+
+
+class HttpConnection:
+    def __init__(self, process: ApplicationProcess, service: HttpRecorder, client: VirtualSocket) -> None:
+        self._process = process
+        self._service = service
+        self._client = client
+        self._parser: Any = h11.Connection(h11.SERVER)
+        self._head: Any = None
+        self._body = bytearray()
+
+    def __call__(self, data: bytes) -> None:
+        if data:
+            self._parser.receive_data(data)
+        try:
+            while (event := self._parser.next_event()) not in (h11.NEED_DATA, h11.PAUSED):
+                if isinstance(event, h11.Request):
+                    self._head, self._body = event, bytearray()
+                elif isinstance(event, h11.Data):
+                    self._body += event.data
+                else:
+                    self._record()
+        except h11.RemoteProtocolError as error:
+            self._process.refuse(f"{self._service} speaks only HTTP/1.1: {error}")
+        if self._parser.they_are_waiting_for_100_continue:
+            self._send(h11.InformationalResponse(status_code=100, headers=[]))
+
+    def _record(self) -> None:
+        method, target = self._head.method.decode(), self._head.target.decode("latin-1")
+        headers = {name.decode(): value.decode("latin-1") for name, value in self._head.headers}
+        if "upgrade" in headers or method == "PRI":
+            self._process.refuse(f"{self._service} speaks only HTTP/1.1, without WebSockets")
+        parts = (method, target, headers, bytes(self._body))
+        action = self._service.recorder.action(parts, {})
+        action.update(text=f"{method} {target} {self._body[:200].decode(errors='replace')}".strip(),
+                      key=headers.get("idempotency-key") if self._service.idempotent else None)
+        self._process.request(action, lambda reply: self._process.spawn(partial(self._answer, parts, reply)))
+
+    def _answer(self, parts: tuple[Any, ...], reply: Message) -> None:
+        if reply.get("failed") and not self._service.failure_status:
+            return self._client.on_closed()
+        try:
+            result = self._service.failure_status if reply.get("failed") else self._handle(parts, reply["number"])
+        except BaseException as error:
+            return self._process.fail(error)
+        try:
+            status, body, headers = _response(result)
+            self._send(h11.Response(status_code=status, headers=list(headers.items()),
+                                    reason=http.client.responses.get(status, "").encode()))
+        except (AttributeError, TypeError, ValueError, h11.LocalProtocolError) as error:
+            self._process.refuse(f"the handler of {self._service} must return a JSON value, a text, a status or "
+                                 f"(status, body, headers): {error}")
+        self._send(h11.Data(data=b"" if parts[0] == "HEAD" else body), h11.EndOfMessage())
+        if self._parser.our_state is not h11.DONE:
+            return self._client.on_closed()
+        self._parser.start_next_cycle()
+        self(b"")
+
+    def _handle(self, parts: tuple[Any, ...], number: int) -> object:
+        with self._process.as_handler(self._service.recorder.name, number):
+            result: Any = self._service.handler(request_of(number, *parts))
+            if not inspect.iscoroutine(result):
+                return result
+            try:
+                result.send(None)
+            except StopIteration as done:
+                return done.value
+            self._process.refuse(f"the handler of {self._service} must not wait: give it the option `takes`")
+
+    def _send(self, *events: object) -> None:
+        self._client.on_data(b"".join(map(self._parser.send, events)))
