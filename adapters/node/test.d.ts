@@ -34,6 +34,33 @@ export interface Recorder<Call = any> {
   log(): Promise<{ args: any[]; process: string; time: number }[]>;
 }
 
+export interface HttpOptions extends Omit<RecorderOptions, "fails"> {
+  /** Whether a request may fail, before or after it took effect: with a closed connection, or with this status. */
+  fails?: boolean | number;
+  /** Requests with the same Idempotency-Key header count once. */
+  idempotent?: boolean;
+}
+
+export interface HttpRequest {
+  method: string;
+  /** Without the query. */
+  path: string;
+  query: Record<string, string>;
+  /** Their names are in lower case. */
+  headers: Record<string, string>;
+  body: string;
+  /** The parsed body, if it is JSON. */
+  json: any;
+  /** Among the host's requests, from 1. */
+  number: number;
+}
+
+/** Returns a JSON value, a string, a status or a Response, or a promise of one. It must depend only on this request and earlier ones. */
+export type HttpHandler = (request: HttpRequest) => unknown;
+
+/** The requests to a host. Its handler sees only those before its own. */
+export type HttpRecorder = Omit<Recorder<HttpRequest>, "record">;
+
 export interface ExploreOptions {
   /** Such as "crash,pause<=5s,disconnect,data_loss". "" leaves only races. */
   faults?: string;
@@ -68,12 +95,17 @@ export interface Result {
 
 export interface Sim {
   readonly redisUrl: string;
+  /** Also in DATABASE_URL of the simulated processes. */
+  readonly postgresUrl: string;
   /** The calling process's client, from the project's ioredis, or else its node-redis. */
   readonly redis: any;
-  /** Writes the initial data. */
+  /** Writes the initial schema and data. */
   setup(action: () => unknown): void;
   processes(action: () => unknown, options?: ProcessOptions): void;
   recorder<Call = any>(options?: RecorderOptions): Recorder<Call>;
+  /** Answers and records the requests to "host" or "host:port". */
+  http(host: string, handler?: HttpHandler, options?: HttpOptions): HttpRecorder;
+  http(host: string, options: HttpOptions): HttpRecorder;
   /** Assertions for the end of each run. */
   atEnd(action: () => unknown): void;
   /** Searches. A finding rejects with an error that has the name "Failure" and the property `result`. */
@@ -84,7 +116,7 @@ export interface Sim {
 export type Body = (sim: Sim) => unknown;
 
 export interface Declare {
-  (name: string, body: Body): Promise<void>;
+  (name: string, body: Body, timeout?: number): Promise<void>;
   (name: string, options: TestOptions, body: Body): Promise<void>;
 }
 

@@ -17,6 +17,9 @@ let initial;
 /** @type {Set<AsyncLocalStorage<unknown>>} */
 const storages = new Set();
 
+/** undici keeps its connections here, in properties that cannot be deleted. */
+const dispatcherKeys = [1, 2].map((version) => Symbol.for(`undici.globalDispatcher.${version}`));
+
 class Globals {
   /** @type {NodeJS.ProcessEnv | undefined} */
   env;
@@ -26,8 +29,11 @@ class Globals {
   /** @type {[string | symbol, PropertyDescriptor][]} */
   #added = [];
   #fetch = initial.fetch;
+  /** @type {unknown[]} */
+  #dispatchers = [];
 
   save() {
+    this.#dispatchers = dispatcherKeys.map((key) => Reflect.get(globalThis, key));
     this.#fetch = globalThis.fetch;
     this.#events = emitter._events;
     this.#eventsCount = emitter._eventsCount;
@@ -41,6 +47,7 @@ class Globals {
   }
 
   restore() {
+    dispatcherKeys.forEach((key, index) => key in globalThis && Reflect.set(globalThis, key, this.#dispatchers[index]));
     if (globalThis.fetch !== this.#fetch) globalThis.fetch = this.#fetch;
     emitter._events = this.#events;
     emitter._eventsCount = this.#eventsCount;

@@ -10,6 +10,12 @@ const { Source } = require("./sources");
  * @typedef {{exports?: any, namespace?: any, evaluated?: Promise<unknown>}} Instance
  */
 
+/** @type {(instance: Instance, importer: Source) => any} */
+function namespaceFor({ exports, namespace }, { compiled }) {
+  const unwraps = compiled.kind === "module" && compiled.isLenient && exports?.__esModule && "default" in exports;
+  return unwraps ? exports : namespace;
+}
+
 class Modules {
   /** @type {Record<string, Instance>} */
   #cache = Object.create(null);
@@ -45,7 +51,7 @@ class Modules {
       await undefined; // The importer ends first.
       const instance = this.#import(source.resolve(String(specifier), "import"));
       await instance.evaluated;
-      return instance.namespace;
+      return namespaceFor(instance, source);
     };
   }
 
@@ -93,20 +99,22 @@ class Modules {
    * @param {Source} source
    * @param {Extract<import("./sources").Compiled, {kind: "module"}>} compiled
    */
-  #runModule(source, { evaluate, requests }) {
+  #runModule(source, { evaluate, requests, isLenient }) {
     const { url, file: filename, folder: dirname } = source;
     const resolve = (/** @type {string} */ specifier) => source.resolve(specifier, "import").url;
     /** @type {Instance & {imports: object[], meta: object}} */
     const module = { imports: [], meta: { url, filename, dirname, resolve, main: source === this.#entry } };
     this.#cache[filename] = module;
-    const steps = evaluate(module, this.#importFrom(source))();
+    if (isLenient) Object.assign(module.meta, { env: process.env });
+    const commonjs = isLenient ? [this.requireFrom(source), {}, filename, dirname] : [];
+    const steps = evaluate(module, this.#importFrom(source), ...commonjs)();
     steps.next();
     const { namespace } = module;
     if ("default" in namespace && !("__esModule" in namespace)) Object.defineProperty(namespace, "__esModule", { value: true });
     const waits = [];
     for (const { specifier, exportsAll } of requests) {
       const other = this.#import(source.resolve(specifier, "import"));
-      module.imports.push(other.namespace);
+      module.imports.push(namespaceFor(other, source));
       if (other.evaluated) waits.push(other.evaluated);
       for (const name of exportsAll ? Object.keys(other.namespace) : []) {
         if (name === "default" || name in namespace) continue;

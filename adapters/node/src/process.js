@@ -55,7 +55,12 @@ class Process {
 
   /** @param {number} size */
   randomBytes(size) {
-    return createHash("shake128", { outputLength: size }).update(`${this.seed} ${this.draws++}`).digest();
+    return createHash("shake128", { outputLength: size }).update(this.nextDraw()).digest();
+  }
+
+  /** The text from which the next random bytes follow. */
+  nextDraw() {
+    return `${this.seed} ${this.draws++}`;
   }
 
   /**

@@ -63,7 +63,7 @@ export type Report =
   | { do: "lost"; lease: number };
 
 export type Action =
-  | { do: "connect"; socket: number; host: string }
+  | { do: "connect"; socket: number; host: string; service?: "postgres" }
   | { do: "write"; socket: number; bytes: string; at?: string }
   | { do: "close"; socket: number }
   | Report

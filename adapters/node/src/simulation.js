@@ -12,7 +12,8 @@ const { installSockets } = require("./sockets");
 const { installThreadPool } = require("./thread-pool");
 const { installTime } = require("./time");
 
-function install(uncaughtListener = onUncaught) {
+/** @param {() => void} [installServices] replaces guards by what simulates more than Redis */
+function install(uncaughtListener = onUncaught, installServices = undefined) {
   installTime();
   installThreadPool();
   installAddons();
@@ -20,6 +21,7 @@ function install(uncaughtListener = onUncaught) {
   installSockets();
   installLookup();
   installGuards();
+  installServices?.();
   installExits();
   installCreateRequire();
   installGlobals(uncaughtListener);

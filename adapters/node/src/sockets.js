@@ -12,6 +12,8 @@ const { loader, running } = require("./process");
 class VirtualSocket extends Duplex {
   connecting = true;
   awaitsReply = false;
+  /** @type {{frames: import("./application/frames").Frame[]}[]} the unanswered requests, if the socket follows them */
+  waits = [];
   bytesRead = 0;
   bytesWritten = 0;
   localAddress = "127.0.0.1";
@@ -31,8 +33,21 @@ class VirtualSocket extends Duplex {
     this.remoteAddress = host;
     this.remotePort = port;
     this.localPort = 32768 + (this.#id % 28000);
-    this.#owner.sockets.set(this.#id, this);
-    this.#owner.actions.push({ do: "connect", socket: this.#id, host });
+    this._open(this.#owner, this.#id);
+  }
+
+  /**
+   * A connection to another service than Redis replaces this and `_send`. Its own fields do not exist yet.
+   * @type {(owner: import("./process").Process, socket: number) => void}
+   */
+  _open(owner, socket) {
+    owner.sockets.set(socket, this);
+    owner.actions.push({ do: "connect", socket, host: this.remoteAddress });
+  }
+
+  /** @type {(socket: number, chunk: Buffer) => void} */
+  _send(socket, chunk) {
+    this.#owner.write(socket, chunk.toString("latin1"));
   }
 
   onConnected() {
@@ -88,7 +103,7 @@ class VirtualSocket extends Duplex {
     this.#idleTimer?.refresh();
     this.awaitsReply = true;
     this.bytesWritten += chunk.length;
-    this.#owner.write(this.#id, chunk.toString("latin1"));
+    this._send(this.#id, chunk);
     done();
   }
 

@@ -13,7 +13,14 @@ const { rewriteModule, rewriteScript } = require("./rewrite");
 /**
  * @typedef {{kind: "shared", exports: any, namespace?: object}
  *   | {kind: "commonjs", evaluate: Function, module?: Module}
- *   | {kind: "module", evaluate: Function, requests: {specifier: string, exportsAll: boolean}[]}} Compiled
+ *   | {kind: "module", evaluate: Function, requests: {specifier: string, exportsAll: boolean}[], isLenient?: boolean}} Compiled
+ *   A lenient module is one of Vitest or Jest: it has `require` too, and its default imports respect `__esModule`.
+ */
+/**
+ * How a test runner treats the user's own files. Where it gives no answer, the rules of Node.js apply.
+ * @typedef {object} Toolchain
+ * @property {(file: string) => {code: string, isModule: boolean} | undefined} compile
+ * @property {(specifier: string, importer: string, way: "require" | "import") => string | undefined} resolve
  */
 
 /** Evaluated only once, since that takes far longer than a run. Their state is in the connections that they create. */
@@ -26,6 +33,14 @@ const sources = new Map();
 let sharedPackages = redisClients;
 /** @type {((specifier: string, parent: string) => string) | undefined} */
 let resolveImport;
+/** @type {Toolchain | undefined} */
+let toolchain;
+
+/** @param {Toolchain} given */
+const useToolchain = (given) => void (toolchain = given);
+
+/** @param {string} file */
+const toolchainOf = (file) => (file.includes("/node_modules/") ? undefined : toolchain);
 
 /** @param {string[] | undefined} shared */
 async function prepareSources(shared) {
@@ -86,12 +101,21 @@ function compile(filename, instrument) {
   if (isBuiltIn || extension === ".node" || filename.startsWith(__dirname + path.sep) || (isShared && !isModule)) {
     return { kind: "shared", exports: require(filename) };
   }
+  const isLenient = Boolean(toolchainOf(filename));
+  const output = toolchainOf(filename)?.compile(filename);
+  // Under the file's own name, a failed assert.ok() would quote the wrong part of it.
+  if (output) return compileCode(instrument(output.code), `${filename}.cjs`, output.isModule, isLenient);
   const { code: original, isTranspiled } = read(filename);
   const code = instrument(original);
   if (extension === ".json") {
     return { kind: "commonjs", evaluate: (/** @type {NodeJS.Module} */ module) => (module.exports = JSON.parse(code)) };
   }
   if (isTranspiled) return compileWithSourceMap(rewriteScript(code), filename);
+  return compileCode(code, filename, isModule, isLenient);
+}
+
+/** @type {(code: string, filename: string, isModule: boolean, isLenient: boolean) => Compiled} */
+function compileCode(code, filename, isModule, isLenient) {
   if (!isModule) {
     try {
       return { kind: "commonjs", evaluate: vm.compileFunction(rewriteScript(code), parameters, { filename }) };
@@ -100,7 +124,8 @@ function compile(filename, instrument) {
     }
   }
   const { code: body, requests } = rewriteModule(code);
-  return { kind: "module", requests, evaluate: vm.compileFunction(body, ["$module", "$import"], { filename }) };
+  const names = ["$module", "$import", ...(isLenient ? ["require", "module", "__filename", "__dirname"] : [])];
+  return { kind: "module", requests, isLenient, evaluate: vm.compileFunction(body, names, { filename }) };
 }
 
 class Source {
@@ -145,6 +170,7 @@ class Source {
       return compile(this.file, isOwn ? (code) => (this.code = this.instrument(code)) : this.instrument);
     } catch (error) {
       if (!/\.[cm]?tsx?$/.test(this.file)) throw error;
+      if (toolchain) fail(`${this.file} cannot be compiled for the simulated processes: ${error}`);
       fail(`${this.file} cannot be compiled for each client: ${error}\nRun it with tsx and without a top-level await${wording.insteadOfCompiling}`);
     }
   }
@@ -183,6 +209,8 @@ class Source {
    */
   #find(specifier, way) {
     if (Module.isBuiltin(specifier)) return specifier;
+    const found = toolchainOf(this.file)?.resolve(specifier, this.file, way);
+    if (found) return found;
     const imported = () => {
       return fs.realpathSync(fileURLToPath((resolveImport ?? missing("import-meta-resolve"))(specifier, this.url)));
     };
@@ -199,4 +227,4 @@ class Source {
 
 const ownSources = () => [...sources.values()].filter(({ code }) => code);
 
-module.exports = { Source, ownSources, prepareSources, redisClients };
+module.exports = { Source, ownSources, prepareSources, redisClients, useToolchain };

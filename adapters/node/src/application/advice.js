@@ -1,10 +1,15 @@
 // Messages that the test runner and the simulated processes have in common.
 "use strict";
 
-const redisOnly = "only Redis on port 6379, without TLS, is simulated. For any other service, use sim.recorder()";
+const databases = "only Redis on port 6379 and PostgreSQL on port 5432, without TLS, are simulated";
+const otherServices = `${databases}. For HTTP, use sim.http(); for any other service, use sim.recorder()`;
+
+/** @type {(host: string, port: number) => string} */
+const unknownHost = (host, port) =>
+  `a real socket to ${host}:${port} is not allowed: ${databases}. For HTTP, use sim.http("${host}"); for any other service, use sim.recorder()`;
 
 /** @param {string} what */
 const outsideProcess = (what) =>
   `${what} is used in the test's body, which every process repeats: move it into sim.setup(), sim.processes() or sim.atEnd()`;
 
-module.exports = { outsideProcess, redisOnly };
+module.exports = { otherServices, outsideProcess, unknownHost };

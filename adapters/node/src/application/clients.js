@@ -8,6 +8,7 @@ const { ownFrames } = require("./frames");
  * @typedef {object} Observer
  * @property {(args: unknown[], frames: Frame[]) => ((error?: unknown) => void) | void} issued may return a listener for the reply
  * @property {(frames: Frame[]) => void} [connects]
+ * @property {(file: string, exports: unknown) => void} [loaded] for each module that Node.js itself loads
  */
 
 const createdAt = Symbol("frames");
@@ -65,6 +66,7 @@ function observeNodeRedis(prototype, observer) {
 function observeClients(observer) {
   /** @param {NodeJS.Module} module */
   const observe = ({ filename, exports }) => {
+    observer.loaded?.(filename, exports);
     const prototype = () => (exports.default ?? exports).prototype;
     if (/\/built\/redis(\/index)?\.js$/i.test(filename)) observeIoredis(prototype(), observer);
     if (/\/built\/command\.js$/i.test(filename)) before(prototype(), "initPromise", noteFrames);

@@ -1,4 +1,4 @@
-// SQL is not simulated. SQLite itself tells a write from a read: a connection that outlasts its process is made read-only.
+// SQLite is not simulated. It tells a write from a read: a connection that outlasts its process is made read-only.
 "use strict";
 const { EventEmitter } = require("node:events");
 const { fail } = require("../errors");
@@ -18,7 +18,8 @@ const isDeniedWrite = (error) => error instanceof Error && /attempt to write a r
 /** @type {(name: string, frames: Frame[]) => never} */
 function refuseWrite(name, frames) {
   const line = lineOf(frames);
-  fail(`${line && `${line}: `}SQL is not simulated, so a write to the database ${name} cannot be tested: use sim.recorder() in its place`);
+  const advice = "use PostgreSQL at sim.postgresUrl, or sim.recorder(), in its place";
+  fail(`${line && `${line}: `}SQLite is not simulated, so a write to the database ${name} cannot be tested: ${advice}`);
 }
 
 /**

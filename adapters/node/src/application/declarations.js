@@ -10,22 +10,15 @@ function withVariants(declare) {
   return Object.assign(variant, { expectFailure: variant, only: variant, skip: variant, todo: variant });
 }
 
-/**
- * @param {import("./launch").Selection} selection
- * @param {() => import("./role").Role} currentRole
- */
-function installDeclarations({ names, occurrence }, currentRole) {
-  const test = withVariants((name, ...rest) => {
-    const role = currentRole();
-    if (role.depth === names.length - 1 && name === names[role.depth] && ++role.occurrences === occurrence) role.body = rest.at(-1);
-  });
+/** @param {() => import("./collector").Collector} collector of the running process */
+function installDeclarations(collector) {
+  const test = withVariants((name, ...rest) => collector().onTest(name, rest.findLast((arg) => typeof arg === "function")));
   /** @param {any[]} args */
   const enter = (...args) => {
-    const { depth, suites } = currentRole();
     const declare = args.at(-1);
     if (typeof declare !== "function" || args.some((options) => options?.skip)) return;
     const name = (typeof args[0] === "string" && args[0]) || declare.name || "<anonymous>";
-    if (depth < names.length - 1 && name === names[depth]) suites.push({ depth: depth + 1, declare });
+    collector().onNodeSuite(name, declare);
   };
   const ignore = withVariants(() => {});
   const describe = Object.assign(withVariants(enter), { skip: ignore });

@@ -12,6 +12,8 @@ const project = process.cwd() + path.sep;
 const maxFrames = 50;
 /** @type {Map<string, {line: number, column: number, length: number}[]>} text that instrumentation added to a file, in order */
 const insertions = new Map();
+/** @type {Map<string, import("node:module").SourceMap>} of the files that Vitest or Jest has compiled */
+const sourceMaps = new Map();
 /** @type {WeakMap<object, Frame[]>} */
 const origins = new WeakMap();
 
@@ -44,20 +46,30 @@ function toFrame(site) {
 /** @param {Frame} frame of a file that may have a source map */
 function beforeCompiling(frame) {
   /** @type {{originalLine?: number, originalColumn?: number} | undefined} */
-  const entry = findSourceMap(`${frame.file}.cjs`)?.findEntry(frame.line - 1, frame.column - 1);
+  const entry = (sourceMaps.get(frame.file) ?? findSourceMap(`${frame.file}.cjs`))?.findEntry(frame.line - 1, frame.column - 1);
   return entry?.originalLine === undefined ? frame : { ...frame, line: entry.originalLine + 1, column: (entry.originalColumn ?? 0) + 1 };
 }
 
-/** @returns {NodeJS.CallSite[]} */
-function callSites() {
-  const { prepareStackTrace, stackTraceLimit } = Error;
+/**
+ * V8 formats a captured stack when it is first read.
+ * @param {object} holder
+ * @returns {NodeJS.CallSite[]}
+ */
+function sitesOf(holder) {
+  const { prepareStackTrace } = Error;
   Error.prepareStackTrace = (_, sites) => sites;
+  const sites = Reflect.get(holder, "stack");
+  Error.prepareStackTrace = prepareStackTrace;
+  return sites;
+}
+
+function callSites() {
+  const { stackTraceLimit } = Error;
   Error.stackTraceLimit = maxFrames;
-  const holder = { stack: [] };
+  const holder = {};
   Error.captureStackTrace(holder, callSites);
-  const { stack } = holder;
-  Object.assign(Error, { prepareStackTrace, stackTraceLimit });
-  return stack;
+  Error.stackTraceLimit = stackTraceLimit;
+  return sitesOf(holder);
 }
 
 /** The user's frames that call or await the running code, the innermost first. */
@@ -106,4 +118,4 @@ function sourceLine({ file, line }) {
 const traceback = (frames) =>
   frames.map((frame) => `at ${frame.name ? `${frame.name} (${lineOf([frame])})` : lineOf([frame])}\n  ${sourceLine(frame)}`).join("\n");
 
-module.exports = { attribute, callSites, insertions, lineAt, lineOf, originOf, ownFrames, shorten, traceback, trackErrors };
+module.exports = { attribute, callSites, insertions, lineAt, lineOf, originOf, ownFrames, shorten, sitesOf, sourceMaps, traceback, trackErrors };

@@ -1,22 +1,25 @@
+// Connections in the test runner. They lead nowhere, but let a client connect and quit.
 "use strict";
 const { Duplex } = require("node:stream");
+const { setImmediate } = require("node:timers");
+const { MessageSplitter, endsStatement } = require("./postgres/messages");
 const { CommandSplitter, connectionCommands } = require("./resp");
 
 /** @type {Record<string, string>} */
 const replies = { HELLO: "%1\r\n+proto\r\n:3\r\n", INFO: "$19\r\nredis_version:7.4.0\r\n", PING: "+PONG\r\n" };
+const [authenticationOk, emptyQuery, readyForQuery] = ["R\0\0\0\x08\0\0\0\0", "I\0\0\0\x04", "Z\0\0\0\x05I"];
 
-/** A connection in the test runner. It leads nowhere, but lets a client connect and quit. */
 class IdleSocket extends Duplex {
   connecting = true;
-  #splitter = new CommandSplitter();
-  /** @type {string[]} */
-  #unanswered = [];
-  #isLoading;
 
-  /** @param {() => boolean} isLoading whether a top-level await may need a reply, which is then nil */
-  constructor(isLoading) {
+  /**
+   * @param {() => boolean} isLoading whether a top-level await may need a reply, which is then empty
+   * @param {(what: string) => void} onRequest may refuse it, by throwing
+   */
+  constructor(isLoading, onRequest) {
     super({ allowHalfOpen: false });
-    this.#isLoading = isLoading;
+    this.isLoading = isLoading;
+    this.onRequest = onRequest;
     for (const name of ["setTimeout", "setNoDelay", "setKeepAlive", "ref", "unref"]) Object.assign(this, { [name]: () => this });
     setImmediate(() => {
       this.connecting = false;
@@ -24,12 +27,18 @@ class IdleSocket extends Duplex {
     });
   }
 
+  /** @type {(chunk: Buffer) => void} */
+  receive() {}
+
   _read() {}
 
   /** @type {Duplex["_write"]} */
   _write(chunk, encoding, done) {
-    for (const { args } of this.#splitter.push(chunk.toString("latin1"))) this.#unanswered.push(String(args[0]).toUpperCase());
-    setImmediate(() => this.#answer());
+    try {
+      this.receive(chunk);
+    } catch {
+      // The test has failed with that error. Given to the client too, it might end the whole runner.
+    }
     done();
   }
 
@@ -38,14 +47,43 @@ class IdleSocket extends Duplex {
     this.push(null);
     done();
   }
+}
+
+class IdleRedis extends IdleSocket {
+  #splitter = new CommandSplitter();
+  /** @type {string[]} */
+  #unanswered = [];
+
+  /** @param {Buffer} chunk */
+  receive(chunk) {
+    const names = Array.from(this.#splitter.push(chunk.toString("latin1")), ({ args }) => String(args[0]).toUpperCase());
+    this.#unanswered.push(...names);
+    setImmediate(() => this.#answer());
+    for (const name of names) if (!connectionCommands.has(name)) this.onRequest(`the command ${name}`);
+  }
 
   #answer() {
     const names = this.#unanswered;
-    while (this.writable && names.length > 0 && (connectionCommands.has(names[0]) || this.#isLoading() || names.includes("QUIT"))) {
+    while (this.writable && names.length > 0 && (connectionCommands.has(names[0]) || this.isLoading() || names.includes("QUIT"))) {
       const [name] = names.splice(0, 1);
       this.push(replies[name] ?? (connectionCommands.has(name) ? "+OK\r\n" : "$-1\r\n"));
     }
   }
 }
 
-module.exports = { IdleSocket };
+class IdlePostgres extends IdleSocket {
+  #splitter = new MessageSplitter("client");
+
+  /** @param {Buffer} chunk */
+  receive(chunk) {
+    const reply = (/** @type {string} */ bytes) => setImmediate(() => this.writable && this.push(bytes));
+    for (const type of this.#splitter.push(chunk)) {
+      if (type === "encryption") reply("N");
+      else if (type === "startup") reply(authenticationOk + readyForQuery);
+      else if (!this.isLoading() && type !== "X") this.onRequest("SQL");
+      else if (endsStatement(type)) reply(emptyQuery + readyForQuery);
+    }
+  }
+}
+
+module.exports = { IdlePostgres, IdleRedis };

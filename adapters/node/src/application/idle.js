@@ -6,18 +6,23 @@ const net = require("node:net");
 const timers = require("node:timers");
 const timersPromises = require("node:timers/promises");
 const { promisify } = require("node:util");
-const { outsideProcess, redisOnly } = require("./advice");
+const { addressOf, databaseAt, isPostgresUrl } = require("./addresses");
+const { otherServices, outsideProcess } = require("./advice");
+const { bridge } = require("./bridge");
 const { observeClients } = require("./clients");
 const { callSites, ownFrames } = require("./frames");
-const { IdleSocket } = require("./idle-socket");
+const { IdlePostgres, IdleRedis } = require("./idle-socket");
+const { guardNativeDrivers } = require("./postgres/native");
 const { connectionCommands } = require("./resp");
-const { currentBody, isInOrdinaryTest } = require("./test-context");
+const { runnerName } = require("./runners/detect");
+const { currentBody } = require("./test-context");
 
 /** @type {Set<string>} */
 const testFiles = new Set();
 /** @type {NodeJS.Timeout[]} these run until the imports have ended, since a top-level await may need them */
 const importTimers = [];
 const isLoading = () => testFiles.size === 0;
+let isInOrdinaryTest = () => false;
 
 /** Whether the test file calls or awaits the running code, other than by importing it. */
 function isCalledByTest() {
@@ -30,13 +35,13 @@ function isCalledByTest() {
  * Replaces a function outside ordinary tests.
  * @param {any} owner
  * @param {string} name
- * @param {(original: () => any, ...args: any[]) => unknown} replacement
+ * @param {(this: any, original: () => any, ...args: any[]) => unknown} replacement
  */
 function replace(owner, name, replacement) {
   const original = owner[name];
   owner[name] = function (/** @type {unknown[]} */ ...args) {
     const call = () => original.apply(this, args);
-    return isInOrdinaryTest() ? call() : replacement(call, ...args);
+    return isInOrdinaryTest() ? call() : replacement.call(this, call, ...args);
   };
 }
 
@@ -57,15 +62,61 @@ function idleTimers() {
   }
 }
 
+/** @param {string} what */
+const refuseInBody = (what) => currentBody()?.refuse(outsideProcess(what));
+
+/**
+ * The simulated processes get another DATABASE_URL, so here its port may be any.
+ * @param {import("./addresses").Address} address
+ */
+function isUsersPostgres({ port }) {
+  const url = process.env.DATABASE_URL ?? "";
+  return isPostgresUrl(url) && /:(\d+)(?:[/?]|$)/.exec(url)?.[1] === String(port);
+}
+
+/** @param {import("./addresses").Address} address */
+function idleSocketTo(address) {
+  const database = databaseAt(address);
+  // Jest loads modules itself, out of sight of observeClients.
+  if (database === "redis") return new IdleRedis(isLoading, runnerName === "Jest" ? refuseInBody : () => {});
+  if (database === "postgres" || isUsersPostgres(address)) return new IdlePostgres(isLoading, refuseInBody);
+  const target = address.path || `port ${address.port}`;
+  if (!address.path && [80, 443].includes(Number(address.port))) refuseInBody("HTTP");
+  throw new Error(`a real socket to ${target} is not allowed: ${otherServices}`);
+}
+
+/** A hook or an ordinary test may have left a real connection in a pool. */
+function guardRealSockets() {
+  const { prototype } = net.Socket;
+  const { connect, write } = prototype;
+  const connected = new WeakSet();
+  prototype.connect = function (/** @type {unknown[]} */ ...args) {
+    connected.add(this);
+    return Reflect.apply(connect, this, args);
+  };
+  prototype.write = function (/** @type {unknown[]} */ ...args) {
+    try {
+      if (currentBody() && (connected.has(this) || this.remotePort)) refuseInBody("a real connection");
+    } catch {
+      this.unref();
+      return false; // The test has failed with that error.
+    }
+    return Reflect.apply(write, this, args);
+  };
+  guardNativeDrivers((advice) => currentBody()?.refuse(advice));
+}
+
 function idleSockets() {
   for (const name of ["connect", "createConnection"]) {
     replace(net, name, (_, ...args) => {
-      const { port, path } = typeof args[0] === "object" ? args[0] : { port: args[0], path: undefined };
-      if (path || Number(port) !== 6379) throw new Error(`a real socket to ${path || `port ${port}`} is not allowed: ${redisOnly}`);
-      const socket = new IdleSocket(isLoading);
-      return typeof args.at(-1) === "function" ? socket.once("connect", args.at(-1)) : socket;
+      const { listener = () => {}, ...address } = addressOf(args);
+      return idleSocketTo(address).once("connect", listener);
     });
   }
+  replace(net.Socket.prototype, "connect", function (_, ...args) {
+    const { listener = () => {}, ...address } = addressOf(args);
+    return bridge(this, idleSocketTo(address)).once("connect", listener);
+  });
   // node-redis resolves the host in its handshake.
   const found = { address: "127.0.0.1", family: 4 };
   replace(dns.promises, "lookup", async (_, host, options) => (options?.all ? [found] : found));
@@ -73,13 +124,16 @@ function idleSockets() {
   observeClients({
     issued([command]) {
       const name = String(command).toUpperCase();
-      if (!connectionCommands.has(name) && isCalledByTest()) currentBody()?.refuse(outsideProcess(`the command ${name}`));
+      if (!connectionCommands.has(name) && isCalledByTest()) refuseInBody(`the command ${name}`);
     },
   });
 }
 
-function idleApplication() {
+/** @param {() => boolean} isOrdinary whether the running code belongs to a hook, an ordinary test or another file */
+function idleApplication(isOrdinary) {
+  isInOrdinaryTest = isOrdinary;
   idleTimers();
+  guardRealSockets();
   idleSockets();
   syncBuiltinESMExports();
 }
@@ -90,4 +144,4 @@ function importsEnded(file) {
   for (const timer of importTimers.splice(0)) timer.close();
 }
 
-module.exports = { idleApplication, importsEnded };
+module.exports = { idleApplication, importsEnded, isLoading };

@@ -5,30 +5,27 @@ const { createHash } = require("node:crypto");
 const { once } = require("node:events");
 const path = require("node:path");
 const { findProgram } = require("../program");
+const { isPostgresUrl, postgresUrl, redisUrl } = require("./addresses");
 const { releaseInspector } = require("./debugger");
-const { shorten } = require("./frames");
 const { plainError } = require("./results");
-const { redisUrl } = require("./sim");
 
 /** @typedef {import("../../test").Result} Result */
 /**
  * What the child gets in LOCKSTEP_TEST.
  * @typedef {object} Selection
  * @property {string} file
- * @property {string[]} names of the enclosing suites and the test
+ * @property {string[]} names of the enclosing suites and the test. In Vitest and Jest, only of the test
  * @property {number} occurrence among the tests with these names, from 1
  * @property {Result[]} earlier the results of the test's earlier searches
  * @property {string[]} shared
  * @property {ReturnType<typeof import("./sim").outline>} outline
  * @property {object} explore the other fields of that action
+ * @property {{name: string, compiler: string, globals: boolean}} [runner] Vitest or Jest, with the socket of its compiler
  * @property {number} [inspectorPort]
  */
 
 /** @param {string} word */
 const quote = (word) => (/^[\w./=:@-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);
-
-/** Since version 24, Node.js passes a test file the defaults of many other flags, which would clutter a suggested command. */
-const loaderFlags = /^(-r|-C|--(require|import|conditions|env-file|preserve-symlinks|(experimental-)?(loader|sqlite|\w+-types|(detect|require)-module)))/;
 
 /** The flags of Node.js, such as `--import tsx`, without those of the test runner and the inspector. */
 function nodeFlags(wanted = /^-/) {
@@ -43,12 +40,12 @@ function nodeFlags(wanted = /^-/) {
  * The fields of `explore` that say where a failure is saved, how to repeat it, and what the adapter can do.
  * @param {string} test unique in the project
  * @param {string} title
- * @param {string} file
+ * @param {string[]} runsFile the command that runs the test's file
  */
-function identify(test, title, file) {
+function identify(test, title, runsFile) {
   const words = (title.toLowerCase().match(/[\p{L}\d]+/gu) ?? ["test"]).join("-");
   const short = words.length > 32 ? words.slice(0, 33).replace(/-[^-]*$/, "") : words;
-  const command = ["node", ...nodeFlags(loaderFlags), "--test", shorten(file)].map(quote).join(" ");
+  const command = runsFile.map(quote).join(" ");
   return {
     test,
     file: `.lockstep/${short}-${createHash("sha256").update(test).digest("hex").slice(0, 6)}`,
@@ -66,12 +63,14 @@ function identify(test, title, file) {
  * @returns {Promise<Result>}
  */
 async function launch(selection, replay, signal) {
-  const { LOCKSTEP_CONFIRM: confirm, LOCKSTEP_JOBS: jobs } = process.env;
+  const { LOCKSTEP_CONFIRM: confirm, LOCKSTEP_JOBS: jobs, DATABASE_URL: database } = process.env;
   const command = ["exec", process.execPath, ...nodeFlags(), path.join(__dirname, "child.js")].map(quote).join(" ");
   const flags = [replay ? ["--replay", replay] : [], confirm && confirm !== "0" ? ["--confirm"] : [], jobs ? ["--jobs", jobs] : []];
   const env = {
     ...(replay && { LOCKSTEP_LOCK_OUTPUT: "1" }),
-    ...process.env,
+    // With a proxy, axios would ask for another host than that of sim.http().
+    ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(npm_config_(https?_)?|https?_|all_)proxy$/i.test(name))),
+    DATABASE_URL: database && !isPostgresUrl(database) ? database : postgresUrl,
     REDIS_URL: redisUrl,
     UV_THREADPOOL_SIZE: "1", // The work of native addons then ends in the order in which it began.
     LOCKSTEP_TEST: JSON.stringify({ ...selection, inspectorPort: replay ? releaseInspector() : undefined }),
@@ -84,4 +83,4 @@ async function launch(selection, replay, signal) {
   return JSON.parse(output);
 }
 
-module.exports = { identify, launch };
+module.exports = { identify, launch, nodeFlags };

@@ -2,7 +2,9 @@
 "use strict";
 const { asLoader } = require("../globals");
 const { Modules } = require("../modules");
+const { traceCauses } = require("./causes");
 const { watchDriver } = require("./databases");
+const { observePg } = require("./postgres/pg");
 
 /** @typedef {import("../sources").Source} Source */
 
@@ -15,7 +17,19 @@ const packageOf = ({ file }) => /.*\/node_modules\/((?:@[^/]+\/)?[^/]+)/.exec(fi
 /** @param {Source} source */
 const mayBeSqlDriver = (source) => source.file === "node:sqlite" || (source.file.includes("sql") && packageOf(source)?.includes("sql"));
 
-class ApplicationModules extends Modules {
+/** What an application imports to reach PostgreSQL. Its first statement may already be a lazy one. */
+const postgresPackages = ["pg", "postgres", "drizzle-orm", "@prisma/adapter-pg"];
+
+class ObservedModules extends Modules {
+  /** @type {Modules["load"]} */
+  load(source) {
+    const instance = super.load(source);
+    observePg(source.file, instance.exports);
+    return instance;
+  }
+}
+
+class ApplicationModules extends ObservedModules {
   #shared;
   #state;
   /** @type {Set<Source>} */
@@ -30,13 +44,14 @@ class ApplicationModules extends Modules {
     super(entry);
     this.#shared = shared;
     this.#state = state;
-    common ??= new Modules(entry);
+    common ??= new ObservedModules(entry);
   }
 
   /** @type {Modules["load"]} */
   load(source) {
-    const name = source.compiled.kind === "shared" ? undefined : packageOf(source);
-    if (name && this.#shared.includes(name)) return asLoader(() => /** @type {Modules} */ (common).load(source));
+    const name = packageOf(source) ?? "";
+    if (postgresPackages.includes(name)) traceCauses();
+    if (source.compiled.kind !== "shared" && this.#shared.includes(name)) return asLoader(() => /** @type {Modules} */ (common).load(source));
     if (mayBeSqlDriver(source)) return watchDriver(super.load(source));
     if (!source.code || this.#seen.has(source)) return super.load(source);
     this.#seen.add(source);

@@ -2,8 +2,10 @@
 const { inspect, stripVTControlCharacters } = require("node:util");
 const { Process, running } = require("../process");
 const { Timers } = require("../timers");
+const { issuer } = require("./causes");
 const { Databases } = require("./databases");
 const { attribute, lineOf, originOf, ownFrames, traceback } = require("./frames");
+const { currentHandler, refuseInHandler } = require("./http/handler");
 const { CommandSplitter, connectionCommands } = require("./resp");
 
 /** @typedef {import("./frames").Frame} Frame */
@@ -39,9 +41,11 @@ class ApplicationProcess extends Process {
   timers = new TracedTimers();
   databases = new Databases();
   portOfAnyHost = 6379;
+  /** @type {Map<string, import("./http/service").HttpService>} by "host" or "host:port" */
+  httpServices = new Map();
   /** @type {Frame[]} where the user's code was last seen */
   lastFrames = [];
-  /** The commands and calls of recorders so far. */
+  /** The commands, statements and calls of recorders so far. */
   requests = 0;
   /** Grows whenever such a request is issued, sent or answered. */
   exchanges = 0;
@@ -67,8 +71,14 @@ class ApplicationProcess extends Process {
     return frames;
   }
 
+  nextDraw() {
+    const handler = currentHandler();
+    return handler ? `${handler.recorder} ${handler.number} ${handler.draws++}` : super.nextDraw();
+  }
+
   /** @type {import("./clients").Observer["issued"]} */
   issued([name, key], frames) {
+    refuseInHandler("Redis");
     if (frames.length === 0 && connectionCommands.has(nameOf(name))) return undefined; // Dropped if the connection fails.
     const command = { name: nameOf(name), key: String(key), frames: this.seenAt(frames) };
     this.#commands.add(command);
@@ -82,26 +92,28 @@ class ApplicationProcess extends Process {
 
   /** @type {Process["write"]} */
   write(socket, written) {
+    refuseInHandler("Redis");
     if (this.isTentative && !this.sockets.has(socket)) return this.crash("its connection is still in use");
     for (const { args, bytes } of (this.#splitters[socket] ??= new CommandSplitter()).push(written)) {
       const name = nameOf(args[0]);
       const unsent = [...this.#commands].filter((command) => command.name === name && !this.sockets.has(command.socket ?? 0));
       const command = unsent.find(({ key }) => key === args[1]) ?? unsent.at(0);
       if (command) command.socket = socket;
-      if (!connectionCommands.has(name)) this.#count();
+      if (!connectionCommands.has(name)) this.countRequest();
       this.actions.push({ do: "write", socket, bytes, at: lineOf(command?.frames ?? this.seenAt(ownFrames())) });
     }
   }
 
   /** @param {import("../protocol").RecorderRequest} request */
   request(request) {
-    const call = this.#count();
-    const frames = this.seenAt(ownFrames());
+    if (request.do === "record" || request.recorder !== currentHandler()?.recorder) refuseInHandler(`the recorder "${request.recorder}"`);
+    const call = this.countRequest();
+    const frames = this.seenAt(issuer());
     this.actions.push({ ...request, call, at: lineOf(frames) });
     return new Promise((resolve) => this.#calls.set(call, { frames, resolve }));
   }
 
-  #count() {
+  countRequest() {
     this.exchanges++;
     return ++this.requests;
   }
@@ -125,7 +137,8 @@ class ApplicationProcess extends Process {
 
   onStuck() {
     const sleeps = this.timers.pending.flatMap((timer) => this.timers.origins.get(timer) ?? []).sort((a, b) => +a.repeats - +b.repeats);
-    const wait = [...this.#commands, ...this.#calls.values(), ...sleeps].find(({ frames }) => frames.length > 0);
+    const statements = [...this.sockets.values()].flatMap((socket) => socket.waits);
+    const wait = [...this.#commands, ...statements, ...this.#calls.values(), ...sleeps].find(({ frames }) => frames.length > 0);
     this.#fail(wait ? "it waits here" : "it waits for a promise that never settles, after this line", wait?.frames ?? []);
   }
 

@@ -1,5 +1,6 @@
 "use strict";
 const { inspect } = require("node:util");
+const { currentHandler } = require("./http/handler");
 const { decode, encode } = require("./values");
 
 /** Recorders and their functions. */
@@ -37,6 +38,17 @@ function createRecorder(host, name, Failure) {
     });
   }
 
+  parts.add(record);
+  return Object.assign(createReaders(host, name, (args) => args), { record });
+}
+
+/**
+ * @param {import("./sim").Host} host
+ * @param {string} name
+ * @param {(value: any, index: number) => unknown[]} argsOf a recorded value
+ * @returns {Omit<import("../../test").Recorder, "record">}
+ */
+function createReaders(host, name, argsOf) {
   /**
    * @template T
    * @param {"calls" | "log"} method
@@ -48,14 +60,16 @@ function createRecorder(host, name, Failure) {
     const read = () => {
       /** @type {Promise<import("../protocol").Records>} */
       const reply = host.request({ do: "read", recorder: name, log: method === "log" });
-      const effects = reply.then((records) => records.values.map((value, index) => convert(decode(value), records, index)));
+      const visible = (currentHandler()?.number ?? Infinity) - 1;
+      const effects = reply.then((records) =>
+        records.values.slice(0, visible).map((value, index) => convert(argsOf(decode(value), index), records, index)),
+      );
       return Object.defineProperties(effects, { length });
     };
     return Object.defineProperties(read, { length });
   }
 
   const recorder = {
-    record,
     calls: reader("calls", (args) => (args.length === 1 ? args[0] : args)),
     log: reader("log", (args, records, index) => ({ args, process: records.processes[index], time: records.times_us[index] / 1000 })),
   };
@@ -63,4 +77,4 @@ function createRecorder(host, name, Failure) {
   return recorder;
 }
 
-module.exports = { createRecorder, isRecorder };
+module.exports = { createReaders, createRecorder, isRecorder };

@@ -5,7 +5,7 @@ const { plainError } = require("./results");
 
 /**
  * The failure that LOCKSTEP_REPLAY names.
- * @returns {{file: string, testFile: string, test: string, search: number} | undefined}
+ * @returns {{file: string, testFile: string, test: string, search: number, hasRun?: boolean} | undefined}
  */
 function readReplay() {
   const file = process.env.LOCKSTEP_REPLAY;
@@ -17,7 +17,7 @@ function readReplay() {
     throw plainError(`LOCKSTEP_REPLAY: cannot read ${file}: ${/** @type {Error} */ (error).message}`);
   }
   const [, test, testFile, search = 1] = /^((.*?) > .*?)(?: > explore #(\d+))?$/s.exec(saved?.test) ?? [];
-  if (!test) throw plainError(`LOCKSTEP_REPLAY: ${file} is not a saved failure of node --test`);
+  if (!test) throw plainError(`LOCKSTEP_REPLAY: ${file} is not a saved failure of node --test, Vitest or Jest`);
   if (!existsSync(testFile)) throw plainError(`LOCKSTEP_REPLAY: ${file} belongs to ${testFile}, which is not in this folder`);
   return { file, testFile, test, search: Number(search) };
 }

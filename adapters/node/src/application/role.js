@@ -1,8 +1,12 @@
 // What one simulated process does: the test file, the test's body up to explore(), and then its own functions.
 "use strict";
 const { fail, refuse } = require("../errors");
+const { asLoader } = require("../globals");
 const { outsideProcess } = require("./advice");
+const { traceCauses } = require("./causes");
+const { Collector } = require("./collector");
 const { lineOf } = require("./frames");
+const { handlerAdvice } = require("./http/handler");
 const { Inspection } = require("./inspection");
 const { ApplicationProcess, currentProcess } = require("./process");
 const { unwrap } = require("./results");
@@ -15,14 +19,6 @@ const repeatable = "It must not depend on hooks, other tests, the time or random
 
 class Role {
   refuse = refuse;
-  /** The tests with the selected names so far. */
-  occurrences = 0;
-  /** The number of suites around the running code. */
-  depth = 0;
-  /** @type {{depth: number, declare: Function}[]} those that may contain the test */
-  suites = [];
-  /** @type {import("../../test").Body | undefined} */
-  body;
   /** @type {unknown} */
   redis;
   /** @type {import("../protocol").Event[]} those that it has answered */
@@ -50,6 +46,7 @@ class Role {
    */
   constructor(start, selection, probed) {
     this.process = new ApplicationProcess(start);
+    this.collector = new Collector(selection);
     this.file = selection.file;
     this.state = new SharedState(selection.file);
     this.#probed = probed;
@@ -62,11 +59,7 @@ class Role {
     this.process.modules = modules;
     try {
       await modules.start();
-      for (const { depth, declare } of this.suites) {
-        this.depth = depth;
-        await declare({ name: this.#selection.names[depth - 1] });
-      }
-      const { body } = this;
+      const body = await this.collector.find();
       if (!body) fail(`a simulated process did not find the test "${this.#selection.names.join(" > ")}". ${repeatable}`);
       await body(new Sim(this));
       if (!this.#plan) fail(`the test did not reach sim.explore() in a simulated process. ${repeatable}`);
@@ -81,6 +74,13 @@ class Role {
   request(request) {
     // A mock on a built-in module may lead to the recorder of another process.
     return currentProcess()?.request(request) ?? refuse(outsideProcess("a recorder"));
+  }
+
+  /** @type {NonNullable<import("./sim").Host["serve"]>} */
+  serve(address, service) {
+    asLoader(() => globalThis.Response); // Node.js loads it at its first use, which must not set one run apart.
+    this.process.httpServices.set(address, service);
+    traceCauses();
   }
 
   /** @param {Plan} plan */
@@ -102,7 +102,8 @@ class Role {
     const own = role === "process" ? plan.groups[group] : undefined;
     const others = plan.groups.filter((other) => other !== own || own.options.count > 1 || own.options.restart !== false);
     const [workers, checks] = [others, plan.checks].map((tasks) => (role === "check" ? [] : tasks.map(({ run }) => run)));
-    if (!this.#probed) this.state.watch(workers, checks);
+    const handlers = [...this.process.httpServices.values()].map(({ handler }) => handler);
+    if (!this.#probed) this.state.watch(workers, checks, handlers);
     this.process.databases.protect(role === "setup");
     this.#earlierTimers = this.process.timerLines;
     this.#drawsAtStart = this.process.draws;
@@ -145,7 +146,8 @@ class Role {
       return {
         error:
           `${lineOf(this.#declaredAt)}: ${this.#start.name} changes "${changed}", but processes share no memory, so the rest of the test ` +
-          "cannot see that: use sim.recorder(). If each process is to have its own, declare it inside the process's function",
+          "cannot see that: use sim.recorder(). If each process is to have its own, declare it inside the process's function" +
+          (this.process.httpServices.size > 0 ? `. ${handlerAdvice}` : ""),
       };
     }
     if (this.#hasReturned && !this.process.hasCrashed && !this.process.awaitsReply) this.#end();
@@ -160,7 +162,7 @@ class Role {
     if (role === "process" && this.process.timerLines.some((line) => !this.#earlierTimers.includes(line))) return;
     if (role === "check" && !this.#probed && this.process.requests === this.#requestsAtStart) {
       const at = lineOf(this.#declaredAt);
-      fail(`${at}: sim.atEnd() reads neither Redis nor a recorder, and processes share no memory: use sim.recorder()`);
+      fail(`${at}: sim.atEnd() reads neither Redis nor a recorder nor PostgreSQL, and processes share no memory: use sim.recorder()`);
     }
     if (role === "setup") this.process.stop({ do: "explore", ...this.#selection.explore, ...this.#selection.outline });
     else this.process.exit();

@@ -1,172 +1,76 @@
-// An application test in the process of `node --test`. Simulated processes get declarations.js instead.
+// Declares application tests in the process of a test runner. Simulated processes get declarations.js instead.
 "use strict";
-const { AsyncResource } = require("node:async_hooks");
-const nodeTest = require("node:test");
-const { compileFunction } = require("node:vm");
-const { outsideProcess } = require("./advice");
-const { lineOf, ownFrames, shorten } = require("./frames");
-const { idleApplication, importsEnded } = require("./idle");
-const { identify, launch } = require("./launch");
-const { mayRunElsewhere, readReplay } = require("./replay");
-const { plainError, unwrap } = require("./results");
-const { Sim, outline, redisUrl } = require("./sim");
-const { BodyContext, currentBody, currentSuites, isInOrdinaryTest, mayFail, trackContexts } = require("./test-context");
+const { redisUrl } = require("./addresses");
+const { shorten } = require("./frames");
+const { importsEnded } = require("./idle");
+const { readReplay } = require("./replay");
+const { refuseOtherRunners, runnerName } = require("./runners/detect");
+const { currentBody } = require("./test-context");
+const { TestRun } = require("./test-run");
 
-/** @typedef {import("../../test").Body} Body */
 /** @typedef {{id: string, file: string, names: string[], occurrence: number}} Declared */
+/** @typedef {{signal?: AbortSignal, show: (lines: string[]) => void}} Context of a running test */
+/** @typedef {(context: Context) => Promise<void>} Run */
+/**
+ * What differs between node:test, Vitest and Jest.
+ * @typedef {object} Runner
+ * @property {(check: typeof whyNotReplayed) => void} start is called before the application's imports
+ * @property {() => boolean} isInTest
+ * @property {number} [patienceSeconds] how long a body may wait for anything but a search
+ * @property {() => string} file that is declaring a test
+ * @property {() => string[]} suites around that test, as far as they identify it
+ * @property {(test: Declared, options: import("node:test").TestOptions, run: Run) => unknown} declare
+ * @property {(file: string) => string[]} command that runs a file
+ * @property {<T>(search: (runner: import("./launch").Selection["runner"]) => Promise<T>) => Promise<T>} serving
+ *   offers the runner's compiler during a search
+ */
 
+refuseOtherRunners();
+/** @type {Runner} */
+const runner = require(`./runners/${{ "node:test": "node-test", Vitest: "vitest", Jest: "jest" }[runnerName]}`);
 const replay = readReplay();
 /** @type {Declared[]} */
 const declared = [];
-let hasReplayed = false;
-/** @type {Map<TestRun, string>} what keeps each test from passing, whatever becomes of its result in node:test */
-const unpassed = new Map();
-const declareAtRoot = AsyncResource.bind((/** @type {string} */ name, /** @type {() => Promise<void>} */ body) => nodeTest.test(name, body));
-
-/** One execution of a test's body. */
-class TestRun {
-  /** @type {import("../../test").Result[]} */
-  #results = [];
-  /** @type {Error | undefined} fails the test even if the body catches it */
-  #mistake;
-  #isExploring = false;
-  #unexploredPlan = () => false;
-  #abort = new AbortController();
-  #test;
-  #context;
-
-  /**
-   * @param {Declared} test
-   * @param {import("node:test").TestContext} context
-   */
-  constructor(test, context) {
-    this.file = test.file;
-    this.#test = test;
-    this.#context = context;
-    context.signal.addEventListener("abort", () => this.#abort.abort());
-  }
-
-  /** @param {Body} body */
-  async run(body) {
-    const isExcused = mayFail();
-    if (!isExcused) unpassed.set(this, `"${this.#test.id}" has not passed`);
-    try {
-      await this.#runBody(body);
-      unpassed.delete(this);
-    } catch (error) {
-      if (isExcused && Object(error).result?.outcome === "error") {
-        const reason = `${this.#test.names.join(" > ")}: no verdict is not an expected failure`;
-        unpassed.set(this, reason);
-        declareAtRoot(reason, () => Promise.reject(error));
-      }
-      throw error;
-    }
-  }
-
-  /** @param {Body} body */
-  async #runBody(body) {
-    try {
-      await new BodyContext(this.refuse).runInAsyncScope(body, undefined, new Sim(this));
-    } finally {
-      this.#abort.abort();
-    }
-    if (this.#mistake) throw this.#mistake;
-    if (this.#isExploring) throw plainError("the test ended before its search: write await sim.explore()");
-    if (this.#results.length === 0) throw plainError("nothing was tested: end the test with await sim.explore()");
-    if (this.#unexploredPlan()) throw plainError("a function given to sim after the last sim.explore() never runs: move it up");
-  }
-
-  isExploring = () => this.#isExploring;
-
-  /** @type {(text: string) => never} */
-  refuse = (text) => {
-    throw (this.#mistake ??= plainError([lineOf(ownFrames()), text].filter(Boolean).join(": ")));
-  };
-
-  /** @param {import("../protocol").RecorderRequest} request */
-  request({ recorder }) {
-    return this.refuse(outsideProcess(`the recorder "${recorder}"`));
-  }
-
-  /** @type {import("./sim").Host["explore"]} */
-  async explore(plan, options, shared) {
-    const { id, ...test } = this.#test;
-    const search = this.#results.length + 1;
-    const identity = identify(search > 1 ? `${id} > explore #${search}` : id, test.names[test.names.length - 1], test.file);
-    const selection = { ...test, earlier: this.#results, shared, outline: outline(plan), explore: { ...identity, options } };
-    const size = Object.values(plan).flat().length;
-    this.#unexploredPlan = () => Object.values(plan).flat().length > size;
-    this.#isExploring = true;
-    hasReplayed ||= replay?.search === search;
-    let result;
-    try {
-      result = await launch(selection, replay?.search === search ? replay.file : undefined, this.#abort.signal);
-    } catch (error) {
-      if (this.#abort.signal.aborted) return new Promise(() => {}); // The test has failed already.
-      throw (this.#mistake ??= /** @type {Error} */ (error));
-    } finally {
-      this.#isExploring = false;
-    }
-    this.#results.push(result);
-    for (const { at, message } of (result.warnings ??= [])) this.#context.diagnostic(`Warning: ${at}: ${message}`);
-    for (const line of unwrap(result).report.split("\n").filter(Boolean)) this.#context.diagnostic(line);
-    return result;
-  }
-}
-
-/** Without isolation, the process of `node --test` loads all test files itself. */
-const testFile = () => (process.execArgv.includes("--test") ? ownFrames().slice(-1)[0].file : require.resolve(process.argv[1]));
 
 /** @param {import("node:test").TestOptions} defaults */
 function declarer(defaults) {
   return (/** @type {string} */ name, /** @type {any[]} */ ...rest) => {
+    const timeout = typeof rest.at(-1) === "number" && { timeout: rest.pop() };
     const body = rest.pop();
     if (!name || typeof name !== "string" || typeof body !== "function") throw new TypeError("test() takes a name and a function of sim");
-    if (isInOrdinaryTest() || currentBody()) throw new Error("an application test cannot be inside another test: use describe()");
-    const file = testFile();
-    const names = [...currentSuites(), name];
+    if (runner.isInTest() || currentBody()) throw new Error("an application test cannot be inside another test: use describe()");
+    const file = runner.file();
+    const names = [...runner.suites(), name];
     const occurrence = declared.filter((other) => other.file === file && other.names.join("\n") === names.join("\n")).length + 1;
     const test = { id: [shorten(file), ...names].join(" > ") + (occurrence > 1 ? ` #${occurrence}` : ""), file, names, occurrence };
     declared.push(test);
     importsEnded(file);
-    const options = { ...rest[0], ...defaults, ...(replay && replay.test !== test.id && { skip: "not the replayed test" }) };
-    return callFrom(ownFrames()[0], nodeTest.test, name, options, (/** @type {any} */ context) => new TestRun(test, context).run(body));
+    const options = { ...rest[0], ...timeout, ...defaults, ...(replay && replay.test !== test.id && { skip: "not the replayed test" }) };
+    return runner.declare(test, options, (context) => new TestRun(test, context, runner, replay).run(body));
   };
 }
 
 /**
- * node:test reports its caller as the place of a test.
- * @param {import("./frames").Frame | undefined} frame
- * @param {Function} callee
- * @param {unknown[]} args
+ * To be called after all tests.
+ * @param {(file: string) => boolean} [mayRunElsewhere]
+ * @returns {string | undefined}
  */
-function callFrom(frame, callee, ...args) {
-  const place = frame && { filename: frame.file, lineOffset: frame.line - 2 };
-  return compileFunction("return (\ncallee(...args))", ["callee", "args"], place)(callee, args);
-}
-
-function failIfNotReplayed() {
-  if (!replay || hasReplayed) return;
+function whyNotReplayed(mayRunElsewhere) {
+  if (!replay || replay.hasRun) return undefined;
   const isItsFile = declared.some(({ file }) => shorten(file) === replay.testFile);
-  if (!isItsFile && mayRunElsewhere(replay.testFile)) return;
+  if (!isItsFile && mayRunElsewhere?.(replay.testFile)) return undefined;
   let reason = isItsFile ? `there is no test "${replay.test}"` : `${replay.file} belongs to ${replay.testFile}: run that file`;
   if (declared.some(({ id }) => id === replay.test)) reason = `"${replay.test}" was skipped, or ended before the saved search`;
-  console.error(`LOCKSTEP_REPLAY: nothing was replayed: ${reason}`);
-  process.exitCode = 1;
+  return `LOCKSTEP_REPLAY: nothing was replayed: ${reason}`;
 }
 
-/** After process.exit(0), node:test would report a success. */
-function failIfUnpassed() {
-  if (unpassed.size === 0 || Number(process.exitCode ?? 0) !== 0) return;
-  for (const reason of unpassed.values()) console.error(`Lockstep: ${reason}`);
-  process.exitCode = 1;
+function each() {
+  throw new Error("an application test has no test.each(): use a loop, or describe.each()");
 }
 
 process.env.REDIS_URL = redisUrl;
-process.on("exit", failIfNotReplayed).on("exit", failIfUnpassed);
-trackContexts();
-idleApplication();
+runner.start(whyNotReplayed);
 
-const test = Object.assign(declarer({}), { only: declarer({ only: true }), skip: declarer({ skip: true }), todo: declarer({ todo: true }) });
+const test = Object.assign(declarer({}), { only: declarer({ only: true }), skip: declarer({ skip: true }), todo: declarer({ todo: true }), each });
 
 module.exports = { test };

@@ -8,16 +8,20 @@ const { EventLoop } = require("../event-loop");
 const { running } = require("../process");
 const simulation = require("../simulation");
 const { Source, prepareSources, redisClients } = require("../sources");
-const { redisOnly } = require("./advice");
+const { otherServices } = require("./advice");
+const { issuer } = require("./causes");
 const { observeClients } = require("./clients");
 const { waitForDebugger } = require("./debugger");
 const { installDeclarations } = require("./declarations");
 const { installFileGuards } = require("./files");
 const { installExit, onUncaught, watchAssertions } = require("./findings");
-const { lineOf, ownFrames, trackErrors } = require("./frames");
+const { lineOf, trackErrors } = require("./frames");
 const { exposeLateUses } = require("./instrument");
 const { idleProbe } = require("./inspection");
+const { installNetwork, resetNetwork } = require("./network");
 const { ApplicationModules } = require("./packages");
+const { guardNativeDrivers } = require("./postgres/native");
+const { observePg } = require("./postgres/pg");
 const { ProbedFile } = require("./probed-file");
 const { currentProcess } = require("./process");
 const { Role } = require("./role");
@@ -28,10 +32,10 @@ const { Role } = require("./role");
 const applicationWording = {
   subject: "a process",
   place() {
-    const [own, last] = [ownFrames(), currentProcess()?.lastFrames ?? []].map(lineOf);
+    const [own, last] = [issuer(), currentProcess()?.lastFrames ?? []].map(lineOf);
     return own ? `${own}: ` : last && `after ${last}: `;
   },
-  redisOnly: () => redisOnly,
+  redisOnly: () => otherServices,
   ownConnection: "a built-in module or a package in the option shared must not keep one",
   insteadOfProcess: ". For its effect, use sim.recorder(); for another worker, sim.processes()",
   insteadOfCompiling: "",
@@ -42,6 +46,7 @@ class ApplicationSession {
   #roles = new Map();
   /** @type {Map<number, Role>} */
   #clients = new Map();
+  #resetMocks = () => {};
   #selection;
   #probed;
 
@@ -56,19 +61,22 @@ class ApplicationSession {
   }
 
   async run() {
-    const { file, shared } = this.#selection;
+    const { file, runner, shared } = this.#selection;
     Object.assign(wording, applicationWording);
     reserveStandardStreams();
-    simulation.install(onUncaught);
+    if (runner) this.#resetMocks = await require("./runners/stand-in").installStandIn(runner, file, () => this.#role.collector);
+    simulation.install(onUncaught, installNetwork);
+    guardNativeDrivers(refuse);
     installFileGuards();
     installExit();
-    installDeclarations(this.#selection, () => this.#role);
+    installDeclarations(() => this.#role.collector);
     syncBuiltinESMExports();
     trackErrors();
     watchAssertions(file);
     observeClients({
       issued: (args, frames) => currentProcess()?.issued(args, frames),
       connects: (frames) => currentProcess()?.seenAt(frames),
+      loaded: observePg,
     });
     Source.of(file).instrument = (code) => exposeLateUses(code, file);
     Object.defineProperty(globalThis, "$lockstepLater", {
@@ -102,6 +110,8 @@ class ApplicationSession {
     this.#roles.clear();
     this.#clients.clear();
     mock.reset();
+    this.#resetMocks();
+    resetNetwork();
   }
 
   /** @param {Event} event */

@@ -1,10 +1,11 @@
 // Notices when a process changes memory that the rest of the test reads. Each has its own copy, so such a test would check nothing.
 // The search follows the expressions in each function. It leaves out services, which may have state of their own:
-// the application's functions and objects that await something, or use a Redis client or a recorder.
+// the application's functions and objects that await something, or use a client of Redis or PostgreSQL, or a recorder.
 "use strict";
 const { types } = require("node:util");
 const { codeOf, factsOf } = require("./functions");
 const { forgetInternals, internalsOf, scopesOf } = require("./internals");
+const { isSqlClient } = require("./postgres/pg");
 const { isRecorder } = require("./recorder");
 const { Sim } = require("./sim");
 
@@ -14,6 +15,7 @@ const { Sim } = require("./sim");
  * @typedef {object} Reader a function that the search has reached
  * @property {boolean} isCheck whether an assertion at the end leads to it, and not another process
  * @property {boolean} isTest whether it is in the test file
+ * @property {boolean} [isHandler] whether a handler of sim.http() leads to it. All the user's code then counts as the test's
  * @property {Place[]} places what it reads
  * @property {Reader[]} callees
  * @property {boolean} [waits]
@@ -25,7 +27,7 @@ const maxDepth = 6;
 const isObject = (value) => Object(value) === value;
 
 /** @param {any} value */
-const isConnection = (value) => isObject(value) && ("sendCommand" in value || value instanceof Sim || isRecorder(value));
+const isConnection = (value) => isObject(value) && ("sendCommand" in value || isSqlClient(value) || value instanceof Sim || isRecorder(value));
 
 /** @param {any} value */
 const isData = (value) => Array.isArray(value) || ArrayBuffer.isView(value) || [Object.prototype, null].includes(Object.getPrototypeOf(value));
@@ -107,11 +109,12 @@ class SharedState {
   /**
    * @param {Function[]} workers the functions of other processes
    * @param {Function[]} checks
+   * @param {Function[]} handlers
    */
-  watch(workers, checks) {
+  watch(workers, checks, handlers) {
     forgetInternals();
-    for (const target of [...checks, ...this.lateReaders, ...workers]) {
-      const root = { isCheck: !workers.includes(target), isTest: true, places: [], callees: [] };
+    for (const target of [...handlers, ...checks, ...this.lateReaders, ...workers]) {
+      const root = { isCheck: !workers.includes(target), isTest: true, isHandler: handlers.includes(target), places: [], callees: [] };
       this.#roots.push(root);
       this.#enter(target, undefined, root, root.isCheck);
     }
@@ -155,12 +158,12 @@ class SharedState {
       if (inner) return this.#enter(inner, { name: "this", read: () => self }, caller);
     }
     const { source, uses, assigns, variables, waits } = factsOf(target);
-    const { isCheck } = caller;
-    const isTest = this.#isTestCode(target) || (isAssertion && Boolean(source));
+    const { isCheck, isHandler } = caller;
+    const isTest = this.#isTestCode(target) || Boolean((isAssertion || isHandler) && source);
     if (!isTest && !isCheck) return;
     const self = owner?.read();
     const earlier = this.#entered.find((other) => other.target === target && other.self === self && other.reader.isCheck === isCheck);
-    const reader = earlier?.reader ?? { isCheck, isTest, waits, places: [], callees: [] };
+    const reader = earlier?.reader ?? { isCheck, isTest, isHandler, waits, places: [], callees: [] };
     caller.callees.push(reader);
     if (earlier || (waits && !isTest)) return;
     this.#entered.push({ target, self, reader });

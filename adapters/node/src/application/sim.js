@@ -1,7 +1,9 @@
 // The argument of a test's body. It collects the same plan in the test runner and in every simulated process.
 "use strict";
 const Module = require("node:module");
+const { databaseAt, postgresUrl, redisUrl } = require("./addresses");
 const { ownFrames } = require("./frames");
+const { HttpService, isStatus } = require("./http/service");
 const { createRecorder } = require("./recorder");
 
 /** @typedef {{run: () => unknown, frames: import("./frames").Frame[]}} Task a function, and where the test gave it */
@@ -14,10 +16,9 @@ const { createRecorder } = require("./recorder");
  * @property {(text: string) => never} refuse
  * @property {(request: import("../protocol").RecorderRequest) => Promise<any>} request
  * @property {(plan: Plan, options: object, shared: string[]) => Promise<import("../../test").Result>} explore
+ * @property {(address: string, service: HttpService) => void} [serve]
  * @property {() => boolean} isExploring
  */
-
-const redisUrl = "redis://lockstep:6379/0";
 
 /** @type {(value: unknown) => unknown} */
 const inSeconds = (value) => (Array.isArray(value) ? value.map(inSeconds) : typeof value === "number" ? value / 1000 : value);
@@ -53,6 +54,9 @@ function connect(host) {
 
 class Sim {
   redisUrl = redisUrl;
+  postgresUrl = postgresUrl;
+  /** @type {Set<string>} */
+  #httpHosts = new Set();
   /** @type {Plan} */
   #plan = { setups: [], groups: [], checks: [], recorders: [] };
   #host;
@@ -96,6 +100,32 @@ class Sim {
     const recorder = { name, takes: inSeconds(takes), fails: typeof fails === "function" || fails, optional };
     this.#plan.recorders.push(recorder);
     return createRecorder(this.#host, name, typeof fails === "function" ? fails : Error);
+  }
+
+  /**
+   * @param {string} host
+   * @param {any[]} rest a handler and options, either of which may be left out
+   */
+  http(host, ...rest) {
+    const [given, options = {}] = rest.length === 1 && Object(rest[0]).constructor.name === "Object" ? [undefined, rest[0] ?? {}] : rest;
+    this.#validate("http", options, ["name", "takes", "fails", "optional", "idempotent"]);
+    const { refuse } = this.#host;
+    const [address, port] =
+      /^(?:[\w.-]+|\[[\da-f:]+\])(?::([1-9]\d*))?$/.exec(typeof host === "string" ? host.toLowerCase() : "") ??
+      refuse('sim.http() takes a host without scheme or path, such as "api.example.com" or "localhost:8080"');
+    const { name = address, takes = 0, fails = false, optional = false, idempotent = false } = options;
+    const handler = given ?? (() => {});
+    if (port && databaseAt({ port })) refuse(`sim.http() cannot have port ${port}, which leads to a database`);
+    if (this.#httpHosts.has(address)) refuse(`sim.http() is called twice for ${address}: one handler gets all its requests`);
+    if (typeof handler !== "function") refuse("sim.http() takes a function as its handler, such as (request) => ({ id: request.number })");
+    if (handler.mock) refuse("the handler of sim.http() cannot be a mock, of which each process has its own: use a plain function, and calls()");
+    if (typeof fails !== "boolean" && !isStatus(fails)) refuse("the option fails of sim.http() is true, or a status such as 503");
+    if (typeof idempotent !== "boolean") refuse("the option idempotent is true or false");
+    this.#httpHosts.add(address);
+    this.recorder({ name, takes, fails: Boolean(fails), optional });
+    const service = new HttpService(this.#host, { name, handler, frames: ownFrames(), fails, idempotent });
+    this.#host.serve?.(address, service);
+    return service.recorder;
   }
 
   /** @param {import("../../test").ExploreOptions} options */
@@ -146,4 +176,4 @@ class Sim {
  */
 const outline = ({ groups, recorders, checks }) => ({ groups: groups.map((group) => group.options), recorders, check: checks.length > 0 });
 
-module.exports = { Sim, outline, redisUrl };
+module.exports = { Sim, outline };

@@ -1,4 +1,4 @@
-// Tells, in the test runner, which test or suite of node:test the running code belongs to.
+// Tells, in the test runner, which test or suite the running code belongs to.
 "use strict";
 const { AsyncResource, createHook, executionAsyncResource } = require("node:async_hooks");
 
@@ -17,12 +17,29 @@ class BodyContext extends AsyncResource {
   }
 }
 
-/** Tests, suites and hooks are async resources of the type Test. */
-function trackContexts() {
-  createHook({
-    init: (id, type, trigger, resource) => void contexts.set(resource, type === "Test" || type === "ApplicationTest" ? resource : current()),
+/** In Vitest and Jest, the context of what the test file and its imports have started. */
+const imports = {};
+
+/**
+ * The tests, suites and hooks of node:test are async resources of the type Test. Other runners give theirs no context.
+ * @param {() => boolean} [isImporting]
+ */
+function trackContexts(isImporting) {
+  return createHook({
+    init(id, type, trigger, resource) {
+      const isContext = type === "Test" || type === "ApplicationTest" || type === "Search";
+      contexts.set(resource, isContext ? resource : (current() ?? (isImporting?.() ? imports : undefined)));
+    },
   }).enable();
 }
+
+const stemsFromImports = () => current() === imports;
+
+/**
+ * Runs the adapter's own work, which has real sockets and timers as an ordinary test does.
+ * @type {<T>(action: () => T) => T}
+ */
+const outsideBody = (action) => new AsyncResource("Search").runInAsyncScope(action);
 
 function currentBody() {
   const context = current();
@@ -41,4 +58,4 @@ function currentSuites() {
 /** @type {(context?: Context) => boolean} */
 const mayFail = (context = current()) => Boolean(context?.isTodo || context?.expectFailure || (context?.parent && mayFail(context.parent)));
 
-module.exports = { BodyContext, currentBody, currentSuites, isInOrdinaryTest, mayFail, trackContexts };
+module.exports = { BodyContext, currentBody, currentSuites, isInOrdinaryTest, mayFail, outsideBody, stemsFromImports, trackContexts };

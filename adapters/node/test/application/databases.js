@@ -5,7 +5,7 @@ const { isBuiltin } = require("node:module");
 const { isRefused, marked } = require("./support");
 
 const once = { faults: "", maxRuns: 2 };
-const refusal = (name) => `SQL is not simulated, so a write to the database ${name} cannot be tested: use sim.recorder()`;
+const refusal = (name) => `SQLite is not simulated, so a write to the database ${name} cannot be tested: use PostgreSQL at sim.postgresUrl`;
 const drivers = { libsql: (path) => new (require("libsql"))(path) };
 if (isBuiltin("node:sqlite")) drivers["node:sqlite"] = (path) => new (require("node:sqlite").DatabaseSync)(path);
 

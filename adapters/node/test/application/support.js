@@ -5,6 +5,7 @@ const { readFileSync } = require("node:fs");
 const { basename } = require("node:path");
 
 const races = { faults: "" };
+const exhaustive = { skip: !process.env.LOCKSTEP_EXHAUSTIVE };
 
 /** "file:line" of the line that ends with this comment. */
 function marked(file, mark) {
@@ -32,4 +33,12 @@ class Bank {
   }
 }
 
-module.exports = { Bank, fails: endsWith("failed"), isRefused: endsWith("error"), marked, races };
+class BankApi {
+  paths = [];
+
+  async handle({ path }) {
+    this.paths.push(await path);
+  }
+}
+
+module.exports = { Bank, BankApi, exhaustive, fails: endsWith("failed"), isRefused: endsWith("error"), marked, races };

@@ -1,0 +1,74 @@
+// Finds the selected test among what a file declares in a simulated process, in the same order as its runner.
+"use strict";
+const { fail } = require("../errors");
+
+/** @typedef {{parent?: Suite, depth: number, deferred: (() => unknown)[], hook?: string}} Suite */
+
+class Collector {
+  /** @type {Suite} */
+  #suite = { depth: 0, deferred: [] };
+  /** The tests with the selected names so far. */
+  #occurrences = 0;
+  /** @type {{body: import("../../test").Body, suite: Suite} | undefined} */
+  #found;
+  #selection;
+
+  /** @param {import("./launch").Selection} selection */
+  constructor(selection) {
+    this.#selection = selection;
+  }
+
+  /** @type {(name: string, body: import("../../test").Body) => void} */
+  onTest(name, body) {
+    const { names, occurrence, runner } = this.#selection;
+    const matches = name === names.at(-1) && (runner || this.#suite.depth === names.length - 1);
+    if (matches && ++this.#occurrences === occurrence) this.#found = { body, suite: this.#suite };
+  }
+
+  /**
+   * Of the suites of node:test, only those that may contain the test are entered.
+   * @type {(name: string, declare: Function) => void}
+   */
+  onNodeSuite(name, declare) {
+    const { names, runner } = this.#selection;
+    const { depth } = this.#suite;
+    if (runner) this.enter(() => declare({ name }));
+    else if (depth < names.length - 1 && name === names[depth]) this.defer(() => declare({ name }));
+  }
+
+  /** @param {() => unknown} declare a suite's content, at once */
+  enter(declare) {
+    const parent = this.#suite;
+    this.#suite = { parent, depth: parent.depth + 1, deferred: parent.deferred };
+    declare();
+    this.#suite = parent;
+  }
+
+  /** @param {() => unknown} declare a suite's content, after that of the enclosing one */
+  defer(declare) {
+    this.#suite.deferred.push(declare);
+  }
+
+  /** @param {string} refusal for the tests of the current suite */
+  onHook(refusal) {
+    this.#suite.hook ??= refusal;
+  }
+
+  /** @param {Suite} parent */
+  async #enterDeferred(parent) {
+    for (const declare of parent.deferred) {
+      this.#suite = { parent, depth: parent.depth + 1, deferred: [] };
+      await declare();
+      await this.#enterDeferred(this.#suite);
+    }
+  }
+
+  /** The test's body, once the file has been evaluated. */
+  async find() {
+    await this.#enterDeferred(this.#suite);
+    for (let suite = this.#found?.suite; suite; suite = suite.parent) if (suite.hook) fail(suite.hook);
+    return this.#found?.body;
+  }
+}
+
+module.exports = { Collector };

@@ -1,0 +1,1 @@
+module.exports = { preset: "ts-jest", moduleNameMapper: { "^@/(.*)": "<rootDir>/src/$1" }, cacheDirectory: "<rootDir>/.cache" };

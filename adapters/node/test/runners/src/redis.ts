@@ -1,0 +1,3 @@
+import Redis from "ioredis";
+
+export default new Redis(process.env.REDIS_URL!);
