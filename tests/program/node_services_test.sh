@@ -1,0 +1,41 @@
+# Application tests in Node.js with HTTP and PostgreSQL, and their examples.
+. "$(dirname "$0")/support.sh"
+. "$here/adapters_support.sh"
+needs_node
+not_under_sanitizers
+export LOCKSTEP_PROGRAM="$lockstep" LOCKSTEP_JOBS=1 NO_COLOR=1
+unset DATABASE_URL
+runtimes=$source_folder/build/runtimes
+rm -rf project
+mkdir project
+ln -sfn "$node_examples/node_modules" node_modules
+cd project || exit
+for name in package.json src test; do cp -R "$node_examples/postgres/$name" .; done
+cp "$source_folder"/adapters/node/test/application/* .
+node_test() { node --test --test-reporter=tap "$@"; }
+
+status 0 node_test http.js postgres.js
+status 1 node_test real-database.js
+says out "# pass 2"
+says out "SQL is used in the test's body"
+says out "a real connection is used in the test's body"
+
+if [ -n "${LOCKSTEP_EXHAUSTIVE:-}" ]; then
+  for runtime in oldest newest; do status 0 "$runtimes/node-$runtime/bin/node" --test http.js postgres.js; done
+else
+  sed -i 's/explore({ faults: "[^"]*"/&, ...(version === "fixed" \&\& { faults: "", maxRuns: 5 })/' test/*
+fi
+
+status 1 node_test test/wallet.test.js
+says out "# pass 1"
+says out "not ok 1 - broken"
+says out "110 !== 120"
+says out "wallet.js:8"
+
+# Vitest needs Node.js 20.19.
+node -e 'assert(process.features.require_module)' 2>/dev/null || PATH=$runtimes/node-newest/bin:$PATH
+status 1 ../node_modules/.bin/vitest run --no-cache test/billing.test.ts
+says out "1 failed | 1 passed"
+says err "broken: an order is charged once"
+says err "after a crash"
+says err "billing.ts:13"
