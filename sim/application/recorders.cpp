@@ -55,7 +55,10 @@ Json Recorders::record(const ProcessAction& request, Step& step) {
                                         {request.fields.at("value"), run_.name_of(step.process),
                                          key.is_null() ? std::nullopt : std::optional(key.dump()), run_.wall()},
                                         step);
-  if (!run_.planned(Fault::Kind::failed_effect, Point::Side::after, request.step)) return {{"number", number}};
+  Json fields = {{"number", number}};
+  if (request.fields.value("first", false) && !step.accesses[0].writes)
+    fields["value"] = effects_[step.name][number - 1].value;
+  if (!run_.planned(Fault::Kind::failed_effect, Point::Side::after, request.step)) return fields;
   step.reply = "done, but raises";
   return {{"failed", true}};
 }

@@ -109,8 +109,13 @@ needs_runtime() {
   export PYTHONPYCACHEPREFIX="$LOCKSTEP_BUILD/pycache"
 }
 
-# tutorial_block LANGUAGE N: of the tutorial on application tests.
+needs_postgres() {
+  newest_postgres=$source_folder/build/runtimes/postgres-newest/bin
+  ls /usr/lib/postgresql/*/bin/initdb "$newest_postgres/initdb" >/dev/null 2>&1 || exit 77
+}
+
+# tutorial_block LANGUAGE N [PAGE]: by default of the tutorial on application tests.
 tutorial_block() {
   awk -v start="\`\`\`$1" -v wanted="$2" '/^```/ { on = $0 == start && ++seen == wanted; next } on' \
-    "$source_folder/docs/tutorials/application.md"
+    "$source_folder/docs/tutorials/${3:-application}.md"
 }

@@ -13,6 +13,7 @@ from lockstep_adapter.sockets import VirtualSocket
 
 from .http_recorder import HttpRecorder, request_of
 from .process import ApplicationProcess
+from .recorder import decoded
 
 
 def _response(result: Any) -> tuple[int, bytes, dict[str, str]]:
@@ -53,7 +54,7 @@ class HttpConnection:
         except h11.RemoteProtocolError as error:
             self._process.refuse(f"{self._service} speaks only HTTP/1.1: {error}")
         if self._parser.they_are_waiting_for_100_continue:
-            self._send(h11.InformationalResponse(status_code=100, headers=[]))
+            self._send(h11.InformationalResponse(status_code=100, headers=list[tuple[str, str]]()))
 
     def _record(self) -> None:
         method, target = self._head.method.decode(), self._head.target.decode("latin-1")
@@ -63,14 +64,15 @@ class HttpConnection:
         parts = (method, target, headers, bytes(self._body))
         action = self._service.recorder.action(parts, {})
         action.update(text=f"{method} {target} {self._body[:200].decode(errors='replace')}".strip(),
-                      key=headers.get("idempotency-key") if self._service.idempotent else None)
+                      key=headers.get("idempotency-key") if self._service.idempotent else None, first=True)
         self._process.request(action, lambda reply: self._process.spawn(partial(self._answer, parts, reply)))
 
     def _answer(self, parts: tuple[Any, ...], reply: Message) -> None:
         if reply.get("failed") and not self._service.failure_status:
             return self._client.on_closed()
+        first = decoded(reply["value"])[0] if "value" in reply else parts  # with this idempotency key
         try:
-            result = self._service.failure_status if reply.get("failed") else self._handle(parts, reply["number"])
+            result = self._service.failure_status if reply.get("failed") else self._handle(first, reply["number"])
         except BaseException as error:
             return self._process.fail(error)
         try:

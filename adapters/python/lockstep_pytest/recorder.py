@@ -21,7 +21,7 @@ def without_addresses(text: str) -> str:
     return re.sub(r" at 0x[0-9a-f]+", "", text)
 
 
-def _decoded(value: str) -> Any:
+def decoded(value: str) -> Any:
     return pickle.loads(base64.b64decode(value))
 
 
@@ -45,14 +45,14 @@ class Recorder:
     def calls(self) -> list[Any]:
         """Each effect's only argument, or a tuple of its arguments, without the idempotency key."""
         calls = [(*args, *(value for name, value in kwargs.items() if name != "idempotency_key"))
-                 for args, kwargs in map(_decoded, self._read(log=False)["values"])]
+                 for args, kwargs in map(decoded, self._read(log=False)["values"])]
         return [call[0] if len(call) == 1 else call for call in calls]
 
     @property
     def log(self) -> list[Effect]:
         reply = self._read(log=True)
         return [Effect(args, kwargs, process, time_us / 1e6) for (args, kwargs), process, time_us
-                in zip(map(_decoded, reply["values"]), reply["processes"], reply["times_us"])]
+                in zip(map(decoded, reply["values"]), reply["processes"], reply["times_us"])]
 
     def _read(self, log: bool) -> dict[str, Any]:
         if self._process.is_setup:
