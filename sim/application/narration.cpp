@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <boost/algorithm/string/trim.hpp>
 #include <fstream>
+#include <tuple>
 
 #include "sim/application/races.hpp"
 #include "sim/input/units.hpp"
@@ -145,7 +146,7 @@ std::vector<ToldStep> told_steps(const Test& test, const RunRecord& run) {
   using enum Step::Kind;
   const PartialOrder order = partial_order_of(test, run);
   std::vector<ToldStep> told;
-  std::map<std::size_t, std::size_t> last_told;
+  std::map<std::tuple<std::size_t, std::string, std::string>, std::size_t> last_told;  // by process, place and name
   const std::multimap<std::size_t, ToldStep> remarks = remarks_of(test, run);
   std::set<const Step*> begun;
   for (std::size_t position = 0; position < run.order.size(); ++position) {
@@ -159,8 +160,9 @@ std::vector<ToldStep> told_steps(const Test& test, const RunRecord& run) {
     if (step.kind == handshake || step.reply.starts_with("-NOSCRIPT") ||
         ((is_check || step.at > run.end) && step.kind != failure))
       continue;
-    if (order.is_repeat[index] && !begun.contains(&step)) {
-      ++told[last_told.at(step.process)].repeats;
+    const std::tuple sort(step.process, step.place, step.name);
+    if (order.is_repeat[index] && !begun.contains(&step) && last_told.contains(sort)) {
+      ++told[last_told[sort]].repeats;
       continue;
     }
     ToldStep one{&step, time_text(step.at),
@@ -176,8 +178,9 @@ std::vector<ToldStep> told_steps(const Test& test, const RunRecord& run) {
       if (one.what.empty()) continue;
     }
     if (begun.contains(&step)) one.what += step.kind == effect && step.reply.empty() ? " takes effect" : " arrives";
-    if (!step.reply.empty()) one.reply = " -> " + step.reply;
-    last_told[step.process] = told.size();
+    if (step.answered > step.at) one.reply = " waits until " + time_text(step.answered);
+    if (!step.reply.empty()) one.reply += " -> " + step.reply;
+    last_told[sort] = told.size();
     told.push_back(std::move(one));
   }
   return told;

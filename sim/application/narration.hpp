@@ -12,7 +12,7 @@ struct Sentence {
 struct ToldStep {
   const Step* step = nullptr;
   std::string time, who, what;
-  std::size_t repeats = 0;  ///< requests of its process that follow it and are left out
+  std::size_t repeats = 0;  ///< of this request by its process, which are left out
   bool is_remark = false;   ///< on a connection, or the beginning of a request: nothing takes effect
   std::string reply{};      ///< with its arrow
 };

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <bitset>
 #include <memory>
+#include <utility>
 
 #include "sim/kernel/random.hpp"
 
@@ -47,6 +48,11 @@ class Orderer {
     std::uint64_t intent = 0, hash = 0;  // without and with what it saw
     std::shared_ptr<const Ancestors> ancestors;
   };
+  struct Poll {
+    int count = 0;
+    Duration last = -1ns;
+    std::set<std::int64_t> threads;
+  };
   struct Key {
     std::uint64_t version = 0;
     std::size_t writer = none;
@@ -67,7 +73,7 @@ class Orderer {
 
   bool repeats(std::size_t index, const std::vector<Access>& accesses, std::uint64_t seen) {
     const Step& step = run_.steps[index];
-    std::map<std::uint64_t, int>& polls = polls_[actor_of(index)];
+    std::map<std::uint64_t, Poll>& polls = polls_[actor_of(index)];
     if (step.kind == Step::Kind::handshake) return true;
     if ((!step.is_request() && (step.kind != Step::Kind::continuation || accesses.empty())) ||
         std::any_of(accesses.begin(), accesses.end(), std::mem_fn(&Access::changes_value))) {
@@ -77,8 +83,11 @@ class Orderer {
     const bool tells_time = step.name.ends_with("TTL") || step.name == "TIME";
     std::uint64_t poll = combined(seen, random::hash_of_parts({step.place, step.name, tells_time ? "" : step.reply}));
     for (const Access& access : accesses) poll += random::hash(access.key);
-    // An ORM often reads a row twice, and a write in between may matter.
-    return step.kind == Step::Kind::statement ? ++polls[poll + hash_without_times(step.sql)] > 2 : ++polls[poll] > 1;
+    Poll& same = polls[poll + hash_without_times(step.sql)];
+    // Requests that are under way together are no loop, nor are those of a few threads. An ORM often reads a row twice.
+    const bool is_new_thread = same.threads.size() < 3 && same.threads.insert(step.thread).second;
+    const bool follows = std::exchange(same.last, step.at) < step.sent;
+    return ++same.count > (step.kind == Step::Kind::statement ? 2 : 1) && follows && !is_new_thread;
   }
 
   void add(std::size_t index) {
@@ -148,7 +157,7 @@ class Orderer {
   PartialOrder result_;
   std::vector<Node> nodes_;
   std::map<std::string, Key> keys_;
-  std::vector<std::map<std::uint64_t, int>> polls_;  // of each process, since its last write
+  std::vector<std::map<std::uint64_t, Poll>> polls_;  // of each process, since its last write
   std::size_t ordered_ = 0;
   std::uint64_t faults_ = 0;
 };

@@ -12,6 +12,7 @@ inline constexpr std::size_t none = SIZE_MAX;
 /// For an Access to a part of PostgreSQL's state: postgres/conflicts.hpp.
 inline std::string sql_key(const std::string& name) { return std::string(2, '\0') + name; }
 inline std::string table_key(const std::string& name) { return sql_key("table " + name); }
+inline std::string row_locks_key(const std::string& table) { return sql_key("locks " + table); }
 inline const std::string every_sql_key = sql_key("*");
 
 struct Step {
@@ -44,6 +45,7 @@ struct Step {
   bool can_block = false;
   std::size_t sent_after = 0;  ///< so many steps had taken effect by then
   std::int64_t thread = 0;
+  Duration answered{0};        ///< later than `at`, if Redis has blocked it
   std::string sql{};           ///< of a statement, in full
   std::size_t request = none;  ///< with `side`: where a delay puts off a continuation
   Point::Side side = Point::Side::before;
@@ -93,6 +95,7 @@ struct RunRecord {
   std::set<std::string> hosts, merged_databases;    ///< names that lead to the one Redis, and to one database
   std::set<std::string> batches;                    ///< the places that send several statements as one step
   std::map<std::size_t, std::size_t> declined_tls;  ///< by process: its request for TLS, until it goes on without
+  std::size_t rejected_statement = none;            ///< the first with a syntax error or an unknown name
   std::uint64_t digest = 0;
   std::string difference;  ///< between a real Redis and the model
 

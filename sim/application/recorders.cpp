@@ -1,5 +1,7 @@
 #include "sim/application/recorders.hpp"
 
+#include "sim/report/table.hpp"
+
 namespace lockstep::application {
 namespace {
 
@@ -20,7 +22,9 @@ std::size_t add_effect(std::vector<Effect>& effects, Effect effect, Step& step) 
 
 void Recorders::describe(const ProcessAction& request, Step& step) {
   const bool reads = request.kind == "read";
-  step.kind = reads ? Step::Kind::read : Step::Kind::effect;
+  step.kind = !reads                                   ? Step::Kind::effect
+              : request.fields.value("earlier", false) ? Step::Kind::handshake
+                                                       : Step::Kind::read;
   step.name = request.fields.at("recorder");
   step.text = step.name + (reads ? ".calls" : "(" + request.fields.value("text", "") + ")");
 }
@@ -29,6 +33,7 @@ bool Recorders::call(ProcessState& process, const ProcessAction& request) {
   using enum Fault::Kind;
   using enum Point::Side;
   const bool reads = request.kind == "read";
+  steps_[{process.number, request.fields.at("call").get<std::int64_t>()}] = request.step;
   const auto found = run_.test.recorders.find(run_.record.steps[request.step].name);
   const RecorderSpec spec = reads || found == run_.test.recorders.end() ? RecorderSpec() : found->second;
   const Duration late = run_.planned(delay, before, request.step).value_or(0ns) +
@@ -43,6 +48,13 @@ bool Recorders::call(ProcessState& process, const ProcessAction& request) {
              run_.planned(slow_effect, during, request.step).value_or(0ns));
   });
   return spec.takes_at_most > 0ns;
+}
+
+void Recorders::note_response(const ProcessState& process, const Json& action) {
+  const auto found = steps_.find({process.number, action.at("call").get<std::int64_t>()});
+  if (found == steps_.end()) return;
+  std::string& reply = run_.record.steps[found->second].reply;
+  reply += (reply.empty() ? "" : ": ") + plain(action.value("text", ""));
 }
 
 Json Recorders::record(const ProcessAction& request, Step& step) {

@@ -15,6 +15,7 @@ class Recorders {
   static void describe(const ProcessAction& request, Step& step);
   /// Returns whether it may take time, so that a fault can strike meanwhile.
   bool call(ProcessState& process, const ProcessAction& request);
+  void note_response(const ProcessState& process, const Json& action);
   const std::map<std::string, std::vector<Effect>>& effects() const { return effects_; }
 
  private:
@@ -25,6 +26,7 @@ class Recorders {
   RunContext& run_;
   Deliver deliver_;
   std::map<std::string, std::vector<Effect>> effects_;
+  std::map<std::pair<std::size_t, std::int64_t>, std::size_t> steps_;  // by process and call
 };
 
 }  // namespace lockstep::application

@@ -67,7 +67,10 @@ void RedisService::send_replies() {
   for (ObservedRedis::Output& output : redis_.take_output()) {
     const std::size_t connection = connections_.at(output.connection);
     const std::size_t step = std::exchange(clients_.at(connection).unanswered, none);
-    if (step != none) run_.record.steps[step].reply = output.text;
+    if (step != none) {
+      run_.record.steps[step].reply = output.text;
+      run_.record.steps[step].answered = run_.now();
+    }
     send_({.connection = connection, .bytes = std::move(output.bytes), .step = step, .closes = output.closes});
   }
   if (const Duration due = redis_.next_due(); std::exchange(due_, due) != due && due != never)

@@ -18,7 +18,18 @@ namespace {
 
 constexpr std::size_t step_lines = 14;
 
-/// Faults first, then effects and expiries, then what is near a fault or the failure.
+std::set<std::string> keys_of_check(const RunRecord& run) {
+  std::set<std::string> keys;
+  for (const Step& step : run.steps)
+    for (const Access& access : step.accesses) {
+      if (step.process != run.schedule.starts.size()) continue;
+      keys.insert(access.key);
+      if (access.key.starts_with(table_key(""))) keys.insert(row_locks_key(access.key.substr(table_key("").size())));
+    }
+  return keys;
+}
+
+/// Faults first, then effects and writes to what the final check reads, then what is near a fault or the failure.
 std::vector<ToldStep> most_telling(const std::vector<ToldStep>& all, const RunRecord& run) {
   using enum Step::Kind;
   std::vector<std::size_t> anchors;
@@ -34,13 +45,20 @@ std::vector<ToldStep> most_telling(const std::vector<ToldStep>& all, const RunRe
   const bool shows_all_effects = std::count_if(all.begin(), all.end(), [](const ToldStep& one) {
                                    return one.step->kind == effect;
                                  }) <= std::ptrdiff_t{step_lines / 2};
+  const std::set<std::string> checked = keys_of_check(run);
+  const auto writes_checked = [&](const ToldStep& one) {
+    return std::any_of(one.step->accesses.begin(), one.step->accesses.end(),
+                       [&](const Access& access) { return access.changes_value && checked.contains(access.key); });
+  };
+  const bool shows_all_checked =
+      std::count_if(all.begin(), all.end(), writes_checked) <= std::ptrdiff_t{step_lines * 2 / 3};
   std::set<std::pair<std::size_t, std::size_t>> ranked;
   for (std::size_t i = 0; i < all.size(); ++i) {
     std::size_t distance = none;
     for (const std::size_t anchor : anchors) distance = std::min(distance, std::max(anchor, i) - std::min(anchor, i));
     const Step& step = *all[i].step;
     const bool writes = std::any_of(step.accesses.begin(), step.accesses.end(), std::mem_fn(&Access::writes));
-    if (step.kind == effect && shows_all_effects) distance = 0;
+    if ((step.kind == effect && shows_all_effects) || (shows_all_checked && writes_checked(all[i]))) distance = 0;
     ranked.emplace(distance * (!step.is_on_connection()                          ? 1
                                : writes                                          ? 3
                                : step.kind == statement && step.accesses.empty() ? 100
@@ -66,7 +84,7 @@ std::string step_table(const Test& test, const RunRecord& run) {
   for (const ToldStep& one : most_telling(all, run)) {
     rows.push_back({one.time, one.who, one.step->place.substr(one.step->place.rfind('/') + 1),
                     request_text(*one.step, one.what, 52) +
-                        shortened(one.reply, one.step->kind == Step::Kind::command ? 24 : 44) +
+                        shortened(one.reply, one.step->answered == one.step->at ? 24 : 44) +
                         (one.repeats > 0 ? ", and " + counted(one.repeats, "repeat") : "")});
     for (std::size_t i = 0; i < widths.size(); ++i) widths[i] = std::max(widths[i], columns_of(rows.back()[i]));
   }
@@ -104,9 +122,9 @@ std::string faults_text(const Subject& subject, const Coverage& coverage) {
 
 }  // namespace
 
-std::string failure_report(const Test& test, const RunRecord& run) {
+std::string failure_report(const Test& test, const RunRecord& run, const std::string& caveat) {
   const Failure& failure = *run.failure;
-  std::string text = headline_of(test, run) + "\n\nSchedule\n";
+  std::string text = headline_of(test, run) + '\n' + caveat + "\nSchedule\n";
   for (const auto& [sentence, place] : schedule_sentences(test, run))
     text += "  " + sentence + (place.empty() ? "\n" : fmt::format("\n    {}: {}\n", place, source_line(place)));
   text += step_table(test, run);
@@ -139,14 +157,15 @@ std::string coverage_report(const Subject& subject, const RunRecord& plain, cons
                             const std::vector<std::string>& uninspected) {
   const Test& test = subject.test;
   std::set<std::string> checked;
-  for (const Step& step : plain.steps)
-    for (const Access& access : step.accesses)
-      if (step.process == test.processes.size() &&
-          (!access.key.starts_with(sql_key("")) || access.key.starts_with(table_key(""))))
-        checked.insert(abbreviated(boost::trim_left_copy_if(access.key, std::logical_not()), 40));
+  for (const std::string& key : keys_of_check(plain))
+    if (!key.starts_with(sql_key("")) || key.starts_with(table_key("")))
+      checked.insert(abbreviated(boost::trim_left_copy_if(key, std::logical_not()), 40));
   std::string text = test.has_check ? "" : " There is no final check.";
   for (const auto& [name, recorder] : test.recorders)
     if (!coverage.effects.contains(name)) text += fmt::format(" No process ever called {}.", name);
+  if (plain.rejected_statement != none)
+    text += fmt::format(" Even without a fault, {} got {}.", plain.steps[plain.rejected_statement].place,
+                        plain.steps[plain.rejected_statement].reply);
   if (!coverage.has_write) text += " No process ever changed anything.";
   text += '\n';
   const auto line = [&text](std::string_view label, const std::string& words) {
@@ -195,16 +214,23 @@ std::string coverage_report(const Subject& subject, const RunRecord& plain, cons
                       (claims.empty() ? "" : " Not judged as a lock: " + some_of(claims) + '.'));
   using enum Fault::Kind;
   for (const Fault::Kind kind : {crash, pause, disconnect, data_loss})
-    if (!coverage.faults.contains(kind) && (kind != data_loss || has_redis)) untested.emplace_back(name_of(kind));
+    if (!coverage.faults.contains(kind) && (kind != data_loss || has_redis) &&
+        (kind != disconnect || !test.menu.contains(kind) || !coverage.faults.contains(failed_effect)))
+      untested.emplace_back(name_of(kind));
   if (test.max_faults == 1 && !test.menu.empty()) untested.emplace_back("two faults in a run");
   untested.emplace_back("clock skew and other times of day");
-  if (std::any_of(test.processes.begin(), test.processes.end(), std::mem_fn(&ProcessSpec::is_daemon)))
-    untested.push_back("daemons beyond the duration of " + length_text(test.duration));
+  if (test.has_daemon()) untested.push_back("daemons beyond the duration of " + length_text(test.duration));
   if (!lasting.empty()) untested.push_back("the expiry of " + some_of(lasting));
   if (plain.hosts.size() > 1)
     untested.push_back("separate servers for " + some_of({plain.hosts.begin(), plain.hosts.end()}));
   if (has_sql)
     untested.emplace_back("races within an SQL statement or function, other than at its waits and its commit");
+  if (has_sql && coverage.faults.contains(pause))
+    untested.push_back("the expiry of a lease in a table after more than " + length_text(subject.longest(pause)));
+  std::vector<std::string> reliable;
+  for (const auto& [name, recorder] : test.recorders)
+    if (!recorder.fails) reliable.push_back(name);
+  if (!reliable.empty()) untested.push_back("a failure of " + some_of(reliable) + " (the option fails)");
   if (!plain.batches.empty())
     untested.push_back("races between the statements that are sent together at " +
                        some_of({plain.batches.begin(), plain.batches.end()}));

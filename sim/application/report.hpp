@@ -5,7 +5,7 @@
 
 namespace lockstep::application {
 
-std::string failure_report(const Test& test, const RunRecord& run);
+std::string failure_report(const Test& test, const RunRecord& run, const std::string& caveat = "");
 /// A page with a column for each process.
 std::string timeline_page(const Subject& subject, const RunRecord& run);
 /// The rest of the first line, with what makes a pass doubtful, and then what was exercised.

@@ -253,6 +253,8 @@ class Runner {
       connections_.connect(process, fields);
     } else if (action.kind == "close") {
       connections_.close(process, fields);
+    } else if (action.kind == "response") {
+      recorders_.note_response(process, fields);
     } else if (action.kind == "assertion") {
       record_.assertions.push_back({fields.at("at"), fields.at("values"), fields.at("reads")});
     } else if (action.kind == "exit") {

@@ -229,6 +229,19 @@ class Exploration {
     return error.what();
   }
 
+  /// The final check may miss only what a daemon was still going to do.
+  std::string duration_caveat(const RunRecord& run) try {
+    if (run.failure->process != test_.processes.size() || !test_.has_daemon()) return "";
+    Test longer = test_;
+    longer.duration += std::max<Duration>(subject_.longest(Fault::Kind::crash), 1min);
+    const RunRecord again = run_test(longer, run.schedule, adapter_, within_budget(Cache::used));
+    if (again.failure || again.is_cut_short) return "";
+    return fmt::format("Daemons were stopped after the duration of {}. With a duration of {}, this schedule passes.\n",
+                       length_text(test_.duration), length_text(longer.duration));
+  } catch (const RunError&) {
+    return "";
+  }
+
   Json failed(const RunRecord& run, const std::string& note) {
     if (session_.replay.empty() && run.failure->process == test_.processes.size()) inspection_.inspect(run.schedule);
     const std::string saved = session_.replay.empty() ? test_.file + ".json" : session_.replay,
@@ -249,7 +262,7 @@ class Exploration {
     const auto command = [&](const std::string& text) {
       return boost::replace_all_copy(text, "{}", shell_word(saved));
     };
-    std::string report = failure_report(test_, run) + note;
+    std::string report = failure_report(test_, run, session_.replay.empty() ? duration_caveat(run) : "") + note;
     report += unsaved ? "Not saved: " + *unsaved + '\n'
                       : fmt::format("Timeline  {}\nReplay    {}\n", timeline, command(test_.replay_command));
     Json result = verdict("failed", "");

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <functional>
 #include <sstream>
 
 #include "sim/input/suggestion.hpp"
@@ -119,6 +120,7 @@ class TestReader {
     } else if (!takes.is_null()) {
       spec.takes = spec.takes_at_most = duration(place, takes);
     }
+    spec.fails |= recorder.value("connects", false) && test_.menu.contains(Fault::Kind::disconnect);
     if (spec.fails) test_.menu[Fault::Kind::failed_effect].reset();
     if (spec.takes_at_most > spec.takes) test_.menu[Fault::Kind::slow_effect].reset();
     if (!test_.recorders.emplace(name, spec).second) problems_.push_back("two recorders are named " + quote(name));
@@ -156,6 +158,10 @@ std::string Test::option_name(std::string option) const {
   for (std::size_t at; has_camel_case && (at = option.find('_')) != std::string::npos;)
     option.replace(at, 2, 1, static_cast<char>(option[at + 1] - 'a' + 'A'));
   return option;
+}
+
+bool Test::has_daemon() const {
+  return std::any_of(processes.begin(), processes.end(), std::mem_fn(&ProcessSpec::is_daemon));
 }
 
 Schedule Test::plain_schedule() const {

@@ -68,6 +68,7 @@ struct Test {
 
   /// As the test's language spells it: max_runs or maxRuns.
   std::string option_name(std::string option) const;
+  bool has_daemon() const;
   /// All start together, and nothing goes wrong.
   Schedule plain_schedule() const;
 };

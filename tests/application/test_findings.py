@@ -199,3 +199,10 @@ def test_obligation(sim, worker, faults, obligation):
     sim.processes(worker, sim.redis, count=2)
     finds(sim, f"The lock job breaks the obligation `{obligation}`", faults=faults)
     assert "Not judged as a lock: job" in sim.explore(faults, ignore_locks=["j*"]).report
+
+
+def test_daemon_that_was_stopped_too_early(sim):
+    sim.processes(lambda: (sim.redis.blpop("jobs", 2), time.sleep(20), sim.redis.set("done", 1)), daemon=True)
+    sim.at_end(lambda: sim.redis.exists("done") == 1)
+    with pytest.raises(Failure, match=r"(?s)With a duration of 70 s, this schedule passes.*BLPOP jobs 2 waits until 2"):
+        sim.explore("")

@@ -18,7 +18,7 @@ tutorial_block text 1 django | while IFS= read -r line; do says out "$line"; don
 status 1 $pytest "--lockstep-replay=$(echo .lockstep/never_oversold*.json)"
 says out "assert 2 == 1"
 sed -i "s/.*with transaction.*/$(tutorial_block python 3 django)/" selling.py
-sed -i 's/4s"/&, max_runs=100/' test_selling.py
+sed -i 's/4s"/&, max_runs=100, budget="5min"/' test_selling.py
 status 0 $pytest test_selling.py
 says out "No failure in 100 runs"
 

@@ -65,6 +65,8 @@ def refuse_if_unsimulated(error: BaseException) -> None:
     is_ours = bool(files) and files[-1].startswith(_ADAPTER[0])
     if str(module).startswith("lockstep_adapter") or is_ours and isinstance(error, AttributeError):
         fail(f"{describe(error)}. Lockstep replaces this part of Python, and cannot simulate that")
+    if isinstance(error, OSError) and error.errno == errno.EROFS and files and files[-1].startswith(_ADAPTER):
+        fail(f"{describe(error)}. Writing to a file cannot be simulated, since all runs would share it")
     if isinstance(error, OSError) and error.errno == errno.EBADF and not is_ours:
         fail(f"{describe(error)}. A simulated socket has no real file descriptor, so this cannot be simulated")
 

@@ -69,6 +69,9 @@ class Process:
         """What gets the bytes of a new connection, if that ends in this process."""
         return None
 
+    def need_other_threads(self) -> None:
+        """The current one is about to wait for what only another can do."""
+
     def identity(self) -> "Process":
         """Whose name, process id and random numbers the caller gets."""
         return self

@@ -20,6 +20,8 @@ class _Lock:
 
     def acquire(self, blocking: bool = True, timeout: float = -1) -> bool:
         if self._locked:
+            if blocking and timeout != 0:
+                Running.process.need_other_threads()
             if not blocking or not Running.process.wait(lambda: not self._locked, None if timeout < 0 else timeout):
                 return False
         self._locked = True

@@ -76,6 +76,7 @@ class Child:
     def explore(self, declared: Message, functions: list[Callable[[], object]], checks: list[Callable[[], object]],
                 handlers: list[object], caller: FrameType) -> Message:
         self.declare()
+        self.process.let_pools_connect()
         self._explorations += 1
         order = self._order
         name = f"{order['file']}::{order['test']}" + (f" #{self._explorations}" if self._explorations > 1 else "")

@@ -2,6 +2,7 @@
 
 import _signal
 import asyncio
+import errno
 import gc
 import os
 import sys
@@ -15,7 +16,7 @@ from _pytest.assertion import rewrite
 
 from lockstep_adapter import channel
 from lockstep_adapter.errors import refuse
-from lockstep_adapter.patching import replace
+from lockstep_adapter.patching import is_standard, replace
 
 from . import places
 from .process import ApplicationProcess
@@ -76,8 +77,18 @@ def _changed_file(event: str, arguments: tuple[Any, ...]) -> object:
     return event in _FILE_CHANGES and arguments[0]
 
 
+def _is_of_library(file: Any) -> bool:
+    """A library's own settings, such as a telemetry id, which it does without in a read-only container."""
+    if not isinstance(file, (str, os.PathLike)) or not str(file).startswith(os.path.expanduser("~/.config")):
+        return False
+    return not any(map(places.is_own, [frame for frame, _ in places.callers()
+                                       if not is_standard(frame.f_globals.get("__name__"))][-1:]))
+
+
 def install(process: ApplicationProcess) -> None:
     def audit(event: str, arguments: tuple[Any, ...]) -> None:
+        if _is_of_library(arguments[0] if event == "os.mkdir" else _changed_file(event, arguments)):
+            raise OSError(errno.EROFS, "Read-only file system", arguments[0])
         if (file := _changed_file(event, arguments)) and not any(
                 frame.f_globals.get("__name__") in _SHARED_TOOLS and frame.f_code.co_name != "exec_module"
                 for frame, _ in traceback.walk_stack(None)):

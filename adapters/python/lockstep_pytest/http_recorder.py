@@ -2,13 +2,10 @@
 
 import json
 from dataclasses import dataclass, field
-from typing import TYPE_CHECKING, Any, Callable
+from typing import Any, Callable
 from urllib.parse import parse_qsl
 
 from .recorder import Effect, Recorder
-
-if TYPE_CHECKING:
-    from .process import ApplicationProcess
 
 
 class _Headers(dict[str, str]):
@@ -46,9 +43,8 @@ def request_of(number: int, method: str, target: str, headers: dict[str, str], b
 
 
 class HttpRecorder:
-    def __init__(self, process: "ApplicationProcess", recorder: Recorder, handler: Callable[[Request], object],
+    def __init__(self, recorder: Recorder, handler: Callable[[Request], object],
                  failure_status: int | None, idempotent: bool) -> None:
-        self._process = process
         self.recorder = recorder
         self.handler = handler
         self.failure_status = failure_status
@@ -60,13 +56,9 @@ class HttpRecorder:
     @property
     def calls(self) -> list[Request]:
         """In its handler, only the earlier ones."""
-        return [request_of(number, *call) for number, call in enumerate(self._visible(self.recorder.calls), 1)]
+        return [request_of(number, *call) for number, call in enumerate(self.recorder.calls, 1)]
 
     @property
     def log(self) -> list[Effect]:
         return [effect._replace(args=(request_of(number, *effect.args),))
-                for number, effect in enumerate(self._visible(self.recorder.log), 1)]
-
-    def _visible(self, effects: list[Any]) -> list[Any]:
-        handling = self._process.handling()
-        return effects[:handling.number - 1] if handling and handling.recorder == self.recorder.name else effects
+                for number, effect in enumerate(self.recorder.log, 1)]

@@ -7,7 +7,9 @@ from functools import partial
 from typing import Any
 
 import h11
+import pytest
 
+from lockstep_adapter import errors
 from lockstep_adapter.channel import Message
 from lockstep_adapter.sockets import VirtualSocket
 
@@ -73,8 +75,10 @@ class HttpConnection:
         first = decoded(reply["value"])[0] if "value" in reply else parts  # with this idempotency key
         try:
             result = self._service.failure_status if reply.get("failed") else self._handle(first, reply["number"])
-        except BaseException as error:
+        except (AssertionError, pytest.fail.Exception) as error:
             return self._process.fail(error)
+        except BaseException as error:
+            errors.fail(f"{errors.describe(error)}, in the handler of {self._service}")
         try:
             status, body, headers = _response(result)
             self._send(h11.Response(status_code=status, headers=list(headers.items()),
@@ -82,6 +86,11 @@ class HttpConnection:
         except (AttributeError, TypeError, ValueError, h11.LocalProtocolError) as error:
             self._process.refuse(f"the handler of {self._service} must return a JSON value, a text, a status or "
                                  f"(status, body, headers): {error}")
+        if "value" in reply and status in (429, 503):
+            errors.fail(f"the handler of {self._service} has answered {status}, so each retry with that idempotency "
+                        f"key would get it again: use the option fails={status} instead")
+        text = f"{status} {body[:100].decode(errors='replace')}".removesuffix(" {}")
+        self._process.actions.append({"do": "response", "call": reply["call"], "text": text})
         self._send(h11.Data(data=b"" if parts[0] == "HEAD" else body), h11.EndOfMessage())
         if self._parser.our_state is not h11.DONE:
             return self._client.on_closed()

@@ -43,6 +43,7 @@ class ApplicationProcess(Process):
         self._events = channel.events()
         self._calls: dict[int, Callable[[Message], object]] = {}
         self._alarm_us, self._interval_us = math.inf, 0.0
+        self._has_stopped_threads = False
         self._parked_tasks: list[Callable[[], object]] = []
         self._parked_waits: dict[greenlet, Any] = {}
 
@@ -57,6 +58,7 @@ class ApplicationProcess(Process):
                 self._calls.pop(event.get("call") or max(self._calls))(event)
             elif kind == "check":
                 self._become("check", event["seed"])
+                self._has_stopped_threads = True
                 self.on_check()
             elif kind == "stuck":
                 frames = self._main_frames()
@@ -93,15 +95,28 @@ class ApplicationProcess(Process):
         self._new.clear()
         self._waits.clear()
 
+    def let_pools_connect(self) -> None:
+        """No fork would get a reply that is under way."""
+        for _ in range(10):
+            if (self._new or self._waits) and any(is_postgres(one.getpeername()) for one in self.sockets.values()):
+                requests = self.requests
+                self.wait(lambda: False, 0.005)
+                if requests == self.requests:
+                    return
+
     def begin_as_fork(self) -> Message:
         """Returns the event `start`."""
         self._events = channel.events()
         event = self._next_event()
         self._become(event["name"], event["seed"])
         if event["role"] == "process":
-            self._new += self._parked_tasks
-            self._waits |= self._parked_waits
+            self._unpark_threads()
         return event
+
+    def _unpark_threads(self) -> None:
+        self._new += self._parked_tasks
+        self._waits |= self._parked_waits
+        self._parked_tasks, self._parked_waits = [], {}
 
     def _become(self, name: str, seed: int) -> None:
         """A new process with this memory, and without threads."""
@@ -194,7 +209,13 @@ class ApplicationProcess(Process):
 
     def check_address(self, host: object, port: object, address: str) -> None:
         if str(port) not in ("6379", "5432") and not is_postgres(address) and not self._http_server(host, port):
-            self.refuse(f"a connection to {address} cannot be simulated. {errors.REDIS_ONLY}")
+            advice = f'. If it is HTTP, add sim.http("{host}")' if host else ""
+            self.refuse(f"a connection to {address} cannot be simulated. {errors.REDIS_ONLY}{advice}")
+
+    def need_other_threads(self) -> None:
+        """The setup or the final check may use a pool whose own threads connect."""
+        if not (self._new or self._waits or self._has_stopped_threads):
+            self._unpark_threads()
 
     def local_server(self, client: VirtualSocket) -> Callable[[bytes], None] | None:
         accept = self._http_server(*client.getpeername())

@@ -57,6 +57,9 @@ class Recorder:
     def _read(self, log: bool) -> dict[str, Any]:
         if self._process.is_setup:
             self._process.refuse(f"each run has its own {self.name}: read it in a process, or under @sim.at_end")
+        if (handling := self._process.handling()) and handling.recorder == self.name:
+            reply = self._process.call({"do": "read", "recorder": self.name, "log": log, "earlier": True})
+            return {**reply, "values": reply["values"][:handling.number - 1]}
         return self._process.call({"do": "read", "recorder": self.name, "log": log})
 
     def action(self, args: tuple[object, ...], kwargs: dict[str, object]) -> dict[str, Any]:

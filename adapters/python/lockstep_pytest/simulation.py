@@ -121,7 +121,8 @@ class Simulation:
         if fails not in (False, True, *range(400, 600)):
             raise ValueError(f"fails is True, or a status such as 503, and not {fails!r}")
         recorder = self.recorder(name or url.netloc, takes=takes, fails=bool(fails), optional=optional)
-        service = HttpRecorder(process, recorder, handler, None if isinstance(fails, bool) else fails, idempotent)
+        self._recorders[recorder.name]["connects"] = True
+        service = HttpRecorder(recorder, handler, None if isinstance(fails, bool) else fails, idempotent)
         if not process.http_servers:
             tls.install(lambda asked: any(asked.lower() == served for served, _ in process.http_servers))
             os.environ["no_proxy"] = "*"

@@ -93,8 +93,8 @@ std::vector<Access> Holdings::accesses(const Footprint& footprint, const Stretch
     keys[table_key(table)];
     if (!footprint.locks_rows) continue;
     Keys& locks = writes ? held : keys;
-    locks[sql_key("locks " + table)] |= writes;
-    for (const std::string& neighbour : catalog.tables.at(table).neighbours) locks[sql_key("locks " + neighbour)];
+    locks[row_locks_key(table)] |= writes;
+    for (const std::string& neighbour : catalog.tables.at(table).neighbours) locks[row_locks_key(neighbour)];
     if (writes) of_transaction_[table_key(table)] = true;
   }
   if (footprint.advisory_calls > 0) {

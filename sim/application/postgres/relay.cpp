@@ -244,12 +244,14 @@ void Relay::note_stretch(Client& client, Request& request, bool has_written, std
   const Wait wait = client.backend->report().wait;
   std::vector<Access> accesses =
       client.holdings.accesses(request.footprint,
-                               {has_written, wait == Wait::lock, request.sql.has_failed,
+                               {has_written, wait == Wait::lock, !request.sql.error_code.empty(),
                                 session.is_ready && !session.is_in_transaction, request.sql.result == "false"},
                                snapshot_->catalog());
   if (wait == Wait::ended)
     for (Access& access : client.holdings.release_all()) accesses.push_back(std::move(access));
   const bool is_step = request.step != none && steps[request.step].is_request();
+  if (request.sql.error_code.starts_with("42") && request.step != none && run_.record.rejected_statement == none)
+    steps[run_.record.rejected_statement = request.step].reply = request.sql.result;
   if (!is_step && accesses.empty()) return;
 
   if (is_step && request.last_part == none && cause == request.step) {

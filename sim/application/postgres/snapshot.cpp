@@ -47,10 +47,13 @@ Snapshot::Snapshot(Installation& installation, GatedServer* setup) : installatio
   data_ = setup->data();
   catalog_ = read_catalog(*setup);
   Backend own(*setup, "template1");
-  own.query("BEGIN; CHECKPOINT");
+  const bool holds_lock = !own.query("BEGIN; CHECKPOINT; SELECT FROM pg_locks WHERE locktype = 'advisory'").empty();
   // A checkpoint leaves out unlogged tables.
   for (const auto& database : catalog_.logins.databases) own.take_turn({Turn::Task::flush_buffers, database.second});
   own.terminate();
+  if (holds_lock)
+    throw RunError("No verdict: the test holds an advisory lock, which no run would have. Take it in a process.");
+  if (!fs::is_empty(data_ / "pg_tblspc")) throw RunError("No verdict: a tablespace cannot be reset for each run.");
 }
 
 std::unique_ptr<Replica> Snapshot::take() {

@@ -134,7 +134,7 @@ void SqlSession::read_reply(WireMessage message, SqlRequest& request) {
         !request.statements.back().has("to"))
       uncommitted_settings_.clear();
   } else if (message.type == 'E') {
-    request.has_failed = true;
+    request.error_code = message.error_field('C');
     request.result = fmt::format("{}: {}", message.error_field('V'), message.error_field('M'));
   }
 }
@@ -147,7 +147,7 @@ void SqlSession::complete(const SqlRequest& request) {
       prelude.emplace_back(message->whole);
     else if (message->type == 'C' || (message->type == 'P' && request.is_parsed && !message->body.starts_with('\0')))
       prelude.push_back(std::string(message->whole) + sync);
-  if (request.executes && !request.has_failed)
+  if (request.executes && request.error_code.empty())
     for (const SqlStatement& statement : statements_in(request.sql)) {
       has_temporary_table |= statement.begins_with("create") && statement.words.size() > 1 &&
                              is_listed(statement.words[1], "temp temporary") && !statement.has("drop");

@@ -17,9 +17,9 @@ struct SqlRequest {
   std::vector<std::int64_t> result_formats{};
 
   // From its reply.
-  std::string result{}, first_row{};
+  std::string result{}, first_row{}, error_code{};
   std::size_t rows = 0;
-  bool has_failed = false, is_parsed = false;
+  bool is_parsed = false;
 };
 
 /// A copy describes a connection that a forked process has inherited.

@@ -91,3 +91,12 @@ def test_copy_cancel_notify_and_inherited_sessions(sim, sql):
 
     sim.processes(worker)
     assert "races between" in " ".join(sim.explore("", max_runs=2).report.split())
+
+
+def test_pool_that_opens_at_import(sim):
+    from pooled import count
+
+    count("CREATE TABLE t (n int)")
+    sim.processes(lambda: [count("INSERT INTO t VALUES (1)") for _ in range(5)])
+    sim.at_end(lambda: count("TABLE t") == 5)
+    assert sim.explore("", max_runs=2).runs == 2

@@ -76,13 +76,14 @@ def test_retry_after_a_failure(another):
         except error:
             requests.post(url)
 
-    for host, fails, error in ("a.example", True, requests.ConnectionError), ("b.example", 503, requests.HTTPError):
+    for host, fails, error in [("a.example", True, requests.ConnectionError), ("b.example", 503, requests.HTTPError),
+                               ("c.example", False, requests.ConnectionError)]:
         sim = another()
         api = sim.http(host, fails=fails)
         sim.processes(worker, f"https://{host}/pay", error)
         sim.at_end(lambda: len(api.calls) == 1)
-        with pytest.raises(Failure, match=r"POST /pay\) takes effect, but reports a failure.\n.*test_http.py"):
-            sim.explore("")
+        with pytest.raises(Failure, match=r"(?s)takes effect, but reports a failure.*test_http.py.*pay\) -> 200"):
+            sim.explore("" if fails else "disconnect")
 
 
 def test_no_verdict(another):
@@ -92,6 +93,7 @@ def test_no_verdict(another):
         ("b.example", lambda request: seen.append(1), "b.example", "has changed `seen`"),
         ("c.example", lambda request: sim.redis.incr("n"), "c.example", "no effects of its own"),
         ("d.example", lambda request: object(), "d.example", "must return a JSON value"),
+        ("e.example", lambda request: request.typo, "e.example", "in the handler of e.example"),
     ]:
         sim = another()
         sim.http(host, handler)

@@ -88,6 +88,10 @@ def test_findings(another, connect, sql):
     with pytest.raises(Failure, match="after a crash"):
         sim.explore("crash")
 
+    sim = another()
+    sim.processes(pytest.raises, psycopg.ProgrammingError, sql, "TABLE absent")
+    assert 'got ERROR: relation "absent" does not exist' in sim.explore("", max_runs=1).report.splitlines()[0]
+
 
 def test_no_verdict(another, sql):
     sql("CREATE TABLE t (n int)")
@@ -96,7 +100,8 @@ def test_no_verdict(another, sql):
         ("", lambda: sql("CREATE DATABASE d"), "would outlast its run"),
         ("", lambda: psycopg.connect("host=db sslmode=require"), "has no TLS"),
         ("", lambda: psycopg.connect("host=/nonexistent port=6432"), "port 6432"),
-        ("BEGIN", lambda: sql("TABLE t"), "in a transaction that the test has begun"),
+        ("SELECT pg_advisory_lock(1)", lambda: None, "holds an advisory lock"),
+        ("SELECT pg_advisory_unlock(1); BEGIN", lambda: sql("TABLE t"), "in a transaction that the test has begun"),
         ("INSERT INTO t VALUES (1)", lambda: None, "a transaction that is still open"),
     ]:
         sql(prepare)
