@@ -96,6 +96,7 @@ struct RunRecord {
   std::set<std::string> batches;                    ///< the places that send several statements as one step
   std::map<std::size_t, std::size_t> declined_tls;  ///< by process: its request for TLS, until it goes on without
   std::size_t rejected_statement = none;            ///< the first with a syntax error or an unknown name
+  Duration lease{0};                                ///< the longest that a process has named: leases.hpp
   std::uint64_t digest = 0;
   std::string difference;  ///< between a real Redis and the model
 

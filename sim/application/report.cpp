@@ -219,7 +219,9 @@ std::string coverage_report(const Subject& subject, const RunRecord& plain, cons
       untested.emplace_back(name_of(kind));
   if (test.max_faults == 1 && !test.menu.empty()) untested.emplace_back("two faults in a run");
   untested.emplace_back("clock skew and other times of day");
-  if (test.has_daemon()) untested.push_back("daemons beyond the duration of " + length_text(test.duration));
+  if (test.has_daemon())
+    untested.push_back("daemons beyond the duration of " +
+                       length_text(test.duration_of_daemons(!coverage.faults.empty() && !test.menu.empty())));
   if (!lasting.empty()) untested.push_back("the expiry of " + some_of(lasting));
   if (plain.hosts.size() > 1)
     untested.push_back("separate servers for " + some_of({plain.hosts.begin(), plain.hosts.end()}));

@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "sim/application/connections.hpp"
+#include "sim/application/leases.hpp"
 #include "sim/application/narration.hpp"
 #include "sim/application/recorders.hpp"
 #include "sim/child/protocol.hpp"
@@ -76,10 +77,11 @@ class Runner {
       }
       if (awaited == nullptr && !has_daemon && !run_.has_messages_in_flight() && !connections_.postgres().is_busy())
         return;
-      const Duration limit =
-          awaited != nullptr ? calm_from_ + test_.timeout
-          : has_daemon ? std::max(calm_from_, last_exit_) + test_.duration + (run_.has_messages_in_flight() ? 1s : 0s)
-                       : never;
+      const Duration limit = awaited != nullptr ? calm_from_ + test_.timeout
+                             : has_daemon       ? std::max(calm_from_, last_exit_) +
+                                                test_.duration_of_daemons(record_.schedule.fault_count() > 0) +
+                                                (run_.has_messages_in_flight() ? 1s : 0s)
+                                          : never;
       if (now() > limit || !run_.simulator.step(TrueTime(limit))) {
         if (now() < limit) run_.simulator.run_until(TrueTime(limit));
         if (awaited != nullptr) report_stuck(*awaited);
@@ -289,6 +291,9 @@ class Runner {
     action.step = record_.steps.size();
     Step step{.process = process.number, .place = action.fields.value("at", ""), .thread = thread};
     action.kind == "write" ? connections_.describe(process, action, step) : Recorders::describe(action, step);
+    if (!is_check(process))
+      record_.lease = std::max(
+          record_.lease, action.commands.empty() ? lease_in(step.sql, run_.wall()) : lease_in(action.commands[0]));
     step.nth = ++process.counts[step.name];
     auto& last_heard = process.life->last_heard;
     // A new thread may know all that the others do.

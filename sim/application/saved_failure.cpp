@@ -35,6 +35,7 @@ class FailureReader {
       saved_.schedule.starts[process_named(start.key())] = duration(pointer_to("/starts", start.key()));
     read_locks("/locks", false);
     if (root_.contains("binary_locks")) read_locks("/binary_locks", true);
+    if (root_.contains("lease")) saved_.lease = duration("/lease", 24h);
     Duration left = longest;
     for (const Duration start : saved_.schedule.starts) left = std::min(left, longest - start);
     for (std::size_t i = 0, count = get("/faults", Json::array(), "a list").size(); i < count; ++i) {
@@ -129,6 +130,7 @@ std::string saved_failure_text(const Test& test, const SeenLocks& locks, const S
     else
       file["binary_locks"][boost::algorithm::hex_lower(key)] = fields;
   }
+  if (test.lease > 0ns) file["lease"] = format_duration(test.lease);
   return file.dump(2, ' ', false, Json::error_handler_t::replace) + '\n';
 }
 

@@ -9,6 +9,7 @@ struct SavedFailure {
   Schedule schedule;
   SeenLocks locks;     ///< so that a replay under a debugger is a single run
   std::string misfit;  ///< why it is not one of this test as that is now; empty: it is
+  Duration lease{0};
 };
 
 std::string saved_failure_text(const Test& test, const SeenLocks& locks, const Schedule& schedule);

@@ -82,6 +82,7 @@ class Exploration {
   /// To wait for a lock's expiry is not to be stuck.
   void set_locks(const SeenLocks& locks) {
     subject_.locks = locks;
+    if (!test_.has_own_timeout) test_.timeout = std::max(test_.timeout, 2 * test_.lease);
     for (const auto& entry : locks)
       if (!test_.has_own_timeout) test_.timeout = std::max(test_.timeout, 2 * entry.second.time_to_expiry());
   }
@@ -115,6 +116,7 @@ class Exploration {
     const bool has_lost_bytes = std::any_of(saved.locks.begin(), saved.locks.end(), [](const auto& entry) {
       return entry.first.find("\uFFFD") != std::string::npos;
     });
+    test_.lease = saved.lease;
     set_locks(has_lost_bytes ? locks_in(test_, subject_.run(test_.plain_schedule(), unlimited(Cache::unused)))
                              : saved.locks);
     const RunRecord run = subject_.run(saved.schedule, unlimited(Cache::unused));
@@ -142,6 +144,7 @@ class Exploration {
   Json explore() {
     const Schedule schedule = test_.plain_schedule();
     RunRecord plain = subject_.run(schedule, within_budget(Cache::compared));
+    test_.lease = plain.lease;
     set_locks(locks_in(test_, plain));
     if (!plain.is_cut_short) plain = subject_.run(schedule, within_budget(Cache::compared));
     if (plain.failure && plain.failure->kind != Failure::Kind::obligation) return failed(plain, "");
@@ -176,8 +179,15 @@ class Exploration {
             ? fmt::format("No verdict: {} ended the search after {}, before each single fault was tried.", limit, runs)
         : coverage_.is_all_complete() ? fmt::format("No failure in {}, which are all that were planned.", runs)
                                       : fmt::format("No failure in {}, but {} ended the search.", runs, limit);
-    return verdict(has_verdict ? "passed" : "error",
-                   answer + coverage_report(subject_, plain, coverage_, inspection_.unseen()));
+    Json result = verdict(has_verdict ? "passed" : "error",
+                          answer + coverage_report(subject_, plain, coverage_, inspection_.unseen()));
+    if (plain.rejected_statement != none)
+      if (const Step& step = plain.steps[plain.rejected_statement]; !step.place.empty())
+        result["warnings"].push_back(
+            {{"at", step.place},
+             {"message", "This statement fails without any fault, so the code after it may be untested. " +
+                             printable(step.reply)}});
+    return result;
   }
 
   void require_substance(const RunRecord& plain) const {
@@ -194,6 +204,7 @@ class Exploration {
           fmt::format("No verdict: the first run has over {} steps. Does a process loop without sleeping, or should it "
                       "be a daemon?",
                       steps_max));
+    if (!has_request(false)) require_woken_daemons(plain);
     if (!has_request(false))
       throw RunError("No verdict: no process sent a command to Redis or called a recorder, or ran SQL.");
     if (test_.has_check && !has_request(true))
@@ -202,8 +213,7 @@ class Exploration {
           "with it.");
   }
 
-  /// Whatever is to happen at most once also passes if it never happens.
-  void require_progress(const RunRecord& plain) const {
+  void require_woken_daemons(const RunRecord& plain) const {
     for (const Visit& sleep : plain.unfinished_sleeps) {
       const auto is_same_line = [&](const Visit& other) { return other.step == none && other.place == sleep.place; };
       if (!test_.has_own_duration && !sleep.place.empty() &&
@@ -212,6 +222,11 @@ class Exploration {
             "No verdict: {} sleeps at {} until {} s, but daemons run for only {}. Set the option duration.",
             test_.processes[sleep.point.process].name, sleep.place, sleep.at / 1s, length_text(test_.duration)));
     }
+  }
+
+  /// Whatever is to happen at most once also passes if it never happens.
+  void require_progress(const RunRecord& plain) const {
+    require_woken_daemons(plain);
     for (const auto& [name, recorder] : test_.recorders)
       if (!recorder.is_optional && !coverage_.effects.contains(name))
         throw RunError(fmt::format(
@@ -233,11 +248,13 @@ class Exploration {
   std::string duration_caveat(const RunRecord& run) try {
     if (run.failure->process != test_.processes.size() || !test_.has_daemon()) return "";
     Test longer = test_;
-    longer.duration += std::max<Duration>(subject_.longest(Fault::Kind::crash), 1min);
+    const Duration duration = test_.duration_of_daemons(run.schedule.fault_count() > 0);
+    longer.has_own_duration = true;
+    longer.duration = duration + std::max<Duration>(subject_.longest(Fault::Kind::crash), 1min);
     const RunRecord again = run_test(longer, run.schedule, adapter_, within_budget(Cache::used));
     if (again.failure || again.is_cut_short) return "";
     return fmt::format("Daemons were stopped after the duration of {}. With a duration of {}, this schedule passes.\n",
-                       length_text(test_.duration), length_text(longer.duration));
+                       length_text(duration), length_text(longer.duration));
   } catch (const RunError&) {
     return "";
   }

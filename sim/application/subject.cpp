@@ -11,7 +11,7 @@ RunRecord Subject::run(const Schedule& schedule, const RunSettings& settings) co
 }
 
 Duration Subject::longest(Fault::Kind kind) const {
-  Duration length = 30s;
+  Duration length = std::max<Duration>(30s, test.lease + 10s);
   for (const auto& entry : locks) length = std::max<Duration>(length, entry.second.time_to_expiry() + 10s);
   return test.menu.contains(kind) ? test.menu.at(kind).value_or(length) : length;
 }

@@ -14,7 +14,7 @@ struct Subject {
   /// A run that is also held to the locks' obligations.
   RunRecord run(const Schedule& schedule, const RunSettings& settings) const;
 
-  /// The user's bound for pauses or restarts, or else 30 s, or 10 s more than the longest TTL of a lock.
+  /// The user's bound for pauses or restarts, or else 30 s, or 10 s more than the longest TTL of a lock or lease.
   Duration longest(Fault::Kind kind) const;
   /// The least and the greatest that such a fault may have.
   std::pair<Duration, Duration> lengths_of(const Fault& fault) const;

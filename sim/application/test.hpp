@@ -61,6 +61,7 @@ struct Test {
   std::map<Fault::Kind, std::optional<Duration>> menu;  ///< with the user's bounds
   std::size_t max_faults = 1;
   Duration duration = 10s, timeout = 10min;
+  Duration lease{0};  ///< leases.hpp
   std::optional<Duration> budget;
   std::uint64_t max_runs = UINT64_MAX, seed = 1;
   std::vector<std::string> ignored_locks;
@@ -69,6 +70,9 @@ struct Test {
   /// As the test's language spells it: max_runs or maxRuns.
   std::string option_name(std::string option) const;
   bool has_daemon() const;
+  Duration duration_of_daemons(bool has_fault) const {
+    return has_fault && !has_own_duration ? duration + lease : duration;
+  }
   /// All start together, and nothing goes wrong.
   Schedule plain_schedule() const;
 };

@@ -206,3 +206,22 @@ def test_daemon_that_was_stopped_too_early(sim):
     sim.at_end(lambda: sim.redis.exists("done") == 1)
     with pytest.raises(Failure, match=r"(?s)With a duration of 70 s, this schedule passes.*BLPOP jobs 2 waits until 2"):
         sim.explore("")
+
+
+def test_daemons_outlast_the_idle_time_of_a_claim(sim):
+    redis, mail = sim.redis, sim.recorder()
+
+    def consume():
+        while True:
+            redis.xreadgroup("group", "me", {"events": ">"})
+            for entry, _ in redis.xautoclaim("events", "group", "me", 60_000 if mail.calls else 0)[1]:
+                mail.record()
+                redis.xack("events", "group", entry)
+            time.sleep(5)
+
+    redis.xgroup_create("events", "group", mkstream=True)
+    redis.xadd("events", {"to": "ada"})
+    sim.processes(consume, daemon=True, restart=1)
+    sim.at_end(lambda: len(mail.calls) == 1)
+    with pytest.raises(Failure, match="crashes before XACK"):
+        sim.explore("crash")

@@ -1,5 +1,6 @@
 """What the server itself does in virtual time, what a fault does to it, and what stops a test."""
 import time
+from datetime import datetime, timedelta, timezone
 
 import psycopg
 import pytest
@@ -134,3 +135,22 @@ def test_digest(sim, connect, sql):
     result = sim.explore("crash,pause,disconnect", max_runs=300, budget="10min")
     assert result.runs == 300
     print("digest", result.digest)
+
+
+def test_pause_outlasts_a_lease(another, sql):
+    sql("CREATE TABLE lease AS SELECT '2000-01-01'::timestamptz AS until, false AS done")
+    lease = timedelta(minutes=5)
+
+    def worker(until, values, send):
+        if sql(f"UPDATE lease SET until = {until} WHERE until < now() AND NOT done", *values()):
+            send()
+            sql("UPDATE lease SET done = true")
+
+    for until, values in [("now() + interval '5 minutes'", list), ("now() + %s", lambda: [lease]),
+                          ("%s", lambda: [datetime.now(timezone.utc) + lease])]:
+        sim = another()
+        mail = sim.recorder()
+        sim.processes(worker, until, values, mail.record, count=2)
+        sim.at_end(lambda: len(mail.calls) == 1)
+        with pytest.raises(Failure, match="pauses for (5 min|310 s)"):
+            sim.explore("pause", budget="5min")
