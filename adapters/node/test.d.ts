@@ -37,7 +37,7 @@ export interface Recorder<Call = any> {
 export interface HttpOptions extends Omit<RecorderOptions, "fails"> {
   /** Whether a request may fail, before or after it took effect: with a closed connection, or with this status. */
   fails?: boolean | number;
-  /** Requests with the same Idempotency-Key header count once. */
+  /** Requests with the same Idempotency-Key header count once, and get the same response. */
   idempotent?: boolean;
 }
 

@@ -12,6 +12,7 @@ ln -sfn "$node_examples/node_modules" node_modules
 cp -R "$source_folder/adapters/node/test/runners" project
 cd project || exit
 echo '{}' >package.json
+touch early-libpq.node late-libpq.node
 # A copy, as npm installs it: the runners would compile a link.
 mkdir -p node_modules/lockstep-adapter
 for name in package.json src test.js; do cp -R "$source_folder/adapters/node/$name" node_modules/lockstep-adapter; done
@@ -32,6 +33,11 @@ for run in "vitest run" "jest --runInBand"; do
   fi
   says out "the command SET is used in the test's body"
   says out "SQL is used in the test's body"
+  says out "add await"
+  says out "pg-native is not simulated"
+  for line in seats.test.ts:17 "setup.ts:1: vi.doMock()" "setup.ts:2: jest.doMock()" "setup.ts:4: afterEach()"; do says out "Warning: $line"; done
+  if grep -E 'libpq has connected|Warning: (setup.ts:3|seats.test.ts:15)' out; then fail "expected no such line"; fi
+  case $run in jest*) tr -s ' \n' ' ' <out >joined && says joined "got [ { seat: 1 } ], expected [ { seat: 2 } ]" ;; esac
 
   replay=$(sed -n 's/.*Replay  *\(LOCKSTEP_REPLAY=.*a-seat.*\) npx /\1 /p' out | head -n 1)
   status 1 merged sh -c "$replay"

@@ -26,6 +26,7 @@ export interface Recorded {
   event: "recorded";
   call: number;
   number: number;
+  value?: string;
   failed?: boolean;
 }
 
@@ -38,8 +39,8 @@ export interface Records {
 }
 
 export type RecorderRequest =
-  | { do: "record"; recorder: string; value: string; text: string; key?: string }
-  | { do: "read"; recorder: string; log: boolean };
+  | { do: "record"; recorder: string; value: string; text: string; key?: string; first?: boolean }
+  | { do: "read"; recorder: string; log: boolean; earlier?: boolean };
 
 export type Event =
   | { event: "reset" }
@@ -68,6 +69,7 @@ export type Action =
   | { do: "close"; socket: number }
   | Report
   | (RecorderRequest & { call: number; at: string })
+  | { do: "response"; call: number; text: string }
   | { do: "explore" | "exit" }
   | { do: "assertion"; at: string; values: string; reads: boolean }
   | { do: "fail"; message: string; at: string; traceback: string }

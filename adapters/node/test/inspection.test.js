@@ -21,6 +21,9 @@ async function inspect(check) {
 
 const header = 'const assert = require("node:assert"); const n = await read(2); const fake = [1];\n';
 const forms = {
+  "assert.notEqual(read(2), 2)": ["2! <Promise>, 2"],
+  "assert.ok(read(0))": ["2! true"],
+  "await assert.doesNotReject(read(0))": ["2 <Promise>"],
   'assert.equal(n, 2, `a message ${fake}`)': ["2 2, 2"],
   "assert.strict.deepEqual(fake, [2])": ["2! [1], [2]"],
   'const { ok: holds } = require("assert/strict"); holds(fake)': ["2! true"],

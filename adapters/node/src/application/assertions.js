@@ -11,6 +11,7 @@ const { childrenOf, pathOf } = require("./syntax");
  * @property {number} arity the arguments of the first call that count. A message does not
  * @property {boolean} [isCondition] whether it asserts only that its argument is truthy
  * @property {boolean} [isHelper] whether it is a function named assert*, which may find its values by itself
+ * @property {boolean} [takesPromise] whether it is meant for one, as `resolves` is
  */
 
 /**
@@ -22,18 +23,29 @@ function chainOf(node) {
   return node.type === "CallExpression" && !pathOf(node) ? [...chainOf(node.callee), node] : [];
 }
 
+const forPromises = /resolve|reject|eventually|fulfilled|become|instanceof/i;
+
+/**
+ * Whether a chain of expect() has such a word.
+ * @type {(node: Node) => boolean}
+ */
+function chainTakesPromise(node) {
+  if (node.type === "CallExpression") return chainTakesPromise(node.callee);
+  return node.type === "MemberExpression" && (forPromises.test(pathOf(node.property)?.[0] ?? "") || chainTakesPromise(node.object));
+}
+
 /** @type {(node: Node, bindings: Bindings) => Assertion | undefined} */
 function assertionAt(node, bindings) {
   const calls = chainOf(node);
   if (calls.length === 0) return undefined;
   const paths = [bindings.originOf(calls[0].callee), pathOf(calls[0].callee) ?? []];
-  if (paths.some((path) => /(^|\.)expect(\.default|\.soft)?$/.test(path.join(".")))) return { calls, arity: 1 };
+  if (paths.some((path) => /(^|\.)expect(\.default|\.soft)?$/.test(path.join(".")))) return { calls, arity: 1, takesPromise: chainTakesPromise(node) };
   if (calls[0] !== node) return undefined;
   const path = paths.find((names) => names.some((name) => /^(node:)?assert/.test(name))) ?? [];
   const module = path.findIndex((name) => /^(node:)?assert(\/strict)?$/.test(name));
-  if (module < 0) return /^assert/.test(path.at(-1) ?? "") ? { calls, arity: Infinity, isHelper: true } : undefined;
+  if (module < 0) return /^assert/.test(path.at(-1) ?? "") ? { calls, arity: Infinity, isHelper: true, takesPromise: true } : undefined;
   const method = path.slice(module + 1).findLast((name) => name !== "default" && name !== "strict") ?? "ok";
-  return { calls, arity: method === "fail" ? 0 : method === "ok" ? 1 : 2, isCondition: method === "ok" };
+  return { calls, arity: method === "fail" ? 0 : method === "ok" ? 1 : 2, isCondition: method === "ok", takesPromise: forPromises.test(method) };
 }
 
 /**

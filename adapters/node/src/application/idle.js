@@ -103,7 +103,10 @@ function guardRealSockets() {
     }
     return Reflect.apply(write, this, args);
   };
-  guardNativeDrivers((advice) => currentBody()?.refuse(advice));
+  guardNativeDrivers((advice) => {
+    currentBody()?.refuse(advice);
+    if (!isInOrdinaryTest()) throw new Error(advice);
+  });
 }
 
 function idleSockets() {

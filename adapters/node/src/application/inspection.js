@@ -7,10 +7,10 @@ const { abridged, render } = require("./rendering");
 
 /** @typedef {import("./bindings").Binding} Binding */
 /** @typedef {import("./probes").Site} Site */
-/** @typedef {{site: Site, values: string, reads: boolean}} Observed */
+/** @typedef {{site: Site, values: string, reads: boolean, lacksAwait?: boolean}} Observed */
 /**
  * One evaluation of a site, with the counts at its start.
- * @typedef {{site: Site, reads: number, operands: number, claims: number, given: string[], assertion?: Observed}} Span
+ * @typedef {{site: Site, reads: number, operands: number, claims: number, given: string[], lacksAwait?: boolean, assertion?: Observed}} Span
  */
 
 class Inspection {
@@ -90,7 +90,7 @@ class Inspection {
         this.#claims.push({ site, values: textOf([String(Boolean(value))], operands), reads });
         break;
       case "claim":
-        this.#assertions.push({ site, values: textOf([String(Boolean(value))], operands), reads });
+        this.#assertions.push({ site, values: textOf([String(Boolean(value))], operands), reads, lacksAwait: types.isPromise(value) });
         break;
       case "assertion": {
         const update = () => assertion && (assertion.reads ||= this.#hasRead(span));
@@ -130,7 +130,8 @@ class Inspection {
     const operands = this.#takeOperands(span, values.filter((value) => typeof value === "boolean"));
     if (operands.length > 0) span.given.push(textOf([], operands));
     const reads = (this.#passesRead = this.#hasRead(span));
-    if (isLast) this.#assertions.push((span.assertion = { site: span.site, values: abridged(span.given.splice(0).join(", ")), reads }));
+    const lacksAwait = (span.lacksAwait ||= span.site.needsValues && values.some(types.isPromise));
+    if (isLast) this.#assertions.push((span.assertion = { site: span.site, values: abridged(span.given.splice(0).join(", ")), reads, lacksAwait }));
     return args;
   }
 
@@ -144,14 +145,14 @@ class Inspection {
   }
 
   /**
-   * An assertion reads if any of its executions has.
+   * An assertion reads if any of its executions has, and has awaited the result.
    * @param {(site: Site) => string} lineOf
    * @returns {import("../protocol").Action[]}
    */
   takeActions(lineOf) {
     const assertions = this.#assertions.splice(0);
     const lines = new Map([...new Set(assertions.map(({ site }) => site))].map((site) => [site, lineOf(site)]));
-    const reading = new Set(assertions.filter(({ reads }) => reads).map(({ site }) => site));
+    const reading = new Set(assertions.filter(({ reads, lacksAwait }) => reads && !lacksAwait).map(({ site }) => site));
     return assertions.map(({ site, values }) => ({ do: "assertion", at: lines.get(site) ?? "", values, reads: reading.has(site) }));
   }
 }

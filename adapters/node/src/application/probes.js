@@ -17,6 +17,7 @@ const { childrenOf, freeUses, parse, pathOf } = require("./syntax");
  * @property {Binding[]} uses
  * @property {Binding[]} changes the variables whose values may depend on it
  * @property {boolean} isSimulated whether it reads even if it sends no request, as the clock or a stream does
+ * @property {boolean} [needsValues] whether it is an assertion that cannot look into a promise
  */
 
 const clocks = /^(Date\.now|performance\.now|process\.(hrtime|uptime)|Temporal\.Now)\b/;
@@ -107,12 +108,13 @@ class Prober {
   }
 
   /** @type {(node: Node, assertion: import("./assertions").Assertion) => void} */
-  #assertion(node, { calls, arity, isCondition, isHelper }) {
+  #assertion(node, { calls, arity, isCondition, isHelper, takesPromise }) {
     for (let link = node; link !== calls[0].callee; link = childrenOf(link)[0]) this.#asserting.add(link);
     const given = calls[0].arguments.slice(0, arity);
     if (isCondition && given.length > 0 && given[0].type !== "SpreadElement") return this.#claim("claim", given[0]);
     if (!isHelper && [...given, ...calls.slice(1).flatMap((call) => call.arguments)].every(isLiteral)) return;
     const site = this.#observe("assertion", node);
+    this.sites[site].needsValues = !takesPromise;
     calls.forEach((call, index) => {
       this.#argumentWrappers.set(call, [`...$probe.give(${site}, [`, `], ${index ? Infinity : arity}, ${index === calls.length - 1})`]);
     });

@@ -36,6 +36,21 @@ function messageOf(error) {
   return stripVTControlCharacters(`${type}: ${error.message}`).trim();
 }
 
+const jestDiff = /^- Expected/m;
+
+/**
+ * A diff cannot be read on one line.
+ * @type {(error: any, text: string) => string}
+ */
+function summaryOf(error, text) {
+  const isDiff = error.matcherResult ? jestDiff.test(text) : error.code === "ERR_ASSERTION" && text.includes("+ actual - expected");
+  if (!isDiff) return text;
+  const heading = text.split("\n")[0].replace(/ \/\/ [\w. ]+ equality$/, ":");
+  const values = error.matcherResult ?? error;
+  const show = (/** @type {unknown} */ value) => inspect(value, { breakLength: Infinity, compact: true });
+  return "actual" in values ? `${heading} got ${show(values.actual)}, expected ${show(values.expected)}` : heading;
+}
+
 /** A process of an application test, which knows what it waits for and at which line. */
 class ApplicationProcess extends Process {
   timers = new TracedTimers();
@@ -146,12 +161,10 @@ class ApplicationProcess extends Process {
   onError(error, frames = originOf(error), hint = "") {
     this.databases.refuseIfWrite(error, frames);
     const text = messageOf(error);
-    const { code, actual, expected, cause } = Object(error);
-    const show = (/** @type {unknown} */ value) => inspect(value, { breakLength: Infinity, compact: true });
-    const isDiff = code === "ERR_ASSERTION" && text.includes("+ actual - expected");
-    const summary = isDiff ? `${text.split("\n")[0]} got ${show(actual)}, expected ${show(expected)}` : text;
+    const summary = summaryOf(Object(error), text);
+    const { cause } = Object(error);
     const reason = cause instanceof Error ? [`Caused by ${messageOf(cause)}`, traceback(originOf(cause))] : [];
-    this.#fail(summary, frames, [summary.length > 200 ? text : "", ...reason, hint]);
+    this.#fail(summary, frames, [summary.length > 200 || jestDiff.test(text) ? text : "", ...reason, hint]);
   }
 
   /** @param {string} reason */

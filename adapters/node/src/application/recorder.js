@@ -59,7 +59,7 @@ function createReaders(host, name, argsOf) {
     const length = { get: () => host.refuse(`${method} is an async function: write (await ${name}.${method}()).length`) };
     const read = () => {
       /** @type {Promise<import("../protocol").Records>} */
-      const reply = host.request({ do: "read", recorder: name, log: method === "log" });
+      const reply = host.request({ do: "read", recorder: name, log: method === "log", earlier: Boolean(currentHandler()) });
       const visible = (currentHandler()?.number ?? Infinity) - 1;
       const effects = reply.then((records) =>
         records.values.slice(0, visible).map((value, index) => convert(argsOf(decode(value), index), records, index)),

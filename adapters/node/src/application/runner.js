@@ -17,6 +17,7 @@ const { TestRun } = require("./test-run");
  * @property {(check: typeof whyNotReplayed) => void} start is called before the application's imports
  * @property {() => boolean} isInTest
  * @property {number} [patienceSeconds] how long a body may wait for anything but a search
+ * @property {{at: string, message: string}[]} [warnings] for the first search of the file
  * @property {() => string} file that is declaring a test
  * @property {() => string[]} suites around that test, as far as they identify it
  * @property {(test: Declared, options: import("node:test").TestOptions, run: Run) => unknown} declare

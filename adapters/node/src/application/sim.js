@@ -8,7 +8,7 @@ const { createRecorder } = require("./recorder");
 
 /** @typedef {{run: () => unknown, frames: import("./frames").Frame[]}} Task a function, and where the test gave it */
 /** @typedef {{name: string, count: number, restart: unknown, start: unknown, daemon: boolean}} Group */
-/** @typedef {{setups: Task[], groups: (Task & {options: Group})[], checks: Task[], recorders: {name: string}[]}} Plan */
+/** @typedef {{setups: Task[], groups: (Task & {options: Group})[], checks: Task[], recorders: {name: string, connects?: boolean}[]}} Plan */
 /**
  * @typedef {object} Host
  * @property {string} file of the test
@@ -123,6 +123,7 @@ class Sim {
     if (typeof idempotent !== "boolean") refuse("the option idempotent is true or false");
     this.#httpHosts.add(address);
     this.recorder({ name, takes, fails: Boolean(fails), optional });
+    this.#plan.recorders[this.#plan.recorders.length - 1].connects = true;
     const service = new HttpService(this.#host, { name, handler, frames: ownFrames(), fails, idempotent });
     this.#host.serve?.(address, service);
     return service.recorder;

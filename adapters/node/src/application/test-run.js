@@ -9,6 +9,12 @@ const { BodyContext, outsideBody } = require("./test-context");
 /** @typedef {import("../../test").Body} Body */
 /** @typedef {import("./runner").Declared} Declared */
 
+/**
+ * Lockstep's text is for all languages.
+ * @param {{at: string, message: string}} warning
+ */
+const withAwaitHint = ({ at, message }) => ({ at, message: message.replace(/^This assertion reads.*?\./, "$& If it is given a promise, add await.") });
+
 /** One execution of a test's body in the test runner. */
 class TestRun {
   /** @type {import("../../test").Result[]} */
@@ -103,7 +109,8 @@ class TestRun {
       this.#isExploring = false;
     }
     this.#results.push(result);
-    this.#context.show((result.warnings ??= []).map(({ at, message }) => `Warning: ${at}: ${message}`));
+    result.warnings = [...(result.warnings ?? []).map(withAwaitHint), ...(this.#runner.warnings?.splice(0) ?? [])];
+    this.#context.show(result.warnings.map(({ at, message }) => `Warning: ${at}: ${message}`));
     this.#context.show(unwrap(result).report.split("\n").filter(Boolean));
     return result;
   }

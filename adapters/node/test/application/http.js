@@ -8,6 +8,7 @@ const { BankApi, exhaustive, fails, isRefused, marked } = require("./support");
 
 const few = { faults: "", maxRuns: 3 };
 const url = "https://bank.invalid/charges";
+const pay = async (body) => (await fetch(url, { method: "POST", headers: { "Idempotency-Key": "a" }, body })).text();
 
 const clients = {
   async fetch(timeout) {
@@ -88,10 +89,34 @@ for (const failure of [true, 503]) {
   });
 }
 
-test("a handler's exception fails the test", async (sim) => {
+test("a repeated key is answered from the first request, and the report has the response", async (sim) => {
+  sim.http("bank.invalid", ({ body }) => `paid ${body}`, { idempotent: true });
+  sim.processes(async () => assert.fail(`${await pay("5")}, ${await pay("7")}`));
+  await fails(sim.explore(few), "paid 5, paid 5", "200 paid 5");
+});
+
+test("a repeated key that gets 503 again is refused", async (sim) => {
+  sim.http("bank.invalid", ({ number }) => (number === 1 ? 503 : 200), { idempotent: true });
+  sim.processes(() => pay("5").then(() => pay("5")));
+  await isRefused(sim.explore(few), "{ fails: 503 }");
+});
+
+test("the fault disconnect closes a connection", async (sim) => {
+  sim.http("bank.invalid");
+  sim.processes(() => fetch(url).catch(() => assert.fail("it was closed")));
+  await fails(sim.explore({ faults: "disconnect" }), "it was closed");
+});
+
+test("a handler's exception gives no verdict", async (sim) => {
   sim.http("bank.invalid", ({ json }) => json.order); // throws
   sim.processes(() => fetch(url).catch(() => {}));
-  await fails(sim.explore(few), "TypeError", marked(__filename, "throws"));
+  await isRefused(sim.explore(few), "TypeError", "in the handler of bank.invalid", marked(__filename, "throws"));
+});
+
+test("a handler's assertion fails the test", async (sim) => {
+  sim.http("bank.invalid", assert.ifError);
+  sim.processes(() => fetch(url).catch(() => {}));
+  await fails(sim.explore(few), "AssertionError");
 });
 
 for (const [refusal, create] of Object.entries({

@@ -38,3 +38,10 @@ test("a snapshot", exhaustive, async (sim) => {
 test("a command in the body", (sim) => sim.redis.set("a", 1));
 
 test("SQL in the body", (sim) => new (require("pg").Pool)({ connectionString: sim.postgresUrl }).query("SELECT 1"));
+
+for (const when of ["early", "late"]) test(`pg-native, loaded ${when}`, () => new (require(`./${when}-libpq.node`).PQ)().$connectSync());
+
+test("a diff", async (sim) => {
+  sim.processes(() => expect([{ seat: 1 }]).toEqual([{ seat: 2 }]));
+  await sim.explore(once);
+});

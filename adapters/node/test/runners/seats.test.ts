@@ -14,6 +14,7 @@ describe.each([Version.Fixed, Version.Broken])("%s", (version) => {
       expect(await mail.calls()).toHaveLength(1);
       await expect(mail.calls()).resolves.toEqual([expect.objectContaining({ number: expect.any(Number) })]);
       expect(ticket.seat).not.toBe(2);
+      expect(mail.calls()).not.toEqual([]);
     });
     await sim.explore({ faults: "", maxRuns: 5 });
   });

@@ -1,1 +1,1 @@
-export default { resolve: { tsconfigPaths: true }, test: { globals: true } };
+export default { resolve: { tsconfigPaths: true }, test: { globals: true, setupFiles: ["./setup.ts"] } };

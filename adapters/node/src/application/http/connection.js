@@ -75,7 +75,7 @@ class HttpSocket extends VirtualSocket {
     for await (const chunk of request) chunks.push(chunk);
     const { method = "", url = "" } = request;
     const headers = Object.fromEntries(Object.entries(request.headers).map(([name, value]) => [name, String(value)]));
-    const reply = await this.#service.answer({ method, url, headers, body: Buffer.concat(chunks).toString() }, this.frames);
+    const reply = await this.#service.answer({ method, url, headers, body: Buffer.concat(chunks).toString() }, this.frames, this.#process);
     this.#process.seenAt(this.frames);
     if (!reply) return void this.#serverEnd.end();
     Object.assign(response, { statusCode: reply.status, sendDate: false }); // Node.js would read the real clock.

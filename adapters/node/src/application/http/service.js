@@ -1,15 +1,23 @@
 // A host of sim.http(): each request is an effect of its recorder, and gets the handler's response.
 "use strict";
 const { issuing } = require("../causes");
+const { originOf } = require("../frames");
 const { createReaders } = require("../recorder");
-const { encode } = require("../values");
+const { decode, encode } = require("../values");
 const { asHandler } = require("./handler");
 
 /** @typedef {{method: string, url: string, headers: Record<string, string>, body: string}} Received */
 /** @typedef {{status: number, headers: [string, string][], body: string | Buffer}} Reply */
 /** @typedef {import("../frames").Frame} Frame */
 
-const maxText = 200;
+/** @type {(text: string, maxLength: number) => string} */
+function oneLine(text, maxLength) {
+  const line = text.replace(/[\s\p{Cc}]+/gu, " ").trim();
+  return line.length > maxLength ? `${line.slice(0, maxLength).replace(/[\ud800-\udbff]$/, "")}...` : line;
+}
+
+/** @param {unknown} error of node:assert, Chai or Jest, or any other */
+const isAssertion = (error) => error instanceof Error && (error.name.startsWith("AssertionError") || "matcherResult" in error);
 
 /** @param {unknown} value */
 const isStatus = (value) => Number.isInteger(value) && Number(value) >= 200 && Number(value) <= 599;
@@ -47,16 +55,37 @@ class HttpService {
   /**
    * @param {Received} received
    * @param {Frame[]} frames of the caller
+   * @param {import("../process").ApplicationProcess} caller
    * @returns {Promise<Reply | undefined>} nothing if the connection is to be closed
    */
-  async answer(received, frames) {
-    const { name, handler, fails, idempotent } = this.#options;
-    const line = `${received.method} ${received.url} ${received.body}`.replace(/[\s\p{Cc}]+/gu, " ").trim();
-    const text = line.length > maxText ? `${line.slice(0, maxText).replace(/[\ud800-\udbff]$/, "")}...` : line;
+  async answer(received, frames, caller) {
+    const { name, fails, idempotent } = this.#options;
+    const text = oneLine(`${received.method} ${received.url} ${received.body}`, 200);
     const key = (idempotent && received.headers["idempotency-key"]) || undefined;
-    const { failed, number } = await issuing(frames, () => this.#host.request({ do: "record", recorder: name, value: encode(received), text, key }));
-    if (failed) return typeof fails === "number" ? jsonReply(fails) : undefined;
-    return asHandler(name, number, async () => this.#toReply(await handler(toRequest(received, number))));
+    /** @type {import("../../protocol").Recorded} */
+    const { call, failed, number, value: first } = await issuing(frames, () =>
+      this.#host.request({ do: "record", recorder: name, value: encode(received), text, key, first: true }),
+    );
+    const failure = typeof fails === "number" ? jsonReply(fails) : undefined;
+    const reply = failed ? failure : await this.#handle(toRequest(first ? decode(first) : received, number));
+    if (!reply) return undefined;
+    const { status, body } = reply;
+    if (first && [429, 503].includes(status)) {
+      this.#refuse(`${status}, so each retry with that idempotency key would get it again: use the option { fails: ${status} } instead`);
+    }
+    caller.actions.push({ do: "response", call, text: oneLine(`${status} ${body === "{}" ? "" : Buffer.from(body)}`, 100) });
+    return reply;
+  }
+
+  /** @param {import("../../../test").HttpRequest} request */
+  async #handle(request) {
+    const { name, handler, frames } = this.#options;
+    try {
+      return await asHandler(name, request.number, async () => this.#toReply(await handler(request)));
+    } catch (error) {
+      if (isAssertion(error)) throw error;
+      return issuing([...originOf(error), ...frames], () => this.#host.refuse(`${String(error)}, in the handler of ${name}`));
+    }
   }
 
   /** @type {(result: unknown) => Promise<Reply | undefined>} */

@@ -7,11 +7,13 @@ const { plainError } = require("../results");
 const { currentBody, stemsFromImports, trackContexts } = require("../test-context");
 const { CompilerServer } = require("./compiler-server");
 const { runnerName } = require("./detect");
+const { warningsAbout } = require("./setup-files");
 
 /**
  * @typedef {object} Framework
  * @property {any} api with test, beforeAll and afterAll
  * @property {string} file
+ * @property {string[]} setupFiles
  * @property {boolean} globals whether it offers that API without an import
  * @property {(test: Function, name: string, timeout: number, run: (signal?: AbortSignal) => Promise<void>) => void} declare
  * @property {(file: string) => string[]} command
@@ -38,7 +40,7 @@ function flagsOf(program, names) {
 }
 
 /** @type {(framework: Framework) => import("../runner").Runner} */
-function runnerOf({ api, file, globals, declare, command, compiler, hasEnded }) {
+function runnerOf({ api, file, setupFiles, globals, declare, command, compiler, hasEnded }) {
   const server = new CompilerServer(compiler);
   const ended = new AbortController();
   let isCollecting = true;
@@ -63,6 +65,7 @@ function runnerOf({ api, file, globals, declare, command, compiler, hasEnded }) 
     },
     isInTest: () => !isCollecting,
     patienceSeconds: 20,
+    warnings: setupFiles.flatMap(warningsAbout),
     file: () => file,
     suites: () => [],
     declare({ names: [name] }, { only, skip, todo, timeout, ...others }, run) {

@@ -38,6 +38,8 @@ const compiler = {
 module.exports = runnerOf({
   api,
   file: testPath,
+  // Jest does not tell its configuration, but they are what it has loaded so far.
+  setupFiles: Object.keys(require.cache).filter((file) => file !== testPath),
   globals: true,
   declare: (test, name, timeout, run) => test(name, () => run(), timeout),
   command(file) {

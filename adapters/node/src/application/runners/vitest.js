@@ -38,6 +38,7 @@ const compiler = {
 module.exports = runnerOf({
   api,
   file: worker.filepath,
+  setupFiles: worker.config.setupFiles ?? [],
   globals: Boolean(worker.config.globals),
   declare: (test, name, timeout, run) => test(name, { timeout, retry: 0, fails: false }, (/** @type {any} */ { signal }) => run(signal)),
   command(file) {
