@@ -50,4 +50,21 @@ Duration lease_in(const std::string& sql, Duration wall) {
   return longest;
 }
 
+Duration lease_of(const Test& test, const RunRecord& plain) {
+  if (!plain.reads_timestamp || test.has_daemon()) return plain.lease;
+  std::map<std::size_t, std::size_t> sleeps;
+  std::map<std::pair<std::size_t, std::string>, std::size_t> sleeps_at_first;
+  for (const Visit& visit : plain.visits) {
+    const std::size_t process = visit.point.process;
+    if (visit.step == none)
+      ++sleeps[process];
+    else if (visit.point.side == Point::Side::before && plain.steps[visit.step].kind == Step::Kind::statement &&
+             postgres::is_listed(visit.point.step, "SELECT INSERT UPDATE WITH") &&
+             sleeps_at_first.try_emplace({process, visit.place + visit.point.step}, sleeps[process]).first->second <
+                 sleeps[process])
+      return plain.lease;
+  }
+  return lease_max;
+}
+
 }  // namespace lockstep::application

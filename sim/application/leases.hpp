@@ -2,7 +2,7 @@
 // By default, faults and daemons outlast the longest that the plain run names. A wrong guess only makes them longer.
 #pragma once
 
-#include "sim/application/test.hpp"
+#include "sim/application/record.hpp"
 
 namespace lockstep::application {
 
@@ -13,5 +13,8 @@ inline constexpr Duration lease_max = 15min;
 Duration lease_in(const Command& command);
 /// An interval, or the distance of a timestamp from `wall`.
 Duration lease_in(const std::string& sql, Duration wall);
+/// A process that reads a timestamp may compare it with any length itself. That counts as `lease_max`, unless processes
+/// poll the database.
+Duration lease_of(const Test& test, const RunRecord& plain);
 
 }  // namespace lockstep::application

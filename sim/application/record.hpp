@@ -97,6 +97,7 @@ struct RunRecord {
   std::map<std::size_t, std::size_t> declined_tls;  ///< by process: its request for TLS, until it goes on without
   std::size_t rejected_statement = none;            ///< the first with a syntax error or an unknown name
   Duration lease{0};                                ///< the longest that a process has named: leases.hpp
+  bool reads_timestamp = false;                     ///< a process, from PostgreSQL
   std::uint64_t digest = 0;
   std::string difference;  ///< between a real Redis and the model
 

@@ -53,8 +53,13 @@ bool Recorders::call(ProcessState& process, const ProcessAction& request) {
 void Recorders::note_response(const ProcessState& process, const Json& action) {
   const auto found = steps_.find({process.number, action.at("call").get<std::int64_t>()});
   if (found == steps_.end()) return;
-  std::string& reply = run_.record.steps[found->second].reply;
-  reply += (reply.empty() ? "" : ": ") + plain(action.value("text", ""));
+  Step& step = run_.record.steps[found->second];
+  const char* const outcome = step.accesses.empty()      ? "no effect, "
+                              : !step.accesses[0].writes ? "same key, "
+                              : run_.planned(Fault::Kind::failed_effect, Point::Side::after, found->second)
+                                  ? "done, but "
+                                  : "";
+  step.reply = outcome + plain(action.value("text", ""));
 }
 
 Json Recorders::record(const ProcessAction& request, Step& step) {

@@ -7,6 +7,7 @@
 #include <boost/algorithm/string/trim.hpp>
 #include <utility>
 
+#include "sim/application/leases.hpp"
 #include "sim/application/narration.hpp"
 #include "sim/kernel/phrases.hpp"
 #include "sim/report/plain_numbers.hpp"
@@ -59,11 +60,11 @@ std::vector<ToldStep> most_telling(const std::vector<ToldStep>& all, const RunRe
     const Step& step = *all[i].step;
     const bool writes = std::any_of(step.accesses.begin(), step.accesses.end(), std::mem_fn(&Access::writes));
     if ((step.kind == effect && shows_all_effects) || (shows_all_checked && writes_checked(all[i]))) distance = 0;
-    ranked.emplace(distance * (!step.is_on_connection()                          ? 1
-                               : writes                                          ? 3
-                               : step.kind == statement && step.accesses.empty() ? 100
-                                                                                 : 4),
-                   i);
+    const bool reads_checked = std::any_of(step.accesses.begin(), step.accesses.end(),
+                                           [&](const Access& access) { return checked.contains(access.key); });
+    std::size_t weight = !step.is_on_connection() && step.kind != continuation ? 1 : writes ? 3 : 4;
+    if (step.kind == statement) weight = reads_checked ? 1 : step.accesses.empty() ? 100 : weight;
+    ranked.emplace(distance * weight, i);
   }
   std::set<std::size_t> chosen;
   for (auto next = ranked.begin(); next != ranked.end() && chosen.size() < step_lines; ++next)
@@ -166,6 +167,13 @@ std::string coverage_report(const Subject& subject, const RunRecord& plain, cons
   if (plain.rejected_statement != none)
     text += fmt::format(" Even without a fault, {} got {}.", plain.steps[plain.rejected_statement].place,
                         plain.steps[plain.rejected_statement].reply);
+  for (const auto& [key, use] : coverage.keys)
+    if (use.is_claimed && use.expired == 0 && use.ttl > subject.longest(Fault::Kind::crash) &&
+        use.ttl <= lease_max + 1s && !test.menu.empty()) {
+      text += fmt::format(" No fault outlasted {0}: for that, use \"crash<={1}s,pause<={1}s\".", abbreviated(key, 40),
+                          use.ttl / 1s + 10);
+      break;
+    }
   if (!coverage.has_write) text += " No process ever changed anything.";
   text += '\n';
   const auto line = [&text](std::string_view label, const std::string& words) {
@@ -227,7 +235,7 @@ std::string coverage_report(const Subject& subject, const RunRecord& plain, cons
     untested.push_back("separate servers for " + some_of({plain.hosts.begin(), plain.hosts.end()}));
   if (has_sql)
     untested.emplace_back("races within an SQL statement or function, other than at its waits and its commit");
-  if (has_sql && coverage.faults.contains(pause))
+  if (has_sql && (plain.reads_timestamp || plain.lease > 0ns) && coverage.faults.contains(pause))
     untested.push_back("the expiry of a lease in a table after more than " + length_text(subject.longest(pause)));
   std::vector<std::string> reliable;
   for (const auto& [name, recorder] : test.recorders)

@@ -7,6 +7,7 @@
 #include <ostream>
 
 #include "sim/application/inspection.hpp"
+#include "sim/application/leases.hpp"
 #include "sim/application/narration.hpp"
 #include "sim/application/report.hpp"
 #include "sim/application/saved_failure.hpp"
@@ -144,7 +145,7 @@ class Exploration {
   Json explore() {
     const Schedule schedule = test_.plain_schedule();
     RunRecord plain = subject_.run(schedule, within_budget(Cache::compared));
-    test_.lease = plain.lease;
+    test_.lease = lease_of(test_, plain);
     set_locks(locks_in(test_, plain));
     if (!plain.is_cut_short) plain = subject_.run(schedule, within_budget(Cache::compared));
     if (plain.failure && plain.failure->kind != Failure::Kind::obligation) return failed(plain, "");
@@ -244,12 +245,20 @@ class Exploration {
     return error.what();
   }
 
-  /// The final check may miss only what a daemon was still going to do.
+  /// The final check may miss only what a daemon was still going to do, and a fault may only have prolonged the run.
   std::string duration_caveat(const RunRecord& run) try {
-    if (run.failure->process != test_.processes.size() || !test_.has_daemon()) return "";
+    if (!test_.has_daemon()) return "";
     Test longer = test_;
     const Duration duration = test_.duration_of_daemons(run.schedule.fault_count() > 0);
     longer.has_own_duration = true;
+    if (run.failure->process != test_.processes.size()) {
+      if (run.end <= test_.duration || run.schedule.fault_count() == 0) return "";
+      longer.duration = std::chrono::ceil<std::chrono::seconds>(run.end + test_.duration);
+      const RunRecord calm = run_test(longer, test_.plain_schedule(), adapter_, within_budget(Cache::used));
+      if (!calm.failure || !calm.failure->is_like(*run.failure)) return "";
+      return fmt::format("With a duration of {}, that line also fails without any fault.\n",
+                         length_text(longer.duration));
+    }
     longer.duration = duration + std::max<Duration>(subject_.longest(Fault::Kind::crash), 1min);
     const RunRecord again = run_test(longer, run.schedule, adapter_, within_budget(Cache::used));
     if (again.failure || again.is_cut_short) return "";

@@ -51,6 +51,16 @@ class Loop(BaseSelectorEventLoop):
             closing.note_error()
         return getattr(super(), "_remove_reader")(descriptor)
 
+    def abandon(self: Any) -> None:
+        """Makes it ready to run again, although the thread that runs it will never go on."""
+        asyncio._set_running_loop(self)
+        if task := asyncio.current_task(self):
+            getattr(asyncio, "_leave_task")(self, task)
+        asyncio._set_running_loop(None)
+        self._thread_id = None
+        self._ready.clear()
+        self._scheduled.clear()
+
     def create_future(self) -> _Future:
         return _Future(loop=self)
 

@@ -4,6 +4,7 @@ import errno
 import io
 import socket
 import sys
+from asyncio import _get_running_loop
 from select import POLLIN, POLLOUT
 from typing import Any, Callable, Iterable
 
@@ -43,6 +44,7 @@ class VirtualSocket:
         self.family, self.type, self.proto = family, type, proto
         self._owner = Running.process
         self._id = self._owner.sockets_opened = self._owner.sockets_opened + 1
+        self.loop = _get_running_loop()
         self._peer = ("", 0)
         self._timeout = socket.getdefaulttimeout()
         self._received = b""

@@ -20,7 +20,7 @@ from greenlet import getcurrent
 from lockstep_adapter import addresses, channel, errors, guards
 from lockstep_adapter.patching import replace
 
-from . import findings
+from . import findings, loops
 from .assertions import Observer
 from .databases import Databases
 from .imports import Imports
@@ -191,4 +191,4 @@ class Forks:
             return await result
 
         self.process.main = wait()
-        return asyncio.run(self.process.main)
+        return loops.run(self.process.main, self.process.inherited_loops)

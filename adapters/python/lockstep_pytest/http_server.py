@@ -65,8 +65,10 @@ class HttpConnection:
             self._process.refuse(f"{self._service} speaks only HTTP/1.1, without WebSockets")
         parts = (method, target, headers, bytes(self._body))
         action = self._service.recorder.action(parts, {})
-        action.update(text=f"{method} {target} {self._body[:200].decode(errors='replace')}".strip(),
-                      key=headers.get("idempotency-key") if self._service.idempotent else None, first=True)
+        key = headers.get("idempotency-key")
+        shown_key = f" key={key}" if key else ""
+        action.update(text=f"{method} {target}{shown_key} {self._body[:200].decode(errors='replace')}".strip(),
+                      key=key if self._service.idempotent else None, first=True)
         self._process.request(action, lambda reply: self._process.spawn(partial(self._answer, parts, reply)))
 
     def _answer(self, parts: tuple[Any, ...], reply: Message) -> None:

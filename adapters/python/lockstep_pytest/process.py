@@ -17,7 +17,7 @@ from lockstep_adapter.process import MAIN_THREAD, Process
 from lockstep_adapter.session import deliver
 from lockstep_adapter.sockets import VirtualSocket, is_postgres
 
-from . import places
+from . import loops, places
 
 
 class Handling(NamedTuple):
@@ -39,6 +39,7 @@ class ApplicationProcess(Process):
         self.after_event: Callable[[], object] = lambda: None
         self.on_error: Callable[[BaseException], object] = lambda error: None
         self.http_servers: dict[tuple[str, int | None], Callable[[VirtualSocket], Callable[[bytes], None]]] = {}
+        self.inherited_loops: list[Any] = []  # of its inherited connections to PostgreSQL
         self._handlings: dict[greenlet, Handling] = {}
         self._events = channel.events()
         self._calls: dict[int, Callable[[Message], object]] = {}
@@ -95,10 +96,13 @@ class ApplicationProcess(Process):
         self._new.clear()
         self._waits.clear()
 
+    def _postgres_sockets(self) -> list[VirtualSocket]:
+        return [one for one in self.sockets.values() if is_postgres(one.getpeername())]
+
     def let_pools_connect(self) -> None:
         """No fork would get a reply that is under way."""
         for _ in range(10):
-            if (self._new or self._waits) and any(is_postgres(one.getpeername()) for one in self.sockets.values()):
+            if (self._new or self._waits) and self._postgres_sockets():
                 requests = self.requests
                 self.wait(lambda: False, 0.005)
                 if requests == self.requests:
@@ -125,6 +129,7 @@ class ApplicationProcess(Process):
         self.pid = 2 + self.seed % 4194300
         self.random.seed(self.seed)
         randomness.seed_generators()
+        self.inherited_loops = [one.loop for one in self._postgres_sockets() if one.loop]
         self.park_threads()
 
     def call(self, action: Message) -> Message:
@@ -156,6 +161,8 @@ class ApplicationProcess(Process):
     def fail(self, error: BaseException, frames: places.Frames | None = None) -> None:
         if not self.has_ended:
             errors.refuse_if_unsimulated(error)
+            if self.inherited_loops:
+                loops.refuse_if_on_other_loop(error)
             self.on_error(error)
             self.end(places.failure(error, frames))
 

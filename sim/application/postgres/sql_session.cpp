@@ -123,6 +123,7 @@ void SqlSession::read_reply(WireMessage message, SqlRequest& request) {
   } else if (message.type == 'T') {
     prepared.column_types = column_types_in(message);
   } else if (message.type == 'D' && request.rows++ == 0) {
+    request.has_timestamp = std::any_of(prepared.column_types.begin(), prepared.column_types.end(), is_timestamp);
     std::vector<std::string> texts;
     for (const auto& text : value_texts(message, prepared.column_types, request.result_formats))
       texts.push_back(text.value_or("?"));

@@ -83,8 +83,7 @@ std::optional<std::string> next_request(std::string& written) {
 
 std::optional<std::string> value_text(std::optional<std::string_view> value, std::int64_t type, bool is_binary) {
   constexpr std::int64_t boolean = 16, int8 = 20, int2 = 21, int4 = 23, text = 25, json = 114, float8 = 701,
-                         varchar = 1043, timestamp = 1114, timestamptz = 1184, interval = 1186, uuid = 2950,
-                         jsonb = 3802;
+                         varchar = 1043, interval = 1186, uuid = 2950, jsonb = 3802;
   const auto literal = [](std::string_view bytes) {
     return "'" + boost::replace_all_copy(std::string(bytes), "'", "''") + "'";
   };
@@ -101,7 +100,7 @@ std::optional<std::string> value_text(std::optional<std::string_view> value, std
   if (type == float8) return fmt::format("{}", __builtin_bit_cast(double, bits));
   if (type == interval && value->find_first_not_of('\0', 8) == std::string_view::npos)
     return fmt::format("'{} seconds'", static_cast<double>(bits) / 1e6);
-  if ((type == timestamp || type == timestamptz) && bits >= 0 && bits < INT64_MAX)  // in microseconds since 2000
+  if (is_timestamp(type) && bits >= 0 && bits < INT64_MAX)  // in microseconds since 2000
     return fmt::format("'{:%F %T}.{:06}'", fmt::gmtime(946'684'800 + bits / 1'000'000), bits % 1'000'000);
   if (type == uuid) return literal(boost::algorithm::hex_lower(std::string(*value)));
   if (type == jsonb) return literal(value->substr(1));

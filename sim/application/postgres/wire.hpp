@@ -37,6 +37,7 @@ std::string query_message(std::string_view sql);
 /// Takes a client's messages up to the first after which it may wait for the server.
 std::optional<std::string> next_request(std::string& written);
 
+inline bool is_timestamp(std::int64_t type) { return type == 1114 || type == 1184; }
 /// As in SQL. Nothing: it is in a binary format that is not known here.
 std::optional<std::string> value_text(std::optional<std::string_view> value, std::int64_t type, bool is_binary);
 

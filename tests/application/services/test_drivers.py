@@ -14,7 +14,7 @@ import pytest
 import sqlalchemy
 from sqlalchemy.ext.asyncio import create_async_engine
 
-from lockstep_pytest import Failure
+from lockstep_pytest import Failure, NoVerdict
 
 READ = "SELECT n FROM t"
 
@@ -100,3 +100,30 @@ def test_pool_that_opens_at_import(sim):
     sim.processes(lambda: [count("INSERT INTO t VALUES (1)") for _ in range(5)])
     sim.at_end(lambda: count("TABLE t") == 5)
     assert sim.explore("", max_runs=2).runs == 2
+
+
+def test_async_pool_of_the_test(sim, another):
+    engine = create_async_engine(sim.postgres_url.replace(":", "+asyncpg:", 1))
+
+    async def count(statement):
+        async with engine.begin() as db:
+            return (await db.execute(sqlalchemy.text(statement))).rowcount
+
+    async def check():
+        assert await count("TABLE t") == 2
+
+    def explore():
+        sim = another()
+        sim.processes(count, "INSERT INTO t VALUES (1)", count=2)
+        sim.at_end(check)
+        return sim.explore("", max_runs=2).runs
+
+    async def on_the_same_loop():
+        await count("CREATE TABLE t (n int)")
+        assert explore() == 2
+
+    asyncio.run(on_the_same_loop())
+    with pytest.raises(NoVerdict, match="engine.dispose"):
+        explore()
+    asyncio.run(engine.dispose(close=False))
+    assert explore() == 2  # lockstep: ignore

@@ -142,15 +142,21 @@ def test_pause_outlasts_a_lease(another, sql):
     lease = timedelta(minutes=5)
 
     def worker(until, values, send):
-        if sql(f"UPDATE lease SET until = {until} WHERE until < now() AND NOT done", *values()):
+        if until:
+            is_holder = sql(f"UPDATE lease SET until = {until} WHERE until < now() AND NOT done", *values())
+        else:
+            earlier = sql("WITH was AS (TABLE lease FOR UPDATE) "
+                          "UPDATE lease SET until = now() FROM was WHERE NOT was.done RETURNING was.until")
+            is_holder = earlier and earlier[0] + lease < datetime.now(timezone.utc)
+        if is_holder:
             send()
             sql("UPDATE lease SET done = true")
 
     for until, values in [("now() + interval '5 minutes'", list), ("now() + %s", lambda: [lease]),
-                          ("%s", lambda: [datetime.now(timezone.utc) + lease])]:
+                          ("%s", lambda: [datetime.now(timezone.utc) + lease]), (None, None)]:
         sim = another()
         mail = sim.recorder()
         sim.processes(worker, until, values, mail.record, count=2)
         sim.at_end(lambda: len(mail.calls) == 1)
-        with pytest.raises(Failure, match="pauses for (5 min|310 s)"):
+        with pytest.raises(Failure, match="after a pause"):
             sim.explore("pause", budget="5min")
