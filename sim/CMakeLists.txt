@@ -83,7 +83,7 @@ target_link_libraries(lockstep-search PRIVATE lockstep::search_commands)
 # --- The rest ---
 
 lockstep_library(picture OPTIMISE -O2
-                 PARTS report/picture report/telling analysis/index/causality.cpp service/state services/list/state
+                 PARTS report/picture report/state report/telling analysis/index/causality.cpp service/state services/list/state
                        services/redis/state services/raft/state services/etcd/state services/zookeeper/state
                        services/sql/state
                  LINKS lockstep::exports)
@@ -110,7 +110,8 @@ lockstep_optimise(-Og lockstep lockstep-search)
 # Application tests, and runs on real servers. The program `lockstep` alone has them, and only on Linux.
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux")
   lockstep_library(postgres OPTIMISE -O1 PARTS application/postgres spawn LINKS lockstep::application)
-  lockstep_library(application OPTIMISE -O1 PARTS application LINKS lockstep::postgres lockstep::report lockstep::scripting)
+  lockstep_library(application OPTIMISE -O1 PARTS application
+                   LINKS lockstep::postgres lockstep::exports lockstep::report lockstep::scripting)
   lockstep_library(confirm OPTIMISE -Og PARTS confirm program/confirm.cpp program/application.cpp
                    LINKS lockstep::application lockstep::other_commands $<BUILD_INTERFACE:CLI11::CLI11>)
   file(RELATIVE_PATH installed_shim "/${CMAKE_INSTALL_BINDIR}" "/${CMAKE_INSTALL_LIBDIR}/lockstep")

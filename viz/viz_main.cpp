@@ -1,4 +1,6 @@
 // The program `lockstep-viz`: options in, a window or a picture out.
+#include "viz/shell/copying.hpp"
+#include "viz/shell/start_bar.hpp"
 #include "viz/viz_main.hpp"
 
 #include <CLI/CLI.hpp>
@@ -76,7 +78,10 @@ int run_viewer(Options& options, const char* called_as) {
   if (options.key_table) {
     ActionList actions;
     add_standard_actions(actions);
-    PresentView().add_actions(actions);
+    PresentView presenter;
+    presenter.add_actions(actions);
+    add_start_actions(actions);
+    add_copy_actions(actions, presenter);
     for (const auto& panel : make_panels()) panel->add_actions(actions);
     std::cout << key_table(actions);
     return 0;
@@ -123,7 +128,9 @@ int run_viewer(Options& options, const char* called_as) {
       std::cerr << problems;
       return 2;
     }
-  if (shot.scenario.empty() && shot.view.empty()) {
+  shot.shows_start = shot.scenario.empty() && shot.view.empty() && shot.script.empty() && options.html.empty() && !shot.at &&
+                     !shot.shows_course && !shot.shows_choose && !shot.presents;
+  if (shot.scenario.empty() && shot.view.empty() && !shot.shows_start) {
     const std::vector<lockstep::Topic> topics = lockstep::topics_of(shot.catalogue);
     if (!topics.empty()) shot.scenario = topics.front().files.front();
   }
@@ -146,6 +153,7 @@ int run_viewer(Options& options, const char* called_as) {
   window.course = shot.course;
   window.shows_course = shot.shows_course;
   window.shows_choose = shot.shows_choose;
+  window.shows_start = shot.shows_start;
   window.presents = shot.presents;
   if (options.scale != 0) window.scale = options.scale;
   return run_window(window);
@@ -163,7 +171,7 @@ int lockstep::viz::viewer_main(int argc, char** argv) {
       "Examples:\n  lockstep-viz redlock-pause-after-check\n"
       "  lockstep-viz --screenshot pause.png --theme light --scale 2 redlock-pause-after-check");
   Options options;
-  app.add_option("SCENARIO", options.shot.scenario, "A scenario file, or a name from the catalogue")->type_name("");
+  app.add_option("SCENARIO", options.shot.scenario, "A scenario, a name from the catalogue, a real run, or a failure of an application test")->type_name("");
   const CLI::Option* const course =
       app.add_option("--course", options.shot.course, "Lesson mode: Lockstep's course, or the one in this folder")
           ->expected(0, 1)

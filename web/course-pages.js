@@ -86,7 +86,7 @@ writeFileSync(
 <h1>Lockstep: see how distributed locks fail</h1>
 <section id="hero" data-scenario="${escaped(sourceOf(`scenarios/6-redlock/${OPENING}.json`))}">
 <div id="stage" role="img" aria-label="A paused client outlives its lease"></div>
-<p id="sentence">Loading the simulator…</p>
+<p id="sentence" data-loading>Loading the simulator…</p>
 <footer><button id="play">Stop</button><a href="viewer.html?present#redlock-calm">Break one yourself</a></footer>
 </section>
 <nav id="ways">

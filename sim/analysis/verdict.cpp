@@ -202,6 +202,8 @@ Verdict verdict_of(const Scenario& scenario, const Basis& basis) {
 }
 
 Verdict verdict_of(const Scenario& scenario, const Run& run) {
+  if (const auto& failure = run.test_failure)
+    return {.result = Verdict::Result::fail, .conclusion = failure->headline, .brief_conclusion = failure->headline};
   const Observations observed(run);
   Verdict verdict = verdict_of(
       scenario, Basis{.violated = violated_checks(run), .observed = observed, .has_failure = !run.violations.empty()});
@@ -217,13 +219,11 @@ Verdict verdict_of(const Scenario& scenario, const Run& run) {
   add_unfired_faults(scenario, run, verdict.caveats);
 
   // With the history, it names the cause of a stuck lock, for which a real run has too few facts.
-  verdict.conclusion =
-      run.is_real ? conclusion_of(run.trace, run.violations) : conclusion_of(run.trace, run.history, run.violations);
-  if (run.violations.empty() && !verdict.caveats.empty()) {
-    const bool is_bare = verdict.conclusion == "No violation.";
-    verdict.conclusion.pop_back();
-    verdict.conclusion += fmt::format("{}{}.", is_bare ? ", but " : "; ", fmt::join(verdict.caveats, ", and "));
-  }
+  const std::string stuck_title(run.is_real ? title_of(Check::stuck_lock)
+                                            : stuck_lock_title(run.trace, run.history, run.violations));
+  Conclusion conclusion = conclusion_of(run.trace, run.violations, stuck_title, verdict.caveats);
+  verdict.conclusion = std::move(conclusion.formal);
+  verdict.brief_conclusion = std::move(conclusion.brief);
   return verdict;
 }
 

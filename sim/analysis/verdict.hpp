@@ -37,7 +37,8 @@ struct Verdict {
   std::vector<CheckVerdict> checks;  ///< those that count, in their usual order
   /// Phrases that limit a pass: "bob is still waiting for "job" at the end, after 29.5 s".
   std::vector<std::string> caveats;
-  std::string conclusion;  ///< of one run: a sentence, with the caveats if nothing was violated
+  std::string conclusion;          ///< of one run: a sentence, with the caveats if nothing was violated
+  std::string brief_conclusion{};  ///< the same, with checks by their titles
 
   bool passed() const { return result == Result::pass; }
   /// A pass without a caveat.

@@ -6,8 +6,6 @@
 namespace lockstep::application {
 
 std::string failure_report(const Test& test, const RunRecord& run, const std::string& caveat = "");
-/// A page with a column for each process.
-std::string timeline_page(const Subject& subject, const RunRecord& run);
 /// The rest of the first line, with what makes a pass doubtful, and then what was exercised.
 std::string coverage_report(const Subject& subject, const RunRecord& plain, const Coverage& coverage,
                             const std::vector<std::string>& uninspected);

@@ -111,7 +111,7 @@ class FailureReader {
 
 }  // namespace
 
-std::string saved_failure_text(const Test& test, const SeenLocks& locks, const Schedule& schedule) {
+std::string saved_failure_text(const Test& test, const SeenLocks& locks, const Schedule& schedule, const Json& steps) {
   Json file = {{version_key, 1},           {"test", test.name},       {"seed", schedule.seed},
                {"starts", Json::object()}, {"faults", Json::array()}, {"locks", Json::object()}};
   for (std::size_t i = 0; i < test.processes.size(); ++i)
@@ -131,6 +131,7 @@ std::string saved_failure_text(const Test& test, const SeenLocks& locks, const S
       file["binary_locks"][boost::algorithm::hex_lower(key)] = fields;
   }
   if (test.lease > 0ns) file["lease"] = format_duration(test.lease);
+  if (!steps.is_null()) file["run"] = steps;
   return file.dump(2, ' ', false, Json::error_handler_t::replace) + '\n';
 }
 

@@ -2,6 +2,7 @@
 #pragma once
 
 #include "sim/application/locks.hpp"
+#include "sim/input/json_text.hpp"
 
 namespace lockstep::application {
 
@@ -12,7 +13,10 @@ struct SavedFailure {
   Duration lease{0};
 };
 
-std::string saved_failure_text(const Test& test, const SeenLocks& locks, const Schedule& schedule);
+/// For `lockstep view`; a replay does not read them. Needs: the run has failed.
+Json saved_steps(const Test& test, const SeenLocks& locks, const RunRecord& run);
+std::string saved_failure_text(const Test& test, const SeenLocks& locks, const Schedule& schedule,
+                               const Json& steps = {});
 /// Errors: RunError, with all problems.
 SavedFailure read_saved_failure(const std::string& path, const Test& test);
 bool is_saved_failure(const std::string& path);

@@ -274,9 +274,10 @@ class Exploration {
                       timeline = test_.file + ".html";
     std::error_code error;
     std::filesystem::create_directories(std::filesystem::path(timeline).parent_path(), error);
-    std::optional<std::string> unsaved = session_.write_file(timeline, timeline_page(subject_, run));
-    if (!unsaved && session_.replay.empty())
-      unsaved = session_.write_file(saved, saved_failure_text(test_, subject_.locks, run.schedule));
+    const std::string file =
+        saved_failure_text(test_, subject_.locks, run.schedule, saved_steps(test_, subject_.locks, run));
+    std::optional<std::string> unsaved = session_.write_file(timeline, session_.page_of(file, saved));
+    if (!unsaved && session_.replay.empty()) unsaved = session_.write_file(saved, file);
     if (session_.replay.empty())
       if (const std::string problem = replay_problem(run, unsaved ? std::nullopt : std::optional(saved));
           !problem.empty()) {

@@ -17,6 +17,8 @@ struct Session {
   std::function<bool()> is_interrupted;
   /// Returns what went wrong.
   std::function<std::optional<std::string>(const std::string& path, std::string_view text)> write_file;
+  /// The HTML page of a saved failure.
+  std::string (*page_of)(const std::string& file, const std::string& path) = nullptr;
   /// If given, a failure is confirmed.
   std::function<std::unique_ptr<RealRedis>()> start_redis{};
   postgres::Installation* postgres = nullptr;

@@ -76,7 +76,7 @@ std::string detail_of(const Trace& trace, const Violation& violation, bool has_p
   }
 }
 
-Headline what_happened(const Trace& trace, std::span<const Violation> violations, std::string_view stuck_title) {
+Headline what_happened(const Trace& trace, std::span<const Violation> violations, std::string_view stuck_title, bool is_brief) {
   const Counts counts = count(violations);
   const auto times_of = [&counts](Check check) { return counts[static_cast<std::size_t>(check)]; };
   if (counts == Counts{})
@@ -93,7 +93,8 @@ Headline what_happened(const Trace& trace, std::span<const Violation> violations
       *std::find_if(violations.begin(), violations.end(), [worst](const Violation& one) { return one.check == worst; });
   const bool too_many = has_permits(trace, violations);
   Headline headline{std::string(title_of(worst)), detail_of(trace, first, too_many)};
-  if (worst == Check::mutual_exclusion) headline.term = too_many ? "Semaphore limit exceeded" : "Mutual exclusion violated";
+  if (worst == Check::mutual_exclusion && is_brief && too_many) headline.term = "Too many holders";
+  if (worst == Check::mutual_exclusion && !is_brief) headline.term = too_many ? "Semaphore limit exceeded" : "Mutual exclusion violated";
   if (worst == Check::stuck_lock) headline.term = stuck_title;
   if (headline.term[0] >= 'a') headline.term[0] = static_cast<char>(headline.term[0] - 'a' + 'A');
   if (times_of(worst) == 1) return headline;
@@ -179,26 +180,38 @@ std::string conclusion_of(const Trace& trace, std::span<const Violation> violati
 }
 
 std::string conclusion_of(const Trace& trace, std::span<const Violation> violations, std::string_view stuck_title) {
+  return conclusion_of(trace, violations, stuck_title, {}).formal;
+}
+
+Conclusion conclusion_of(const Trace& trace, std::span<const Violation> violations, std::string_view stuck_title,
+                         const std::vector<std::string>& limits) {
   Counts counts = count(violations);
   if (std::size_t& lost = counts[static_cast<std::size_t>(Check::lost_update)]; lost > 0)
     lost = static_cast<std::size_t>(std::max<std::int64_t>(count_lost_updates(trace), 1));
   const StoreUse use = store_use(trace);
   const std::string refused = refusals_in(trace, use);
+  const auto in_both = [](const std::string& text) { return Conclusion{text, text}; };
   switch (harm_of(violations)) {
-    case Harm::none:
-      if (const std::string abandoned = abandoned_work_in(trace); !abandoned.empty())
-        return fmt::format("No violation, but {}{}.", abandoned, refused.empty() ? "" : ", and " + refused);
-      return refused.empty() ? "No violation." : fmt::format("No violation: {}.", refused);
+    case Harm::none: {
+      const std::string abandoned = abandoned_work_in(trace);
+      std::string rest = abandoned.empty() ? "" : ", but " + abandoned;
+      if (!refused.empty()) rest += (abandoned.empty() ? ": " : ", and ") + refused;
+      for (std::size_t i = 0; i < limits.size(); ++i) rest += (i > 0 ? ", and " : rest.empty() ? ", but " : "; ") + limits[i];
+      return in_both("No violation" + rest + '.');
+    }
     case Harm::data: {
       const std::string jobs = what_became_of_jobs(counts);
-      return fmt::format("{}Data corrupted: {}.", jobs.empty() ? "" : jobs + ". ", what_was_lost(counts));
+      return in_both(fmt::format("{}Data corrupted: {}.", jobs.empty() ? "" : jobs + ". ", what_was_lost(counts)));
     }
     case Harm::blemish:
       break;
   }
-  const auto [term, detail] = what_happened(trace, violations, stuck_title);
-  if (!refused.empty()) return fmt::format("{}, but the data is intact: {}.", term, refused);
-  return term + (detail.empty() ? "" : ": " + detail) + (use.any ? ". The data is intact." : ".");
+  const auto worded = [&](bool is_brief) {
+    const auto [term, detail] = what_happened(trace, violations, stuck_title, is_brief);
+    if (!refused.empty()) return fmt::format("{}, but the data is intact: {}.", term, refused);
+    return term + (detail.empty() ? "" : ": " + detail) + (use.any ? ". The data is intact." : ".");
+  };
+  return {worded(false), worded(true)};
 }
 
 std::string_view harm_done_at(std::size_t fact, std::span<const Violation> violations) {

@@ -27,6 +27,14 @@ std::string conclusion_of(const Trace& trace, std::span<const Violation> violati
 /// The same with a more specific term for stuck_lock, which sim/analysis/cause/cause_verdict.hpp derives from the cause.
 std::string conclusion_of(const Trace& trace, std::span<const Violation> violations, std::string_view stuck_title);
 
+/// In both vocabularies. `limits`: phrases that qualify a run without a violation.
+struct Conclusion {
+  std::string formal;  ///< "Mutual exclusion violated", as JSON has it
+  std::string brief;   ///< with the check's title: "Two holders"
+};
+Conclusion conclusion_of(const Trace& trace, std::span<const Violation> violations, std::string_view stuck_title,
+                         const std::vector<std::string>& limits);
+
 /// What an accepted write did, when a check objects to the fact in which it happened: "stale write", "lost update",
 /// "oversold". Empty when none does.
 std::string_view harm_done_at(std::size_t fact, std::span<const Violation> violations);

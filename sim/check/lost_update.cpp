@@ -113,14 +113,21 @@ void check_lost_update(const Trace& trace, const History& history, std::vector<V
   }
 }
 
-std::int64_t count_lost_updates(const Trace& trace) {
+std::vector<std::int64_t> lost_updates_so_far(const Trace& trace) {
   Registers registers(trace);
-  std::vector<Violation> unused;
+  std::vector<Violation> violations;
+  std::vector<std::int64_t> counts;
   for (const Fact& fact : trace.facts()) {
     if (fact.kind == FactKind::store_read) registers.read(fact);
-    if (fact.kind == FactKind::store_written && fact.operation != store::op::raise_fence) registers.write(fact, 0, unused);
+    if (fact.kind == FactKind::store_written && fact.operation != store::op::raise_fence) registers.write(fact, 0, violations);
+    counts.resize(violations.size(), registers.lost_updates());
   }
-  return registers.lost_updates();
+  return counts;
+}
+
+std::int64_t count_lost_updates(const Trace& trace) {
+  const std::vector<std::int64_t> counts = lost_updates_so_far(trace);
+  return counts.empty() ? 0 : counts.back();
 }
 
 void check_oversold(const Trace& trace, const History& history, std::vector<Violation>& violations) {

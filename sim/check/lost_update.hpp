@@ -23,6 +23,8 @@ void check_lost_update(const Trace& trace, const History& history, std::vector<V
 /// How many accepted writes are missing from the final values. One overwriting write may drop many updates, and many such
 /// writes may drop the same one.
 std::int64_t count_lost_updates(const Trace& trace);
+/// That count after each violation of this check, in their order.
+std::vector<std::int64_t> lost_updates_so_far(const Trace& trace);
 
 /// Appends one violation per addition or decrement that left a counter below zero.
 void check_oversold(const Trace& trace, const History& history, std::vector<Violation>& violations);

@@ -112,7 +112,38 @@ Json json_of(const Findings& found) {
   return json;
 }
 
+void write_details(TextPage& out, const Console& console, const AdvicePage& page, bool all) {
+  const Advice& advice = page.advice;
+  const std::size_t width = std::min(page_columns, console.width.value_or(page_columns));
+  const bool has_symptom = page.system.symptom != Symptom::none;
+  if (!has_symptom) {
+    for (const AdviceTable& table : tables_of(page.system, advice, all)) out.append(table_text(console, table, width));
+    out.raw("\nWhat to monitor");
+    for (const std::string& line : advice.watch) out.append(paragraph(line, width, "  - "));
+  }
+  out.raw("\nAssumed (? not given: a guess)");
+  for (const Assumption& assumption : page.assumptions) {
+    out.append(paragraph(assumption.text, width, fmt::format("  {} {:<15}", assumption.is_given ? ' ' : '?', flag_name(assumption.key))));
+  }
+  if (has_symptom) {
+    if (!advice.causes.empty())
+      out.append("\n" + paragraph(fmt::format("Causes are ranked by your numbers, what you noticed, and how common they are. Each was "
+                                              "reproduced in a simulation, unless it says otherwise. --show N replays cause N{}. "
+                                              "Without --symptom, the answer is the cheapest change.",
+                                              all ? "" : "; --all describes every cause"), width));
+    return;
+  }
+  out.append("\n" + paragraph(fmt::format("{} {} --show N replays a duplicate of line N{}.", advice.sensitive, method_words(advice),
+                                          all ? "" : "; --all compares every lock"), width));
+}
+
 }  // namespace
+
+std::string advice_details(const Console& console, const AdvicePage& page) {
+  TextPage out(console, page_columns);
+  write_details(out, console, page, false);
+  return out.take();
+}
 
 std::string advice_text(const Console& console, const AdvicePage& page, bool all) {
   const Advice& advice = page.advice;
@@ -138,24 +169,9 @@ std::string advice_text(const Console& console, const AdvicePage& page, bool all
   if (!has_symptom) {
     out.raw("\nYour options, cheapest first (> advised)");
     for (const AdviceStep& step : advice.steps) out.append(paragraph(step.text, width, step.is_advised ? "  > " : "  - "));
-    for (const AdviceTable& table : tables_of(page.system, advice, all)) out.append(table_text(console, table, width));
-    out.raw("\nWhat to monitor");
-    for (const std::string& line : advice.watch) out.append(paragraph(line, width, "  - "));
   }
-  out.raw("\nAssumed (? not given: a guess)");
-  for (const Assumption& assumption : page.assumptions) {
-    out.append(paragraph(assumption.text, width, fmt::format("  {} {:<15}", assumption.is_given ? ' ' : '?', flag_name(assumption.key))));
-  }
-  if (has_symptom) {
-    if (!advice.causes.empty())
-      out.append("\n" + paragraph(fmt::format("Causes are ranked by your numbers, what you noticed, and how common they are. Each was "
-                                              "reproduced in a simulation, unless it says otherwise. --show N replays cause N{}. "
-                                              "Without --symptom, the answer is the cheapest change.",
-                                              all ? "" : "; --all describes every cause"), width));
-    return out.take();
-  }
-  out.append("\n" + paragraph(fmt::format("{} {} --show N replays a duplicate of line N{}.", advice.sensitive, method_words(advice),
-                                          all ? "" : "; --all compares every lock"), width));
+  write_details(out, console, page, all);
+  if (has_symptom) return out.take();
 
   out.part(Shown::always);
   if (console.is_brief) out.append(paragraph(guesses_text(page.assumptions), width));

@@ -17,6 +17,8 @@ struct AdvicePage {
 
 /// At most 80 columns wide. Lines are numbered, so that one can ask for a run of one of them.
 std::string advice_text(const Console& console, const AdvicePage& page, bool all);
+/// Its tables and assumptions alone.
+std::string advice_details(const Console& console, const AdvicePage& page);
 /// Self-contained: the answer on top, one picture, the table, the assumptions, how to repeat it.
 std::string advice_html(const AdvicePage& page);
 std::string advice_json(const AdvicePage& page);

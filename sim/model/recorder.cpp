@@ -7,11 +7,27 @@ void Recorder::record_as(Resource key, Resource lock) {
   lock_of_key_[key.value] = lock;
 }
 
+void Recorder::record_detail(Detail detail) {
+  if (detail.kind == Detail::Kind::queue) {
+    Detail& last = queues_[{detail.server, detail.lock}];
+    for (QueueEntry& entry : detail.queue)
+      for (const QueueEntry& known : last.queue)
+        if (!entry.client && known.created == entry.created) entry.client = known.client;
+    if (detail.queue == last.queue && detail.value == last.value && detail.extra == last.extra) return;
+    last = detail;
+  }
+  detail.at = simulator_->now();
+  detail.fact = trace_->facts().size() - (!trace_->facts().empty() && trace_->end() == detail.at ? 1 : 0);
+  trace_->add_detail(std::move(detail));
+}
+
 void Recorder::keep(Fact fact, std::int64_t note) {
   if (fact.resource.value < lock_of_key_.size() && lock_of_key_[fact.resource.value]) [[unlikely]]
     fact.resource = lock_of_key_[fact.resource.value];
   fact.at = simulator_->now();
   trace_->append(fact);
+  if (wants_details_ && fact.kind == FactKind::memory_lost) [[unlikely]]
+    std::erase_if(queues_, [&fact](const auto& queue) { return queue.first.first == fact.process; });
   if (note != 0) trace_->add_note(note);
   for (Watcher* watcher : watchers_) watcher->saw(fact);
 }

@@ -1,6 +1,7 @@
 // Where facts go: into the trace, and to those who wait for one. Off, a fact costs one predictable branch.
 #pragma once
 
+#include <map>
 #include <vector>
 
 #include "sim/kernel/simulator.hpp"
@@ -39,6 +40,12 @@ class Recorder {
     if (on_) [[unlikely]] keep(fact, note);
   }
 
+  void switch_details_on() { wants_details_ = true; }
+  bool wants_details() const { return wants_details_; }
+  /// Of the present instant. A queue that has not changed is left out, and an entry without a client keeps the one it had.
+  /// Needs: wants_details().
+  void record_detail(Detail detail);
+
  private:
   void keep(Fact fact, std::int64_t note = 0);
 
@@ -46,7 +53,9 @@ class Recorder {
   Trace* trace_;
   std::vector<Watcher*> watchers_;
   bool on_ = false;
+  bool wants_details_ = false;
   std::vector<Resource> lock_of_key_;
+  std::map<std::pair<ProcessId, Resource>, Detail> queues_;  // the last of each server and lock
 };
 
 }  // namespace lockstep

@@ -10,9 +10,12 @@
 
 #include "sim/application/postgres/installation.hpp"
 #include "sim/application/session.hpp"
+#include "sim/confirm/record/stored_run.hpp"
 #include "sim/confirm/stepped_redis.hpp"
 #include "sim/program/common/commands.hpp"
 #include "sim/program/common/output_file.hpp"
+#include "sim/report/exports/markup.hpp"
+#include "sim/report/telling/page_html.hpp"
 #include "sim/scenario/batch.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/variation.hpp"
@@ -66,6 +69,13 @@ Action add_application(CLI::App& app, const CommandContext& context) {
       session->command = fmt::format("LOCKSTEP_SOCKETS={}; {}", shell_word(shim->string()), session->command);
     application::postgres::Installation postgres(context.program_folder, context.is_interrupted);
     session->postgres = &postgres;
+    session->page_of = [](const std::string& file, const std::string& path) {
+      real::StoredRun stored = real::run_of_saved_failure(Json::parse(file), path);
+      if (!stored.run)
+        return markup::html_head(path, "") + "<pre>" + markup::xml_escaped(stored.problem) + "</pre>" +
+               markup::html_foot;
+      return picture::page_html({std::move(stored.scenario), std::move(*stored.run)}, picture::Occasion::page);
+    };
     const std::vector<Json> results = application::run_session(*session);
     if (const char* path = std::getenv(result_variable); path != nullptr && !results.empty())
       write_file(path, compact_text(results.back()));

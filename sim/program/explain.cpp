@@ -77,7 +77,8 @@ std::string explanation_page(const Console& console, const Explanation& explanat
     if (!command.empty()) page.line("  " + styled(console, Style::faint, command));
   };
   page.heading(fmt::format("Cause ({})", name_of(explanation.failure.mechanism)));
-  page.paragraph(page.in_brief(explanation.failure.cause + ". " + explanation.verdict));
+  page.paragraph(page.in_brief(explanation.failure.cause + ". " + explanation.verdict,
+                               explanation.failure.cause + ". " + explanation.brief_verdict));
   if (const std::optional<Failure>& worse = explanation.worse)
     page.paragraph(
         fmt::format("At another timing the data is corrupted ({}). To see how, use explore with --check data.",

@@ -11,7 +11,7 @@
 #include "sim/program/common/scenario_files.hpp"
 #include "sim/program/common/export_run.hpp"
 #include "sim/program/common/output_file.hpp"
-#include "sim/confirm/record/run_file.hpp"
+#include "sim/confirm/record/stored_run.hpp"
 #include "sim/input/suggestion.hpp"
 #include "sim/scenario/program_name.hpp"
 
@@ -33,7 +33,7 @@ constexpr const char* export_examples =
     "  lockstep export fencing --for slide --out slide.png   large type, 16:9, key events only\n"
     "  lockstep export fencing --for handout                 A4, black on white\n"
     "  lockstep export fencing --format text | less\n"
-    "  lockstep export out/scenario.json --real out/real.jsonl --out real.html\n"
+    "  lockstep export out/real.jsonl --out real.html\n"
     "  lockstep export scenario.json --format perfetto --out scenario.json.trace --until 5s";
 
 struct ExportOptions {
@@ -114,10 +114,12 @@ int export_command(const ExportOptions& options, const CommandContext& context) 
   if (!parsed.error.empty()) return refuse(console, "export", parsed.error);
   const Wanted wanted = wanted_by(options);
   if (!wanted.error.empty()) return refuse(console, "export", wanted.error);
-  if (!options.real.empty() && (parsed.options.seed || parsed.options.until || !parsed.changes.empty()))
-    return refuse(console, "export", "--seed, --until and --with change a simulation; the run of --real is over");
+  const std::optional<real::StoredRun> stored = options.real.empty() ? real::read_stored_run(options.path) : std::nullopt;
+  if (stored && !stored->run) return refuse(console, "export", stored->problem);
+  if ((stored || !options.real.empty()) && (parsed.options.seed || parsed.options.until || !parsed.changes.empty()))
+    return refuse(console, "export", "--seed, --until and --with change a simulation; the run of " + (stored ? options.path : "--real") + " is over");
 
-  const std::optional<Scenario> scenario = read_one_scenario(options.path, context, parsed.changes);
+  const std::optional<Scenario> scenario = stored ? stored->scenario : read_one_scenario(options.path, context, parsed.changes);
   if (!scenario) return bad_input;
   if (!options.out.empty() && is_same_file(options.out, scenario->file))
     return refuse(console, "export", "--out would overwrite the scenario " + quote(options.out));
@@ -128,8 +130,11 @@ int export_command(const ExportOptions& options, const CommandContext& context) 
 
   set_replay_hint(
       program_name() + fmt::format(" run {} --seed {}", scenario->file + lock_command_flag(), parsed.options.seed.value_or(scenario->seed)));
-  const real::ReadRun read = options.real.empty() ? real::ReadRun{run(*scenario, parsed.options), ""}
-                                                  : real::read_run_file(options.real, *scenario);
+  RunOptions detailed = parsed.options;
+  detailed.records_details = true;
+  const real::ReadRun read = stored                 ? real::ReadRun{stored->run, ""}
+                             : options.real.empty() ? real::ReadRun{run(*scenario, detailed), ""}
+                                                    : real::read_run_file(options.real, *scenario);
   if (!read.run) return refuse(console, "export", read.problem);
   const Run& done = *read.run;
   const std::string content = wanted.format == ExportFormat::png
@@ -146,7 +151,7 @@ int export_command(const ExportOptions& options, const CommandContext& context) 
     return as_expected;
   }
   // Who asks for nothing in particular gets a picture to look at.
-  const std::string file = scenario->name + (done.is_real ? "-real" : "") + (options.occasion.empty() ? "" : "-" + options.occasion) + ".svg";
+  const std::string file = scenario->name + (done.is_real && !stored ? "-real" : "") + (options.occasion.empty() ? "" : "-" + options.occasion) + ".svg";
   if (const std::optional<std::string> failed = write_file(file, content)) return refuse(console, "export", *failed);
   console.out << "Wrote the timeline to " << file << " (open it in a browser). Other formats: --out " << scenario->name
               << ".png, .html, .mmd, ...\n";
@@ -159,7 +164,7 @@ Action add_export(CLI::App& app, const CommandContext& context) {
   CLI::App* command = app.add_subcommand("export", "Run one scenario and export its timeline, HTML report, sequence diagram or trace");
   command->footer(export_examples);
   auto options = std::make_shared<ExportOptions>();
-  command->add_option("FILE", options->path, "A scenario file, or a name from the catalogue")
+  command->add_option("FILE", options->path, "A scenario, a name from the catalogue, a real run, or a failure of an application test")
       ->required()
       ->type_name("");
   command->add_option("--format", options->format, "One of the formats below; without --out it goes to standard "

@@ -216,6 +216,7 @@ int run_command(const RunCommandOptions& options, const CommandContext& context)
 
   const auto work = std::make_shared<Work>();
   work->options = parsed.options;
+  work->options.records_details = !options.trace.empty();
   work->jobs_each = scenarios->size() == 1 ? jobs : 1;
   work->is_interrupted = context.is_interrupted;
   work->export_run = context.export_run;

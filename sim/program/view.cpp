@@ -56,7 +56,7 @@ Action add_view(CLI::App& app, const CommandContext& context) {
   command->footer("Examples:\n  lockstep view\n  lockstep view --course\n  lockstep view redlock-calm --present\n"
                   "  lockstep view out/scenario.json --real out/real.jsonl");
   auto path = std::make_shared<std::string>();
-  command->add_option("FILE", *path, "A scenario file, a link, or a name from the catalogue")->type_name("");
+  command->add_option("FILE", *path, "A scenario, a link, a name from the catalogue, a real run, or a failure of an application test")->type_name("");
   auto folder = std::make_shared<std::string>();
   const CLI::Option* const course =
       command->add_option("--course", *folder, "Lesson mode: Lockstep's course, or the one in this folder")

@@ -68,9 +68,6 @@ void TextPage::command(std::string_view label, std::string_view text, std::strin
 
 std::string TextPage::in_brief(std::string text) const {
   if (!console_.is_brief) return text;
-  for (const auto& [as_in_json, title] : {std::pair<std::string_view, std::string_view>("Mutual exclusion violated", "Two holders"),
-                                          {"Semaphore limit exceeded", "Too many holders"}})
-    if (const std::size_t at = text.find(as_in_json); at != std::string::npos) text.replace(at, as_in_json.size(), title);
   constexpr std::string_view digits = "0123456789";
   std::map<std::string, std::set<std::string>> exact;  // by rounded
   for (std::size_t end = text.find(" s"); end != std::string::npos && end > 0; end = text.find(" s", end + 1)) {

@@ -139,6 +139,8 @@ BuiltWorld::BuiltWorld(const Scenario& scenario, std::uint64_t seed, bool traced
 
 BuiltWorld::~BuiltWorld() = default;
 
+const ClientProgram& BuiltWorld::program(std::size_t client) const { return *parts_->programs.at(client); }
+
 World& BuiltWorld::world() { return parts_->world; }
 
 void BuiltWorld::Parts::add_servers() {

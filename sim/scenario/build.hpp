@@ -10,6 +10,7 @@
 namespace lockstep {
 
 struct Algorithm;
+class ClientProgram;
 class Installation;
 
 /// What a world has instead of the scenario's lock and the service on its nodes.
@@ -28,6 +29,8 @@ class BuiltWorld {
   ~BuiltWorld();
 
   World& world();
+  /// Of the client with this index in World::clients().
+  const ClientProgram& program(std::size_t client) const;
   /// When each of the scenario's faults first began; TrueTime::max(): it has not.
   std::vector<TrueTime> fault_begins() const;
 

@@ -46,6 +46,7 @@ struct RunOptions {
   Oracle* oracle = nullptr;            ///< answers every choice that the scenario does not; not owned
   std::vector<RunObserver> observers;  ///< asked in this order, until one does not say `go_on`
   std::uint64_t events_max = static_cast<std::uint64_t>(limits::events);  ///< more of them end it with TooMuchWork
+  bool records_details = false;        ///< for pictures: sim/trace/detail.hpp
 };
 
 /// A run that grew beyond the limits, though the estimate of its scenario was below. What it says names the scenario, and
@@ -72,6 +73,13 @@ struct ServerLoad {
   Duration waited{0};               ///< time that requests spent in the queue, added up
 };
 
+/// Why an application test failed, in the words of its report.
+struct TestFailure {
+  std::string headline;
+  std::vector<std::string> schedule;
+  std::string traceback;
+};
+
 struct Run {
   std::uint64_t seed = 0;
   Trace trace;
@@ -84,6 +92,7 @@ struct Run {
   Bounds bounds{};              ///< by which it was checked
   std::vector<TrueTime> fault_begins{};  ///< when each of the scenario's faults first fired; TrueTime::max(): never
   bool is_real = false;  ///< of `lockstep confirm`: the lock and its servers were real processes
+  std::optional<TestFailure> test_failure{};  ///< of an application test, which counts as real: its code is
 };
 
 /// Runs a validated scenario once.

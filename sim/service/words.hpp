@@ -99,6 +99,33 @@ struct ErrorWords {
   std::string_view name;  ///< as the service writes it, such as "READONLY"
 };
 
+/// How the stage tells what becomes of the record of a lock. {0} is the record: "the key", "alice's key".
+struct RecordWords {
+  std::string_view name = "key";
+  // What a request does.
+  std::string_view creates = "creates {0}", overwrites = "overwrites {0}", deletes = "deletes {0}";
+  std::string_view renews = "sets the TTL of {0} to {1}";
+  std::string_view is_refused = "is refused, since {0} exists";
+  std::string_view hands_over = "{1} is first in the queue";
+  // What happens without one.
+  std::string_view expires = "{0} expires";
+  std::string_view holder_learns = "finds that the lease is over";
+  std::string_view was_deleted = "deleted";
+};
+
+/// A request that the stage calls by its purpose: "renewal".
+struct PurposeWords {
+  Operation operation{};
+  std::string_view name;
+};
+
+/// What becomes of a record at its deadline.
+enum class RecordExpiry : std::uint8_t {
+  removed,    ///< no request finds it any more
+  kept,       ///< it stays, and can be taken over
+  by_leader,  ///< it counts until the leader has it removed
+};
+
 struct ServiceWords {
   std::span<const OperationWords> operations;
   std::span<const FactWords> facts;
@@ -106,6 +133,10 @@ struct ServiceWords {
   std::string_view node;     ///< what a picture calls one of its nodes
   std::string_view monitor;  ///< and one of its servers of Role::monitor
   ClockKind ttl_clock = ClockKind::wall;  ///< on which its servers count a TTL down
+  RecordExpiry expiry = RecordExpiry::removed;
+  std::span<const RecordWords> records{};  ///< the one that StateReader::record_name() names, or else the first
+  std::span<const PurposeWords> purposes{};
+  OperationSet watches{};                 ///< their reply wakes a waiter
 };
 
 }  // namespace lockstep

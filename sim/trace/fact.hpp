@@ -118,6 +118,7 @@ namespace lockstep {
 ///  160 - 175   Raft, whichever service uses it: sim/trace/raft_facts.hpp
 ///  176 - 183   Consul
 ///  184 - 187   Chubby
+///  188 - 191   application tests: sim/trace/application_facts.hpp
 enum class FactKind : std::uint8_t {
   started = 0,
   monotonic_clock_set,

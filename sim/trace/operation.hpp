@@ -11,7 +11,8 @@
 //    64 - 95   etcd
 //    96 - 127  ZooKeeper
 //   128 - 143  Consul
-//   144 - 191  SQL databases
+//   144 - 188  SQL databases
+//   189 - 191  application tests: application_facts.hpp
 //   192 - 207  Raft: messages between its servers
 //   208 - 215  Chubby
 //   216 - 220  WLock

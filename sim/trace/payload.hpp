@@ -14,6 +14,8 @@ class Payload {
   virtual ~Payload() = default;
   /// For people, on one line: "SET file 81 NX PX 10000".
   virtual std::string text() const = 0;
+  /// In an application test, the line that sends it: "sales.py:12: product.save()".
+  virtual std::string source() const { return ""; }
 
   int lua_line = 0;  ///< of the Lua lock that sends the request
 };

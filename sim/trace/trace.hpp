@@ -11,6 +11,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/trace/detail.hpp"
 #include "sim/trace/fact.hpp"
 #include "sim/trace/payload.hpp"
 #include "sim/trace/terms.hpp"
@@ -98,6 +99,10 @@ class Trace {
   Resource key_of(Resource lock) const;
   void set_key(Resource lock, Resource key) { keys_.emplace_back(lock, key); }
 
+  /// In order; only with RunOptions::records_details.
+  std::span<const Detail> details() const { return details_; }
+  void add_detail(Detail detail) { details_.push_back(std::move(detail)); }
+
   std::span<const Fact> facts() const { return facts_; }
   std::uint64_t digest() const { return digest_.value(); }
   /// The true time up to which the run was simulated: that of its last fact.
@@ -118,6 +123,7 @@ class Trace {
   std::vector<std::shared_ptr<const Payload>> payloads_;
   std::vector<std::pair<std::size_t, std::int64_t>> notes_;
   std::vector<std::pair<Resource, Resource>> keys_;
+  std::vector<Detail> details_;
   Terms terms_;
 };
 

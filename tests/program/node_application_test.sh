@@ -21,6 +21,10 @@ saved=$(echo .lockstep/broken-each-order-*.json)
 says out "LOCKSTEP_REPLAY=$saved node --test test/billing.test.js"
 says out "billing.js:9"
 says out "maxRuns ended the search"
+for file in .lockstep/broken-*.json; do
+  status 0 "$lockstep" export "$file" --format svg
+  says out Redis
+done
 
 export LOCKSTEP_REPLAY="$saved"
 sed -i 's/await charge(order);/console.log("charging", order); &/' src/billing.js

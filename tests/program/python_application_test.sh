@@ -13,6 +13,13 @@ tutorial_block text 1 | while IFS= read -r line; do says out "$line"; done
 saved=$(echo .lockstep/*.json)
 says out "pytest --lockstep-replay=$saved"
 says "${saved%.json}.html" 'billing.py:7: charge(order)'
+for format in svg text jsonl csv mermaid perfetto dot html; do
+  status 0 "$lockstep" export "$saved" --format $format
+  says out bill_all-1
+done
+says out LPOP
+status 2 "$lockstep" run "$saved"
+says err "view and export show it"
 
 status 1 $pytest test_billing.py
 says out "This is the saved failure"

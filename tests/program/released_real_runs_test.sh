@@ -18,6 +18,9 @@ for release in $(releases_with real); do
     status 0 "$lockstep" export "$@" --out now.svg
     says now.svg alice
     [ ! -x "$viewer" ] || status 0 "$viewer" "$@" --screenshot both.png
+    status 0 "$lockstep" export "$folder/real.jsonl" --out alone.svg
+    says alone.svg alice
+    [ ! -x "$viewer" ] || status 0 "$viewer" "$folder/real.jsonl" --present --screenshot alone.png
   done
   says violations mutual_exclusion
 done

@@ -42,9 +42,9 @@ TEST_CASE("presenting: Kleppmann's pause takes five clicks, keeps the past, and 
   lecturer.tap("present/failure");
   CHECK_THAT(lecturer.stage(), ContainsSubstring("critical section, lease expired, two holders"));
   lecturer.save_png(artefact("present-pause.png"));
-  for (int kind = 0; kind < 2 && lecturer.stage().find("updates lost") == std::string::npos; ++kind)
+  for (int kind = 0; kind < 2 && lecturer.stage().find("lost update") == std::string::npos; ++kind)
     lecturer.tap("present/failure");
-  CHECK_THAT(lecturer.stage(), ContainsSubstring("25 updates lost"));
+  CHECK_THAT(lecturer.stage(), ContainsSubstring("lost update (25)"));
 
   const std::uint64_t broken = lecturer.digest();
   const std::string sentence = lecturer.sentence();

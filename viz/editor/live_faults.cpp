@@ -8,6 +8,7 @@
 
 #include "sim/analysis/index/wording.hpp"
 #include "sim/input/units.hpp"
+#include "sim/scenario/format/vocabulary.hpp"
 #include "viz/editor/fault_edits.hpp"
 #include "viz/lab/hand.hpp"
 
@@ -28,6 +29,24 @@ std::vector<std::string> comma_separated(const std::string& text) {
   return names;
 }
 
+/// Gives the process a fault of its own if it shares this one with others. Returns the index of its fault.
+std::size_t split_off(Json& faults, std::size_t index, const std::string& process) {
+  for (const FaultWord& word : fault_words()) {
+    const std::string key(word.name);
+    Json others = faults[index].value(key, Json());
+    const auto named = std::find(others.begin(), others.end(), process);
+    if (!others.is_array() || others.size() < 2 || named == others.end()) continue;
+    others.erase(named);
+    Json own = faults[index];
+    own[key] = process;
+    own.erase("name");
+    faults[index][key] = std::move(others);
+    faults.push_back(std::move(own));
+    return faults.size() - 1;
+  }
+  return index;
+}
+
 Edit with_fault_ended(Json scenario, const picture::Recording& run, const LiveFault& live) {
   const auto names = [&](const FaultBar& bar, const std::vector<std::string>& side) {
     return !side.empty() && scenario["faults"][bar.index].dump().find(Json(side.front()).dump()) != std::string::npos;
@@ -42,9 +61,11 @@ Edit with_fault_ended(Json scenario, const picture::Recording& run, const LiveFa
         (!bar.length || live.at < bar.begin + *bar.length) && (best == nullptr || fit_of(bar) >= fit_of(*best)))
       best = &bar;
   if (best == nullptr) return refused_edit("this fault has no fixed time; change it in the Lab");
-  if (live.at - best->begin > 1ms) return with_fault_length(std::move(scenario), best->index, live.at - best->begin);
-  std::string note = "without: " + describe_fault(scenario["faults"][best->index]);
-  return checked_edit(without_fault(std::move(scenario), best->index), std::move(note));
+  const std::size_t index =
+      live.kind == "heal" ? best->index : split_off(scenario["faults"], best->index, best->process);
+  if (live.at - best->begin > 1ms) return with_fault_length(std::move(scenario), index, live.at - best->begin);
+  std::string note = "without: " + describe_fault(scenario["faults"][index]);
+  return checked_edit(without_fault(std::move(scenario), index), std::move(note));
 }
 
 /// The same fault of several processes at one moment is one, so that it is dragged as one.

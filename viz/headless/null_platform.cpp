@@ -16,8 +16,9 @@ NullPlatform::NullPlatform(int width, int height, const FontMetrics& sizes, cons
   io.IniFilename = nullptr;
   io.LogFilename = nullptr;
   io.BackendFlags |= ImGuiBackendFlags_RendererHasVtxOffset;
-  io.GetClipboardTextFn = [](void*) -> const char* { return ""; };
-  io.SetClipboardTextFn = [](void*, const char*) {};
+  io.ClipboardUserData = &clipboard_;
+  io.GetClipboardTextFn = [](void* kept) { return static_cast<std::string*>(kept)->c_str(); };
+  io.SetClipboardTextFn = [](void* kept, const char* text) { *static_cast<std::string*>(kept) = text; };
   compat::map_keys(io);
   fonts_ = std::make_unique<Fonts>(io, files, sizes);
   unsigned char* texels = nullptr;

@@ -40,6 +40,7 @@ class NullPlatform {
   ImGuiContext* context_;
   std::unique_ptr<Fonts> fonts_;
   int width_, height_;
+  std::string clipboard_;
 };
 
 }  // namespace lockstep::viz

@@ -21,6 +21,7 @@ int take_screenshot(const ScreenshotOptions& options) {
   robot.model().course = options.course;
   robot.model().is_presenting = options.presents;
   if (options.shows_course) robot.session().open_course("");
+  if (options.shows_start) robot.perform("start.open");
   if (!options.scenario.empty()) robot.open(options.scenario);
   robot.model().shows_choose |= options.shows_choose;
   if (!options.view.empty() && !robot.perform("view.open", options.view)) {

@@ -24,6 +24,7 @@ struct ScreenshotOptions {
   bool shows_course = false;
   bool shows_choose = false;
   bool presents = false;
+  bool shows_start = false;
   RealRun real;
   Theme theme = Theme::dark;
 };

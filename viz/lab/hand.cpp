@@ -1,7 +1,9 @@
 #include "viz/lab/hand.hpp"
 
 #include <fmt/format.h>
+#include <map>
 
+#include "sim/analysis/index/wording.hpp"
 #include "sim/scenario/format/fault_names.hpp"
 #include "sim/input/units.hpp"
 #include "sim/scenario/format/vocabulary.hpp"
@@ -18,6 +20,32 @@ Json aimed(const Trace& trace, const Fact& sent, Json fault, const char* groups_
   fault["one_way"] = true;
   fault["for"] = "1ns";
   return fault;
+}
+
+/// "alice acquires the lock", "n1 executes SET NX PX for the 2nd time".
+std::string describe_trigger(const Json& when) {
+  static const std::map<std::string, std::string> events = {
+      {"acquire_started", "asks for"}, {"granted", "acquires"},       {"refused", "gives up on"},
+      {"extended", "renews"},          {"release_started", "releases"}, {"released", "has released"},
+      {"write_started", "is about to write"}, {"message_sent", "sends"}, {"message_delivered", "receives"},
+      {"command_executed", "executes"}, {"store_read", "serves a read of"}, {"store_written", "accepts a write to"},
+      {"key_set", "sets the key of"},  {"key_deleted", "deletes the key of"}, {"key_retimed", "renews the key of"},
+      {"key_expired", "expires the key of"}};
+  const auto field = [&when](const std::string& key) { return when.contains(key) ? plain_words(when[key]) : ""; };
+  std::string event = field("fact"), object = when.contains("operation") ? field("operation") : field("resource");
+  for (const TriggerWord& word : trigger_words())
+    if (const std::string key(word.name); when.contains(key)) std::tie(event, object) = std::pair(general_name_of(word.fact), field(key));
+  const auto known = events.find(event);
+  const bool is_message = event == "message_sent" || event == "message_delivered" || event == "command_executed";
+  const bool is_data = event == "write_started" || event == "store_read" || event == "store_written";
+  if (object.empty() && known != events.end()) object = is_message ? "a message" : is_data ? "the data" : "the lock";
+  std::replace(event.begin(), event.end(), '_', ' ');
+  const std::string who = field("client") + field("process") + field("node");
+  std::string text = fmt::format("{} {}", who.empty() ? "anybody" : who, known != events.end() ? known->second : event);
+  if (!object.empty()) text += ' ' + object;
+  if (when.contains("peer")) text += fmt::format(" (with {})", field("peer"));
+  if (when.contains("nth") && when["nth"].is_number_integer() && when["nth"] != 1) text += fmt::format(" for the {} time", exports::ordinal(when["nth"]));
+  return text;
 }
 
 }  // namespace
@@ -88,19 +116,10 @@ std::string describe_fault(const Json& fault) {
   if (fault.contains("by")) text += " by " + plain_words(fault["by"]);
   if (fault.contains("times")) text += fmt::format(", {} times", plain_words(fault["times"]));
   if (fault.contains("at")) text += " at " + plain_words(fault["at"]);
-  if (fault.contains("when")) {
-    text += " when ";
-    std::string condition;
-    for (const auto& [key, value] : fault["when"].items()) {
-      if (!condition.empty()) condition += ' ';
-      condition += plain_words(value);
-      if (key != "client" && key != "process" && key != "node") condition.append(1, ' ').append(key);
-    }
-    text += condition;
-  }
+  if (fault.contains("when")) text += " when " + describe_trigger(fault["when"]);
   if (fault.contains("every") || fault.contains("rate")) text += " repeatedly";
   if (fault.contains("for"))
-    text += " for " + (fault["for"].is_string() ? plain_words(fault["for"]) : std::string("a random time"));
+    text += (fault.contains("when") ? ", for " : " for ") + (fault["for"].is_string() ? plain_words(fault["for"]) : std::string("a random time"));
   return text;
 }
 

@@ -26,7 +26,7 @@ class EditorPanel final : public Panel {
   void add_actions(ActionList& list) override { add_editor_actions(list, lab_); }
 
   void pump(Model& model) override {
-    if (!model.is_editing || !model.has_run() || model.version == version_) return;
+    if (!model.is_editing || !model.has_run() || model.is_read_only() || model.version == version_) return;
     version_ = model.version;
     scenario_ = lab_->current_run() != nullptr ? lab_->branches().json() : to_json(model.recording->scenario);
     has_fencing_ = has_fencing(scenario_);

@@ -13,6 +13,7 @@ class EventPanel final : public Panel {
   std::string_view name() const override { return "events"; }
   std::string_view title() const override { return "Events"; }
   Dock dock() const override { return Dock::upper_right; }
+  bool reads_trace_only() const override { return true; }
 
   void draw(const Model& model, Ui& ui) override {
     if (!model.has_run()) return ui.quiet("Nothing has been run yet.");

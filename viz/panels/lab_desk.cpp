@@ -23,7 +23,7 @@ constexpr const char* counterexample_label = "counterexample";
 void LabDesk::begin(const Model& model) {
   shown_ = model.whole_run();
   file_ = shown_->scenario.file;
-  Json root = to_json(shown_->scenario);
+  Json root = model.is_read_only() ? Json::object() : to_json(shown_->scenario);
   root["seed"] = shown_->run.seed;
   branches_ = Branches(std::move(root));
   branches_.note(0, to_hex(shown_->trace().digest()), shown_->run.violations.size());
@@ -33,7 +33,7 @@ void LabDesk::begin(const Model& model) {
   baseline_.clear();
   for (const Violation& violation : shown_->run.violations) baseline_.push_back(violation.check);
   original_ = shown_;
-  reviewer_.open(file_, branches_.root(), baseline_);
+  if (!model.is_read_only()) reviewer_.open(file_, branches_.root(), baseline_);
   shows_goal_ = wants_counterexample_ = false;
   difference_ = {};
   problems_.clear();
@@ -45,7 +45,12 @@ void LabDesk::begin(const Model& model) {
   shown_branch_ = 0;
   pending_view_.reset();
   pending_version_.reset();
-  refresh(model);
+  if (!model.is_read_only()) return refresh(model);
+  branches_ = {};
+  parameters_.clear();
+  changes_ = 0;
+  reviewer_.cancel();
+  show_odds(false);
 }
 
 void LabDesk::stop(Model& model) {
@@ -89,10 +94,11 @@ void LabDesk::pump(Model& model) {
     if (ran->recording) {
       problems_.clear();
       branches_.note(ran->branch, to_hex(ran->recording->trace().digest()), ran->recording->run.violations.size());
+      const bool continues_drag = ran->branch == shown_branch_ && ran->recording->run.seed == shown_->run.seed;
       shown_ = ran->recording;
       shown_branch_ = ran->branch;
       shows_current_ = true;
-      model.replace(std::move(ran->recording));
+      model.replace(std::move(ran->recording), continues_drag);
       difference_ = model.ghost ? compare(told(*model.ghost), told(*model.recording)) : Difference{};
       refresh(model);
       if (branches_.nodes()[shown_branch_].label == counterexample_label) model.show_failure();
@@ -125,7 +131,10 @@ void LabDesk::pump(Model& model) {
     saved_path_.clear();
     saved_ = nullptr;
   }
-  if (has_scenario()) tell_editing(model);
+  if (has_scenario()) return tell_editing(model);
+  model.edits = model.edit_problem = "";
+  model.fault_bars.clear();
+  model.has_unsaved_edits = false;
 }
 
 void LabDesk::tell_editing(Model& model) {
@@ -229,7 +238,7 @@ void LabDesk::edit(Json json, std::string label, std::string gesture) {
 }
 
 void LabDesk::apply(Model& model, const std::function<Edit(const Json&)>& operation, std::string gesture) {
-  Edit result = refused_edit("nothing is open");
+  Edit result = refused_edit(model.is_read_only() ? "a recorded run cannot be changed" : "nothing is open");
   try {
     if (has_scenario()) result = operation(branches_.json());
   } catch (const Json::exception&) {  // lab.set can put any value anywhere

@@ -67,7 +67,7 @@ class LabDesk {
   std::vector<Parameter> sliders() const;
   const std::string& file() const { return file_; }
   /// The run of the current version; nullptr: it is not there yet, or there is none.
-  const Recording* current_run() const { return shows_current_ ? shown_.get() : nullptr; }
+  const Recording* current_run() const { return shows_current_ && has_scenario() ? shown_.get() : nullptr; }
   /// Where the scenario was last saved; empty: nowhere.
   const std::string& saved_path() const { return saved_path_; }
   void note_saved(std::string path) {

@@ -10,6 +10,7 @@ class LegendPanel final : public Panel {
   std::string_view name() const override { return "signs"; }
   std::string_view title() const override { return "Legend"; }
   Dock dock() const override { return Dock::lower_right; }
+  bool reads_trace_only() const override { return true; }
 
   void draw(const Model& model, Ui& ui) override {
     if (model.signs.none()) return ui.quiet("Nothing is on the screen.");

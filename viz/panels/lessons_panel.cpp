@@ -13,6 +13,7 @@ class LessonsPanel final : public Panel {
   std::string_view name() const override { return "lessons"; }
   std::string_view title() const override { return "Lessons"; }
   Dock dock() const override { return Dock::upper_right; }
+  bool reads_trace_only() const override { return true; }
   bool tells_end() const override { return true; }
   bool is_busy() const override { return wanted_step_ != 0; }
 

@@ -2,6 +2,7 @@
 #include <algorithm>
 
 #include "viz/editor/lock_edits.hpp"
+#include "viz/editor/process_edits.hpp"
 #include "viz/panels/lab_panels.hpp"
 #include "viz/shell/controls.hpp"
 
@@ -22,6 +23,12 @@ class LuaPanel final : public Panel {
                 is_open_ = true;
                 if (!has_script_) use(model, starter_lua_lock(), "");
               }});
+    list.add(
+        {.name = "lua.new", .title = "Test a Lua lock in a new scenario", .run = [this](Model& model, const auto&) {
+           model.stop_presenting();
+           model.wishes.push_back({.kind = Wish::Action::open, .argument = std::string(new_scenario_path)});
+           starts_at_opening_ = model.openings + 1;
+         }});
     list.add({.name = "lua.set",
               .title = "Replace the Lua lock's script",
               .gesture = "type in the Lua panel",
@@ -40,7 +47,12 @@ class LuaPanel final : public Panel {
               .argument_hint = "TEXT"});
   }
 
-  void pump(Model& /*model*/) override {
+  void pump(Model& model) override {
+    if (starts_at_opening_ == model.openings && lab_->current_run() == model.recording.get()) {
+      starts_at_opening_.reset();
+      is_open_ = true;
+      use(model, starter_lua_lock(), "");
+    }
     const std::optional<LuaLock> lock = lab_->has_scenario() ? lua_lock_of(lab_->branches().json()) : std::nullopt;
     has_script_ = lock.has_value();
     if (lock && !std::exchange(is_typing_, false)) lock_ = *lock;
@@ -130,6 +142,7 @@ class LuaPanel final : public Panel {
   bool is_open_ = false, has_script_ = false, is_typing_ = false;
   std::size_t cursor_line_ = 1;
   std::optional<std::size_t> revealed_error_;
+  std::optional<std::uint64_t> starts_at_opening_;
 };
 
 }  // namespace

@@ -23,8 +23,8 @@ class PagePanel final : public Panel {
     if (page.steps.empty()) return ui.quiet(fmt::format("No steps are documented for {}.", title_of_lock(scenario.algorithm)));
     ui.words(page.title, Face::strong, ui.look.ink);
     ui.quiet(fmt::format("Source: {}", page.reference));
-    const WorldState* state = desk_->state(model);
-    if (state == nullptr) return;
+    std::vector<std::size_t> steps(model.trace().processes().size() + 1, SIZE_MAX);
+    for (const Lane& lane : model.recording->scene.lanes) steps[lane.process.value] = desk_->step_of(model, page, lane.process);
     const ProcessId chosen = client_at(model);
     ImGui::Dummy({1, ui.em(0.2F)});
     for (std::size_t i = 0; i < page.steps.size(); ++i) {
@@ -34,8 +34,7 @@ class PagePanel final : public Panel {
       bool is_current = false;
       Colour edge = ui.look.ground.faded(0);
       for (const Lane& lane : model.recording->scene.lanes) {
-        if (lane.role != Role::client || step_at(page, state->processes[lane.process.value], state->applied) != i)
-          continue;
+        if (steps[lane.process.value] != i) continue;
         if (!here.empty()) here += ", ";
         if (here.size() < 40) here += model.trace().name_of(lane.process);
         if (lane.process == chosen || edge.alpha == 0) edge = ui.look.client(lane.number);

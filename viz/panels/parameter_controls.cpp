@@ -40,10 +40,12 @@ void ParameterControls::draw(const Parameter& present, Ui& ui) {
     }
     return;
   }
+  if (field_ && field_->name == parameter.name) return draw_field(parameter, ui);
   const double shown = parameter.value;
   const float gutter = has_plots_ ? ui.em(3.4F) : 0;
-  const Slid slid = slider(ui, name, parameter.label, value_text(parameter, shown), position_of(parameter, shown),
-                           edited || is_held, parameter.help, gutter);
+  const Slid slid =
+      slider(ui, name, parameter.label, value_text(parameter, shown), position_of(parameter, shown), edited || is_held,
+             parameter.help + (parameter.help.empty() ? "" : "\n") + "Double-click to type a value.", gutter);
   if (const Threshold* threshold = lab_->diagnosis().threshold(parameter.pointer, lab_->branches().json())) {
     const bool above = threshold->passes > threshold->fails;
     const auto position = [&](std::int64_t at) { return position_of(parameter, number_of(threshold->quantity, at)); };
@@ -54,6 +56,10 @@ void ParameterControls::draw(const Parameter& present, Ui& ui) {
                      (above ? "safe from " : "safe up to ") + amount_text(threshold->quantity, *safe), true);
   }
   if (has_plots_) draw_plot(parameter, gutter, ui);
+  if (slid.wants_field) {
+    field_ = Field{parameter.name};
+    value_text(parameter, shown).copy(field_->text.data(), field_->text.size() - 1);
+  }
   if (slid.changed) {
     const double value = value_at(parameter, slid.position);
     const std::string next = change(value), before = change(shown);
@@ -65,6 +71,24 @@ void ParameterControls::draw(const Parameter& present, Ui& ui) {
     held_.reset();
     ui.ask("lab.end-drag");
   }
+}
+
+void ParameterControls::draw_field(const Parameter& parameter, Ui& ui) {
+  if (!field_->has_had_focus && !ImGui::IsMouseDown(0)) ImGui::SetKeyboardFocusHere();
+  ImGui::SetNextItemWidth(ui.em(7));
+  const bool is_entered =
+      ImGui::InputText((parameter.label + "##field").c_str(), field_->text.data(), field_->text.size(),
+                       ImGuiInputTextFlags_EnterReturnsTrue | ImGuiInputTextFlags_AutoSelectAll);
+  ui.mark(prefix_ + parameter.name + "/field");
+  if (std::string typed = field_->text.data(); is_entered && !typed.empty()) {
+    // A bare number keeps the unit that was shown.
+    constexpr const char* numerals = "0123456789.- ";
+    if (const std::string shown = value_text(parameter, parameter.value);
+        parameter.kind == ParameterKind::duration && typed.find_first_not_of(numerals) == std::string::npos)
+      typed += shown.substr(shown.find_last_of(numerals) + 1);
+    ui.ask("lab.set", parameter.pointer + '=' + typed);
+  }
+  if (std::exchange(field_->has_had_focus, ImGui::IsItemActive()) && !ImGui::IsItemActive()) field_.reset();
 }
 
 void ParameterControls::draw_plot(const Parameter& slider, float gutter, Ui& ui) {

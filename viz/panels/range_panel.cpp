@@ -13,6 +13,7 @@ class RangePanel final : public Panel {
   std::string_view name() const override { return "range"; }
   std::string_view title() const override { return "Range"; }
   Dock dock() const override { return Dock::lower_right; }
+  bool reads_trace_only() const override { return true; }
   bool is_visible(const Model& model) const override { return model.has_run() && model.range.has_value(); }
 
   void pump(Model& model) override {

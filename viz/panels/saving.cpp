@@ -118,7 +118,8 @@ void copy_link(Model& model, const LabDesk& lab, const std::string& file) {
   const EncodedLink link = link_of(*view, lab.branches().root(), lab.file(), model.catalogue);
   model.notice = link.fragment ? "copied the link" : "no link: " + link.problem;
   if (!link.fragment) return;
-  ImGui::SetClipboardText(link.fragment->c_str());
+  // A browser's page puts its address in front.
+  ImGui::SetClipboardText((has_threads ? "lockstep view '" + *link.fragment + "'" : *link.fragment).c_str());
   if (!file.empty()) model.wishes.push_back({Wish::Action::save_text, file, *link.fragment + '\n'});
 }
 

@@ -12,7 +12,7 @@ namespace {
 using exports::short_length;
 
 constexpr std::string_view clock_hint =
-    "The key's remaining TTL in true time, on the node's wall clock, and on its owner's clock. "
+    "The key's remaining TTL in true time, on the node's clock, and on its owner's clock. "
     "It is unsafe for the owner's to be the longest.";
 
 class StatePanel final : public Panel {
@@ -21,6 +21,7 @@ class StatePanel final : public Panel {
   std::string_view name() const override { return "state"; }
   std::string_view title() const override { return "State"; }
   Dock dock() const override { return Dock::upper_right; }
+  bool reads_trace_only() const override { return true; }
 
   void draw(const Model& model, Ui& ui) override {
     if (!model.has_run()) return ui.quiet("Nothing has been run yet.");
@@ -33,8 +34,8 @@ class StatePanel final : public Panel {
     if (!seen->next.empty()) ui.quiet("next, " + seen->next);
     ui.mark("state/next");
     service_.draw(model, ui);
-    draw_clients(model, *seen, ui);
-    draw_keys(trace, *seen, ui);
+    if (!model.recording->run.test_failure) draw_clients(model, *seen, ui);  // a test does not see what they believe
+    draw_keys(trace, *seen, model.is_read_only(), ui);
     draw_registers(trace, *seen, ui);
     draw_flights(trace, *seen, ui);
     for (const std::string& down : seen->servers_down) ui.words("\u2717 " + down, Face::small, ui.look.fault);
@@ -82,9 +83,9 @@ class StatePanel final : public Panel {
     ImGui::PopStyleColor();
   }
 
-  static void draw_keys(const Trace& trace, const Inspection& seen, Ui& ui) {
+  static void draw_keys(const Trace& trace, const Inspection& seen, bool is_real, Ui& ui) {
     ui.heading("Keys");
-    if (seen.keys.empty()) return ui.quiet("No node has any keys.");
+    if (seen.keys.empty()) return ui.quiet(is_real ? "No key of a lock is known at this time." : "No running node has any keys.");
     if (!ImGui::BeginTable("keys", 6, ImGuiTableFlags_SizingStretchSame)) return;
     // Parts of the panel's width, not of what the cells hold: that changes with every event.
     for (const float part : {0.8F, 0.9F, 1.7F, 0.9F, 0.9F, 0.9F})
@@ -95,7 +96,7 @@ class StatePanel final : public Panel {
       const Colour ink = key.changed ? ui.look.accent : ui.look.ink;
       cell(ui, std::string(trace.name_of(key.node)), ink);
       cell(ui, std::string(trace.name_of(key.key)), ink);
-      cell(ui, fmt::format("{} {}", trace.name_of(key.owner), key.token), ink);
+      cell(ui, key.owner ? fmt::format("{} {}", trace.name_of(key.owner), key.token) : key.token, ink);
       const bool ends = key.node_left.has_value();
       const bool differs = key.true_left && key.node_left &&
                            (*key.true_left > *key.node_left + 1ms || *key.node_left > *key.true_left + 1ms);

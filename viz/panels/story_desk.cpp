@@ -35,15 +35,16 @@ void StoryDesk::pump(const Model& model) {
   }
 }
 
-const WorldState* StoryDesk::state(const Model& model) {
-  if (!telling_ || !model.has_run() || telling_->recording != model.recording) return nullptr;
-  return &telling_->playback.after(model.cursor.fact + 1);
+std::size_t StoryDesk::step_of(const Model& model, const Page& page, ProcessId client) {
+  if (!telling_ || !model.has_run() || telling_->recording != model.recording) return SIZE_MAX;
+  const Traffic& traffic = telling_->playback.after(model.cursor.fact + 1);
+  return step_at(page, telling_->log.after(client, model.cursor.fact, model.cursor.at), traffic.clients[client.value], traffic.applied);
 }
 
 const Inspection* StoryDesk::inspection(const Model& model) {
   if (!telling_ || !model.has_run() || telling_->recording != model.recording) return nullptr;
   if (inspected_fact_ != model.cursor.fact || inspected_at_ != model.cursor.at) {
-    inspection_ = inspect(told(*telling_->recording), telling_->playback, model.cursor.fact + 1, model.cursor.at);
+    inspection_ = inspect(told(*telling_->recording), telling_->log, telling_->playback, model.cursor.fact + 1, model.cursor.at);
     inspected_fact_ = model.cursor.fact;
     inspected_at_ = model.cursor.at;
   }

@@ -7,6 +7,7 @@
 #include "viz/lab/latest.hpp"
 #include "viz/shell/model.hpp"
 #include "viz/story/inspection.hpp"
+#include "viz/story/pages.hpp"
 #include "sim/report/telling/narration.hpp"
 #include "viz/story/walk.hpp"
 
@@ -22,7 +23,8 @@ class StoryDesk {
   const Narration* narration() const { return telling_ ? &telling_->narration : nullptr; }
   /// The state at the model's cursor, made anew when that has moved.
   const Inspection* inspection(const Model& model);
-  const WorldState* state(const Model& model);
+  /// The step of the page at which the client is at the cursor; SIZE_MAX: none.
+  std::size_t step_of(const Model& model, const Page& page, ProcessId client);
   /// Why the first violation, or the one chosen, came about.
   const std::vector<Reason>& reasons(const Model& model, std::size_t violation);
   /// The cause of the violation that `reasons` was last asked about: from the trace alone, until the runs without each
@@ -34,9 +36,11 @@ class StoryDesk {
     explicit Telling(RecordingPtr of)
         : recording(std::move(of)),
           narration(narrate(told(*recording))),
-          playback(recording->trace(), recording->run.history) {}
+          log(*recording),
+          playback(recording->trace()) {}
     RecordingPtr recording;
     Narration narration;
+    ProcessLog log;
     Playback playback;
   };
   void take(std::shared_ptr<Telling> telling);

@@ -19,18 +19,19 @@ class StoryPanel final : public Panel {
   std::string_view name() const override { return "story"; }
   std::string_view title() const override { return "Narration"; }
   Dock dock() const override { return Dock::upper_right; }
+  bool reads_trace_only() const override { return true; }
   bool is_busy() const override { return desk_->is_busy(); }
 
   void add_actions(ActionList& list) override {
     list.add({"story.next",
               "Next sentence of the narration",
-              {"J"},
+              {"J", "PageDown"},
               "click on a sentence",
               [this](Model& model, const std::string&) { step(model, 1); },
               ""});
     list.add({"story.previous",
               "Previous sentence of the narration",
-              {"K"},
+              {"K", "PageUp"},
               "",
               [this](Model& model, const std::string&) { step(model, -1); },
               ""});
@@ -38,7 +39,7 @@ class StoryPanel final : public Panel {
               "Predict first: hide the outcome and answer questions about it",
               {"Q"},
               "",
-              [this](Model& model, const std::string&) { start_asking(model); },
+              [this](Model& model, const std::string&) { if (!model.is_read_only()) start_asking(model); },
               ""});
     list.add({"story.answer",
               "Answer the question",
@@ -69,8 +70,10 @@ class StoryPanel final : public Panel {
     if (button(ui, "story/previous", "\u2190", true, "Previous sentence (K)")) ui.ask("story.previous");
     ImGui::SameLine();
     if (button(ui, "story/next", "Next \u2192", true, "Next sentence (J)")) ui.ask("story.next");
+    beside(ui, "Copy");
+    if (button(ui, "story/copy", "Copy", true, "Copy the narration; Ctrl+C copies the verdict or an event")) ui.ask("text.copy", "narration");
     beside(ui, "\u2713 Predict first");
-    if (chip(ui, "story/predict", "Predict first", quiz_.has_value(),
+    if (!model.is_read_only() && chip(ui, "story/predict", "Predict first", quiz_.has_value(),
              "Hide the outcome and predict it (Q)"))
       ui.ask("story.predict");
     ImGui::Dummy({1, ui.em(0.3F)});

@@ -24,7 +24,7 @@ constexpr std::array<Stop, 6> stops = {{
      "client's key. Slanted lines are messages."},
     {"timeline/ruler", "Move in time",
      "Drag here to move the cursor; the panels follow. The wheel zooms, dragging pans, Space plays, and N jumps to "
-     "the next violation."},
+     "the next violation. The scale may be uneven: idle time is squeezed, so read the labels."},
     {"tab/story", "Read what happened",
      "The narration describes this run step by step. Click a sentence to jump there. \"Predict first\" hides what "
      "comes next and quizzes you."},
@@ -33,7 +33,7 @@ constexpr std::array<Stop, 6> stops = {{
      "shows the new verdict."},
     {"timeline/plot", "Inject a fault",
      "Right-click a lane or a message to inject a fault, or press Present and click on the stage. E opens the "
-     "editor, Ctrl+P searches all actions and scenarios, and F1 lists the keys."},
+     "editor, Ctrl+P searches all actions and scenarios, and F1 lists the keys. Course has lessons for beginners."},
 }};
 
 /// Where a card of this size covers nothing of `area`, or as little as can be; inside of the window.

@@ -2,6 +2,7 @@
 #include <fmt/format.h>
 
 #include "sim/analysis/index/wording.hpp"
+#include "viz/shell/controls.hpp"
 #include "viz/shell/panels.hpp"
 
 namespace lockstep::viz {
@@ -14,6 +15,7 @@ class VerdictsPanel final : public Panel {
   std::string_view name() const override { return "verdicts"; }
   std::string_view title() const override { return "Verdicts"; }
   Dock dock() const override { return Dock::lower_right; }
+  bool reads_trace_only() const override { return true; }
   bool tells_end() const override { return true; }
 
   void draw(const Model& model, Ui& ui) override {
@@ -22,9 +24,12 @@ class VerdictsPanel final : public Panel {
     const Run& run = model.recording->run;
     const analysis::Verdict& verdict = model.recording->verdict;
     if (verdict.passed()) ui.words(verdict.conclusion, Face::strong, verdict.is_clean() ? ui.look.good : ui.look.ink);
+    if (run.test_failure) ui.words(verdict.conclusion + '\n' + run.test_failure->traceback, Face::small, ui.look.danger_text);
     for (std::size_t i = 0; i < std::min(run.violations.size(), shown_max); ++i) draw_one(model, i, ui);
     if (run.violations.size() > shown_max) ui.quiet(fmt::format("and {} more", run.violations.size() - shown_max));
     if (const std::string idle = verdict.not_exercised_text(); !idle.empty()) ui.quiet("Not exercised: " + idle + ".");
+    if (button(ui, "verdicts/copy", "Copy")) ui.ask("text.copy", "verdict");
+    if (run.is_real) return;
     ui.heading("This run");
     ui.quiet(fmt::format("seed {}, digest {}", run.seed, to_hex(run.trace.digest())));
     ui.quiet(fmt::format("{} trace events, {} messages, {} s", run.trace.facts().size(), run.counters.messages,

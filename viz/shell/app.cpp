@@ -5,9 +5,11 @@
 #include <algorithm>
 #include <utility>
 
+#include "viz/shell/copying.hpp"
 #include "viz/shell/panels.hpp"
 #include "viz/shell/overlays.hpp"
 #include "viz/shell/palette.hpp"
+#include "viz/shell/start_bar.hpp"
 #include "viz/shell/toolbar.hpp"
 
 namespace lockstep::viz {
@@ -35,6 +37,8 @@ void Ui::heading(std::string_view text) const {
 App::App(const Fonts& fonts) : fonts_(fonts), metrics_(fonts), panels_(make_panels()) {
   add_standard_actions(actions_);
   present_.add_actions(actions_);
+  add_start_actions(actions_);
+  add_copy_actions(actions_, present_);
   actions_.add({"choose.open", "Which TTL do I need?", {}, "", [](Model& m, const std::string&) { if (has_threads) m.shows_choose = true; else m.host_request = "choose"; }, ""});
   for (const auto& panel : panels_) {
     Panel* const which = panel.get();
@@ -69,6 +73,7 @@ Panel* App::panel(std::string_view name) {
 }
 
 bool App::is_shown(const Panel& panel) const {
+  if (model.is_read_only() && !panel.reads_trace_only()) return false;
   return panel.is_visible(model) && !(model.hides_end() && panel.tells_end());
 }
 
@@ -91,7 +96,7 @@ void App::take_keys() {
   const bool types = compat::wants_letters(io);
   const auto is_meant = [&](const Chord& chord) {
     const bool edits_text =
-        chord.key == letter('Z') || chord.key == letter('Y') || chord.key == Key::home || chord.key == Key::end;
+        chord.key == letter('C') || chord.key == letter('Z') || chord.key == letter('Y') || chord.key == Key::home || chord.key == Key::end;
     if (chord.key == Key::none || (types && edits_text)) return false;
     return !(types || model.palette_is_open) || chord.modifiers.ctrl || chord.key == Key::escape;
   };
@@ -104,6 +109,7 @@ void App::take_keys() {
     // In the order in which they came: a slow frame may have several, and one of them twice.
     for (const Chord& chord : std::exchange(told_keys_, {})) {
       if (!is_meant(chord)) continue;
+      if (has_own_keys && chord.key == Key::escape && present_.close_menu()) continue;
       const bool cancels = chord.key == Key::escape && !model.rerunning.empty();
       if (const std::string_view own = has_own_keys && !cancels ? PresentView::action_of(chord) : ""; !own.empty()) {
         if (own != "-") outbox_.ask(own);
@@ -145,7 +151,7 @@ bool App::is_busy() const {
 }
 
 bool App::is_moving() const {
-  return model.is_playing || !outbox_.empty() || !told_keys_.empty() || !model.wishes.empty() ||
+  return (model.is_playing && !model.shows_course && !model.shows_choose) || !outbox_.empty() || !told_keys_.empty() || !model.wishes.empty() ||
          (model.shows_course && course_.is_moving()) || (model.is_presenting && present_.is_moving());
 }
 
@@ -197,7 +203,7 @@ void App::draw_tabs(Ui& ui, Dock place, const Area& area, bool is_narrow) {
     ImGui::SetCursorPos({x, y});
     const ImVec2 at = ImGui::GetCursorScreenPos();
     if (ImGui::InvisibleButton(title.c_str(), {wide, ui.em(1.5F)})) open_tab(*panel);
-    ui.mark(fmt::format("tab/{}", panel->name()));
+    ui.marks.mark_button(fmt::format("tab/{}", panel->name()), title);
     const Colour colour = is_open ? ui.look.ink : ImGui::IsItemHovered() ? ui.look.quiet : ui.look.faint;
     ImGui::GetWindowDrawList()->AddText(ui.fonts.of(Face::text), ui.fonts.size(Face::text), at, packed(colour),
                                         title.c_str());
@@ -235,11 +241,16 @@ static void begin_whole_window(float width, float height) {
 void App::draw_course(Ui& ui, float width, float height, double seconds) {
   for (const Chord& chord : std::exchange(told_keys_, {})) course_.take_key(chord);
   if (!keys_are_told_)
-    for (int code = static_cast<int>(Key::space); code <= static_cast<int>(Key::up); ++code)
+    for (int code = static_cast<int>(Key::space); code <= static_cast<int>(Key::page_down); ++code)
       if (const auto key = static_cast<Key>(code); (code <= 'Z' || key >= Key::escape) && compat::is_pressed(key, false))
         course_.take_key({key, compat::modifiers(ImGui::GetIO())});
+  // Type of 24 px at 1080p.
+  const Fonts fonts = fonts_.enlarged(std::floor(std::min(width / 64, height / 33)));
+  const LoadedFontMetrics metrics(fonts);
+  Ui large{fonts, metrics, ui.look, marks_, outbox_};
+  apply_look(ui.look, fonts.em());
   begin_whole_window(width, height);
-  course_.draw(model, ui, width, height, seconds);
+  course_.draw(model, large, width, height, seconds);
   ImGui::End();
 }
 
@@ -299,7 +310,9 @@ void App::draw_window(Ui& ui, float width, float height, double seconds) {
   bar_height_ = draw_toolbar(model, ui, {0, 0, width, bar});
   const bool has_picture = model.status != Status::failed && model.has_run();
   if (has_picture && model.is_presenting) {
-    present_.draw(model, ui, {0, bar, width, std::max(bar + 1, height)}, seconds);
+    const float bottom = model.shows_start() ? height * 0.9F : height;
+    present_.draw(model, ui, {0, bar, width, std::max(bar + 1, bottom)}, seconds);
+    if (model.shows_start()) draw_start_bar(ui, {0, bottom, width, height});
   } else {
     draw_headline(model, ui, {0, bar, width, top});
     draw_bottom_line(model, ui, {0, height - line, width, height});

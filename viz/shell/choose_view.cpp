@@ -81,9 +81,7 @@ void draw_causes(Model& model, Ui& ui, const std::vector<choose::CauseExample>& 
 /// What the terminal prints after the options.
 std::string details_of(const choose::FormAnswer& answer) {
   std::ostringstream unused;
-  const std::string text = advice_text({.out = unused, .err = unused}, answer.page(), false);
-  const std::size_t options = text.find("\nYour options");
-  return (options == std::string::npos ? "" : text.substr(text.find("\n\n", options) + 2) + "\n") + answer.command;
+  return advice_details({.out = unused, .err = unused}, answer.page()) + "\n" + answer.command;
 }
 
 }  // namespace

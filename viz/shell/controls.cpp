@@ -31,7 +31,7 @@ bool button(Ui& ui, std::string_view name, const std::string& label, bool is_ena
   ImGui::BeginDisabled(!is_enabled);
   const bool pressed = ImGui::Button(id.c_str());
   ImGui::EndDisabled();
-  ui.mark(name, is_enabled);
+  ui.marks.mark_button(name, label, is_enabled);
   explain_item(ui, hint);
   return pressed && is_enabled;
 }
@@ -107,6 +107,7 @@ Slid slider(Ui& ui, std::string_view name, const std::string& label, const std::
       result.changed = true;
     }
   }
+  result.wants_field = hovered && (ImGui::IsMouseDoubleClicked(0) || (ImGui::IsItemActivated() && ImGui::GetIO().KeyCtrl));
   result.released = ImGui::IsItemDeactivated();
   ImDrawList& list = *ImGui::GetWindowDrawList();
   const float y = start.y + text_line + bar_line * 0.35F;

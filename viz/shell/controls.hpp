@@ -32,6 +32,7 @@ bool row(Ui& ui, std::string_view name, const std::string& text, const RowLook& 
 struct Slid {
   bool changed = false;
   bool released = false;
+  bool wants_field = false;  ///< a double-click or a Ctrl+click asks to type the value
   double position = 0;
 };
 Slid slider(Ui& ui, std::string_view name, const std::string& label, const std::string& value, double position,

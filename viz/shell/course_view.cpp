@@ -75,8 +75,12 @@ void CourseView::use_keys() {
     scrolls_to_focus_ = true;
   } else if (chord.key == Key::enter || chord.key == Key::space) {
     pressed_ = focused != buttons_.end() ? focus_ : "course/next";
-  } else if (chord.key == Key::right || chord.key == Key::left) {
-    pressed_ = chord.key == Key::right ? "course/next" : "course/previous";
+  } else if (chord.key == Key::page_down && session_ && session_->player().waits_for_answer()) {
+    session_->answer(session_->player().slide().prediction->options.size());
+    note_changes();
+  } else if (chord.key == Key::right || chord.key == Key::left || chord.key == Key::page_down ||
+             chord.key == Key::page_up) {
+    pressed_ = chord.key == Key::right || chord.key == Key::page_down ? "course/next" : "course/previous";
   } else if (chord.key == Key::escape) {
     pressed_ = "course/list";
   } else if (session_ && session_->player().slide().prediction && chord.key <= letter('Z')) {
@@ -100,7 +104,7 @@ void CourseView::note_changes() {
 bool CourseView::button(Ui& ui, const std::string& name, const std::string& label, Style style) {
   const ImVec2 padding{ui.em(0.7F), ui.em(0.45F)};
   const float room = ImGui::GetWindowContentRegionMax().x - ImGui::GetWindowContentRegionMin().x - 2;
-  const Face face = room > ui.em(60) ? Face::title : Face::text;
+  const Face face = Face::text;
   const WithFace with(ui.fonts, face);
   const std::string text = wrapped(label, ui.metrics, face, std::max(room - 2 * padding.x, ui.em(3)));
   const ImVec2 size = ImGui::CalcTextSize(text.c_str());
@@ -216,17 +220,22 @@ void CourseView::draw_player(Ui& ui) {
   const course::Slide& slide = player.slide();
   const ImVec2 at = ImGui::GetCursorScreenPos(), room = ImGui::GetContentRegionAvail();
   const float wide = std::max(room.x - 2, ui.em(10));
-  const bool is_narrow = wide < ui.em(34);
-  const float below = ui.em(is_narrow ? 9 : 4.2F),
-              high = std::max(room.y - below - ui.em(2.8F), ui.em(is_narrow ? 28 : 20));
+  const bool is_narrow = wide < ui.em(28);
+  const float below = ui.em(is_narrow ? 9 : 3),
+              high = std::max(room.y - below - ui.em(2.8F), ui.em(is_narrow ? 28 : 18));
   const float letters = std::max(ui.em(1.3F), std::min(high / 17, wide / 32));
-  const Area sentence{at.x, at.y + high - (is_narrow ? 3.4F : 2.4F) * letters, at.x + wide, at.y + high};
+  const Area sentence{at.x, at.y + high - (wide < ui.em(45) ? 3.4F : 2.4F) * letters, at.x + wide, at.y + high};
+  const ImVec2 window = ImGui::GetIO().DisplaySize;
+  const float smallest = stage::smallest_line({0, 0, window.x, window.y}, ui.fonts.scale());
   Sheet sheet;
   stage::draw_stage(sheet, {transition,
                             seconds_on_slide_ / (transition.seconds() + 1e-3),
                             {at.x, at.y, sentence.right, sentence.top},
-                            ui.look});
-  stage::write_paragraph(sheet, sentence, (slide.prediction ? "Predict: " : "") + slide.text, letters,
+                            ui.look,
+                            false,
+                            std::nullopt,
+                            smallest});
+  stage::write_paragraph({sheet, ui.em()}, sentence, (slide.prediction ? "Predict: " : "") + slide.text, letters,
                          slide.tone == Tone::danger ? ui.look.danger_text : ui.look.ink);
   draw_sheet(sheet, *ImGui::GetWindowDrawList(), {}, ui.fonts);
   ImGui::Dummy({wide, high});
@@ -234,12 +243,12 @@ void CourseView::draw_player(Ui& ui) {
 
   const float caption_top = ImGui::GetCursorPosY();
   if (const std::string resolution = player.resolution(); !resolution.empty())
-    ui.words(resolution, is_narrow ? Face::text : Face::title, player.was_right() ? ui.look.good : ui.look.fault);
+    ui.words(resolution, Face::text, player.was_right() ? ui.look.good : ui.look.fault);
   std::optional<std::size_t> answer;
   if (slide.prediction) {
     float all = 0;
     for (const std::string& option : slide.prediction->options)
-      all += ui.metrics.width(Face::title, "[A]  " + option) + ui.em(1.9F);
+      all += ui.metrics.width(Face::text, "[A]  " + option) + ui.em(1.9F);
     ImGui::SetCursorPosX(std::max(0.0F, (wide - all) / 2));
   }
   follows_button_ = false;

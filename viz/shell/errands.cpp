@@ -8,6 +8,7 @@
 #include <fstream>
 
 #include "sim/analysis/contract/suite.hpp"
+#include "sim/confirm/record/stored_run.hpp"
 #include "sim/report/picture/sheet_svg.hpp"
 #include "sim/scenario/format/catalogue.hpp"
 #include "sim/scenario/format/lua_file_name.hpp"
@@ -87,6 +88,10 @@ Errands::Opened Errands::read_and_run(const std::string& path, const std::string
     Opened opened = read_and_run(scenario, catalogue, meter);
     opened.view = text;
     return opened;
+  }
+  if (std::optional<real::StoredRun> stored = real::read_stored_run(path)) {
+    if (!stored->run) return {path, nullptr, stored->problem + "\n", ""};
+    return {path, std::make_shared<const Recording>(std::move(stored->scenario), std::move(*stored->run)), "", ""};
   }
   const bool is_lock = is_lua_file_name(path);
   ReadResult read = path == new_scenario_path ? read_new_scenario()
@@ -226,7 +231,7 @@ void Errands::list_folder(const std::string& path) {
     const std::string name = file->path().filename().string();
     std::error_code unreadable;
     const bool is_folder = file->is_directory(unreadable);
-    if (!name.starts_with('.') && (is_folder || name.ends_with(".json") || is_lua_file_name(name)))
+    if (!name.starts_with('.') && (is_folder || name.ends_with(".json") || name.ends_with(".jsonl") || is_lua_file_name(name)))
       entries.push_back({name, file->path().string(), is_folder});
     if (entries.size() == entries_max) break;
   }

@@ -3,6 +3,7 @@
 #include <cmath>
 #include <cstdlib>
 #include <filesystem>
+#include <utility>
 
 namespace lockstep::viz {
 namespace {
@@ -78,19 +79,35 @@ Fonts::Fonts(ImGuiIO& io, const FontFiles& files, const FontMetrics& sizes) : as
     sizes_[static_cast<std::size_t>(i)] = size;
   }
   io.FontDefault = of(Face::text);
-  static constexpr std::array<ImWchar, 5> latin = {0x0020, 0x00FF, 0x2026, 0x2026, 0};
+  static constexpr std::array<ImWchar, 7> latin = {0x0020, 0x00FF, 0x2026, 0x2026, 0x2192, 0x2192, 0};
   ImFontConfig plain;
   plain.OversampleH = 1;
   for (const float size : {26.0F, 42.0F, 72.0F})
     for (const std::size_t weight : {0U, 1U})
       if (const std::string& file = weight == 0 ? files.text : files.strong; !file.empty() && size > em() * 1.2F)
         large_[weight].emplace_back(io.Fonts->AddFontFromFileTTF(file.c_str(), size, &plain, latin.data()), size);
+  for (const std::size_t weight : {0U, 1U})
+    if (const std::string& file = weight == 0 ? files.text : files.strong; !file.empty())
+      for_lessons_[weight] = io.Fonts->AddFontFromFileTTF(file.c_str(), std::min(36 * scale_, 64.0F), &plain, ranges_.data());
+}
+
+Fonts Fonts::enlarged(float height) const {
+  Fonts large = *this;
+  if (height <= em()) return large;
+  large.asked_ = FontMetrics(height, height);
+  for (const Face face : {Face::small, Face::text, Face::strong, Face::title}) {
+    const auto i = static_cast<std::size_t>(face);
+    large.sizes_[i] = std::floor(large.asked_.height(face));
+    if (ImFont* const font = for_lessons_[face == Face::strong || face == Face::title ? 1 : 0]) large.faces_[i] = font;
+  }
+  return large;
 }
 
 ImFont* Fonts::scalable(Face face, float height, std::string_view text) const {
   ImFont* font = of(face);
   for (std::size_t i = 0; i < text.size(); ++i)
-    if (static_cast<unsigned char>(text[i]) > 0xC3 && !text.substr(i).starts_with("\u2026")) return font;
+    if (static_cast<unsigned char>(text[i]) > 0xC3 && !text.substr(i).starts_with("\u2026") && !text.substr(i).starts_with("\u2192"))
+      return font;
   float size = this->size(face);
   for (const auto& [larger, its_size] : large_[face == Face::strong ? 1 : 0]) {
     if (size >= height * 0.95F) break;
@@ -104,14 +121,20 @@ float LoadedFontMetrics::width(Face face, std::string_view text) const {
   return fonts_->of(face)->CalcTextSizeA(fonts_->size(face), 1e9F, 0, text.data(), text.data() + text.size()).x;
 }
 
-WithFace::WithFace(const Fonts& fonts, Face face) {
+WithFace::WithFace(const Fonts& fonts, Face face) : font_(fonts.of(face)) {
 #if IMGUI_VERSION_NUM >= 19200
   ImGui::PushFont(fonts.of(face), fonts.size(face));
 #else
-  ImGui::PushFont(fonts.of(face));
+  scale_before_ = std::exchange(font_->Scale, fonts.size(face) / font_->FontSize);
+  ImGui::PushFont(font_);
 #endif
 }
 
-WithFace::~WithFace() { ImGui::PopFont(); }
+WithFace::~WithFace() {
+#if IMGUI_VERSION_NUM < 19200
+  font_->Scale = scale_before_;
+#endif
+  ImGui::PopFont();
+}
 
 }  // namespace lockstep::viz

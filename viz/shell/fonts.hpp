@@ -34,11 +34,17 @@ class Fonts {
   float size(Face face) const { return sizes_[static_cast<std::size_t>(face)]; }
   /// The one that looks best when it is scaled to this height.
   ImFont* scalable(Face face, float height, std::string_view text) const;
+  /// With no face lower than `height`; these themselves, if they are as high.
+  Fonts enlarged(float height) const;
+  /// Of the display.
+  float scale() const { return scale_; }
   float em() const { return asked_.em(); }
   const FontMetrics& asked() const { return asked_; }
 
  private:
   FontMetrics asked_;
+  float scale_ = asked_.em() / 16;
+  std::array<ImFont*, 2> for_lessons_{};  // regular and strong
   std::vector<ImWchar> ranges_;  // the atlas reads them later
   std::array<ImFont*, face_count> faces_{};
   std::array<float, face_count> sizes_{};
@@ -62,6 +68,10 @@ class WithFace {
   ~WithFace();
   WithFace(const WithFace&) = delete;
   WithFace& operator=(const WithFace&) = delete;
+
+ private:
+  [[maybe_unused]] ImFont* font_;
+  [[maybe_unused]] float scale_before_ = 1;
 };
 
 }  // namespace lockstep::viz

@@ -5,6 +5,7 @@
 #include <map>
 #include <string>
 #include <string_view>
+#include <vector>
 
 #include "sim/report/picture/sheet.hpp"
 #include "viz/story/picture_names.hpp"
@@ -19,9 +20,13 @@ struct Control {
 
 class Marks {
  public:
-  void clear() { controls_.clear(); }
+  void clear() { controls_.clear(); buttons_.clear(); }
   /// Records the ImGui item just drawn.
   void mark(std::string_view name, bool is_enabled = true);
+  /// The same for one that a keyboard should reach.
+  void mark_button(std::string_view name, const std::string& label, bool is_enabled = true);
+  /// Names and labels of those that can be pressed, in the order of drawing.
+  const std::vector<std::pair<std::string, std::string>>& buttons() const { return buttons_; }
   /// Records a part of something drawn by hand.
   void mark(std::string_view name, const Area& area) { controls_[std::string(name)] = {area, true, false}; }
   const Control* find(std::string_view name) const {
@@ -32,6 +37,7 @@ class Marks {
 
  private:
   std::map<std::string, Control> controls_;
+  std::vector<std::pair<std::string, std::string>> buttons_;
 };
 
 }  // namespace lockstep::viz

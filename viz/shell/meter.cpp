@@ -25,7 +25,7 @@ std::string Meter::words() const {
 
 RecordingPtr record_beside(Scenario scenario, Meter& meter, const std::function<bool()>& is_outdated) {
   meter.length_ = scenario.duration.count();
-  RunOptions options;
+  RunOptions options{.records_details = true};
   options.observers = {[&](const RunProgress& progress) {
     meter.at_ = progress.at.ns();
     meter.events_ = progress.events;

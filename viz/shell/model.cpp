@@ -68,7 +68,7 @@ void Model::stand_on(RecordingPtr part) {
 }
 
 void Model::hide_after(std::size_t fact) {
-  if (!has_run()) return;
+  if (!has_run() || is_read_only()) return;
   if (whole == nullptr) whole = recording;
   stand_on(picture::beginning_of(*whole, fact + 1));
   set_cursor_to_fact(fact);
@@ -104,7 +104,7 @@ void Model::show(RecordingPtr next) {
   scroll = 0;
   lane.reset();
   range.reset();
-  is_playing = false;
+  is_playing = shows_start();
   bookmarks = {};
   select(std::nullopt);
   set_filter(filter);
@@ -115,17 +115,18 @@ void Model::show(RecordingPtr next) {
     set_cursor_to_fact(violations.front().fact);
 }
 
-void Model::replace(RecordingPtr next) {
+void Model::replace(RecordingPtr next, bool continues_drag) {
   if (!recording) return show(std::move(next));
   show_end();
   const double begin = axis.time(view.begin), end = axis.time(view.end);
   const bool was_all = view.begin <= axis.first() && view.end >= axis.last();
   const bool has_other_length = next->scenario.duration != recording->scenario.duration;
-  ghost = std::exchange(recording, std::move(next));
+  const RecordingPtr before = std::exchange(recording, std::move(next));
+  if (!continues_drag || ghost == nullptr) ghost = before;
   // The new run may number its processes differently, or lack this one.
   if (const std::optional<ProcessId> chosen = std::exchange(lane, std::nullopt))
     for (const auto& shown : recording->scene.lanes)
-      if (recording->trace().name_of(shown.process) == ghost->trace().name_of(*chosen)) lane = shown.process;
+      if (recording->trace().name_of(shown.process) == before->trace().name_of(*chosen)) lane = shown.process;
   status = Status::showing;
   problems.clear();
   ++version;
@@ -163,7 +164,9 @@ void Model::open_palette(std::string action, std::string text) {
 }
 
 void Model::begin_editing() {
-  is_editing = shows_panels = shows_all_lanes = true;
+  is_editing = !is_read_only();
+  if (!is_editing) return;
+  shows_panels = shows_all_lanes = true;
   is_presenting = false;
   own_time = false;
   if (!recording) return;

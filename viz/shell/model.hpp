@@ -88,6 +88,7 @@ struct Model {
   bool shows_panels = true;
   bool shows_more = false;     ///< every tab and tool
   bool is_presenting = false;  ///< the stage instead of the timeline
+  bool shows_all_steps = false;  ///< on the stage, and not only the story
   std::string filter;  ///< words, or a pattern of events: viz/story/filter.hpp, viz/story/pattern.hpp
   std::shared_ptr<const Matches> matches;  ///< null: no filter
   std::size_t match_count = 0;  ///< events; of a pattern: times that it happens
@@ -136,10 +137,12 @@ struct Model {
   std::string host_request;  ///< for the window or page, which clears it: "full-screen", "upload", "home", "choose"
   std::uint64_t version = 0;  ///< counts what `show` and `fail` did; a panel compares it to see a new recording
   std::uint64_t openings = 0;  ///< counts `show` alone
+  std::uint64_t start_opening = 0;  ///< the one that is the start screen
 
   // Changes that keep the rest consistent.
   void show(RecordingPtr next);     ///< from its beginning
-  void replace(RecordingPtr next);  ///< the same story run again: stays where it is, the one before becomes the ghost
+  /// The same story run again: stays where it is. The one before becomes the ghost, unless a drag has only passed it.
+  void replace(RecordingPtr next, bool continues_drag = false);
   void drop_ghost();
   /// Adds it to the earlier drafts, of which the newest twenty are kept.
   void keep_draft(const std::string& line);
@@ -166,6 +169,9 @@ struct Model {
 
   bool has_run() const { return recording != nullptr && recording->fact_count() > 0; }
   const Trace& trace() const { return recording->trace(); }
+  bool shows_start() const { return is_presenting && openings == start_opening; }
+  /// The run was read from a file, so nothing can be changed in it.
+  bool is_read_only() const { return has_run() && whole_run()->run.is_real; }
   bool hides_end() const { return whole != nullptr; }
   /// The run that is open, also while its end is hidden.
   const RecordingPtr& whole_run() const { return whole != nullptr ? whole : recording; }

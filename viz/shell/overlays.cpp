@@ -10,6 +10,7 @@
 #include "sim/scenario/format/user_lock.hpp"
 #include "viz/shell/controls.hpp"
 #include "viz/shell/meter.hpp"
+#include "viz/shell/present_view.hpp"
 #include "viz/shell/stepping.hpp"
 
 namespace lockstep::viz {
@@ -25,6 +26,7 @@ void draw_headline(const Model& model, Ui& ui, const Area& area) {
                                                      : title_of(model);
   const std::string side =
       model.hides_end() ? std::string(title_of_lock(scenario.algorithm))
+      : run.is_real ? run.test_failure ? "application test" : "real library and servers"
       : is_cut_short(*model.recording)
           ? fmt::format("truncated at {} s of {} s: too many events",
                         exports::seconds(model.trace().end().ns(), 3), exports::seconds(scenario.duration.count(), 1))
@@ -75,6 +77,12 @@ void draw_headline(const Model& model, Ui& ui, const Area& area) {
     text(Face::text, left + ui.em(1.4F), y + ui.em(1.35F),
          cut_to(ui.metrics, Face::text, scenario.question, wide - ui.em(1.4F)), ui.look.quiet);
     return;
+  }
+  if (run.test_failure) {
+    std::string schedule;
+    for (const std::string& sentence : run.test_failure->schedule) schedule += sentence + ' ';
+    text(Face::text, left, y, cut_to(ui.metrics, Face::text, run.test_failure->headline, wide), ui.look.danger_text);
+    return text(Face::text, left, y + ui.em(1.35F), cut_to(ui.metrics, Face::text, schedule, wide), ui.look.ink);
   }
   const Violation& told = run.violations[*model.recording->headline];
   const std::string& words = model.recording->conclusion;
@@ -139,6 +147,7 @@ void draw_help(const Model& model, Ui& ui, const ActionList& actions, const Area
   if (ImGui::BeginTable("##keys", 3, ImGuiTableFlags_RowBg | ImGuiTableFlags_SizingStretchProp)) {
     for (const Action& action : actions.all()) {
       if ((action.keys.empty() && action.gesture.empty()) || action.name.substr(0, 9) == "bookmark.") continue;
+      if (model.is_presenting && !PresentView::has_key_for(action)) continue;
       ImGui::TableNextRow();
       ImGui::TableNextColumn();
       ui.words(action.title, Face::small, ui.look.ink);
@@ -149,11 +158,13 @@ void draw_help(const Model& model, Ui& ui, const ActionList& actions, const Area
       ImGui::TableNextColumn();
       ui.quiet(action.gesture);
     }
-    ImGui::TableNextRow();
-    ImGui::TableNextColumn();
-    ui.words("Go to a bookmark; with Ctrl: set it", Face::small, ui.look.ink);
-    ImGui::TableNextColumn();
-    ui.words("0 .. 9", Face::mono, ui.look.past);
+    if (!model.is_presenting) {
+      ImGui::TableNextRow();
+      ImGui::TableNextColumn();
+      ui.words("Go to a bookmark; with Ctrl: set it", Face::small, ui.look.ink);
+      ImGui::TableNextColumn();
+      ui.words("0 .. 9", Face::mono, ui.look.past);
+    }
     ImGui::EndTable();
   }
   ImGui::End();

@@ -65,6 +65,8 @@ class Panel {
   virtual bool is_visible(const Model&) const { return true; }
   /// It tells how the run ends: not there while that is hidden.
   virtual bool tells_end() const { return false; }
+  /// It needs no scenario, and so is there for a recorded run too.
+  virtual bool reads_trace_only() const { return false; }
   virtual void add_actions(ActionList&) {}
   /// Between two frames, before drawing. May change the model.
   virtual void pump(Model&) {}

@@ -35,25 +35,48 @@ void PresentView::add_actions(ActionList& list) {
       "present.next", "Present the next step", "presenting: Right, PageDown",
       [this](const Model& model) { return steps_before(model) + 1; }, true);
   add("present.previous", "Present the previous step", "presenting: Left, PageUp",
-      [this](const Model& model) { return steps_before(model) - (moment_.value_or(0) > 0 ? 1 : 0); });
+      [this](const Model& model) { return steps_before(model) - (moment_.value_or(0) > 0 && !shows_lesson_ ? 1 : 0); });
   add("present.first", "Present from the start", "presenting: Home", [](const Model&) { return std::size_t{0}; });
   add("present.last", "Present the verdict", "presenting: End", [this](const Model&) { return run_->steps.size(); });
-  add("present.failure", "Present the failure, and then the first of each other kind", "presenting: N",
+  add("present.failure", "Present the failure, and then the first of each other kind", "",
+      [this](const Model& model) { return next_failure(model); });
+  add("present.cause", "Present the cause, then the failure, then the first of each other kind", "presenting: N",
       [this](const Model& model) {
-        const std::size_t first = run_->decisive_moment(), now = steps_before(model);
-        std::set<std::optional<Check>> seen;  // nothing: a fence or a check prevented something
-        for (std::size_t i = 0; i < run_->steps.size() && now >= first; ++i) {
-          const stage::Step& step = run_->steps[i];
-          if (step.violation == nullptr && step.tone != Tone::good) continue;
-          const auto kind = step.violation == nullptr ? std::nullopt : std::optional(step.violation->check);
-          if (seen.insert(kind).second && i >= now) return i + 1;
-        }
-        return first;
+        return steps_before(model) < run_->causing_moment() ? run_->causing_moment() : next_failure(model);
       });
+  list.add({.name = "present.all-steps",
+            .title = "Present every step, or only the story",
+            .gesture = "presenting: A",
+            .run = [](Model& model, const std::string&) { model.shows_all_steps = !model.shows_all_steps; }});
   list.add({.name = "window.full-screen",
             .title = "Full screen",
             .gesture = "presenting: F",
             .run = [](Model& model, const std::string&) { model.host_request = "full-screen"; }});
+}
+
+std::size_t PresentView::next_failure(const Model& model) const {
+  const std::size_t first = run_->decisive_moment(), now = steps_before(model);
+  std::set<std::optional<Check>> seen;  // nothing: a fence or a check prevented something
+  for (std::size_t i = 0; i < run_->steps.size() && now >= first; ++i) {
+    const stage::Step& step = run_->steps[i];
+    if (step.violation == nullptr && step.tone != Tone::good) continue;
+    const auto kind = step.violation == nullptr ? std::nullopt : std::optional(step.violation->check);
+    if (seen.insert(kind).second && i >= now) return i + 1;
+  }
+  return first;
+}
+
+bool PresentView::has_key_for(const Action& action) {
+  return action.name.starts_with("present.") || action.name == "window.full-screen" ||
+         (!action.name.starts_with("cursor.") && std::any_of(action.keys.begin(), action.keys.end(), [](auto& key) {
+           return action_of(chord_named(key)).empty();
+         }));
+}
+
+std::string PresentView::text() const {
+  if (!screen_) return "";
+  return caption_.text + '\n' + (caption_.detail.empty() ? "" : caption_.detail + '\n') +
+         description_of(screen_->stage.snapshot) + '\n';
 }
 
 std::string_view PresentView::action_of(Chord chord) {
@@ -67,34 +90,40 @@ std::string_view PresentView::action_of(Chord chord) {
     return "present.previous";
   return key == Key::home     ? "present.first"
          : key == Key::end    ? "present.last"
-         : key == letter('N') ? "present.failure"
+         : key == letter('N') ? "present.cause"
+         : key == letter('A') ? "present.all-steps"
          : key == letter('F') ? "window.full-screen"
          : key == Key::escape ? "present.toggle"
                               : "-";  // a clicker's other buttons send F5, "." or B
 }
 
 void PresentView::follow(Model& model) {
-  const bool is_new = run_ == nullptr || run_->recording != model.recording;
+  const bool is_new = run_ == nullptr || run_->recording != model.recording || has_all_steps_ != model.shows_all_steps;
   if (is_new) {
     // An edit neither adds nor removes the plot, so that no box moves away from the pointer.
     std::optional<std::string_view> plot;
     if (run_ != nullptr && !model.edits.empty() && path_ == model.shown_path)
       plot = run_->cast.plotted ? run_->recording->trace().name_of(run_->cast.plotted) : "";
-    run_ = std::make_shared<const stage::Walkthrough>(model.recording, stage::Telling::full, plot);
+    run_ = std::make_shared<const stage::Walkthrough>(
+        model.recording, model.shows_all_steps ? stage::Telling::full : stage::Telling::story, plot);
+    has_all_steps_ = model.shows_all_steps;
     path_ = model.shown_path;
   }
   if (!is_new && model.cursor.at == cursor_) return;
   const TrueTime at = cursor_ = model.cursor.at;
   seconds_on_step_ = step_is_over;
   moment_.reset();
+  shows_lesson_ = false;
   if (grip_ && !grip_->bar) return;
   if (at == TrueTime() && !(is_new && model.ghost)) return go_to(model, 0);
   for (std::size_t i = 0; i < run_->steps.size(); ++i) {
     const stage::Step& step = run_->steps[i];
-    const bool is_fault_here = step.tone == Tone::world && !step.client && model.recording->fact(step.fact).at == at;
+    const bool is_fault_here = step.is_fault() && step.end == at;
     if (!is_fault_here && (step.end > at || at - step.end > 2us)) continue;
     moment_ = i + 1;
-    if (step.end >= at && step.fact >= model.cursor.fact) break;
+    const bool shares_picture = i + 1 < run_->steps.size() && run_->steps[i + 1].violation != nullptr &&
+                                run_->steps[i + 1].fact == step.fact && run_->steps[i + 1].end == step.end;
+    if (step.end >= at && step.fact >= model.cursor.fact && !shares_picture) break;
   }
 }
 
@@ -107,6 +136,7 @@ std::size_t PresentView::steps_before(const Model& model) const {
 }
 
 void PresentView::go_to(Model& model, std::size_t moment, bool moves) {
+  shows_lesson_ = moment > run_->steps.size() && !model.recording->scenario.lesson.empty() && model.edits.empty();
   moment = std::min(moment, run_->steps.size());
   if (moment_ != moment) seconds_on_step_ = moves && moment_ ? 0 : step_is_over;
   moment_ = moment;
@@ -128,7 +158,7 @@ void PresentView::play(Model& model) {
   if (seconds_on_step_ < transition(model).seconds() + reading) return;
   const std::size_t next = steps_before(model) + 1;
   model.is_playing = next <= run_->steps.size();
-  go_to(model, next, true);
+  go_to(model, std::min(next, run_->steps.size()), true);
   if (model.is_playing) seconds_on_step_ = 0;
 }
 
@@ -137,13 +167,19 @@ stage::Caption PresentView::caption(const Model& model) const {
   const std::size_t before = steps_before(model);
   const Scenario& scenario = model.recording->scenario;
   if (before == 0)
-    return {!model.edits.empty()        ? "Edited: " + model.edits + '.'
-            : scenario.question.empty() ? title_of(model)
-                                        : scenario.question};
+    return {
+        !model.edits.empty()        ? "Edited: " + model.edits + '.'
+        : scenario.question.empty() ? title_of(model)
+                                    : scenario.question,
+        Tone::plain,
+        model.is_read_only() ? "" : "Next shows each step. Click or tap a box, a link or a clock to inject a fault."};
+  if (shows_lesson_) return {scenario.question, Tone::plain, scenario.lesson, true};
   const stage::Step& step = run_->steps[before - 1];
   if (before == run_->steps.size() && step.tone == Tone::good && !model.edits.empty())
-    return {step.text + " That holds for this timing only: drag a fault, or press Find a failure."};
-  if (moment_ || before == run_->steps.size() || step.text.ends_with("not narrated.")) return {step.text, step.tone};
+    return {step.text + " That holds for this timing only: drag a fault, or press Find a failure.", Tone::plain,
+            step.detail};
+  if (moment_ || before == run_->steps.size() || step.kind == stage::StepKind::skipped)
+    return {step.text, step.tone, step.detail};
   return {fmt::format("Earlier, at {}: {}", stage::length_text(step.end.since_zero()), step.text), step.tone};
 }
 
@@ -158,9 +194,9 @@ std::vector<LiveFault> PresentView::faults_for(const stage::Target& target, cons
   // Just after what is on the stage, or together with the fault that is.
   const stage::Step* const step = transition(model).step;
   const TrueTime now = transition(model).to.at;
-  const bool is_at_fault = step != nullptr && step->tone == Tone::world && !step->client;
-  const Duration at = is_at_fault ? model.recording->fact(step->fact).at.since_zero()
-                                  : std::chrono::floor<std::chrono::microseconds>(now.since_zero()) + 1us;
+  const bool is_at_fault = step != nullptr && step->is_fault();
+  const Duration at =
+      is_at_fault ? now.since_zero() : std::chrono::floor<std::chrono::microseconds>(now.since_zero()) + 1us;
   if (target.part == stage::Target::Part::link) {
     const bool is_broken = std::any_of(snapshot.link_faults.begin(), snapshot.link_faults.end(), [&](auto& fault) {
       return std::min(fault.from, fault.to) == target.box && std::max(fault.from, fault.to) == target.other;
@@ -205,7 +241,8 @@ void PresentView::take_clicks(Model& model, Ui& ui) {
       ImGui::OpenPopup("faults");
     }
   }
-  if (!ImGui::BeginPopup("faults")) return;
+  if (!ImGui::BeginPopup("faults")) return menu_.clear();
+  if (menu_.empty()) ImGui::CloseCurrentPopup();
   for (const LiveFault& fault : menu_) {
     if (ImGui::Selectable(describe_live_fault(fault, scenario).c_str())) inject(model, ui, fault);
     ui.mark("stage/menu/" + fault.kind);
@@ -280,13 +317,15 @@ void PresentView::draw(Model& model, Ui& ui, const Area& area, double seconds) {
   const Point pointer{ImGui::GetIO().MousePos.x, ImGui::GetIO().MousePos.y};
   const stage::Transition now = transition(model);
   caption_ = caption(model);
-  screen_ = stage::draw_screen({.transition = now,
-                                .progress = seconds_on_step_ / (now.seconds() + 1e-3),
-                                .area = area,
-                                .look = ui.look,
-                                .is_live = true,
-                                .pointer = ImGui::IsItemHovered() && !grip_ ? std::optional(pointer) : std::nullopt},
-                               caption_, grip_ ? grip_->scale.end : stage::scrubber_end(*model.recording));
+  screen_ = stage::draw_screen(
+      {.transition = now,
+       .progress = seconds_on_step_ / (now.seconds() + 1e-3),
+       .area = area,
+       .look = ui.look,
+       .is_live = !model.is_read_only(),
+       .pointer = ImGui::IsItemHovered() && !grip_ && !model.is_read_only() ? std::optional(pointer) : std::nullopt,
+       .smallest = stage::smallest_line(area, ui.fonts.scale())},
+      caption_, grip_ ? grip_->scale.end : stage::scrubber_end(*model.recording), grip_ && grip_->bar);
   draw_sheet(screen_->sheet, *ImGui::GetWindowDrawList(), {}, ui.fonts);
   mark_controls(ui);
   take_drags(model, ui, pointer);

@@ -18,6 +18,10 @@ class PresentView {
   /// The action of a key while presenting; empty: it has its usual one, "-": none.
   static std::string_view action_of(Chord chord);
 
+  /// Whether the action has a key while presenting.
+  static bool has_key_for(const Action& action);
+  /// False: the menu of faults is not open.
+  bool close_menu() { return !std::exchange(menu_, {}).empty(); }
   /// Needs: the model has a run.
   void draw(Model& model, Ui& ui, const Area& area, double seconds);
   bool is_moving() const;
@@ -25,6 +29,8 @@ class PresentView {
   /// As it was drawn last.
   const std::optional<stage::Screen>& screen() const { return screen_; }
   const std::string& sentence() const { return caption_.text; }
+  /// The caption and all that the boxes say.
+  std::string text() const;
 
  private:
   struct Grip {
@@ -38,6 +44,8 @@ class PresentView {
   /// How many steps are over at the cursor.
   std::size_t steps_before(const Model& model) const;
   void go_to(Model& model, std::size_t moment, bool moves = false);
+  /// The failure; once that is shown, the first of each other kind.
+  std::size_t next_failure(const Model& model) const;
   void play(Model& model);
   stage::Transition transition(const Model& model) const;
   stage::Caption caption(const Model& model) const;
@@ -54,6 +62,8 @@ class PresentView {
   std::optional<std::size_t> moment_;  // nothing: the cursor is between two steps
   TrueTime cursor_{};                  // the model's, when that was found
   double seconds_on_step_ = 0;
+  bool has_all_steps_ = false;  // `run_` has
+  bool shows_lesson_ = false;   // one press after the verdict
   std::optional<stage::Screen> screen_;
   stage::Caption caption_;
   std::optional<Grip> grip_;

@@ -83,7 +83,7 @@ void add_moving(ActionList& list) {
             "[SCREENS]"});
   list.add({"view.scroll",
             "Scroll the lanes",
-            {"PageDown"},
+            {"Shift+PageDown"},
             "Shift and wheel",
             [](Model& m, const std::string& a) {
               m.scroll = static_cast<float>(std::clamp(m.scroll + number_or(a, 8), 0.0, 1e5));
@@ -91,7 +91,7 @@ void add_moving(ActionList& list) {
             "[LINES]"});
   list.add({"view.scroll-up",
             "Scroll the lanes back",
-            {"PageUp"},
+            {"Shift+PageUp"},
             "",
             [](Model& m, const std::string& a) {
               m.scroll = static_cast<float>(std::clamp(m.scroll - number_or(a, 8), 0.0, 1e5));

@@ -65,7 +65,11 @@ class Toolbar {
             model_.is_playing,
             model_.has_run()};
   }
-  Tool share() const { return {"Share", "share", "view.link", "Copy a link to what you see", false, model_.has_run()}; }
+  Tool share() const {
+    return {"Share",     "share",
+            "view.link", "Copy a link to what you see",
+            false,       model_.has_run() && !model_.is_read_only()};
+  }
   static Tool open() { return {"Open", "open", "file.choose", "The catalogue, or a file (Ctrl+O)"}; }
 
   void draw_undoing() {
@@ -78,12 +82,14 @@ class Toolbar {
     group({{"\u25C0 Back", "present/previous", "present.previous", "Left, PageUp"},
            play(),
            {"Next \u25B6", "present/next", "present.next", "Right, PageDown", true}});
-    if (model_.has_run() && model_.recording->headline)
+    if (model_.has_run() && !model_.recording->verdict.passed())
       group({{"To the failure", "present/failure", "present.failure",
-              "The failure; again for the next kind of violation (N)"}});
-    else
+              "The failure; again for the next kind of violation. N stops at its cause first"}});
+    else if (!model_.is_read_only())
       group({{"Find a failure", "present/find", "lab.find-failure",
               "Search for the fewest faults that break this lock"}});
+    group({{"All steps", "present/all", "present.all-steps", "Every step, or only the story (A)",
+            model_.shows_all_steps}});
     draw_undoing();
     const std::vector<Tool> right = {open(),
                                      share(),
@@ -93,6 +99,7 @@ class Toolbar {
     for (const Tool& tool : right) room -= width_of(tool);
     const std::string text = !model_.rerunning.empty() ? model_.rerunning
                              : !model_.notice.empty()  ? model_.notice
+                             : model_.is_read_only()   ? ""
                              : model_.edits.empty() ? "Click a client, a server, a link or a clock to inject a fault."
                                                     : "Edited: " + model_.edits;
     if (room > ui_.em(6))
@@ -104,6 +111,8 @@ class Toolbar {
   void draw_usual() {
     const bool has_run = model_.has_run();
     if (!has_threads) group({{"Lockstep", "home", "site.home", "The start page"}});
+    if (!model_.course.empty())
+      group({{"Course", "course", "course.open", "Lessons: predict a failure, watch it, and fix it"}});
     group({{"Present", "present", "present.toggle", "The stage fills the window, and a click injects a fault (F2)",
             true, has_run}});
     group({{"\u25C0", "previous", "cursor.previous", "Previous event (,)", false, has_run},
@@ -119,14 +128,16 @@ class Toolbar {
     }
     if (!model_.shows_more && !model_.filter.empty()) draw_filter();
     draw_undoing();
-    group({{"New", "new", "scenario.new", "Build a scenario from nothing (Ctrl+N)"},
-           open(),
-           {"Edit", "edit", "editor.toggle", "Change the lock, clients, nodes and faults (E)", model_.is_editing},
-           {"Save", "save", "scenario.save-as", "Save the scenario as a file", false, has_run},
-           share(),
-           {"More", "more", "more.toggle", "Further tabs and tools", model_.shows_more},
-           {"?", "help", "help.toggle", "Keys and gestures (?)", model_.help_is_open}},
-          true);
+    group(
+        {{"New", "new", "scenario.new", "Build a scenario from nothing (Ctrl+N)"},
+         open(),
+         {"Edit", "edit", "editor.toggle", "Change the lock, clients, nodes and faults (E)", model_.is_editing,
+          !model_.is_read_only()},
+         {"Save", "save", "scenario.save-as", "Save the scenario as a file", false, has_run && !model_.is_read_only()},
+         share(),
+         {"More", "more", "more.toggle", "Further tabs and tools", model_.shows_more},
+         {"?", "help", "help.toggle", "Keys and gestures (?)", model_.help_is_open}},
+        true);
   }
 
   void draw_more() {

@@ -11,10 +11,13 @@ namespace lockstep::viz {
 namespace {
 
 using exports::short_length;
+using Claim = ProcessState::Claim;
 
 class Inspector {
  public:
-  Inspector(const Told& told, const WorldState& state, TrueTime at) : told_(told), state_(state), at_(at) {
+  Inspector(const Told& told, const ProcessLog& log, const Traffic& state, TrueTime at) : told_(told), state_(state), at_(at) {
+    for (std::uint32_t id = 0; id <= told.trace.processes().size(); ++id)
+      processes_.push_back(log.after(ProcessId(id), std::max<std::size_t>(state.applied, 1) - 1, at));
     if (state.applied > 0) last_ = &told.facts()[state.applied - 1];
   }
 
@@ -40,43 +43,38 @@ class Inspector {
   }
 
  private:
-  Duration reading(ProcessId process, ClockKind clock) const { return told_.story.clocks.read(process, clock, at_); }
-
-  bool touched(ProcessId process) const {
-    return last_ != nullptr && (last_->process == process || last_->peer == process);
-  }
-
   std::optional<Duration> validity_left(ProcessId client, const Claim& claim) const {
-    if (claim.phase != Phase::inside || claim.valid_until == never_ends) return std::nullopt;
-    return Duration(claim.valid_until) - reading(client, claim.clock);
+    if (claim.phase != Phase::inside || !claim.lease) return std::nullopt;
+    return processes_[client.value].left_of(*claim.lease, at_);
   }
 
   void add_clients(Inspection& out) {
     const auto processes = told_.trace.processes();
     for (std::uint32_t i = 1; i <= processes.size(); ++i) {
-      const ProcessState& process = state_.processes[i];
+      const ProcessState& process = processes_[i];
       const ProcessId id(i);
       if (processes[i - 1].role != Role::client) {
-        if (process.condition != Health::running && process.condition != Health::absent)
-          out.servers_down.push_back(fmt::format("{} is {}", told_.name(id), name_of(process.condition)));
+        if (process.halt != Halt::none)
+          out.servers_down.push_back(fmt::format("{} is {}", told_.name(id), halt_of(process)));
         continue;
       }
       ClientRow row;
       row.client = id;
-      row.condition = process.condition;
-      row.pending = process.pending;
-      row.asking = process.asking;
+      row.halt = process.halt;
+      row.pending = state_.clients[i].pending;
+      row.asking = state_.clients[i].asking;
       row.changed = last_ != nullptr && last_->process == id;
       // The innermost lock it is inside of, or else what it asks for.
       const Claim* shown = process.claims.empty() ? nullptr : &process.claims.back();
       if (shown != nullptr) {
         row.phase = shown->phase;
-        row.lock = shown->resource;
-        row.attempts = shown->attempts;
-        row.fencing = shown->fencing;
-        row.clock = shown->clock;
+        row.lock = shown->lock;
+        row.attempts = state_.clients[i].attempts;
+        row.fencing = shown->token;
+        if (shown->lease) row.clock = shown->lease->clock;
         row.validity_left = validity_left(id, *shown);
-        row.is_overdue = row.validity_left && *row.validity_left <= Duration(0);
+        row.is_overdue = (shown->phase == Phase::inside && (shown->is_lost || shown->lacks_lock)) ||
+                         (row.validity_left && *row.validity_left <= Duration(0));
       }
       for (const Claim& claim : process.claims) {
         if (claim.phase == Phase::inside) {
@@ -84,13 +82,13 @@ class Inspector {
           break;
         }
       }
-      row.words = words(row);
+      row.words = words(row, process);
       out.clients.push_back(std::move(row));
     }
     keep_most(out.clients, [](const ClientRow& row) { return row.changed || row.phase == Phase::inside; });
   }
 
-  std::string words(const ClientRow& row) const {
+  std::string words(const ClientRow& row, const ProcessState& process) const {
     std::string text;
     switch (row.phase) {
       case Phase::outside:
@@ -104,8 +102,12 @@ class Inspector {
         break;
       case Phase::inside:
         text = fmt::format("holds {}", told_.name(row.lock));
-        if (!row.validity_left) {
-          text += ", no expiry";
+        if (process.claims.back().lacks_lock) {
+          text = fmt::format("in the critical section of {} without the lock", told_.name(row.lock));
+        } else if (process.claims.back().is_lost) {
+          text += ", but has been told that it is lost";
+        } else if (!row.validity_left) {
+          text += told_.is_real ? ", no known expiry" : ", no expiry";
         } else if (row.is_overdue) {
           text += fmt::format(", lease expired {} ago on its {} clock", short_length(-*row.validity_left),
                               exports::name_of(row.clock));
@@ -119,34 +121,32 @@ class Inspector {
         text = fmt::format("releasing {}", told_.name(row.lock));
         break;
     }
-    if (row.condition == Health::stopped || row.condition == Health::suspended || row.condition == Health::crashed)
-      text = fmt::format("{}; {}", name_of(row.condition), text);
-    return text;
+    for (const Claim& outer : process.claims)
+      if (outer.phase == Phase::inside && outer.lock != row.lock) text += fmt::format("; holds {}", told_.name(outer.lock));
+    return row.halt == Halt::none ? text : fmt::format("{}; {}", halt_of(process), text);
+  }
+
+  KeyRow row_of(ProcessId node, const ProcessState::Key& key) const {
+    KeyRow row{.node = node, .owner = key.owner, .key = key.name, .token = told_.narrator.tokens()(key.token)};
+    if (key.ttl) {
+      row.node_left = processes_[node.value].left_of(*key.ttl, at_);
+      const TrueTime ends = told_.story.clocks.first_at(node, key.ttl->clock, key.ttl->deadline, at_);
+      if (ends != TrueTime::max()) row.true_left = ends - at_;
+    }
+    for (const Claim& claim : processes_[key.owner.value].claims) {
+      if (claim.lock != key.name || claim.phase != Phase::inside) continue;
+      row.owner_is_inside = true;
+      row.client_left = validity_left(key.owner, claim);
+    }
+    row.changed = last_ != nullptr && last_->process == node && last_->resource == key.name &&
+                  (last_->kind == FactKind::key_set || last_->kind == FactKind::key_retimed);
+    return row;
   }
 
   void add_keys(Inspection& out) {
-    for (const auto& [place, record] : state_.keys) {
-      const auto& [node, key] = place;
-      KeyRow row;
-      row.node = node;
-      row.owner = record.owner;
-      row.key = key;
-      row.token = told_.narrator.tokens()(record.token);
-      if (record.deadline != no_deadline) {
-        row.node_left = Duration(record.deadline) - reading(node, ClockKind::wall);
-        const TrueTime ends = told_.story.clocks.first_at(node, ClockKind::wall, Duration(record.deadline),
-                                                          told_.facts()[record.fact].at);
-        if (ends != TrueTime::max()) row.true_left = ends - at_;
-      }
-      for (const Claim& claim : state_.processes[record.owner.value].claims) {
-        if (claim.resource != key || claim.phase != Phase::inside) continue;
-        row.owner_is_inside = true;
-        row.client_left = validity_left(record.owner, claim);
-      }
-      row.changed = last_ != nullptr && last_->process == node && last_->resource == key &&
-                    (last_->kind == FactKind::key_set || last_->kind == FactKind::key_retimed);
-      out.keys.push_back(std::move(row));
-    }
+    for (std::uint32_t id = 1; id < processes_.size(); ++id)
+      if (processes_[id].halt != Halt::crashed)
+        for (const ProcessState::Key& key : processes_[id].keys) out.keys.push_back(row_of(ProcessId(id), key));
     keep_most(out.keys, [](const KeyRow& row) { return row.changed || row.owner_is_inside; });
   }
 
@@ -186,12 +186,13 @@ class Inspector {
   }
 
   void add_registers(Inspection& out) {
-    for (const auto& [place, state] : state_.registers) {
-      const bool changed = last_ != nullptr && last_->process == place.first && last_->resource == place.second &&
-                           (last_->kind == FactKind::store_written || last_->kind == FactKind::store_rejected);
-      out.registers.push_back({place.first, place.second, state, changed});
-      if (out.registers.size() == rows_max) return;
-    }
+    for (std::uint32_t id = 1; id < processes_.size(); ++id)
+      for (const ProcessState::Register& state : processes_[id].registers) {
+        const bool changed = last_ != nullptr && last_->process.value == id && last_->resource == state.resource &&
+                             (last_->kind == FactKind::store_written || last_->kind == FactKind::store_rejected);
+        out.registers.push_back({ProcessId(id), state.resource, state, changed});
+        if (out.registers.size() == rows_max) return;
+      }
   }
 
   template <class Row, class First>
@@ -201,33 +202,23 @@ class Inspector {
     rows.resize(rows_max);
   }
 
-  static std::string_view name_of(Health condition) {
-    switch (condition) {
-      case Health::stopped:
-        return "paused";
-      case Health::suspended:
-        return "suspended";
-      case Health::crashed:
-        return "down";
-      case Health::absent:
-      case Health::running:
-        break;
-    }
-    return "running";
+  static std::string_view halt_of(const ProcessState& process) {
+    return process.halt == Halt::crashed ? "down" : process.is_suspended ? "suspended" : "paused";
   }
   static std::string_view name_of(Operation operation) { return lockstep::name_of(operation); }
   static std::string_view name_of(Outcome outcome) { return lockstep::name_of(outcome); }
 
   const Told& told_;
-  const WorldState& state_;
+  const Traffic& state_;
+  std::vector<ProcessState> processes_;  // by id
   TrueTime at_;
   const Fact* last_ = nullptr;
 };
 
 }  // namespace
 
-Inspection inspect(const Told& told, Playback& playback, std::size_t count, TrueTime at) {
-  return Inspector(told, playback.after(count), at).result();
+Inspection inspect(const Told& told, const ProcessLog& log, Playback& playback, std::size_t count, TrueTime at) {
+  return Inspector(told, log, playback.after(count), at).result();
 }
 
 }  // namespace lockstep::viz

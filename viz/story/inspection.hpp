@@ -5,9 +5,10 @@
 #include <string>
 #include <vector>
 
+#include "sim/report/state/process_log.hpp"
 #include "sim/report/telling/told.hpp"
 #include "viz/story/picture_names.hpp"
-#include "viz/story/world_state.hpp"
+#include "viz/story/traffic.hpp"
 
 namespace lockstep::viz {
 
@@ -17,7 +18,7 @@ struct KeyRow {
   Resource key{};
   std::string token;
   std::optional<Duration> true_left;    ///< until the node really sees it end, on the clock lines of this run
-  std::optional<Duration> node_left;    ///< by the node's own wall clock; nothing: no expiry
+  std::optional<Duration> node_left;    ///< by the node's own clock; nothing: no expiry
   std::optional<Duration> client_left;  ///< what its owner believes to have left, on its own clock
   bool owner_is_inside = false;
   bool changed = false;  ///< by the fact at the cursor
@@ -25,7 +26,7 @@ struct KeyRow {
 
 struct ClientRow {
   ProcessId client{};
-  Health condition{};
+  Halt halt{};
   Phase phase = Phase::outside;
   Resource lock{};
   std::uint32_t attempts = 0;
@@ -51,7 +52,7 @@ struct FlightRow {
 struct RegisterRow {
   ProcessId store{};
   Resource name{};
-  RegisterState state;
+  ProcessState::Register state;
   bool changed = false;
 };
 
@@ -74,6 +75,6 @@ struct Inspection {
 inline constexpr std::size_t rows_max = 200;
 
 /// `count`: facts that have happened, the last one is the one at the cursor; `at` may lie after it.
-Inspection inspect(const Told& told, Playback& playback, std::size_t count, TrueTime at);
+Inspection inspect(const Told& told, const ProcessLog& log, Playback& playback, std::size_t count, TrueTime at);
 
 }  // namespace lockstep::viz

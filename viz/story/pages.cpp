@@ -28,11 +28,10 @@ Page page_for(const Scenario& scenario) {
   return page;
 }
 
-std::size_t step_at(const Page& page, const ProcessState& client, std::size_t applied) {
-  if (client.condition == Health::crashed || client.claims.empty()) return SIZE_MAX;
-  const Claim& claim = client.claims.back();
+std::size_t step_at(const Page& page, const picture::ProcessState& state, const ClientTraffic& client, std::size_t applied) {
+  if (state.claims.empty() || state.claims.back().lacks_lock) return SIZE_MAX;
+  const auto& claim = state.claims.back();
   const Phase phase = claim.phase;
-  if (phase == Phase::outside) return SIZE_MAX;
   const bool waits = client.pending > 0;
   const bool is_granted_now = phase == Phase::inside && claim.granted_fact + 1 == applied;
   // Before the first request it is at the lock's first step.

@@ -5,7 +5,8 @@
 
 #include "sim/lock/page.hpp"
 #include "sim/scenario/format/scenario.hpp"
-#include "viz/story/world_state.hpp"
+#include "sim/report/state/process_log.hpp"
+#include "viz/story/traffic.hpp"
 
 namespace lockstep::viz {
 
@@ -13,6 +14,6 @@ namespace lockstep::viz {
 Page page_for(const Scenario& scenario);
 
 /// The index of the step at which the client is after `applied` facts; SIZE_MAX: at none of them.
-std::size_t step_at(const Page& page, const ProcessState& client, std::size_t applied);
+std::size_t step_at(const Page& page, const picture::ProcessState& state, const ClientTraffic& client, std::size_t applied);
 
 }  // namespace lockstep::viz

@@ -126,10 +126,17 @@ bool course_open_counterexample(const char* scenario, const char* opening) {
 
 const char* course_slide() { return as_text(compact_text(json_of(course_page().player()))); }
 
-const char* course_stage(double progress, float width, float height, bool is_dark) {
+const char* course_stage(double progress, float width, float height, bool is_dark, float page_width,
+                         float page_height) {
   const picture::Look look(is_dark ? picture::Theme::dark : picture::Theme::light);
   picture::Sheet sheet;
-  stage::draw_stage(sheet, {course_page().player().transition(), progress, {0, 0, width, height}, look});
+  stage::draw_stage(sheet, {course_page().player().transition(),
+                            progress,
+                            {0, 0, width, height},
+                            look,
+                            false,
+                            std::nullopt,
+                            stage::smallest_line({0, 0, page_width, page_height}, 1)});
   return as_text(svg_of(sheet, width, height, picture::FontMetrics(16)));
 }
 

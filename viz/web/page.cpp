@@ -89,6 +89,11 @@ std::string BrowserPage::status() {
   }
   if (model.is_presenting) status["sentence"] = app_.presenter().sentence();
   status["request"] = std::exchange(model.shows_choose, false) ? "choose" : model.host_request;
+  Json& buttons = status["buttons"] = Json::array();
+  for (const auto& [name, label] : app_.marks().buttons()) {
+    const Area& area = app_.marks().find(name)->area;
+    buttons.push_back({{"name", name}, {"label", label}, {"area", {area.left, area.top, area.width(), area.height()}}});
+  }
   status["openings"] = model.openings;
   status["draft"] = model.draft;
   status["earlierDrafts"] = model.earlier_drafts;

@@ -118,6 +118,7 @@ class Window {
       if (!options_.view.empty()) session.open(options_.view);
       if (!options_.shows_course && !options_.shows_choose && !options_.presents && !options_.real.recording && is_first_visit())
         app.perform("tour.start");
+      if (options_.shows_start) app.perform("start.open");
       if (!options_.scenario.empty()) session.open(options_.scenario);
       app.model.shows_choose |= options_.shows_choose;
       loop(app, session);

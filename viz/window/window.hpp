@@ -19,6 +19,7 @@ struct WindowOptions {
   bool shows_course = false;
   bool shows_choose = false;
   bool presents = false;
+  bool shows_start = false;
   std::optional<float> scale;  ///< instead of what the screen says
   RealRun real;
   Theme theme = Theme::dark;

@@ -9,8 +9,8 @@ export const readSlide = (program) => JSON.parse(program.ccall("course_slide", "
 
 /** @param {import("./program").Program} program @param {number} progress from 0 to 1 @param {number} height */
 export function drawStage(program, progress, height) {
-  const values = [progress, element("stage").clientWidth, height, Number(isDark.matches)];
-  element("stage").innerHTML = program.ccall("course_stage", "string", ["number", "number", "number", "number"], values);
+  const values = [progress, element("stage").clientWidth, height, Number(isDark.matches), innerWidth, innerHeight];
+  element("stage").innerHTML = program.ccall("course_stage", "string", values.map(() => "number"), values);
   element("stage").ariaBusy = String(progress < 1);
 }
 
@@ -55,8 +55,11 @@ export class Player {
     if (event.ctrlKey || event.altKey || event.metaKey || target.closest("input, textarea, .CodeMirror")) return;
     const option = /^\w$/.test(event.key) ? this.#program._course_option_of_key(event.key.toUpperCase().charCodeAt(0)) : -1;
     const isOnControl = target.closest("a, button, summary") !== null;
-    if (event.key === "ArrowRight" || (event.key === "Enter" && !isOnControl)) this.#press("next");
-    else if (event.key === "ArrowLeft") this.#press("previous");
+    // A clicker has no key for an option, so it abstains.
+    const { options, given } = this.#slide;
+    if (event.key === "PageDown" && options.length > 0 && given === null) this.#perform("answer", options.length);
+    else if (event.key === "ArrowRight" || event.key === "PageDown" || (event.key === "Enter" && !isOnControl)) this.#press("next");
+    else if (event.key === "ArrowLeft" || event.key === "PageUp") this.#press("previous");
     else if (option >= 0) this.#perform("answer", option);
     else return;
     event.preventDefault();
@@ -106,7 +109,7 @@ export class Player {
     if (!this.#slide || stage.clientWidth === 0) return;
     const progress = Math.min(1, (performance.now() - this.#started) / (1000 * this.#slide.seconds + 1));
     // What the window leaves beside the sentence and the buttons.
-    const room = innerHeight - Math.max(290, innerHeight * 0.3);
+    const room = innerHeight - Math.max(310, 14.5 * parseFloat(getComputedStyle(document.documentElement).fontSize));
     drawStage(this.#program, progress, Math.max(280, Math.min(room, stage.clientWidth * 1.25)));
     if (progress < 1) this.#frame = requestAnimationFrame(() => this.#draw());
   }

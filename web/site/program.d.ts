@@ -128,6 +128,8 @@ export interface Status {
   isOfCatalogue?: boolean;
   /** Of the stage. */
   sentence?: string;
+  /** `area`: left, top, width and height, in the canvas's pixels. */
+  buttons: { name: string; label: string; area: number[] }[];
   request: "" | "choose" | "home" | "upload" | "full-screen";
   openings: number;
   draft: string;

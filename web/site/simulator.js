@@ -1,7 +1,41 @@
-// The compiled program, for pages and workers that need neither its fonts nor its catalogue.
+// Loads the compiled program, and shows how far that has come in the page's element with `data-loading`.
 
-/** @param {import("./program").ProgramOptions} options @returns {Promise<import("./program").Program>} */
+/** @param {string[]} files @returns {Promise<ArrayBuffer[]>} */
+async function download(files) {
+  const shown = globalThis.document?.querySelector("[data-loading]");
+  const responses = await Promise.all(files.map((file) => fetch(new URL(file, import.meta.url))));
+  // The length of a compressed file says nothing about the bytes that arrive.
+  const total = responses.reduce((sum, { headers }) => sum + (headers.has("Content-Encoding") ? NaN : Number(headers.get("Content-Length") ?? NaN)), 0);
+  const megabytes = (/** @type {number} */ bytes) => (bytes / 1e6).toFixed(1);
+  let received = 0;
+  if (shown) shown.ariaBusy = "true";
+  try {
+    return await Promise.all(
+      responses.map((response) => {
+        if (!response.ok || !response.body) throw new Error(`cannot load ${response.url}`);
+        const counter = new TransformStream({
+          transform(chunk, output) {
+            received += chunk.length;
+            if (shown?.ariaBusy === "true") shown.textContent = `Loading the simulator: ${megabytes(received)}${total ? ` of ${megabytes(total)}` : ""} MB`;
+            output.enqueue(chunk);
+          },
+        });
+        return new Response(response.body.pipeThrough(counter)).arrayBuffer();
+      }),
+    );
+  } finally {
+    if (shown) shown.ariaBusy = "false";
+  }
+}
+
+/**
+ * Only a program with a canvas needs its fonts and its catalogue.
+ * @param {import("./program").ProgramOptions} options @returns {Promise<import("./program").Program>}
+ */
 export async function loadSimulator(options = {}) {
-  const { default: createProgram } = await import(new URL("lockstep.js", import.meta.url).href);
-  return createProgram({ getPreloadedPackage: (/** @type {string} */ _, /** @type {number} */ size) => new ArrayBuffer(size), ...options });
+  const [{ default: createProgram }, [wasmBinary, data]] = await Promise.all([
+    import(new URL("lockstep.js", import.meta.url).href),
+    download(options.canvas ? ["lockstep.wasm", "lockstep.data"] : ["lockstep.wasm"]),
+  ]);
+  return createProgram({ wasmBinary, getPreloadedPackage: (/** @type {string} */ _, /** @type {number} */ size) => data ?? new ArrayBuffer(size), ...options });
 }

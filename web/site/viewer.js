@@ -1,5 +1,7 @@
 // The viewer's page: starts the program, asks for its frames, and connects the address, uploads and downloads.
+import { mirrorButtons } from "./buttons.js";
 import { connectInput } from "./input.js";
+import { loadSimulator } from "./simulator.js";
 import { load, store } from "./storage.js";
 
 const FRAMES_AFTER_INPUT = 3;
@@ -64,6 +66,15 @@ function keepEdits({ openings, name, isOfCatalogue, draft, earlierDrafts }) {
 /** @returns {string[]} */
 const storedDrafts = () => [load("viewer").drafts].flat().filter((line) => typeof line === "string" && line.startsWith("#"));
 
+const showButtons = mirrorButtons(canvas, (x, y) => {
+  program._page_pointer(x, y);
+  for (const isDown of [false, true, false]) {
+    program._page_button(0, isDown);
+    drawFrame();
+  }
+  requestFrames();
+});
+
 function drawFrame() {
   if (hasStopped) return;
   const width = Math.max(1, Math.round(canvas.clientWidth * scale));
@@ -76,6 +87,7 @@ function drawFrame() {
   const shown = status();
   const { title, verdict, problems, digest } = shown;
   keepEdits(shown);
+  showButtons(shown.buttons);
   if (shown.request !== "") REQUESTS[shown.request]();
   const description = problems ?? shown.sentence ?? (title === undefined ? "Timeline" : `${title}. ${verdict}`);
   if (description !== canvas.ariaLabel) {
@@ -172,10 +184,7 @@ function connectPage() {
 }
 
 async function start() {
-  const compiled = new URL("lockstep.js", import.meta.url).href;
-  /** @type {{default: (options: import("./program").ProgramOptions) => Promise<import("./program").Program>}} */
-  const { default: createProgram } = await import(compiled);
-  program = await createProgram({ canvas, onCopy: copy, onSaved: download });
+  program = await loadSimulator({ canvas, onCopy: copy, onSaved: download });
   const theme = settings.get("theme") ?? (matchMedia("(prefers-color-scheme: dark)").matches ? "dark" : "light");
   if (!program._page_start(scale, theme === "dark")) return stop("The viewer needs WebGL 2, which this browser does not offer.");
   program.FS.mkdir(UPLOADS);

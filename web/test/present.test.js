@@ -57,3 +57,19 @@ function release(lease) return redis.call("DEL", lease.name) end`;
   await page.locator("#stage svg").waitFor();
   await page.screenshot({ path: artefact("test-a-lock.png") });
 });
+
+test("the viewer shows its loading progress, and the keyboard reaches its buttons and copies its text", async () => {
+  page = await browser.newPage({ permissions: ["clipboard-read", "clipboard-write"] });
+  await page.addInitScript(() => {
+    globalThis.progress = [];
+    new MutationObserver(() => globalThis.progress.push(document.querySelector("[data-loading]")?.textContent)).observe(document, { childList: true, subtree: true });
+  });
+  const viewer = new Viewer(page);
+  await viewer.open(`${browser.origin}/viewer.html?present#redlock-pause-after-check`);
+  assert.match(await page.evaluate(() => globalThis.progress.join()), /\d of [\d.]+ MB/);
+  for (let tabs = 0; tabs < 20 && (await page.evaluate(() => document.activeElement.ariaLabel)) !== "To the failure"; ++tabs) await page.keyboard.press("Tab");
+  const { sentence } = await viewer.gesture(() => page.keyboard.press("Enter"));
+  assert.match(sentence, /mutual exclusion/);
+  await viewer.gesture(() => page.keyboard.press("Control+c"));
+  assert.ok((await page.evaluate(() => navigator.clipboard.readText())).startsWith(sentence));
+});

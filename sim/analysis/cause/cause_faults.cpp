@@ -44,10 +44,9 @@ Disturbance disturbance(const InjectedFault& fault, ProcessId client, TimeSpan e
                    [client](const Cut::Link& link) { return link.from == client || link.to == client; }))
     return found;
   found.evidence.who = client;
-  if (fault.evidence.pattern.starts_with("the servers were"))
-    found.evidence.pattern = "{who} was partitioned from {at} to {until}";
-  if (fault.evidence.pattern.starts_with("the servers' messages"))
-    found.evidence.pattern = "{who}'s messages were stalled from {at} to {until}";
+  if (fault.cut != nullptr)
+    found.evidence.pattern = fault.cut->is_held ? "{who}'s messages were stalled from {at} to {until}"
+                                                : "{who} was partitioned from {at} to {until}";
   return found;
 }
 
@@ -93,16 +92,16 @@ void CauseIndex::index_faults() {
     else
       faults_.push_back({{.pattern = pattern, .group = {one.process}}, one.span, {}, &one, {}, is_server(one.process)});
   }
-  const auto add = [&](std::string_view pattern, const auto& of, const std::string& detail) {
+  const auto add = [&](std::string_view pattern, const auto& of, const std::string& detail, const Cut* cut = nullptr) {
     const bool is_of_servers = std::any_of(of.links.begin(), of.links.end(), [&](const Cut::Link& link) {
       return is_server(link.from) && is_server(link.to);
     });
-    faults_.push_back({{.pattern = pattern, .detail = detail}, of.span, {}, nullptr, of.links, is_of_servers});
+    faults_.push_back({{.pattern = pattern, .detail = detail}, of.span, {}, nullptr, of.links, is_of_servers, cut});
   };
   for (const Cut& cut : story.cuts)
     add(cut.is_held ? "the servers' messages were stalled ({detail}) from {at} to {until}"
                     : "the servers were partitioned ({detail}) from {at} to {until}",
-        cut, describe_links(trace, cut.links));
+        cut, describe_links(trace, cut.links), &cut);
   for (const LinkChange& change : story.link_changes)
     add("the network had {detail} from {at} to {until}", change,
         describe_change(change) + " (" + describe_links(trace, change.links) + ')');

@@ -43,6 +43,7 @@ struct InjectedFault {
   const Condition* condition = nullptr;  ///< none for links
   std::span<const Cut::Link> links{};    ///< none for processes
   bool is_of_servers = false;            ///< of nodes or their monitors, or of links between them
+  const Cut* cut = nullptr;              ///< none: it is no partition or stall
 
   bool is(Condition::Trouble kind) const { return condition != nullptr && condition->kind == kind; }
   bool hits(ProcessId process) const { return std::count(evidence.group.begin(), evidence.group.end(), process) > 0; }

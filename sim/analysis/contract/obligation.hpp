@@ -38,10 +38,11 @@ inline bool is_symptom(Obligation obligation) { return obligation >= Obligation:
 /// An obligation that a run has broken.
 struct Breach {
   Obligation obligation{};
-  std::string what;       ///< "alice deleted bob's key on n1 at 11.007 s"
-  std::string request{};  ///< that broke it, or the client's last; may be empty
-  int line = 0;           ///< of a Lua lock, that sent the request
-  std::size_t fact = 0;   ///< index into the trace
+  std::string what;                ///< "alice deleted bob's key on n1 at 11.007 s"
+  std::string request{};           ///< that broke it, or the client's last; may be empty
+  int line = 0;                    ///< of a Lua lock, that sent the request
+  std::size_t fact = 0;            ///< index into the trace
+  bool lacks_loss_signal = false;  ///< the holder was not told that its lease was lost
 };
 
 /// What the title of a saved counterexample begins with.

@@ -68,11 +68,13 @@ void LockJudge::judge_holder(const Call& call) {
   // A lease that has no end leaves its holder nothing but the signal, so that must also come in a partition.
   const TrueTime able =
       is_endless && conditions_.has_true_clocks() ? conditions_.running_since(call.client) : conditions_.calm_since();
-  if (contract_.loss_signal && able < hearing_.now &&
-      hearing_.now - std::max({lapse, able, call.since}) > contract_.ttl)
+  if (!hearing_.breach && contract_.loss_signal && able < hearing_.now &&
+      hearing_.now - std::max({lapse, able, call.since}) > contract_.ttl) {
     hearing_.blame(Obligation::renewal, last_request(call),
                    fmt::format("{} lost its lease at {}, and had not been told at {}", client, words_of(lapse),
                                words_of(std::max({lapse, able, call.since}) + contract_.ttl)));
+    if (hearing_.breach) hearing_.breach->lacks_loss_signal = true;
+  }
 }
 
 void LockJudge::judge_waiter(const Call& call) {

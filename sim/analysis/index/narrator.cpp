@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "sim/services/list/words.hpp"
+#include "sim/trace/application_facts.hpp"
 #include "sim/trace/store_operations.hpp"
 
 namespace lockstep::exports {
@@ -89,6 +90,7 @@ std::string Narrator::field(std::string_view name, const Fact& fact) const {
   if (name == "peer") return std::string(trace_.name_of(fact.peer));
   if (name == "resource") return std::string(trace_.name_of(fact.resource));
   if (name == "operation") return std::string(name_of(fact.operation));
+  if (name == "payload") return trace_.payload(fact.value).text();
   if (name == "key") return key(fact.resource, fact.token);
   if (name == "token") return tokens_(fact.token);
   if (name == "token:number") return fmt::format("{}", fact.token);
@@ -263,7 +265,7 @@ std::string Narrator::phrase(std::size_t index) const {
       return fact.value == 1 ? "loses power" : fact.value == 2 ? "shuts down gracefully" : "crashes";
     case FactKind::restarted:
       if (fact.value == 1) return "restarts and loads its data from disk";
-      return fact.outcome == Outcome::yes ? "restarts with its data" : "restarts empty";
+      return fact.outcome == Outcome::yes || trace_.role_of(fact.process) == Role::store ? "restarts with its data" : "restarts empty";
     case FactKind::message_sent: {
       if (is_message(fact.operation)) return fmt::format("sends {} {}", peer, message(fact));
       // Of a request, `extra` is the number of its round.
@@ -276,7 +278,8 @@ std::string Narrator::phrase(std::size_t index) const {
         return fmt::format("replies to {}'s {}: {}", peer, name_of(fact.operation), reply);
       }
       const std::string round = fact.extra != 0 ? fmt::format(" (round {})", fact.extra) : std::string();
-      return fmt::format("asks {}: {}{}", peer, request(fact), round);
+      const std::string source = application::op::all.has(fact.operation) ? trace_.payload(fact.value).source() : "";
+      return fmt::format("asks {}: {}{}", peer, request(fact), source.empty() ? round : " (" + source + ")");
     }
     case FactKind::message_delivered:
       return delivery_phrase(index);

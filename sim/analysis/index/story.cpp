@@ -12,6 +12,7 @@
 #include "sim/analysis/index/key_deadline.hpp"
 #include "sim/analysis/index/wording.hpp"
 #include "sim/services/list/words.hpp"
+#include "sim/trace/application_facts.hpp"
 
 namespace lockstep::exports {
 namespace {
@@ -218,7 +219,8 @@ class Teller {
     if (open == open_conditions_.end()) return;
     Condition& condition = story_.conditions[open->second];
     condition.span.end = fact.at;
-    condition.lost_memory = fact.kind == FactKind::restarted && fact.outcome == Outcome::no;
+    condition.lost_memory = fact.kind == FactKind::restarted && fact.outcome == Outcome::no &&
+                            trace_.role_of(fact.process) != Role::store;  // which is durable
     open_conditions_.erase(open);
   }
 
@@ -333,7 +335,8 @@ class Teller {
   }
 
   void take_key_set(const Fact& fact, std::size_t index) {
-    if (!history_.is_lock(fact.resource)) return;  // what a library keeps beside its locks, or a counter of tokens
+    // Not what a library keeps beside its locks, or a counter of tokens. An application test records only locks' keys.
+    if (!history_.is_lock(fact.resource) && fact.operation != application::op::command) return;
     const KeyPlace place{fact.process, fact.resource};
     // Only a live key is overwritten; one past its deadline ended by itself before.
     if (open_keys_.count(place) != 0)
@@ -567,12 +570,6 @@ Story::Story(const Trace& trace, const History& history) : clocks(trace), end(tr
 
 namespace {
 
-/// All links from each of one side to each of another.
-struct Sides {
-  std::vector<ProcessId> left, right;
-  bool both_ways = false;
-};
-
 /// Takes out of `links` the first one's sender, all to whom it leads, and all other senders that lead to them too.
 Sides take_sides(std::set<Cut::Link>& links) {
   Sides sides;
@@ -598,6 +595,13 @@ Sides take_sides(std::set<Cut::Link>& links) {
 }
 
 }  // namespace
+
+std::vector<Sides> sides_of(const std::vector<Cut::Link>& links, std::size_t most) {
+  std::set<Cut::Link> rest(links.begin(), links.end());
+  std::vector<Sides> all;
+  while (!rest.empty() && all.size() < most) all.push_back(take_sides(rest));
+  return all;
+}
 
 std::string describe_links(const Trace& trace, const std::vector<Cut::Link>& links) {
   const auto names = [&trace](const std::vector<ProcessId>& side) {

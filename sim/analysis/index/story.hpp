@@ -205,6 +205,15 @@ struct Story {
   std::vector<Fact> memory_losses;
 };
 
+/// All links from each of one side to each of another.
+struct Sides {
+  std::vector<ProcessId> left, right;
+  bool both_ways = false;
+};
+
+/// At most `most` of them, which may not cover all links.
+std::vector<Sides> sides_of(const std::vector<Cut::Link>& links, std::size_t most);
+
 /// "alice | n3, n4" or "n3 -> alice" for one direction only; "alice | n3; bob | n4" where there is no one line
 /// between two sides.
 std::string describe_links(const Trace& trace, const std::vector<Cut::Link>& links);

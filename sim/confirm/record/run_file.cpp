@@ -10,7 +10,10 @@
 #include <map>
 #include <stdexcept>
 
+#include "algorithms/registry.hpp"
+#include "algorithms/user/user_locks.hpp"
 #include "sim/confirm/record/fact_rules.hpp"
+#include "sim/confirm/record/stored_run.hpp"
 #include "sim/input/plain_text.hpp"
 #include "sim/kernel/random.hpp"
 #include "sim/scenario/format/reader.hpp"
@@ -142,9 +145,25 @@ void check_scenario(const Json& stored, const Scenario& scenario) {
                     scenario.file, quote(*difference)));
 }
 
+/// It is shown and never run, so a lock that needs --lock-command or a file of its own may be missing.
+Scenario scenario_in(Json stored, const std::string& path) {
+  if (!stored.is_object()) refuse_value("scenario", "an object", stored);
+  ReadResult read = read_scenario_json(stored, path, directory_of(path));
+  if (read.scenario) return std::move(*read.scenario);
+  for (const Algorithm& lock : algorithms()) {
+    stored["algorithm"] = {{"name", lock.name}};
+    if (std::optional<Scenario> other = read_scenario_json(stored, path, directory_of(path)).scenario) {
+      other->algorithm.name = command_algorithm;
+      return std::move(*other);
+    }
+  }
+  throw BadLine(format_problems("its scenario", read.problems));
+}
+
 class RunFileReader {
  public:
-  explicit RunFileReader(const Scenario& scenario) : scenario_(scenario) {
+  /// `is_given`: else the scenario has only its file, and becomes the header's.
+  RunFileReader(Scenario& scenario, bool is_given) : scenario_(scenario), is_given_(is_given) {
     for (const FactKind kind : all_fact_kinds())
       if (!general_name_of(kind).empty()) kinds_.emplace(name_of(kind), kind);
   }
@@ -183,7 +202,10 @@ class RunFileReader {
       throw BadLine("this is the trace of a simulation; expected a real run, from lockstep confirm --out");
     if (number_at(header, "version", 1, INT32_MAX) != file_version)
       throw BadLine("a later release of Lockstep wrote this file; read it with that");
-    check_scenario(member(header, "scenario"), scenario_);
+    if (is_given_)
+      check_scenario(member(header, "scenario"), scenario_);
+    else
+      scenario_ = scenario_in(member(header, "scenario"), scenario_.file);
     const Names<Role> role_names = by_name({Role::client, Role::node, Role::store, Role::monitor});
     for (const Json& process : array_at(header, "processes")) {
       const std::string& name = text_at(process, "name");
@@ -277,7 +299,8 @@ class RunFileReader {
     run_.is_real = true;
   }
 
-  const Scenario& scenario_;
+  Scenario& scenario_;
+  bool is_given_;
   Json header_;
   Run run_;
   FactRules rules_{run_.trace};
@@ -312,6 +335,17 @@ std::string load(const std::string& path, std::string& bytes) {
   return "";
 }
 
+ReadRun read_lines(const std::string& path, Scenario& scenario, bool is_given) {
+  std::string bytes;
+  if (const std::string problem = load(path, bytes); !problem.empty()) return {std::nullopt, path + ": " + problem};
+  RunFileReader reader(scenario, is_given);
+  try {
+    return {reader.read(bytes), ""};
+  } catch (const BadLine& bad) {
+    return {std::nullopt, fmt::format("{}, line {}: {}", path, reader.line(), bad.what())};
+  }
+}
+
 }  // namespace
 
 std::string run_file_text(const ExportInput& input, const Scenario& scenario, const Run& run) {
@@ -330,14 +364,15 @@ std::string run_file_text(const ExportInput& input, const Scenario& scenario, co
 }
 
 ReadRun read_run_file(const std::string& path, const Scenario& scenario) {
-  std::string bytes;
-  if (const std::string problem = load(path, bytes); !problem.empty()) return {std::nullopt, path + ": " + problem};
-  RunFileReader reader(scenario);
-  try {
-    return {reader.read(bytes), ""};
-  } catch (const BadLine& bad) {
-    return {std::nullopt, fmt::format("{}, line {}: {}", path, reader.line(), bad.what())};
-  }
+  Scenario given = scenario;
+  return read_lines(path, given, true);
+}
+
+StoredRun read_run_file(const std::string& path) {
+  Scenario scenario;
+  scenario.file = path;
+  ReadRun read = read_lines(path, scenario, false);
+  return {std::move(read), std::move(scenario)};
 }
 
 }  // namespace lockstep::real

@@ -8,6 +8,8 @@
 
 #include "sim/analysis/index/wording.hpp"
 #include "sim/check/conclusion.hpp"
+#include "sim/trace/abbreviated.hpp"
+#include "sim/trace/application_facts.hpp"
 
 namespace lockstep::picture {
 namespace {
@@ -34,6 +36,10 @@ class CalloutFinder {
     if (headline_ != nullptr || fault_count_ <= faults_without_violation_max)
       for (auto& [what, fault] : faults_)
         if (found_.size() < faults_max) found_.push_back(std::move(fault));
+    if (run_.test_failure) {
+      add_application_steps();
+      return std::move(found_);
+    }
     add_writes();
     if (headline_ != nullptr && (headline_->check == Check::stuck_lock || headline_->check == Check::starvation))
       add_waiter();
@@ -130,6 +136,26 @@ class CalloutFinder {
                                             fmt::format("{} deletes it", trace_.name_of(key.ended_by)),
                                             "delete"};
       }
+    }
+  }
+
+  /// The failure, and the last requests with the numbers of the narration.
+  void add_application_steps() {
+    constexpr std::size_t labelled_max = 100;
+    for (const Fact& fact : trace_.facts())
+      if (fact.kind == application::fact::failure)
+        found_.push_back({fact.process, {fact.at, fact.at}, "fails", "fails", Callout::Tone::violation});
+      else if (fact.kind == application::fact::fault)
+        found_.push_back({fact.process, {fact.at, fact.at}, trace_.payload(fact.value).text(), ""});
+    for (const exports::Exchange& exchange :
+         std::span(story_.exchanges).last(std::min(labelled_max, story_.exchanges.size()))) {
+      const std::string request = trace_.payload(story_.trips[exchange.trip].value).text();
+      found_.push_back({exchange.client,
+                        {exchange.life.begin, exchange.life.begin},
+                        fmt::format("{} {}", exchange.message.value,
+                                    abbreviated(request.substr(0, request.find_first_of(" (")), 16)),
+                        "",
+                        Callout::Tone::plain});
     }
   }
 

@@ -35,7 +35,7 @@ Cause cause_in(const Scenario& scenario, const Run& run, const exports::Story& s
 
 /// A real run says so, and has no lesson or exercise: those are about the simulation.
 Scenario as_shown(Scenario scenario, const Run& run) {
-  if (!run.is_real) return scenario;
+  if (!run.is_real || run.test_failure) return scenario;
   scenario.title = "Real run: " + (scenario.title.empty() ? scenario.name : scenario.title);
   scenario.lesson.clear();
   scenario.exercise.clear();
@@ -77,6 +77,8 @@ RecordingPtr beginning_of(const Recording& whole, std::size_t facts) {
     part.trace.declare_resource(std::string(trace.name_of(Resource(id))));
   for (const Fact& fact : trace.facts().first(std::min(facts, trace.facts().size())))
     if (fact.kind != FactKind::ended) part.trace.append(fact);
+  for (const Detail& detail : trace.details())
+    if (detail.fact < facts) part.trace.add_detail(detail);
   copy_payloads(trace, part.trace);
   part.trace.append({.at = part.trace.end(), .kind = FactKind::ended});
   part.history = History(part.trace);
@@ -85,7 +87,9 @@ RecordingPtr beginning_of(const Recording& whole, std::size_t facts) {
 }
 
 RecordingPtr record(Scenario scenario, const RunOptions& options) {
-  Run done = lockstep::run(scenario, options);
+  RunOptions detailed = options;
+  detailed.records_details = true;
+  Run done = lockstep::run(scenario, detailed);
   return std::make_shared<const Recording>(std::move(scenario), std::move(done));
 }
 

@@ -8,6 +8,7 @@
 #include "sim/analysis/index/key_deadline.hpp"
 #include "sim/analysis/index/wording.hpp"
 #include "sim/services/list/words.hpp"
+#include "sim/trace/application_facts.hpp"
 #include "sim/trace/store_operations.hpp"
 
 namespace lockstep::picture {
@@ -116,6 +117,7 @@ MarkLook mark_of(const Fact& fact, bool& is_drawn) {
       is_drawn = false;
       return MarkLook::neutral;
     default:
+      is_drawn = !application::fact::is_one(fact.kind);  // callouts tell those
       return look_of(words_of(fact.kind).mark);
   }
 }
@@ -401,7 +403,7 @@ void SceneBuilder::add_keys() {
     const bool ended_by_other = key.ended_by && key.ended_by != key.owner && key.end != exports::KeyLease::End::expired;
     if (ended_by_other) item.weight = Weight::notable;
     if (key.end == exports::KeyLease::End::lost) item.weight = Weight::notable;
-    const bool is_lock = std::find(story_.locks.begin(), story_.locks.end(), key.resource) != story_.locks.end();
+    const bool is_lock = story_.locks.empty() || std::find(story_.locks.begin(), story_.locks.end(), key.resource) != story_.locks.end();
     (is_lock ? by_lane : helpers)[lane].push_back(item);
   }
   std::vector<std::uint32_t> row_of(story_.keys.size(), UINT32_MAX);  // those without room stay so

@@ -6,6 +6,7 @@
 
 #include "sim/report/picture/scene_builder.hpp"
 #include "sim/services/list/words.hpp"
+#include "sim/trace/application_facts.hpp"
 #include "sim/trace/wire_operations.hpp"
 
 namespace lockstep::picture {
@@ -71,6 +72,7 @@ void SceneBuilder::weigh_messages() {
   std::vector<char> is_summed_up(trips.size(), 0);  // answers in a round
   for (const exports::Exchange& exchange : story_.exchanges) {
     Weight& weight = weights_[exchange.trip];
+    if (application::op::all.has(trips[exchange.trip].operation)) weight = Weight::notable;
     if (felt.count(exchange.message) != 0 || touched(felt_touches, exchange)) weight = Weight::notable;
     if (guilty.count(exchange.message) != 0 || touched(guilty_touches_, exchange)) weight = Weight::danger;
     const exports::Trip& request = trips[exchange.trip];

@@ -23,14 +23,14 @@ class StateBarCollector final : public StateReader::Sink {
     const std::size_t lane = scene_.lane_of[server.value];
     const auto index = static_cast<std::size_t>(row);
     if (open_[lane][index].bar == bar) return;
-    close(lane, index);
+    close(lane, index, row == StateRow::role && bar.wordings.empty());
     open_[lane][index] = {std::move(bar), now_, event_};
   }
 
   void close_all() {
     now_ = scene_.end;
     for (std::size_t lane = 0; lane < open_.size(); ++lane)
-      for (std::size_t row = 0; row < state_rows; ++row) close(lane, row);
+      for (std::size_t row = 0; row < state_rows; ++row) close(lane, row, false);
   }
 
  private:
@@ -40,9 +40,10 @@ class StateBarCollector final : public StateReader::Sink {
     std::uint32_t event = 0;
   };
 
-  void close(std::size_t lane, std::size_t row) {
+  /// A role that a crash ends at once has a step on the stage.
+  void close(std::size_t lane, std::size_t row, bool may_be_instant) {
     OpenBar& open = open_[lane][row];
-    if (open.bar.wordings.empty() || open.begin == now_) return;
+    if (open.bar.wordings.empty() || (open.begin == now_ && !may_be_instant)) return;
     const Weight weight = open.bar.tone == StateTone::trouble ? Weight::notable : Weight::calm;
     scene_.lanes[lane].states[row].add({.begin = open.begin,
                                         .end = now_,

@@ -91,7 +91,12 @@ class StillPainter {
     } else {
       const Point sign[3] = {{x, y - s}, {x + s * 1.1F, y + s * 0.85F}, {x - s * 1.1F, y + s * 0.85F}};
       sheet_.polygon(sign, look_.danger);
-      tell(recording_.conclusion, look_.danger_text, left);
+      if (const std::optional<TestFailure>& failure = recording_.run.test_failure) {
+        write(failure->headline, Face::text, look_.danger_text, left);
+        for (const std::string& sentence : failure->schedule) write(sentence, Face::text, look_.ink, left);
+      } else {
+        tell(recording_.conclusion, look_.danger_text, left);
+      }
     }
     if (!is_slide()) {
       if (recording_.headline) tell(recording_.run.violations[*recording_.headline].text, look_.ink, left);
@@ -136,6 +141,7 @@ class StillPainter {
 
   void paint_foot(const Signs& signs) {
     paint_legend(signs);
+    for (const std::string& step : options_.steps) write(step, Face::small, look_.ink, margin());
     if ((options_.has_heading && !is_slide()) || !excerpt_.left_out.empty()) paint_notes();
     y_ += em(is_slide() ? 0.3F : 0.8F);
   }
@@ -172,7 +178,7 @@ class StillPainter {
       write("Exercise: " + scenario.exercise, Face::text, look_.ink, margin());
       y_ += em(0.4F);
     }
-    std::string words = !options_.has_heading || is_slide() ? ""
+    std::string words = !options_.has_heading || is_slide() || recording_.run.test_failure ? ""
                         : recording_.run.is_real
                             ? scenario.name + ", with a real library and real servers"
                             : fmt::format("{}, seed {}, algorithm {}", scenario.name, recording_.run.seed,

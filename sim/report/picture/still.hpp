@@ -14,6 +14,7 @@ namespace lockstep::picture {
 struct StillOptions {
   Occasion occasion = Occasion::page;
   bool has_heading = true;  ///< a page that has one of its own needs none
+  std::vector<std::string> steps = {};  ///< lines below the legend
 };
 
 /// The size of a picture in pixels.

@@ -4,6 +4,7 @@
 
 #include "sim/analysis/index/wording.hpp"
 #include "sim/check/words.hpp"
+#include "sim/report/telling/application_narration.hpp"
 #include "sim/report/telling/narration_writer.hpp"
 #include "sim/services/list/words.hpp"
 
@@ -296,6 +297,8 @@ std::size_t Narration::at_fact(std::size_t fact) const {
   return found;
 }
 
-Narration narrate(const Told& told, const NarrationLimits& limits) { return NarrationWriter(told).tell(limits); }
+Narration narrate(const Told& told, const NarrationLimits& limits) {
+  return told.is_application ? narrate_application(told, limits.sentences) : NarrationWriter(told).tell(limits);
+}
 
 }  // namespace lockstep::picture

@@ -70,12 +70,17 @@ std::string page_html(const Recording& recording, Occasion occasion) {
            markup::html_foot;
   std::string out = markup::html_head(scenario.title, style);
   out += fmt::format("<h1>{}</h1>\n", xml_text(scenario.title));
+  const std::optional<TestFailure>& failure = recording.run.test_failure;
+  if (failure) {
+    out += fmt::format("<p class=\"verdict broken\">\u25B2 {}</p>\n", xml_text(failure->headline));
+    for (const std::string& sentence : failure->schedule) out += fmt::format("<p>{}</p>\n", xml_text(sentence));
+  }
   if (!scenario.question.empty()) out += fmt::format("<p class=\"question\">{}</p>\n", xml_text(scenario.question));
   out += fmt::format("<figure>\n{}\n</figure>\n", still_svg(recording, {.has_heading = false}));
 
   if (!recording.reason.empty()) out += fmt::format("<p class=\"how\">How: {}.</p>\n", xml_text(recording.reason));
 
-  out += "<h2>Verdicts</h2>\n";
+  if (!failure) out += "<h2>Verdicts</h2>\n";
   if (recording.verdict.passed())
     out += fmt::format("<p class=\"verdict\">{}{}</p>\n", recording.verdict.is_clean() ? "\u2713 " : "", xml_text(recording.conclusion));
   if (const std::string idle = recording.verdict.not_exercised_text(); !idle.empty())
@@ -90,7 +95,7 @@ std::string page_html(const Recording& recording, Occasion occasion) {
   if (story.violations.size() > verdicts_max)
     out += fmt::format("<p>and {} more.</p>\n", story.violations.size() - verdicts_max);
 
-  const Narration narration = narrate(story, {.sentences = 200});
+  const Narration narration = narrate(story, {.sentences = failure ? SIZE_MAX : 200});
   out += "<h2>What happened</h2>\n<ol class=\"story\">\n";
   for (const Sentence& sentence : narration.sentences)
     out += fmt::format("<li class=\"{}\"><time>{}</time><span>{}{}</span></li>\n", class_of(sentence.tone),
@@ -99,6 +104,7 @@ std::string page_html(const Recording& recording, Occasion occasion) {
   if (narration.left_out > 0)
     out += fmt::format("<p class=\"source\">Events omitted: {}.</p>\n", narration.left_out);
 
+  if (failure) return out + "<pre>" + markup::xml_escaped(failure->traceback) + "</pre>\n" + markup::html_foot;
   if (!scenario.lesson.empty()) out += fmt::format("<h2>Lesson</h2>\n<p>{}</p>\n", xml_text(scenario.lesson));
   if (!scenario.exercise.empty()) out += fmt::format("<h2>Exercise</h2>\n<p>{}</p>\n", xml_text(scenario.exercise));
   if (!scenario.source.empty()) out += fmt::format("<p class=\"source\">Source: {}</p>\n", xml_text(scenario.source));

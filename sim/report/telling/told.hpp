@@ -21,6 +21,7 @@ struct Told {
   std::span<const Violation> violations;
   bool goes_on = false;  ///< the trace is only the beginning of a run
   bool is_real = false;  ///< see Run::is_real
+  bool is_application = false;  ///< see Run::test_failure
 
   std::span<const Fact> facts() const { return trace.facts(); }
   std::string_view name(ProcessId process) const { return trace.name_of(process); }
@@ -46,7 +47,8 @@ struct Told {
 
 inline Told told(const Recording& recording) {
   return {recording.run.trace, recording.story, recording.narrator, recording.run.violations,
-          recording.trace().end() < TrueTime(recording.scenario.duration), recording.run.is_real};
+          recording.trace().end() < TrueTime(recording.scenario.duration), recording.run.is_real,
+          recording.run.test_failure.has_value()};
 }
 
 }  // namespace lockstep::picture

@@ -135,6 +135,10 @@ ReadResult read_values(const Json& json, std::string file, std::string base_dire
         {"", "at most " + std::to_string(limits::nesting) + " levels of nesting", "more", ""});
     return {std::nullopt, problems.take()};
   }
+  if (json.contains("application_failure")) {
+    problems.add({"", "a scenario", "a failure of an application test: view and export show it, and its test runner replays it", ""});
+    return {std::nullopt, problems.take()};
+  }
   const std::optional<Json> with_lua = with_lua_loaded(json, reading.base_directory, problems);
   const JsonCursor at(with_lua ? *with_lua : json, "", problems);
   ObjectCursor root(at, ObjectKind::scenario, "a JSON object");

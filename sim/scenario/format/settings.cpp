@@ -97,7 +97,7 @@ std::string words_of_targets(const FaultSpec& fault) {
 }
 
 /// "at 3s: pause alice, for 15s".
-std::string words_of(const FaultSpec& fault) {
+std::string words_of_time(const FaultSpec& fault) {
   std::string text;
   if (fault.at) text = "at " + words_of(*fault.at);
   if (fault.when) text = words_of(*fault.when);
@@ -106,11 +106,14 @@ std::string words_of(const FaultSpec& fault) {
   if (fault.every) text = "every " + words_of(*fault.every);
   if (fault.rate) text = format_rate(*fault.rate) + (fault.processes.size() > 1 ? " each" : "");
   if (fault.probability < 1) text += fmt::format(" (with probability {})", fault.probability);
+  return text;
+}
 
+std::string words_of_action(const FaultSpec& fault) {
   std::string_view kind;
   for (const FaultWord& word : fault_words())
     if (word.kind == fault.kind && (kind.empty() || word.name == "pause")) kind = word.name;
-  text += fmt::format(": {} {}", kind, words_of_targets(fault));
+  std::string text = fmt::format("{} {}", kind, words_of_targets(fault));
 
   switch (fault.kind) {
     case FaultKind::slow:
@@ -149,6 +152,8 @@ std::string words_of(const FaultSpec& fault) {
   if (fault.lasts) text += ", for " + words_of(*fault.lasts);
   return text;
 }
+
+std::string words_of(const FaultSpec& fault) { return words_of_time(fault) + ": " + words_of_action(fault); }
 
 std::string words_of_data_on_node(const StoreSpec& store) {
   std::string text = "on node " + store.name + ": ";
@@ -247,6 +252,8 @@ std::vector<SettingLine> settings_of(const Scenario& scenario) {
   if (!scenario.choices.empty()) settings.push_back({"choices", fmt::format("{} recorded", scenario.choices.size())});
   return settings;
 }
+
+std::string fault_action_text(const FaultSpec& fault) { return words_of_action(fault); }
 
 std::vector<std::string> fault_texts(const Scenario& scenario) {
   std::vector<std::string> texts;

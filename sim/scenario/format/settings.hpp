@@ -18,6 +18,8 @@ struct SettingLine {
 std::vector<SettingLine> settings_of(const Scenario& scenario);
 /// The lines of its faults, in their order.
 std::vector<std::string> fault_texts(const Scenario& scenario);
+/// Without its time: "pause alice, for 9s".
+std::string fault_action_text(const FaultSpec& fault);
 
 /// What its clients do when they lose a lock. Every result is printed with this assumption.
 std::string describe_lock_loss(const Scenario& scenario);

@@ -79,7 +79,9 @@ class FailureExplainer {
 
   Explanation explain() {
     result_.failure = with_needed_faults(scenario_, lab_.baseline(), failure_);
-    result_.verdict = analysis::verdict_of(scenario_, lab_.baseline()).conclusion;
+    const analysis::Verdict verdict = analysis::verdict_of(scenario_, lab_.baseline());
+    result_.verdict = verdict.conclusion;
+    result_.brief_verdict = verdict.brief_conclusion;
     const std::vector<std::size_t> needed = needed_faults();
     search_.emplace(scenario_, failure_, options_, lab_, needed);
     for (const std::size_t i : needed) examine_fault(scenario_.faults[i], i);

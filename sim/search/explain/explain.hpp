@@ -97,6 +97,7 @@ struct Explanation {
   std::string timing{};     ///< the ranges of start times and delays that were searched; empty: none
   /// A failure of the unchanged scenario at another timing that corrupts the data, if the explained run does not.
   std::optional<Failure> worse{};
+  std::string brief_verdict{};  ///< with checks by their titles
 };
 
 struct ExplainOptions {

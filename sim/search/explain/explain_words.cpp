@@ -54,10 +54,10 @@ std::string limit_text(const Threshold& threshold, std::int64_t value) {
 }
 
 std::string scope_text(const SearchScope& scope) {
-  return fmt::format("{}{}{} aimed runs{} and {} random ones", scope.faults.empty() ? "" : scope.faults + ": ",
+  return fmt::format("{}{}{} systematic and {} random runs{}", scope.faults.empty() ? "" : scope.faults + ": ",
                      scope.keeps_starts ? "at the scenario's start times, " : "",
-                     grouped(scope.runs - scope.random_runs), scope.is_complete ? "" : ", which are not all,",
-                     grouped(scope.random_runs));
+                     grouped(scope.runs - scope.random_runs), grouped(scope.random_runs),
+                     scope.is_complete ? "" : "; the search is incomplete");
 }
 
 /// What limits good news, to follow its clause.

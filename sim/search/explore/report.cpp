@@ -78,7 +78,8 @@ std::string failure_text(const Finding& finding, const Scenario& scenario) {
 
 std::string headline_of(const Exploration& search, const analysis::Verdict& verdict) {
   const Result& result = search.result;
-  const std::string lock = title_of_lock(search.scenario.algorithm);
+  const LockOptions& options = search.scenario.algorithm;
+  const std::string lock = options.name == command_algorithm ? "The library's lock" : title_of_lock(options);
   const std::string caveats =
       fmt::format("{}{}", verdict.caveats.empty() ? "" : ", but ", fmt::join(verdict.caveats, ", and "));
   if (verdict.result == analysis::Verdict::Result::inconclusive)
@@ -127,7 +128,6 @@ std::string headline_of(const Exploration& search, const analysis::Verdict& verd
 /// The headline, and the warnings about it.
 std::vector<std::string> opening_of(const Exploration& search, const analysis::Verdict& verdict) {
   std::vector<std::string> lines = {headline_of(search, verdict)};
-  if (lines.front().starts_with("the ")) lines.front().front() = 'T';
   for (const std::string& warning : search.result.warnings) lines.push_back("Warning: " + warning);
   return lines;
 }
@@ -160,7 +160,7 @@ std::string_view hint_for(const Finding& finding, const analysis::Contract& cont
   if (broken == ownership && analysis::program_of(finding.scenario) == analysis::nested_acquire)
     return "a lock that is not meant to be nested declares the term reentrant = false";
   const LuaSource* script = lua_source_of(lock);
-  if (broken == renewal && finding.breach->what.find("not been told") != std::string::npos &&
+  if (broken == renewal && finding.breach->lacks_loss_signal &&
       (script == nullptr || script->text.find("lost(") == std::string::npos))
     return "a lock that promises no signal declares the term loss_signal = false";
   return "";
@@ -195,8 +195,8 @@ void write_finding(TextPage& page, std::size_t number, const Finding& finding, c
 /// "two holders, lost update: pause alice, for 9s (paused_past_expiry)"
 std::string limit_text(const Finding& finding, const Scenario& scenario) {
   std::vector<std::string> faults = injected_text(finding.scenario, scenario);
-  for (std::string& fault : faults)
-    if (const std::size_t colon = fault.rfind(": "); colon != std::string::npos) fault.erase(0, colon + 2);
+  for (std::size_t i = scenario.faults.size(); i < finding.scenario.faults.size(); ++i)
+    faults[i - scenario.faults.size()] = fault_action_text(finding.scenario.faults[i]);
   return fmt::format(
       "{}: {} ({})", titles_of(finding), fmt::join(faults, "; "),
       finding.failure.mechanism == Mechanism::unknown ? finding.failure.cause : name_of(finding.failure.mechanism));

@@ -68,7 +68,8 @@ Json json_of(const analysis::Breach& breach) {
   return {{"obligation", name_of(breach.obligation)},
           {"what", breach.what},
           {"request", breach.request},
-          {"line", breach.line}};
+          {"line", breach.line},
+          {"lacks_loss_signal", breach.lacks_loss_signal}};
 }
 
 Exploration read_shard(const Json& json) {
@@ -132,6 +133,7 @@ Exploration read_shard(const Json& json) {
       finding.blame = Blame::confirmed;
       finding.breach = {named<analysis::Obligation>(breach.at("obligation")), breach.at("what"), breach.at("request"),
                         breach.at("line")};
+      finding.breach->lacks_loss_signal = breach.value("lacks_loss_signal", false);
     }
     if (const Json text = one.value("expectation", Json()); !text.is_null())
       finding.expectation = expectation_from(text);

@@ -21,18 +21,37 @@ void QueueReader::renew_session(std::uint64_t session, TrueTime at) {
   if (const auto found = sessions_.find(session); found != sessions_.end()) found->second.renewed = at;
 }
 
+void QueueReader::on_detail(const Detail& detail) {
+  if (detail.kind != Detail::Kind::queue || detail.extra == 0) return;
+  leader_ = detail.server;
+  std::vector<Entry> queue(static_cast<std::size_t>(detail.value));
+  for (std::size_t i = 0; i < detail.queue.size(); ++i)
+    queue[i] = {detail.queue[i].client, detail.queue[i].session, detail.queue[i].name,
+                label_of(detail.lock, detail.queue[i].name)};
+  earlier_[detail.lock] = std::exchange(queues_[detail.lock], std::move(queue));
+  show(detail.lock);
+}
+
+void QueueReader::forget_queues_of(ProcessId server) {
+  if (server != leader_) return;
+  for (auto& [lock, queue] : queues_) queue.clear();
+  set_shared_bar({});
+}
+
 template <class Predicate>
 void QueueReader::remove_if(Resource lock, Predicate is_it, bool has_expired) {
   const auto found = queues_.find(lock);
   if (found == queues_.end()) return;
-  std::vector<Entry>& queue = found->second;
+  std::vector<Entry>& queue =
+      std::any_of(found->second.begin(), found->second.end(), is_it) ? found->second : earlier_[lock];
   const auto first = std::find_if(queue.begin(), queue.end(), is_it);
   if (first == queue.end()) return;
-  expired_ = has_expired ? first->client : ProcessId();
+  const bool expired_before = first->client == expired_ && !sessions_.contains(first->session);
+  expired_ = has_expired || expired_before ? first->client : ProcessId();
   if (has_expired && first_expiry_.empty())
     first_expiry_ = fmt::format("{}'s {} expired{}, and its {} with it.", name(expired_), terms_.session,
                                 first == queue.begin() ? "" : " while it waited", terms_.record);
-  std::erase_if(queue, is_it);
+  if (!has_details()) std::erase_if(queue, is_it);
   show(lock);
 }
 
@@ -44,6 +63,7 @@ void QueueReader::end_session(std::uint64_t session, bool has_expired) {
 }
 
 void QueueReader::join(Resource lock, Entry entry) {
+  if (has_details()) return;
   std::vector<Entry>& queue = queues_[lock];
   if (std::any_of(queue.begin(), queue.end(), [&](const Entry& one) { return one.id == entry.id; })) return;
   queue.push_back(std::move(entry));
@@ -60,7 +80,7 @@ void QueueReader::lead(Resource lock, std::uint64_t session) {
   if (found == queues_.end()) return;
   std::vector<Entry>& queue = found->second;
   const auto head = std::find_if(queue.begin(), queue.end(), [&](const Entry& one) { return one.session == session; });
-  if (head == queue.end() || head == queue.begin()) return;
+  if (head == queue.end() || head == queue.begin() || has_details()) return;
   queue.erase(queue.begin(), head);
   show(lock);
 }
@@ -99,7 +119,7 @@ void QueueReader::show(Resource lock) {
   for (std::size_t i = 0; i < std::min(queue.size(), queue_names_max); ++i)
     names += (i == 0 ? "" : ", ") + name(queue[i].client);
   if (queue.size() > queue_names_max) names += fmt::format(" and {} more", queue.size() - queue_names_max);
-  StateBar bar{{(queues_.size() > 1 ? "queue of " + name(lock) + ": " : "queue: ") + names, names}, {}, holder};
+  StateBar bar{{(queues_.size() > 1 ? "queue of " + name(lock) + ": " : "queue: ") + names, names}, {}, holder, true};
   if (queue.size() > 1)
     bar.wordings.insert(bar.wordings.end(),
                         {fmt::format("{} +{}", name(holder), queue.size() - 1), fmt::format("+{}", queue.size() - 1)});

@@ -1,6 +1,7 @@
 // What ZooKeeper and etcd have in common: sessions or leases, a queue of records for each lock, and watches on them.
 //
-// It is the state that the servers' replies have shown. A record that ends unseen stays until a reply reveals that.
+// The queues are the leader's. In a trace without details they are what the replies have shown, so a record that ends
+// unseen stays until a reply reveals that.
 #pragma once
 
 #include "sim/service/state/reader.hpp"
@@ -26,6 +27,11 @@ class QueueReader : public StateReader {
     std::uint64_t id = 0;  ///< by which watches name it
     std::string label;
   };
+
+  virtual std::string label_of(Resource /*lock*/, std::uint64_t /*id*/) const { return ""; }
+  void on_detail(const Detail& detail) override;
+  /// It has lost its data.
+  void forget_queues_of(ProcessId server);
 
   void open_session(const Fact& reply, Duration timeout);
   void renew_session(std::uint64_t session, TrueTime at);
@@ -55,7 +61,11 @@ class QueueReader : public StateReader {
   void show(Resource lock);
   std::string watched_by(ProcessId client) const;
 
+  bool has_details() const { return !trace().details().empty(); }
+
   Terms terms_;
+  ProcessId leader_{};
+  std::map<Resource, std::vector<Entry>> earlier_;  // each queue before its last detail
   std::map<std::uint64_t, Session> sessions_;
   std::map<Resource, std::vector<Entry>> queues_;
   std::map<ProcessId, Watch> watches_;

@@ -13,6 +13,13 @@ void StateReader::read(const Fact& event) {
   if (event.kind == FactKind::restarted) down_.erase(event.process);
   if (event.kind == FactKind::crashed && event.process == shared_lane_) set_shared_bar(shared_bar_);
   on_event(event);
+  match_request(event);
+  ++events_;
+  while (details_ < trace_.details().size() && trace_.details()[details_].fact < events_)
+    on_detail(trace_.details()[details_++]);
+}
+
+void StateReader::match_request(const Fact& event) {
   const bool is_sent = event.kind == FactKind::message_sent;
   if ((!is_sent && event.kind != FactKind::command_executed) || !event.process || !event.peer) return;
   if (is_sent && trace_.role_of(event.process) == Role::client && trace_.role_of(event.peer) == Role::node)

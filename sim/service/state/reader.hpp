@@ -28,7 +28,8 @@ inline constexpr std::size_t state_rows = 3;
 struct StateBar {
   std::vector<std::string> wordings;  ///< the longest first; none: no bar
   StateTone tone = StateTone::plain;
-  ProcessId client{};  ///< whose colour it has
+  ProcessId client{};     ///< whose colour it has
+  bool is_queue = false;  ///< the stage shows each server's own instead
 
   friend bool operator==(const StateBar&, const StateBar&) = default;
 };
@@ -78,6 +79,8 @@ class StateReader {
   static constexpr std::size_t table_rows_max = 30;
 
   virtual void on_event(const Fact& event) = 0;
+  /// After its event.
+  virtual void on_detail(const Detail& /*detail*/) {}
   /// A node has executed or deferred a client's request. `request` is its message_sent event.
   virtual void on_request(const Fact& /*request*/) {}
   /// `reply.process` is the node, and `reply.peer` the client.
@@ -101,7 +104,10 @@ class StateReader {
   static std::string counted(std::size_t count, std::string_view noun);
 
  private:
+  void match_request(const Fact& event);
+
   const Trace& trace_;
+  std::size_t events_ = 0, details_ = 0;  // that have been read
   Sink* sink_;
   std::map<MessageId, Fact> requests_;  // without a reply yet
   std::set<ProcessId> down_;

@@ -41,6 +41,7 @@ Reply ChubbyServer::execute(const Request& asked, ProcessId client, MessageId me
 Reply ChubbyServer::prolong(Session& session, MonotonicTime arrived) {
   session.ends = server().monotonic_now() + lease_;
   session.has_keep_alive = false;
+  record_ttls(session);
   return {.outcome = Outcome::yes, .value = (session.ends - arrived).count(), .version = epoch()};
 }
 
@@ -240,7 +241,16 @@ void ChubbyServer::started(Server& server) {
 }
 
 void ChubbyServer::begin_leading() {
-  for (auto& [id, session] : sessions_) session.ends = server().monotonic_now() + lease_;
+  for (auto& [id, session] : sessions_) {
+    session.ends = server().monotonic_now() + lease_;
+    record_ttls(session);
+  }
+}
+
+void ChubbyServer::record_ttls(const Session& renewed) const {
+  for (std::uint32_t lock = 1; recorder().wants_details() && lock < locks_.size(); ++lock)
+    if (locks_[lock].session != 0 && &sessions_.at(locks_[lock].session) == &renewed)
+      record_ttl(Resource(lock), renewed.ends - server().monotonic_now());
 }
 
 void ChubbyServer::crashed(Ending how) {

@@ -84,6 +84,7 @@ class ChubbyServer : public raft::ReplicatedService {
   Reply queue(const Command& command);
   void answer_waiting();
   void tell_delay(Resource lock);
+  void record_ttls(const Session& renewed) const;
   void give_to_next(Resource lock);
   Lock& lock_of(Resource lock);
   void record(FactKind kind, const Command& command, Resource lock, std::uint64_t session);

@@ -171,6 +171,8 @@ void ConsulServer::started(Server& server) {
 void ConsulServer::begin_leading() {
   const MonotonicTime now = server().monotonic_now();
   for (auto& [id, session] : sessions_) session.ends = now + ttl_multiplier * session.ttl;
+  for (std::uint32_t lock = 1; recorder().wants_details() && lock < keys_.size(); ++lock)
+    if (keys_[lock].session != 0) record_ttl(Resource(lock), sessions_.at(keys_[lock].session).ends - now);
 }
 
 /// Ends sessions to the point, and blocking queries up to a second late: real ones are put off by up to a sixteenth, so

@@ -37,8 +37,21 @@ constexpr FactWords facts[] = {
      .hindrance = "{process} refused every acquire during the lock-delay"},
 };
 
+constexpr RecordWords records[] = {
+    {.name = "lock",
+     .creates = "acquires {0}",
+     .overwrites = "takes over {0}",
+     .deletes = "releases {0}",
+     .renews = "keeps the session of {0} alive for {1}",
+     .is_refused = "is refused because of {0}",
+     .hands_over = "{1} gets it",
+     .expires = "{0} ends with its expired session",
+     .holder_learns = "can no longer rely on its session",
+     .was_deleted = "released"}};
+
 }  // namespace
 
-constexpr ServiceWords words{.operations = operations, .facts = facts, .errors = errors, .node = "Consul", .monitor = "", .ttl_clock = ClockKind::monotonic};
+constexpr ServiceWords words{.operations = operations, .facts = facts, .errors = errors, .node = "Consul", .monitor = "", .ttl_clock = ClockKind::monotonic,
+                             .expiry = RecordExpiry::by_leader, .records = records};
 
 }  // namespace lockstep::consul

@@ -261,9 +261,14 @@ void Member::started(Server& server) {
 
 void Member::begin_leading() {
   state_->leases().begin_anew(clocks());
-  if (raft() == nullptr) return;
-  for (const auto& [lock, record] : records_)
-    if (record.lease != no_lease) record_new_end(record.lease, {});
+  for (const auto& [lock, record] : records_) {
+    record_queue(lock);
+    if (record.lease == no_lease) continue;
+    if (raft() != nullptr)
+      record_new_end(record.lease, {});
+    else if (state_->leases().has(record.lease))
+      record_ttl(lock, state_->leases().left(record.lease, clocks().monotonic));
+  }
 }
 
 Task<void> Member::revoke_ended_leases() {
@@ -305,7 +310,23 @@ void Member::record_changes(Resource changed, const Cause& cause) {
   for (auto& [lock, record] : records_) record_change(lock, record, cause);
 }
 
+void Member::record_queue(Resource lock) const {
+  if (!recorder().wants_details()) return;
+  const auto own = lock_keys_.find(lock);
+  Range first = oldest_under(own != lock_keys_.end() ? own->second + "/" : prefix_of(lock));
+  first.limit = queue_entries_max;
+  const RangeReply found = state_->range(first).reply;
+  Detail detail{Detail::Kind::queue, self(), lock, found.count, raft() == nullptr || raft()->leads() ? 1 : 0};
+  for (const KeyValue& key : found.kvs) {
+    const auto creator = creators_.find(key.create_revision);
+    const auto lease = static_cast<std::uint64_t>(key.lease);
+    detail.queue.push_back({creator == creators_.end() ? ProcessId() : creator->second.client, lease, key.create_revision, lease});
+  }
+  recorder().record_detail(std::move(detail));
+}
+
 void Member::record_change(Resource lock, Record& known, const Cause& cause) {
+  record_queue(lock);
   const auto own = lock_keys_.find(lock);
   const bool has_own_key = own != lock_keys_.end();
   std::vector<KeyValue> oldest = state_->range(oldest_under(has_own_key ? own->second + "/" : prefix_of(lock))).reply.kvs;

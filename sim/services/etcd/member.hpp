@@ -80,6 +80,7 @@ class Member : public raft::ReplicatedService {
   ProcessId source_of(const Cause& cause) const;
   void record_changes(Resource changed, const Cause& cause);
   void record_change(Resource lock, Record& record, const Cause& cause);
+  void record_queue(Resource lock) const;
   void record_new_end(LeaseId lease, const Cause& cause);
   void record(FactKind kind, Resource lock, const Record& key, const Cause& cause, std::int64_t deadline = 0) const;
   std::int64_t deadline_of(LeaseId lease) const;

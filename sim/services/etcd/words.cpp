@@ -25,8 +25,20 @@ constexpr OperationWords operations[] = {
 };
 // clang-format on
 
+constexpr RecordWords records[] = {
+    {.renews = "extends the lease of {0} to {1}", .expires = "{0} is deleted with its expired lease"},
+    {.name = "Lease",
+     .creates = "takes {0}",
+     .overwrites = "takes over {0}",
+     .deletes = "releases {0}",
+     .is_refused = "is refused, since {0} has changed",
+     .holder_learns = "cannot renew the Lease",
+     .was_deleted = "released"}};
+constexpr PurposeWords purposes[] = {{op::keep_alive, "renewal"}};
+
 }  // namespace
 
-constexpr ServiceWords words{.operations = operations, .node = "etcd", .ttl_clock = ClockKind::monotonic};
+constexpr ServiceWords words{.operations = operations, .node = "etcd", .ttl_clock = ClockKind::monotonic,
+                             .expiry = RecordExpiry::by_leader, .records = records, .purposes = purposes};
 
 }  // namespace lockstep::etcd

@@ -5,6 +5,7 @@
 #include "sim/kernel/assert.hpp"
 #include "sim/services/raft/words.hpp"
 #include "sim/services/list/services.hpp"
+#include "sim/trace/application_facts.hpp"
 #include "sim/trace/store_operations.hpp"
 #include "sim/trace/wire_operations.hpp"
 
@@ -27,6 +28,18 @@ constexpr OperationWords wire_operations[] = {
     {wire::op::lock_reply,    "lock reply",       Use::message, "a reply about {resource}"},
     {wire::op::other_data,    "TCP data",         Use::routine, "TCP data"},
 };
+
+constexpr OperationWords application_operations[] = {
+    {application::op::command,   "Redis command", Use::request, {}, "", true},
+    {application::op::statement, "SQL statement", Use::request, {}, "", true},
+    {application::op::call,      "call",          Use::request, {}, "", true},
+};
+
+constexpr FactWords application_facts[] = {
+    {application::fact::remark,  "remark",  "{payload}", "{process} {payload}."},
+    {application::fact::fault,   "fault",   "{payload}", "{process} {payload}.", true, false, FactMark::cut_off, "{payload}"},
+    {application::fact::failure, "failure", "{payload}", "{process} {payload}.", true, false, FactMark::lost, "fails"},
+};
 // clang-format on
 
 /// The rows of all services by number, so that a long trace is told quickly.
@@ -34,6 +47,7 @@ struct Rows {
   Rows() {
     add(store_operations);
     add(wire_operations);
+    add(ServiceWords{.operations = application_operations, .facts = application_facts});
     add(raft::words);
     for (const LockService* service : lock_services()) {
       add(*service->words);
@@ -121,14 +135,16 @@ bool is_routine(Operation operation) { return words_of(operation).use == Use::ro
 std::vector<Operation> all_operations() {
   std::vector<Operation> all;
   for (const OperationWords* row : rows().operations)
-    if (row != nullptr && !wire::op::all.has(row->operation)) all.push_back(row->operation);
+    if (row != nullptr && !wire::op::all.has(row->operation) && !application::op::all.has(row->operation))
+      all.push_back(row->operation);
   return all;
 }
 
 std::vector<FactKind> all_fact_kinds() {
   std::vector<FactKind> all;
   for (std::size_t i = 0; i < fact_kinds_max; ++i)
-    if (!name_of(static_cast<FactKind>(i)).empty()) all.push_back(static_cast<FactKind>(i));
+    if (!name_of(static_cast<FactKind>(i)).empty() && !application::fact::is_one(static_cast<FactKind>(i)))
+      all.push_back(static_cast<FactKind>(i));
   return all;
 }
 

@@ -141,6 +141,8 @@ void Raft::receive(ProcessId voter, const RequestVoteResult& result) {
   if (!is_awaited || !result.vote_granted) return;
   peer(voter).votes_for_us = true;
   const std::size_t votes = 1 + count([](const Peer& peer) { return peer.votes_for_us; });
+  if (recorder_->wants_details() && !result.is_trial)
+    recorder_->record_detail({.kind = Detail::Kind::votes, .server = self_, .value = static_cast<std::int64_t>(votes)});
   if (!is_majority(votes)) return;
   if (result.is_trial) return start_election();
   become_leader(votes);
@@ -268,6 +270,20 @@ void Raft::begin_term() {
       Distribution::uniform(settings_.election_timeout, 2 * settings_.election_timeout);
   election_timeout_ = timeouts_.duration(timeout);
   record(fact::term_begun, current_term_);
+  record_election_timer();
+}
+
+void Raft::restart_election_timer() {
+  timer_started_ = server_->monotonic_now();
+  record_election_timer();
+}
+
+void Raft::record_election_timer() const {
+  if (!recorder_->wants_details()) return;
+  recorder_->record_detail({.kind = Detail::Kind::election_timer,
+                            .server = self_,
+                            .value = (timer_started_ + election_timeout_).ns(),
+                            .extra = election_timeout_.count()});
 }
 
 void Raft::vote_for(ProcessId candidate) {

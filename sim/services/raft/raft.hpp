@@ -110,7 +110,8 @@ class Raft {
   void follow(ProcessId leader);
   void vote_for(ProcessId candidate);
   void add_to_log(const LogEntry& entry);
-  void restart_election_timer() { timer_started_ = server_->monotonic_now(); }
+  void restart_election_timer();
+  void record_election_timer() const;
   Peer& peer(ProcessId id);
   /// Of the other servers, those for which it holds.
   template <class Condition>

@@ -77,6 +77,11 @@ class ReplicatedService : public Service, private StateMachine {
   ProcessId source_of(const Command& command) const {
     return leads() || !command.client ? command.client : raft_->leader();
   }
+  /// For pictures: the lock's record has so long left, and no fact says so.
+  void record_ttl(Resource lock, Duration left) const {
+    if (recorder_->wants_details()) recorder_->record_detail({Detail::Kind::ttl, self_, lock, left.count()});
+  }
+
   Recorder& recorder() const { return *recorder_; }
   Server& server() const { return *server_; }
   ProcessId self() const { return self_; }

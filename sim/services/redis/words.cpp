@@ -254,8 +254,11 @@ constexpr FactWords facts[] = {
      .mark = FactMark::switched},
 };
 
+constexpr PurposeWords purposes[] = {{op::compare_and_delete, "release script"}, {op::compare_and_expire, "renewal"}};
+
 }  // namespace
 
-constexpr ServiceWords words{.operations = operations, .facts = facts, .errors = errors, .node = "Redis", .monitor = "sentinel"};
+constexpr ServiceWords words{.operations = operations, .facts = facts, .errors = errors, .node = "Redis", .monitor = "sentinel",
+                             .purposes = purposes};
 
 }  // namespace lockstep::redis

@@ -79,8 +79,26 @@ constexpr FactWords facts[] = {
      .label = "deadlock: aborts {peer}"},
 };
 
+constexpr RecordWords records[] = {
+    {.name = "row",
+     .creates = "takes {0}",
+     .overwrites = "takes over {0}",
+     .deletes = "frees {0}",
+     .renews = "lets {0} expire in {1}",
+     .is_refused = "finds {0} and changes nothing",
+     .was_deleted = "freed"},
+    {.name = "lock",
+     .creates = "acquires {0}",
+     .overwrites = "takes over {0}",
+     .deletes = "releases {0}",
+     .is_refused = "is refused because of {0}",
+     .hands_over = "{1} gets it",
+     .holder_learns = "learns that it has lost the lock",
+     .was_deleted = "released"}};
+
 }  // namespace
 
-constexpr ServiceWords words{.operations = operations, .facts = facts, .errors = errors, .node = "SQL"};
+constexpr ServiceWords words{.operations = operations, .facts = facts, .errors = errors, .node = "SQL",
+                             .expiry = RecordExpiry::kept, .records = records};
 
 }  // namespace lockstep::sql

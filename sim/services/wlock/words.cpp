@@ -18,8 +18,18 @@ constexpr OperationWords operations[] = {
 constexpr ErrorWords errors[] = {{err::token_error, "TOKEN_ERROR"}};
 // clang-format on
 
+constexpr RecordWords records[] = {
+    {.name = "lock",
+     .creates = "acquires {0}",
+     .overwrites = "takes over {0}",
+     .deletes = "releases {0}",
+     .is_refused = "is refused because of {0}",
+     .hands_over = "{1} gets it",
+     .was_deleted = "released"}};
+
 }  // namespace
 
-constexpr ServiceWords words{.operations = operations, .errors = errors, .node = "WLock", .monitor = ""};
+constexpr ServiceWords words{.operations = operations, .errors = errors, .node = "WLock", .monitor = "",
+                             .expiry = RecordExpiry::by_leader, .records = records};
 
 }  // namespace lockstep::wlock

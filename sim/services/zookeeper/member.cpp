@@ -170,6 +170,8 @@ void Member::take(const State& state) {
 void Member::begins_to_serve() {
   if (!broadcast_.leads()) return;
   for (const auto& [session, about] : state_.sessions) sessions_.begin(session, about.timeout, now());
+  if (recorder_->wants_details())
+    for (const auto& [lock, record] : records_) record_queue(lock, first_node_of(lock));
 }
 
 void Member::ends_serving() {
@@ -235,10 +237,30 @@ void Member::record_changes(const Transaction& write) {
   for (std::uint32_t lock = 1; lock <= recorder_->trace().resource_count(); ++lock) record_change(Resource(lock), write);
 }
 
-void Member::record_change(Resource lock, const Transaction& write) {
+const DataTree::Node* Member::first_node_of(Resource lock) {
   const auto own = state_.lock_paths.find(lock);
-  const DataTree::Node* node = own == state_.lock_paths.end() ? nodes_.holder(lock) : nodes_.first_of(own->second);
+  return own == state_.lock_paths.end() ? nodes_.holder(lock) : nodes_.first_of(own->second);
+}
+
+void Member::record_queue(Resource lock, const DataTree::Node* first) const {
+  Detail detail{Detail::Kind::queue, self_, lock, 0, leads() ? 1 : 0};
+  const auto add = [&](const DataTree::Node& node) {
+    if (node.owner == no_session || ++detail.value > std::int64_t{queue_entries_max}) return;
+    const auto session = state_.sessions.find(node.owner);
+    detail.queue.push_back({session == state_.sessions.end() ? ProcessId() : session->second.client,
+                            static_cast<std::uint64_t>(node.owner), node.czxid, static_cast<std::uint64_t>(node.number)});
+  };
+  if (first != nullptr && first->number == no_number)
+    add(*first);
+  else if (first != nullptr)
+    for (const DataTree::Index index : state_.tree.at(first->parent).sequential) add(state_.tree.at(index));
+  recorder_->record_detail(std::move(detail));
+}
+
+void Member::record_change(Resource lock, const Transaction& write) {
+  const DataTree::Node* node = first_node_of(lock);
   if (node == nullptr && records_.count(lock) == 0) return;
+  if (recorder_->wants_details()) record_queue(lock, node);
   const Zxid created = node == nullptr ? 0 : node->czxid;
   const Record before = records_[lock];
   if (created == before.created) return;

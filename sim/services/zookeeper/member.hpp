@@ -72,6 +72,8 @@ class Member : public Service, private Executor, private EventReceiver {
   MonotonicTime now() const;
 
   void record_change(Resource lock, const Transaction& write);
+  const DataTree::Node* first_node_of(Resource lock);
+  void record_queue(Resource lock, const DataTree::Node* first) const;
   void record_changes(const Transaction& write);
 
   Recorder* recorder_;

@@ -70,8 +70,13 @@ constexpr FactWords facts[] = {
      .mark = FactMark::synchronized},
 };
 
+constexpr RecordWords records[] = {{.name = "znode",
+                                    .expires = "{0} is deleted with its expired session",
+                                    .holder_learns = "has lost its connection or its session"}};
+
 }  // namespace
 
-constexpr ServiceWords words{.operations = operations, .facts = facts, .node = "ZooKeeper"};
+constexpr ServiceWords words{.operations = operations, .facts = facts, .node = "ZooKeeper",
+                             .expiry = RecordExpiry::by_leader, .records = records, .watches = {op::watch_node}};
 
 }  // namespace lockstep::zookeeper

@@ -216,8 +216,8 @@ std::string answers_to_questions(const SweepReport& report) {
   return text;
 }
 
-/// What stands before the answer if runs without a violation could not have had one; otherwise empty.
-std::string lack_of_evidence(const SweepReport& report) {
+/// At how many settings the runs without a violation could not have had one, and why not at the first.
+std::pair<std::size_t, std::string> lack_of_evidence(const SweepReport& report) {
   std::size_t count = 0;
   std::string why;
   for (std::size_t i = 0; i < report.figures.size(); ++i) {
@@ -225,9 +225,7 @@ std::string lack_of_evidence(const SweepReport& report) {
     if (verdict.result != analysis::Verdict::Result::inconclusive || count++ > 0) continue;
     why = report.plan.hit == any_check ? verdict.reason : "the runs did not exercise " + verdict.not_exercised_text();
   }
-  if (count == 0) return "";
-  return count == report.figures.size() ? fmt::format("No verdict: {}. ", why)
-                                        : fmt::format("No verdict at {} of {} settings: {}. ", count, report.figures.size(), why);
+  return {count, why};
 }
 
 /// What limits a sweep without a violation; may be empty.
@@ -254,8 +252,11 @@ std::size_t subject_of(const SweepReport& report) {
 }
 
 std::string answer_of(const SweepReport& report) {
-  const std::string lack = lack_of_evidence(report);
-  if (lack.starts_with("No verdict:") && report.plan.questions.empty()) return lack.substr(0, lack.size() - 1);
+  const auto [lacking, why] = lack_of_evidence(report);
+  const bool is_everywhere = lacking > 0 && lacking == report.figures.size();
+  const std::string no_verdict = fmt::format("No verdict{}: {}.", is_everywhere ? "" : fmt::format(" at {} of {} settings", lacking, report.figures.size()), why);
+  if (is_everywhere && report.plan.questions.empty()) return no_verdict;
+  const std::string lack = lacking == 0 ? "" : no_verdict + ' ';
   if (report.plan.rules.claim) return lack + answer_to_claim(report) + unserved_clients(report);
   return lack + answers_to_questions(report) +
          (report.figures.size() == 1 ? answer_at_one(report) : answer_over_points(report)) + unserved_clients(report);

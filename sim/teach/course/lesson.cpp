@@ -175,9 +175,15 @@ class LessonReader {
                             : has("end") ? Fields(entry, {"end"})
                                          : Fields(entry, {"after", "say"});
       const std::string words = fields.text(has("ask") ? "before" : has("end") ? "end" : "after");
-      const auto found = std::find_if(place + (has("ask") ? 1 : 0), slides.end(), [&](const Slide& slide) {
-        return words.empty() || (slide.is_step && slide.text.find(words) != std::string::npos);
-      });
+      const auto find_by = [&](std::string stage::Step::*wording) {
+        return std::find_if(place + (has("ask") ? 1 : 0), slides.end(), [&](const Slide& slide) {
+          return words.empty() ||
+                 (slide.is_step &&
+                  (lesson_.walkthrough->steps[slide.snapshot - 1].*wording).find(words) != std::string::npos);
+        });
+      };
+      auto found = find_by(&stage::Step::cue);
+      if (found == slides.end()) found = find_by(&stage::Step::text);
       if (found == slides.end()) {
         std::string rest;
         for (auto slide = place + 1; slide != slides.end(); ++slide) rest += "\n      " + slide->text;

@@ -20,6 +20,10 @@ std::vector<Slide> slides_of(const Walkthrough& walkthrough, std::string opening
   std::vector<Slide> slides = {{.text = std::move(opening)}};
   for (const stage::Step& step : walkthrough.steps)
     slides.push_back({.text = step.text, .tone = step.tone, .snapshot = slides.size(), .is_step = true});
+  // What limits a pass.
+  if (const auto& steps = walkthrough.steps;
+      !steps.empty() && steps.back().tone == picture::Tone::plain && !steps.back().detail.empty())
+    slides.back().text += ' ' + steps.back().detail;
   return slides;
 }
 
@@ -44,7 +48,7 @@ void Player::go_to(std::size_t position) {
 }
 
 void Player::answer(std::size_t option) {
-  if (!slide().prediction || option >= slide().prediction->options.size()) return;
+  if (!slide().prediction || option > slide().prediction->options.size()) return;
   if (!answers_[position_]) answers_[position_] = option;
   go_to(position_ + 1);
 }

@@ -52,7 +52,7 @@ class Player {
 
   /// Forward it stops at a prediction that has not been made.
   void go_to(std::size_t position);
-  /// The first answer counts. Goes on to the next slide.
+  /// The first answer counts; the number of options abstains, as a clicker does. Goes on to the next slide.
   void answer(std::size_t option);
 
   /// Valid as long as the player.

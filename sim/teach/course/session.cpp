@@ -39,8 +39,10 @@ Session::Session(std::shared_ptr<const Lesson> lesson, const Json& progress)
 Json Session::progress() const {
   Json answers = Json::object(), choices = Json::object();
   for (std::size_t i = 0; i < lesson_->slides.size(); ++i)
-    if (const std::optional<std::size_t> answer = slides_.answers()[i])
-      answers[lesson_->slides[i].text] = lesson_->slides[i].prediction->options[*answer];
+    if (const std::optional<std::size_t> answer = slides_.answers()[i]) {
+      const std::vector<std::string>& options = lesson_->slides[i].prediction->options;
+      answers[lesson_->slides[i].text] = *answer < options.size() ? options[*answer] : "";
+    }
   for (std::size_t i = 0; i < choices_.size(); ++i)
     choices[lesson_->controls[i].label] = lesson_->controls[i].options[choices_[i]].label;
   return {{"slide", slides_.position()},   {"answers", answers},  {"at_task", is_at_task_}, {"choices", choices},
@@ -56,6 +58,7 @@ void Session::restore(const Json& progress) {
     const Json& given = member_of(member_of(progress, "answers"), slides_.slide().text);
     for (std::size_t i = 0; i < options.size() && slides_.position() == position; ++i)
       if (given == options[i]) slides_.answer(i);
+    if (given == Json("") && slides_.position() == position) slides_.answer(options.size());
   }
   const Json& slide = member_of(progress, "slide");
   slides_.go_to(slide.is_number_unsigned() ? slide.get<std::size_t>() : 0);

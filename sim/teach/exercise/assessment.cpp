@@ -103,9 +103,12 @@ Judgement feedback(const std::optional<Exercise>& exercise, Json values, Scenari
                    const Judgement& by_outcome) {
   using Result = Judgement::Result;
   const analysis::Verdict verdict = analysis::verdict_of(scenario, run);
-  const std::string& conclusion = verdict.conclusion;
+  const auto around_conclusion = [&verdict](Result result, const std::string& before = "",
+                                            const std::string& after = "") {
+    return Judgement{result, before + verdict.conclusion + after, before + verdict.brief_conclusion + after};
+  };
   const Result neutral = verdict.passed() ? Result::holds : Result::same;
-  if (!exercise) return {neutral, conclusion};
+  if (!exercise) return around_conclusion(neutral);
   if (!exercise->is_goal_stated && !is_praise(by_outcome)) return by_outcome;
   if (run.seed != scenario.seed) values["seed"] = scenario.seed = run.seed;
   std::string objection = objection_to_changes(*exercise, values, scenario);
@@ -115,14 +118,16 @@ Judgement feedback(const std::optional<Exercise>& exercise, Json values, Scenari
     objection = error.what();
   }
   if (!objection.empty() && exercise->scenario.exercise.empty() && !states_rules(exercise->values))
-    return {neutral, conclusion};  // nobody set a task
-  if (!objection.empty()) return {Result::same, conclusion + " This does not solve the exercise: " + objection + "."};
+    return around_conclusion(neutral);  // nobody set a task
+  if (!objection.empty())
+    return around_conclusion(Result::same, "", " This does not solve the exercise: " + objection + ".");
   if (!exercise->fault_model.empty())
-    return {neutral, fmt::format("{} This is one run. To test the exercise's fault model: {} grade {} FILE", conclusion,
-                                 program_name(), shell_word(exercise->scenario.file))};
+    return around_conclusion(neutral, "",
+                             fmt::format(" This is one run. To test the exercise's fault model: {} grade {} FILE",
+                                         program_name(), shell_word(exercise->scenario.file)));
   if (!exercise->is_goal_stated) return by_outcome;
-  if (!exercise->is_fix) return {Result::broken, "You have solved the exercise. " + conclusion};
-  return {Result::mended, "You have met the goal in this run. " + conclusion};
+  if (!exercise->is_fix) return around_conclusion(Result::broken, "You have solved the exercise. ");
+  return around_conclusion(Result::mended, "You have met the goal in this run. ");
 }
 
 }  // namespace lockstep::grading

@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <cmath>
+#include <numbers>
 
 #include "sim/teach/stage/moment.hpp"
 #include "sim/trace/store_operations.hpp"
@@ -12,6 +13,8 @@ namespace lockstep::stage {
 
 using picture::Look;
 using picture::Tone;
+
+const Colour candidate_colour(0xFFC857);
 
 void BoxPainter::paint(const Area& area, const Box& box, const BoxState& state, std::size_t badges) const {
   const Colour own = box.role == Role::client ? look.client(box.colour) : look.faint;
@@ -35,6 +38,8 @@ void BoxPainter::paint(const Area& area, const Box& box, const BoxState& state, 
     for (std::size_t i = 0; i < badges; ++i)
       if (i < state.badges.size())
         paint_badge(take(badge_height), state.badges[i]);
+      else if (i == state.badges.size() && state.waited)
+        paint_wait(take(badge_height), *state.waited, own);
       else if (i == 0 && state.halt == Halt::crashed)
         draw_cross(sheet, middle_of(take(badge_height)), 0.8F * em, look.fault);
       else if (notes.size() <= 3)
@@ -43,29 +48,41 @@ void BoxPainter::paint(const Area& area, const Box& box, const BoxState& state, 
   }
   const auto room = std::max<std::size_t>(1, static_cast<std::size_t>(rest.height() / (note_height * em) + 0.1F));
   for (std::size_t i = 0; i < std::min(room, notes.size()); ++i) {
-    if (i + 1 == room && notes.size() > room)
+    if (i + 1 == room && notes.size() > room) {
+      const std::string shortest = notes[i].text.back();
       for (std::string& text : notes[i].text) text += fmt::format(" (+{})", notes.size() - room);
+      notes[i].text.push_back(shortest);
+    }
     paint_note(take(note_height), notes[i]);
   }
 }
 
 void BoxPainter::paint_heading(const Area& area, const Box& box, const BoxState& state) const {
   const bool is_halted = state.halt != Halt::none;
-  if (is_halted)
+  const bool is_coloured = is_halted || state.role != StateTone::plain;
+  const Colour ground = is_halted ? look.fault : state.role == StateTone::strong ? look.good : candidate_colour;
+  if (is_coloured)
     sheet.fill({area.left + 0.15F * em, area.top + 0.15F * em, area.right - 0.15F * em,
                 area.top + (heading_height - 0.1F) * em},
-               look.fault, 0.35F * em);
-  const Colour ink = is_halted ? Look::ink_on(look.fault) : look.ink;
+               ground, 0.35F * em);
+  const Colour ink = is_coloured ? Look::ink_on(ground) : look.ink;
   const char* const kind = box.role == Role::store ? "store" : box.role == Role::node ? "server" : "monitor";
+  Wordings names = {state.name};
+  if (const std::size_t dash = state.name.rfind('-'); dash != std::string::npos && dash > 1 && !box.is_group() &&
+                                                      std::isalpha(static_cast<unsigned char>(state.name[0])) != 0)
+    names.push_back(state.name[0] + state.name.substr(dash));
   const float side = (area.width() > 7 * em && !box.is_group() ? 1.1F : 0.3F) * em;
-  write(sheet, {area.left + side, area.top + 0.18F * em, area.right - side, area.top + 1.33F * em}, {state.name},
-        Face::strong, ink);
-  write(sheet, {area.left + 0.3F * em, area.top + 1.33F * em, area.right - 0.3F * em, area.top + 2.18F * em},
+  write(pen, {area.left + side, area.top + 0.18F * em, area.right - side, area.top + 1.33F * em}, names, Face::strong,
+        ink);
+  write(pen, {area.left + 0.3F * em, area.top + 1.33F * em, area.right - 0.3F * em, area.top + 2.18F * em},
         state.status.empty() && box.role != Role::client ? Wordings{kind} : state.status,
-        is_halted ? Face::strong : Face::text,
-        is_halted              ? ink
-        : state.status.empty() ? look.faint
+        is_coloured ? Face::strong : Face::text,
+        is_coloured            ? ink
+        : state.status.empty() ? look.quiet
                                : look.ink);
+  if (state.election_timer)
+    paint_timer({area.left + 0.4F * em, area.top + (side < em ? -0.4F : 0.25F) * em}, (side < em ? 0.55F : 0.9F) * em,
+                *state.election_timer, candidate_colour);
   if (state.halt != Halt::paused || side < em) return;
   for (const float x : {area.left + 0.45F * em, area.left + 0.8F * em})
     sheet.fill({x, area.top + 0.4F * em, x + 0.22F * em, area.top + 1.2F * em}, ink);
@@ -79,13 +96,36 @@ void BoxPainter::paint_badge(const Area& area, const Badge& badge) const {
   if (is_over) sheet.frame(area, own, 0.1F * em, 0.3F * em);
   const float left = area.left + 0.2F * em, right = area.right - 0.2F * em;
   const float top = badge.detail.empty() ? middle_of(area).y - 0.5F * em : area.top + 0.08F * em;
-  write(sheet, {left, top, right, top + em}, badge.title, Face::strong, ink);
-  write(sheet, {left, top + em, right, top + 1.82F * em}, badge.detail, is_over ? Face::strong : Face::text,
+  write(pen, {left, top, right, top + em}, badge.title, Face::strong, ink);
+  write(pen, {left, top + em, right, top + 1.82F * em}, badge.detail, is_over ? Face::strong : Face::text,
         is_over ? look.danger_text : ink);
   if (!badge.left || is_over) return;
-  const Area track{left, area.bottom - 0.3F * em, right, area.bottom - 0.12F * em};
+  const Area track{left, area.bottom - 0.55F * em, right, area.bottom - 0.12F * em};
   sheet.fill(track, ink.faded(0.22), 0.09F * em);
   sheet.fill({left, track.top, left + track.width() * static_cast<float>(*badge.left), track.bottom}, ink, 0.09F * em);
+}
+
+void BoxPainter::paint_wait(const Area& area, Duration waited, Colour own) const {
+  sheet.fill(area, look.fill(own).faded(0.5), 0.3F * em);
+  const float y = middle_of(area).y;
+  write(pen, {area.left + 0.2F * em, y - 0.65F * em, area.right - 0.2F * em, y + 0.65F * em},
+        {"waits " + length_text(waited), length_text(waited)}, Face::strong, look.ink);
+}
+
+void BoxPainter::paint_timer(Point at, float radius, double left, Colour colour) const {
+  constexpr int corners = 12;
+  sheet.disc(at, radius, look.ground);
+  // Each half is convex.
+  for (const double from : {0.0, 0.5}) {
+    if (left <= from) break;
+    std::vector<Point> half = {at};
+    for (int i = 0; i <= corners; ++i) {
+      const auto angle = static_cast<float>(2 * std::numbers::pi * (from + std::min(left - from, 0.5) * i / corners));
+      half.push_back({at.x + radius * std::sin(angle), at.y - radius * std::cos(angle)});
+    }
+    sheet.polygon(half, colour);
+  }
+  sheet.ring(at, radius, look.ink, 0.08F * em);
 }
 
 void BoxPainter::paint_note(const Area& area, const Note& note) const {
@@ -95,7 +135,7 @@ void BoxPainter::paint_note(const Area& area, const Note& note) const {
                      : note.tone == Tone::good  ? look.good
                                                 : look.ink;
   sheet.fill(area, note.tone == Tone::danger ? look.danger : look.panel, 0.25F * em);
-  write(sheet, {area.left + 0.1F * em, area.top + 0.04F * em, area.right - 0.1F * em, area.bottom - 0.04F * em},
+  write(pen, {area.left + 0.1F * em, area.top + 0.04F * em, area.right - 0.1F * em, area.bottom - 0.04F * em},
         note.text, note.tone == Tone::plain ? Face::text : Face::strong, ink);
 }
 
@@ -155,7 +195,7 @@ void BoxPainter::paint_plot(const Area& area, const picture::Recording& recordin
     high = std::max(high, access.value);
   }
   sheet.fill(area, look.panel, 0.5F * em);
-  const Area graph{area.left + 1.9F * em, area.top + 1.9F * em, area.right - 0.4F * em, area.bottom - 1.3F * em};
+  const Area graph{area.left + 2.3F * em, area.top + 1.9F * em, area.right - 0.4F * em, area.bottom - 1.3F * em};
   const TrueTime end =
       std::max(TrueTime(Duration(recording.scene.last_act)), writes.empty() ? TrueTime() : writes.back()->at);
   const auto y_of = [&](std::int64_t of) {
@@ -165,13 +205,13 @@ void BoxPainter::paint_plot(const Area& area, const picture::Recording& recordin
   sheet.line({graph.left, y_of(0)}, {graph.right, y_of(0)}, look.faint, 0.05F * em);
   float free_from = area.top;
   for (const std::int64_t mark : {high, std::int64_t{0}, low}) {
-    if (y_of(mark) - 0.35F * em < free_from) continue;
-    free_from = y_of(mark) + 0.35F * em;
-    write(sheet, {area.left + 0.1F * em, free_from - 0.7F * em, graph.left - 0.2F * em, free_from},
+    if (y_of(mark) - 0.42F * em < free_from) continue;
+    free_from = y_of(mark) + 0.42F * em;
+    write(pen, {area.left + 0.1F * em, free_from - 0.84F * em, graph.left - 0.2F * em, free_from},
           {std::to_string(mark)}, Face::text, look.quiet, Align::right);
   }
-  const Area below{graph.left, area.bottom - 0.9F * em, graph.right, area.bottom - 0.2F * em};
-  write(sheet, below, {length_text(end.since_zero())}, Face::text, look.quiet, Align::right);
+  const Area below{graph.left, area.bottom - 1.04F * em, graph.right, area.bottom - 0.2F * em};
+  write(pen, below, {length_text(end.since_zero())}, Face::text, look.quiet, Align::right);
   Point last{graph.left, y_of(value)};
   for (std::size_t i = 0; i < writes.size() && writes[i]->fact <= fact; ++i) {
     value = writes[i]->value;
@@ -184,7 +224,7 @@ void BoxPainter::paint_plot(const Area& area, const picture::Recording& recordin
     last = next;
   }
   sheet.disc(last, 0.18F * em, value < 0 ? look.danger : look.ink);
-  write(sheet, {area.left + 0.3F * em, area.top + 0.18F * em, area.right - 0.3F * em, area.top + 1.33F * em},
+  write(pen, {area.left + 0.3F * em, area.top + 0.18F * em, area.right - 0.3F * em, area.top + 1.33F * em},
         {fmt::format("{} = {}", name, value), std::to_string(value)}, Face::strong,
         value < 0 ? look.danger_text : look.ink);
 }

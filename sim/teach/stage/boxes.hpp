@@ -9,6 +9,7 @@ struct BoxPainter {
   picture::Sheet& sheet;
   const picture::Look& look;
   float em;
+  Pen pen;
 
   /// `badges`: how many it has room for.
   void paint(const Area& area, const Box& box, const BoxState& state, std::size_t badges) const;
@@ -20,6 +21,9 @@ struct BoxPainter {
  private:
   void paint_heading(const Area& area, const Box& box, const BoxState& state) const;
   void paint_badge(const Area& area, const Badge& badge) const;
+  void paint_wait(const Area& area, Duration waited, Colour own) const;
+  /// A disc that empties as the timer runs.
+  void paint_timer(Point at, float radius, double left, Colour colour) const;
   void paint_note(const Area& area, const Note& note) const;
   void paint_dots(const Area& area, const BoxState& state, Colour own) const;
 };

@@ -9,9 +9,7 @@
 #include "algorithms/user/user_locks.hpp"
 #include "sim/analysis/index/key_deadline.hpp"
 #include "sim/analysis/index/wording.hpp"
-#include "sim/check/words.hpp"
 #include "sim/services/list/words.hpp"
-#include "sim/teach/stage/requests.hpp"
 #include "sim/trace/raft_facts.hpp"
 
 namespace lockstep::stage {
@@ -19,26 +17,35 @@ namespace {
 
 using picture::Tone;
 
-/// Of each check; the stage counts the others.
-constexpr std::size_t violations_max = 5;
 /// So many are told also where requests are skipped.
 constexpr std::ptrdiff_t faults_max = 40;
 
+Tone tone_of(StepKind kind) {
+  using enum StepKind;
+  if (kind == fault || kind == candidacy) return Tone::world;
+  if (kind == abandon) return Tone::good;
+  return kind == grant || kind == job || kind == copy || kind == vote || kind == recovery ? Tone::plain : Tone::turn;
+}
+
 class EventTeller {
  public:
-  EventTeller(const picture::Recording& recording, const Scope& scope, std::vector<Step>& steps)
-      : recording_(recording), scope_(scope), told_(picture::told(recording)), steps_(steps) {}
+  EventTeller(const Scope& scope, std::vector<Draft>& steps)
+      : recording_(scope.recording), scope_(scope), told_(picture::told(recording_)), steps_(steps) {}
 
   void tell(const std::set<std::size_t>& told_facts) {
     for (const exports::Cut& cut : told_.story.cuts) tell_cut(cut);
     for (const exports::ClockStep& step : told_.story.clock_steps)
-      add(clock_fact(step.process, step.at), Tone::world,
-          fmt::format("{}'s clock jumps {} {}.", told_.name(step.process), length_text(std::chrono::abs(step.by)),
-                      step.by < Duration(0) ? "back" : "forward"));
+      add(fault, clock_fact(step.process, step.at),
+          say("{}'s clock jumps {} {}", told_.name(step.process), length_text(std::chrono::abs(step.by)),
+              step.by < Duration(0) ? "back" : "forward"),
+          {step.by / 10ms, 0});
     for (const exports::ClockRate& rate : told_.story.clock_rates)
-      if (rate.ppb != 0)
-        add(clock_fact(rate.process, rate.at), Tone::world,
-            fmt::format("{}'s clock runs {} from now on.", told_.name(rate.process), rate.ppb > 0 ? "fast" : "slow"));
+      if (rate.ppb != 0 &&
+          (scope_.is_scripted() || (std::abs(rate.ppb) >= 1'000'000 &&
+                                    (steps_.empty() || steps_.back().fact != clock_fact(rate.process, rate.at)))))
+        add(fault, clock_fact(rate.process, rate.at),
+            say("{}'s clock runs {} from now on", told_.name(rate.process), rate.ppb > 0 ? "fast" : "slow"),
+            {rate.ppb > 0 ? 1 : 0});
     for (std::size_t i = 0; i < told_.facts().size(); ++i) {
       const Fact& fact = told_.facts()[i];
       // A server notices an expiry late. The first kinds are faults.
@@ -47,55 +54,120 @@ class EventTeller {
         tell_fact(i);
       follow_deadlines(i);
     }
-    if (is_full()) tell_spans();
-    std::map<Check, std::size_t> counts;
-    for (std::size_t i = 0; i < told_.violations.size(); ++i)
-      if (const Violation& violation = told_.violations[i];
-          !is_full() || i == recording_.headline ||
-          ++counts[violation.check] <= (scope_.has(violation.at) ? violations_max : 1))
-        tell_violation(violation);
+    if (scope_.is_scripted()) return;
+    tell_spans();
+    tell_herds();
   }
 
  private:
-  bool is_full() const { return scope_.telling == Telling::full; }
+  using enum StepKind;
+
+  bool expires_by_leader() const { return scope_.log.service().expiry == RecordExpiry::by_leader; }
+
+  /// `traits`: what its words depend on, beside the kind and the process of the fact.
+  Draft& add(StepKind kind, std::size_t index, Clause clause, std::vector<std::int64_t> traits = {}) {
+    const Fact& fact = told_.facts()[index];
+    traits.push_back(static_cast<std::int64_t>(fact.kind == FactKind::suspended ? FactKind::stopped : fact.kind));
+    steps_.push_back({{.kind = kind,
+                       .subject = fact.process,
+                       .tone = tone_of(kind),
+                       .begin = fact.at,
+                       .end = fact.at,
+                       .fact = index},
+                      std::move(clause),
+                      std::move(traits)});
+    steps_.back().first_fact = index;
+    return steps_.back();
+  }
+
+  /// Between two facts.
+  Draft& add_at(StepKind kind, TrueTime at, ProcessId subject, Clause clause) {
+    steps_.push_back({{.kind = kind,
+                       .subject = subject,
+                       .tone = tone_of(kind),
+                       .begin = at,
+                       .end = at,
+                       .fact = recording_.fact_at(at - Duration(1))},
+                      std::move(clause)});
+    return steps_.back();
+  }
+
+  Draft& add_expiry(TrueTime at, ProcessId server, ProcessId owner, Resource lock) {
+    Draft& step =
+        add_at(expiry, at, owner,
+               say(scope_.is_scripted() ? RecordWords().expires : scope_.words.expires, scope_.record_of(owner, lock)));
+    step.clause.keeps_case = owner || scope_.is_for_cues;
+    step.traits = {lock.value};
+    step.servers = {server};
+    return step;
+  }
 
   /// What has no event of its own, or several.
   void tell_spans() {
-    const auto add_at = [this](TrueTime at, Tone tone, std::string text) -> Step& {
-      Step& step = add(recording_.fact_at(at), tone, std::move(text));
-      step.begin = step.end = at;
-      return step;
-    };
     for (const exports::LinkChange& change : told_.story.link_changes) {
-      add_at(change.span.begin, Tone::world,
-             fmt::format("Messages {} suffer {}.", between(change.links), exports::describe_change(change)));
+      add_at(fault, change.span.begin, {},
+             say("messages {} suffer {}", between(change.links), exports::describe_change(change)))
+          .fact = recording_.fact_at(change.span.begin);
       if (!change.lasts && change.span.length() > 1us)
-        add_at(change.span.end, Tone::plain, "The network is back to normal.");
+        add_at(recovery, change.span.end, {}, say("the links {} are back to normal", between(change.links)));
     }
     for (const exports::ClockOffset& offset : told_.story.clock_offsets)
       if (scope_.has(offset.process) && std::chrono::abs(offset.by) >= 50ms)
-        add(clock_fact(offset.process, offset.at), Tone::world,
-            fmt::format("{}'s clock is {} {}.", told_.name(offset.process), length_text(std::chrono::abs(offset.by)),
-                        offset.by < Duration(0) ? "behind" : "ahead"));
+        add(fault, clock_fact(offset.process, offset.at),
+            say("{}'s clock is {} {}", told_.name(offset.process), length_text(std::chrono::abs(offset.by)),
+                offset.by < Duration(0) ? "behind" : "ahead"));
     for (const exports::Hold& hold : told_.story.holds)
-      for (const TimeSpan& lapse : hold.lapses)
-        if (scope_.has(hold.client) && scope_.has(lapse.begin) && lapse.length() > 1ms && lapse.begin > hold.granted)
-          add_at(
-              lapse.begin, Tone::turn,
-              fmt::format("{0}'s lease expires, but {0} is still in the critical section.", told_.name(hold.client)));
-    for (std::size_t i = 0; i < told_.story.keys.size(); ++i)
-      if (const exports::KeyLease& key = told_.story.keys[i];
-          key.end == exports::KeyLease::End::expired && scope_.has(key.life.end) && !is_down(key.node, key.life.end))
-        add_at(key.life.end, Tone::turn, fmt::format("{}'s key expires on", told_.name(recording_.scene.key_owners[i])))
-            .key_expires_on = {key.node};
+      for (const TimeSpan& span : hold.lapses) {
+        if (!scope_.has(hold.client) || !scope_.has(span.begin) || span.length() <= 1ms || span.begin <= hold.granted)
+          continue;
+        const bool is_told =
+            std::find(hold.not_extended.begin(), hold.not_extended.end(), span.begin) != hold.not_extended.end();
+        add_at(lapse, span.begin, hold.client,
+               say(is_told ? "{0} is told that the lock is lost, but is still in the critical section"
+                           : "{0}'s lease expires, but {0} is still in the critical section",
+                   told_.name(hold.client)))
+            .fact = recording_.fact_at(span.begin);
+      }
+    for (const exports::KeyLease& key : told_.story.keys)
+      if (!expires_by_leader() && key.end == exports::KeyLease::End::expired && scope_.has(key.life.end) &&
+          has_expired(key)) {
+        Draft& step = add_expiry(key.life.end, key.node, scope_.owner_in(key.fact), key.resource);
+        // After the clock jump that ends it.
+        if (const std::size_t jump = told_.find_fact(key.life.end, key.node, FactKind::wall_clock_set);
+            jump != SIZE_MAX)
+          step.fact = jump;
+      }
   }
 
-  bool is_down(ProcessId process, TrueTime at) const {
-    return std::any_of(told_.story.conditions.begin(), told_.story.conditions.end(),
-                       [&](const exports::Condition& one) {
-                         return one.process == process && one.kind == exports::Condition::Trouble::crashed &&
-                                one.span.begin <= at && at <= one.span.end;
-                       });
+  /// One release fires the watches of many waiters.
+  void tell_herds() {
+    std::vector<const exports::Trip*> woken;
+    const auto flush = [&] {
+      if (woken.size() >= 3) {
+        Draft& step =
+            add(herd, woken.back()->sent_fact, say("a thundering herd: {} waiters are woken at once", woken.size()));
+        for (const exports::Trip* const trip : woken)
+          step.messages.push_back({trip->from, trip->to, "watch event", 0, trip->arrivals.empty()});
+      }
+      woken.clear();
+    };
+    for (const exports::Trip& trip : told_.story.trips) {
+      if (trip.outcome != Outcome::yes || !scope_.log.service().watches.has(trip.operation)) continue;
+      if (!woken.empty() && (trip.sent - woken.front()->sent > 3ms || trip.resource != woken.front()->resource))
+        flush();
+      woken.push_back(&trip);
+    }
+    flush();
+  }
+
+  /// On a server that is up, and by that server's clock.
+  bool has_expired(const exports::KeyLease& lease) const {
+    const TrueTime at = lease.life.end;
+    const picture::ProcessState server = scope_.log.after(lease.node, recording_.fact_at(at), at);
+    const auto keys = scope_.log.after(lease.node, recording_.fact_at(at - Duration(1)), at).keys;
+    return server.halt != picture::Halt::crashed && std::none_of(keys.begin(), keys.end(), [&](const auto& key) {
+             return key.name == lease.resource && (!key.ttl || server.left_of(*key.ttl, at) > 0ns);
+           });
   }
 
   /// "between alice and D, E", of the links that carry messages.
@@ -105,47 +177,44 @@ class EventTeller {
       return !scope_.cast.links.contains({std::min(from, to), std::max(from, to)});
     };
     if (!std::all_of(links.begin(), links.end(), is_unused)) std::erase_if(links, is_unused);
-    std::string text = exports::describe_links(told_.trace, links);
-    // A list comes last, where it cannot be taken for more.
-    if (const std::size_t bar = text.find(" | ");
-        bar != std::string::npos && text.find(';') == std::string::npos && text.find(',') < bar)
-      text = text.substr(bar + 3) + " | " + text.substr(0, bar);
-    if (text.size() > 60) return fmt::format("on {} links", (links.size() + 1) / 2);
-    for (const auto& [sign, word] :
-         {std::pair<std::string_view, std::string_view>(" | ", " and "), {" -> ", " and "}, {"; ", ", and between "}})
-      for (std::size_t at = text.find(sign); at != std::string::npos; at = text.find(sign, at))
-        text.replace(at, sign.size(), word);
-    return "between " + text;
+    const auto listed = [this](const std::vector<ProcessId>& side) {
+      std::string text;
+      for (const ProcessId process : side) text += fmt::format("{}{}", text.empty() ? "" : ", ", told_.name(process));
+      return side.size() > 7 ? fmt::format("{} hosts", side.size()) : text;
+    };
+    std::vector<std::string> parts;
+    for (exports::Sides& sides : exports::sides_of(links, 4)) {
+      // A list comes last, where it cannot be taken for more.
+      if (sides.both_ways && sides.left.size() > sides.right.size()) std::swap(sides.left, sides.right);
+      parts.push_back(
+          say(sides.both_ways ? "between {} and {}" : "from {} to {}", listed(sides.left), listed(sides.right)).words);
+    }
+    return parts.size() > 3 ? "between several hosts" : fmt::format("{}", fmt::join(parts, ", and "));
   }
 
   void tell_further_fact(std::size_t i) {
     const Fact& fact = told_.facts()[i];
     const std::string_view who = told_.name(fact.process);
     if (fact.kind == FactKind::entered_without_lock) {
-      add(i, Tone::turn, fmt::format("{} enters the critical section without the lock.", who));
+      add(grant, i, say("{} enters the critical section without the lock", who)).tone = Tone::turn;
     } else if (fact.kind == FactKind::job_begun) {
-      add(i, Tone::plain, fmt::format("{} begins job {}.", who, fact.value));
+      add(job, i, say("{} begins job {}", who, fact.value));
     } else if (fact.kind == FactKind::slow_command_began && !fact.peer) {
-      add(i, Tone::world, fmt::format("A slow command blocks {}.", who));
+      add(fault, i, say("a slow command blocks {}", who));
     } else if (fact.kind == FactKind::slowed && fact.value != 1000) {
-      add(i, Tone::world, fmt::format("{} becomes {} times slower.", who, exports::times_words(fact.value)));
+      add(fault, i, say("{} becomes {} times slower", who, exports::times_words(fact.value)));
     } else if (fact.kind == FactKind::key_expired && !told_.is_lock(fact.resource)) {
-      add(i, Tone::turn, fmt::format("{} finds that the key \"{}\" has expired.", who, told_.name(fact.resource)));
+      if (!told_.is_real)
+        add(warning, i, say("{} finds that the key \"{}\" has expired", who, told_.name(fact.resource)));
+    } else if (fact.kind == FactKind::key_expired && expires_by_leader()) {
+      add_expiry(fact.at, fact.process, scope_.owner_in(i), fact.resource).fact = i;
     } else if (fact.kind == FactKind::key_deleted && !fact.peer && told_.is_lock(fact.resource)) {
-      add(i, Tone::turn, fmt::format("{} deletes {}.", who, key_text(told_, fact)));
+      add(key_loss, i,
+          say("{} {}", who, say(scope_.words.deletes, scope_.record_of(scope_.owner_in(i), fact.resource)).words));
     } else if (const FactWords& words = words_of(fact.kind);
                !words.sentence.empty() && words.is_turn && (!fact.resource || told_.is_lock(fact.resource))) {
-      add(i, Tone::turn, told_.narrator.fill(words.sentence.of(fact), fact));
+      add(service_event, i, {told_.narrator.fill(words.sentence.of(fact), fact), true, true});
     }
-  }
-
-  Step& add(std::size_t fact, Tone tone, std::string text) {
-    Step& step = steps_.emplace_back();
-    step.text = std::move(text);
-    step.tone = tone;
-    step.begin = step.end = told_.facts()[fact].at;
-    step.fact = fact;
-    return step;
   }
 
   std::size_t clock_fact(ProcessId process, TrueTime at) const {
@@ -156,8 +225,8 @@ class EventTeller {
   std::optional<TrueTime> deadline_of(ProcessId server, Resource lock) const {
     const auto found = deadlines_.find({server, lock});
     if (found == deadlines_.end() || found->second.value == no_deadline) return std::nullopt;
-    return KeyDeadline{server, Duration(found->second.value), found->second.at}.in_true_time(told_.story.clocks,
-                                                                                             ttl_clock_);
+    return KeyDeadline{server, Duration(found->second.value), found->second.at}.in_true_time(
+        told_.story.clocks, scope_.log.service().ttl_clock);
   }
 
   void follow_deadlines(std::size_t i) {
@@ -165,104 +234,125 @@ class EventTeller {
     if (fact.kind == FactKind::key_set || fact.kind == FactKind::key_retimed)
       deadlines_[{fact.process, fact.resource}] = fact;
     if ((fact.kind != FactKind::granted && fact.kind != FactKind::extended) || deadlines_.empty() ||
-        recording_.scenario.nodes.size() != 1 || !scope_.has(fact.process))
+        recording_.scenario.nodes.size() != 1 || !scope_.has(fact.process) || told_.is_real)
       return;
     const std::optional<TrueTime> deadline = deadline_of(deadlines_.begin()->first.first, fact.resource);
     if (!deadline) return;
     const std::string_view who = told_.name(fact.process);
     if (fact.value == never_ends) {
-      add(i, Tone::turn, fmt::format("{}'s lease claims to be valid for ever, but the key has a TTL.", who));
+      if (scope_.is_scripted() || warned_.insert(fact.process).second)
+        add(warning, i, say("{}'s lease claims to be valid for ever, but {} has a TTL", who, scope_.record_of({})))
+            .traits = {};
       return;
     }
     const TrueTime end = told_.story.clocks.first_at(fact.process, fact.clock, Duration(fact.value), fact.at);
     if (end > fact.at && end != TrueTime::max() && end - *deadline >= 1ms &&
         lua_source_of(recording_.scenario.algorithm) != nullptr)
-      add(i, Tone::turn,
-          fmt::format("{}'s lease claims to be valid for {} after the key has expired.", who,
-                      exports::short_length(end - *deadline)));
+      add(warning, i,
+          say("{}'s lease claims to be valid for {} after {} has expired", who, exports::short_length(end - *deadline),
+              scope_.record_of({})))
+          .traits = {(end - *deadline) / 1ms};
   }
 
-  void tell_expiry(const Fact& fact) {
-    const TrueTime at = std::min(fact.at, deadline_of(fact.process, fact.resource).value_or(fact.at));
-    const std::size_t before = std::min(recording_.fact_at(at), static_cast<std::size_t>(&fact - told_.facts().data()));
-    Step& step =
-        add(before, Tone::turn, fmt::format("{} expires on {}.", key_text(told_, fact), told_.name(fact.process)));
-    step.begin = step.end = at;
-    step.key_expires_on = {fact.process};
+  /// For a script, only those that a server notices.
+  void tell_noticed_expiry(std::size_t i) {
+    const Fact& fact = told_.facts()[i];
+    const TrueTime deadline = std::min(fact.at, deadline_of(fact.process, fact.resource).value_or(fact.at));
+    add_expiry(std::min(fact.at, deadline + 1ms), fact.process, scope_.owner_in(i), fact.resource).fact =
+        std::min(recording_.fact_at(deadline), i);
   }
 
-  bool is_inside(ProcessId client, TrueTime at) const {
-    return std::any_of(told_.story.holds.begin(), told_.story.holds.end(), [&](const exports::Hold& hold) {
-      return hold.client == client && hold.granted && *hold.granted <= at &&
-             (at < hold.believed_until || (at == hold.believed_until && hold.end == exports::Hold::End::crashed));
-    });
+  void tell_halt(std::size_t i, std::string_view what) {
+    const Fact& fact = told_.facts()[i];
+    const picture::ProcessState before = scope_.log.after(fact.process, i - 1, fact.at);
+    const bool is_inside = std::any_of(before.claims.begin(), before.claims.end(),
+                                       [](auto& claim) { return claim.phase == Phase::inside && !claim.lacks_lock; });
+    add(fault, i, say("{} {}{}", told_.name(fact.process), what, is_inside ? " in the critical section" : ""),
+        {is_inside ? 1 : 0, fact.value == 1 ? 1 : 0});
+  }
+
+  void tell_restart(std::size_t i) {
+    const Fact& fact = told_.facts()[i];
+    const bool is_empty = scope_.is_for_cues
+                              ? fact.outcome == Outcome::no
+                              : told_.find_fact(fact.at, fact.process, FactKind::memory_lost) != SIZE_MAX;
+    add(is_empty ? fault : recovery, i,
+        say("{} restarts{}", told_.name(fact.process), is_empty ? " with empty memory" : ""),
+        {static_cast<std::int64_t>(fact.outcome)})
+        .tone = Tone::world;
+  }
+
+  void tell_candidacy(std::size_t i) {
+    const Fact& fact = told_.facts()[i];
+    const bool follows_split = ++candidates_[fact.token] == 1 && candidates_[fact.token - 1] > 1 && !scope_.is_for_cues;
+    Draft& step =
+        add(candidacy, i,
+            say(follows_split ? "after a split vote, term {1} has no leader; {0} times out and asks for votes again"
+                              : "{} hears from no leader and asks the others for their votes",
+                told_.name(fact.process), fact.token - 1));
+    const std::vector<exports::Trip>& trips = told_.story.trips;
+    for (auto trip = std::partition_point(trips.begin(), trips.end(), [i](auto& one) { return one.sent_fact < i; });
+         trip != trips.end() && trip->sent == fact.at; ++trip)
+      if (trip->from == fact.process && told_.trace.role_of(trip->to) == Role::node)
+        step.messages.push_back({trip->from, trip->to, "vote for me", 0, trip->arrivals.empty()});
   }
 
   void tell_fact(std::size_t i) {
     const Fact& fact = told_.facts()[i];
-    const std::string_view who = told_.name(fact.process);
-    const auto where = [&] { return is_inside(fact.process, fact.at) ? " in the critical section" : ""; };
+    const std::string_view who = told_.name(fact.process), peer = told_.name(fact.peer);
     is_raft_ |= fact.kind == raft::fact::entry_appended;
-    if (fact.kind == raft::fact::election_started) {
-      Step& step =
-          add(i, Tone::world, fmt::format("{} hears from no leader and asks the others for their votes.", who));
-      for (const exports::Trip& trip : told_.story.trips)
-        if (trip.from == fact.process && trip.sent == fact.at && told_.trace.role_of(trip.to) == Role::node)
-          step.messages.push_back({trip.from, trip.to, "vote for me", 0, trip.arrivals.empty()});
-      return;
-    }
-    if (is_full()) tell_further_fact(i);
+    if (fact.kind == raft::fact::election_started) return tell_candidacy(i);
+    if (!scope_.is_scripted()) tell_further_fact(i);
     switch (fact.kind) {
       case FactKind::stopped:
       case FactKind::suspended:
-        add(i, Tone::world, fmt::format("{} pauses{}.", who, where()));
-        break;
+        return tell_halt(i, "pauses");
       case FactKind::resumed:
-        add(i, Tone::world, fmt::format("{} resumes, unaware of the pause.", who));
+        add(recovery, i, say("{} resumes, unaware of the pause", who)).tone = Tone::world;
         break;
       case FactKind::crashed:
-        add(i, Tone::world,
-            fmt::format("{} {}{}.", who,
-                        fact.value == 1                ? "loses power"
-                        : fact.value == 2 && is_full() ? "shuts down"
-                                                       : "crashes",
-                        where()));
-        break;
+        return tell_halt(i, fact.value == 1                          ? "loses power"
+                            : fact.value == 2 && !scope_.is_for_cues ? "shuts down"
+                                                                     : "crashes");
       case FactKind::restarted:
-        add(i, Tone::world,
-            fmt::format("{} restarts{}.", who, fact.outcome == Outcome::no ? " with empty memory" : ""));
-        break;
+        return tell_restart(i);
       case FactKind::key_expired:
-        if (!is_full() && told_.is_lock(fact.resource)) tell_expiry(fact);
+        if (scope_.is_scripted() && told_.is_lock(fact.resource)) tell_noticed_expiry(i);
         break;
       case FactKind::key_lost:
       case FactKind::key_evicted:
-        if (told_.is_lock(fact.resource))
-          add(i, Tone::turn, fmt::format("{} is lost on {}.", key_text(told_, fact), who));
+        if (const ProcessId owner = scope_.owner_in(i); told_.is_lock(fact.resource))
+          add(key_loss, i,
+              say(fact.kind == FactKind::key_evicted && !scope_.is_for_cues ? "{1} evicts {0} to free memory"
+                                                                            : "{} is lost on {}",
+                  scope_.record_of(owner, fact.resource), who),
+              {owner.value});
         break;
       case FactKind::key_set:
-        if (!is_raft_ && told_.is_lock(fact.resource) && fact.peer && told_.trace.role_of(fact.peer) == Role::node &&
-            scope_.has(owner_of_key(told_, fact)))
-          add(i, Tone::plain, fmt::format("{} copies {} to {}.", told_.name(fact.peer), key_text(told_, fact), who))
+        if (is_raft_ || !fact.peer || told_.trace.role_of(fact.peer) != Role::node || !told_.is_lock(fact.resource))
+          break;
+        if (const ProcessId owner = scope_.owner_in(i); scope_.has(owner))
+          add(copy, i, say("{} copies {} to {}", peer, scope_.record_of(owner), who), {owner.value, fact.peer.value})
               .messages = {{fact.peer, fact.process, "copy"}};
         break;
       case FactKind::granted:
-        add(i, Tone::plain, fmt::format("{} enters the critical section.", who));
+        add(grant, i, say("{} enters the critical section", who)).acquisition = fact.acquisition;
         break;
       case FactKind::refused:
-        add(i, Tone::turn, fmt::format("{} stops trying to acquire the lock.", who));
+        add(give_up, i, say("{} stops trying to acquire the lock", who));
         break;
       case FactKind::lease_abandoned:
-        add(i, Tone::good, fmt::format("{} finds that the lease is over, and gives up the work.", who));
+        add(abandon, i, say("{} {}, and gives up the work", who, why_abandoned(i)));
         break;
       case FactKind::vote_granted:
         if (fact.peer != fact.process)
-          add(i, Tone::plain, fmt::format("{} votes for {}.", who, told_.name(fact.peer))).messages = {
+          add(vote, i, say("{} votes for {}", who, peer), {fact.peer.value}).messages = {
               {fact.process, fact.peer, "vote"}};
         break;
       case FactKind::elected:
+        candidates_.erase(static_cast<std::uint64_t>(fact.value));
         if (told_.trace.role_of(fact.process) == Role::node && fact.at > TrueTime())
-          add(i, Tone::turn, fmt::format("{} is elected leader with {} votes.", who, fact.extra));
+          add(new_leader, i, say("{} is elected leader with {} votes", who, fact.extra), {fact.extra});
         break;
       case FactKind::role_changed:
         if (fact.value == 1 && fact.at > TrueTime()) tell_promotion(i);
@@ -272,106 +362,99 @@ class EventTeller {
     }
   }
 
+  /// A program may also leave while its lease is valid, when a renewal fails or an outer lock is lost.
+  std::string_view why_abandoned(std::size_t i) const {
+    const Fact& fact = told_.facts()[i];
+    const picture::ProcessState before = scope_.log.after(fact.process, i - 1, fact.at);
+    for (const auto& claim : before.claims)
+      if (!scope_.is_for_cues && claim.acquisition == fact.acquisition && !claim.is_lost && claim.lease &&
+          before.left_of(*claim.lease, fact.at) > 0ns)
+        return "is no longer sure of the lock";
+    return scope_.words.holder_learns;
+  }
+
+  /// ", but r1 lacks alice's key", if its old master had a key of somebody who is in the critical section.
+  std::string lacking_key(std::size_t i) const {
+    const Fact& fact = told_.facts()[i];
+    const picture::Lane* const lane = recording_.scene.lane(fact.process);
+    if (lane == nullptr || scope_.is_scripted()) return "";
+    ProcessId master{};
+    for (const picture::Item& role : lane->roles.items())
+      if (role.fact < i) master = ProcessId(role.ref);
+    const auto own = scope_.log.after(fact.process, i, fact.at).keys;
+    for (const auto& key : scope_.log.after(master, i, fact.at).keys)
+      if (key.index && scope_.log.after(key.owner, i, fact.at).has_claim(Phase::inside) &&
+          std::none_of(own.begin(), own.end(),
+                       [&](auto& one) { return one.name == key.name && one.token == key.token; }))
+        return fmt::format(", but {} lacks {}", told_.name(fact.process), scope_.record_of(key.owner, key.name));
+    return "";
+  }
+
   void tell_promotion(std::size_t i) {
     const Fact& fact = told_.facts()[i];
     for (const exports::Trip& trip : told_.story.trips) {
       if (trip.to != fact.process || told_.trace.role_of(trip.from) != Role::monitor || trip.arrivals.empty() ||
           trip.arrivals.front() > fact.at || fact.at - trip.arrivals.front() > 1ms)
         continue;
-      add(i, Tone::turn, fmt::format("{} promotes {} to master.", told_.name(trip.from), told_.name(trip.to)))
+      add(new_leader, i, say("{} promotes {} to master{}", told_.name(trip.from), told_.name(trip.to), lacking_key(i)),
+          {trip.from.value})
           .messages = {{trip.from, trip.to, "promote"}};
       return;
     }
+    if (!scope_.is_scripted()) add(new_leader, i, say("{} becomes master{}", told_.name(fact.process), lacking_key(i)));
   }
 
   void tell_cut(const exports::Cut& cut) {
     std::vector<std::string> links;
+    std::vector<std::int64_t> ends;
     for (const exports::Cut::Link& link : cut.links)
-      if (link.from < link.to ||
-          std::find(cut.links.begin(), cut.links.end(), exports::Cut::Link{link.to, link.from}) == cut.links.end())
+      if (scope_.is_scripted() &&
+          (link.from < link.to ||
+           std::find(cut.links.begin(), cut.links.end(), exports::Cut::Link{link.to, link.from}) == cut.links.end())) {
         links.push_back(fmt::format("between {} and {}", told_.name(link.from), told_.name(link.to)));
-    const auto last_of = [this](TrueTime at, FactKind kind) {
-      std::size_t fact = recording_.fact_at(at);
-      while (fact > 0 && told_.facts()[fact].kind != kind) --fact;
-      return fact;
+        ends.insert(ends.end(), {link.from.value, link.to.value});
+      }
+    const auto add_change = [this](StepKind kind, TrueTime at, FactKind change, Clause clause,
+                                   std::vector<std::int64_t> traits) {
+      std::size_t last = recording_.fact_at(at);
+      while (last > 0 && told_.facts()[last].kind != change) --last;
+      Draft& step = add(kind, last, std::move(clause), std::move(traits));
+      step.subject = {};
+      while (step.first_fact > 0 && told_.facts()[step.first_fact - 1].kind == change &&
+             told_.facts()[step.first_fact - 1].at == at)
+        --step.first_fact;
     };
-    add(last_of(cut.span.begin, FactKind::link_cut), Tone::world,
-        !is_full()    ? fmt::format("A network partition stops messages {}.", fmt::join(links, " and "))
-        : cut.is_held ? fmt::format("The network stalls messages {}.", between(cut.links))
-                      : fmt::format("A network partition stops messages {}.", between(cut.links)));
+    const bool is_stall = cut.is_held && !scope_.is_for_cues;
+    const std::string where = scope_.is_scripted() ? fmt::format("{}", fmt::join(links, " and ")) : between(cut.links);
+    add_change(fault, cut.span.begin, FactKind::link_cut,
+               say(is_stall ? "the network stalls messages {}" : "a network partition stops messages {}", where), ends);
     if (!cut.lasts)
-      add(last_of(cut.span.end, FactKind::link_healed), Tone::plain,
-          is_full() && cut.is_held ? "The stalled messages go on." : "The partition ends.");
-  }
-
-  bool has_violation(Check check, const Violation& like) const {
-    return std::any_of(told_.violations.begin(), told_.violations.end(),
-                       [&](const Violation& one) { return one.check == check && one.at == like.at; });
-  }
-
-  void tell_violation(const Violation& violation) {
-    std::string text;
-    std::size_t fact = violation.fact;
-    if (violation.check == Check::mutual_exclusion && is_full() && is_semaphore(recording_, violation.resource)) {
-      text = "More clients are in the critical section than the semaphore has permits.";
-    } else if (violation.check == Check::mutual_exclusion) {
-      text = fmt::format("{} are in the critical section at once: mutual exclusion is violated.",
-                         names_of(told_.trace, violation.clients));
-    } else if (is_full() && violation.check == Check::stuck_lock) {
-      text = fmt::format("For {} the lock has had no holder, and yet nobody can acquire it.",
-                         length_text(onset_of(recording_, violation).at - violation.at));
-    } else if (is_full() && violation.check == Check::foreign_release && violation.clients.size() > 1) {
-      text = fmt::format("{} has released or renewed {}'s lock: a foreign release.", told_.name(violation.clients[0]),
-                         told_.name(violation.clients[1]));
-    } else if (violation.check == Check::lost_update && violation.clients.size() > 1) {
-      text = fmt::format("{} has overwritten {}'s write without having read it: a lost update.",
-                         told_.name(violation.clients[0]), told_.name(violation.clients[1]));
-    } else if (violation.check == Check::stuck_lock) {
-      fact = recording_.fact_at(violation.at + violation.lasted - Duration(1));
-      text = fmt::format("For {} the lock has had no holder, and yet nobody could acquire it.",
-                         length_text(violation.lasted));
-    } else if ((violation.check == Check::lease_overlap && has_violation(Check::mutual_exclusion, violation)) ||
-               (violation.check == Check::stale_write && has_violation(Check::lost_update, violation)) ||
-               violation.check == Check::foreign_release) {
-      return;  // another step says it
-    } else if (violation.check == Check::stale_write && !violation.clients.empty()) {
-      text = fmt::format("That is a stale write: another client has acquired the lock since {} did.",
-                         told_.name(violation.clients[0]));
-    } else {
-      text = exports::with_short_times(violation.text);
-      if (!text.ends_with('.')) text += '.';
-    }
-    // After the write that completes it, whose last fact is the reply.
-    const Moment onset = onset_of(recording_, violation);
-    if (is_full()) fact = onset.fact;
-    if (told_.facts()[fact].kind == FactKind::store_written || (is_full() && violation.check == Check::foreign_release))
-      fact = recording_.fact_at(told_.facts()[fact].at);
-    Step& step = add(fact, Tone::danger, std::move(text));
-    step.violation = &violation;
-    if (violation.check == Check::stuck_lock) step.begin = step.end = violation.at + violation.lasted;
-    if (is_full()) step.begin = step.end = onset.at;
+      add_change(recovery, cut.span.end, FactKind::link_healed,
+                 say(is_stall                                               ? "the stalled messages go on"
+                     : scope_.is_scripted() || told_.story.cuts.size() == 1 ? "the partition ends"
+                                                                            : "the partition {} ends",
+                     where),
+                 {});
   }
 
   const picture::Recording& recording_;
   const Scope& scope_;
   const picture::Told told_;
-  const ClockKind ttl_clock_ = ttl_clock_of(told_.trace);
-  std::vector<Step>& steps_;
+  std::vector<Draft>& steps_;
   std::map<std::pair<ProcessId, Resource>, Fact> deadlines_;  // the facts that set them last
+  std::map<std::uint64_t, std::size_t> candidates_;           // by term, until it has a leader
+  std::set<ProcessId> warned_;                                // that their lease has no end
   bool is_raft_ = false;                                      // its replication is part of a request's step
 };
 
 }  // namespace
 
-std::vector<Step> event_steps(const picture::Recording& recording, const Scope& scope,
-                              const std::set<std::size_t>& told_facts) {
-  std::vector<Step> steps;
-  EventTeller(recording, scope, steps).tell(told_facts);
-  const auto is_fault = [](const Step& step) { return step.tone == Tone::world; };
-  const bool has_few_faults = std::count_if(steps.begin(), steps.end(), is_fault) <= faults_max;
-  std::erase_if(steps, [&](const Step& step) {
-    return !scope.has(step.end) && step.violation == nullptr && !(has_few_faults && is_fault(step));
-  });
+std::vector<Draft> event_steps(const Scope& scope, const std::set<std::size_t>& told_facts) {
+  std::vector<Draft> steps;
+  EventTeller(scope, steps).tell(told_facts);
+  const bool has_few_faults =
+      std::count_if(steps.begin(), steps.end(), [](auto& step) { return step.is_fault(); }) <= faults_max;
+  std::erase_if(steps, [&](const Step& step) { return !scope.has(step.end) && !(has_few_faults && step.is_fault()); });
   return steps;
 }
 

@@ -13,13 +13,13 @@ struct Row {
   float above = 0, height = 0;     // em
 };
 
-/// `has_store_row`: the stores are below the clients, and not beside the servers.
-std::vector<Row> rows_of(const Cast& cast, std::size_t badges, bool has_store_row) {
-  const float full = heading_height + static_cast<float>(badges) * badge_height + 3 * note_height + 0.25F;
+/// `has_store_row`: the stores are below the clients, and not beside the servers. `gaps`: a factor.
+std::vector<Row> rows_of(const Cast& cast, std::size_t badges, bool has_store_row, float notes, float gaps) {
+  const float full = heading_height + static_cast<float>(badges) * badge_height + notes * note_height + 0.25F;
   std::vector<Row> rows = {{{}, 0.4F, heading_height + note_height + 0.2F},
-                           {{}, 2.2F, full},
-                           {{}, 4.4F, full},
-                           {{}, 3.4F, full - note_height}};
+                           {{}, 2.2F * gaps, full},
+                           {{}, 4.4F * gaps, full},
+                           {{}, 3.4F * gaps, full - (notes > 1 ? note_height : 0)}};
   Row& stores = rows[has_store_row ? 3 : 1];
   for (std::size_t i = 0; i < cast.boxes.size(); ++i) {
     const Role role = cast.boxes[i].role;
@@ -45,20 +45,32 @@ float height_of(const std::vector<Row>& rows) {
 }
 
 /// Boxes become narrow before letters become too small to read.
-float em_for(const std::vector<Row>& rows, const Area& area) {
+float em_for(const std::vector<Row>& rows, const Area& area, float readable) {
   std::size_t most = 2;
   for (const Row& row : rows) most = std::max(most, row.boxes.size());
   const float slot = area.width() / static_cast<float>(most);
-  return std::max(1.0F, std::min(area.height() / height_of(rows), std::max(slot / 8.4F, std::min(16.0F, slot / 5))));
+  return std::max(1.0F,
+                  std::min(area.height() / height_of(rows), std::max(slot / 8.4F, std::min(readable, slot / 2.5F))));
 }
 
 }  // namespace
 
-StageLayout::StageLayout(const Cast& cast, std::size_t badges, const Area& area) : boxes(cast.boxes.size()) {
-  std::vector<Row> rows = rows_of(cast, badges, false);
-  if (std::vector<Row> tall = rows_of(cast, badges, true); em_for(tall, area) > em_for(rows, area) * 1.05F)
-    rows = std::move(tall);
-  em = em_for(rows, area);
+StageLayout::StageLayout(const Cast& cast, std::size_t badges, const Area& area, float smallest)
+    : boxes(cast.boxes.size()) {
+  const float readable = std::max(16.0F, smallest / 0.82F);
+  std::vector<Row> rows;
+  // Gaps and notes give way before letters do.
+  for (const auto& [notes, gaps] : {std::pair(3.0F, 1.0F), {3.0F, 0.65F}, {2.0F, 0.65F}, {1.0F, 0.5F}}) {
+    rows = rows_of(cast, badges, false, notes, gaps);
+    em = em_for(rows, area, readable);
+    std::vector<Row> tall = rows_of(cast, badges, true, notes, gaps);
+    if (const float other = em_for(tall, area, readable);
+        other > em * 1.05F || (other >= em && area.width() < 30 * em)) {
+      rows = std::move(tall);
+      em = other;
+    }
+    if (em >= readable) break;
+  }
   header = {area.left + 0.3F * em, area.top + 0.15F * em, area.right - 0.3F * em,
             area.top + (header_height - 0.25F) * em};
   const float spare = std::max(0.0F, area.height() - height_of(rows) * em) / static_cast<float>(rows.size() + 1);

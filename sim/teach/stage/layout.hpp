@@ -19,11 +19,11 @@ struct Curve {
 };
 
 /// Heights in em.
-inline constexpr float heading_height = 2.3F, badge_height = 2.35F, note_height = 1.1F;
+inline constexpr float heading_height = 2.3F, badge_height = 2.6F, note_height = 1.1F;
 
 struct StageLayout {
-  /// As large as fits into `area`. `badges`: how many a box has room for.
-  StageLayout(const Cast& cast, std::size_t badges, const Area& area);
+  /// As large as fits into `area`. `badges`: how many a box has room for. `smallest`: see Pen.
+  StageLayout(const Cast& cast, std::size_t badges, const Area& area, float smallest);
 
   float em = 0;  ///< the height of ordinary letters
   Area header;   ///< for the time and the violations
@@ -32,7 +32,10 @@ struct StageLayout {
 
   /// A request and its reply lie side by side, `apart` from the middle. Within a row they arch over it.
   Curve curve(std::size_t from, std::size_t to, float apart = 0) const;
-  Point clock_of(std::size_t box) const { return {boxes[box].right - 0.45F * em, boxes[box].top + 0.2F * em}; }
+  /// Above a narrow box, whose name needs its whole width.
+  Point clock_of(std::size_t box) const {
+    return {boxes[box].right - 0.45F * em, boxes[box].top + (boxes[box].width() > 7 * em ? 0.2F : -0.4F) * em};
+  }
 };
 
 }  // namespace lockstep::stage

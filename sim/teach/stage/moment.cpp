@@ -30,6 +30,15 @@ bool is_semaphore(const picture::Recording& recording, Resource lock) {
   return hold != holds.end() && hold->others_max > 0 && hold->others_max != INT64_MAX;
 }
 
+std::size_t first_fact_at(std::span<const Fact> facts, TrueTime at) {
+  const auto found = std::partition_point(facts.begin(), facts.end(), [at](const Fact& fact) { return fact.at < at; });
+  return std::min(static_cast<std::size_t>(found - facts.begin()), facts.size() - 1);
+}
+
+Duration as_told(Duration length) {
+  return length < 995ms ? (length + 5ms) / 10ms * 10ms : (length + 50ms) / 100ms * 100ms;
+}
+
 std::string length_text(Duration length) {
   const std::int64_t hundredths = (length + 5ms) / 10ms, tenths = (length + 50ms) / 100ms;
   if (hundredths < 100 && hundredths % 10 != 0) return fmt::format("0.{:02} s", hundredths);

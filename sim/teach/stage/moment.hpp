@@ -3,7 +3,6 @@
 
 #include <algorithm>
 #include <map>
-#include <set>
 #include <string>
 
 #include "sim/report/picture/recording.hpp"
@@ -13,10 +12,8 @@ namespace lockstep::stage {
 struct Moment {
   TrueTime at{};
   std::size_t fact = 0;  ///< the last that has happened
-  /// A request, its replication and its reply are one step, so these processes are shown as of a later fact.
+  /// While a step's messages travel, those whom they have reached are shown as of a later fact.
   std::map<ProcessId, std::size_t> later_facts;
-  /// Servers on which a key has expired in this very millisecond.
-  std::set<ProcessId> expired_on;
   bool has_every_message = false;  ///< else only the slow ones are shown in flight
 
   std::size_t fact_of(ProcessId process) const {
@@ -30,6 +27,11 @@ Moment onset_of(const picture::Recording& recording, const Violation& violation)
 
 bool is_semaphore(const picture::Recording& recording, Resource lock);
 
+/// Or else the last.
+std::size_t first_fact_at(std::span<const Fact> facts, TrueTime at);
+
+/// Rounded as length_text() does.
+Duration as_told(Duration length);
 /// "2.5 s", "0.04 s", "1 min".
 std::string length_text(Duration length);
 

@@ -22,32 +22,37 @@ std::string cut_short(std::string text, Face face, float height, float wide) {
 
 float width_of(std::string_view text, Face face, float height) { return unit_letters.width(face, text) * height / 100; }
 
-Area write(picture::Sheet& sheet, const Area& room, const Wordings& wordings, Face face, Colour colour, Align align) {
+float smallest_line(const Area& window, float scale) {
+  return std::max(13.4F * scale, std::min(window.width() / 98, window.height() / 44));
+}
+
+Area write(const Pen& pen, const Area& room, const Wordings& wordings, Face face, Colour colour, Align align) {
   if (wordings.empty() || room.width() <= 0) return room;
   const auto part_for = [&](const std::string& text) {
     return std::min(1.0F, room.width() / std::max(width_of(text, face, room.height()), 1.0F));
   };
-  const auto chosen =
-      std::find_if(wordings.begin(), wordings.end() - 1, [&](auto& text) { return part_for(text) >= 0.8F; });
-  const float high = room.height() * std::max(part_for(*chosen), 0.55F);
+  const float least = std::min(1.0F, pen.smallest / room.height());
+  const auto chosen = std::find_if(wordings.begin(), wordings.end() - 1,
+                                   [&](auto& text) { return part_for(text) >= std::max(0.8F, least); });
+  const float high = room.height() * std::max({part_for(*chosen), 0.55F, least});
   const std::string text = cut_short(*chosen, face, high, room.width());
   const float wide = width_of(text, face, high), top = (room.top + room.bottom - high) / 2;
   const float left = align == Align::left    ? room.left
                      : align == Align::right ? room.right - wide
                                              : (room.left + room.right - wide) / 2;
   const Area box{left, top, left + wide, top + high};
-  sheet.fitted_text(box, text, face, colour);
+  pen.sheet.fitted_text(box, text, face, colour);
   return box;
 }
 
-void write_paragraph(picture::Sheet& sheet, const Area& room, std::string_view text, float height, Colour colour) {
+void write_paragraph(const Pen& pen, const Area& room, std::string_view text, float height, Colour colour, Face face) {
   constexpr float spacing = 1.08F;
   std::vector<std::string> lines;
   // Rather a little smaller than a second line with one word.
-  if (const float part = room.width() / width_of(text, Face::strong, height); part >= 0.85F && part < 1)
-    height *= part * 0.99F;
-  for (const float smallest = height * 0.45F;; height *= 0.93F) {
-    const std::string all = picture::wrapped(text, unit_letters, Face::strong, room.width() * 100 / height);
+  if (const float part = room.width() / width_of(text, face, height); part >= 0.85F && part < 1)
+    height = std::max(height * part * 0.99F, pen.smallest);
+  for (const float smallest = std::max(height * 0.45F, pen.smallest);; height = std::max(height * 0.93F, smallest)) {
+    const std::string all = picture::wrapped(text, unit_letters, face, room.width() * 100 / height);
     lines.clear();
     for (std::size_t at = 0; at < all.size(); at += lines.back().size() + 1)
       lines.push_back(all.substr(at, all.find('\n', at) - at));
@@ -60,7 +65,7 @@ void write_paragraph(picture::Sheet& sheet, const Area& room, std::string_view t
   }
   float top = (room.top + room.bottom - static_cast<float>(lines.size()) * height * spacing) / 2;
   for (const std::string& line : lines) {
-    write(sheet, {room.left, top, room.right, top + height}, {line}, Face::strong, colour);
+    write(pen, {room.left, top, room.right, top + height}, {line}, face, colour);
     top += height * spacing;
   }
 }

@@ -3,19 +3,13 @@
 
 #include <set>
 #include <span>
-#include <vector>
 
-#include "sim/teach/stage/steps.hpp"
+#include "sim/teach/stage/draft.hpp"
 
 namespace lockstep::stage {
 
 /// Adds to `told_facts` the clients' facts that the steps mention.
-std::vector<Step> request_steps(const picture::Told& told, std::span<const exports::Exchange* const> requests,
-                                std::set<std::size_t>& told_facts);
-
-/// None: it is not known.
-ProcessId owner_of_key(const picture::Told& told, const Fact& fact);
-/// "Alice's key" for the key that the fact is about.
-std::string key_text(const picture::Told& told, const Fact& fact);
+std::vector<Draft> request_steps(const Scope& scope, std::span<const exports::Exchange* const> requests,
+                                 std::set<std::size_t>& told_facts);
 
 }  // namespace lockstep::stage

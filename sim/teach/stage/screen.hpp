@@ -9,6 +9,8 @@ namespace lockstep::stage {
 struct Caption {
   std::string text;
   picture::Tone tone = picture::Tone::plain;
+  std::string detail{};  ///< below it, in smaller letters
+  bool is_page = false;  ///< it takes the place of the stage
 };
 
 struct Screen {
@@ -17,7 +19,7 @@ struct Screen {
   Scrubber scrubber;
 };
 
-/// `input.area` is for all three. `end`: of the timeline.
-Screen draw_screen(const StageInput& input, const Caption& caption, TrueTime end);
+/// `input.area` is for all three. `end`: of the timeline. `shows_outcome`: see ScrubberInput.
+Screen draw_screen(const StageInput& input, const Caption& caption, TrueTime end, bool shows_outcome = false);
 
 }  // namespace lockstep::stage

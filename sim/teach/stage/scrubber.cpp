@@ -50,15 +50,18 @@ std::vector<FaultSpan> faults_of(const picture::Recording& recording) {
 class ScrubberPainter {
  public:
   ScrubberPainter(picture::Sheet& sheet, const ScrubberInput& input)
-      : sheet_(sheet), in_(input), look_(input.look), unit_(input.area.height() / (input.cursor ? 6.4F : 5.5F)) {
+      : sheet_(sheet),
+        in_(input),
+        look_(input.look),
+        unit_(input.area.height() / (input.cursor ? scrubber_height : 5.9F)) {
     out_.end = input.end;
     out_.track = {in_.area.left + 0.5F * unit_, in_.area.top, in_.area.right - 0.5F * unit_,
-                  in_.area.top + 5.4F * unit_};
+                  in_.area.top + 5.8F * unit_};
   }
 
   Scrubber paint() {
     sheet_.fill(out_.track, look_.panel, 0.25F * unit_);
-    paint_holders(band(0.55F, 2.05F));
+    paint_holders(band(0.45F, 2.55F));
     paint_faults();
     paint_violations();
     if (in_.cursor) paint_scale();
@@ -81,10 +84,11 @@ class ScrubberPainter {
     const float high = area.height() / static_cast<float>(std::max<std::ptrdiff_t>(count, 2));
     std::vector<Area> open(static_cast<std::size_t>(count));  // bars that touch are one
     for (const exports::Hold& hold : in_.recording.story.holds) {
-      if (!hold.granted) continue;
+      if (!hold.granted || *hold.granted > known_) continue;
       const std::size_t row = in_.cast.colour_of(hold.client);
       const float top = area.top + high * static_cast<float>(row);
-      const Area bar = bar_of(hold.belief(), {area.left, top, area.right, top + high * 0.88F}, 0.1F * unit_);
+      const Area bar = bar_of({*hold.granted, std::min(hold.believed_until, known_)},
+                              {area.left, top, area.right, top + high * 0.96F}, 0.1F * unit_);
       if (bar.left >= open[row].left && bar.left <= open[row].right && open[row].width() > 0) {
         open[row].right = std::max(open[row].right, bar.right);
         continue;
@@ -98,13 +102,13 @@ class ScrubberPainter {
 
   void paint_holder(const Area& bar, std::size_t row) {
     sheet_.fill(bar, look_.client(row));
-    if (bar.height() < 0.6F * unit_ || in_.cast.boxes[in_.cast.box_of(holders_[row])].is_group()) return;
+    if (bar.height() < unit_ || in_.cast.boxes[in_.cast.box_of(holders_[row])].is_group()) return;
     const std::string label =
         fmt::format("{} {}", in_.recording.trace().name_of(holders_[row]),
                     in_.recording.story.locks.size() > 1 ? "holds a lock" : "in the critical section");
     const float wide = width_of(label, Face::strong, bar.height()), left = bar.left + 0.3F * unit_;
     if (left + wide < bar.right)
-      write(sheet_, {left, bar.top, left + wide, bar.bottom}, {label}, Face::strong,
+      write({sheet_}, {left, bar.top, left + wide, bar.bottom}, {label}, Face::strong,
             picture::Look::ink_on(look_.client(row)));
   }
 
@@ -115,19 +119,19 @@ class ScrubberPainter {
       const float left = out_.x_of(fault.span.begin);
       auto row = std::find_if(free_from.begin(), free_from.end(), [left](float free) { return free <= left; });
       if (row == free_from.end()) row = std::min_element(free_from.begin(), free_from.end());
-      const auto top = 2.2F + 1.05F * static_cast<float>(row - free_from.begin());
-      const Area bar = bar_of(fault.span, band(top, top + 0.95F), 0.35F * unit_);
+      const auto top = 2.6F + 1.06F * static_cast<float>(row - free_from.begin());
+      const Area bar = bar_of(fault.span, band(top, top + 1), 0.35F * unit_);
       if (bar.right <= *row && out_.faults.size() > 100) continue;
       sheet_.fill(bar, look_.fault, 0.15F * unit_);
       const std::string label =
           (fault.processes.empty() ? "" : names_of(in_.recording.trace(), fault.processes) + ": ") + fault.what;
-      const float wide = width_of(label, Face::strong, 0.85F * unit_), pad = 0.3F * unit_;
+      const float wide = width_of(label, Face::strong, unit_), pad = 0.3F * unit_;
       const bool is_inside = wide + 2 * pad <= bar.width();
       const float x = is_inside                                    ? bar.left + pad
                       : bar.right + pad + wide <= out_.track.right ? bar.right + pad
                                                                    : bar.left - pad - wide;
       if (std::min(x, bar.left) >= std::max(*row, out_.track.left))
-        write(sheet_, {x, bar.top + 0.05F * unit_, x + wide, bar.bottom - 0.05F * unit_}, {label}, Face::strong,
+        write({sheet_}, {x, bar.top, x + wide, bar.bottom}, {label}, Face::strong,
               is_inside ? picture::Look::ink_on(look_.fault) : look_.fault);
       *row = std::max({*row, bar.right, *row <= bar.left ? x + wide + pad : 0});
       out_.faults.push_back({bar, fault.span.begin, std::move(fault.processes)});
@@ -137,7 +141,9 @@ class ScrubberPainter {
   void paint_violations() {
     float free_from = -1;
     for (const Violation& violation : in_.recording.run.violations) {
-      const Area bar = bar_of({violation.at, violation.at + violation.lasted}, band(0.05F, 0.42F), 0.37F * unit_);
+      if (violation.at > known_ || onset_of(in_.recording, violation).at > known_) continue;
+      const Area bar =
+          bar_of({violation.at, std::min(violation.at + violation.lasted, known_)}, band(0.05F, 0.42F), 0.37F * unit_);
       if (bar.right < free_from + 1) continue;
       sheet_.fill(bar, look_.danger, 0.12F * unit_);
       free_from = bar.right;
@@ -147,7 +153,7 @@ class ScrubberPainter {
   void paint_scale() {
     const std::int64_t step =
         picture::round_step(static_cast<double>(in_.end.ns()) * 6 * unit_ / std::max(out_.track.width(), 1.0F));
-    const Area row = band(5.55F, 6.35F);
+    const Area row = band(5.9F, scrubber_height);
     for (std::int64_t time = 0; time <= in_.end.ns(); time += step) {
       const float x = out_.x_of(TrueTime(Duration(time)));
       const std::string words = picture::tick_words(time, step);
@@ -155,7 +161,7 @@ class ScrubberPainter {
       if (x + half > in_.area.right) break;
       sheet_.line({x, out_.track.bottom - 0.1F * unit_}, {x, row.top}, look_.faint);
       const float left = std::max(x - half, in_.area.left);
-      write(sheet_, {left, row.top, left + 2 * half, row.bottom}, {words}, Face::text, look_.quiet);
+      write({sheet_}, {left, row.top, left + 2 * half, row.bottom}, {words}, Face::text, look_.quiet);
     }
     const float x = out_.x_of(*in_.cursor);
     sheet_.fill({x, out_.track.top, out_.track.right, out_.track.bottom}, look_.ground.faded(0.25));
@@ -167,6 +173,7 @@ class ScrubberPainter {
   const ScrubberInput& in_;
   const picture::Look& look_;
   float unit_;
+  TrueTime known_ = in_.shows_outcome ? TrueTime::max() : in_.cursor.value_or(TrueTime());
   Scrubber out_;
   std::map<std::size_t, ProcessId> holders_;  // by row: the last
 };

@@ -8,6 +8,9 @@
 
 namespace lockstep::stage {
 
+/// In lines of its labels.
+inline constexpr float scrubber_height = 6.9F;
+
 struct ScrubberInput {
   const picture::Recording& recording;
   const Cast& cast;
@@ -15,6 +18,7 @@ struct ScrubberInput {
   const picture::Look& look;
   TrueTime end{};                  ///< of the scale
   std::optional<TrueTime> cursor;  ///< nothing: a thumbnail, without times
+  bool shows_outcome = true;       ///< else no holder and no violation beyond the cursor
 };
 
 struct Scrubber {

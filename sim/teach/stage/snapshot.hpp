@@ -5,6 +5,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/report/state/process_log.hpp"
 #include "sim/report/telling/narration.hpp"
 
 namespace lockstep::stage {
@@ -22,9 +23,10 @@ struct Badge {
 struct Note {
   Wordings text;
   picture::Tone tone = picture::Tone::plain;
+  std::optional<Check> check{};  ///< whose violation it marks
 };
 
-enum class Halt : std::uint8_t { none, paused, crashed };
+using picture::Halt;
 /// A member of a group.
 enum class Dot : std::uint8_t { idle, waiting, inside, done, halted };
 
@@ -32,6 +34,9 @@ struct BoxState {
   std::string name;
   Wordings status;  ///< "waiting", "paused", "leader"
   Halt halt = Halt::none;
+  StateTone role = StateTone::plain;     ///< strong: a leader or master; pending: a candidate
+  std::optional<double> election_timer;  ///< what is left of it, from 1 to 0
+  std::optional<Duration> waited;        ///< for a lock, so far
   std::vector<Badge> badges;
   std::vector<Note> notes;  ///< the most important first
   std::vector<Dot> dots;

@@ -8,12 +8,18 @@
 
 #include "sim/analysis/index/wording.hpp"
 #include "sim/check/conclusion.hpp"
+#include "sim/check/lost_update.hpp"
 #include "sim/check/words.hpp"
 #include "sim/services/list/words.hpp"
+#include "sim/trace/abbreviated.hpp"
+#include "sim/trace/application_facts.hpp"
 
 namespace lockstep::stage {
 namespace {
 
+using picture::ClaimEnd;
+using picture::ProcessState;
+using picture::Timer;
 using picture::Tone;
 
 constexpr std::size_t flights_max = 12;
@@ -71,17 +77,20 @@ class Snapshots::Writer {
  private:
   std::string name(ProcessId process) const { return std::string(recording_.trace().name_of(process)); }
   std::string name(Resource resource) const { return std::string(recording_.trace().name_of(resource)); }
-  bool names_locks() const { return story_.locks.size() > 1; }
+  bool names_locks() const { return story_.locks.size() > 1 || recording_.run.test_failure; }
   bool is_client(ProcessId process) const { return process && recording_.trace().role_of(process) == Role::client; }
-  ProcessState state_of(ProcessId process) const { return of_.log_.after(process, moment_.fact_of(process)); }
+  ProcessState state_of(ProcessId process) const {
+    return of_.log_.after(process, moment_.fact_of(process), moment_.at);
+  }
+  std::string_view record_name() const { return of_.log_.record_words().name; }
 
-  void set_timer(Badge& badge, const ProcessState& state, const Timer& timer, const std::string& kind) const {
-    const Duration left = std::max(timer.deadline - state.read_clock(timer.clock, moment_.at), Duration(0));
+  void set_timer(Badge& badge, const ProcessState& state, const Timer& timer, bool is_lease) const {
+    const Duration left = std::max(state.left_of(timer, moment_.at), Duration(0));
     badge.left = std::min(1.0, std::chrono::duration<double>(left) / std::max(timer.length, Duration(1)));
-    if (left == Duration(0) && kind == "lease")
+    if (left == Duration(0) && is_lease)
       badge.detail = {"lease expired", "expired"};
     else
-      badge.detail = {kind + ' ' + rough_text(left), rough_text(left)};
+      badge.detail = {(is_lease ? "lease " : "TTL ") + rough_text(left), rough_text(left)};
   }
 
   BoxState own_state(const Box& box) {
@@ -93,13 +102,36 @@ class Snapshots::Writer {
     } else {
       add_role(out, process);
       add_keys(out, state);
+      add_queues(out, state);
+      if (const auto& timer = state.election_timer; timer && out.role != StateTone::strong && state.halt == Halt::none)
+        out.election_timer =
+            std::clamp(std::chrono::duration<double>(state.left_of(*timer, moment_.at)) / timer->length, 0.0, 1.0);
       add_registers(out, process, state, box.role == Role::store);
     }
+    if (recording_.run.test_failure) add_application_step(out, process);
     add_clock(out, state);
     add_conditions(out, process, state);
     if (state.failure && state.halt == Halt::none)
-      add_failure(out, recording_.fact(*state.failure), !state.claims.empty());
+      add_failure(out, recording_.fact(*state.failure),
+                  state.has_claim(Phase::asking) || state.has_claim(Phase::inside));
     return out;
+  }
+
+  /// An application's process has no other state that a test can see than its last step.
+  void add_application_step(BoxState& out, ProcessId process) {
+    for (std::size_t i = moment_.fact_of(process); i > 0 && is_client(process); --i) {
+      const Fact& fact = recording_.fact(i);
+      if (fact.process == process && fact.kind == FactKind::restarted) return;
+      if (fact.process != process || (fact.kind != FactKind::message_sent && !application::fact::is_one(fact.kind)))
+        continue;
+      const std::string text =
+          (fact.kind == FactKind::message_sent ? "sent " : "") + recording_.trace().payload(fact.value).text();
+      out.is_violating = fact.kind == application::fact::failure;
+      if (out.is_violating) out_.violations.emplace_back("the test fails");
+      out.notes.push_back(
+          {{text, abbreviated(text, 28), abbreviated(text, 14)}, out.is_violating ? Tone::danger : Tone::plain});
+      return;
+    }
   }
 
   void add_failure(BoxState& out, const Fact& fact, bool wants_lock) const {
@@ -119,17 +151,28 @@ class Snapshots::Writer {
   }
 
   void add_claims(BoxState& out, const ProcessState& state, std::size_t colour) const {
-    if (state.claims.empty() && !state.outcome.empty()) out.status = {std::string(state.outcome)};
+    static const std::array<Wordings, 7> ends = {{{},
+                                                  {"gave up"},
+                                                  {"done"},
+                                                  {"released"},
+                                                  {"nothing to release", "done"},
+                                                  {"release unanswered", "no reply"},
+                                                  {}}};
+    if (state.claims.empty()) out.status = ends.at(static_cast<std::size_t>(state.claim_end));
     std::vector<std::string> details;
     if (state.read) details.push_back(fmt::format("has read {}", *state.read));
     for (const ProcessState::Claim& claim : state.claims) {
-      if (!claim.is_inside) {
+      if (claim.phase == Phase::releasing) {
+        if (!out.waited) out.status = {"releasing"};
+      } else if (claim.phase == Phase::asking) {
+        out.waited = moment_.at - claim.asked;
         out.status = {"waiting for " + (names_locks() ? name(claim.lock) : "the lock"), "waiting"};
       } else {
         Badge& badge = out.badges.emplace_back(Badge{{"critical section", "holder"}, {}, colour});
         if (names_locks()) badge.title = {"holds " + name(claim.lock), name(claim.lock)};
         if (claim.lacks_lock) badge = {{"critical section", "inside"}, {"without the lock", "no lock"}, colour, 0.0};
-        if (claim.lease) set_timer(badge, state, *claim.lease, "lease");
+        if (claim.lease) set_timer(badge, state, *claim.lease, true);
+        if (claim.is_lost) std::tie(badge.detail, badge.left) = std::pair(Wordings{"lock lost", "lost"}, 0.0);
         if (claim.token != 0 && recording_.scene.shows_tokens) details.push_back(fmt::format("token {}", claim.token));
       }
     }
@@ -143,7 +186,9 @@ class Snapshots::Writer {
     const std::size_t fact = moment_.fact_of(server);
     if (const picture::Item* const role = item_after(lane->roles, fact, moment_.at)) {
       const bool is_master = role->look == static_cast<std::uint8_t>(picture::RoleLook::master);
-      out.status = {!is_master ? "replica" : role->begin > 0 ? "new master" : "master"};
+      out.status = {is_master ? "master" : "replica"};
+      if (is_master && role->begin > 0) out.status.insert(out.status.begin(), "new master");
+      if (is_master) out.role = StateTone::strong;
     }
     const auto bar_in = [&](StateRow row) {
       const picture::Item* const item = item_after(lane->states[static_cast<std::size_t>(row)], fact, moment_.at);
@@ -151,13 +196,14 @@ class Snapshots::Writer {
     };
     if (const StateBar* const bar = bar_in(StateRow::role)) {
       out.status = bar->wordings;
+      out.role = bar->tone;
       const std::int64_t since =
           item_after(lane->states[static_cast<std::size_t>(StateRow::role)], fact, moment_.at)->begin;
       if (bar->tone == StateTone::strong && since >= leader_since_)
         std::tie(leader_, leader_since_) = std::pair(cast_.box_of(server), since);
     }
     const StateBar* const bar = bar_in(StateRow::locks);
-    if (bar == nullptr) return;
+    if (bar == nullptr || (bar->is_queue && !recording_.trace().details().empty())) return;
     Note note{bar->wordings, bar->tone == StateTone::trouble ? Tone::turn : Tone::plain};
     if (lane->states[static_cast<std::size_t>(StateRow::role)].empty()) return out.notes.push_back(std::move(note));
     queue_ = std::move(note);
@@ -168,11 +214,6 @@ class Snapshots::Writer {
   void move_queue_to_leader() {
     if (queue_.text.empty()) return;
     out_.boxes[leader_ != no_box ? leader_ : queue_box_].notes.push_back(std::move(queue_));
-  }
-
-  bool has_expired(const exports::KeyLease& key) const {
-    return key.end == exports::KeyLease::End::expired &&
-           (moment_.at > key.life.end || (moment_.expired_on.contains(key.node) && moment_.at + 1ms >= key.life.end));
   }
 
   /// Of those that were granted.
@@ -217,11 +258,11 @@ class Snapshots::Writer {
         picture::told(recording_).find_fact(key.life.end, key.node, FactKind::key_evicted) != SIZE_MAX;
     const std::string how = key.end == End::expired       ? "expired"
                             : key.end == End::overwritten ? "overwritten"
-                            : key.end == End::deleted     ? "deleted"
+                            : key.end == End::deleted     ? std::string(of_.log_.record_words().was_deleted)
                             : is_evicted                  ? "evicted"
                                                           : "lost";
-    Wordings text = {fmt::format("{}'s {} {}", name(owner), recording_.scene.record_name, how),
-                     fmt::format("old {} {}", recording_.scene.record_name, how), "old: " + how};
+    Wordings text = {fmt::format("{}'s {} {}", name(owner), record_name(), how),
+                     fmt::format("old {} {}", record_name(), how), "old: " + how};
     if (is_by_owner && is_ended_by_earlier_request(key)) {
       text.insert(text.begin(), {fmt::format("{} by {}'s late release", how, name(owner)), how + " by a late release"});
     } else if (is_client(key.ended_by) && key.end != End::expired) {
@@ -250,27 +291,28 @@ class Snapshots::Writer {
 
   void add_keys(BoxState& out, const ProcessState& state) const {
     std::vector<ProcessId> owners;
-    const std::string_view record = recording_.scene.record_name;
+    const std::string_view record = record_name();
     for (const ProcessState::Key& key : state.keys) {
-      if (state.halt != Halt::crashed && has_expired(story_.keys[key.index])) {
-        add_end_of_key(out, key.index);
-        continue;
-      }
-      const ProcessId owner = owners.emplace_back(recording_.scene.key_owners[key.index]);
+      if (!key.index) continue;
+      const ProcessId owner = owners.emplace_back(key.owner);
       if (state.halt == Halt::crashed) {
         out.notes.push_back(
-            {{fmt::format("had {}'s {}", name(owner), record), fmt::format("had a {}", record)}, Tone::turn});
+            {{owner ? fmt::format("had {}'s {}", name(owner), record) : fmt::format("had the {}", record),
+              fmt::format("had a {}", record)},
+             Tone::turn});
         continue;
       }
       Badge badge{{fmt::format("{}'s {}", name(owner), record), name(owner)}, {}, cast_.colour_of(owner)};
       if (!is_client(owner)) badge = {{std::string(record)}};
       if (names_locks())
-        badge.title = {name(key.lock) + ": " + badge.title.front(), name(key.lock) + ": " + badge.title.back(),
+        badge.title = {name(key.name) + ": " + badge.title.front(), name(key.name) + ": " + badge.title.back(),
                        badge.title.back()};
-      if (key.ttl) set_timer(badge, state, *key.ttl, "TTL");
-      if (!key.ttl && record == "key" && !recording_.scene.has_service_state) badge.detail = {"no TTL"};
+      if (key.ttl) set_timer(badge, state, *key.ttl, false);
+      if (!key.ttl && of_.log_.service().expiry == RecordExpiry::removed &&
+          (!recording_.run.is_real || recording_.run.test_failure))
+        badge.detail = {"no TTL"};
       const bool is_broken =
-          recording_.headline && recording_.run.violations[*recording_.headline].resource == key.lock;
+          recording_.headline && recording_.run.violations[*recording_.headline].resource == key.name;
       out.badges.insert(is_broken ? out.badges.begin() : out.badges.end(), std::move(badge));
     }
     for (const std::uint32_t key : state.ended_keys)
@@ -278,23 +320,43 @@ class Snapshots::Writer {
         add_end_of_key(out, key);
   }
 
+  /// The records behind the first: of waiters, and of further holders of a shared lock.
+  void add_queues(BoxState& out, const ProcessState& state) const {
+    for (const Detail* const queue : state.queues) {
+      if (queue->value < 2 || state.halt == Halt::crashed) continue;
+      const std::string lead = names_locks() ? name(queue->lock) + ", then: " : "then: ";
+      Wordings text = {fmt::format("+{} {}{}", queue->value - 1, record_name(), queue->value > 2 ? "s" : ""),
+                       fmt::format("+{}", queue->value - 1)};
+      std::string names;
+      for (std::int64_t shown = 1; shown < std::min<std::int64_t>(queue->value, 4); ++shown) {
+        names += (shown > 1 ? ", " : "") + name(queue->queue[static_cast<std::size_t>(shown)].client);
+        text.insert(text.begin(),
+                    lead + names + (shown + 1 < queue->value ? fmt::format(" +{}", queue->value - shown - 1) : ""));
+      }
+      if (!names_locks())
+        text.insert(text.begin(), fmt::format("queue: {}, {}{}", name(queue->queue[0].client), names,
+                                              queue->value > 4 ? fmt::format(" +{}", queue->value - 4) : ""));
+      out.notes.push_back({std::move(text)});
+    }
+  }
+
   void add_registers(BoxState& out, ProcessId process, const ProcessState& state, bool are_badges) const {
     for (const StoreSpec& store : recording_.scenario.stores) {
       if (store.name != out.name || (!are_badges && story_.accesses.empty())) continue;
-      for (const auto& [key, first_value] : store.registers) {
-        Badge badge{{fmt::format("{} = {}", key, first_value), std::to_string(first_value)}};
-        for (const ProcessState::Register& one : state.registers)
-          if (register_name(recording_.trace(), one.resource) == key)
-            badge = {{fmt::format("{} = {}", key, one.value), std::to_string(one.value)},
-                     {"written by " + name(one.writer), "by " + name(one.writer), ""}};
+      std::uint64_t highest = 0;
+      for (const ProcessState::Register& one : state.registers) {
+        highest = std::max(highest, one.token);
+        const std::string key(register_name(recording_.trace(), one.resource));
+        if (!store.registers.contains(key)) continue;  // a job's own
+        Badge badge{{fmt::format("{} = {}", key, one.value), std::to_string(one.value)}};
+        if (one.writer) badge.detail = {"written by " + name(one.writer), "by " + name(one.writer), ""};
         if (are_badges && out.badges.size() < of_.badges_)
           out.badges.push_back(std::move(badge));
         else
           out.notes.push_back({badge.title});
       }
-      if (store.checks_fencing_token && state.highest_token != 0)
-        out.notes.push_back(
-            {{fmt::format("highest token {}", state.highest_token), fmt::format("token {}", state.highest_token)}});
+      if (store.checks_fencing_token && highest != 0)
+        out.notes.push_back({{fmt::format("highest token {}", highest), fmt::format("token {}", highest)}});
     }
     if (state.rejected && state.rejected != process)
       out.notes.push_back({{fmt::format("rejected {}'s write", name(state.rejected)), "write rejected"}, Tone::good});
@@ -332,7 +394,7 @@ class Snapshots::Writer {
     if (const Duration paused = state.resumed_at - state.halted_at;
         state.halt == Halt::none && paused >= 10ms && moment_.at <= state.resumed_at + paused)
       out.notes.push_back({{"was paused for " + rough_text(paused), "paused " + rough_text(paused)}, Tone::world});
-    if (state.halt == Halt::crashed && !state.outcome.empty())
+    if (state.claim_end == ClaimEnd::crashed_inside)
       out.notes.push_back({{"never released the lock", "did not release"}, Tone::turn});
     if (state.halt == Halt::none && state.restarted_at > TrueTime())
       out.notes.push_back({state.has_lost_memory && !is_client(process) ? Wordings{"restarted empty", "restarted"}
@@ -354,14 +416,13 @@ class Snapshots::Writer {
     std::vector<ProcessId> holders;
     for (const ProcessId member : box.members) {
       const ProcessState state = state_of(member);
-      const bool is_inside =
-          std::any_of(state.claims.begin(), state.claims.end(), [](auto& one) { return one.is_inside; });
+      const bool is_inside = state.has_claim(Phase::inside);
       if (is_inside) holders.push_back(member);
-      out.dots.push_back(state.halt != Halt::none               ? Dot::halted
-                         : is_inside || !state.keys.empty()     ? Dot::inside
-                         : !state.claims.empty()                ? Dot::waiting
-                         : !state.outcome.empty() || state.read ? Dot::done
-                                                                : Dot::idle);
+      out.dots.push_back(state.halt != Halt::none                                                   ? Dot::halted
+                         : is_inside || !state.keys.empty()                                         ? Dot::inside
+                         : state.has_claim(Phase::asking)                                           ? Dot::waiting
+                         : state.claim_end != ClaimEnd::none || !state.claims.empty() || state.read ? Dot::done
+                                                                                                    : Dot::idle);
     }
     for (const auto& [dot, words] : {std::pair(Dot::waiting, "waiting"), {Dot::halted, "paused or crashed"}})
       if (const auto count = std::count(out.dots.begin(), out.dots.end(), dot); count > 0 && dot == Dot::waiting)
@@ -375,12 +436,12 @@ class Snapshots::Writer {
     return out;
   }
 
-  void mark(ProcessId process, Wordings text) {
+  void mark(Check check, ProcessId process, Wordings text) {
     if (cast_.box_of(process) == no_box) return;
     BoxState& box = out_.boxes[cast_.box_of(process)];
     box.is_violating = true;
-    std::erase_if(box.notes, [&](const Note& note) { return note.text.back() == text.back(); });
-    box.notes.push_back({std::move(text), Tone::danger});
+    std::erase_if(box.notes, [&](const Note& note) { return note.check == check; });
+    box.notes.push_back({std::move(text), Tone::danger, check});
   }
 
   std::string title_for(const Violation& violation) const {
@@ -388,20 +449,11 @@ class Snapshots::Writer {
     return std::string(is_shared ? "too many holders" : title_of(violation.check));
   }
 
-  /// How many later versions a write has replaced than the one that its client had read.
-  std::int64_t updates_lost_by(const Fact& write) const {
-    const auto read =
-        std::find_if(story_.accesses.rbegin(), story_.accesses.rend(), [&](const exports::StoreAccess& one) {
-          return one.at < write.at && !one.is_write && one.client == write.peer && one.resource == write.resource;
-        });
-    return read == story_.accesses.rend() ? 1 : write.extra - read->version - 1;
-  }
-
   /// `overlap`: any of the violations between two of the holders `inside`.
   void mark_holders(const Violation& overlap, const std::set<ProcessId>& inside) {
-    const std::string_view record = recording_.scene.record_name;
+    const std::string_view record = record_name();
     for (const ProcessId client : inside) {
-      mark(client,
+      mark(overlap.check, client,
            {inside.size() > 2 && !is_semaphore(recording_, overlap.resource) ? fmt::format("{} holders", inside.size())
                                                                              : title_for(overlap)});
       if (const std::size_t box = cast_.box_of(client);
@@ -430,7 +482,10 @@ class Snapshots::Writer {
     if (seen.contains(Check::mutual_exclusion)) seen.erase(Check::lease_overlap);
     for (const auto& [check, found] : seen) {
       const std::string title = title_for(*found.second);
-      out_.violations.push_back(found.first == 1 ? title : fmt::format("{} ({})", title, found.first));
+      auto count = static_cast<std::int64_t>(found.first);
+      if (check == Check::lost_update && found.first <= of_.lost_updates_.size())
+        count = std::max<std::int64_t>(of_.lost_updates_[found.first - 1], 1);
+      out_.violations.push_back(count == 1 ? title : fmt::format("{} ({})", title, count));
       const Violation& last = *found.second;
       if (!is_about_data(check) || last.clients.empty() ||
           (check == Check::stale_write && seen.contains(Check::lost_update)))
@@ -439,10 +494,8 @@ class Snapshots::Writer {
       Wordings text = {fmt::format("{} by {}", title, name(last.clients.front())), title};
       if (check == Check::lost_update && last.clients.size() > 1)
         text.front() = fmt::format("{}'s update lost", name(last.clients[1]));
-      if (const std::int64_t lost = check == Check::lost_update ? updates_lost_by(write) : 0; lost > 1)
-        text.front() = fmt::format("{} updates lost", lost);
       if (check == Check::oversold) text = {"below zero: oversold", "oversold"};
-      mark(write.process, std::move(text));
+      mark(check, write.process, std::move(text));
     }
     std::map<Resource, std::pair<const Violation*, std::set<ProcessId>>> holders;
     for (const Violation* const one : lasting) {
@@ -453,10 +506,12 @@ class Snapshots::Writer {
         inside.insert(one->clients.begin(), one->clients.end());
       } else if (one->check == Check::foreign_release) {
         const char* const verb = recording_.fact(one->fact).kind == FactKind::key_deleted ? "released" : "renewed";
-        mark(one->clients.front(), {fmt::format("{} {}'s lock", verb, name(one->clients.back())), title_for(*one)});
+        mark(one->check, one->clients.front(),
+             {fmt::format("{} {}'s lock", verb, name(one->clients.back())), title_for(*one)});
       } else {
         for (const ProcessId client : one->clients)
-          if (one->check != Check::starvation || client == one->clients.front()) mark(client, {title_for(*one)});
+          if (one->check != Check::starvation || client == one->clients.front())
+            mark(one->check, client, {title_for(*one)});
       }
     }
     for (const auto& [lock, found] : holders) mark_holders(*found.first, found.second);
@@ -552,12 +607,13 @@ class Snapshots::Writer {
   std::int64_t leader_since_ = 0;
 };
 
-Snapshots::Snapshots(const picture::Recording& recording, const Cast& cast)
+Snapshots::Snapshots(const picture::Recording& recording, const picture::ProcessLog& log, const Cast& cast)
     : recording_(recording),
       cast_(cast),
-      log_(recording),
-      badges_(log_.has_several_locks() && recording.story.locks.size() > 1 ? 2 : 1),
-      holds_(recording.trace().processes().size() + 1) {
+      log_(log),
+      badges_(log_.has_several_locks() && recording.story.locks.size() != 1 ? 2 : 1),
+      holds_(recording.trace().processes().size() + 1),
+      lost_updates_(lost_updates_so_far(recording.trace())) {
   for (const exports::Hold& hold : recording.story.holds)
     if (hold.granted) holds_[hold.client.value].push_back(&hold);
   for (const Violation& violation : recording.run.violations) {
@@ -583,6 +639,7 @@ std::string description_of(const Snapshot& snapshot) {
     for (const Note& note : box.notes) add(note.text);
     text += fmt::format(" {}{}{}.", box.name, parts.empty() ? "" : ": ", fmt::join(parts, ", "));
   }
+  if (!snapshot.violations.empty()) text += fmt::format(" Violations: {}.", fmt::join(snapshot.violations, ", "));
   return text;
 }
 

@@ -5,14 +5,14 @@
 
 #include "sim/teach/stage/cast.hpp"
 #include "sim/teach/stage/moment.hpp"
-#include "sim/teach/stage/process_log.hpp"
+#include "sim/teach/stage/snapshot.hpp"
 
 namespace lockstep::stage {
 
 class Snapshots {
  public:
-  /// Needs: both outlive it.
-  Snapshots(const picture::Recording& recording, const Cast& cast);
+  /// Needs: all three outlive it.
+  Snapshots(const picture::Recording& recording, const picture::ProcessLog& log, const Cast& cast);
 
   Snapshot at(const Moment& moment) const;
   /// How many badges a box needs room for.
@@ -23,9 +23,10 @@ class Snapshots {
 
   const picture::Recording& recording_;
   const Cast& cast_;
-  ProcessLog log_;
+  const picture::ProcessLog& log_;
   std::size_t badges_;
   std::vector<std::vector<const exports::Hold*>> holds_;  // by client: those that were granted
+  std::vector<std::int64_t> lost_updates_;                // after each violation of that check
   std::vector<std::pair<TrueTime, std::size_t>> onsets_;  // by violation
 };
 

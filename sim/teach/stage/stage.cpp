@@ -29,7 +29,7 @@ class StagePainter {
     paint_links();
     const std::vector<Arrow> arrows = arrows_now();
     for (const Arrow& arrow : arrows) paint_arrow(arrow);
-    const BoxPainter painter{sheet_, look_, em_};
+    const BoxPainter painter{sheet_, look_, em_, pen_};
     for (std::size_t i = 0; i < cast_.boxes.size(); ++i) {
       painter.paint(layout.boxes[i], cast_.boxes[i], stage_.snapshot.boxes[i], in_.transition.run->snapshots.badges());
       if (is_pointed_at(Target::Part::process, i))
@@ -73,12 +73,20 @@ class StagePainter {
     const Snapshot& snapshot = stage_.snapshot;
     const double seconds = std::chrono::duration<double>(snapshot.at.since_zero()).count();
     room.left =
-        write(sheet_, room, {fmt::format("{:.3f} s", seconds)}, Face::strong, look_.quiet, Align::left).right + em_;
+        write(pen_, room, {fmt::format("{:.3f} s", seconds)}, Face::strong, look_.quiet, Align::left).right + em_;
     std::vector<std::string> pills = snapshot.violations;
     if (snapshot.further_flights > 0 && shows_flights())
       pills.push_back(fmt::format("+{} messages", snapshot.further_flights));
     float wanted = 0;
-    for (const std::string& pill : pills) wanted += width_of(pill, Face::strong, em_) + 1.2F * em_;
+    for (std::size_t i = 0; i < pills.size(); ++i) {
+      const auto width_in = [&](const std::string& pill) { return width_of(pill, Face::strong, em_) + 1.2F * em_; };
+      if ((wanted + width_in(pills[i]) + (i + 1 < pills.size() ? width_in("+9") : 0)) * in_.smallest >
+          room.width() * em_) {
+        pills[i] = fmt::format("+{}", pills.size() - i);
+        pills.resize(i + 1);
+      }
+      wanted += width_in(pills[i]);
+    }
     const float em = em_ * std::min(1.0F, room.width() / std::max(wanted, 1.0F)), y = middle_of(room).y;
     float x = room.right - wanted * em / em_;
     for (std::size_t i = 0; i < pills.size(); ++i) {
@@ -86,7 +94,7 @@ class StagePainter {
                       y + 0.62F * em};
       const Colour ground = i < snapshot.violations.size() ? look_.danger : look_.raised;
       sheet_.fill(pill, ground, 0.3F * em);
-      write(sheet_, pill.grown(-0.12F * em), {pills[i]}, Face::strong, picture::Look::ink_on(ground));
+      write(pen_, pill.grown(-0.12F * em), {pills[i]}, Face::strong, picture::Look::ink_on(ground));
       x = pill.right;
     }
   }
@@ -103,18 +111,39 @@ class StagePainter {
     for (int i = 0; i < pieces; i += is_dashed ? 2 : 1) sheet_.line(at(i), at(i + 1), colour, thickness * em_);
   }
 
+  /// One that the step's messages take.
+  bool is_on_other_link(Point at, const LinkFault& fault) const {
+    if (in_.transition.step == nullptr) return false;
+    for (const Message& message : in_.transition.step->messages) {
+      const std::size_t a = cast_.box_of(message.from), b = cast_.box_of(message.to);
+      if (a == no_box || b == no_box || a == b || std::minmax(a, b) == std::minmax(fault.from, fault.to)) continue;
+      const Curve curve = stage_.layout.curve(a, b);
+      for (int i = 0; i <= 40; ++i)
+        if (const Point on = curve.at(static_cast<float>(i) / 40); std::hypot(on.x - at.x, on.y - at.y) < 1.2F * em_)
+          return true;
+    }
+    return false;
+  }
+
+  /// Of many, only those of one box stand out: the one under the pointer, or the step's.
   void paint_links() {
+    constexpr std::size_t few = 16;
+    std::size_t focus = in_.transition.step != nullptr ? cast_.box_of(in_.transition.step->subject) : no_box;
+    if (stage_.pointed_at && stage_.pointed_at->part == Target::Part::process) focus = stage_.pointed_at->box;
     for (const auto& [a, b] : cast_.links)
       if (const bool is_hot = is_pointed_at(Target::Part::link, a, b); in_.is_live)
-        stroke(stage_.layout.curve(a, b), 0, 1, is_hot ? look_.accent : look_.faint.faded(0.55),
-               is_hot ? 0.16F : 0.05F);
+        stroke(
+            stage_.layout.curve(a, b), 0, 1,
+            is_hot ? look_.accent : look_.faint.faded(cast_.links.size() <= few || a == focus || b == focus ? 1 : 0.25),
+            is_hot ? 0.16F : 0.05F);
     for (const LinkFault& fault : stage_.snapshot.link_faults) {
       const Curve curve = stage_.layout.curve(fault.from, fault.to);
       stroke(curve, 0, 1, look_.fault, fault.is_cut ? 0.09F : 0.14F, true);
       if (!fault.is_cut) continue;
       Point at = curve.at(0.5F);
-      for (const float place : {0.3F, 0.7F, 0.2F, 0.8F})
-        if (!is_free(Area{at.x, at.y, at.x, at.y}.grown(0.55F * em_))) at = curve.at(place);
+      for (const float place : {0.3F, 0.7F, 0.2F, 0.8F, 0.4F})
+        if (!is_free(Area{at.x, at.y, at.x, at.y}.grown(0.55F * em_)) || is_on_other_link(at, fault))
+          at = curve.at(place);
       sheet_.disc(at, 0.55F * em_, look_.fault);
       draw_cross(sheet_, at, 0.25F * em_, picture::Look::ink_on(look_.fault));
       taken_.push_back(Area{at.x, at.y, at.x, at.y}.grown(0.55F * em_));
@@ -140,8 +169,14 @@ class StagePainter {
     for (const Message& message : in_.transition.step->messages) {
       const std::size_t from = cast_.box_of(message.from), to = cast_.box_of(message.to);
       if (from == no_box || to == no_box || from == to) continue;
-      arrows.push_back({stage_.layout.curve(from, to, message.is_lost ? 0 : 0.4F * em_),
-                        static_cast<float>(std::clamp(hop - static_cast<double>(message.hop), 0.0, 1.0)),
+      Curve curve = stage_.layout.curve(from, to, message.is_lost ? 0 : 0.4F * em_);
+      if (const std::vector<ProcessId>& group = cast_.boxes[to].members; group.size() > 1) {
+        const auto member = static_cast<float>(std::find(group.begin(), group.end(), message.to) - group.begin());
+        curve.to.x = stage_.layout.boxes[to].left +
+                     stage_.layout.boxes[to].width() * (member + 0.5F) / static_cast<float>(group.size());
+        curve.control.x = (curve.from.x + curve.to.x) / 2;
+      }
+      arrows.push_back({curve, static_cast<float>(std::clamp(hop - static_cast<double>(message.hop), 0.0, 1.0)),
                         message.is_lost, colour_of(from), message.label});
     }
     return arrows;
@@ -185,7 +220,7 @@ class StagePainter {
       if (!is_visible) return;
       sheet_.fill(area, look_.ground, 0.3F * em_);
       sheet_.frame(area, colour, 0.06F * em_, 0.3F * em_);
-      write(sheet_, {area.left, at.y - high / 2, area.right, at.y + high / 2}, {label}, Face::text, look_.ink);
+      write(pen_, {area.left, at.y - high / 2, area.right, at.y + high / 2}, {label}, Face::text, look_.ink);
       return;
     }
   }
@@ -196,6 +231,7 @@ class StagePainter {
   const Cast& cast_;
   const picture::Look& look_;
   float em_;
+  Pen pen_{sheet_, in_.smallest};
   std::vector<Area> taken_;
   std::vector<std::string> labels_;
 };
@@ -226,7 +262,7 @@ std::optional<Target> target_at(Point pointer, const Cast& cast, const StageLayo
 Stage draw_stage(picture::Sheet& sheet, const StageInput& input) {
   const Walkthrough& run = *input.transition.run;
   const Moment moment = input.transition.moment_at(input.progress);
-  Stage stage{{run.cast, run.snapshots.badges(), input.area}, run.snapshots.at(moment)};
+  Stage stage{{run.cast, run.snapshots.badges(), input.area, input.smallest}, run.snapshots.at(moment)};
   if (input.pointer) stage.pointed_at = target_at(*input.pointer, run.cast, stage.layout);
   StagePainter(sheet, input, stage).paint(moment);
   return stage;

@@ -23,6 +23,7 @@ struct StageInput {
   const picture::Look& look;
   bool is_live = false;  ///< every clock and link is drawn, to be clicked
   std::optional<Point> pointer;
+  float smallest = smallest_line(area, 1);
 };
 
 struct Stage {

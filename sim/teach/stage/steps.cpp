@@ -1,191 +1,217 @@
 #include "sim/teach/stage/steps.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <map>
 
-#include "sim/analysis/near_misses.hpp"
 #include "sim/check/words.hpp"
+#include "sim/kernel/assert.hpp"
+#include "sim/teach/stage/application_steps.hpp"
 #include "sim/teach/stage/events.hpp"
+#include "sim/teach/stage/findings.hpp"
 #include "sim/teach/stage/requests.hpp"
+#include "sim/teach/stage/selection.hpp"
 
 namespace lockstep::stage {
 namespace {
-
-using picture::Tone;
 
 constexpr std::size_t scripted_steps_max = 150;
 /// Half of them are the first of a run, and half those around its failure.
 constexpr std::size_t requests_max = 5000;
 
 /// Between two steps that are news, each repeated step is told once, with its count.
-std::vector<Step> without_repeats(std::vector<Step> all, Telling telling) {
+std::vector<Draft> without_repeats(const Scope& scope, const std::vector<Draft>& all) {
   constexpr std::size_t remembered = 10;
-  std::vector<Step> kept;
-  std::vector<std::pair<Step, std::size_t>> repeats;
+  std::vector<Draft> kept, repeats;
   const auto flush = [&] {
-    std::stable_sort(repeats.begin(), repeats.end(), [](auto& a, auto& b) { return a.first.fact < b.first.fact; });
-    for (auto& [step, count] : repeats) {
-      if (step.text.starts_with("On ") || step.text.starts_with("The ") || step.text.starts_with("A network"))
-        step.text[0] = static_cast<char>(step.text[0] - 'A' + 'a');
-      step.text = (count == 1 ? "Again, " : fmt::format("Another {} times, ", count)) + step.text;
-      kept.push_back(std::move(step));
-    }
+    std::stable_sort(repeats.begin(), repeats.end(), [](auto& a, auto& b) { return a.fact < b.fact; });
+    kept.insert(kept.end(), repeats.begin(), repeats.end());
     repeats.clear();
   };
-  std::map<ProcessId, std::vector<std::string>> recent;
-  for (Step& step : all) {
-    std::vector<std::string>& texts = recent[step.client];
-    const bool is_news = telling == Telling::full && (step.is_news || (!step.client && step.tone == Tone::world));
-    if (is_news || !step.key_expires_on.empty() || step.tone == Tone::danger ||
-        std::find(texts.begin(), texts.end(), step.text) == texts.end()) {
+  std::map<ProcessId, std::vector<const Draft*>> recent;
+  for (const Draft& step : all) {
+    std::vector<const Draft*>& earlier = recent[step.is_request() ? step.subject : ProcessId()];
+    const bool is_news =
+        !scope.is_scripted() && (step.is_news || step.enters ||
+                                 (!step.is_request() && step.kind != StepKind::copy && step.kind != StepKind::give_up));
+    if (is_news || step.kind == StepKind::expiry || step.kind == StepKind::violation ||
+        std::none_of(earlier.begin(), earlier.end(), [&](const Draft* one) { return one->is_like(step); })) {
       flush();
-      if (texts.size() == remembered) texts.erase(texts.begin());
-      texts.push_back(step.text);
-      kept.push_back(std::move(step));
+      if (earlier.size() == remembered) earlier.erase(earlier.begin());
+      earlier.push_back(&step);
+      kept.push_back(step);
       continue;
     }
-    const auto same = std::find_if(repeats.begin(), repeats.end(), [&](auto& r) { return r.first.text == step.text; });
-    if (same == repeats.end()) {
-      repeats.emplace_back(std::move(step), 1);
-    } else {
-      step.begin = same->first.begin;
-      *same = {std::move(step), same->second + 1};
-    }
+    auto same = std::find_if(repeats.begin(), repeats.end(), [&](const Draft& one) { return one.is_like(step); });
+    if (same == repeats.end()) same = repeats.insert(same, step);
+    const Draft before = std::exchange(*same, step);
+    same->begin = before.begin;
+    same->repeats = before.repeats + 1;
   }
   flush();
   return kept;
 }
 
-/// The expiries of one client's keys within a blink are one step, whose sentence gets the servers' names.
-std::vector<Step> with_expiries_joined(const Trace& trace, std::vector<Step> all) {
-  std::vector<Step> kept;
-  for (Step& step : all) {
-    if (step.key_expires_on.empty() || kept.empty() || kept.back().text != step.text ||
-        step.end - kept.back().begin > 20ms) {
-      kept.push_back(std::move(step));
-      continue;
+/// The expiries of one client's keys within a blink are one step.
+std::vector<Draft> with_expiries_joined(std::vector<Draft> all) {
+  const auto may_come_between = [](const Draft& step) {
+    return step.kind == StepKind::expiry || step.kind == StepKind::lapse || step.kind == StepKind::failed_attempt;
+  };
+  std::vector<Draft> kept;
+  for (Draft& step : all) {
+    for (auto earlier = kept.end(); step.kind == StepKind::expiry && earlier != kept.begin();) {
+      if (--earlier; !may_come_between(*earlier) || step.end - earlier->end > 20ms) break;
+      if (earlier->kind != step.kind || earlier->subject != step.subject || earlier->traits != step.traits) continue;
+      step.servers.insert(step.servers.end(), earlier->servers.begin(), earlier->servers.end());
+      std::sort(step.servers.begin(), step.servers.end());
+      kept.erase(earlier);
+      break;
     }
-    kept.back().key_expires_on.push_back(step.key_expires_on.front());
-    kept.back().end = step.end;
-    kept.back().fact = step.fact;
-  }
-  for (Step& step : kept) {
-    if (step.key_expires_on.empty()) continue;
-    std::sort(step.key_expires_on.begin(), step.key_expires_on.end());
-    const std::size_t count = step.key_expires_on.size();
-    step.text += count > 3 ? fmt::format(" {} servers.", count) : ' ' + names_of(trace, step.key_expires_on) + '.';
+    kept.push_back(std::move(step));
   }
   return kept;
 }
 
-/// Without those for connections and sessions, which concern no lock and no register.
-std::vector<const exports::Exchange*> requests_in(const picture::Recording& recording, const Scope& scope) {
+std::vector<Draft> with_grants_joined(std::vector<Draft> all) {
+  std::vector<Draft> kept;
+  for (Draft& step : all) {
+    if (kept.empty() || !leads_to(kept.back(), step)) {
+      kept.push_back(std::move(step));
+      continue;
+    }
+    kept.back().enters = true;
+    kept.back().end = step.end;
+    kept.back().fact = step.fact;
+  }
+  return kept;
+}
+
+/// A request lasts until its reply, unless something else is told before that.
+void extend_to_replies(std::vector<Draft>& steps) {
+  TrueTime next = TrueTime::max();
+  for (auto step = steps.rbegin(); step != steps.rend(); ++step) {
+    const TrueTime effect = step->end;
+    if (step->enters || step->replied < next) step->end = std::max(effect, step->replied);
+    next = std::min(next, effect);
+  }
+}
+
+/// A step shows all that happens in its last instant, up to a fault that a later step tells.
+void complete_instants(const picture::Recording& recording, std::vector<Draft>& steps) {
+  TrueTime now{};
+  std::size_t shown = 0;
+  for (auto step = steps.begin(); step != steps.end(); ++step) {
+    step->begin = std::max(step->begin, now);
+    now = step->end = std::max(step->end, step->begin);
+    const std::size_t own = std::max(shown, step->fact);
+    shown = recording.fact_at(now);
+    for (auto later = step + 1; later != steps.end() && later->end <= now; ++later)
+      if (later->is_fault() && later->end == now && later->first_fact > own)
+        shown = std::min(shown, later->first_fact - 1);
+    step->fact = shown;
+  }
+}
+
+std::string sentence_of(const Scope& scope, const Draft& step) {
+  const Trace& trace = scope.recording.trace();
+  Clause clause = step.clause;
+  if (!step.servers.empty()) {
+    const std::string servers =
+        step.servers.size() > 3 ? fmt::format("{} servers", step.servers.size()) : names_of(trace, step.servers);
+    if (scope.log.service().expiry == RecordExpiry::by_leader && !scope.is_scripted())
+      clause = say("on {}, {}", servers, clause.words);
+    else
+      clause.words += " on " + servers;
+  }
+  if (step.enters)
+    clause.words += say(step.has_parts ? "; {} then enters" : ", and {} enters", trace.name_of(step.subject)).words +
+                    " the critical section";
+  if (!clause.has_stop) clause.words += '.';
+  if (step.repeats > 0)
+    clause = say(step.repeats == 1 ? "again, {1}" : "another {} times, {}", step.repeats, clause.words);
+  if (!clause.keeps_case) clause.words[0] = static_cast<char>(clause.words[0] - 'a' + 'A');
+  return clause.words;
+}
+
+/// Without those for connections and sessions, which concern no lock and no register. Narrows the scope of a long run,
+/// and says so in `remarks`.
+std::vector<const exports::Exchange*> requests_in(Scope& scope, std::vector<Draft>& remarks) {
+  const picture::Recording& recording = scope.recording;
   std::vector<const exports::Exchange*> requests;
   for (const exports::Exchange& exchange : recording.story.exchanges)
     if (const exports::Trip& trip = recording.story.trips[exchange.trip];
         (trip.resource || trip.acquisition) && recording.trace().role_of(exchange.server) != Role::monitor &&
         scope.has(exchange.client))
       requests.push_back(&exchange);
-  return requests;
-}
-
-/// The tellers say "key" for what a service may call a znode, a row or a Lease.
-void name_records(std::string& text, std::string_view record) {
-  for (const std::string_view words : {"'s key", "the key", "no key", "own key"})
-    for (std::size_t at = text.find(words); at != std::string::npos; at = text.find(words, at + 1))
-      text.replace(at + words.size() - 3, 3, record);
-}
-
-/// A server may answer the waiters before the client whose release has freed the lock. The release is told first.
-void put_releases_before_grants(const picture::Recording& recording, std::vector<Step>& steps) {
-  const auto is_deletion = [](const Message& message) { return message.label == "deleted"; };
-  for (auto release = steps.begin(); release != steps.end(); ++release) {
-    if (std::none_of(release->messages.begin(), release->messages.end(), is_deletion)) continue;
-    const auto has_waited = [&](const Step& step) {
-      return !step.messages.empty() && step.client != release->client && step.begin < release->begin &&
-             recording.fact(step.fact).at == recording.fact(release->fact).at;
-    };
-    auto first = release;
-    while (first != steps.begin() && has_waited(first[-1])) --first;
-    std::rotate(first, release, release + 1);
-  }
-}
-
-/// The verdict, with what limits a pass.
-Step last_step(const picture::Recording& recording, TrueTime at) {
-  const analysis::Verdict& verdict = recording.verdict;
-  Step step{.text = recording.conclusion, .begin = at, .end = at, .fact = recording.fact_at(at)};
-  step.tone = !verdict.passed() ? Tone::danger : verdict.is_clean() ? Tone::good : Tone::plain;
-  if (!verdict.passed()) return step;
-  if (const std::vector<std::string> luck = near_misses(recording.run); !luck.empty()) {
-    step.text += " Warning: " + luck.front();
-    step.tone = Tone::plain;
-  }
-  for (const analysis::CheckVerdict& one : verdict.checks)
-    if (!verdict.is_clean() && one.check == Check::stuck_lock && one.status == analysis::CheckStatus::not_exercised)
-      step.text += " Availability was not tested: " + one.reason + '.';
-  return step;
-}
-
-Step remark_at(const picture::Recording& recording, TrueTime at, std::string text) {
-  return {.text = std::move(text), .begin = at, .end = at, .fact = recording.fact_at(at)};
-}
-
-}  // namespace
-
-std::vector<Step> steps_of(const picture::Recording& recording, const Cast& cast, Telling telling) {
-  Scope scope{cast, telling};
-  std::vector<const exports::Exchange*> requests = requests_in(recording, scope);
-  std::vector<Step> remarks;
-  if (telling == Telling::full && recording.headline && requests.size() > requests_max) {
+  const auto remark = [&](TrueTime at, Clause clause) {
+    remarks.push_back(
+        {{.kind = StepKind::skipped, .begin = at, .end = at, .fact = recording.fact_at(at)}, std::move(clause)});
+  };
+  if (!scope.is_scripted() && recording.headline && requests.size() > requests_max) {
     const TrueTime failure = onset_of(recording, recording.run.violations[*recording.headline]).at;
     const auto before = std::partition_point(requests.begin(), requests.end(),
                                              [failure](auto* one) { return one->life.begin < failure; });
     const auto gap = requests.begin() + requests_max / 2;
     if (const std::ptrdiff_t skipped = before - gap - std::ptrdiff_t{requests_max * 2 / 5}; skipped > 0) {
       scope.gap = {gap[0]->life.begin, gap[skipped]->life.begin};
-      remarks.push_back(
-          remark_at(recording, scope.gap.end - Duration(1), fmt::format("{} requests are not narrated.", skipped)));
+      remark(scope.gap.end - Duration(1), say("{} requests are not narrated", skipped));
       requests.erase(gap, gap + skipped);
     }
   }
   if (requests.size() > requests_max) {
     scope.end = requests[requests_max]->life.begin;
-    remarks.push_back(
-        remark_at(recording, scope.end,
-                  fmt::format("The remaining {} requests are not narrated.", requests.size() - requests_max)));
+    remark(scope.end, say("the remaining {} requests are not narrated", requests.size() - requests_max));
     requests.resize(requests_max);
   }
+  return requests;
+}
 
+std::vector<Draft> drafts_of(Scope& scope) {
+  std::vector<Draft> remarks;
   std::set<std::size_t> told_facts;
-  std::vector<Step> steps = request_steps(picture::told(recording), requests, told_facts);
-  for (Step& step : event_steps(recording, scope, told_facts)) steps.push_back(std::move(step));
-  steps.insert(steps.end(), remarks.begin(), remarks.end());
+  std::vector<Draft> steps = scope.recording.run.test_failure
+                                 ? application_steps(scope, told_facts)
+                                 : request_steps(scope, requests_in(scope, remarks), told_facts);
+  for (const std::vector<Draft>& more : {event_steps(scope, told_facts), finding_steps(scope), remarks})
+    steps.insert(steps.end(), more.begin(), more.end());
   // Expiries fall between two facts.
-  const auto place_of = [telling](const Step& step) {
-    return std::pair(step.fact, telling == Telling::full && !step.client ? step.begin : TrueTime());
+  const auto place_of = [&scope](const Draft& step) {
+    return std::pair(scope.is_scripted() ? TrueTime() : step.end, step.fact);
   };
-  std::stable_sort(steps.begin(), steps.end(), [&](const Step& a, const Step& b) { return place_of(a) < place_of(b); });
-  if (telling == Telling::full) {
-    put_releases_before_grants(recording, steps);
-    steps = with_expiries_joined(recording.trace(), std::move(steps));
+  std::stable_sort(steps.begin(), steps.end(),
+                   [&](const Draft& a, const Draft& b) { return place_of(a) < place_of(b); });
+  return steps;
+}
+
+std::vector<Step> worded_steps(Scope scope) {
+  std::vector<Draft> drafts = drafts_of(scope);
+  if (!scope.is_scripted()) drafts = with_expiries_joined(std::move(drafts));
+  extend_to_replies(drafts);
+  if (scope.telling == Telling::story) drafts = story_of(scope, drafts);
+  if (!scope.is_scripted()) drafts = with_grants_joined(std::move(drafts));
+  if (scope.telling != Telling::story) drafts = without_repeats(scope, drafts);
+  if (scope.is_scripted() && drafts.size() > scripted_steps_max) {
+    drafts.resize(scripted_steps_max);
+    drafts.back() = {{.kind = StepKind::skipped, .end = drafts.back().end},
+                     say("the run goes on; the full viewer shows the rest")};
   }
-  steps = without_repeats(std::move(steps), telling);
-  if (telling == Telling::scripted && steps.size() > scripted_steps_max) {
-    steps.resize(scripted_steps_max);
-    steps.back().text = "The run goes on; the full viewer shows the rest.";
-    steps.back().messages.clear();
+  complete_instants(scope.recording, drafts);
+  std::vector<Step> steps(drafts.begin(), drafts.end());
+  for (std::size_t i = 0; i < steps.size(); ++i) steps[i].text = sentence_of(scope, drafts[i]);
+  return steps;
+}
+
+}  // namespace
+
+std::vector<Step> steps_of(const picture::Recording& recording, const picture::ProcessLog& log, const Cast& cast,
+                           Telling telling) {
+  std::vector<Step> steps = worded_steps({recording, log, cast, telling});
+  if (telling != Telling::scripted) {
+    steps.push_back(answer_step(recording, steps.empty() ? TrueTime() : steps.back().end));
+    return steps;
   }
-  TrueTime now{};
-  for (Step& step : steps) {
-    step.begin = std::max(step.begin, now);
-    now = step.end = std::max(step.end, step.begin);
-  }
-  if (telling == Telling::scripted) return steps;
-  for (Step& step : steps) name_records(step.text, recording.scene.record_name);
-  steps.push_back(last_step(recording, std::max(now, TrueTime(Duration(recording.scene.last_act)))));
+  const std::vector<Step> cues = worded_steps({recording, log, cast, telling, true});
+  SIM_ASSERT(cues.size() == steps.size(), "the steps do not depend on their words");
+  for (std::size_t i = 0; i < steps.size(); ++i) steps[i].cue = cues[i].text;
   return steps;
 }
 

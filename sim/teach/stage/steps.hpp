@@ -1,10 +1,10 @@
 // A run as steps for a beginner: one sentence each, with the messages that it speaks of.
 #pragma once
 
-#include <map>
 #include <string>
 #include <vector>
 
+#include "sim/report/state/process_log.hpp"
 #include "sim/report/telling/narration.hpp"
 #include "sim/teach/stage/cast.hpp"
 #include "sim/teach/stage/moment.hpp"
@@ -18,28 +18,77 @@ struct Message {
   bool is_lost = false;
 };
 
+enum class StepKind : std::uint8_t {
+  // A client's request.
+  acquire,
+  failed_attempt,
+  renewal,
+  release,
+  foreign_change,
+  read,
+  write,
+  rejected_write,
+  effect,
+  acknowledged,
+  other_request,
+  // What a client does.
+  grant,
+  wait,
+  give_up,
+  abandon,
+  lapse,
+  job,
+  // What servers do.
+  expiry,
+  key_loss,
+  copy,
+  candidacy,
+  vote,
+  new_leader,
+  herd,
+  service_event,
+  fault,
+  recovery,
+  // About the run.
+  remark,
+  warning,
+  outage,
+  violation,
+  skipped,
+  answer
+};
+
 struct Step {
+  StepKind kind{};
+  ProcessId subject{};  ///< whom it is about
   std::string text;
+  std::string detail;  ///< a second line: what was left out before it, a cause, a line of source
+  std::string cue;     ///< Telling::scripted: its sentence as the first release with courses had it
   picture::Tone tone = picture::Tone::plain;
   TrueTime begin{}, end{};
-  std::size_t fact = 0;                          ///< the last that has happened
-  ProcessId client{};                            ///< whose request it tells; none: it tells something else
-  std::map<ProcessId, std::size_t> later_facts;  ///< see Moment
+  std::size_t fact = 0;  ///< the last that the stage shows with it
   std::vector<Message> messages;
-  std::vector<ProcessId> key_expires_on;  ///< when its TTL ends; a server itself notices that only at the next request
-  bool is_news = false;                   ///< also if it has happened before
-  const Violation* violation = nullptr;   ///< that it tells
+  const Violation* violation = nullptr;  ///< that it tells
+
+  bool is_request() const { return kind <= StepKind::other_request; }
+  /// It is injected, or ends what was.
+  bool is_fault() const { return kind == StepKind::fault || kind == StepKind::recovery; }
 };
 
 enum class Telling : std::uint8_t {
-  /// For a lesson's script, which finds steps by their words, and for progress, which counts them: neither may change.
+  /// For a lesson's script, which finds steps by their cues, and for progress, which counts them: neither may change.
   /// It has every client, from the start.
   scripted,
   /// With every kind of fault, and the verdict. Of a long run, the part around its failure.
-  full
+  full,
+  /// Those of `full` that matter most: the failure, or else the answer, is among the first `story_steps_max`.
+  story
 };
 
-/// Retries and renewals that repeat are one step. A step counts the requests that are left out.
-std::vector<Step> steps_of(const picture::Recording& recording, const Cast& cast, Telling telling);
+inline constexpr std::size_t story_steps_max = 15;
+
+/// Retries and renewals that repeat are one step. A step counts what is left out.
+std::vector<Step> steps_of(const picture::Recording& recording, const picture::ProcessLog& log, const Cast& cast,
+                           Telling telling);
 
 }  // namespace lockstep::stage

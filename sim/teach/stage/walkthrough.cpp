@@ -1,6 +1,9 @@
 #include "sim/teach/stage/walkthrough.hpp"
 
 #include <algorithm>
+#include <set>
+
+#include "sim/teach/stage/selection.hpp"
 
 namespace lockstep::stage {
 namespace {
@@ -24,7 +27,7 @@ std::size_t last_fact_of_setup(const picture::Recording& recording) {
   for (; fact + 1 < recording.fact_count(); ++fact) {
     const Fact& next = recording.fact(fact + 1);
     if (next.at > TrueTime() || next.kind == FactKind::acquire_started || next.kind == FactKind::link_cut ||
-        next.kind == FactKind::crashed || next.kind == FactKind::stopped)
+        next.kind == FactKind::crashed || next.kind == FactKind::stopped || next.kind == FactKind::suspended)
       break;
   }
   return fact;
@@ -32,17 +35,7 @@ std::size_t last_fact_of_setup(const picture::Recording& recording) {
 
 std::vector<Moment> moments_of(const picture::Recording& recording, const std::vector<Step>& steps) {
   std::vector<Moment> moments = {{.fact = last_fact_of_setup(recording)}};
-  for (const Step& step : steps) {
-    Moment next = moments.back();
-    if (step.end - next.at > 1ms) next.expired_on.clear();
-    next.expired_on.insert(step.key_expires_on.begin(), step.key_expires_on.end());
-    next.at = step.end;
-    next.fact = std::max(next.fact, step.fact);
-    for (const auto& [process, fact] : step.later_facts)
-      next.later_facts[process] = std::max(next.fact_of(process), fact);
-    std::erase_if(next.later_facts, [&next](const auto& later) { return later.second <= next.fact; });
-    moments.push_back(std::move(next));
-  }
+  for (const Step& step : steps) moments.push_back({step.end, step.fact});
   return moments;
 }
 
@@ -66,7 +59,7 @@ Moment Transition::moment_at(double progress) const {
                    : between(step->begin, to.at, hop / std::max(hops_of(step), 1.0));
   // A server that answers a waiter has seen all that happened during the wait.
   const bool is_answered = hop >= 1 && hops_of(step) <= 2;
-  const TrueTime known = is_answered ? run->recording->fact(step->fact).at : std::min(now.at, step->begin);
+  const TrueTime known = is_answered ? to.at : std::min(now.at, step->begin);
   if (known > from.at) now.fact = std::clamp(run->recording->fact_at(known - Duration(1)), from.fact, to.fact);
   // A process changes when the last message to it has arrived.
   std::map<ProcessId, double> arrivals;
@@ -80,8 +73,9 @@ Moment Transition::moment_at(double progress) const {
 Walkthrough::Walkthrough(picture::RecordingPtr of, Telling telling, std::optional<std::string_view> plot)
     : recording(std::move(of)),
       cast(*recording, plot),
-      snapshots(*recording, cast),
-      steps(steps_of(*recording, cast, telling)),
+      log(*recording),
+      snapshots(*recording, log, cast),
+      steps(steps_of(*recording, log, cast, telling)),
       moments(moments_of(*recording, steps)) {}
 
 Transition Walkthrough::step_to(std::size_t moment) const {
@@ -95,24 +89,22 @@ Transition Walkthrough::still(Moment moment) const {
 }
 
 std::size_t Walkthrough::decisive_moment() const {
-  using picture::Tone;
-  const Violation* const worst = recording->headline ? &recording->run.violations[*recording->headline] : nullptr;
-  const auto rank_of = [&](const Step& step) {
-    if (&step == &steps.back()) return 0;
-    if (step.violation != nullptr && step.violation->check == Check::oversold) return 8;  // which the plot shows
-    if (step.violation != nullptr)
-      return step.violation == worst ? 7 : worst != nullptr && step.violation->at == worst->at ? 6 : 5;
-    if (step.tone == Tone::good) return 4;
-    if (step.tone == Tone::turn && recording->fact(step.fact).kind != FactKind::refused) return 3;
-    return step.tone == Tone::world && !step.client                         ? 2
-           : step.is_news && step.end.ns() <= recording->scene.last_act / 2 ? 1
-                                                                            : 0;
-  };
-  // The first of the worst, but the last of faults and of ordinary steps.
-  const auto best = std::max_element(steps.begin(), steps.end(), [&](auto& a, auto& b) {
-    return rank_of(a) < rank_of(b) || (rank_of(a) == rank_of(b) && rank_of(a) > 0 && rank_of(a) <= 2);
-  });
-  return steps.empty() ? 0 : static_cast<std::size_t>(best - steps.begin()) + 1;
+  std::vector<const Step*> all;
+  all.reserve(steps.size());
+  for (const Step& step : steps) all.push_back(&step);
+  return all.empty() ? 0 : decisive_step(*recording, all) + 1;
+}
+
+std::size_t Walkthrough::causing_moment() const {
+  using enum StepKind;
+  const std::size_t failure = decisive_moment();
+  if (failure == 0 || steps[failure - 1].kind != violation) return failure;
+  const std::set causes = {expiry, key_loss, foreign_change, new_leader, service_event, fault};
+  const TrueTime harmed =
+      recording->headline ? onset_of(*recording, recording->run.violations[*recording->headline]).at : TrueTime::max();
+  for (std::size_t moment = failure - 1; moment > 0; --moment)
+    if (causes.contains(steps[moment - 1].kind) && steps[moment - 1].begin <= harmed) return moment;
+  return failure;
 }
 
 }  // namespace lockstep::stage

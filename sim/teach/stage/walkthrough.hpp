@@ -32,6 +32,7 @@ struct Walkthrough {
 
   const picture::RecordingPtr recording;
   const Cast cast;
+  const picture::ProcessLog log;
   const Snapshots snapshots;
   const std::vector<Step> steps;
   const std::vector<Moment> moments;  ///< one more than there are steps
@@ -41,6 +42,8 @@ struct Walkthrough {
   Transition still(Moment moment) const;
   /// That of the verdict's violation; without one, of what came nearest to one.
   std::size_t decisive_moment() const;
+  /// The last fault, or loss of a key, before that violation; without one, the decisive moment.
+  std::size_t causing_moment() const;
 };
 
 }  // namespace lockstep::stage

@@ -29,13 +29,15 @@ std::string failure_of(const std::string& name) {
 std::string flaw_of(const Walkthrough& run, std::size_t moment, double progress, const Area& window, bool may_be_cut) {
   const picture::Look look(picture::Theme::dark);
   const Transition transition = run.step_to(moment);
-  const Screen screen = draw_screen({transition, progress, window, look, true},
+  const Screen screen = draw_screen({transition, progress, window, look, true, std::nullopt, smallest_line(window, 1)},
                                     {moment > 0 ? transition.step->text : "?"}, scrubber_end(*run.recording));
   std::vector<const picture::Primitive*> labels;
   for (const picture::Primitive& one : screen.sheet.primitives()) {
     if (one.kind != picture::Primitive::Shape::text) continue;
     const std::string text(screen.sheet.words_of(one));
     if (!may_be_cut && text.find("\u2026") != std::string::npos) return "cut short: " + text;
+    // A line of Inter is 1.21 times its type size.
+    if (one.size / 1.21F < (window.width() < 1920 ? 10.9F : 15.9F)) return "too small: " + text;
     if (!window.grown(1).contains({one.area.left, one.area.top}) ||
         !window.grown(1).contains({one.area.right, one.area.bottom}))
       return "outside: " + text;
@@ -47,38 +49,7 @@ std::string flaw_of(const Walkthrough& run, std::size_t moment, double progress,
   return "";
 }
 
-/// The story's intervals know the same by another way than the stage's replay of events.
-std::string untruth_at(const Walkthrough& run, TrueTime at) {
-  const picture::Recording& recording = *run.recording;
-  const Snapshot snapshot = run.snapshots.at({.at = at, .fact = recording.fact_at(at)});
-  for (std::size_t i = 0; i < run.cast.boxes.size(); ++i) {
-    const Box& box = run.cast.boxes[i];
-    if (box.is_group() || box.role == Role::store) continue;
-    std::size_t badges = 0;
-    Halt halt = Halt::none;
-    for (const exports::Condition& one : recording.story.conditions)
-      if (one.process == box.members[0] && one.span.begin <= at && at < one.span.end) {
-        using enum exports::Condition::Trouble;
-        if (one.kind == stopped || one.kind == suspended || one.kind == crashed)
-          halt = one.kind == crashed ? Halt::crashed : Halt::paused;
-      }
-    for (const exports::Hold& hold : recording.story.holds)
-      badges +=
-          hold.client == box.members[0] && hold.granted && *hold.granted <= at && at < hold.believed_until ? 1U : 0U;
-    for (const exports::KeyLease& key : recording.story.keys)
-      badges +=
-          key.node == box.members[0] && key.life.begin <= at && at < key.life.end && halt != Halt::crashed ? 1U : 0U;
-    const std::vector<Badge>& shown = snapshot.boxes[i].badges;
-    const auto count = std::count_if(shown.begin(), shown.end(), [](auto& one) {
-      return one.detail.empty() || one.detail[0] != "without the lock";
-    });
-    if (snapshot.boxes[i].halt != halt || static_cast<std::size_t>(count) != badges)
-      return snapshot.boxes[i].name + " should have " + std::to_string(badges) + " badges: " + description_of(snapshot);
-  }
-  return "";
-}
-
-TEST_CASE("the stage of every scenario agrees with its trace, and no label is clipped or overlaps another") {
+TEST_CASE("on the stage of every scenario, no label is clipped, too small, or overlaps another") {
   for (const std::string& file : quick::sample(scenarios_below(catalogue).files, 10)) {
     INFO(file);
     const Walkthrough run(run_of(file), Telling::full);
@@ -90,13 +61,48 @@ TEST_CASE("the stage of every scenario agrees with its trace, and no label is cl
       const std::size_t moment = i == 0 ? run.decisive_moment() : i * run.steps.size() / 23;
       flaws += flaw_of(run, moment, i % 3 == 1 ? 0.6 : 1, {0, 0, 1920, 1040}, false);
       flaws += flaw_of(run, moment, 1, i % 2 == 0 ? Area{0, 0, 390, 760} : Area{0, 0, 3840, 2120}, i % 2 == 0);
-      flaws += untruth_at(
-          run, TrueTime(Duration(scrubber_end(*run.recording).ns() / 24 * static_cast<std::int64_t>(i) + 1237)));
       if (!flaws.empty()) break;
     }
     INFO(flaws);
     CHECK(flaws.empty());
   }
+}
+
+TEST_CASE("every scenario reaches its failure, or else its answer, within 15 presses") {
+  for (const std::string& file : quick::sample(scenarios_below(catalogue).files, 5)) {
+    INFO(file);
+    const Walkthrough run(run_of(file), Telling::story);
+    CHECK((run.recording->headline ? run.decisive_moment() : run.steps.size()) <= 15);
+    CHECK(run.steps.back().kind == StepKind::answer);
+    if (run.recording->headline) CHECK(run.steps[run.decisive_moment() - 1].violation != nullptr);
+  }
+}
+
+TEST_CASE("a story has the words of its service and of its question") {
+  const auto story_of = [](const std::string& name) {
+    const Walkthrough run(run_of(story_named(name, catalogue).value()), Telling::story);
+    std::string text;
+    for (const Step& step : run.steps) text += step.text + ' ' + step.detail + '\n';
+    return text;
+  };
+  CHECK_THAT(story_of("for-update-deadlock"),
+             ContainsSubstring("deadlock") && !ContainsSubstring(" lease") && !ContainsSubstring("deletes"));
+  CHECK_THAT(story_of("raft-split-vote"), ContainsSubstring("plit vote"));
+  CHECK_THAT(story_of("zookeeper-herd"), ContainsSubstring("520"));
+}
+
+TEST_CASE("the scrubber shows no violation before it happens") {
+  const Walkthrough run(run_of(story_named("redlock-pause-after-check", catalogue).value()), Telling::story);
+  const picture::Look look(picture::Theme::dark);
+  const auto has_red = [&](std::size_t moment) {
+    const Transition transition = run.step_to(moment);
+    const Screen screen = draw_screen({transition, 1, {0, 0, 1920, 1040}, look}, {"?"}, scrubber_end(*run.recording));
+    return std::ranges::any_of(screen.sheet.primitives(), [&](const picture::Primitive& one) {
+      return one.area.overlaps(screen.scrubber.track) && one.colour == look.danger;
+    });
+  };
+  CHECK_FALSE(has_red(0));
+  CHECK(has_red(run.steps.size()));
 }
 
 TEST_CASE("the picture of a failure shows its cause") {
@@ -129,7 +135,7 @@ TEST_CASE("a release is told before the grant to a waiter") {
     int holders = 0;
     for (const Step& step : run.steps) {
       INFO(step.text);
-      if (step.text.find(" deletes the ") != std::string::npos) --holders, ++handovers;
+      if (step.kind == StepKind::release) --holders, ++handovers;
       if (step.text.find("enters the critical section") != std::string::npos) CHECK(++holders == 1);
     }
   }

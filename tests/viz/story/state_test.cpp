@@ -5,19 +5,23 @@
 #include "told_run.hpp"
 #include "viz/story/inspection.hpp"
 #include "viz/story/pages.hpp"
-#include "viz/story/world_state.hpp"
+#include "viz/story/traffic.hpp"
 #include "tests/support/quick.hpp"
 
 namespace lockstep::viz {
 namespace {
 
-using testing::ToldRun;
+struct LoggedRun : testing::ToldRun {
+  using ToldRun::ToldRun;
+  Recording recording{scenario, one};
+  ProcessLog log{recording};
+};
 
 TEST_CASE("seeking anywhere gives the state that playing from the start gives") {
-  const ToldRun run("blind-del-cascade");
+  const LoggedRun run("blind-del-cascade");
   const Trace& trace = run.one.trace;
-  Playback playback(trace, run.one.history);
-  WorldState forward(trace, run.one.history);
+  Playback playback(trace);
+  Traffic forward(trace);
   const std::size_t count = trace.facts().size();
   std::vector<std::size_t> places = {0, 1, count / 3, count / 2, count - 1, count};
   for (std::size_t i = 0, next = 0; i <= count; ++i) {
@@ -34,11 +38,11 @@ TEST_CASE("seeking anywhere gives the state that playing from the start gives") 
 }
 
 TEST_CASE("a paused holder is inside with its validity over, and the next holder has the key") {
-  const ToldRun run("gc-pause");
+  const LoggedRun run("gc-pause");
   REQUIRE_FALSE(run.one.violations.empty());
   const Violation& broken = run.one.violations.front();
-  Playback playback(run.one.trace, run.one.history);
-  const Inspection seen = inspect(run.told(), playback, broken.fact + 1, run.one.trace.facts()[broken.fact].at);
+  Playback playback(run.one.trace);
+  const Inspection seen = inspect(run.told(), run.log, playback, broken.fact + 1, run.one.trace.facts()[broken.fact].at);
   CHECK(seen.inside.size() == 2);
   bool overdue = false, valid = false;
   for (const ClientRow& row : seen.clients) {
@@ -53,11 +57,11 @@ TEST_CASE("a paused holder is inside with its validity over, and the next holder
 }
 
 TEST_CASE("times to live are counted on each clock by itself") {
-  const ToldRun run("redlock-clock-jump");
-  Playback playback(run.one.trace, run.one.history);
+  const LoggedRun run("redlock-clock-jump");
+  Playback playback(run.one.trace);
   const std::size_t granted = run.first(FactKind::granted);
   REQUIRE(granted != SIZE_MAX);
-  const Inspection seen = inspect(run.told(), playback, granted + 1, run.one.trace.facts()[granted].at);
+  const Inspection seen = inspect(run.told(), run.log, playback, granted + 1, run.one.trace.facts()[granted].at);
   REQUIRE(seen.keys.size() >= 3);
   bool ends_early = false;
   for (const KeyRow& row : seen.keys) {
@@ -71,26 +75,26 @@ TEST_CASE("times to live are counted on each clock by itself") {
 }
 
 TEST_CASE("messages under way are listed with what is left of their journey") {
-  const ToldRun run("redlock-calm");
-  Playback playback(run.one.trace, run.one.history);
+  const LoggedRun run("redlock-calm");
+  Playback playback(run.one.trace);
   const std::size_t sent = run.first(FactKind::message_sent);
-  const Inspection seen = inspect(run.told(), playback, sent + 1, run.one.trace.facts()[sent].at);
+  const Inspection seen = inspect(run.told(), run.log, playback, sent + 1, run.one.trace.facts()[sent].at);
   REQUIRE(seen.flights.size() == 1);
   CHECK(seen.flights[0].changed);
   REQUIRE(seen.flights[0].left);
   CHECK(*seen.flights[0].left > Duration(0));
 }
 
-void check_steps(const ToldRun& run) {
+void check_steps(const LoggedRun& run) {
   const Page page = page_for(run.scenario);
-  WorldState state(run.one.trace, run.one.history);
+  Traffic state(run.one.trace);
   for (const Fact& fact : run.one.trace.facts()) {
     state.apply(fact);
     if (!fact.process || run.one.trace.role_of(fact.process) != Role::client) continue;
-    const ProcessState& client = state.processes[fact.process.value];
-    if (client.claims.empty() || client.condition == Health::crashed) continue;
+    const ProcessState client = run.log.after(fact.process, state.applied - 1, fact.at);
+    if (client.claims.empty() || client.claims.back().lacks_lock) continue;
     INFO("at " << state.applied);
-    REQUIRE(step_at(page, client, state.applied) < page.steps.size());
+    REQUIRE(step_at(page, client, state.clients[fact.process.value], state.applied) < page.steps.size());
   }
 }
 
@@ -104,7 +108,7 @@ TEST_CASE("every algorithm of the registry has a page, and a client is at a step
   }
   for (const std::string& story : quick::sample(testing::catalogue_names(), 10)) {
     INFO(story);
-    check_steps(ToldRun(story));
+    check_steps(LoggedRun(story));
   }
 }
 
@@ -119,20 +123,20 @@ TEST_CASE("so is a client that gives up") {
             "bob": {"starts": "2s", "does": [{"acquire": "file", "within": "3s"}, {"release": "file"}]}}})"),
         "story.json", "");
     REQUIRE(read.scenario);
-    check_steps(ToldRun(*read.scenario));
+    check_steps(LoggedRun(*read.scenario));
   }
 }
 
 TEST_CASE("Redlock's steps are followed in their order") {
-  const ToldRun run("redlock-calm");
+  const LoggedRun run("redlock-calm");
   const Page page = page_for(run.scenario);
-  WorldState state(run.one.trace, run.one.history);
+  Traffic state(run.one.trace);
   std::vector<std::string> numbers;
   const std::size_t granted = run.first(FactKind::granted);
   const ProcessId who = run.one.trace.facts()[granted].process;
   for (std::size_t i = 0; i <= granted; ++i) {
     state.apply(run.one.trace.facts()[i]);
-    const std::size_t step = step_at(page, state.processes[who.value], state.applied);
+    const std::size_t step = step_at(page, run.log.after(who, i, run.one.trace.facts()[i].at), state.clients[who.value], state.applied);
     if (step == SIZE_MAX) continue;
     const std::string number(page.steps[step].number);
     if (numbers.empty() || numbers.back() != number) numbers.push_back(number);
@@ -156,14 +160,14 @@ TEST_CASE("steps of options are on the page of a scenario that takes them, and o
 }
 
 TEST_CASE("a replica's key is its client's, not its master's") {
-  const ToldRun run("failover-keeps-the-lock");
-  WorldState state(run.one.trace, run.one.history);
+  const LoggedRun run("failover-keeps-the-lock");
+  Traffic state(run.one.trace);
   bool on_replica = false;
   for (const Fact& fact : run.one.trace.facts()) {
     state.apply(fact);
     if (fact.kind != FactKind::key_set) continue;
     on_replica = on_replica || run.one.trace.role_of(fact.peer) != Role::client;
-    CHECK(run.one.trace.role_of(state.keys.at({fact.process, fact.resource}).owner) == Role::client);
+    CHECK(run.one.trace.role_of(run.log.after(fact.process, state.applied - 1, fact.at).keys.at(0).owner) == Role::client);
   }
   CHECK(on_replica);
   for (const exports::KeyLease& key : run.story.keys) CHECK(run.one.trace.role_of(key.owner) == Role::client);

@@ -16,8 +16,14 @@ class EtcdReader final : public QueueReader {
   EtcdReader(const Trace& of, Sink* sink) : QueueReader(of, sink, {"key", "lease", "Leases", "TTL"}) {}
 
  private:
+  std::string label_of(Resource lock, std::uint64_t id) const override {
+    return fmt::format("{}/{:x}", name(lock), id);
+  }
+
   void on_event(const Fact& event) override {
+    if (event.kind == FactKind::memory_lost) forget_queues_of(event.process);
     if (event.kind == FactKind::key_expired) end_session(event.token, true);
+    if (event.kind == FactKind::key_deleted) released_.insert(event.token);
     if (event.kind == FactKind::key_set) lead(event.resource, event.token);
   }
 
@@ -42,8 +48,8 @@ class EtcdReader final : public QueueReader {
         break;
       case op::create_key:
         if (yes)
-          join(request.resource, {request.process, request.token, request.token,
-                                  fmt::format("{}/{:x}", name(request.resource), request.token)});
+          join(request.resource,
+               {request.process, request.token, request.token, label_of(request.resource, request.token)});
         break;
       case op::delete_key:
         if (yes || no) leave(request.resource, request.token);

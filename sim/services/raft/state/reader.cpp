@@ -26,7 +26,7 @@ class RaftReader final : public StateReader {
           {{name(id)},
            {is_down(id) ? "down" : role_name(server), is_down(id) ? StateTone::trouble : tone_of(server)},
            {std::to_string(server.term)},
-           {stands             ? fmt::format("{} of {}", votes_for(id, server.term), majority_)
+           {stands             ? fmt::format("{} of {}", votes_of(id, server), majority_)
             : server.voted_for ? "for " + name(server.voted_for)
                                : ""},
            {has_timer ? length_text(now - server.timer_started) : ""}});
@@ -62,7 +62,9 @@ class RaftReader final : public StateReader {
     Part role = Part::follower;
     std::int64_t term = 0, standing_in = 0, committed = 0;
     ProcessId voted_for{};
+    std::size_t votes = 1;  // received as a candidate
     TrueTime timer_started{};
+    std::int64_t timer_origin = 0;  // the same on its own clock
     std::vector<std::int64_t> log;  // the term of each entry
   };
   struct Election {
@@ -78,8 +80,20 @@ class RaftReader final : public StateReader {
            : server.role == Part::candidate ? StateTone::pending
                                             : StateTone::plain;
   }
-  std::size_t votes_for(ProcessId candidate, std::int64_t term) const {
-    const auto election = terms_.find(term);
+  void on_detail(const Detail& detail) override {
+    if (detail.kind == Detail::Kind::election_timer)
+      if (Member& server = servers_.at(detail.server);
+          std::exchange(server.timer_origin, detail.value - detail.extra) != detail.value - detail.extra)
+        server.timer_started = detail.at;
+    if (detail.kind != Detail::Kind::votes) return;
+    servers_.at(detail.server).votes = static_cast<std::size_t>(detail.value);
+    show_role(detail.server);
+  }
+
+  /// Without details, those that were cast.
+  std::size_t votes_of(ProcessId candidate, const Member& server) const {
+    if (!trace().details().empty()) return server.votes;
+    const auto election = terms_.find(server.term);
     if (election == terms_.end() || election->second.votes.count(candidate) == 0) return 0;
     return election->second.votes.at(candidate).size();
   }
@@ -117,12 +131,14 @@ class RaftReader final : public StateReader {
   bool changes_role(const Fact& event, Member& server) {
     if (event.kind == fact::election_started) {
       has_had_election_ = true;
+      server.votes = 1;
       server.standing_in = static_cast<std::int64_t>(event.token);
       return false;
     }
     if (event.kind == fact::term_begun) {
       if (std::exchange(server.term, event.value) != event.value) server.voted_for = {};
-      server.role = std::exchange(server.standing_in, 0) == event.value ? Part::candidate : Part::follower;
+      server.role =
+          std::exchange(server.standing_in, 0) == event.value && event.value > 0 ? Part::candidate : Part::follower;
     } else if (event.kind == FactKind::vote_granted) {
       server.voted_for = event.peer;
       server.timer_started = event.at;
@@ -161,7 +177,7 @@ class RaftReader final : public StateReader {
     StateBar bar{{in_term, fmt::format("term {}", server.term), std::to_string(server.term)}, tone_of(server)};
     if (server.role == Part::leader) bar.wordings.insert(bar.wordings.begin() + 1, role);
     if (server.role == Part::candidate) {
-      const std::string votes = counted(votes_for(id, server.term), "vote");
+      const std::string votes = counted(votes_of(id, server), "vote");
       bar.wordings = {fmt::format("{}: {}, needs {}", in_term, votes, majority_), in_term + ": " + votes,
                       "candidate: " + votes, votes};
     } else if (server.role == Part::follower && server.voted_for && server.voted_for != id) {

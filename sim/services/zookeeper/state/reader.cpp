@@ -26,7 +26,12 @@ class ZooKeeperReader final : public QueueReader {
   /// Of the znode that is the whole lock; sequential ones have their numbers.
   static constexpr auto only_znode = static_cast<std::uint64_t>(-1);
 
+  std::string label_of(Resource lock, std::uint64_t id) const override {
+    return id == only_znode ? "/" + name(lock) : fmt::format("{:010}", id);
+  }
+
   void on_event(const Fact& event) override {
+    if (event.kind == FactKind::memory_lost) forget_queues_of(event.process);
     if (event.kind == fact::session_ended) end_session(event.token, true);
     if (event.kind == FactKind::key_deleted) leave(event.resource, only_znode);
     if (!is_ensemble_) return;
@@ -50,7 +55,8 @@ class ZooKeeperReader final : public QueueReader {
               {{fmt::format("leader, epoch {}", event.value), "leader"}, StateTone::strong});
     else if (event.kind == fact::leader_found)
       set_bar(event.process, StateRow::role, {{"follows " + name(event.peer), name(event.peer)}});
-    else if (event.kind == fact::leader_lost || event.kind == fact::majority_lost)
+    else if (event.kind == fact::leader_lost || event.kind == fact::majority_lost ||
+             (event.kind == FactKind::restarted && trace().role_of(event.process) == Role::node))
       set_bar(event.process, StateRow::role, {{"looking for a leader", "looking"}, StateTone::pending});
     else if (event.kind == FactKind::crashed)
       set_bar(event.process, StateRow::role, {});
@@ -75,11 +81,11 @@ class ZooKeeperReader final : public QueueReader {
     if (request.operation == op::connect) open_session(reply, reply.value * 1ms);
     if (request.operation == op::close_session) end_session(request.token, false);
     if (request.operation == op::create_node)
-      join(request.resource, {request.process, request.token, only_znode, "/" + name(request.resource)});
+      join(request.resource, {request.process, request.token, only_znode, label_of(request.resource, only_znode)});
     if ((request.operation == op::create_numbered || request.operation == op::find_numbered) && !has_semaphore_) {
       const auto number = static_cast<std::uint64_t>(reply.value);
       numbers_[{request.resource, request.value}] = number;
-      join(request.resource, {request.process, request.token, number, fmt::format("{:010}", number)});
+      join(request.resource, {request.process, request.token, number, label_of(request.resource, number)});
     }
   }
 

@@ -1,0 +1,315 @@
+// At each step, the words of the stage and the rows of the State tab against the simulator's own state.
+#include <fmt/format.h>
+
+#include <catch2/catch_test_macros.hpp>
+
+#include "sim/report/summary.hpp"
+#include "sim/search/explore/random_schedule.hpp"
+#include "sim/services/list/services.hpp"
+#include "sim/services/list/state/readers.hpp"
+#include "sim/teach/course/course.hpp"
+#include "tests/support/quick.hpp"
+#include "tests/viz/oracle/truth.hpp"
+#include "tests/viz/story/told_run.hpp"
+#include "viz/story/inspection.hpp"
+
+namespace lockstep::oracle {
+namespace {
+
+using stage::Telling;
+using stage::Walkthrough;
+
+/// By the kind of mark.
+struct Findings {
+  std::map<std::string, std::size_t> compared, wrong;
+  std::string examples;
+
+  void require_none(const std::vector<std::string>& exercised) {
+    std::string table;
+    for (const auto& [kind, count] : compared)
+      table += fmt::format("{}: {} of {}\n", kind, wrong.contains(kind) ? wrong[kind] : 0, count);
+    INFO(examples << table);
+    CHECK(wrong.empty());
+    for (const std::string& kind : exercised) CHECK(compared.contains(kind));
+  }
+};
+
+bool has(const std::string& text, const std::string& part) { return text.find(part) != std::string::npos; }
+std::string longest(const stage::Wordings& wordings) { return wordings.empty() ? "" : wordings.front(); }
+
+/// Whether "TTL 3.2 s" or "lease expired" is that length, as far as it is rounded.
+bool says(const std::string& words, std::optional<Duration> left) {
+  const std::size_t digit = words.find_first_of("0123456789");
+  if (digit == std::string::npos) return has(words, "expired") ? left && *left <= 1us : !left;
+  const double unit = words.ends_with(" h") ? 3600 : words.ends_with(" min") ? 60 : 1;
+  return left && std::abs(std::stod(words.substr(digit)) - std::max(0.0, std::chrono::duration<double>(*left).count()) /
+                                                               unit) < (unit > 1 ? 0.51 : 0.051);
+}
+
+bool is_near(std::optional<Duration> a, std::optional<Duration> b) {
+  return a && b ? std::chrono::abs(std::max(*a, 0ns) - std::max(*b, 0ns)) < 1ms : a == b;
+}
+
+class Comparison {
+ public:
+  Comparison(const Walkthrough& run, Findings& findings) : run_(run), recording_(*run.recording), findings_(findings) {}
+
+  void compare(const std::vector<stage::Moment>& moments) {
+    std::set<Instant> instants;
+    for (const stage::Moment& moment : moments) instants.emplace(moment.at, moment.fact);
+    const std::map<Instant, Truth> truths = truth_at(recording_, instants);
+    viz::Playback playback(recording_.trace());
+    ServiceState service(service_of(recording_.scenario).name, recording_.trace());
+    std::size_t read = 0;
+    for (const stage::Moment& moment : moments) {
+      const Truth& truth = truths.at({moment.at, moment.fact});
+      snapshot_ = run_.snapshots.at(moment);
+      for (std::size_t i = 0; i < run_.cast.boxes.size(); ++i)
+        compare_box(run_.cast.boxes[i], snapshot_.boxes[i], truth);
+      compare_tab(viz::inspect(picture::told(recording_), run_.log, playback, moment.fact + 1, moment.at), truth);
+      while (read <= moment.fact) service.read(recording_.fact(read++));
+      for (const StateTable& table : service.tables(moment.at)) compare_table(table, truth);
+    }
+  }
+
+  /// With those that `lockstep run` prints.
+  void compare_counts() {
+    const Summary summary = summarise(recording_.scenario, recording_.run);
+    snapshot_ = run_.snapshots.at(run_.moments.back());
+    for (const std::size_t number : check_numbers()) {
+      const auto check = static_cast<Check>(number);
+      std::int64_t count = summary.violation_counts[number];
+      if (count == 0 || (check == Check::lease_overlap && summary.violation_counts[number + 1] > 0)) continue;
+      if (check == Check::lost_update) count = std::max<std::int64_t>(summary.number("lost_updates"), 1);
+      const std::string end = std::string(check == Check::mutual_exclusion ? "holders" : title_of(check)) +
+                              (count > 1 ? fmt::format(" ({})", count) : "");
+      expect("count",
+             std::any_of(snapshot_.violations.begin(), snapshot_.violations.end(),
+                         [&](auto& pill) { return pill.ends_with(end); }),
+             end);
+    }
+  }
+
+ private:
+  template <class Id>
+  std::string name(Id id) const {
+    return std::string(recording_.trace().name_of(id));
+  }
+
+  void expect(const std::string& kind, bool holds, const std::string& truth = "") {
+    ++findings_.compared[kind];
+    if (holds) return;
+    ++findings_.wrong[kind];
+    if (!std::exchange(has_example_, true) && findings_.examples.size() < 20'000)
+      findings_.examples += fmt::format("{}: {} of {} {} at {} ns. {}\n", recording_.scenario.name, kind,
+                                        name(process_), truth, snapshot_.at.ns(), description_of(snapshot_));
+  }
+
+  void compare_box(const stage::Box& box, const stage::BoxState& shown, const Truth& all) {
+    for (std::size_t i = 0; i < shown.dots.size() && box.role == Role::client; ++i) {
+      const TrueProcess& member = all[(process_ = box.members[i]).value];
+      expect("stage dot", member.is_down || member.is_paused
+                              ? shown.dots[i] == stage::Dot::halted
+                              : (shown.dots[i] == stage::Dot::inside) != member.holds.empty());
+    }
+    if (box.is_group()) return;
+    const TrueProcess& truth = all[(process_ = box.members[0]).value];
+    expect("stage halt", (shown.halt == stage::Halt::crashed) == truth.is_down &&
+                             (shown.halt == stage::Halt::paused) == truth.is_paused);
+    std::vector<std::string> lines;
+    for (const stage::Badge& badge : shown.badges) lines.push_back(longest(badge.title));
+    for (const stage::Note& note : shown.notes) lines.push_back(longest(note.text));
+    for (const auto& [resource, value] : truth.registers)
+      for (const std::string& line : lines)
+        if (const std::string key = std::string(stage::register_name(recording_.trace(), resource)) + " = ";
+            line.starts_with(key) && name(resource).starts_with(shown.name))
+          expect("stage register", line == key + std::to_string(value), std::to_string(value));
+    if (box.role == Role::client) compare_holds(shown, truth);
+    if (box.role != Role::node) return;
+    compare_records(shown, lines, truth);
+    if (shown.halt == stage::Halt::none && !truth.role.empty()) compare_role(shown, truth);
+  }
+
+  void compare_holds(const stage::BoxState& shown, const TrueProcess& truth) {
+    expect("stage holder", shown.badges.size() == truth.holds.size());
+    for (std::size_t i = 0; i < truth.holds.size() && shown.badges.size() == truth.holds.size(); ++i) {
+      const std::string detail = longest(shown.badges[i].detail);
+      expect("stage lease", has(detail, "lost") ? truth.holds[i].is_lost : says(detail, truth.holds[i].left));
+    }
+  }
+
+  /// A row that its owner has let end stays in its table.
+  static bool may_be_hidden(const TrueRecord& record, const Scenario& scenario) {
+    return scenario.service == "sql" && record.left && *record.left <= 0ns;
+  }
+
+  void compare_records(const stage::BoxState& shown, const std::vector<std::string>& lines, const TrueProcess& truth) {
+    std::size_t matched = 0;
+    for (const TrueRecord& record : truth.records) {
+      const std::string lock = recording_.story.locks.size() > 1 ? name(record.lock) + ": " : "";
+      const auto badge = std::find_if(shown.badges.begin(), shown.badges.end(),
+                                      [&](auto& one) { return longest(one.title).starts_with(lock); });
+      expect("stage key", badge != shown.badges.end() || may_be_hidden(record, recording_.scenario), "is missing");
+      if (badge == shown.badges.end()) continue;
+      ++matched;
+      const std::string title = longest(badge->title);
+      if (!record.owners.empty() && (has(title, "'s ") || !is_shared(record.lock)))
+        expect("stage owner", std::any_of(record.owners.begin(), record.owners.end(), [&](ProcessId owner) {
+                 return title.starts_with(lock + name(owner) + "'s ");
+               }));
+      expect("stage TTL", says(longest(badge->detail), record.left),
+             std::to_string(record.left.value_or(-1ns).count()));
+      if (record.queue.size() < 2) continue;
+      std::string next = name(record.queue[1]);
+      for (std::size_t i = 2; i < std::min<std::size_t>(record.queue.size(), 4); ++i)
+        next += ", " + name(record.queue[i]);
+      if (record.queue.size() > 4) next += fmt::format(" +{}", record.queue.size() - 4);
+      expect("stage queue", std::any_of(lines.begin(), lines.end(), [&](auto& line) { return line.ends_with(next); }),
+             next);
+    }
+    expect("stage key", matched == shown.badges.size(), "is false");
+  }
+
+  bool is_shared(Resource lock) const {
+    return std::any_of(recording_.story.holds.begin(), recording_.story.holds.end(),
+                       [lock](auto& hold) { return hold.resource == lock && hold.others_max > 0; });
+  }
+
+  /// The timeline's bars have the same words.
+  void compare_role(const stage::BoxState& shown, const TrueProcess& truth) {
+    const std::string status = longest(shown.status) + ',';
+    // A master without replicas is just a server.
+    expect("stage role",
+           status.starts_with(truth.role) || (truth.role == "master" && (status == "new master," || status == ",")),
+           truth.role);
+    if (truth.leader) expect("stage role", status == "follows " + name(truth.leader) + ',');
+    if (!truth.term) return;
+    expect("stage term",
+           has(status, fmt::format("term {},", *truth.term)) || has(status, fmt::format("term {}:", *truth.term)));
+    if (truth.role == "candidate") expect("stage votes", has(status, fmt::format(": {} vote", truth.votes)));
+    if (has(status, "voted ")) expect("stage votes", has(status, "voted " + name(truth.voted_for) + ','));
+    expect("stage timer", std::abs(shown.election_timer.value_or(-1) - truth.election_timer.value_or(-1)) < 0.001);
+  }
+
+  void compare_tab(const viz::Inspection& seen, const Truth& all) {
+    for (std::uint32_t id = 1; id < all.size(); ++id) {
+      process_ = ProcessId(id);
+      if (recording_.trace().role_of(process_) == Role::client)
+        expect("tab holder",
+               (std::count(seen.inside.begin(), seen.inside.end(), process_) == 0) == all[id].holds.empty());
+      for (const TrueRecord& record : all[id].records)
+        expect("tab key", seen.keys.size() == viz::rows_max || may_be_hidden(record, recording_.scenario) ||
+                              std::any_of(seen.keys.begin(), seen.keys.end(),
+                                          [&](auto& row) { return row.node == process_ && row.key == record.lock; }));
+    }
+    for (const viz::KeyRow& row : seen.keys) {
+      if (!recording_.run.history.is_lock(row.key)) continue;
+      const std::vector<TrueRecord>& records = all[(process_ = row.node).value].records;
+      const auto record = std::find_if(records.begin(), records.end(), [&](auto& one) { return one.lock == row.key; });
+      expect("tab key", record != records.end());
+      if (record == records.end()) continue;
+      if (row.owner && !record->owners.empty()) expect("tab owner", record->owners.contains(row.owner));
+      expect("tab TTL", is_near(row.node_left, record->left));
+    }
+    for (const viz::RegisterRow& row : seen.registers)
+      if (const TrueProcess& store = all[(process_ = row.store).value]; !store.is_down)
+        expect("tab register", store.registers.at(row.name) == row.state.value);
+  }
+
+  void compare_table(const StateTable& table, const Truth& all) {
+    for (std::uint32_t id = 1; id <= recording_.scenario.nodes.size(); ++id) {
+      const TrueProcess& truth = all[(process_ = ProcessId(id)).value];
+      if (table.title == "Raft" && truth.term) {
+        const auto& row = table.rows.at(id - 1);
+        expect("tab role",
+               row[1].text == truth.role && row[2].text == std::to_string(*truth.term) &&
+                   (truth.role != "candidate" || row[3].text.starts_with(std::to_string(truth.votes) + " of")));
+      }
+      const auto leaders = std::count_if(all.begin(), all.end(), [](auto& one) { return one.role == "leader"; });
+      if (!truth.role.empty() && (truth.role != "leader" || leaders > 1)) continue;
+      for (const TrueRecord& record : truth.records) {
+        if (table.title != "Queue of " + name(record.lock) || record.queue.empty()) continue;
+        bool is_same = table.rows.size() == std::min<std::size_t>(record.queue.size(), 30);
+        for (std::size_t i = 0; is_same && i < table.rows.size(); ++i)
+          is_same = table.rows[i][1].text == name(record.queue[i]);
+        expect("tab queue", is_same);
+      }
+    }
+  }
+
+  const Walkthrough& run_;
+  const picture::Recording& recording_;
+  Findings& findings_;
+  stage::Snapshot snapshot_;
+  ProcessId process_{};  // that is being compared
+  bool has_example_ = false;
+};
+
+/// Of a long run, some 200 steps that are spread over it.
+void compare_run(const picture::RecordingPtr& recording, Findings& findings) {
+  for (const Telling telling : {Telling::story, Telling::full}) {
+    const Walkthrough run(recording, telling);
+    std::vector<stage::Moment> moments;
+    for (std::size_t i = 0; i < run.moments.size(); i += 1 + run.moments.size() / 200)
+      moments.push_back(run.moments[i]);
+    Comparison comparison(run, findings);
+    comparison.compare(moments);
+    comparison.compare_counts();
+  }
+}
+
+void compare_random_runs(std::size_t every, std::uint64_t times) {
+  explore::Options options{.menu = explore::default_menu()};
+  for (int kind = 0; kind <= UINT8_MAX; ++kind)
+    if (auto item = explore::item_up_to({.kind = static_cast<FaultKind>(kind)}, {}); item && !item->is_default) {
+      item->bound = explore::unbounded;
+      options.menu.push_back(*item);
+    }
+  Findings findings;
+  const std::vector<std::string> names = testing::catalogue_names();
+  for (std::size_t i = 0; i < names.size(); i += every) try {
+      const analysis::Program program{.scenario = testing::catalogue_scenario(names[i])};
+      const Run plain = run(program.scenario, {.events_max = 20'000});
+      explore::Targets targets(program.scenario, plain.trace, options.menu);
+      const explore::Timing timing{.starts = explore::TimeRange{0s, program.scenario.duration / 5}};
+      const explore::Retiming retiming(program.scenario, plain, timing);
+      const explore::RandomSchedules schedules(program, plain, options, retiming, targets);
+      for (std::uint64_t n = 0; n < times; ++n) {
+        Scenario scenario = schedules.draw(1000 * i + n);
+        scenario.name = fmt::format("{} with schedule {}", names[i], 1000 * i + n);
+        compare_run(picture::record(std::move(scenario), {.events_max = 100'000}), findings);
+      }
+    } catch (const TooMuchWork&) {
+      ++findings.compared["scenarios that are too large"];
+    }
+  findings.require_none({"stage TTL", "stage owner", "stage lease", "stage role", "count"});
+}
+
+TEST_CASE("each step of the catalogue shows what the simulator has") {
+  Findings findings;
+  std::vector<std::string> names = quick::sample(testing::catalogue_names(), 12);
+  if (quick::is_on()) names.insert(names.end(), {"raft-split-vote", "curator-semaphore-pause", "election-pause"});
+  for (const std::string& name : names) compare_run(picture::record(testing::catalogue_scenario(name)), findings);
+  findings.require_none({"stage TTL", "stage owner", "stage lease", "stage queue", "stage register", "stage votes",
+                         "tab TTL", "tab queue", "tab role", "count"});
+}
+
+TEST_CASE("so does each step of the lessons, and a step that stops before a restart's data loss does not") {
+  Findings findings, halfway;
+  const course::ReadCourse read = course::read_course(LOCKSTEP_SOURCE_DIR "/courses/locks");
+  for (const auto& lesson : read.course.value().lessons) {
+    const Walkthrough& run = *lesson->walkthrough;
+    Comparison(run, findings).compare(run.moments);
+    for (std::size_t i = 0; i < run.recording->fact_count(); ++i)
+      if (const Fact& fact = run.recording->fact(i); fact.kind == FactKind::restarted)
+        Comparison(run, halfway).compare({{fact.at, i}});
+  }
+  findings.require_none({"stage TTL", "stage role"});
+  CHECK(halfway.wrong.contains("stage key"));
+}
+
+TEST_CASE("so does each step of runs with random faults") { compare_random_runs(quick::or_full(12U, 1U), 2); }
+TEST_CASE("so does each step of many runs with random faults", "[exhaustive]") { compare_random_runs(1, 20); }
+
+}  // namespace
+}  // namespace lockstep::oracle

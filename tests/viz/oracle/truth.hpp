@@ -1,0 +1,50 @@
+// What the simulated servers and clients have in their own data structures. It reads private members, and nothing that
+// they keep for the trace.
+#pragma once
+
+#include <map>
+#include <optional>
+#include <set>
+#include <string>
+#include <vector>
+
+#include "sim/report/picture/recording.hpp"
+
+namespace lockstep::oracle {
+
+struct TrueRecord {
+  Resource lock;
+  std::set<ProcessId> owners;  ///< who has sent its value; none: the value does not tell
+  std::optional<Duration> left{};
+  std::vector<ProcessId> queue{};  ///< with itself
+};
+
+struct TrueHold {
+  Resource lock;
+  std::optional<Duration> left;
+  bool is_lost = false;
+};
+
+struct TrueProcess {
+  bool is_down = false, is_paused = false;
+  std::vector<TrueRecord> records;
+  std::vector<TrueHold> holds;
+  std::map<Resource, std::int64_t> registers;
+  std::string role;  ///< empty: it is in no group
+  std::optional<std::int64_t> term;
+  std::size_t votes = 0;
+  ProcessId voted_for{}, leader{};
+  std::optional<double> election_timer;
+};
+
+/// By process id.
+using Truth = std::vector<TrueProcess>;
+
+/// A time, and the last fact that a view shows with it.
+using Instant = std::pair<TrueTime, std::size_t>;
+
+/// Runs the scenario again. Each instant is complete, whatever its fact is, unless a fault follows that fact at once
+/// or no client has begun.
+std::map<Instant, Truth> truth_at(const picture::Recording& recording, const std::set<Instant>& instants);
+
+}  // namespace lockstep::oracle

@@ -1,0 +1,57 @@
+#include "viz/shell/copying.hpp"
+
+#include <fmt/format.h>
+#include <imgui.h>
+
+#include "sim/check/conclusion.hpp"
+#include "sim/check/words.hpp"
+
+namespace lockstep::viz {
+namespace {
+
+std::string verdict_as_text(const Recording& run) {
+  std::string text = run.conclusion + '\n';
+  if (!run.reason.empty()) text += "Cause: " + run.reason + ".\n";
+  for (const Repeated& one : told_once(run.run.violations))
+    text += run.run.violations[one.first].text + words_of(one) + '\n';
+  if (const std::string idle = run.verdict.not_exercised_text(); !idle.empty())
+    text += "Not exercised: " + idle + ".\n";
+  if (!run.run.test_failure) return text;
+  for (const std::string& sentence : run.run.test_failure->schedule) text += sentence + '\n';
+  return text + run.run.test_failure->traceback;
+}
+
+std::string narration_as_text(const Recording& run) {
+  const Narration narration = narrate(told(run));
+  std::string text;
+  for (const Sentence& sentence : narration.sentences)
+    text += fmt::format("{}  {}\n", words_of(sentence.at), sentence.text);
+  return text + (narration.left_out > 0 ? fmt::format("Events omitted: {}.\n", narration.left_out) : "");
+}
+
+void copy_text(Model& model, const PresentView& presenter, std::string what) {
+  if (!model.has_run()) return;
+  if (what.empty()) what = model.is_presenting ? "step" : model.selected ? "event" : "verdict";
+  const Recording& run = *model.recording;
+  const std::size_t event = model.cursor.fact;
+  const std::string text = what == "step" ? presenter.text()
+                           : what == "event"
+                               ? fmt::format("{}  {}\n", words_of(run.fact(event).at), told(run).sentence(event))
+                           : what == "narration"                     ? narration_as_text(run)
+                           : what == "verdict" && !model.hides_end() ? verdict_as_text(run)
+                                                                     : "";
+  if (!text.empty()) ImGui::SetClipboardText(text.c_str());
+  model.notice = (text.empty() ? "there is no " : "copied the ") + what;
+}
+
+}  // namespace
+
+void add_copy_actions(ActionList& list, const PresentView& presenter) {
+  list.add({.name = "text.copy",
+            .title = "Copy the step on the stage, the selected event, or else the verdict",
+            .keys = {"Ctrl+C"},
+            .run = [&presenter](Model& model, const std::string& what) { copy_text(model, presenter, what); },
+            .argument_hint = "[WHAT]"});
+}
+
+}  // namespace lockstep::viz

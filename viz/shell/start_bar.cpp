@@ -1,0 +1,53 @@
+#include "viz/shell/start_bar.hpp"
+
+#include <imgui.h>
+
+#include <array>
+
+#include "sim/scenario/format/catalogue.hpp"
+#include "sim/teach/stage/pen.hpp"
+#include "viz/shell/draw_sheet.hpp"
+
+namespace lockstep::viz {
+
+void add_start_actions(ActionList& list) {
+  list.add({.name = "start.open", .title = "The start screen", .run = [](Model& model, const std::string&) {
+              const std::optional<std::string> file = story_named("redlock-pause-after-check", model.catalogue);
+              if (!file) return;
+              model.is_presenting = true;
+              model.start_opening = model.openings + 1;
+              model.wishes.push_back({Wish::Action::open, *file, ""});
+            }});
+}
+
+void draw_start_bar(Ui& ui, const Area& area) {
+  struct Way {
+    const char *mark, *action, *title, *text, *then = nullptr;
+  };
+  constexpr std::array<Way, 3> ways = {
+      {{"start/learn", "course.open", "Learn", "Predict a failure, watch it, and fix it."},
+       {"start/choose", "choose.open", "Choose a TTL", "How many jobs a month run twice?"},
+       {"start/test", "lua.new", "Test a lock", "Write it in Lua, and search for a failure.", "panel.lab"}}};
+  const float gap = area.height() / 10, wide = (area.width() - 4 * gap) / 3;
+  Sheet sheet;
+  float left = area.left + gap;
+  for (const Way& way : ways) {
+    const Area card{left, area.top + gap / 2, left + wide, area.bottom - gap};
+    left += wide + gap;
+    ImGui::SetCursorScreenPos({card.left, card.top});
+    if (ImGui::InvisibleButton(way.mark, {std::max(1.0F, wide), std::max(1.0F, card.height())})) {
+      ui.ask(way.action);
+      if (way.then != nullptr) ui.ask(way.then);
+    }
+    ui.mark(way.mark);
+    sheet.fill(card, mixed(ui.look.raised, ui.look.past, ImGui::IsItemHovered() ? 0.4 : 0.2), gap);
+    const Area words = card.grown(-0.8F * gap);
+    stage::write({sheet}, {words.left, words.top, words.right, words.top + 3.8F * gap}, {way.title}, Face::strong,
+                 ui.look.ink);
+    stage::write({sheet, ui.em(0.85F)}, {words.left, words.bottom - 2.8F * gap, words.right, words.bottom},
+                 {way.text, ""}, Face::text, ui.look.ink);
+  }
+  draw_sheet(sheet, *ImGui::GetWindowDrawList(), {}, ui.fonts);
+}
+
+}  // namespace lockstep::viz
