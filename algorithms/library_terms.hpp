@@ -32,7 +32,11 @@ struct LibrarySetting {
     ttl_limit,     ///< the server's, which caps the TTL
     idle_timeout,  ///< after which the server ends a session, and its locks
     recovers,      ///< yes or no: the job of a failed holder is run again at once
-    once_per_tick  ///< yes or no: it stands for the minimum hold time `only_hold`
+    once_per_tick,  ///< yes or no: the first host claims the tick, under a key that outlasts the run
+    blocks,  ///< yes or no: an acquire waits while the lock is held
+    waits,  ///< for at most so long
+    retries,  ///< or for so many retry intervals
+    tries  ///< the same, counting the first attempt
   };
   std::string_view names;  ///< separated by spaces; advice uses the first. Empty: no setting
   Means means = Means::ttl;
@@ -40,6 +44,19 @@ struct LibrarySetting {
   std::optional<Duration> by_default{};  ///< LockOptions::no_ttl: never; nothing: required, or not set
 
   std::string_view name() const { return names.substr(0, names.find(' ')); }
+};
+
+inline constexpr Duration endless_wait = Duration::max();
+
+/// What the usual acquire of a library does while the lock is held. The patterns have wait_s, wait_ms, retries, tries,
+/// and those of LibraryTerms; one with the TTL takes the place of `set_ttl`.
+struct Waiting {
+  Duration by_default{0};
+  std::string_view skips = "if the lock is held, skip this run";
+  std::string_view blocks = "if the lock is held, wait for it";
+  std::string_view times_out = "if the lock is held, wait for up to {wait_s} s";
+  Duration retry_delay = 100ms, jitter{0};
+  bool counts_retries = false;  ///< so its default grows with the retry interval
 };
 
 /// The `set_` members are {fmt} patterns with ttl_ms, ttl_s, ttl_min, ttl_iso, renew_ms, renew_s, deadline_ms,
@@ -76,14 +93,14 @@ struct LibraryTerms {
   bool belongs_to_session = false;        ///< of an SQL database, which a pooler shares among clients
 
   std::string_view library = {};  ///< as people type it; empty: a recipe, whose program can set anything
-  std::array<LibrarySetting, 3> settings = {};
+  std::array<LibrarySetting, 4> settings = {};
   /// The lock that stands in for a library without a model of its own, and how the two differ.
   std::string_view model = {}, differs = {};
   std::string_view model_options = {};  ///< JSON, of "algorithm"
   std::string_view with_ttl = {};       ///< the row that describes it if it is given a TTL
   std::string_view on_redis = {};       ///< the same if its servers are Redis
   std::string_view remedy = {};         ///< for an orphaned lock, where no other lock can take its place
-  Duration only_hold{0};
+  Duration only_hold{0};  ///< unused
   bool manages_lock = false;   ///< it acquires and releases by itself, around the user's job
   bool redelivers = false;     ///< its jobs come from a queue, which may deliver one again
   bool always_renews = false;  ///< although its model leaves that to the program
@@ -95,6 +112,14 @@ struct LibraryTerms {
   Duration (*usual_deadline)(Duration ttl, Duration renewal) = nullptr;
   std::string_view loss_sign = {};  ///< what a holder that has lost the lock logs or throws
   std::string_view wait_sign = {};  ///< the same of one that cannot get it
+
+  Waiting waiting = {};
+  std::string_view language = {};  ///< empty: any
+  std::string_view marks = {};     ///< parts of names by which its code is recognised
+  /// Its calls with positional arguments, as `name(parameter,...)`. A parameter is a setting, `waits`, `blocks`, the
+  /// `unit` of the others, or `_`. A last `setting=value` is implied by the call.
+  std::string_view calls = {};
+  std::string_view cron_dialect = {}, usual_servers = {};
 
   /// nullptr: it has none.
   const LibrarySetting* setting(LibrarySetting::Means means) const;

@@ -22,7 +22,7 @@ constexpr double least_shown = 0.01;
 std::string reason_for(const JobSystem& system, const Findings& found) {
   const std::string reason = cause_words(system, found);
   if (!found.recovery) return reason + "; a crashed holder orphans the lock";
-  return has_ttl(found.option) ? reason : reason + "; a paused holder blocks all others";
+  return has_ttl(found.option) || found.option.may_overlap ? reason : reason + "; a paused holder blocks all others";
 }
 
 /// The options that a step names, and all other locks. The advised one comes first; then those that are no worse, by what they
@@ -49,7 +49,7 @@ std::vector<Findings> ranked(const JobSystem& system, const std::vector<Findings
 
 std::string sensitivity(const JobSystem& system, const Findings& advised) {
   if (advised.doubled.value < least_shown) return "At so low a rate, what is not simulated may matter more.";
-  constexpr const char* events[] = {"overruns", "long pauses", "server crashes", "partitions", "large clock skews"};
+  constexpr const char* events[] = {"overruns", "long pauses", "server crashes", "partitions", "large clock skews", "short jobs"};
   const Cause cause = main_cause(advised);
   const double most = system.shape == Workload::leader ? HUGE_VAL : system.jobs_a_month();
   const double tenfold = std::min(most, advised.doubled.value + 9 * advised.caused_by(cause));
@@ -75,10 +75,10 @@ std::vector<std::string> alerts_for(const JobSystem& system, const Findings& fou
   return alerts;
 }
 
-void add_settings(const Option& option, Advice& advice) {
+void add_settings(const JobSystem& system, const Option& option, Advice& advice) {
   const LibraryTerms& terms = terms_of(option);
-  advice.settings = library_settings(option);
-  if (!terms.note.empty()) advice.notes.emplace_back(terms.note);
+  advice.settings = library_settings(option, can_wait(system, option));
+  if (!terms.note.empty() && !(is_on_sql_server(option) && !algorithm_of(option).uses("ttl"))) advice.notes.emplace_back(terms.note);
   if (option.renew && !terms.renewal_note.empty()) advice.notes.emplace_back(terms.renewal_note);
   if (advice.atomic)
     advice.notes.emplace_back("Without the lock: UPDATE stock SET n = n - 1 WHERE id = ? AND n > 0, and sell if a row changed. Or "
@@ -133,7 +133,7 @@ Advice advise_on(const JobSystem& system, Tried tried) {
   for (const Findings& found : advice.findings) advice.reasons.push_back(reason_for(system, found));
   advice.sensitive = sensitivity(system, *changes.advised);
   advice.watch = alerts_for(system, *changes.advised);
-  add_settings(changes.advised->option, advice);
+  add_settings(system, changes.advised->option, advice);
   return advice;
 }
 

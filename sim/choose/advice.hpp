@@ -30,6 +30,7 @@ struct PossibleCause {
   std::string look_for, fix;
   std::optional<double> a_month{};  ///< nothing: it is not counted
   std::optional<Scenario> scenario{};  ///< nothing: it is known of the library, and not simulated
+  std::string stand_in{};              ///< what the scenario has in its place, if it cannot show it
 };
 
 struct Advice {

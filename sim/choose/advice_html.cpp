@@ -73,9 +73,10 @@ std::string advice_html(const AdvicePage& page) {
   out += "<h2>What to monitor</h2>\n<ul>\n";
   for (const std::string& line : advice.watch) out += "<li>" + escaped(line) + "\n";
   out += "</ul>\n" + assumed_html(page);
-  out += fmt::format("<p>{} {} To repeat it:</p>\n<pre>{}</pre>\n<h2>Settings for {}</h2>\n", escaped(advice.sensitive),
-                     escaped(method_words(advice)), escaped(page.command),
-                     escaped(title_of(advice.findings.front().option)));
+  out += fmt::format("<p>{} {} To repeat it:</p>\n<pre>{}</pre>\n", escaped(advice.sensitive),
+                     escaped(method_words(advice)), escaped(page.command));
+  if (!page.system.doubt.empty()) return out + markup::html_foot;
+  out += fmt::format("<h2>Settings for {}</h2>\n", escaped(title_of(advice.findings.front().option)));
   for (const std::string& note : advice.notes) out += "<p>" + escaped(note) + "</p>\n";
   out += "<pre>";
   for (const std::string& line : advice.settings) out += escaped(line) + "\n";

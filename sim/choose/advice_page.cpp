@@ -63,21 +63,6 @@ std::string flag_name(std::string key) {
   return key;
 }
 
-/// Every input that was not given, since any of them may decide the answer. Each has its value without the remark on it.
-std::string guesses_text(const std::vector<Assumption>& assumptions) {
-  std::vector<std::string> values, off;
-  for (const Assumption& one : assumptions) {
-    if (one.is_given) continue;
-    const std::string value = one.text.substr(0, std::min(one.text.find(": "), one.text.find(" (")));
-    if (value == "no" || value == "false" || value == "never" || value == "none" || value == "no limit")
-      off.push_back("--" + flag_name(one.key));
-    else
-      values.push_back(fmt::format("--{} {}", flag_name(one.key), value));
-  }
-  if (!off.empty()) values.push_back(fmt::format("no {}", fmt::join(off, ", ")));
-  return values.empty() ? "" : fmt::format("Guessed: {}.", fmt::join(values, "; "));
-}
-
 Json json_of(const Monthly& monthly) { return {{"value", monthly.value}, {"low", monthly.low}, {"high", monthly.high}}; }
 Json json_of(std::optional<Duration> length) { return length ? Json(length->count()) : Json(); }
 
@@ -101,6 +86,10 @@ Json json_of(const Findings& found) {
                {"recovery_ns", json_of(found.recovery)},
                {"library", option.library.empty() ? Json() : Json(option.library)},
                {"renew_deadline", option.deadline ? Json(format_duration(*option.deadline)) : Json()},
+               {"waits", waits_text(option.waits)},
+               {"repeated_a_month", found.repeated},
+               {"overlapping_a_month", found.overlapping},
+               {"skipped_a_month", found.skipped},
                {"fixed_lease", option.has_fixed_lease},
                {"survives_outage", found.survives_outage},
                {"race", found.race ? Json(*found.race) : Json()}};
@@ -163,7 +152,7 @@ std::string advice_text(const Console& console, const AdvicePage& page, bool all
   std::vector<std::string> caveats = advice.caveats;
   if (console.is_brief)
     for (const std::string& minor : advice.minor_caveats) std::erase(caveats, minor);
-  if (!advice.caveats.empty()) out.append("\n" + paragraph(fmt::format("{}", fmt::join(caveats, " ")), width));
+  if (!caveats.empty()) out.append("\n" + paragraph(fmt::format("{}", fmt::join(caveats, " ")), width));
 
   out.part(Shown::in_details);
   if (!has_symptom) {
@@ -174,11 +163,12 @@ std::string advice_text(const Console& console, const AdvicePage& page, bool all
   if (has_symptom) return out.take();
 
   out.part(Shown::always);
-  if (console.is_brief) out.append(paragraph(guesses_text(page.assumptions), width));
-  if (console.is_brief) out.append(paragraph(not_simulated, width));
-  out.part(Shown::if_room);
+  if (!page.system.doubt.empty()) return out.take();
+  if (console.is_brief && advice.is_kept) out.append(paragraph(not_simulated, width));
   out.raw(fmt::format("\nSettings for {}", title_of(advice.findings.front().option)));
+  out.part(Shown::if_room);
   for (const std::string& note : advice.notes) out.append(paragraph(note, width, "  "));
+  out.part(Shown::always);
   for (const std::string& line : advice.settings) out.raw("    " + styled(console, Style::strong, line));
   return out.take();
 }
@@ -197,6 +187,7 @@ std::string advice_json(const AdvicePage& page) {
                {"partial", advice.is_partial}};
   json["advised_system"] = system_with(Json::object(), page.system, advice.findings.front().option);
   json["advised_settings"] = settings_json(advice.findings.front().option);
+  json["no_verdict"] = page.system.doubt.empty() ? Json() : Json(page.system.doubt);
   json["guessed_ttl"] = page.system.has_guessed_ttl;
   json["causes"] = json["steps"] = Json::array();
   for (const PossibleCause& cause : advice.causes)
@@ -206,6 +197,7 @@ std::string advice_json(const AdvicePage& page) {
     json["step_downs_a_month"] = {{"in_use", *advice.step_downs}, {"advised", advice.advised_step_downs.value_or(*advice.step_downs)}};
   for (std::size_t i = 0; i < advice.findings.size(); ++i) {
     json["locks"].push_back(json_of(advice.findings[i]));
+    json["locks"].back()["settings"] = library_settings(advice.findings[i].option, can_wait(page.system, advice.findings[i].option));
     json["locks"].back()["reason"] = advice.reasons[i];
   }
   for (const AdviceStep& step : advice.steps)

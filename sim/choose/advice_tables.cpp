@@ -53,6 +53,8 @@ std::string lock_label(const Option& option) {
   std::string label(title_of(option));
   if (option.is_elsewhere && option.setup->servers == Servers::replica) label += " (HA)";
   if (option.has_fixed_lease) label += " (fixed lease)";
+  if (option.waits > 0s) label += " +wait";
+  if (option.once_per_tick) label += " +once";
   if (option.durable) label += " +fsync";
   if (option.hold_at_least > 0s) label += " +hold";
   if (option.watch && can_watch(option)) label += " +watch";
@@ -69,7 +71,7 @@ std::vector<AdviceTable> tables_of(const JobSystem& system, const Advice& advice
           " recovery: the longest wait for the lock after its holder dies; other locks get the TTL that matches "
           "line 1, if they can. "
           "stale: those with a stale write or lost update. fenced: the same with fencing tokens. 0: in no trial."};
-  const std::size_t cause_count = cause_names.size() - (system.shape == Workload::scheduled ? 0 : 1);
+  const std::size_t cause_count = cause_names.size() - (system.shape == Workload::scheduled ? 0 : 2);
   AdviceTable causes{"By cause", {{"", "lock"}}, "overrun: the job outlasts the TTL. failover: a lock server crashes."};
   causes.rows.front().insert(causes.rows.front().end(), cause_names.begin(), cause_names.begin() + cause_count);
   AdviceTable servers{
@@ -78,6 +80,7 @@ std::vector<AdviceTable> tables_of(const JobSystem& system, const Advice& advice
                    {{"", "lock", "jobs/s", "p50", "p99"}},
                    "Duplicates are counted among the jobs that get through."};
 
+  AdviceTable skips{"Skipped runs a month, without faults", {{"", "lock", "skipped"}}, ""};
   std::vector<std::pair<std::string, const Setup*>> locks;
   for (std::size_t i = 0; i < advice.findings.size(); ++i) {
     const Findings& found = advice.findings[i];
@@ -90,10 +93,12 @@ std::vector<AdviceTable> tables_of(const JobSystem& system, const Advice& advice
     };
     add(outcomes, outcome_cells(found));
     if (all || is_first || option.lock == system.lock) add(causes, cause_cells(found, cause_count));
+    if (found.skipped > 0) add(skips, {count_words(found.skipped)});
     if (is_first) add(servers, {about(found.wait_p50), about(found.wait_p99), std::string(option.setup->text)});
     if (is_first && found.load) add(load, load_cells(*found.load));
   }
   if (system.shape == Workload::hot_key) return {load, outcomes, causes, servers};
+  if (skips.rows.size() > 1) return {outcomes, skips, causes, servers};
   return {outcomes, causes, servers};
 }
 

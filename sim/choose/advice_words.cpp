@@ -39,6 +39,7 @@ std::string action_words(const Option& from, const Option& to) {
   };
   const auto is_named = [&](std::string_view key) { return is_same && setting_for_key(to, key) != nullptr; };
   const std::optional<Duration> old_ttl = has_ttl(from) && from.ttl > 0s ? std::optional(from.ttl) : std::nullopt;
+  if (to.waits < from.waits) parts.emplace_back("skip the run if the lock is held");
   if (is_same && to.is_elsewhere) parts.push_back(fmt::format("run the same lock on {}", to.setup->text));
   if (!is_same)
     parts.push_back(fmt::format("switch to {} on {}{}", title_of(to), to.setup->text,
@@ -61,15 +62,18 @@ std::string action_words(const Option& from, const Option& to) {
   if (from.has_fixed_lease && !to.has_fixed_lease && is_same)
     parts.emplace_back("leave renewal to the watchdog (pass no lease time)");
   if (const LibrarySetting* once = terms_of(to).setting(LibrarySetting::Means::once_per_tick);
-      once != nullptr && to.hold_at_least > from.hold_at_least)
+      once != nullptr && to.once_per_tick && !from.once_per_tick)
     parts.push_back(fmt::format("add {}()", once->name()));
   if (to.hold_at_least != from.hold_at_least && !is_named("hold_at_least"))
-    parts.push_back("hold the lock for at least " + setting_words(to.hold_at_least));
+    parts.push_back(
+        (to.hold_at_least < from.hold_at_least ? "lower the minimum hold time to " : "hold the lock for at least ") +
+        setting_words(to.hold_at_least));
   if (to.durable && !from.durable) parts.emplace_back("turn on persistence");
   return in_a_row(parts);
 }
 
 std::string blocking_words(const JobSystem& system, const Findings& found) {
+  if (found.option.may_overlap) return "a crash loses that run, and a run that outlasts the period overlaps the next";
   const std::string length = found.recovery ? about(*found.recovery) : "ever";
   if (found.blocked && found.recovery > 2 * *found.blocked + 1min) return "a failed host blocks the lock for " + length;
   switch (system.shape) {
@@ -104,7 +108,10 @@ std::string price_words(const JobSystem& system, const Findings& from, const Fin
   if (to.option.durable && !from.option.durable) parts.emplace_back("an fsync for every write");
   if (to.option.hold_at_least > from.option.hold_at_least)
     parts.push_back("no rerun within " + setting_words(to.option.hold_at_least));
-  const bool differs = from.recovery && recovery_words(from) != recovery_words(to);
+  if (to.skipped > 1.05 * from.skipped)
+    parts.insert(parts.begin(), fmt::format("about {} skipped runs a month instead of {}", count_words(to.skipped),
+                                            from.skipped > 0 ? count_words(from.skipped) : "none"));
+  const bool differs = !from.option.may_overlap && from.recovery && recovery_words(from) != recovery_words(to);
   if (!adds_duplicates(from, to) || !is_quicker(from, to))
     parts.push_back(blocking_words(system, to) + (differs ? " instead of " + recovery_words(from) : ""));
   return fmt::format("{}", fmt::join(parts, "; "));
@@ -114,6 +121,9 @@ std::string price_words(const JobSystem& system, const Findings& from, const Fin
 std::string gain_words(const Findings& from, const Findings& to) {
   std::vector<std::string> gains;
   if (!adds_duplicates(from, to)) gains.push_back("that leaves " + per_month(to.doubled));
+  if (to.skipped_by_hold < from.skipped_by_hold)
+    gains.push_back(to.skipped > 0 ? fmt::format("about {} runs are then skipped", count_words(to.skipped))
+                                   : "no run is then skipped");
   if (!from.survives_outage && to.survives_outage) gains.emplace_back("the leader then survives the outage");
   if (adds_duplicates(from, to) && is_quicker(from, to)) gains.push_back("recovery then takes " + recovery_words(to));
   if (gains.empty()) gains.emplace_back("that removes this risk");
@@ -192,12 +202,13 @@ std::string failover_words(const Findings& present) {
                    : "Failover caused none in any trial.";
 }
 
-/// Of a schedule whose runs are longer than its period.
-std::string skipped_ticks(const JobSystem& system) {
-  const double share = system.shape == Workload::scheduled ? share_over(system.takes, system.jobs) : 0;
-  return share < 0.001
-             ? ""
-             : percent(share) + " of runs outlast the period: the next tick is skipped if the lock is still held.";
+std::string skipped_ticks(const JobSystem& system, const Findings& found) {
+  if (found.skipped <= 0) return "";
+  return fmt::format("About {} runs a month ({}) are skipped: {}.", count_words(found.skipped),
+                     percent(found.skipped / system.jobs_a_month()),
+                     loses_runs(system, found) ? fmt::format("the minimum hold time of {} reaches the next tick",
+                                                             setting_words(found.option.hold_at_least))
+                                               : "an earlier run still holds the lock");
 }
 
 std::string objection(const JobSystem& system, const Findings& present) {
@@ -249,6 +260,7 @@ std::string lack_of_advice(const JobSystem& system, const Changes& changes) {
   if (!recovers_in_time(system, advised))
     return "No lock that was tried recovers in time; a shorter retry interval (--polls) may help.";
   if (!advised.survives_outage) return "No setting that was tried survives it" + within;
+  if (loses_runs(system, advised)) return "Lower the minimum hold time below the period.";
   if (!is_acceptable(system, advised))
     return "Do not keep this lock; no other that was tried is advised either. Compare more with --all.";
   if (&advised == changes.present && lacks_headroom(system, advised.option))
@@ -279,7 +291,9 @@ bool leads_with_ttl(const JobSystem& system, const Changes& changes) {
 
 std::vector<AnswerLine> opening_for(const JobSystem& system, const Changes& changes, const Advice& advice) {
   const Findings &present = *changes.present, &advised = *changes.advised;
-  const AnswerLine today{"Today", sentences({diagnosis(system, present), objection(system, present)})};
+  const AnswerLine today{
+      "Today", sentences({diagnosis(system, present), objection(system, present), skipped_ticks(system, present)})};
+  if (!system.doubt.empty()) return {{"Today", "Without it: " + today.text}, {"Change", "No verdict: " + system.doubt}};
   const std::string lack = lack_of_advice(system, changes);
   if (advice.is_partial && !meets_target(system, advised) && &advised == &present) return {today};
   if (!lack.empty()) return {today, {"Change", lack}};
@@ -288,10 +302,10 @@ std::vector<AnswerLine> opening_for(const JobSystem& system, const Changes& chan
   if (leads_with_ttl(system, changes)) {
     Findings chosen = advised;
     chosen.option.is_present = false;
-    Findings unknown{.option = present.option, .doubled = advised.doubled};
+    Findings unknown{.option = present.option, .doubled = advised.doubled, .skipped = advised.skipped};
     unknown.option.ttl = 0s;
     return {{"Choose", capitalised(action_words(unknown.option, advised.option)) + "."},
-            {"Then", sentences({diagnosis(system, chosen), missed})},
+            {"Then", sentences({diagnosis(system, chosen), skipped_ticks(system, chosen), missed})},
             price(price_words(system, unknown, advised))};
   }
   if (&advised == &present)
@@ -322,7 +336,7 @@ std::string ttl_words(const JobSystem& system, const Option& option) {
     return fmt::format("You gave no TTL, so {} is guessed: give yours (--ttl) for today's number.",
                        setting_words(option.ttl));
   const LibrarySetting* own = setting_for_key(option, "ttl");
-  if (own == nullptr || system.is_given("ttl") || !algorithm_of(option).uses("ttl")) return "";
+  if (own == nullptr || system.is_given("ttl") || option.may_overlap || !algorithm_of(option).uses("ttl")) return "";
   if (const LibrarySetting* limit = terms_of(option).setting(LibrarySetting::Means::ttl_limit)) own = limit;
   return fmt::format("This is for the default of {}: {}.", own->name(),
                      has_ttl(option) ? setting_words(option.ttl) : "the lock never expires");
@@ -486,6 +500,8 @@ std::string assumed_words(const JobSystem& system, const Findings& found) {
   std::vector<std::string> parts;
   const Guess* guess = system.pooled ? nullptr : main_guess(system, found);
   if (system.has_guessed_ttl && found.option.is_present) parts.emplace_back("a guessed TTL");
+  if (main_cause(found) == Cause::waiting && !system.is_given("waits"))
+    parts.emplace_back("the library's default for --waits");
   if (guess != nullptr) parts.emplace_back(guess->what);
   if (found.doubled.value >= 0.01 && system.shape != Workload::leader && !system.is_given("jobs"))
     parts.emplace_back("a guessed job rate");
@@ -506,6 +522,7 @@ std::string cause_words(const JobSystem& system, const Findings& found) {
     case Cause::overrun:
       if (system.pooled && terms_of(option).belongs_to_session)
         return "the pooler lends the holder's session to a rival, which gets the same lock";
+      if (option.may_overlap) return "a run is still at work when another begins, and no lock keeps them apart";
       if (option.expires_when_idle)
         return fmt::format("{} of jobs outlast the idle timeout of {}", percent(share_over(system.takes, option.ttl)),
                            setting_words(option.ttl));
@@ -515,6 +532,7 @@ std::string cause_words(const JobSystem& system, const Findings& found) {
     case Cause::pause:
       if (found.example && found.example->incident == Incident::late_start)
         return "a host that is paused at the tick finds the lock released, and repeats the run";
+      if (option.may_overlap) return "pauses make a run last until the next tick";
       if (found.shortest_pause == Duration::max()) return "several pauses of the holder add up, and the lock expires";
       return fmt::format("the lock expires when its holder pauses for {} or more", about(found.shortest_pause));
     case Cause::failover:
@@ -522,6 +540,9 @@ std::string cause_words(const JobSystem& system, const Findings& found) {
       return "a lock server crashes, and the lock is gone after the restart or failover";
     case Cause::partition:
       return "a network partition keeps the holder from renewing, and the lock expires";
+    case Cause::waiting:
+      return fmt::format("a refused host waits {}for the lock, and then repeats the run",
+                         option.waits == endless_wait ? "" : "up to " + about(option.waits) + ' ');
     default:
       if (system.is_out_of_phase()) return "each host fires in its own phase, and finds the lock released";
       return "with clock skew, a late host finds the lock released and repeats the run";
@@ -542,6 +563,7 @@ void write_answer(const JobSystem& system, const Changes& changes, Advice& advic
   advice.warnings = {advice.is_partial ? "Interrupted: this is what is known so far." : "", input_warnings(system),
                      zero_words(system, present)};
   advice.caveats = {
+      reading_words(system, present.option),
       terms.model.empty() ? "" : fmt::format("{} is simulated as {}. {}", terms.library, terms.model, terms.differs),
       ttl_words(system, present.option)};
   if (system.symptom != Symptom::none) {
@@ -549,6 +571,8 @@ void write_answer(const JobSystem& system, const Changes& changes, Advice& advic
     if (system.has_guessed_ttl)
       advice.caveats.back() =
           fmt::format("You gave no TTL: the conditions are for a guess of {}.", setting_words(system.ttl));
+  } else if (!system.doubt.empty()) {
+    advice.opening = opening_for(system, changes, advice);
   } else if (is_overloaded(present)) {
     advice.opening = {{"Today", load_words(system, present)}, {"Change", overload_answer(system, advice)}};
     // The answer ends with the advised settings, so it needs their reason and price too.
@@ -569,7 +593,9 @@ void write_answer(const JobSystem& system, const Changes& changes, Advice& advic
         load_words(system, present),
         tail_words(system, is_known ? present : *changes.advised),
         is_known ? failover_words(present) : "",
-        skipped_ticks(system),
+        main_cause(present) == Cause::waiting
+            ? "A repeated run is harmless only if it checks under the lock that its tick is done."
+            : "",
         step_down_words(advice),
         is_known ? renewal_only_words(changes) : "",
         stays_leader ? "Make the leader exit when it loses the lock (--watch), or the split brain never ends." : "",
@@ -597,10 +623,11 @@ std::vector<AdviceStep> steps_for(const JobSystem& system, const Changes& change
       is_overloaded(present) || !is_acceptable(system, *changes.advised) || system.tolerates_none() ? nullptr
                                                                                                     : changes.advised;
   if (advised == &present && lacks_headroom(system, present.option)) advised = nullptr;
-  if (advice.is_partial && !meets_target(system, *changes.advised)) advised = nullptr;
+  if (!system.doubt.empty() || (advice.is_partial && !meets_target(system, *changes.advised))) advised = nullptr;
   std::vector<AdviceStep> steps = {
       {"keep",
-       fmt::format("Keep it: {}{}; {}.", per_month(present.doubled),
+       fmt::format("{}: {}{}{}; {}.", system.doubt.empty() ? "Keep it" : "As simulated", per_month(present.doubled),
+                   present.skipped > 0 ? fmt::format(", and {} skipped runs", count_words(present.skipped)) : "",
                    lacks_headroom(system, present.option) ? ", without headroom" : "", blocking_words(system, present)),
        advised == &present}};
   const auto add = [&](const char* kind, const Findings* found) {

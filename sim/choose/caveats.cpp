@@ -31,6 +31,14 @@ std::string input_warnings(const JobSystem& system) {
   return text;
 }
 
+std::string reading_words(const JobSystem& system, const Option& option) {
+  std::string text;
+  for (const char* key : {"settings", "jobs"})
+    if (const auto remark = system.remarks.find(key); remark != system.remarks.end())
+      text += (text.empty() ? "" : "; ") + remark->second;
+  return text.empty() ? "" : fmt::format("Read for {}: {}.", title_of(option), text);
+}
+
 std::string tail_words(const JobSystem& system, const Findings& found) {
   const Cause cause = main_cause(found);
   const bool is_job = cause == Cause::overrun && can_overrun(found.option);
@@ -58,7 +66,7 @@ std::string pooler_words(const JobSystem& system, const Changes& changes) {
                ? "A direct connection also removes the pooler's duplicates, which count as overruns."
                : "";
   for (const Findings* found : {changes.advised, changes.present})
-    if (terms_of(found->option).belongs_to_session)
+    if (terms_of(found->option).belongs_to_session && !is_on_sql_server(found->option))
       return fmt::format(
           "{} needs a session of its own: behind a transaction pooler such as PgBouncer it excludes nobody (--pooled).",
           title_of(found->option));

@@ -11,6 +11,8 @@ namespace lockstep::choose {
 
 /// What must be known before any number: options that are not used, and doubtful measurements.
 std::string input_warnings(const JobSystem& system);
+/// What was understood of "settings" and of a cron expression.
+std::string reading_words(const JobSystem& system, const Option& option);
 /// The duplicates come from lengths beyond the last percentile that was given.
 std::string tail_words(const JobSystem& system, const Findings& found);
 std::string rival_words(const JobSystem& system, const Findings& found);

@@ -19,6 +19,13 @@ bool is_own(const JobSystem& system, const Findings& found) {
   return found.option.lock == system.lock && found.option.library == system.library && !found.option.is_elsewhere;
 }
 
+/// A recipe can be written in any language. If the user's is unknown, another service has some client for it.
+bool is_within_reach(const Option& present, const Option& other) {
+  const std::string_view own = terms_of(present).language, needed = terms_of(other).language;
+  return needed.empty() || needed == own ||
+         (own.empty() && algorithm_of(other).service != algorithm_of(present).service);
+}
+
 const Findings* fewest_duplicates(const Rows& rows) {
   const auto best = std::min_element(rows.begin(), rows.end(), [](const Findings* a, const Findings* b) {
     return a->doubled.value < b->doubled.value;
@@ -46,7 +53,7 @@ const Findings* cheapest_sufficient(const JobSystem& system, Rows rows) {
     const Option& option = row->option;
     const Duration moved = option.lock == system.lock ? std::chrono::abs(option.ttl - system.finite_ttl()) : 0s;
     return std::tuple(!option.is_present, option.is_elsewhere, option.lock != system.lock, option.setup->servers,
-                      option.durable, moved, option.hold_at_least,
+                      option.durable, moved, option.hold_at_least, option.once_per_tick, -option.waits,
                       option.lock == system.lock ? -renewal_period(option).value_or(Duration::max()) : 0s);
   };
   std::stable_sort(rows.begin(), rows.end(), [&](const Findings* a, const Findings* b) { return price(a) < price(b); });
@@ -107,8 +114,13 @@ bool recovers_in_time(const JobSystem& system, const Findings& found) {
   return found.recovery && *found.recovery <= system.recover_within.value_or(Duration::max());
 }
 
+bool loses_runs(const JobSystem& system, const Findings& found) {
+  return found.skipped_by_hold > system.jobs_a_month() / 100;
+}
+
 bool is_acceptable(const JobSystem& system, const Findings& found) {
-  return recovers_in_time(system, found) && found.survives_outage && found.race.value_or("").empty();
+  return recovers_in_time(system, found) && found.survives_outage && !loses_runs(system, found) &&
+         found.race.value_or("").empty();
 }
 
 Duration longest_job(const JobSystem& system) {
@@ -157,7 +169,8 @@ Changes changes_among(const JobSystem& system, const std::vector<Findings>& find
   changes.other_lock = cheapest_sufficient(
       system, rows_where(system, findings, [&](const Findings& found) {
         const bool fits = system.shape == Workload::leader || !algorithm_of(found.option).is_election;
-        return fits && !is_own(system, found) && found.recovery <= limit &&
+        return fits && is_within_reach(changes.present->option, found.option) && !is_own(system, found) &&
+               found.recovery <= limit &&
                (changes.baseline == nullptr || is_clearly_less(found.doubled, changes.baseline->doubled));
       }));
   // A migration must also beat the same lock with replicas.
@@ -173,7 +186,7 @@ Changes changes_among(const JobSystem& system, const std::vector<Findings>& find
   const Findings& present = *changes.present;
   if (changes.advised == nullptr ||
       (changes.advised->doubled.value > std::max(present.doubled.value, system.target()) &&
-       recovers_in_time(system, present) && present.survives_outage))
+       recovers_in_time(system, present) && present.survives_outage && !loses_runs(system, present)))
     changes.advised = &present;
   for (const Findings& found : findings)
     if (found.option.watch != system.watch) changes.watching = &found;

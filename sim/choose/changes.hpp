@@ -27,7 +27,9 @@ Changes changes_among(const JobSystem& system, const std::vector<Findings>& find
 bool is_clearly_less(const Monthly& a, const Monthly& b);
 /// It recovers at all, and within the system's limit.
 bool recovers_in_time(const JobSystem& system, const Findings& found);
-/// It does so, survives the system's outage, and has no race.
+/// Its minimum hold time makes the hosts skip ticks.
+bool loses_runs(const JobSystem& system, const Findings& found);
+/// It recovers in time, loses no runs, survives the system's outage, and has no race.
 bool is_acceptable(const JobSystem& system, const Findings& found);
 /// The longest job of a sample; otherwise the length that only as many jobs exceed as may run twice.
 Duration longest_job(const JobSystem& system);

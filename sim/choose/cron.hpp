@@ -1,15 +1,29 @@
-// The period of a cron schedule.
+// The times at which a cron expression fires, in the dialects of Unix, Spring, Quartz and AWS.
 #pragma once
 
-#include <optional>
 #include <string>
+#include <vector>
 
-#include "sim/kernel/time.hpp"
+#include "sim/input/typed_values.hpp"
 
 namespace lockstep::choose {
 
-/// Of five fields, or six that begin with the second, each a number, `*` or `*/N`. Nothing: it is none of those, and
-/// has no single period.
-std::optional<Duration> period_of_cron(const std::string& text);
+struct CronSchedule {
+  /// From the start of 2027 in its zone's standard time: four years, or the first 20 000.
+  std::vector<Duration> ticks;
+  Duration mean_gap{0};
+  std::string remark;  ///< what was left out
+
+  std::vector<Duration> gaps() const;
+  /// "2 an hour, 15 min to 45 min apart".
+  std::string words() const;
+};
+
+/// The five to seven fields, or the macro, with which `text` begins; empty: it has none.
+std::string cron_at_start(const std::string& text);
+/// Whether the text is meant as one, however wrongly.
+bool looks_like_cron(const std::string& text);
+/// "[DIALECT] FIELDS [ZONE]". `likely`: the dialect that settles an ambiguous one.
+Typed<CronSchedule> read_cron(const std::string& text, std::string_view likely = "");
 
 }  // namespace lockstep::choose

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <cstdlib>
 
+#include "sim/input/units.hpp"
 #include "sim/scenario/format/settings.hpp"
 #include "sim/choose/caveats.hpp"
 #include "sim/choose/library_settings.hpp"
@@ -23,7 +24,7 @@ constexpr Word servers_words[] = {{"one", "a single node"},
                                   {"five", "five independent nodes"}};
 constexpr Word shape_words[] = {
     {"jobs", "a lock per job. Every job has a rival that wants to run it, and jobs never share a lock"},
-    {"scheduled", "every host fires the job on each tick, and skips it if the lock is held"},
+    {"scheduled", "every host fires the job on each tick"},
     {"leader", "one process leads all month, and standbys wait to take over"},
     {"hot-key", "all jobs contend for one lock"}};
 
@@ -35,7 +36,7 @@ constexpr Word symptom_words[] = {{"none", "nothing has gone wrong"},
                                   {"stepped-down", "the leader lost its lease"}};
 
 constexpr Setting rows[] = {
-    setting<&JobSystem::jobs>("jobs", "the job rate, such as 20/min, 10k/day or nightly")
+    setting<&JobSystem::jobs>("jobs", "the job rate, such as 20/min or nightly, or a cron expression")
         .as_rate(1us, "at most a million jobs per second"),
     setting<&JobSystem::takes>("takes", "the job duration: 2-40s, 'p50 5ms, p99 50ms', or a file of measurements"),
     setting<&JobSystem::polls>("polls", "the retry interval of a rival that waits for the lock"),
@@ -50,7 +51,7 @@ constexpr Setting rows[] = {
     setting<&JobSystem::renew>("renew", "its renewal period, or never").by_default("never"),
     setting<&JobSystem::fencing>("fencing", "the store rejects stale fencing tokens"),
     setting<&JobSystem::shape>("shape", "how the system uses the lock").one_of(shape_words),
-    setting<&JobSystem::hosts>("hosts", "how many processes compete for one lock").from(2, 1'000),
+    setting<&JobSystem::hosts>("hosts", "how many processes compete for one lock").from(1, 1'000),
     setting<&JobSystem::watch>("watch", "the holder stops when its library signals a lost lock"),
     setting<&JobSystem::durable>("durable", "a lock server keeps its locks over a restart, where persistence is optional"),
     setting<&JobSystem::downtime>("downtime", "how long a crashed lock server is down"),
@@ -65,7 +66,7 @@ constexpr Setting rows[] = {
         .as_rate(1us, "at most a million per second"),
     setting<&JobSystem::pooled>("pooled", "SQL connections go through a transaction pooler, such as PgBouncer"),
     setting<&JobSystem::outage>("outage", "a leader: the outage of all lock servers that it must survive").by_default("none"),
-    setting<&JobSystem::settings>("settings", "the library's settings by their own names: lockAtMostFor=PT10M, lockAtLeastFor=30s"),
+    setting<&JobSystem::settings>("settings", "the lock's call, annotation or configuration as it stands, with its schedule"),
     setting<&JobSystem::renew_deadline>("renew_deadline", "a leader: for how long it tries to renew before it steps down")
         .by_default("the library's"),
     setting<&JobSystem::idle_timeout>("idle_timeout", "SQL: the idle time after which a session is ended, and its locks")
@@ -80,6 +81,10 @@ constexpr Setting rows[] = {
                                  "what else you saw. Of two runs: together, overlap, sequential. Of a stuck lock: owner-gone, "
                                  "owner-idle, owner-busy, no-owner. Of a leader: alone, with-others. At that time: restart (of a "
                                  "client), server-restart, timeouts, load, long-job, job-error"),
+    setting<&JobSystem::waits>("waits", "scheduled jobs: for how long a host waits for a held lock: no, 5s, forever")
+        .or_zero().by_default("the library's"),
+    setting<&JobSystem::once_per_tick>("once_per_tick", "Laravel's scheduler: the task has onOneServer()"),
+    setting<&JobSystem::may_overlap>("may_overlap", "Laravel's scheduler: the task lacks withoutOverlapping()"),
 };
 
 /// "usually 50ms, 1 in 1000 over 5s": a median and a percentile.
@@ -99,7 +104,7 @@ std::optional<Json> usual_length(std::string_view text) {
 std::string watch_words(const Option& option) {
   if (algorithm_of(option).loss_signal == LossSignal::callback) return "yes: the library's callback stops a holder that loses the lock";
   if (option.watch && can_watch(option)) return "yes: a holder stops when it learns that the lock is lost";
-  if (option.watch) return "yes where a lock signals its loss; the one in use does not, so its holder keeps working";
+  if (option.watch) return "yes: where a lock signals its loss; the one in use does not, so its holder keeps working";
   return "no: a holder that loses the lock keeps working";
 }
 
@@ -122,34 +127,36 @@ std::string words_of_setting(const Setting& row, const JobSystem& system, const 
   if ((key == "symptom" || key == "seen" || key == "noticed") && system.symptom == Symptom::none) return "";
   if (key == "noticed") return system.noticed;
   if (key == "skew" && system.is_out_of_phase()) return "";
-  if (key == "phase") return std::string(phase_words[static_cast<std::size_t>(system.phase)].text);
+  if (const Word& word = phase_words[static_cast<std::size_t>(system.phase)]; key == "phase") return fmt::format("{}: {}", word.name, word.text);
+  if (key == "waits") return can_wait(system, option) ? waits_text(option.waits) : "";
+  if ((key == "once_per_tick" || key == "may_overlap") && terms.setting(LibrarySetting::Means::once_per_tick) == nullptr) return "";
   if (key == "recovers" && terms.setting(LibrarySetting::Means::recovers) == nullptr) return "";
   if (key == "idle_timeout" && terms.setting(LibrarySetting::Means::idle_timeout) == nullptr) return "";
   if (key == "renew_deadline") return option.deadline ? setting_words(*option.deadline) : "";
-  if (key == "lock" && !option.library.empty()) return fmt::format("{}, simulated as {}", option.library, option.lock);
-  if (key == "polls" && terms.grace > 0s) return "at each check-in";
-  if (key == "ttl" && option.ttl == LockOptions::no_ttl) return "never expires";
+  if (key == "lock" && !option.library.empty()) return fmt::format("{}: simulated as {}", option.library, option.lock);
+  if (key == "polls" && terms.grace > 0s) return setting_words(option.ttl - terms.grace) + ": at each check-in";
+  if (key == "ttl" && option.ttl == LockOptions::no_ttl) return "forever: it never expires";
   if (key == "ttl" && (!has_ttl(option) || option.expires_when_idle)) return "";
   if (key == "shape") return shape_text(system);
   if (key == "watch") return watch_words(option);
   if (key == "servers") return std::string(option.setup->text);
   if (key == "durable" && !system.durable) return "no: a restarted server has lost its locks";
   if ((key == "pooled" && algorithm_of(option).service != "sql") || (key == "outage" && system.shape != Workload::leader)) return "";
-  if (key == "tolerate" && system.tolerates_none()) return "none; settings are tuned for " + count_words(system.target()) + " a month";
+  if (key == "tolerate" && system.tolerates_none()) return "none: settings are tuned for " + count_words(system.target()) + " a month";
   if (key == "renew" && option.has_fixed_lease) return "never: a lease time turns the watchdog off";
   if (key == "tolerate") return count_words(system.target()) + " a month";
   if (key == "hosts" && system.hosts > rivals_max + 1)
-    return fmt::format("{}; {} of them take part in each simulated fault", system.hosts, rivals_max + 1);
+    return fmt::format("{}: {} of them take part in each simulated fault", system.hosts, rivals_max + 1);
   if (key == "renew" && algorithm_of(option).stays_alive) {
     const std::optional<Duration> period = renewal_period(option);
-    return "by the library" + (period ? ", every " + about(*period) : "");
+    return (period ? setting_words(*period) : "auto") + ": by the library";
   }
   const void* value = value_in(row, &system);
   if (value == nullptr) return std::string(row.fallback);
   if (row.is_rate) return rate_words(*static_cast<const Duration*>(value));
   std::string text = value_text(row, value);
   std::replace(text.begin(), text.end(), '_', ' ');
-  if (key == "takes" && system.shape == Workload::leader) text += ", for each of the leader's back-to-back updates";
+  if (key == "takes" && system.shape == Workload::leader) text += ": for each of the leader's back-to-back updates";
   return text;
 }
 
@@ -162,6 +169,10 @@ constexpr ObjectSettings job_system_settings =
 double JobSystem::jobs_a_month() const {
   return 30.0 * 24 * 3600 * 1e9 / static_cast<double>(jobs.count());
 }
+
+Duration JobSystem::shortest_gap() const { return gaps.empty() ? jobs : *std::min_element(gaps.begin(), gaps.end()); }
+
+std::string waits_text(Duration waits) { return waits == 0s ? "no" : waits == endless_wait ? "forever" : format_duration(waits); }
 
 bool JobSystem::is_given(std::string_view key) const { return std::find(given.begin(), given.end(), key) != given.end(); }
 
@@ -193,7 +204,7 @@ std::vector<Assumption> assumptions_of(const Json& json, const JobSystem& system
     const auto remark = system.remarks.find(row.name);
     std::string text = remark != system.remarks.end() ? remark->second : words_of_setting(row, system, option);
     if (row.name == "pause" && !is_given && system.pauses != never_happens) text += ": " + pause_count_words(system, option);
-    if (const LibrarySetting* own = setting_for_key(option, row.name); own != nullptr && !text.empty())
+    if (const LibrarySetting* own = setting_for_key(option, row.name); own != nullptr && !text.empty() && row.name != "waits")
       text += fmt::format(" ({}{})", !system.is_given(row.name) && has_default(*own, option) ? "the default of " : "", own->name());
     for (const Problem& problem : system.unused)
       if (problem.pointer.substr(1) == row.name) text = problem.found;

@@ -81,6 +81,16 @@ struct JobSystem {
   std::optional<Duration> seen;  ///< from one time that the symptom was seen to the next
   std::string noticed;           ///< words of signs.hpp
 
+  std::optional<Duration> waits;  ///< for how long a refused host of a schedule does; nothing: the library's default
+  bool once_per_tick = false;     ///< the first host claims each tick
+  bool may_overlap = false;       ///< and that is all: no lock is held during the run
+  bool is_on_sql_server = false;
+  std::vector<Duration> gaps;  ///< between the ticks of an uneven schedule, whose mean is `jobs`
+  std::string doubt;           ///< why there can be no verdict: something that the user gave was not simulated
+
+  Duration gap_after(std::size_t tick) const { return gaps.empty() ? jobs : gaps[tick % gaps.size()]; }
+  Duration shortest_gap() const;
+
   bool is_out_of_phase() const { return shape == Workload::scheduled && phase == Phase::own; }
   /// The TTL; if the lock never expires, one to start from.
   Duration finite_ttl() const { return ttl == LockOptions::no_ttl ? 30s : ttl; }
@@ -98,6 +108,9 @@ extern const ObjectSettings job_system_settings;
 
 /// The value that a text on the command line stands for. Beside JSON: "2s..40s", and "usually 50ms, 1 in 1000 over 5s".
 Json value_of_text(std::string_view text);
+
+/// As "waits" takes it: "no", "2s", "forever".
+std::string waits_text(Duration waits);
 
 struct ReadSystem {
   JobSystem system;

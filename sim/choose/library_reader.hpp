@@ -11,7 +11,7 @@ const LibraryTerms& terms_in(const JobSystem& system);
 /// "forever", "never", "none" and the like, as a TTL.
 bool says_forever(std::string_view text);
 
-/// The one library that has all the "settings" of `values`; empty: none has, or several.
+/// The one library that the "settings" of `values` point to; empty: none, or several.
 std::string_view library_with_settings(const Json& values);
 
 /// Replaces the "settings" of `values` by the keys that say the same, and marks those as given.

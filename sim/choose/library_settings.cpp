@@ -25,6 +25,9 @@ std::string limits_of(const LibraryTerms& terms, const Algorithm& lock) {
     limits.push_back("TTL up to " + setting_words(most));
   if (terms.renewals_per_ttl > 0) limits.push_back(fmt::format("renews at TTL / {}", terms.renewals_per_ttl));
   if (terms.renewed_ttl_min > 0s) limits.push_back("renews no TTL under " + setting_words(terms.renewed_ttl_min));
+  if (terms.waiting.by_default > 0s)
+    limits.push_back("waits " +
+                     (terms.waiting.by_default == endless_wait ? "forever" : about(terms.waiting.by_default)));
   if (terms.grace > 0s) limits.push_back("TTL: the interval and " + setting_words(terms.grace));
   return fmt::format("{}", fmt::join(limits, "; "));
 }
@@ -32,8 +35,9 @@ std::string limits_of(const LibraryTerms& terms, const Algorithm& lock) {
 }  // namespace
 
 std::string_view key_of(Means means) {
-  constexpr std::array keys = {"ttl",   "ttl", "renew",        "renew_deadline", "hold_at_least",
-                               "polls", "",    "idle_timeout", "recovers",       "hold_at_least"};
+  constexpr std::array keys = {"ttl",   "ttl",   "renew",        "renew_deadline", "hold_at_least",
+                               "polls", "",      "idle_timeout", "recovers",       "once_per_tick",
+                               "waits", "waits", "waits",        "waits"};
   return keys.at(static_cast<std::size_t>(means));
 }
 
@@ -86,7 +90,7 @@ Json settings_json(const Option& option) {
     if (const std::optional<Duration> value = value_of(one, option))
       json[std::string(one.name())] = format_duration(*value);
   if (const LibrarySetting* once = terms_of(option).setting(Means::once_per_tick);
-      once != nullptr && option.hold_at_least > 0s)
+      once != nullptr && option.once_per_tick)
     json[std::string(once->name())] = true;
   return json;
 }
@@ -100,7 +104,8 @@ std::string libraries_text() {
     for (const LibrarySetting& one : terms.settings) {
       if (one.names.empty()) continue;
       const std::string unit = one.unit == 0s ? "-" : one.unit == 1ms ? "ms" : one.unit == 1s ? "s" : "min";
-      const std::string fallback = one.means >= Means::recovers            ? "no"
+      const std::string fallback = one.means >= Means::blocks              ? "-"
+                                   : one.means >= Means::recovers          ? "no"
                                    : !one.by_default                       ? "-"
                                    : one.by_default == LockOptions::no_ttl ? "never"
                                                                            : setting_words(*one.by_default);
@@ -119,7 +124,7 @@ std::string libraries_text() {
   return text;
 }
 
-std::vector<std::string> library_settings(const Option& option) {
+std::vector<std::string> library_settings(const Option& option, bool states_waiting) {
   const Algorithm& lock = algorithm_of(option);
   const LibraryTerms& terms = terms_of(option);
   const Duration deadline = option.deadline.value_or(option.ttl * 2 / 3);
@@ -130,6 +135,7 @@ std::vector<std::string> library_settings(const Option& option) {
   const auto iso = [&](Duration length) {
     return "PT" + (length % 1min == 0s ? in(length, 1min) + "M" : in(length, 1s) + "S");
   };
+  const std::int64_t retries = option.waits == endless_wait ? -1 : option.waits / retry_delay_of(option);
   std::vector<std::string> settings;
   const auto add = [&](std::string_view pattern) {
     std::istringstream text(fmt::format(
@@ -137,12 +143,23 @@ std::vector<std::string> library_settings(const Option& option) {
         fmt::arg("ttl_min", in(option.ttl, 1min)), fmt::arg("renew_ms", in(renew, 1ms)),
         fmt::arg("renew_s", in(renew, 1s)), fmt::arg("deadline_ms", in(deadline, 1ms)),
         fmt::arg("deadline_s", in(deadline, 1s)), fmt::arg("ttl_iso", iso(option.ttl)),
+        fmt::arg("wait_s", in(option.waits, 1s)), fmt::arg("wait_ms", in(option.waits, 1ms)),
+        fmt::arg("retries", retries), fmt::arg("tries", retries < 0 ? INT32_MAX : retries + 1),
         fmt::arg("hold_iso", iso(option.hold_at_least)), fmt::arg("hold_s", in(option.hold_at_least, 1s))));
     for (std::string line; std::getline(text, line);) settings.push_back(line);
   };
-  add(!has_ttl(option) ? "no TTL to set" : option.has_fixed_lease ? terms.set_fixed_lease : terms.set_ttl);
+  std::string_view waiting = !states_waiting                ? ""
+                             : option.waits == 0s           ? terms.waiting.skips
+                             : option.waits == endless_wait ? terms.waiting.blocks
+                                                            : terms.waiting.times_out;
+  if (states_waiting && option.has_fixed_lease && !terms.set_fixed_lease.empty())
+    waiting = option.waits == endless_wait ? terms.set_fixed_lease
+                                           : "if (!lock.tryLock({wait_ms}, {ttl_ms}, TimeUnit.MILLISECONDS)) return;";
+  if (waiting.find("{ttl_") == std::string_view::npos && !option.may_overlap)
+    add(!has_ttl(option) ? "no TTL to set" : option.has_fixed_lease ? terms.set_fixed_lease : terms.set_ttl);
+  add(waiting);
   if (option.renew && !lock.stays_alive) add(terms.set_renewal);
-  if (option.hold_at_least > 0s) add(terms.set_hold);
+  if (option.hold_at_least > 0s || option.once_per_tick) add(terms.set_hold);
   add(terms.set_variant);
   if (raised_ttl_limit(option)) add("zoo.cfg: maxSessionTimeout={ttl_ms}");
   if (option.watch && can_watch(option))
@@ -156,16 +173,20 @@ Json system_with(Json values, const JobSystem& system, const Option& option) {
   constexpr std::array<const char*, 3> servers = {"one", "replica", "five"};
   constexpr std::array<const char*, 4> shapes = {"jobs", "scheduled", "leader", "hot-key"};
   const Algorithm& lock = algorithm_of(option);
-  for (const char* key :
-       {"ttl", "renew", "hold_at_least", "durable", "watch", "pooled", "settings", "renew_deadline", "idle_timeout"})
+  for (const char* key : {"ttl", "renew", "hold_at_least", "durable", "watch", "pooled", "settings", "renew_deadline",
+                          "idle_timeout", "waits", "once_per_tick", "may_overlap"})
     values.erase(key);
   if (!option.can_fence || terms_of(option).hides_token) values.erase("fencing");
   values["lock"] = title_of(option);
   values["shape"] = shapes.at(static_cast<std::size_t>(system.shape));
-  values["servers"] = servers.at(static_cast<std::size_t>(option.setup->servers));
+  values["servers"] =
+      is_on_sql_server(option) ? "sqlserver" : servers.at(static_cast<std::size_t>(option.setup->servers));
   if (has_ttl(option) && can_set_ttl(option))
     values[option.expires_when_idle ? "idle_timeout" : "ttl"] = format_duration(option.ttl);
-  if (!has_ttl(option) && can_set_ttl(option)) values["ttl"] = "forever";
+  if (!has_ttl(option) && can_set_ttl(option) && !option.may_overlap) values["ttl"] = "forever";
+  if (can_wait(system, option)) values["waits"] = waits_text(option.waits);
+  if (option.once_per_tick) values["once_per_tick"] = true;
+  if (option.may_overlap) values["may_overlap"] = true;
   if (option.deadline) values["renew_deadline"] = format_duration(*option.deadline);
   if (!system.is_given("polls") && system.shape != Workload::hot_key && system.polls != JobSystem().polls)
     values["polls"] = format_duration(system.polls);  // the default of today's library

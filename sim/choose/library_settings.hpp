@@ -9,7 +9,7 @@
 namespace lockstep::choose {
 
 /// Lines of code or configuration, in the library's own terms.
-std::vector<std::string> library_settings(const Option& option);
+std::vector<std::string> library_settings(const Option& option, bool states_waiting = false);
 
 /// The key of a system file that says the same.
 std::string_view key_of(LibrarySetting::Means means);

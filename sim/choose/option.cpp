@@ -19,9 +19,18 @@ std::string name_of(const Option& option) {
   return name;
 }
 
+/// Its connections have a keep-alive time of 30 s, and then five probes.
+constexpr Setup sql_server = {.servers = Servers::one,
+                              .text = "SQL Server",
+                              .scenario = R"({"nodes": {"service": "sql", "names": ["sql-server"], "keep_alive": "35s"}})",
+                              .first = "sql-server",
+                              .keeps_data = true};
+
 /// On which servers a lock would run: on those that there are, unless it needs others.
 const Setup& setup_for(const Algorithm& lock, const JobSystem& system) {
-  const Servers wanted = lock.majority                      ? Servers::five
+  if (system.is_on_sql_server && lock.service == "sql") return sql_server;
+  const bool has_one = lock.name == system.lock && system.servers == Servers::one && system.is_given("servers");
+  const Servers wanted = lock.majority && !has_one          ? Servers::five
                          : system.servers == Servers::five ? Servers::one
                                                            : system.servers;
   const std::span<const Setup> setups = service_named(lock.service).setups;
@@ -40,6 +49,7 @@ const LibraryTerms& terms_of(const Option& option) {
 }
 
 bool has_ttl(const Option& option) {
+  if (option.may_overlap) return false;
   return option.expires_when_idle || (algorithm_of(option).uses("ttl") && option.ttl != LockOptions::no_ttl);
 }
 
@@ -58,6 +68,16 @@ bool holds_by_itself(const Option& option) {
   const std::string_view key = terms_of(option).hold_key;
   return !key.empty() && algorithm_of(option).uses(key);
 }
+bool can_wait(const JobSystem& system, const Option& option) {
+  return system.shape == Workload::scheduled && !terms_of(option).manages_lock;
+}
+
+Duration retry_delay_of(const Option& option) { return option.retry_delay.value_or(terms_of(option).waiting.retry_delay); }
+
+bool records_ticks(const Option& option) { return option.once_per_tick || terms_of(option).fires_once; }
+
+bool is_on_sql_server(const Option& option) { return option.setup == &sql_server; }
+
 bool can_overrun(const Option& option) { return has_ttl(option) && !is_renewed(option); }
 
 bool can_watch(const Option& option) {
@@ -96,7 +116,7 @@ Duration accepted_ttl(const Option& option, Duration ttl) {
 
 Option retuned(Option option, Duration ttl, int renewals) {
   const LibraryTerms& terms = terms_of(option);
-  option.is_present = false;
+  option.is_present = option.may_overlap = false;
   if (algorithm_of(option).uses("ttl") && !can_set_ttl(option)) return option;
   const bool extends = can_renew(option) && (option.renew || renewals > 0);
   option.ttl = accepted_ttl(option, extends ? std::max(ttl, terms.renewed_ttl_min) : ttl);
@@ -129,7 +149,15 @@ std::vector<Option> options_for(const JobSystem& system, bool every) {
                   .has_fixed_lease = is_present && system.has_fixed_lease,
                   .library = is_present ? system.library : "",
                   .deadline = is_present ? system.renew_deadline : std::nullopt,
-                  .expires_when_idle = is_present && system.idle_timeout.has_value()};
+                  .expires_when_idle = is_present && system.idle_timeout.has_value(),
+                  .once_per_tick = &lock == &present && system.once_per_tick,
+                  .may_overlap = is_present && system.may_overlap};
+    if (is_present && can_wait(system, option)) {
+      const Waiting& usual = terms_of(option).waiting;
+      if (system.is_given("polls")) option.retry_delay = system.polls;
+      option.waits = system.waits.value_or(
+          usual.counts_retries ? scaled(retry_delay_of(option), ratio(usual.by_default, usual.retry_delay)) : usual.by_default);
+    }
     if (!is_present && (renew || terms_of(option).usual_deadline != nullptr)) option = retuned(option, option.ttl);
     if (system.shape == Workload::leader && can_overrun(option) && !is_present) return;
     option.name = name_of(option);

@@ -29,6 +29,9 @@ struct Option {
   std::string library = {};      ///< see JobSystem
   std::optional<Duration> deadline = {};  ///< for how long a leader tries to renew
   bool expires_when_idle = false;         ///< `ttl` is the idle timeout of the session that holds the lock
+  Duration waits{0};                      ///< these three: see JobSystem
+  bool once_per_tick = false, may_overlap = false;
+  std::optional<Duration> retry_delay = {};  ///< of a host that waits; nothing: the library's
 
   friend bool operator==(const Option&, const Option&) = default;
 };
@@ -46,6 +49,12 @@ bool can_renew(const Option& option);
 bool is_renewed(const Option& option);
 /// Whether the simulated lock has a minimum hold time. If not, the program waits before it releases.
 bool holds_by_itself(const Option& option);
+/// Whether it is up to the program if a refused host of a schedule waits.
+bool can_wait(const JobSystem& system, const Option& option);
+Duration retry_delay_of(const Option& option);
+/// Whether each tick is claimed for good, so that a late host does not repeat it.
+bool records_ticks(const Option& option);
+bool is_on_sql_server(const Option& option);
 /// Whether a healthy holder loses it by working for too long.
 bool can_overrun(const Option& option);
 /// Whether its holder has a loss signal that it is free to watch or to ignore.
@@ -78,7 +87,8 @@ enum class Incident : std::uint8_t {
   late_start,    ///< another host is paused when a scheduled job fires
   clock_skew,    ///< another host's clock is behind when a scheduled job fires
   host_failure,  ///< like worker_crash, but no connection is closed
-  outage         ///< all lock servers are down for a while, and keep their data
+  outage,        ///< all lock servers are down for a while, and keep their data
+  waiting        ///< no fault: a refused host is still waiting when a scheduled run ends
 };
 
 /// The lock does not accept the settings of an option.

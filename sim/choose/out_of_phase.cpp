@@ -19,9 +19,8 @@ Duration counted_time(const JobSystem& system) {
 
 Scenario scenario_out_of_phase(const JobSystem& system, const Option& option, std::uint64_t number) {
   Json json = deployment_of(system, option, false);
-  json["algorithm"]["retry_count"] = 0;
-  Json acquire = {{"acquire", lock_name}, {"if_refused", "next_round"}};
-  if (!algorithm_of(option).retries_itself) acquire["within"] = "0s";
+  Json acquire = acquire_on_tick(system, option, json);
+  acquire["if_refused"] = "next_round";
   const Duration rest = !holds_by_itself(option) ? option.hold_at_least - system.takes.smallest() : 0s;
   const Json round = Json::array({{{"sleep", format_duration(system.jobs)}},
                                   acquire,

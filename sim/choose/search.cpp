@@ -60,7 +60,7 @@ class Search {
     Option base = locks_.front();
     if (!has_ttl(base) && can_set_ttl(base)) base = retuned(base, system_->finite_ttl());
     add({base});
-    base = with_hold_time(base);
+    base = with_hold_time(with_one_run_per_tick(base));
     tune(base);
     if (suffers_from_crashes(changes().own) && !base.setup->keeps_data && !base.durable) {
       base.durable = true;
@@ -81,14 +81,15 @@ class Search {
   void search_advised() {
     while (options_->find_race && !tried_.is_interrupted && !changes().advised->race) {
       const Option advised = changes().advised->option;
-      const std::string race = options_->find_race(calm_scenario(advised));
+      const std::string race = advised.may_overlap ? "" : options_->find_race(calm_scenario(advised));
       for (Findings& found : tried_.findings)
         if (found.option == advised || (!race.empty() && found.option.lock == advised.lock)) found.race = race;
     }
   }
 
   /// Two workers and no fault. The job fits into the TTL: one that does not is counted as an overrun.
-  Scenario calm_scenario(const Option& option) const {
+  Scenario calm_scenario(Option option) const {
+    if (!holds_by_itself(option)) option.hold_at_least = 0s;  // the key may expire while its holder only waits
     JobSystem pair = *system_;
     pair.hosts = 2;
     pair.skew = Distribution::constant(0s);  // the trials count that, at the start times that the schedule allows
@@ -151,10 +152,24 @@ class Search {
     return others;
   }
 
+  /// Without what repeats or skips ticks even when nothing goes wrong.
+  Option with_one_run_per_tick(Option option) {
+    const Findings present = tried_.findings.front();
+    if (system_->shape != Workload::scheduled || meets_target(*system_, present)) return option;
+    option.is_present = false;
+    option.waits = 0s;
+    if (loses_runs(*system_, present)) option.hold_at_least = rounded_down(system_->shortest_gap() / 2);
+    if (terms_of(option).setting(LibrarySetting::Means::once_per_tick) != nullptr) option.once_per_tick = true;
+    add({option});
+    return option;
+  }
+
   /// A scheduled job: with the shortest minimum hold time that is enough, or the longest that helps.
   Option with_hold_time(Option option) {
     option.is_present = false;
-    if (system_->shape != Workload::scheduled) return option;
+    if (system_->shape != Workload::scheduled ||
+        terms_of(option).setting(LibrarySetting::Means::once_per_tick) != nullptr)
+      return option;
     for (const Duration hold : system_->is_out_of_phase()
                                    ? std::vector{rounded_down(scaled(system_->jobs, 0.9)), system_->jobs}
                                    : std::vector<Duration>{5s, 30s, 1min, 5min}) {
@@ -163,11 +178,14 @@ class Search {
       const double duplicates = before->doubled.value;
       Option held = option;
       held.hold_at_least =
-          system_->is_out_of_phase() ? hold : std::min(hold, rounded_down(scaled(system_->jobs, 0.85)));
-      if (const Duration only = terms_of(held).only_hold; only > 0s) held.hold_at_least = only;
+          system_->is_out_of_phase() ? hold : std::min(hold, rounded_down(scaled(system_->shortest_gap(), 0.85)));
       if (held.hold_at_least <= std::max(option.hold_at_least, system_->takes.smallest())) continue;
       const bool must_fit = can_overrun(held) || !terms_of(held).hold_key.empty();
-      if (must_fit && held.ttl < held.hold_at_least) held = retuned(held, held.hold_at_least);
+      // A program that waits before its release should still own the key then.
+      const bool is_tight = terms_of(held).hold_key.empty() && held.ttl <= held.hold_at_least &&
+                            2 * held.hold_at_least < system_->recover_within.value_or(Duration::max());
+      if (must_fit && (is_tight || held.ttl < held.hold_at_least))
+        held = retuned(held, (is_tight ? 2 : 1) * held.hold_at_least);
       add({held});
       const Findings* after = find(held);
       if (after != nullptr && after->doubled.value < duplicates &&
@@ -234,10 +252,13 @@ class Search {
     };
     try_without(&Option::durable);
     try_without(&Option::hold_at_least);
+    try_without(&Option::once_per_tick);
+    try_without(&Option::waits);
   }
 
   void compare() {
-    if (tried_.is_interrupted || !terms_of(locks_.front()).remedy.empty()) return;
+    if (tried_.is_interrupted || !terms_of(locks_.front()).remedy.empty() || changes().advised->option.may_overlap)
+      return;
     const Findings* found = changes().own;
     const Option own = found != nullptr ? found->option : locks_.front();
     Duration limit = system_->recover_within.value_or(equal_recovery(system_->finite_ttl() + system_->polls));

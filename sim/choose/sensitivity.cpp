@@ -32,6 +32,12 @@ std::vector<ChangedGuess> changed_guesses(const JobSystem& system, const Option&
   const auto change = [&](const char* key, std::string condition, std::optional<Cause> cause = {}) -> JobSystem& {
     return all.emplace_back(ChangedGuess{{key, std::move(condition), system, {}}, cause}).guess.system;
   };
+  const auto restructure = [&](const char* key, std::string condition, std::string assumed,
+                               std::optional<Cause> cause = {}) -> JobSystem& {
+    change(key, std::move(condition), cause).given.emplace_back(key);
+    all.back().guess.assumed = std::move(assumed);
+    return all.back().guess.system;
+  };
   if (system.pauses != never_happens) {
     change("pause", "pauses are 10 times as long", Cause::pause).pause = stretched(system.pause, 10);
     change("pauses", "pauses are 10 times as frequent", Cause::pause).pauses /= 10;
@@ -42,7 +48,15 @@ std::vector<ChangedGuess> changed_guesses(const JobSystem& system, const Option&
     for (const Duration downtime : {Duration(100ms), scaled(system.downtime, 10)})
       change("downtime", "a crashed server is back in " + about(downtime), Cause::failover).downtime = downtime;
     if (!option.is_elsewhere && option.setup->servers == Servers::one)
-      change("servers", "the server fails over to a replica", Cause::failover).servers = Servers::replica;
+      restructure("servers", "the server fails over to a replica", "the server has no replica (--servers one)",
+                  Cause::failover)
+          .servers = Servers::replica;
+    else if (!option.is_elsewhere)
+      restructure("servers", "there is only one server",
+                  option.setup->servers == Servers::five ? "there are five independent servers (--servers five)"
+                                                         : "the servers are replicated (--servers replica)",
+                  Cause::failover)
+          .servers = Servers::one;
   }
   if (system.partitions != never_happens) {
     change("partition", "partitions are 10 times as long", Cause::partition).partition =
@@ -54,12 +68,24 @@ std::vector<ChangedGuess> changed_guesses(const JobSystem& system, const Option&
     change("jobs", "there are 10 times as many jobs").jobs /= 10;
   }
   if (system.shape == Workload::jobs && system.jobs >= 1min && !system.recovers)
-    change("shape", "every host fires the job on a schedule").shape = Workload::scheduled;
-  if (system.shape == Workload::scheduled && !terms_of(option).fires_once) {
+    restructure("shape", "every host fires the job on a schedule",
+                "each job has its own lock, on no schedule (--shape jobs)")
+        .shape = Workload::scheduled;
+  if (system.shape == Workload::scheduled && !records_ticks(option) && system.hosts > 1) {
     change("takes", "jobs take a tenth of the time").takes = stretched(system.takes, 0.1);
     change("skew", "the clock skew is 10 times as large", Cause::skew).skew = stretched(system.skew, 10);
     change("hosts", fmt::format("there are {} hosts", 10 * system.hosts)).hosts *= 10;
-    change("phase", "each host fires in its own phase, unlike cron", Cause::skew).phase = Phase::own;
+    if (terms_of(option).setting(LibrarySetting::Means::once_per_tick) == nullptr)
+      restructure("phase", "each host fires in its own phase, unlike cron",
+                  "the hosts fire by the clock (--phase same)", Cause::skew)
+          .phase = Phase::own;
+    if (can_wait(system, option) && option.waits == options_for(system, false).front().waits)
+      restructure("waits", "a refused host waits for the lock",
+                  fmt::format("a refused host {} (--waits {})",
+                              option.waits == 0s ? "skips the run" : "gives up after " + about(option.waits),
+                              waits_text(option.waits)),
+                  system.is_out_of_phase() ? Cause::skew : Cause::waiting)
+          .waits = endless_wait;
   }
   std::erase_if(all, [&](const ChangedGuess& one) { return system.is_given(one.guess.key); });
   return all;
@@ -75,6 +101,8 @@ std::optional<Monthly> duplicates_with(const ChangedGuess& changed, const Findin
   Option option = advised.option;
   option.is_present = false;
   if (!option.is_elsewhere) option.setup = options_for(system, false).front().setup;
+  if (changed.guess.key == "waits" || changed.guess.key == "shape")
+    option.waits = options_for(system, false).front().waits;
   const Tried tried = try_options(system, {option}, options);
   if (tried.findings.empty()) return std::nullopt;
   const Findings& found = tried.findings.front();
@@ -120,7 +148,11 @@ Sensitivity sensitivity_of(const JobSystem& system, const Findings& advised, Tri
       found.untested.push_back(changed.guess.key);
     changed.guess.doubled = doubled.value_or(Monthly());
     const double tolerated = std::min(changed.guess.system.target(), advised.doubled.value > 0 ? HUGE_VAL : 0.01);
-    if (changed.guess.doubled.value > std::max(tolerated, 2 * advised.doubled.value))
+    const double target = changed.guess.system.target(), value = changed.guess.doubled.value;
+    const bool changes_verdict =
+        !doubled || (value > target && (advised.doubled.value <= target || value > 2 * advised.doubled.value));
+    if (!changes_verdict) changed.guess.assumed.clear();
+    if (!changed.guess.assumed.empty() || value > std::max(tolerated, 2 * advised.doubled.value))
       worse.push_back(std::move(changed.guess));
   }
   std::stable_sort(worse.begin(), worse.end(),
@@ -134,10 +166,17 @@ Sensitivity sensitivity_of(const JobSystem& system, const Findings& advised, Tri
 
 void add_sensitivity(const JobSystem& system, const TrialOptions& options, Advice& advice) {
   if (advice.opening.empty() || advice.opening.back().label != "Price") return;
-  const Sensitivity found = sensitivity_of(system, advice.findings.front(), options);
+  Sensitivity found = sensitivity_of(system, advice.findings.front(), options);
   if (found.deciding.empty() && found.untested.empty()) return;
-  advice.opening.push_back({"Risk", sensitivity_text(found, 2)});
+  std::vector<std::string> assumed;
+  for (const DecidingGuess& one : found.deciding)
+    if (!one.assumed.empty()) assumed.push_back(one.assumed);
+  if (!assumed.empty())
+    advice.opening.at(advice.opening.size() - 2).text += fmt::format(" That holds only if {}.", in_a_row(assumed));
+  std::erase_if(found.deciding, [](const DecidingGuess& one) { return one.doubled.value == 0; });
   advice.sensitive = sensitivity_text(found, found.deciding.size());
+  std::erase_if(found.deciding, [](const DecidingGuess& one) { return !one.assumed.empty(); });
+  if (std::string risk = sensitivity_text(found, 2); !risk.empty()) advice.opening.push_back({"Risk", std::move(risk)});
   join_answer(advice);
 }
 

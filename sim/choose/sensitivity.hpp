@@ -13,6 +13,8 @@ struct DecidingGuess {
   std::string condition;  ///< "a crashed server is back in 100 ms"
   JobSystem system;       ///< with that condition
   Monthly doubled;
+  /// Of a guess about the system's structure: what was assumed, with the flag that says so.
+  std::string assumed{};
 };
 
 struct Sensitivity {
@@ -23,7 +25,7 @@ struct Sensitivity {
 
 Sensitivity sensitivity_of(const JobSystem& system, const Findings& advised, TrialOptions options);
 
-/// Adds the line "Risk" to an answer that advises an option, and sets `sensitive`.
+/// Adds the structure that it assumes to an answer's change, and the sizes as the line "Risk". Sets `sensitive`.
 void add_sensitivity(const JobSystem& system, const TrialOptions& options, Advice& advice);
 
 }  // namespace lockstep::choose

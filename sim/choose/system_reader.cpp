@@ -18,6 +18,7 @@
 #include "sim/input/limits.hpp"
 #include "sim/input/suggestion.hpp"
 #include "sim/input/typed_values.hpp"
+#include "sim/input/units.hpp"
 #include "sim/measurements/measurements.hpp"
 #include "sim/scenario/format/reader.hpp"
 
@@ -46,6 +47,29 @@ const Alias* alias_named(std::string_view typed) {
   for (const Alias& alias : aliases())
     if (alias.typed == typed) return &alias;
   return nullptr;
+}
+
+/// "shedlock-db-time" is one of "shedlock": it has the same settings.
+bool is_variant_of(std::string_view variant, const std::string& library) {
+  const auto settings_of = [](std::string_view name) {
+    for (const LibraryTerms& terms : library_terms())
+      if (terms.library == name) return terms.settings.front().names;
+    return std::string_view();
+  };
+  return variant.starts_with(library + '-') && settings_of(variant) == settings_of(library);
+}
+
+/// Also by the words with which an answer describes its servers.
+std::optional<Alias> product_named(const std::string& typed) {
+  constexpr std::array<std::string_view, 3> counts = {"one", "replica", "five"};
+  if (const Alias* alias = alias_named(typed)) return *alias;
+  for (const bool is_usual : {true, false})
+    for (const Algorithm& lock : algorithms())
+      for (const Setup& setup : service_named(lock.service).setups)
+        if (lock.is_usual == is_usual && lock.majority == (setup.servers == Servers::five) &&
+            folded(std::string(setup.text)) == typed)
+          return Alias{setup.text, lock.name, counts.at(static_cast<std::size_t>(setup.servers))};
+  return std::nullopt;
 }
 
 std::string word_for(const Setting& row, const std::string& text) {
@@ -107,9 +131,10 @@ class SystemReader {
   ReadSystem read() {
     if (values_.is_object()) {
       for (const auto& item : values_.items()) system_.given.push_back(item.key());
-      if (!values_.contains("lock"))
-        if (const std::string_view library = library_with_settings(values_); !library.empty())
-          values_["lock"] = library;
+      // The text may also name a variant of the given library.
+      if (const std::string_view library = library_with_settings(values_);
+          !library.empty() && (!values_.contains("lock") || is_variant_of(library, folded(text_at("lock")))))
+        values_["lock"] = library;
       resolve_names();
       read_library_settings(values_, system_, problems_);
       for (const Setting& row : job_system_settings.rows) read_typed(row);
@@ -166,8 +191,13 @@ class SystemReader {
       system_.library = alias->library;
       if (!alias->servers.empty() && !values_.contains("servers")) values_["servers"] = alias->servers;
     }
-    const Alias* product = alias_named(folded(text_at("servers")));
-    if (product == nullptr || product->servers.empty()) return;
+    if (const LibraryTerms* row = find_mapped_library(system_.library);
+        row != nullptr && !row->usual_servers.empty() && !values_.contains("servers"))
+      values_["servers"] = row->usual_servers;
+    const std::string servers = folded(text_at("servers"));
+    system_.is_on_sql_server = servers == "sqlserver" || servers == "sql-server" || servers == "mssql";
+    const std::optional<Alias> product = product_named(servers);
+    if (!product || product->servers.empty()) return;
     values_["servers"] = product->servers;
     if (!values_.contains("lock")) values_["lock"] = product->lock;
     const Algorithm* lock = find_algorithm(text_at("lock"));
@@ -186,6 +216,7 @@ class SystemReader {
   /// Reads a text into the system, or rewrites it for read_described().
   void read_typed(const Setting& row) {
     const std::string key(row.name);
+    if (key == "waits" && values_.value(key, Json()).is_boolean()) values_[key] = values_[key].dump();
     const std::string text = text_at(key);
     if (row.type == ValueType::distribution) {
       read_distribution(key, *static_cast<Distribution*>(row.find(&system_, true)));
@@ -222,13 +253,19 @@ class SystemReader {
     const std::string key(row.name);
     const std::string word = folded(text);
     const bool is_never = word == "never" || word == "no" || word == "none" || word == "0" || word.starts_with("0/");
-    if (is_never && (key == "renew" || key == "idle_timeout")) return;
+    if (is_never && (key == "renew" || key == "idle_timeout" || key == "outage")) return;
+    if ((key == "recover_within" && word == "no-limit") || (key == "seen" && word == "not-stated") ||
+        (key == "renew" && word == "auto"))
+      return void(std::erase(system_.given, key));
+    if (key == "waits" && (is_never || word == "false")) return void(system_.waits = 0s);
+    if (key == "waits" && (word == "forever" || word == "yes" || word == "true"))
+      return void(system_.waits = endless_wait);
+    if (key == "jobs" && looks_like_cron(text)) return read_schedule(text);
     if (key == "ttl" && says_forever(text)) return void(system_.ttl = LockOptions::no_ttl);
-    if (key == "seen" && (word == "once" || word == "always"))
-      return void(system_.seen = word == "once" ? 12 * a_month : 0s);
+    if (key == "seen" && (word == "once" || word == "once-in-a-year" || word == "always"))
+      return void(system_.seen = word != "always" ? 12 * a_month : 0s);
     Typed<Duration> typed = row.is_rate ? parse_typed_rate(text) : parse_typed_duration(text);
-    const std::optional<Duration> cron = key == "jobs" ? period_of_cron(text) : std::nullopt;
-    if (cron) typed.value = cron;
+
     if (is_never && (key == "pauses" || key == "crashes" || key == "partitions" || key == "tolerate"))
       typed.value = never_happens;
     if (!typed.value)
@@ -240,7 +277,21 @@ class SystemReader {
     else
       *static_cast<Duration*>(row.find(&system_, true)) = *typed.value;
     // "nightly" and "every 5m" are schedules; "20/min" is a rate of arrivals.
-    if (key == "jobs") names_schedule_ = cron || word.ends_with("ly") || word.starts_with("every");
+    if (key == "jobs") names_schedule_ = word.ends_with("ly") || word.starts_with("every");
+  }
+
+  void read_schedule(const std::string& text) {
+    const Option lock{.lock = text_at("lock"), .library = system_.library};
+    const Typed<CronSchedule> cron =
+        read_cron(text, find_algorithm(lock.lock) != nullptr ? terms_of(lock).cron_dialect : "");
+    if (!cron.value) return complain("jobs", cron.error);
+    names_schedule_ = is_cron_ = true;
+    system_.gaps = cron.value->gaps();
+    system_.jobs = cron.value->mean_gap;
+    if (std::count(system_.gaps.begin(), system_.gaps.end(), system_.gaps[0]) == std::ssize(system_.gaps) &&
+        ratio(system_.jobs, system_.gaps[0]) < 1.01)
+      system_.jobs = std::exchange(system_.gaps, {})[0];
+    system_.remarks["jobs"] = fmt::format("{} ({})", text, cron.value->words());
   }
 
   void read_distribution(const std::string& key, Distribution& into) {
@@ -311,6 +362,11 @@ class SystemReader {
     into = is_metric ? measured.distribution : as_observed(*measured.distribution.values());
     system_.remarks[key] = measured.summary;
     if (!measured.warning.empty()) system_.remarks[key + "_warning"] = measured.warning;
+    if (measured.unused_pause > 0s)
+      system_.doubt = fmt::format(
+          "the pause of {} is not simulated. Describe the pauses with it, as in --pause 'p50 {}, max {}'.",
+          about(measured.unused_pause), format_duration(rounded_down(std::max<Duration>(into.quantile(0.5), 1ms))),
+          format_duration(rounded_down(measured.unused_pause)));
     if (key != "pause" || !measured.interval || system_.is_given("pauses")) return;
     system_.pauses = std::max<Duration>(*measured.interval, 1ms);
     system_.given.emplace_back("pauses");
@@ -320,8 +376,8 @@ class SystemReader {
   void infer_shape(const Algorithm& lock) {
     if (!system_.is_given("shape")) {
       const Workload usual = terms_in(system_).workload;
-      const bool hints_at_schedule =
-          system_.is_given("skew") || system_.is_given("hold_at_least") || system_.is_given("phase");
+      const bool hints_at_schedule = system_.is_given("skew") || system_.is_given("hold_at_least") ||
+                                     system_.is_given("phase") || system_.is_given("once_per_tick");
       // Rivals that poll, or several jobs at a time, do not fit a schedule.
       const bool is_queue =
           system_.is_given("polls") || (system_.is_given("jobs") && system_.takes.expected() > system_.jobs);
@@ -346,6 +402,8 @@ class SystemReader {
     if (system_.shape == Workload::leader && !system_.is_given("takes")) system_.takes = Distribution::constant(1s);
     if (system_.shape == Workload::hot_key && !system_.is_given("hosts")) system_.hosts = 50;
     if (system_.shape == Workload::hot_key && !system_.is_given("polls")) system_.polls = 100ms;
+    if (system_.shape != Workload::scheduled || system_.is_out_of_phase()) system_.gaps.clear();
+    if (is_cron_ && system_.shape == Workload::scheduled) system_.given.insert(system_.given.end(), {"shape", "phase"});
     if (lock.majority && !system_.is_given("servers")) system_.servers = Servers::five;
   }
 
@@ -353,9 +411,10 @@ class SystemReader {
     const Option option = options_for(system_, false).front();
     if (lock.others_max != nullptr)
       complain("lock", "admits several holders at once, so it cannot keep a job from running twice");
-    else if (lock.majority && system_.servers != Servers::five)
-      complain("servers",
-               fmt::format("{} is simulated on five independent nodes: say five, or leave it out", lock.name));
+    else if (lock.majority && system_.servers == Servers::replica)
+      complain("servers", fmt::format("{} is simulated on one node or five independent ones; for a master with "
+                                      "replicas, say --lock redis with its TTL",
+                                      lock.name));
     else if (system_.shape == Workload::leader && can_overrun(option))
       complain("lock", "expires and is not renewed, so a leader cannot keep it");
     else if (lock.majority && lock.timeout_of_ttl == 0 && lock.defaults.node_timeout < 1h &&
@@ -384,7 +443,7 @@ class SystemReader {
   MeasuredFiles* measured_;
   JobSystem system_;
   std::vector<Problem> problems_;
-  bool names_schedule_ = false;
+  bool names_schedule_ = false, is_cron_ = false;
 };
 
 }  // namespace

@@ -2,10 +2,12 @@
 
 #include <algorithm>
 #include <cmath>
+#include <map>
 
 #include "sim/check/conclusion.hpp"
 #include "sim/choose/out_of_phase.hpp"
 #include "sim/choose/quantities.hpp"
+#include "sim/choose/timetable.hpp"
 #include "sim/kernel/math.hpp"
 #include "sim/scenario/run.hpp"
 #include "sim/sweep/engine/seeds.hpp"
@@ -21,12 +23,13 @@ constexpr std::uint64_t events_per_measurement = 200'000;
 constexpr std::uint64_t placed_pauses = 4;
 constexpr int pause_quantiles = 200;
 
-enum class Axis : std::uint8_t { length, moment, poll, holder, rival, tail, dither, second };
+enum class Axis : std::uint8_t { length, moment, poll, holder, rival, tail, dither, second, tick };
 
 /// A Kronecker sequence: the steps are the fractions of the golden ratio and of square roots of primes.
 double draw_on(Axis axis, std::uint64_t number) {
-  constexpr std::array steps = {0.6180339887498949, 0.4142135623730951, 0.7320508075688772, 0.6457513110645907,
-                                0.3166247903554,    0.7958315233127191, 0.5677643628300215, 0.3588989435406740};
+  constexpr std::array steps = {0.6180339887498949, 0.4142135623730951, 0.7320508075688772,
+                                0.6457513110645907, 0.3166247903554,    0.7958315233127191,
+                                0.5677643628300215, 0.3588989435406740, 0.3851648071345040};
   const double x = 0.5 + static_cast<double>(number + 1) * steps.at(static_cast<std::size_t>(axis));
   return x - std::floor(x);
 }
@@ -44,7 +47,9 @@ std::uint64_t further_pauses(const JobSystem& system, const Option& option, Dura
 
 }  // namespace
 
-bool repeats_a_tick(Incident incident) { return incident == Incident::late_start || incident == Incident::clock_skew; }
+bool repeats_a_tick(Incident incident) {
+  return incident == Incident::late_start || incident == Incident::clock_skew || incident == Incident::waiting;
+}
 
 /// What a run has shown so far.
 struct Trial::Seen {
@@ -59,9 +64,18 @@ struct Trial::Seen {
   TrueTime asked;
   std::optional<TrueTime> granted;
   std::optional<TrueTime> taken_over;
+  /// After so many a holder only waits out the minimum hold time, which is no work; 0: it releases at once.
+  int writes_per_job = 0;
+  std::map<ProcessId, int> writes;
 
   /// False: the fact is not about the lock.
   bool note(const Fact& fact, const Trace& trace) {
+    if (writes_per_job > 0 && fact.kind == FactKind::store_written && fact.operation != store::op::raise_fence &&
+        ++writes[fact.peer] % writes_per_job == 0) {
+      std::erase(holders, fact.peer);
+      holder_is_done = holder_is_done || trace.name_of(fact.peer) == worker_name;
+      return true;
+    }
     const bool leaves = fact.kind == FactKind::release_started || fact.kind == FactKind::lease_abandoned ||
                         fact.kind == FactKind::refused;
     if (!leaves && fact.kind != FactKind::granted && fact.kind != FactKind::acquire_started) return false;
@@ -81,7 +95,7 @@ struct Trial::Seen {
 
   void note_grant(const Fact& fact, std::string_view who) {
     overlapped = overlapped || !holders.empty();
-    repeated = repeated || (holders.empty() && granted && who != next_tick_name);
+    repeated = repeated || (granted && who != next_tick_name);
     rival_was_first = rival_was_first || (!granted && who != worker_name);
     holders.push_back(fact.process);
     (who == worker_name ? granted : taken_over) = fact.at;
@@ -92,14 +106,14 @@ double trials_a_month(const JobSystem& system) { return system.shape == Workload
 
 double runs_a_month(const JobSystem& system, const Option& option) {
   if (system.shape != Workload::scheduled) return trials_a_month(system);
+  if (!system.is_out_of_phase()) return system.jobs_a_month() - skipped_a_month(system, option);
   constexpr int quantiles = 200;
   double periods = 0;  // from one run to the next
   for (int i = 0; i < quantiles; ++i) {
     const Duration length = system.takes.quantile((i + 0.5) / quantiles);
     const Duration held = std::max(can_overrun(option) ? std::min(length, option.ttl) : length, option.hold_at_least);
     const double share = ratio(held, system.jobs), hosts = static_cast<double>(system.hosts);
-    periods += system.is_out_of_phase() ? std::max((1 + ratio(length, system.jobs)) / hosts, share + 1 / (hosts + 1))
-                                        : std::max(1.0, std::ceil(share));
+    periods += std::max((1 + ratio(length, system.jobs)) / hosts, share + 1 / (hosts + 1));
   }
   return system.jobs_a_month() * quantiles / periods;
 }
@@ -109,6 +123,12 @@ Trial::Trial(const JobSystem& system, const Option& option, Incident incident)
   if (incident == Incident::long_pause)
     for (int i = 0; i < pause_quantiles; ++i)
       pauses_.push_back(std::max<Duration>(system.pause.quantile((i + 0.5) / pause_quantiles), 1ns));
+  if (system.shape == Workload::scheduled && !system.is_out_of_phase() && !kills_holder(incident) &&
+      !repeats_a_tick(incident) && (!system.gaps.empty() || option.waits > 0s)) {
+    for (const FirstRun& first : first_runs(system, option)) ticks_.emplace_back(first.to_next_tick, first.tick);
+    std::sort(ticks_.begin(), ticks_.end());
+  }
+  shortest_gap_ = system.shortest_gap();
   severity_max_ = six_decades / 2;
   if (incident == Incident::late_start) {
     severity_max_ = six_decades;
@@ -128,7 +148,7 @@ double Trial::danger_of(Duration length) const {
     return late_share(std::max<Duration>(std::max(length, option_->hold_at_least) - system_->skew.quantile(0.5), 0s));
   if (incident_ != Incident::long_pause || !can_overrun(*option_)) return ratio(length, 1s);
   const Duration displaced =
-      system_->shape == Workload::scheduled ? std::max(option_->ttl, system_->jobs) : option_->ttl + system_->polls / 2;
+      system_->shape == Workload::scheduled ? std::max(option_->ttl, shortest_gap_) : option_->ttl + system_->polls / 2;
   if (length > displaced + system_->polls) return 0;
   return at_least_one(ratio(length, system_->pauses) * share_over(system_->pause, displaced - length));
 }
@@ -149,13 +169,18 @@ void Trial::weigh_bands() {
 
 Duration Trial::size_at(double severity) const {
   const double share = math::exp(-severity);
-  const Duration comes_back = system_->shape == Workload::scheduled ? system_->jobs : system_->polls;
+  const Duration comes_back = system_->shape == Workload::scheduled
+                                  ? std::max(system_->jobs, ticks_.empty() ? 0s : ticks_.back().first)
+                                  : system_->polls;
   // Beyond this, a longer incident changes nothing.
   const Duration enough = scaled(lease_scale(*option_), 4) + scaled(comes_back, 2) + 2min;
-  const Duration same_tick = scaled(system_->jobs, 0.95);
+  const Duration same_tick = scaled(shortest_gap_, 0.95);
   switch (incident_) {
     case Incident::none:
       return std::min(exceeded_by(system_->takes, share), enough);
+    case Incident::waiting:  // the shorter the job, the worse
+      return std::min(exceeded_by(system_->takes, 1 - share),
+                      option_->waits == endless_wait ? enough : scaled(option_->waits, 3) + 1s);
     case Incident::long_pause:
       return std::min(exceeded_by(system_->pause, share), enough);
     case Incident::partition:
@@ -228,7 +253,10 @@ Trial::Drawn Trial::draw(const Example& example) const {
                           .holder_phase = draw_on(Axis::holder, i),
                           .rival_phase = draw_on(Axis::rival, i)}};
   TrialNumbers& numbers = drawn.numbers;
-  if (incident_ == Incident::none) {
+  if (!ticks_.empty())
+    std::tie(numbers.to_next_tick, numbers.tick) =
+        ticks_[static_cast<std::size_t>(draw_on(Axis::tick, i) * static_cast<double>(ticks_.size()))];
+  if (incident_ == Incident::none || incident_ == Incident::waiting) {
     numbers.length = size_at(example.severity);
     return drawn;
   }
@@ -242,7 +270,7 @@ Trial::Drawn Trial::draw(const Example& example) const {
     for (std::uint64_t k = further_pauses(*system_, *option_, numbers.length); k > 0; --k)
       drawn.weight *= at_least_one(ratio(numbers.length, system_->pauses));
   if (incident_ == Incident::late_start)
-    numbers.skew = std::min(system_->skew.quantile(draw_on(Axis::tail, i)), scaled(system_->jobs, 0.95));
+    numbers.skew = std::min(system_->skew.quantile(draw_on(Axis::tail, i)), scaled(shortest_gap_, 0.95));
   if (incident_ == Incident::server_crash && system_->shape != Workload::leader) {
     // Replication loses a grant only in its first instants: a third of the moments are log-uniform.
     const double u = 3 * numbers.moment;
@@ -314,10 +342,12 @@ Scenario Trial::scenario_of(const Example& example, bool fenced) const {
 
 Trial::Seen Trial::observe(const Scenario& scenario, Until until) {
   Seen seen;
-  const std::int64_t awaited = repeats_a_tick(incident_) ? std::min(system_->hosts - 1, rivals_max) : 0;
+  if (option_->hold_at_least > 0s && !holds_by_itself(*option_))
+    seen.writes_per_job = system_->writes == Writes::throughout ? writes_throughout : 1;
+  const std::int64_t awaited = repeats_a_tick(incident_) ? rivals_in(*system_, incident_) : 0;
   const auto observer = [&](const RunProgress& progress) {
     if (progress.fact == nullptr || !seen.note(*progress.fact, progress.trace)) return WatchWord::go_on;
-    seen.is_duplicate = seen.overlapped || (awaited > 0 && seen.repeated);
+    seen.is_duplicate = awaited > 0 ? seen.repeated : seen.overlapped;
     const bool is_over = awaited > 0 ? seen.rivals_done >= awaited : seen.holder_is_done && seen.holders.empty();
     if (until == Until::end && is_over) return WatchWord::stop_here;
     const bool is_known =
@@ -342,8 +372,16 @@ Trial::Seen Trial::probe(Scenario& scenario, Example& example, Until until) {
 }
 
 bool Trial::fails_without_incident(const Example& example) {
-  if (incident_ == Incident::none || incident_ == Incident::clock_skew) return false;
-  const bool may_overrun = can_overrun(*option_) && draw(example).numbers.length >= option_->ttl / 2;
+  if (incident_ == Incident::clock_skew && option_->waits > 0s) {
+    Scenario together = plain_;
+    TrialNumbers numbers = draw(example).numbers;
+    numbers.size = least_skew;
+    fill_in(together, *system_, *option_, incident_, numbers);
+    return observe(together, Until::duplicate).is_duplicate;
+  }
+  if (incident_ == Incident::none || incident_ == Incident::clock_skew || incident_ == Incident::waiting) return false;
+  const bool may_overrun =
+      option_->may_overlap || (can_overrun(*option_) && draw(example).numbers.length >= option_->ttl / 2);
   if (incident_ != Incident::late_start && !may_overrun && !system_->pooled) return false;
   Scenario fault_free = plain_;
   fill(fault_free, example);

@@ -82,6 +82,9 @@ class Trial {
   std::optional<Scenario> fenced_;
   std::vector<Band> bands_;
   std::vector<Duration> pauses_;  ///< evenly spaced quantiles
+  /// Of an uneven or delayed schedule: the ticks that run, by the time to the next.
+  std::vector<std::pair<Duration, std::size_t>> ticks_;
+  Duration shortest_gap_{0};
   double severity_max_ = 0;
   Duration single_pause_ = Duration::max();  ///< the shortest so far
   std::uint64_t runs_ = 0;

@@ -12,7 +12,6 @@
 namespace lockstep::choose {
 namespace {
 
-constexpr int writes_throughout = 10;
 /// Arrives when a crashed server is back. The earlier rivals may hang on a dead connection, or wait for a notification
 /// that never comes, which would hide that the lock is gone.
 constexpr const char* newcomer_name = "newcomer";
@@ -41,7 +40,9 @@ Json lock_of(const JobSystem& system, const Option& option, bool fenced) {
   };
   if (!terms.model_options.empty()) json.update(Json::parse(terms.model_options));
   set("ttl", option.ttl);
-  if (lock.uses("ttl") && !has_ttl(option)) json["ttl"] = "forever";
+  if (lock.uses("ttl") && !has_ttl(option) && !option.may_overlap) json["ttl"] = "forever";
+  if (option.once_per_tick) json["on_one_server"] = true;
+  if (option.may_overlap) json["without_overlapping"] = false;
   set(terms.renewal_key, renewal_period(option).value_or(0s));
   set(terms.deadline_key, option.deadline.value_or(option.ttl * 2 / 3));
   if (system.shape == Workload::scheduled) set(terms.hold_key, option.hold_at_least);
@@ -80,23 +81,21 @@ bool needs_warm_up(const JobSystem& system, const Option& option) {
          (system.shape == Workload::jobs || system.shape == Workload::hot_key);
 }
 
-Json clients_of(const JobSystem& system, const Option& option, Incident incident, bool fenced) {
+Json clients_of(const JobSystem& system, const Option& option, Incident incident, bool fenced, Json acquire) {
   const Algorithm& lock = algorithm_of(option);
   const bool leaves = lock.loss_signal == LossSignal::callback || (option.watch && can_watch(option));
   const auto client = [&](const Json& steps) {
     return Json{{"on_refused_renewal", leaves ? "leave" : "ignore"}, {"does", steps}};
   };
-  Json acquire = {{"acquire", lock_name}};
-  Json steps = steps_of(system, acquire, fenced);
+  Json steps = steps_of(system, {{"acquire", lock_name}}, fenced);
   if (needs_warm_up(system, option)) {
     const Json earlier = Json::array({{{"acquire", "earlier-job"}}, {{"release", "earlier-job"}}});
     steps.insert(steps.begin(), earlier.begin(), earlier.end());
   }
   Json clients = {{worker_name, client(steps)}};
-  if (fires_on_ticks(system, incident) && !lock.retries_itself) acquire["within"] = "0s";
-  for (std::int64_t i = 1; i <= std::min(system.hosts - 1, rivals_max); ++i)
+  for (std::int64_t i = 1; i <= rivals_in(system, incident); ++i)
     clients[i == 1 ? other_name : fmt::format("{}-{}", other_name, i)] = client(steps_of(system, acquire, fenced));
-  if (fires_on_ticks(system, incident)) {
+  if (fires_on_ticks(system, incident) && incident != Incident::waiting) {
     acquire["if_refused"] = "next_round";
     clients[next_tick_name] = client(Json::array({{{"loop", steps_of(system, acquire, fenced)}}}));
   } else if (incident == Incident::server_crash) {
@@ -111,6 +110,7 @@ Json faults_of(const JobSystem& system, const Option& option, Incident incident)
   Json fault = {{"when", {{"client", worker_name}, {"acquired", lock_name}}}, {"after", "1s"}};
   switch (incident) {
     case Incident::none:
+    case Incident::waiting:
     case Incident::clock_skew:
       return faults;
     case Incident::long_pause:
@@ -197,6 +197,31 @@ StepLengths lengths_of(const JobSystem& system, const Option& option, const Tria
   return lengths;
 }
 
+/// Repeats the loop of the next ticks for each run of equal gaps. A host that has waited in vain sleeps for the rest.
+void follow_ticks(std::vector<Step>& loops, const JobSystem& system, const Option& option,
+                  const TrialNumbers& numbers) {
+  constexpr std::size_t loops_max = 100, followed_max = 5000;
+  loops.resize(1);
+  loops[0].times = 1;
+  Duration at = numbers.to_next_tick.value_or(system.jobs);
+  loops[0].body[0].duration = exactly(at);
+  for (std::size_t i = 1; i == 1 || (i < followed_max && loops.size() < loops_max && !system.gaps.empty() &&
+                                     at < numbers.length + 2 * numbers.size);
+       ++i) {
+    const Duration gap = system.gap_after(numbers.tick + i);
+    at += gap;
+    const Distribution sleep = exactly(gap - std::min(gap, option.waits));
+    if (loops.back().body[0].duration == sleep) {
+      loops.back().times = loops.back().times.value_or(0) + 1;
+    } else {
+      loops.push_back(loops.back());
+      loops.back().times = 1;
+      loops.back().body[0].duration = sleep;
+    }
+  }
+  loops.back().times.reset();
+}
+
 }  // namespace
 
 bool kills_holder(Incident incident) {
@@ -224,6 +249,27 @@ Json deployment_of(const JobSystem& system, const Option& option, bool fenced) {
   return json;
 }
 
+Json acquire_on_tick(const JobSystem& system, const Option& option, Json& deployment) {
+  Json acquire = {{"acquire", lock_name}};
+  Json& lock = deployment["algorithm"];
+  const Duration wait = std::min(option.waits, std::max(system.takes.expected(), lease_scale(option)));
+  const Duration delay = std::max(retry_delay_of(option), wait / 500);
+  const Duration jitter = option.retry_delay ? 0s : terms_of(option).waiting.jitter;
+  lock["retry_count"] = option.waits / delay > 100'000 ? Json("forever") : Json(option.waits / delay);
+  if (option.waits > 0s)
+    lock["retry_delay"] = jitter == 0s
+                              ? Json(format_duration(delay))
+                              : Json{{"uniform", {format_duration(delay - jitter), format_duration(delay + jitter)}}};
+  if (!algorithm_of(option).retries_itself && option.waits != endless_wait && !terms_of(option).waiting.counts_retries)
+    acquire["within"] = format_duration(option.waits);
+  return acquire;
+}
+
+std::int64_t rivals_in(const JobSystem& system, Incident incident) {
+  return std::clamp<std::int64_t>(system.hosts - 1,
+                                  system.shape == Workload::scheduled && !kills_holder(incident) ? 0 : 1, rivals_max);
+}
+
 Scenario scenario_from(const Json& json) {
   ReadResult read = read_scenario_json(json, "choose.json", "");
   if (!read.scenario) throw UnsupportedOption(message_of(read.problems.front()));
@@ -233,8 +279,10 @@ Scenario scenario_from(const Json& json) {
 Scenario story_of(const JobSystem& system, const Option& option, Incident incident, bool fenced) {
   Json json = deployment_of(system, option, fenced);
   json["algorithm"]["retry_delay"] = format_duration(poll_period(system, option, incident));
-  if (fires_on_ticks(system, incident)) json["algorithm"]["retry_count"] = 0;
-  json["clients"] = clients_of(system, option, incident, fenced);
+  if (kills_holder(incident)) json["algorithm"].erase("on_one_server");  // a later tick has another key
+  Json acquire =
+      fires_on_ticks(system, incident) ? acquire_on_tick(system, option, json) : Json{{"acquire", lock_name}};
+  json["clients"] = clients_of(system, option, incident, fenced, std::move(acquire));
   json["faults"] = faults_of(system, option, incident);
   Scenario scenario = scenario_from(json);
   scenario.duration = 1h;
@@ -260,8 +308,9 @@ Duration fill_in(Scenario& scenario, const JobSystem& system, const Option& opti
   const Duration polls = poll_period(system, option, incident);
   Duration skew = incident == Incident::late_start ? numbers.skew : system.skew.quantile(0.5);
   if (incident == Incident::clock_skew) skew = numbers.size;
+  if (incident == Incident::waiting) skew = least_skew;
 
-  const auto rivals = static_cast<double>(std::min(system.hosts - 1, rivals_max));
+  const auto rivals = static_cast<double>(rivals_in(system, incident));
   double rival = 0;
   for (ClientSpec& client : scenario.clients) {
     Duration tries = begin;
@@ -284,6 +333,7 @@ Duration fill_in(Scenario& scenario, const JobSystem& system, const Option& opti
     }
     client.starts = exactly(tries - lengths.age);
     set_lengths(client.does, lengths);
+    if (client.name == next_tick_name) follow_ticks(client.does, system, option, numbers);
   }
 
   Duration duration = begin + scaled(lengths.work + numbers.size, 4) + option.hold_at_least + scaled(polls, 3) + 2min;

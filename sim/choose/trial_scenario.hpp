@@ -11,8 +11,16 @@ inline constexpr const char* next_tick_name = "next-tick";
 /// A holder is displaced by the first rival to come, so more of them change little.
 inline constexpr std::int64_t rivals_max = 4;
 
+/// The clock skew of hosts that fire together: it only decides who is first.
+inline constexpr Duration least_skew = 10ms;
+inline constexpr int writes_throughout = 10;
+
 /// Servers, network, lock and store, without clients.
 Json deployment_of(const JobSystem& system, const Option& option, bool fenced);
+/// The step with which a host of a schedule acquires; sets the retries of `deployment` to match.
+Json acquire_on_tick(const JobSystem& system, const Option& option, Json& deployment);
+/// That take part in a trial.
+std::int64_t rivals_in(const JobSystem& system, Incident incident);
 /// Errors: UnsupportedOption.
 Scenario scenario_from(const Json& json);
 
@@ -29,7 +37,9 @@ struct TrialNumbers {
   double poll_phase = 0;
   double holder_phase = 0;  ///< of the background timers of its process
   double rival_phase = 0;
-  Duration skew{0};  ///< of a late start, for which poll_phase picks the rival
+  Duration skew{0};                           ///< of a late start, for which poll_phase picks the rival
+  std::size_t tick = 0;                       ///< of the schedule
+  std::optional<Duration> to_next_tick = {};  ///< nothing: a period
 };
 
 /// Returns how long the holder works.

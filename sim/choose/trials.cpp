@@ -4,6 +4,7 @@
 #include <cmath>
 #include <memory>
 
+#include "sim/choose/timetable.hpp"
 #include "sim/services/list/services.hpp"
 #include "sim/scenario/run.hpp"
 #include "sim/scenario/batch.hpp"
@@ -25,6 +26,7 @@ Cause cause_of(Incident incident) {
     case Incident::server_crash: return Cause::failover;
     case Incident::partition: return Cause::partition;
     case Incident::clock_skew: return Cause::skew;
+    case Incident::waiting: return Cause::waiting;
     default: return Cause::overrun;
   }
 }
@@ -34,7 +36,9 @@ std::vector<Incident> incidents_of(const JobSystem& system, const Option& option
   if (system.pauses != never_happens) incidents.push_back(Incident::long_pause);
   if (system.crashes != never_happens) incidents.push_back(Incident::server_crash);
   if (system.partitions != never_happens) incidents.push_back(Incident::partition);
-  if (system.shape == Workload::scheduled && !terms_of(option).fires_once) {
+  if (system.shape == Workload::scheduled && !records_ticks(option) && system.hosts > 1) {
+    if (option.waits > 0s && !system.is_out_of_phase()) incidents.push_back(Incident::waiting);
+    if (option.waits == endless_wait && !system.is_out_of_phase()) return incidents;  // every tick is repeated anyway
     incidents.push_back(Incident::clock_skew);
     if (system.pauses != never_happens && !system.is_out_of_phase()) incidents.push_back(Incident::late_start);
   }
@@ -81,6 +85,7 @@ struct Record {
   }
   /// A hot key serves no more jobs than its throughput.
   double jobs(const JobSystem& system) const {
+    if (system.shape == Workload::scheduled && !system.is_out_of_phase()) return system.jobs_a_month() - timings->skipped;
     return std::min(runs_a_month(system, timings->option), timings->load ? timings->load->throughput * ratio(a_month, 1s) : HUGE_VAL);
   }
 };
@@ -98,6 +103,9 @@ Findings timings_of(const JobSystem& system, const Option& option, std::uint64_t
     found.wait_p50 = waits[waits.size() / 2];
     found.wait_p99 = waits[waits.size() * 99 / 100];
   }
+  found.skipped = skipped_a_month(system, option);
+  if (Option unheld = option; found.skipped > 0 && std::exchange(unheld.hold_at_least, 0s) >= system.shortest_gap())
+    found.skipped_by_hold = std::max(0.0, found.skipped - skipped_a_month(system, unheld));
   if (system.shape == Workload::hot_key) found.load = load_of(system, option, effort);
   if (system.shape == Workload::leader && system.outage) found.survives_outage = survives_outage(system, option, *system.outage);
   return found;
@@ -128,6 +136,8 @@ Findings findings_of(const JobSystem& system, const Record& record) {
     found.runs += tally.runs;
     const double mean = tally.mean(doubled);
     if (mean == 0) continue;
+    double& of_its_kind = repeats_a_tick(tally.incident) ? found.repeated : found.overlapping;
+    of_its_kind = std::min(found.doubled.value, of_its_kind + mean * record.jobs(system));
     found.by_cause[static_cast<std::size_t>(cause_of(tally.incident))] += found.doubled.value * mean / all;
     for (const TrialResult& result : tally.results) {
       if (result.duplicates == 0) continue;

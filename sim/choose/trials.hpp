@@ -30,8 +30,8 @@ struct Example {
 };
 
 /// Why a job ran twice.
-enum class Cause : std::uint8_t { overrun, pause, failover, partition, skew };
-inline constexpr std::array<const char*, 5> cause_names = {"overrun", "pause", "failover", "partition", "skew"};
+enum class Cause : std::uint8_t { overrun, pause, failover, partition, skew, waiting };
+inline constexpr std::array<const char*, 6> cause_names = {"overrun", "pause", "failover", "partition", "skew", "waiting"};
 
 /// What one key sustains under contention.
 struct Load {
@@ -61,6 +61,10 @@ struct Findings {
   /// The cause of a duplicate without any fault, at other start times and delays; empty: none. Nothing: not searched.
   std::optional<std::string> race;
   std::array<std::optional<Example>, cause_names.size()> example_by_cause{};
+  /// Of a schedule, in a month: ticks that a second host runs too, and ticks during whose run another begins.
+  double repeated = 0, overlapping = 0;
+  double skipped = 0;          ///< ticks that no host runs, without any fault
+  double skipped_by_hold = 0;  ///< those of them that would run without the minimum hold time
 
   double caused_by(Cause cause) const { return by_cause.at(static_cast<std::size_t>(cause)); }
 };

@@ -43,6 +43,15 @@ std::vector<Problem> unused_options(const JobSystem& asked, const JobSystem& sys
   note("skew", system.is_out_of_phase(), "the hosts do not go by their clocks");
   note("phase", system.shape == Workload::scheduled && asked.phase != system.phase,
        fmt::format("{} fires each trigger once for all hosts", lock.name));
+  note("waits",
+       !can_wait(system, option) &&
+           (system.shape == Workload::scheduled ? asked.waits > 0s : !system.is_given("settings")),
+       system.shape == Workload::scheduled ? fmt::format("{} skips a run whose lock is held", title_of(option))
+                                           : "it is for scheduled jobs");
+  note("hold_at_least", system.once_per_tick && asked.hold_at_least > 0s, "it is taken for onOneServer");
+  note("once_per_tick", asked.once_per_tick && !system.once_per_tick, "it is for Laravel's scheduler");
+  note("may_overlap", asked.may_overlap && !system.may_overlap, "it is for Laravel's scheduler");
+  note("hosts", system.hosts == 1 && system.shape != Workload::scheduled, "a second worker on that host is assumed");
   note("renew_deadline", !option.deadline, fmt::format("{} has no such setting", title_of(option)));
   note("idle_timeout", asked.idle_timeout && !option.expires_when_idle,
        "it is for a lock that belongs to an SQL session");

@@ -168,6 +168,7 @@ Typed<Distribution> percentiles_of(std::string_view text, std::string_view typed
 
 Typed<Distribution> distribution_of(std::string_view text, std::string_view typed) {
   if (percent_named(std::string(text.substr(0, text.find_first_of(" \t=:"))))) return percentiles_of(text, typed);
+  if (constexpr std::string_view printed = "uniform "; text.starts_with(printed)) text.remove_prefix(printed.size());
   for (const std::string_view dash : {"...", "..", " to ", "\xE2\x80\x93", "-"}) {
     const std::size_t at = text.find(dash);
     if (at == text.npos) continue;

@@ -17,6 +17,7 @@ struct Sample {
   std::vector<std::string> notes;     ///< sentences about what was skipped or assumed
   std::vector<std::string> warnings;  ///< sentences about what can change a conclusion
   std::string unrelated_metrics;  ///< instead of values or a problem: names, of which none is about the wanted pauses
+  Duration unused_pause{0};
 };
 
 Sample read_table(std::string_view text, const MeasurementOptions& options, Problems& problems);

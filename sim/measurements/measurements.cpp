@@ -48,6 +48,7 @@ Measurements summarize_sample(measuring::Sample sample, MeasurementFormat format
   if (format == MeasurementFormat::gc_log && wanted == Measured::job_durations) {
     sample.warnings.push_back(quote(name) + " is a GC log, but its pauses were taken for job durations.");
   }
+  result.unused_pause = sample.unused_pause;
   for (const std::string& warning : sample.warnings) result.warning += (result.warning.empty() ? "" : " ") + warning;
   if (wanted == Measured::anything && !result.warning.empty()) result.summary += " " + result.warning;
   result.summary += " A sample says nothing beyond its longest value, and nothing longer is simulated.";

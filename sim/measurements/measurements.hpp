@@ -43,6 +43,7 @@ struct Measurements {
   std::string summary;
   /// Sentences on what limits any conclusion from the file, or empty. With Measured::anything they are in the summary.
   std::string warning;
+  Duration unused_pause{0};  ///< of another metric in the file, if it is far longer than `maximum`
 };
 
 struct MeasurementsResult {

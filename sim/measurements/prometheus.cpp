@@ -157,6 +157,49 @@ Sample sample_of_metric(const PrometheusMetric& metric, const MeasurementOptions
   return sample;
 }
 
+/// The least that the longest observation of the series can be, in its unit.
+double longest_in(const std::vector<const Point*>& buckets) {
+  double all = 0, longest = 0;
+  for (const Point* bucket : buckets) all = std::max(all, parse_amount(bucket->value).value_or(0));
+  for (const Point* bucket : buckets)
+    if (parse_amount(bucket->value).value_or(all) < all)
+      longest = std::max(longest, parse_amount(bucket->series.labels.at("le")).value_or(0));
+  return longest;
+}
+
+/// Garbage collection is one kind of pause. A blocked event loop or a safepoint has a metric of its own.
+void note_longer_pause(const std::vector<Point>& points, const MetricsByName& metrics, const std::string& used,
+                       Sample& sample) {
+  Duration longest = std::max<Duration>(1s, 2 * *std::max_element(sample.values.begin(), sample.values.end()));
+  std::string found;
+  const auto consider = [&](const std::string& name, double amount) {
+    const bool is_lag = name.find("loop") != std::string::npos &&
+                        (name.find("lag") != std::string::npos || name.find("delay") != std::string::npos);
+    const std::optional<Duration> unit =
+        name != used && (is_lag || names_pauses(name)) ? unit_of_header(without_suffix(name, "_max")) : std::nullopt;
+    if (!unit || *unit * amount <= longest || *unit * amount > limits::any_duration) return;
+    sample.unused_pause = longest = std::chrono::round<Duration>(*unit * amount);
+    found = name;
+  };
+  for (const Point& point : points) {
+    const std::vector<std::string> words = words_of_header(point.series.name);
+    const auto has = [&words](std::initializer_list<std::string_view> wanted) {
+      return std::any_of(words.begin(), words.end(),
+                         [wanted](const std::string& word) { return is_among(word, wanted); });
+    };
+    if ((point.series.labels.contains("quantile") || has({"max", "lag", "delay"})) &&
+        !has({"sum", "count", "bucket", "total", "created"}))
+      consider(point.series.name, parse_amount(point.value).value_or(0));
+  }
+  for (const auto& [name, metric] : metrics)
+    for (const auto& series : metric.series)
+      if (metric.is_histogram) consider(name, longest_in(series.second.steps));
+  if (!found.empty())
+    sample.warnings.insert(sample.warnings.begin(),
+                           fmt::format("{} shows a pause of {:g} s, far longer than any of {}, which was used.",
+                                       quote(found), std::chrono::duration<double>(longest).count(), quote(used)));
+}
+
 }  // namespace
 
 std::uint64_t quantile_steps(double observations) {
@@ -195,6 +238,8 @@ Sample read_histogram(std::string_view text, const MeasurementOptions& options, 
   if (metric.series.empty()) return fail({"column", "labels that a series in the file has", quote(options.column), ""});
   Sample sample = sample_of_metric(metric, options, problems);
   sample.interval = interval_of(points, metric, sample.count);
+  if (options.wanted == Measured::pauses && selector->labels.empty() && !sample.values.empty())
+    note_longer_pause(points, metrics, metric.name, sample);
   return sample;
 }
 

@@ -7,10 +7,13 @@
 #include <memory>
 #include <ostream>
 
+#include "sim/check/words.hpp"
+#include "sim/choose/advice_words.hpp"
 #include "sim/program/common/commands.hpp"
 #include "sim/program/common/output_file.hpp"
 #include "sim/report/progress.hpp"
 #include "sim/report/report.hpp"
+#include "sim/report/text_page.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/format/settings.hpp"
 #include "sim/input/typed_values.hpp"
@@ -41,6 +44,7 @@ constexpr const char* choose_examples =
     "\n"
     "In the library's own names (see --libraries), and after an incident:\n"
     "  lockstep choose --lock shedlock lockAtMostFor=PT10M --jobs hourly --takes 2-20m\n"
+    "  lockstep choose --settings \"$(cat Job.java)\" --takes 10s\n"
     "  lockstep choose --lock redisson --symptom ran-twice --seen 3/week\n"
     "\n"
     "With your own measurements:\n"
@@ -131,6 +135,23 @@ choose::Tried search_within(const choose::JobSystem& system, const ChooseOptions
   return tried;
 }
 
+/// Checks know locks, but not which runs are the same job, nor who should lead.
+std::string unchecked_failure(const Console& console, const std::string& title, const Run& done) {
+  TextPage page(console, page_width_of(console));
+  page.hanging("", title + '.');
+  std::size_t shown = 0;
+  for (const Acquisition& one : done.history.acquisitions()) {
+    if (++shown > 8) break;
+    std::string text = fmt::format("{} asks for \"{}\" at {}", done.trace.name_of(one.client), done.trace.name_of(one.resource), words_of(one.started.at));
+    for (const auto& [what, moment] : {std::pair("acquires it", one.granted), {"is refused", one.refused}, {"gives it up", one.abandoned},
+                                       {"releases it", one.release_started}, {"crashes", one.crashed}})
+      if (moment) text += fmt::format(", {} at {}", what, words_of(moment.at));
+    page.hanging("- ", page.in_brief(text + (one.left_without_lock ? ", and works without the lock." : ".")));
+  }
+  page.hanging("", "No check of a single run reports this.");
+  return page.take();
+}
+
 /// The page of a run in which the lock of that line let a job be run twice.
 int show(const choose::JobSystem& system, const choose::Advice& advice, const ChooseOptions& options, const Console& console) {
   const bool has_symptom = system.symptom != choose::Symptom::none;
@@ -149,10 +170,15 @@ int show(const choose::JobSystem& system, const choose::Advice& advice, const Ch
     story.file = options.save;
     story.name = stem_of(options.save);
   }
-  if (!has_symptom && choose::repeats_a_tick(found.example->incident))
-    console.out << "Duplicate run: a late host acquires the lock after the first has released it, and runs the same tick again.\n"
-                   "Mutual exclusion holds, so no check below reports it.\n\n";
-  console.out << full_report(brief_unless(options.details, console), summarise_with_cause(story, run(story)), {});
+  if (const std::string stand_in = has_symptom ? advice.causes[options.show - 1].stand_in : ""; !stand_in.empty()) {
+    console.out << fmt::format("Cause {} cannot be shown: it was simulated by {}.\n", options.show, stand_in);
+    return as_expected;
+  }
+  const Run done = run(story);
+  if (done.violations.empty())
+    console.out << unchecked_failure(console, has_symptom ? story.title : "Duplicate run: " + choose::cause_words(system, found), done);
+  if (!done.violations.empty() || options.details)
+    console.out << full_report(brief_unless(options.details, console), summarise_with_cause(story, done), {});
   if (options.save.empty())
     console.out << "To edit or draw it: add --save run.json, then " << program_name() << " export run.json --out run.svg\n";
   return as_expected;
@@ -245,7 +271,7 @@ std::string sort_arguments(ChooseOptions& options) {
     std::error_code error;
     std::string& settings = options.settings["settings"];
     if (argument.find('=') != std::string::npos && !std::filesystem::exists(argument, error))
-      settings += (settings.empty() ? "" : ", ") + argument;
+      settings += (settings.empty() ? "" : settings.find_first_of("#/") != std::string::npos ? "\n" : ", ") + argument;
     else if (!std::exchange(options.file, argument).empty())
       return "expected one file, and settings as NAME=VALUE, found also " + quote(argument);
   }

@@ -73,7 +73,8 @@ TEST_CASE("a background timer is met at any phase", "[choose]") {
 TEST_CASE("a late host repeats a short scheduled job, unless the lock is held", "[choose]") {
   for (const char* lock : {"shedlock-db-time", "set-token", "etcd-mutex", "redisson-redlock"}) {
     CAPTURE(lock);
-    Json json = {{"lock", lock}, {"jobs", "hourly"}, {"takes", "1s"}, {"skew", "0s..4s"}, {"hosts", 2}};
+    Json json = {{"lock", lock},     {"jobs", "hourly"}, {"takes", "1s"},
+                 {"skew", "0s..4s"}, {"hosts", 2},       {"waits", "no"}};
     CHECK_THAT(estimate_of(json).caused_by(Cause::skew), WithinRel(720 * 0.75, 0.02));
     json["hold_at_least"] = "5s";
     CHECK(estimate_of(json).doubled.value == 0);

@@ -52,10 +52,11 @@ TEST_CASE("settings are read by their own names and units", "[choose]") {
   CHECK(with_settings("redisson", "lockWatchdogTimeout=5000, leaseTime=9s").has_fixed_lease);
   CHECK(with_settings("redis-py", "timeout=None").ttl == LockOptions::no_ttl);
   CHECK(system_of({{"settings", "lockAtMostFor=1m, fixedDelay=300000"}}).is_out_of_phase());
-  CHECK_THAT(with_settings("redisson", "waitTime=5s").remarks.at("settings_warning"), ContainsSubstring("not used"));
+  CHECK_THAT(with_settings("redisson", "retryInterval=5s").remarks.at("settings_warning"),
+             ContainsSubstring("not used"));
   CHECK(system_of({{"jobs", "0 */15 * * * ?"}}).jobs == 15min);
   CHECK(system_of({{"jobs", "30 2 * * *"}}).jobs == 24h);
-  CHECK_THAT(problems_of(R"({"jobs": "*/5 9-17 * * *"})"), ContainsSubstring("/jobs"));
+  CHECK_THAT(problems_of(R"({"jobs": "*/5 9-27 * * *"})"), ContainsSubstring("/jobs"));
   CHECK(system_of({{"lock", "shedlock"}, {"servers", "sentinel"}}).library == "shedlock-redis");
   CHECK(system_of({{"settings", {{"renewDeadline", "12s"}}}}).renew_deadline == 12s);
   CHECK_THAT(problems_of(R"({"lock": "shedlock", "settings": "lockAtMostFo=1m, lockAtLeastFor=soon"})"),

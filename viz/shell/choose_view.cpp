@@ -9,6 +9,7 @@
 #include <sstream>
 
 #include "sim/choose/advice_tables.hpp"
+#include "sim/choose/pasted_text.hpp"
 #include "sim/choose/plot_marks.hpp"
 #include "sim/scenario/batch.hpp"
 #include "viz/shell/column.hpp"
@@ -128,11 +129,15 @@ void ChooseView::draw_field(Ui& ui, const choose::Field& field) {
   ui.words(fmt::format("{}  (--{})", field.label, flag), Face::small, ui.look.ink);
   const std::string before = form_.text_of(field.key);
   std::string text = before;
-  text.resize(text.size() + 1024);
+  text.resize(text.size() + (field.takes_lines ? choose::pasted_bytes_max + 2 : 1024));
   const bool has_choices = !field.choices.empty();
   ImGui::SetNextItemWidth(has_choices ? -ImGui::GetFrameHeight() : -1);
-  const bool is_entered = ImGui::InputTextWithHint(("##" + field.key).c_str(), field.placeholder.c_str(), text.data(),
-                                                   text.size(), ImGuiInputTextFlags_EnterReturnsTrue);
+  const bool is_entered =
+      field.takes_lines
+          ? ImGui::InputTextMultiline(("##" + field.key).c_str(), text.data(), text.size(), {-1, ui.em(4)},
+                                      ImGuiInputTextFlags_EnterReturnsTrue | ImGuiInputTextFlags_CtrlEnterForNewLine)
+          : ImGui::InputTextWithHint(("##" + field.key).c_str(), field.placeholder.c_str(), text.data(), text.size(),
+                                     ImGuiInputTextFlags_EnterReturnsTrue);
   const bool is_edited = ImGui::IsItemActive() || is_entered;
   ui.mark("choose/field/" + field.key);
   if (field.takes_file && ImGui::IsItemHovered()) hovered_file_field_ = field.key;
@@ -203,7 +208,7 @@ void ChooseView::draw_result(Model& model, Ui& ui) {
     if (!answer_->link.fragment.empty())
       notice_ += " Open it with lockstep view 'LINK', or after the site's choose.html.";
   }
-  if (has_symptom) return draw_causes(model, ui, answer_->causes);
+  if (has_symptom || !answer_->system.doubt.empty()) return draw_causes(model, ui, answer_->causes);
   ImGui::SameLine();
   if (button(ui, "choose/settings", "Copy settings"))
     ImGui::SetClipboardText(fmt::format("{}\n", fmt::join(advice.settings, "\n")).c_str());

@@ -29,6 +29,7 @@ const char* choose_fields() {
                       {"placeholder", field.placeholder},
                       {"choices", field.choices},
                       {"isMain", field.is_main},
+                      {"takesLines", field.takes_lines},
                       {"takesFile", field.takes_file}});
   return json_text({{"fields", fields}, {"example", json_of(example_form())}});
 }

@@ -23,8 +23,8 @@ let taking = Promise.resolve();
 const inputOf = (key) => /** @type {HTMLInputElement} */ (element(`field-${key}`));
 
 /** @param {import("./program").Field} field */
-function createField({ key, label, help, placeholder, choices, isMain, takesFile }) {
-  const input = create("input", { id: `field-${key}`, title: help, placeholder: placeholder || " ", spellcheck: false, autocapitalize: "off" });
+function createField({ key, label, help, placeholder, choices, isMain, takesFile, takesLines }) {
+  const input = create(takesLines ? "textarea" : "input", { id: `field-${key}`, title: help, placeholder: placeholder || " ", spellcheck: false, autocapitalize: "off" });
   input.setAttribute("aria-describedby", `problem-${key} help-${key}`);
   if (choices.length > 0) input.setAttribute("list", `choices-${key}`);
   input.oninput = () => {

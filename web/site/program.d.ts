@@ -144,6 +144,7 @@ export interface Field {
   choices: string[];
   isMain: boolean;
   takesFile: boolean;
+  takesLines: boolean;
 }
 
 /** As in a link to the form. */

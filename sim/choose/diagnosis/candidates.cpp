@@ -9,7 +9,8 @@ using enum Symptom;
 using enum Candidate::Occurs;
 
 bool is_scheduled(const JobSystem& system, const Option& option) {
-  return system.shape == Workload::scheduled && !terms_of(option).fires_once && !terms_of(option).redelivers;
+  return system.shape == Workload::scheduled && system.hosts > 1 && !records_ticks(option) &&
+         !terms_of(option).redelivers;
 }
 bool goes_by_clock(const JobSystem& system, const Option& option) {
   return is_scheduled(system, option) && !system.is_out_of_phase();
@@ -40,8 +41,10 @@ bool may_be_idle(const JobSystem& system, const Option& option) {
   return has_session(system, option) && !terms_of(option).redelivers;
 }
 bool may_be_pooled(const JobSystem& system, const Option& option) {
-  return terms_of(option).belongs_to_session && (system.pooled || !system.is_given("pooled"));
+  return terms_of(option).belongs_to_session && !system.is_on_sql_server &&
+         (system.pooled || !system.is_given("pooled"));
 }
+bool holds_a_lock(const JobSystem& /*system*/, const Option& option) { return !option.may_overlap; }
 bool renews_too_late(const JobSystem& system) { return system.renew >= system.ttl; }
 bool is_released_by_program(const JobSystem& /*system*/, const Option& option) {
   return !algorithm_of(option).is_election;
@@ -212,7 +215,8 @@ constexpr auto candidate_rows = std::to_array<Candidate>({
      .occurs = at_any_rate,
      .condition = "two jobs share a thread or connection, so the reentrant lock admits both",
      .look_for = "Both runs in one process, on the same thread id or pooled connection.",
-     .fix = "Give each job its own owner id or connection."},
+     .fix = "Give each job its own owner id or connection.",
+     .stand_in = "one job that acquires twice"},
     {.symptom = ran_twice,
      .name = "eviction",
      .signs = "overlap load",
@@ -234,7 +238,8 @@ constexpr auto candidate_rows = std::to_array<Candidate>({
      .condition = "the lock or its session is deleted on the server, and the holder works on",
      .look_for = "A forced unlock, a release without an owner check, a flushed cache, a failed health check, or a "
                  "session that was killed{lost}.",
-     .fix = "Let only the owner delete it, and stop the work when a renewal or a check of the lock fails."},
+     .fix = "Let only the owner delete it, and stop the work when a renewal or a check of the lock fails.",
+     .stand_in = "a server that loses its data"},
     {.symptom = ran_twice,
      .name = "idle_session",
      .signs = "overlap long-job timeouts",
@@ -264,6 +269,7 @@ constexpr auto candidate_rows = std::to_array<Candidate>({
      .name = "host_clock",
      .signs = "together overlap",
      .fault = "step_clock@other",
+     .applies = holds_a_lock,
      .weight = 5,
      .usual_size = 30min,
      .occurs = at_any_rate,
@@ -366,7 +372,8 @@ constexpr auto candidate_rows = std::to_array<Candidate>({
      .occurs = at_any_rate,
      .condition = "the lock's record is deleted or lost, and nobody gets the lock {blocked}",
      .look_for = "No record on the server, although every acquire fails; a restart of the clients cures it.",
-     .fix = "Do not delete the record: let it expire."},
+     .fix = "Do not delete the record: let it expire.",
+     .stand_in = "a server that loses its data"},
     {.symptom = stuck,
      .name = "self_deadlock",
      .signs = "owner-busy",
@@ -387,7 +394,8 @@ constexpr auto candidate_rows = std::to_array<Candidate>({
      .occurs = at_any_rate,
      .condition = "a pooler sends the release on another session, and the lock stays {blocked}",
      .look_for = "PgBouncer in transaction mode; an idle session that holds the lock in pg_locks.",
-     .fix = "Connect directly, or take a lock that ends with its transaction."},
+     .fix = "Connect directly, or take a lock that ends with its transaction.",
+     .stand_in = "a job without a release"},
     {.symptom = stuck,
      .name = "host_clock",
      .signs = "owner-gone owner-idle",
@@ -485,7 +493,8 @@ constexpr auto candidate_rows = std::to_array<Candidate>({
      .occurs = at_any_rate,
      .condition = "its lease or session is deleted on the server",
      .look_for = "An admin tool, a restore, a clean-up job, a failed health check or an eviction{lost}.",
-     .fix = "Let only the leader delete it."},
+     .fix = "Let only the leader delete it.",
+     .stand_in = "a server that loses its data"},
     {.symptom = stepped_down,
      .name = "server_clock",
      .signs = "with-others",
@@ -500,5 +509,20 @@ constexpr auto candidate_rows = std::to_array<Candidate>({
 }  // namespace
 
 std::span<const Candidate> candidates() { return candidate_rows; }
+
+Candidate fitted_to(const Findings& present, Candidate candidate) {
+  if (candidate.program == Program::late_rival && candidate.usual_size > 0s && present.caused_by(Cause::waiting) > 0) {
+    candidate.counted = Cause::waiting;
+    candidate.condition = "a refused host waits for the lock, and then repeats the run";
+    candidate.look_for = "Runs that follow each other at once, one for each host.";
+    candidate.fix = "Skip the run if the lock is held.";
+  }
+  if (candidate.program == Program::long_job && candidate.patch.empty() && present.option.may_overlap) {
+    candidate.applies = nullptr;
+    candidate.condition = "a job takes over {size}, and no lock keeps out the next run";
+    candidate.fix = "Add withoutOverlapping().";
+  }
+  return candidate;
+}
 
 }  // namespace lockstep::choose

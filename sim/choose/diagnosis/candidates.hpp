@@ -47,8 +47,11 @@ struct Candidate {
 
   /// {fmt} patterns: see words_of() in diagnosis.cpp.
   std::string_view condition = {}, look_for = {}, fix = {};
+  std::string_view stand_in = {};  ///< what is simulated in its place, with the same effect
 };
 
 std::span<const Candidate> candidates();
+/// As it is for a host that waits, or a run that holds no lock.
+Candidate fitted_to(const Findings& present, Candidate candidate);
 
 }  // namespace lockstep::choose

@@ -6,6 +6,7 @@
 
 #include <algorithm>
 #include <array>
+#include <boost/algorithm/string/erase.hpp>
 
 #include "sim/choose/advice_words.hpp"
 #include "sim/choose/diagnosis/pitfalls.hpp"
@@ -26,7 +27,7 @@ constexpr double described_likelihood = 1e6;
 
 /// Whether the user gave its numbers, or said that it never happens.
 bool is_described(const JobSystem& system, Cause cause) {
-  constexpr std::array keys = {"takes", "pause", "crashes", "partitions", "skew"};
+  constexpr std::array keys = {"takes", "pause", "crashes", "partitions", "skew", "takes"};
   return system.is_given(keys.at(static_cast<std::size_t>(cause))) ||
          (cause == Cause::pause && system.pauses == never_happens);
 }
@@ -54,6 +55,7 @@ std::string words_of(std::string_view pattern, const JobSystem& system, const Op
   const auto sign = [](std::string_view text) { return text.empty() ? "" : fmt::format("; {}", text); };
   const bool is_brief = found.size < 100ms;
   const LibrarySetting* hold = setting_for_key(option, "hold_at_least");
+  const LibrarySetting* once = setting_for_key(option, "once_per_tick");
   const bool loses_data = !option.setup->keeps_data && !option.durable;
   return fmt::format(
       fmt::runtime(pattern), fmt::arg("size", about(found.size)),
@@ -72,10 +74,8 @@ std::string words_of(std::string_view pattern, const JobSystem& system, const Op
                         : can_renew(option)    ? ", or renew the lock"
                                                : ""),
       fmt::arg("expire", expire_words(option)),
-      fmt::arg("hold", terms.only_hold > 0s && option.hold_at_least > 0s
-                           ? std::string("Record finished ticks, to cover")
-                       : terms.only_hold > 0s
-                           ? fmt::format("Add {}(), or record finished ticks, to cover", hold->name())
+      fmt::arg("hold", once != nullptr
+                           ? fmt::format("Add {}(), or record finished ticks, to cover", once->name())
                            : fmt::format("Set {} to cover", hold == nullptr ? "a minimum hold time" : hold->name())),
       fmt::arg("persist", loses_data ? "Persistence covers a restart, but no failover. " : ""));
 }
@@ -118,6 +118,15 @@ double likelihood_of(const JobSystem& system, const Candidate& candidate, const 
   return likelihood * (candidate.occurs == every_time ? system.seen ? 0.2 : 0.7 : 1);
 }
 
+/// A run that follows a release begins with the first only if the lock was held for an instant.
+std::string signs_left(const JobSystem& system, const Option& option, const Candidate& candidate) {
+  constexpr Duration instant = 3s;
+  const bool follows_release = candidate.program == Program::late_rival || candidate.program == Program::skewed_rival;
+  const Duration held = std::max(option.hold_at_least, system.is_given("takes") ? system.takes.quantile(0.01) : 0s);
+  const std::string signs(candidate.signs);
+  return follows_release && held > instant ? boost::erase_first_copy(signs, "together") : signs;
+}
+
 /// Beside what was seen.
 std::string model_words(const JobSystem& system, const Findings& present, const Advice& advice) {
   if (system.symptom == Symptom::stuck) return "It does not count how often a lock is stuck.";
@@ -151,7 +160,7 @@ void add_causes(const JobSystem& system, const TrialOptions& options, Advice& ad
   for (const Candidate& candidate : candidates())
     if (candidate.symptom == (has_symptom ? system.symptom : Symptom::ran_twice) &&
         support_of(system.noticed, candidate.signs) > 0)
-      tried.push_back(candidate);
+      tried.push_back(fitted_to(present, candidate));
 
   std::vector<std::pair<double, PossibleCause>> ranked;
   const auto add = [&](double likelihood, std::string_view signs, PossibleCause cause) {
@@ -181,9 +190,11 @@ void add_causes(const JobSystem& system, const TrialOptions& options, Advice& ad
                                 ? "No TTL helps: have the client retry a renewal that has failed."
                                 : words(candidate.fix),
                             is_known ? rate : std::nullopt,
-                            found.scenario};
+                            found.scenario,
+                            std::string(candidate.stand_in)};
         cause.scenario.value().title = capitalised(cause.condition);
-        add(likelihood_of(system, candidate, found, rate, is_known), candidate.signs, std::move(cause));
+        add(likelihood_of(system, candidate, found, rate, is_known), signs_left(system, present.option, candidate),
+            std::move(cause));
       },
       {.is_interrupted = options.is_interrupted});
   for (const Pitfall& one : pitfalls())

@@ -28,7 +28,8 @@ class Reproducer {
       : system_(system),
         option_(option),
         candidate_(candidate),
-        scale_(std::min<Duration>(lease_scale(option), limits::duration / 20)),
+        scale_(std::min<Duration>(option.may_overlap ? system.shortest_gap() : lease_scale(option),
+                                  limits::duration / 20)),
         begin_(option.setup->ready + (option.setup->servers == Servers::replica ? 15s : 6s)),  // after their election
         work_(usual_work()),
         polls_(poll_period()) {}
@@ -39,7 +40,7 @@ class Reproducer {
     const bool is_late = candidate_.program == Program::late_rival || candidate_.program == Program::skewed_rival;
     const Duration largest = !is_late ? 4 * scale_ + 1min
                              : system_.shape == Workload::scheduled && candidate_.usual_size > 0s
-                                 ? scaled(system_.jobs, 0.95)
+                                 ? scaled(system_.shortest_gap(), 0.95)
                                  : 2 * work_ + option_.hold_at_least + 1s;
     const auto with_size = [this](Duration size) { return scenario_of(size); };
     Reproduction found{.scenario = with_size(largest), .size = largest};
@@ -61,11 +62,13 @@ class Reproducer {
                                        : std::min<Duration>(1s, longest);
     if (!system_.is_given("takes")) return can_overrun(option_) ? scale_ / 3 : longest;
     const Duration job = longest_job(system_);
+    if (option_.may_overlap) return std::min(job, scale_ / 2);
     return std::max<Duration>(job <= longest || !can_overrun(option_) ? std::min(job, longest) : scale_ / 2, 1ms);
   }
 
   /// The rival tries during the job; seldom where it has to wait for an expiry anyway.
   Duration poll_period() const {
+    if (option_.may_overlap) return scale_;
     const bool waits_long =
         candidate_.symptom == Symptom::stuck || (candidate_.usual_size > 0s && !candidate_.needs_replicas);
     return std::max(std::min(system_.polls, work_ / 4), waits_long ? scale_ / 200 : work_ / 200);
@@ -79,7 +82,8 @@ class Reproducer {
     Json acquire = {{"acquire", name}};
     const Json release = {{"release", name}};
     const Json work = {{"work", text_of(is_long ? size : is_holder && program == hung_job ? limits::duration : work_)}};
-    const bool tries_once = program == ignored_refusal || program == late_rival || program == skewed_rival;
+    const bool tries_once = program == ignored_refusal ||
+                            (program == late_rival && candidate_.counted != Cause::waiting) || program == skewed_rival;
     if (!is_holder && tries_once && !algorithm_of(option_).retries_itself) acquire["within"] = "0s";
     if (!is_holder && program == ignored_refusal) acquire["if_refused"] = "continue";
     Json steps = Json::array({acquire, {{"read", "data"}}, work, {{"write", "data"}}});
@@ -101,7 +105,8 @@ class Reproducer {
     Json json = deployment_of(system_, option_, false);
     const bool is_late = program == late_rival || program == skewed_rival;
     json["algorithm"]["retry_delay"] = text_of(polls_);
-    if (is_late || program == ignored_refusal) json["algorithm"]["retry_count"] = 0;
+    if ((is_late && candidate_.counted != Cause::waiting) || program == ignored_refusal)
+      json["algorithm"]["retry_count"] = 0;
     const bool leaves = algorithm_of(option_).loss_signal == LossSignal::callback ||
                         ((option_.watch || candidate_.symptom == Symptom::stepped_down) && can_watch(option_));
     for (const bool is_holder : {true, false})
@@ -112,7 +117,8 @@ class Reproducer {
           {"on_refused_renewal", leaves ? "leave" : "ignore"},
           {"does", steps_of(is_holder, size)}};
     if (program == skewed_rival) json["clients"][other_name]["wall_clock"]["offset"] = "-" + text_of(size);
-    Duration duration = begin_ + 2 * work_ + size + 3 * polls_ + 30s;
+    Duration duration = begin_ + 2 * work_ + size + 3 * polls_ + 30s +
+                        (candidate_.counted == Cause::waiting ? option_.hold_at_least : 0s);
     if (candidate_.symptom == Symptom::stuck)
       duration += 3 * scale_ + 2 * terms_of(option_).timer + option_.hold_at_least +
                   (algorithm_of(option_).service == "sql" && !has_ttl(option_) ? 3h : 1min);
@@ -253,7 +259,8 @@ Reproduction reproduce(JobSystem system, Option option, const Candidate& candida
   if (candidate.applies != nullptr && !candidate.applies(system, option)) return {};
   if (!candidate.needs_replicas && option.setup->servers == Servers::replica)
     option.setup = &service_named(algorithm_of(option).service).setups.front();
-  system.pooled = false;  // it would hide every other cause
+  option.once_per_tick = option.once_per_tick && option.may_overlap;  // the rival stands for a later tick
+  system.pooled = false;                                              // it would hide every other cause
   if (candidate.program == Program::ttl_set_apart)
     option = {.lock = "setnx-expire", .ttl = std::max<Duration>(option.ttl / 1s * 1s, 1s), .setup = option.setup};
   if (candidate.program == Program::long_job_unrenewed) {

@@ -27,11 +27,11 @@ constexpr auto wordings = std::to_array<Wording>({
     {"lock", "Lock or library", "Redis SET NX PX, or another"},
     {"ttl", "TTL", "such as 30s, or forever"},
     {"renew", "Renewal period", "such as 10s, or never"},
-    {"jobs", "Job rate", "such as 20/min or nightly"},
+    {"jobs", "Job rate", "such as 20/min, or a cron line"},
     {"takes", "Job duration", "such as 2s..40s, or a CSV file"},
     {"pause", "Pause duration", "such as 0..2s, or a GC log"},
     {"recover_within", "Recovery time limit", "no limit"},
-    {"settings", "Library settings", "such as lockAtMostFor=PT10M"},
+    {"settings", "Library settings", "paste the call or annotation"},
     {"symptom", "What went wrong", "nothing"},
     {"seen", "How often", "such as 3/week"},
     {"noticed", "What else you saw", "such as overlap, restart"},
@@ -49,6 +49,7 @@ Field field_of(const Setting& row) {
   std::replace(field.label.begin(), field.label.end(), '_', ' ');
   field.label.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(field.label.front())));
   field.takes_file = row.type == ValueType::distribution;
+  field.takes_lines = field.key == "settings";
   for (const Word& word : row.words) {
     field.help += fmt::format("{} {} ({})", field.choices.empty() ? ":" : ";", word.name, word.text);
     field.choices.emplace_back(word.name);
@@ -174,7 +175,9 @@ std::optional<Measurements> measurements_of(const Json& json) {
                       .interval = interval > 0s ? std::optional(interval) : std::nullopt,
                       .count = json.value("count", std::uint64_t{0}),
                       .summary = json.value("summary", ""),
-                      .warning = json.value("warning", "")};
+                      .warning = json.value("warning", ""),
+                      .unused_pause = std::clamp<Duration>(Duration(json.value("unused_pause", std::int64_t{0})), 0s,
+                                                           limits::any_duration)};
 }
 
 }  // namespace
@@ -251,6 +254,7 @@ Json json_of(const Form& form) {
                              {"count", measured.count},
                              {"summary", measured.summary},
                              {"warning", measured.warning}};
+    if (measured.unused_pause > 0s) json["measured"][key]["unused_pause"] = measured.unused_pause.count();
   }
   return json;
 }

@@ -19,6 +19,7 @@ struct Field {
   std::vector<std::string> choices;  ///< suggestions; other text may be typed
   bool is_main = false;              ///< shown before "More"
   bool takes_file = false;
+  bool takes_lines = false;
 };
 
 /// One for every option that describes the system.

@@ -10,6 +10,7 @@
 #include "sim/choose/quantities.hpp"
 #include "sim/choose/search.hpp"
 #include "sim/choose/sensitivity.hpp"
+#include "sim/choose/trial.hpp"
 #include "sim/choose/unused_options.hpp"
 #include "sim/scenario/format/write.hpp"
 #include "sim/scenario/link/link.hpp"
@@ -22,8 +23,8 @@ namespace lockstep::choose {
 namespace {
 
 constexpr std::array<std::string_view, cause_names.size()> cause_titles = {
-    "The job outlasts the TTL", "A worker pauses", "A lock server crashes", "The holder is partitioned",
-    "A host's clock is behind"};
+    "The job outlasts the TTL",  "A worker pauses",          "A lock server crashes",
+    "The holder is partitioned", "A host's clock is behind", "A refused host waits"};
 
 std::vector<FieldProblem> problems_of(ReadSystem read) {
   for (const Problem& unused : read.system.unused)
@@ -78,7 +79,7 @@ void add_examples(FormAnswer& answer, const Findings& found) {
     Scenario scenario = story_of_job(answer.system, option, *example, false);
     const bool is_pooled = answer.system.pooled && terms_of(option).belongs_to_session;
     const std::string_view cause = is_pooled ? "The pooler gives two workers one session" : cause_titles.at(i);
-    const bool repeats_tick = example->incident == Incident::clock_skew || example->incident == Incident::late_start;
+    const bool repeats_tick = repeats_a_tick(example->incident);
     scenario.title =
         repeats_tick ? fmt::format("{}, and runs the tick again after the release: no check sees this duplicate", cause)
                      : fmt::format("{}: one job of your system. The Lab varies this job alone", cause);
@@ -146,7 +147,9 @@ std::optional<FormAnswer> answer_form(Form form, TrialOptions options) {
   } else {
     for (const PossibleCause& cause : answer.advice.causes)
       answer.causes.push_back({std::string(causes_title(answer.system)), cause_sentence(cause),
-                               cause.scenario ? encode_link(view_of(*cause.scenario)).fragment.value_or("") : ""});
+                               cause.scenario && cause.stand_in.empty()
+                                   ? encode_link(view_of(*cause.scenario)).fragment.value_or("")
+                                   : ""});
   }
   answer.link = link_of_form(std::move(form));
   return answer;

@@ -1,0 +1,21 @@
+# `choose` says nothing that the user's own evidence contradicts.
+. "$(dirname "$0")/support.sh"
+
+set -- choose --lock shedlock-db-time lockAtMostFor=PT5M lockAtLeastFor=PT1M --jobs 'every 5m' --takes 750ms --symptom ran-twice
+status 0 "$lockstep" "$@" --noticed together --all
+! grep -q "finds the lock released" out || fail "runs that began together did not follow each other"
+status 0 "$lockstep" "$@" --show 1
+says out "finds the lock released"
+[ "$(grep -c "acquires it" out)" -eq 2 ] || fail "the replay does not show two runs"
+"$lockstep" "$@" --noticed together --show 1 >out 2>&1 || true
+says out "Cause 1 cannot be shown"
+
+cat >node.prom <<'METRICS'
+nodejs_gc_duration_seconds_bucket{le="0.01"} 900
+nodejs_gc_duration_seconds_bucket{le="0.1"} 1000
+nodejs_gc_duration_seconds_bucket{le="+Inf"} 1000
+nodejs_eventloop_lag_max_seconds 41.2
+METRICS
+status 0 "$lockstep" choose --ttl 30s --renew 10s --durable --pause node.prom
+head -n 1 out | grep -q "a pause of 41.2 s" || fail "the answer does not begin with the longest pause"
+says out "No verdict"
