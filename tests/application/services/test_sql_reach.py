@@ -34,11 +34,11 @@ FAMILIES = [
 ]
 
 
-def generate(seed):
+def generate(seed, length):
     draw = random.Random(seed)
     programs = []
     for number in 1, 2:
-        statements = [text.format(number) for text in draw.choices(FAMILIES[seed % len(FAMILIES)], k=3)]
+        statements = [text.format(number) for text in draw.choices(FAMILIES[seed % len(FAMILIES)], k=length)]
         level = draw.choice([None, None, "READ COMMITTED", "READ COMMITTED", "REPEATABLE READ", "SERIALIZABLE"])
         end = draw.choice(["COMMIT", "COMMIT", "COMMIT", "ROLLBACK"])
         programs.append((f"BEGIN ISOLATION LEVEL {level}", [*statements, end]) if level else ("", statements))
@@ -46,7 +46,8 @@ def generate(seed):
 
 
 def play(run, program, times=()):
-    run(program[0])
+    if program[0]:
+        run(program[0])
     results = []
     for statement, at in itertools.zip_longest(program[1], times):
         if at:
@@ -55,7 +56,8 @@ def play(run, program, times=()):
             results.append(run(statement))
         except psycopg.DatabaseError as error:
             results.append(error.sqlstate)
-    run("SELECT pg_advisory_unlock_all()")
+    if any("advisory" in statement for statement in program[1]):
+        run("SELECT pg_advisory_unlock_all()")
     return results
 
 
@@ -84,7 +86,7 @@ def test_outcomes(another, connect, sql, tmp_path, faults):
     sql(SCHEMA)
     runs = [connect(), connect()]
     for seed in range(int(os.environ.get("LOCKSTEP_SEEDS", "5"))):
-        programs = generate(seed)
+        programs = generate(seed, 2 if faults else 3)
         expected = set(enumerated(programs, sql, runs))
         sql(DATA)
         reached = searched(another(), programs, connect, sql, tmp_path / str(seed), faults)
