@@ -24,19 +24,19 @@ enum class Workload : std::uint8_t {
 struct LibrarySetting {
   enum class Means : std::uint8_t {
     ttl,
-    lease_time,    ///< a TTL that turns the watchdog off
-    renewal,       ///< its period
-    deadline,      ///< for how long a holder tries to renew
-    hold,          ///< the minimum hold time
-    polls,         ///< a waiter's retry interval
-    ttl_limit,     ///< the server's, which caps the TTL
-    idle_timeout,  ///< after which the server ends a session, and its locks
-    recovers,      ///< yes or no: the job of a failed holder is run again at once
+    lease_time,     ///< a TTL that turns the watchdog off
+    renewal,        ///< its period
+    deadline,       ///< for how long a holder tries to renew
+    hold,           ///< the minimum hold time
+    polls,          ///< a waiter's retry interval
+    ttl_limit,      ///< the server's, which caps the TTL
+    idle_timeout,   ///< after which the server ends a session, and its locks
+    recovers,       ///< yes or no: the job of a failed holder is run again at once
     once_per_tick,  ///< yes or no: the first host claims the tick, under a key that outlasts the run
-    blocks,  ///< yes or no: an acquire waits while the lock is held
-    waits,  ///< for at most so long
-    retries,  ///< or for so many retry intervals
-    tries  ///< the same, counting the first attempt
+    blocks,         ///< yes or no: an acquire waits while the lock is held
+    waits,          ///< for at most so long
+    retries,        ///< or for so many retry intervals
+    tries           ///< the same, counting the first attempt
   };
   std::string_view names;  ///< separated by spaces; advice uses the first. Empty: no setting
   Means means = Means::ttl;
@@ -100,10 +100,10 @@ struct LibraryTerms {
   std::string_view with_ttl = {};       ///< the row that describes it if it is given a TTL
   std::string_view on_redis = {};       ///< the same if its servers are Redis
   std::string_view remedy = {};         ///< for an orphaned lock, where no other lock can take its place
-  Duration only_hold{0};  ///< unused
-  bool manages_lock = false;   ///< it acquires and releases by itself, around the user's job
-  bool redelivers = false;     ///< its jobs come from a queue, which may deliver one again
-  bool always_renews = false;  ///< although its model leaves that to the program
+  Duration only_hold{0};                ///< unused
+  bool manages_lock = false;            ///< it acquires and releases by itself, around the user's job
+  bool redelivers = false;              ///< its jobs come from a queue, which may deliver one again
+  bool always_renews = false;           ///< although its model leaves that to the program
   Duration ttl_min{0}, renewal_min{0};
   Duration grace{0};                ///< the TTL is the renewal period and this; rivals look once per period
   double deadline_per_renewal = 0;  ///< the deadline must be longer than so many renewal periods
@@ -120,6 +120,7 @@ struct LibraryTerms {
   /// `unit` of the others, or `_`. A last `setting=value` is implied by the call.
   std::string_view calls = {};
   std::string_view cron_dialect = {}, usual_servers = {};
+  std::string_view renewing_call{};  ///< with which the lock renews, unlike its model
 
   /// nullptr: it has none.
   const LibrarySetting* setting(LibrarySetting::Means means) const;

@@ -293,7 +293,7 @@ std::vector<AnswerLine> opening_for(const JobSystem& system, const Changes& chan
   const Findings &present = *changes.present, &advised = *changes.advised;
   const AnswerLine today{
       "Today", sentences({diagnosis(system, present), objection(system, present), skipped_ticks(system, present)})};
-  if (!system.doubt.empty()) return {{"Today", "Without it: " + today.text}, {"Change", "No verdict: " + system.doubt}};
+  if (!system.doubt.empty()) return {{"Today", "Unknown."}, {"Change", "No verdict: " + system.doubt}};
   const std::string lack = lack_of_advice(system, changes);
   if (advice.is_partial && !meets_target(system, advised) && &advised == &present) return {today};
   if (!lack.empty()) return {today, {"Change", lack}};

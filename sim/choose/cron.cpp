@@ -179,6 +179,7 @@ CronSchedule expanded(const Fields& fields, Dialect dialect, const TimeZone& zon
       if (forward <= at && at < forward + zone.saving) {
         if (is_fixed) ticks.emplace_back(forward - first_day);
       } else if (back - zone.saving <= at && at < back) {
+        if (times.size() == 1) schedule.is_in_repeated_hour = true;
         if (dialect != Dialect::quartz) ticks.emplace_back(at - zone.saving - first_day);
         if (dialect != Dialect::aws && !is_fixed) ticks.emplace_back(at - first_day);
       } else {
@@ -245,7 +246,8 @@ std::string CronSchedule::words() const {
   return rate_words(mean_gap) +
          (*shortest == *longest ? ""
                                 : fmt::format(", {} to {} apart", setting_words(*shortest), setting_words(*longest))) +
-         remark;
+         remark +
+         (is_in_repeated_hour ? "; some schedulers run it twice when the clocks go back, which is not counted" : "");
 }
 
 std::string cron_at_start(const std::string& text) {

@@ -13,6 +13,7 @@ struct CronSchedule {
   std::vector<Duration> ticks;
   Duration mean_gap{0};
   std::string remark;  ///< what was left out
+  bool is_in_repeated_hour = false;
 
   std::vector<Duration> gaps() const;
   /// "2 an hour, 15 min to 45 min apart".

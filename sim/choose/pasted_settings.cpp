@@ -69,7 +69,7 @@ bool speaks_of_time(const std::string& name) {
 bool is_harmless(const std::string& name) {
   return is_named(
       "name key port db database version id priority initialDelay timeUnit zone timeZone driftFactor WithDriftFactor "
-      "retryJitter threadCount replicas print println exit if for while range",
+      "retryJitter max_retries threadCount replicas print println exit if for while range",
       name);
 }
 
@@ -84,21 +84,37 @@ class SettingsPicker {
       if (named.begin < read_to) continue;
       if (read_schedule(named) || read_setting(named) || (is_harmless(named.name) && !named.is_call)) {
         read_to = named.end;
+        read_at_.push_back(named.begin);
       } else if (!read_call(named) && !is_harmless(named.name)) {
         others.push_back(&named);
       }
     }
     const bool is_list = std::none_of(names_.begin(), names_.end(), [](auto& one) { return one.is_call; });
+    for (const NamedValue& named : names_)
+      if (named.is_call && is_named(terms_.renewing_call, named.name)) found_.renewing_call = named.name;
+    found_.is_code = !is_list;
+    found_.tasks = std::max<std::ptrdiff_t>(
+        std::ssize(found_.schedules), std::count_if(names_.begin(), names_.end(), [this](auto& one) {
+          return one.is_call && !is_definition(one) &&
+                 (is_named("Scheduled cron", one.name) || !cron_of_frequency(one.name).empty());
+        }));
     read_to = 0;
     for (const NamedValue* const named : others) {
       if (named->begin < read_to) continue;
+      if (hands_work_off(*named)) found_.hand_off = named->name;
       if (constants_.contains(named->name) || is_argument(*named)) {
+        read_to = named->end;
+      } else if (named->is_call && !found_.schedules.empty() &&
+                 is_named("days weekdays weekends between unlessBetween when skip", named->name)) {
+        found_.unknown_names.push_back(named->name);
         read_to = named->end;
       } else if (may_be_duration(*named)) {
         found_.unknown_durations.push_back({named->name, named->value});
         read_to = named->end;
       } else if (is_list && !named->value.empty() && cron_at_start(named->value).empty()) {
         found_.unknown_names.push_back(named->name);
+      } else if (named->is_call && !is_definition(*named) && !has_setting(*named) && found_.unread_calls.size() < 6) {
+        found_.unread_calls.push_back(named->name.substr(0, 40) + "()");
       }
     }
     return std::move(found_);
@@ -157,7 +173,11 @@ class SettingsPicker {
     if (cron.empty() &&
         (named.is_call ? named.begin > 0 && !is_definition(named) : named.name.find(".EVERY_") != std::string::npos))
       cron = cron_of_frequency(named.name);
-    const std::string zone = cron.empty() ? "" : value_named("zone timeZone CRON_TZ TZ");
+    if (const std::vector<std::string> time = items_of(named.value, ":");
+        cron == "@daily" && time.size() == 2 && boost::all(time[0] + time[1], boost::is_digit()))
+      cron = fmt::format("{} {} * * *", time[1], time[0]);
+    std::string zone = cron.empty() ? "" : value_named("zone timeZone CRON_TZ TZ");
+    if (zone.find_first_of("$(") != std::string::npos) found_.unknown_names.push_back(std::exchange(zone, ""));
     return !cron.empty() && add(zone.empty() ? cron : cron + ' ' + zone);
   }
 
@@ -198,6 +218,8 @@ class SettingsPicker {
       const std::vector<std::string> parts = items_of(signature, "(,)");
       const bool implies = parts.back().find('=') != std::string::npos;
       if (!is_named(parts[0], call.name) || parts.size() - (implies ? 2 : 1) != arguments.size()) continue;
+      if (call.name.substr(call.name.rfind('.') + 1, 1) != parts[0].substr(0, 1))
+        continue;  // a constructor of that name
       const auto add = [&](const std::string& name, const std::string& value) {
         const LibrarySetting* const own = find_setting(terms_.settings, name);
         found_.known.push_back({own != nullptr ? name : parts[0] + "()", value,
@@ -213,6 +235,19 @@ class SettingsPicker {
       return true;
     }
     return false;
+  }
+
+  bool has_setting(const NamedValue& call) const {
+    return std::any_of(read_at_.begin(), read_at_.end(),
+                       [&](std::size_t at) { return call.begin < at && at < call.end; });
+  }
+
+  /// To a queue or a thread, where the lock no longer covers it.
+  bool hands_work_off(const NamedValue& named) const {
+    return named.is_call && !is_definition(named) &&
+           (is_named("dispatch apply_async enqueue perform_async perform_later submit runAsync supplyAsync",
+                     named.name) ||
+            (named.name == "job" && terms_.setting(Means::once_per_tick) != nullptr));
   }
 
   bool is_argument(const NamedValue& named) const {
@@ -237,6 +272,7 @@ class SettingsPicker {
   const std::vector<NamedValue>& names_;
   const LibraryTerms& terms_;
   PastedSettings found_;
+  std::vector<std::size_t> read_at_;
   std::set<std::string> constants_;                                   // that a setting uses
   std::vector<std::pair<const NamedValue*, std::string>> arguments_;  // that were read, with their calls
 };
@@ -254,7 +290,9 @@ std::string_view library_named_by(const std::vector<NamedValue>& names) {
           find_setting(terms.settings, named.name) != nullptr)
         ++score;
       for (const std::string& mark : items_of(terms.marks))
-        if (named.name.find(mark) != std::string::npos) score += 100;
+        if (mark.find('.') != std::string::npos ? boost::icontains(named.name, mark)
+                                                : boost::contains(named.name, mark))
+          score += 100;
     }
     if (score == 0 || score < most) continue;
     is_tied = score == most && (is_tied || found->settings.front().names != terms.settings.front().names);

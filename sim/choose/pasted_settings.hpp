@@ -18,6 +18,10 @@ struct PastedSettings {
   std::vector<PastedSetting> schedules;
   std::vector<PastedSetting> unknown_durations;
   std::vector<std::string> unknown_names;  ///< of other values, if the text is only a list of settings
+  std::vector<std::string> unread_calls;
+  std::string hand_off, renewing_call;  ///< calls that pass the work on, and that renew the lock
+  bool is_code = false;
+  std::ptrdiff_t tasks = 0;  ///< that it schedules
 };
 
 /// The one that the names point to; empty: none, or several.

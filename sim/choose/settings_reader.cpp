@@ -36,6 +36,7 @@ class SettingsReader {
           fmt::format("has over {} characters: give only the lock's call and its schedule", pasted_bytes_max));
     const std::size_t problems_before = problems_.size();
     pasted_ = settings_among(named_values_in(text), terms_);
+    if (pasted_.tasks > 1) return complain(fmt::format("has {} schedules: give one task at a time", pasted_.tasks));
     for (const PastedSetting& schedule : pasted_.schedules) {
       set("jobs", schedule.value, schedule.name);
       if (!schedule.value.starts_with("every ")) continue;
@@ -52,6 +53,22 @@ class SettingsReader {
     }
     if (terms_.setting(Means::ttl_limit) != nullptr && (limit_ || asks_for_ttl_)) cap_ttl();
     note_unknown();
+    // A default may stand in for a setting, but not for the lock itself.
+    if (pasted_.is_code && !pasted_.schedules.empty() && pasted_.known.empty() && system_.doubt.empty() &&
+        !values_.contains("ttl") && !values_.contains("once_per_tick") && !boost::icontains(text, "lock") &&
+        !boost::icontains(text, "mutex") && !terms_.fires_once) {
+      system_.remarks["settings_warning"] = "Your text has a schedule, but takes no lock.";
+      system_.doubt = "without a lock, every host runs every tick. If there is one, add its call or its --ttl.";
+    }
+    if (!pasted_.hand_off.empty())
+      system_.doubt = fmt::format(
+          "{}() may pass the work to a queue or thread, where this lock does not cover it. Describe the lock around "
+          "the work itself, or leave that call out.",
+          pasted_.hand_off);
+    if (!pasted_.renewing_call.empty() && !values_.contains("renew"))
+      system_.doubt = fmt::format("{}() renews the lock. Say how often with --renew.", pasted_.renewing_call);
+    if (!read_.empty() && !pasted_.unread_calls.empty())
+      read_.push_back("but not " + boost::join(pasted_.unread_calls, ", "));
     if (!read_.empty()) system_.remarks["settings"] = boost::join(read_, ", ");
     if (pasted_.known.empty() && pasted_.schedules.empty() && !system_.remarks.contains("settings_warning") &&
         problems_.size() == problems_before && text.find_first_not_of(" {}") != std::string::npos)

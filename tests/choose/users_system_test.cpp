@@ -75,6 +75,21 @@ TEST_CASE("a pasted text gives the library, its settings and the schedule", "[ch
   }
 }
 
+TEST_CASE("a task without a lock gets no verdict, and two tasks are not merged", "[choose]") {
+  const std::string task = "$schedule->command('a')->dailyAt('02:00')";
+  CHECK_FALSE(system_of({{"lock", "laravel-scheduler"}, {"settings", task}}).doubt.empty());
+  CHECK_THAT(format_problems("", read_system({{"settings", task + "->onOneServer();" + task}}).problems),
+             ContainsSubstring("2 schedules"));
+  CHECK(system_of({{"lock", "redis-py"}, {"settings", "Lock(client, 'a:b', timeout=10 * 60)"}}).ttl == 10min);
+}
+
+TEST_CASE("a call that is not simulated is named, and leaves no verdict if it moves the work or renews", "[choose]") {
+  const auto pasted = [](const char* text) { return system_of({{"settings", text}}); };
+  CHECK_THAT(pasted("$s->job(new Mail)->hourly()->onOneServer();").doubt, ContainsSubstring("queue"));
+  CHECK_THAT(pasted("await redlock.using(['a'], 5000, work);").doubt, ContainsSubstring("--renew"));
+  CHECK_THAT(pasted("$s->hourly()->onOneServer()->twice();").remarks.at("settings"), ContainsSubstring("not twice()"));
+}
+
 TEST_CASE("every value that an answer prints is accepted, and means the same", "[choose]") {
   CHECK(system_of({{"lock", "jdbclockregistry"}}).ttl == 10s);
   CHECK(system_of({{"lock", "hangfire"}, {"servers", "SQL Server"}, {"hosts", 1}}).is_on_sql_server);

@@ -5,12 +5,12 @@ Every host starts a process at every tick, as cron does. There are no faults.
 """
 import json
 import math
-import os
 import random
 import re
 import shlex
 import subprocess
 import sys
+import zlib
 from collections import Counter
 from dataclasses import dataclass
 from pathlib import Path
@@ -73,14 +73,18 @@ def lock_command(library: str, code: list[str]) -> str:
         acquire = "acquire: async (key) => { " + " ".join(code) + " return lock; },"
         Path("lock.js").write_text(replaced("node/redlock-5-retrying.js", r"acquire:[^\n]*", acquire))
         return shlex.join(["env", f"NODE_PATH={ROOT}/examples/node/node_modules", "node", "lock.js"])
-    os.makedirs("go", exist_ok=True)
-    source = replaced("go/redsync/main.go", r"mutex := [^\n]*",
-                      "rs, name := locks, lease.Name; mutex := " + " ".join(code))
-    Path("go/main.go").write_text(source.replace('"errors"', '"errors"; "time"'))
+    # Compiling is slow, so the numbers come with the lock's name.
+    call = " ".join(code)
+    call = re.sub(r"WithExpiry\(\d+", 'WithExpiry(time.Duration(number(name, 1))', call)
+    call = re.sub(r"WithTries\(\d+", 'WithTries(number(name, 2)', call)
+    folder = Path(f"go-{zlib.crc32(call.encode())}")
+    folder.mkdir(exist_ok=True)
+    source = replaced("go/redsync/main.go", r"mutex := [^\n]*", "rs, name := locks, lease.Name; mutex := " + call)
+    source += "func number(s string, i int) int { n, _ := strconv.Atoi(strings.Split(s, `-`)[i]); return n }\n"
+    (folder / "main.go").write_text(source.replace('"errors"', '"errors"; "strconv"; "strings"; "time"'))
     for name in ("go.mod", "go.sum"):
-        Path("go", name).write_text((ROOT / "examples/go" / name).read_text().replace("../..", str(ROOT)))
-    subprocess.run(["go", "-C", "go", "tool", "lockstep-go", "-build", "."], check=True, stdout=subprocess.DEVNULL)
-    return "go -C go tool lockstep-go ."
+        (folder / name).write_text((ROOT / "examples/go" / name).read_text().replace("../..", str(ROOT)))
+    return shlex.join(["go", "-C", str(folder), "tool", "lockstep-go", "."])
 
 
 def observe(lockstep: str, system: System, settings: list[str], ttl: str) -> dict[str, float]:
@@ -94,6 +98,7 @@ def observe(lockstep: str, system: System, settings: list[str], ttl: str) -> dic
             algorithm["extension"] = {"every": f"{found[1]}s"}
         else:
             code.append(line)
+    key = "-".join(["job", *re.findall(r"\d+", " ".join(code))])
     draw, gaps = random.Random(1), SCHEDULES[system.schedule]
     clients, lengths, at = {}, {}, 1.0
     for tick in range(TICKS):
@@ -102,7 +107,7 @@ def observe(lockstep: str, system: System, settings: list[str], ttl: str) -> dic
             lengths[name] = draw.uniform(*system.takes)
             start = at + system.skew * host / max(system.hosts - 1, 1) + draw.uniform(0, 0.002)
             work = {"work": f"{max(lengths[name], hold):.4f}s"}
-            clients[name] = {"starts": f"{start:.4f}s", "does": [{"acquire": "job"}, work, {"release": "job"}]}
+            clients[name] = {"starts": f"{start:.4f}s", "does": [{"acquire": key}, work, {"release": key}]}
         at += gaps[tick % len(gaps)]
     Path("ticks.json").write_text(json.dumps({
         "duration": f"{math.ceil(at + sum(lengths.values()) + 300)}s", "nodes": {"count": 1},
@@ -149,7 +154,7 @@ def main(lockstep: str, count: int, libraries: list[str]) -> int:
                     seen["mismatches"] += 1
                     print(f"{number}: {kind} {real:.2f}, predicted {predicted:.2f}, with {settings}: {system}",
                           flush=True)
-    print(f"{count} systems: {dict(seen)}")
+        print(f"{number + 1} systems: {dict(seen)}", flush=True)
     return int(seen["mismatches"] > 0 or not all(seen[kind] for kind in ("doubled", "overlapping", "skipped")))
 
 

@@ -74,6 +74,13 @@ class Reproducer {
     return std::max(std::min(system_.polls, work_ / 4), waits_long ? scale_ / 200 : work_ / 200);
   }
 
+  /// A late host that retries finds the lock released so much sooner. A wait that outlasts the run is another cause.
+  Duration late_wait() const {
+    const bool is_late = (candidate_.program == Program::late_rival && candidate_.counted != Cause::waiting) ||
+                         candidate_.program == Program::skewed_rival;
+    return is_late && option_.waits < std::max(work_, option_.hold_at_least) ? option_.waits : 0s;
+  }
+
   Json steps_of(bool is_holder, Duration size) const {
     using enum Program;
     const Program program = candidate_.program;
@@ -84,7 +91,8 @@ class Reproducer {
     const Json work = {{"work", text_of(is_long ? size : is_holder && program == hung_job ? limits::duration : work_)}};
     const bool tries_once = program == ignored_refusal ||
                             (program == late_rival && candidate_.counted != Cause::waiting) || program == skewed_rival;
-    if (!is_holder && tries_once && !algorithm_of(option_).retries_itself) acquire["within"] = "0s";
+    if (!is_holder && tries_once && !algorithm_of(option_).retries_itself)
+      acquire["within"] = format_duration(late_wait());
     if (!is_holder && program == ignored_refusal) acquire["if_refused"] = "continue";
     Json steps = Json::array({acquire, {{"read", "data"}}, work, {{"write", "data"}}});
     if (program == nested_acquire) steps = Json::array({acquire, acquire, work, release});
@@ -106,7 +114,8 @@ class Reproducer {
     const bool is_late = program == late_rival || program == skewed_rival;
     json["algorithm"]["retry_delay"] = text_of(polls_);
     if ((is_late && candidate_.counted != Cause::waiting) || program == ignored_refusal)
-      json["algorithm"]["retry_count"] = 0;
+      json["algorithm"]["retry_count"] = late_wait() / retry_delay_of(option_);
+    if (late_wait() > 0s) json["algorithm"]["retry_delay"] = text_of(retry_delay_of(option_));
     const bool leaves = algorithm_of(option_).loss_signal == LossSignal::callback ||
                         ((option_.watch || candidate_.symptom == Symptom::stepped_down) && can_watch(option_));
     for (const bool is_holder : {true, false})
