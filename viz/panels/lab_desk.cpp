@@ -203,6 +203,8 @@ std::optional<Judgement> LabDesk::judgement(const Model& model) const {
   const Recording& shown = *model.whole_run();
   const std::optional<Review>& review = reviewer_.review();
   const std::size_t found = counterexample_branch();
+  if (found != 0 && found == shown_branch_ && shown.run.violations.empty())
+    return Judgement{Judgement::Result::same, "Found a bug, which does no damage in this run. " + shown.scenario.title + '.'};
   if (found != 0 && found == shown_branch_) return Judgement{Judgement::Result::same, "Found a failure. " + shown.conclusion};
   // A grade leaves out what a search has added. Without one, edits of a counterexample are measured against it.
   if (found != 0 && !(review && review->is_fix)) {

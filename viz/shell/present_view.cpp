@@ -229,11 +229,15 @@ void PresentView::inject(Model& model, Ui& ui, const LiveFault& fault) {
 void PresentView::take_clicks(Model& model, Ui& ui) {
   const Scenario& scenario = model.recording->scenario;
   const std::optional<stage::Target> target = screen_->stage.pointed_at;
+  if (const ImVec2 moved = ImGui::GetIO().MouseDelta; moved.x != 0 || moved.y != 0)
+    pointer_moved_at_ = ImGui::GetTime();
   if (const std::vector<LiveFault> faults = target ? faults_for(*target, model) : std::vector<LiveFault>();
       !faults.empty()) {
     ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
-    ImGui::SetTooltip("%s%s", describe_live_fault(faults.front(), scenario).c_str(),
-                      faults.size() > 1 ? "\nRight-click: other faults" : "");
+    // A pointer that is left there must not cover the stage.
+    if (ImGui::GetTime() - pointer_moved_at_ < 4)
+      ImGui::SetTooltip("%s%s", describe_live_fault(faults.front(), scenario).c_str(),
+                        faults.size() > 1 ? "\nRight-click: other faults" : "");
     if (ImGui::IsItemDeactivated() && ImGui::IsMouseReleased(ImGuiMouseButton_Left)) inject(model, ui, faults.front());
     if (ImGui::IsItemDeactivated() && ImGui::IsMouseReleased(ImGuiMouseButton_Right)) {
       menu_ = faults;

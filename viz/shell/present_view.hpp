@@ -62,6 +62,7 @@ class PresentView {
   std::optional<std::size_t> moment_;  // nothing: the cursor is between two steps
   TrueTime cursor_{};                  // the model's, when that was found
   double seconds_on_step_ = 0;
+  double pointer_moved_at_ = 0;
   bool has_all_steps_ = false;  // `run_` has
   bool shows_lesson_ = false;   // one press after the verdict
   std::optional<stage::Screen> screen_;

@@ -10,6 +10,9 @@ std::string change_words(const Scope& scope, const RecordChange& change) {
                     ttl = length_text(change.ttl.value_or(Duration(0)));
   switch (change.kind) {
     case RecordChange::Kind::creates:
+      // The TTL is that of a session, which may be older than the record.
+      if (change.ttl && !scope.is_for_cues && scope.log.service().expiry == RecordExpiry::by_leader)
+        return say(scope.words.creates, record).words + ", with " + ttl + " until it expires";
       return say(scope.words.creates, record).words + (change.ttl ? " with a TTL of " + ttl : "");
     case RecordChange::Kind::overwrites:
       return say(scope.words.overwrites, record).words;

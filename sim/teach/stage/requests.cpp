@@ -74,7 +74,7 @@ class RequestTeller {
       if (step.kind != StepKind::acknowledged) told.emplace(step.subject, step.end);
     const auto add = [&](const exports::Hold& hold, TrueTime at, std::string_view pattern) {
       if (!scope_.has(hold.client) || !scope_.has(at) ||
-          told.upper_bound({hold.client, at}) != told.upper_bound({hold.client, at + prompt}))
+          told.lower_bound({hold.client, at}) != told.upper_bound({hold.client, at + prompt}))
         return;
       steps_.push_back({{.kind = StepKind::wait,
                          .subject = hold.client,
@@ -251,9 +251,11 @@ class RequestTeller {
     step.acquisition = request.acquisition;
     step.command =
         is_to_store ? request.operation == store::op::read ? "read" : "write" : name_of_request(scope_, request).words;
+    // One operation may serve several calls, so a request is named after its client's call, and not after its effect.
+    const bool is_release = !scope_.is_scripted() && phase_of(request) == Phase::releasing;
     if (!scope_.is_scripted() && words_of(request.operation).use == Use::locking &&
-        phase_of(request) == Phase::inside && !words_of(request.operation).has_payload)
-      step.command = "renewal";
+        (is_release || phase_of(request) == Phase::inside) && !words_of(request.operation).has_payload)
+      step.command = is_release ? "unlock request" : "renewal";
     // A register in a database.
     if (step.command.empty() && !request.acquisition && !told_.is_lock(request.resource))
       step.command = name_of(request.operation);
@@ -266,7 +268,7 @@ class RequestTeller {
       if (is_cut_short && ((!exchange->executed && !trip.lost) || trip.operation == store::op::read)) continue;
       if (step.command.empty() && effect.changes.empty()) continue;
       if (step.command.empty())
-        step.command = !deletes ? "renewal" : scope_.is_scripted() ? "release" : "unlock request";
+        step.command = !deletes && !is_release ? "renewal" : scope_.is_scripted() ? "release" : "unlock request";
       if (!scope_.is_scripted() && !effect.changes.empty())
         changes_.emplace(first.client, facts_[effect.fact].process, facts_[effect.fact].at);
       parts.push_back({exchange, effect});
@@ -277,8 +279,10 @@ class RequestTeller {
       step.messages.push_back({first.client, exchange->server, step.command, 0, trip.arrivals.empty()});
       const std::size_t hop = is_to_store || is_quorum ? 1 : add_hops_between_servers(*exchange, step);
       if (exchange->reply)
-        step.messages.push_back({exchange->server, first.client, reply_label(scope_, *exchange, effect), hop,
-                                 story_.trips[*exchange->reply].arrivals.empty()});
+        step.messages.push_back(
+            {exchange->server, first.client, reply_label(scope_, *exchange, effect), hop,
+             story_.trips[*exchange->reply].arrivals.empty() ||
+                 (story_.trips[*exchange->reply].ignored && !story_.trips[*exchange->reply].losses.empty())});
     }
     if (parts.empty()) return;
     step.kind = kind_of(request, parts, is_late);

@@ -104,6 +104,7 @@ class StorySelector {
     std::vector<std::pair<int, std::size_t>> weights;
     std::map<StepKind, int> of_kind;
     std::map<std::pair<StepKind, ProcessId>, int> of_subject;
+    std::map<std::pair<ProcessId, std::string>, int> of_command;
     const std::vector<bool> is_routine = routine_in(begin, end);
     const auto first_grant =
         std::find_if(all_.begin(), all_.end(), [](auto& step) { return step.kind == StepKind::grant; });
@@ -121,8 +122,11 @@ class StorySelector {
       if (is_evidence(step) || (first_grant != all_.end() && &step == &*first_grant) || follows_fault(i) ||
           completes_violation(i))
         weight = std::max(weight, 60) + 30;
-      // An application's statements all differ, and each may matter.
-      if (recording_.run.test_failure) weight = weight_of(step.kind) - of_kind[step.kind] / 4;
+      if (renews_during_fault(i)) weight = std::max(weight, 70);
+      // Each statement of an application may matter, unless it repeats one.
+      if (recording_.run.test_failure)
+        weight = weight_of(step.kind) - of_kind[step.kind] / 4 -
+                 (step.is_request() ? 25 * of_command[{step.subject, step.command}]++ : 0);
       if (weight >= weight_min) weights.emplace_back(weight, i);
     }
     std::stable_sort(weights.begin(), weights.end(), [](auto& a, auto& b) { return a.first > b.first; });
@@ -143,6 +147,17 @@ class StorySelector {
     return false;
   }
 
+  /// Whether the holder can still renew decides what a fault does.
+  bool renews_during_fault(std::size_t i) {
+    const Acquisition* const served = recording_.run.history.find(all_[i].acquisition);
+    if ((all_[i].kind != StepKind::renewal && all_[i].kind != StepKind::other_request) || served == nullptr ||
+        !served->granted)
+      return false;
+    while (i-- > 0 && all_[i].end > served->granted.at)
+      if (all_[i].kind == StepKind::fault) return ++renewals_during_faults_ <= 2;
+    return false;
+  }
+
   bool completes_violation(std::size_t i) const {
     return i + 1 < all_.size() && all_[i + 1].kind == StepKind::violation && all_[i + 1].end == all_[i].end &&
            (is_kept_[i + 1] || first_violations_.contains(i + 1));
@@ -156,6 +171,8 @@ class StorySelector {
       if (step.violation != nullptr) {
         is_routine[i] = !checks_.insert(step.violation->check).second;
         if (!is_routine[i]) first_violations_.insert(i);
+      } else if (step.kind == StepKind::fault) {
+        requests_.clear();
       } else if (step.kind == StepKind::failed_attempt) {
         is_routine[i] = !attempts_.emplace(step.subject, step.tone).second;
         has_failed_.insert(step.subject);
@@ -213,10 +230,8 @@ class StorySelector {
                       (failed.size() > 2 ? counted(failed.size(), "client")
                                          : names_of(recording_.trace(), std::vector(failed.begin(), failed.end()))));
     others -= counts[StepKind::grant] + counts[StepKind::failed_attempt] + counts[StepKind::skipped];
-    for (const auto& [kind, noun] : {std::pair(StepKind::renewal, "renewal"), {StepKind::fault, "fault"}}) {
-      if (counts[kind] > 0) parts.push_back(counted(counts[kind], noun));
-      others -= counts[kind];
-    }
+    if (counts[StepKind::fault] > 0) parts.push_back(counted(counts[StepKind::fault], "fault"));
+    others -= counts[StepKind::fault];
     if (others > 0) parts.push_back(counted(others, parts.empty() ? "step" : "other step"));
     const bool is_partial = counts[StepKind::skipped] > 0 || !scope_.has(all_[kept].end);
     return parts.empty() ? "" : fmt::format("Skipped: {}{}.", is_partial ? "at least " : "", in_a_row(parts));
@@ -239,7 +254,7 @@ class StorySelector {
   std::vector<bool> is_kept_;
   std::vector<std::size_t> grant_of_;  // by request
   std::set<ProcessId> involved_;       // in the failure
-  int grants_after_faults_ = 0;
+  int grants_after_faults_ = 0, renewals_during_faults_ = 0;
   // What routine_in() has met.
   std::set<Check> checks_;
   std::set<std::size_t> first_violations_;

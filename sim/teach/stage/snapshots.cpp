@@ -135,8 +135,8 @@ class Snapshots::Writer {
   }
 
   void add_failure(BoxState& out, const Fact& fact, bool wants_lock) const {
+    if (moment_.at - fact.at > 5s) return;
     if (const FactWords& words = words_of(fact.kind); words.hinders == Hindrance::requests) {
-      if (moment_.at - fact.at > 5s) return;
       std::string reason(words.name);
       std::replace(reason.begin(), reason.end(), '_', ' ');
       out.notes.push_back({{"refuses requests: " + reason, reason}, Tone::turn});
@@ -156,7 +156,7 @@ class Snapshots::Writer {
                                                   {"done"},
                                                   {"released"},
                                                   {"nothing to release", "done"},
-                                                  {"release unanswered", "no reply"},
+                                                  {"release not confirmed", "unconfirmed"},
                                                   {}}};
     if (state.claims.empty()) out.status = ends.at(static_cast<std::size_t>(state.claim_end));
     std::vector<std::string> details;
@@ -204,6 +204,8 @@ class Snapshots::Writer {
     }
     const StateBar* const bar = bar_in(StateRow::locks);
     if (bar == nullptr || (bar->is_queue && !recording_.trace().details().empty())) return;
+    // A bar about a key lasts until the server notices its expiry.
+    if (of_.log_.service().expiry == RecordExpiry::removed && state_of(server).keys.empty()) return;
     Note note{bar->wordings, bar->tone == StateTone::trouble ? Tone::turn : Tone::plain};
     if (lane->states[static_cast<std::size_t>(StateRow::role)].empty()) return out.notes.push_back(std::move(note));
     queue_ = std::move(note);
@@ -256,16 +258,22 @@ class Snapshots::Writer {
     if (is_by_owner && key.end == End::overwritten) return;
     const bool is_evicted =
         picture::told(recording_).find_fact(key.life.end, key.node, FactKind::key_evicted) != SIZE_MAX;
-    const std::string how = key.end == End::expired       ? "expired"
-                            : key.end == End::overwritten ? "overwritten"
-                            : key.end == End::deleted     ? std::string(of_.log_.record_words().was_deleted)
-                            : is_evicted                  ? "evicted"
-                                                          : "lost";
+    // A database releases a lock unasked only by a rollback.
+    const bool is_rolled_back =
+        is_by_owner && of_.log_.service().expiry == RecordExpiry::kept && !is_ended_by_earlier_request(key);
+    const std::string how = is_rolled_back ? "lost"
+                            : key.end == End::expired && of_.log_.service().expiry == RecordExpiry::kept
+                                ? "taken as expired"
+                            : key.end == End::expired || moment_.at < key.life.end ? "expired"
+                            : key.end == End::overwritten                          ? "overwritten"
+                            : key.end == End::deleted ? std::string(of_.log_.record_words().was_deleted)
+                            : is_evicted              ? "evicted"
+                                                      : "lost";
     Wordings text = {fmt::format("{}'s {} {}", name(owner), record_name(), how),
                      fmt::format("old {} {}", record_name(), how), "old: " + how};
     if (is_by_owner && is_ended_by_earlier_request(key)) {
       text.insert(text.begin(), {fmt::format("{} by {}'s late release", how, name(owner)), how + " by a late release"});
-    } else if (is_client(key.ended_by) && key.end != End::expired) {
+    } else if (is_client(key.ended_by) && key.end != End::expired && !is_rolled_back && moment_.at >= key.life.end) {
       text.insert(text.begin(), fmt::format("{} by {}", text.front(), name(key.ended_by)));
       text.insert(text.begin() + 1, fmt::format("{} by {}", how, name(key.ended_by)));
     }
@@ -536,8 +544,7 @@ class Snapshots::Writer {
         if (std::none_of(out_.link_faults.begin(), out_.link_faults.end(), is_same))
           out_.link_faults.push_back({from, to, is_cut, label});
         for (const auto& [one, other] : {std::pair(from, to), {to, from}})
-          if (is_cut && (cast_.boxes[one].role == Role::client || cast_.boxes[one].role == cast_.boxes[other].role))
-            cut_from[one].insert(other);
+          if (is_cut) cut_from[one].insert(other);
       }
     };
     for (const exports::Cut& cut : story_.cuts)
@@ -547,6 +554,11 @@ class Snapshots::Writer {
       if (is_active(change.span, change.lasts, change.links.front(), FactKind::link_changed))
         add(change.links, false, exports::describe_change(change));
     for (const auto& [box, others] : cut_from) {
+      // Between a client and a server, the client's note is enough.
+      if (const Role role = cast_.boxes[box].role;
+          role != Role::client && std::none_of(others.begin(), others.end(),
+                                               [&](std::size_t other) { return cast_.boxes[other].role == role; }))
+        continue;
       std::vector<std::string> names;
       for (const std::size_t other : others) names.push_back(out_.boxes[other].name);
       const std::string all = fmt::format("{}", fmt::join(names, ", "));

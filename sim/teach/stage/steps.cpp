@@ -103,7 +103,8 @@ void complete_instants(const picture::Recording& recording, std::vector<Draft>& 
     step->begin = std::max(step->begin, now);
     now = step->end = std::max(step->end, step->begin);
     const std::size_t own = std::max(shown, step->fact);
-    shown = recording.fact_at(now);
+    // An application can make several requests in one instant.
+    shown = recording.run.test_failure ? own : recording.fact_at(now);
     for (auto later = step + 1; later != steps.end() && later->end <= now; ++later)
       if (later->is_fault() && later->end == now && later->first_fact > own)
         shown = std::min(shown, later->first_fact - 1);

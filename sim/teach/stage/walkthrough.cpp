@@ -61,6 +61,8 @@ Moment Transition::moment_at(double progress) const {
   const bool is_answered = hop >= 1 && hops_of(step) <= 2;
   const TrueTime known = is_answered ? to.at : std::min(now.at, step->begin);
   if (known > from.at) now.fact = std::clamp(run->recording->fact_at(known - Duration(1)), from.fact, to.fact);
+  if (hop >= 0 && step->is_request() && step->begin < to.at)
+    now.later_facts[step->subject] = std::clamp(run->recording->fact_at(step->begin), now.fact, to.fact);
   // A process changes when the last message to it has arrived.
   std::map<ProcessId, double> arrivals;
   for (const Message& message : step->messages)
