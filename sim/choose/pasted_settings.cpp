@@ -69,7 +69,7 @@ bool speaks_of_time(const std::string& name) {
 bool is_harmless(const std::string& name) {
   return is_named(
       "name key port db database version id priority initialDelay timeUnit zone timeZone driftFactor WithDriftFactor "
-      "retryJitter max_retries threadCount replicas print println exit if for while range",
+      "retryJitter max_retries threadCount replicas print println exit if for while range async function func fn",
       name);
 }
 

@@ -21,6 +21,7 @@
 #include "sim/input/units.hpp"
 #include "sim/measurements/measurements.hpp"
 #include "sim/scenario/format/reader.hpp"
+#include "sim/services/list/services.hpp"
 
 namespace lockstep::choose {
 namespace {
