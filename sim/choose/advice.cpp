@@ -77,7 +77,11 @@ std::vector<std::string> alerts_for(const JobSystem& system, const Findings& fou
 
 void add_settings(const JobSystem& system, const Option& option, Advice& advice) {
   const LibraryTerms& terms = terms_of(option);
-  advice.settings = library_settings(option, can_wait(system, option));
+  // Also where it changes no number, the code waits as the user's does.
+  const bool keeps_waiting = system.shape == Workload::jobs && system.waits && option.lock == system.lock;
+  Option printed = option;
+  if (keeps_waiting) printed.waits = *system.waits;
+  advice.settings = library_settings(printed, keeps_waiting || can_wait(system, option));
   if (!terms.note.empty() && !(is_on_sql_server(option) && !algorithm_of(option).uses("ttl"))) advice.notes.emplace_back(terms.note);
   if (option.renew && !terms.renewal_note.empty()) advice.notes.emplace_back(terms.renewal_note);
   if (advice.atomic)

@@ -60,6 +60,10 @@ class SettingsReader {
       system_.remarks["settings_warning"] = "Your text has a schedule, but takes no lock.";
       system_.doubt = "without a lock, every host runs every tick. If there is one, add its call or its --ttl.";
     }
+    if (!terms_.manages_lock && boost::contains(text, "@Transactional"))
+      system_.doubt =
+          "@Transactional may commit after the release. Take the lock outside the transaction, and ask again without "
+          "it.";
     if (!pasted_.hand_off.empty())
       system_.doubt = fmt::format(
           "{}() may pass the work to a queue or thread, where this lock does not cover it. Describe the lock around "

@@ -90,6 +90,13 @@ TEST_CASE("a call that is not simulated is named, and leaves no verdict if it mo
   CHECK_THAT(pasted("$s->hourly()->onOneServer()->twice();").remarks.at("settings"), ContainsSubstring("not twice()"));
 }
 
+TEST_CASE("the printed code waits as the pasted one, and a transaction around it leaves no verdict", "[choose]") {
+  Json system = question("redisson", "lock.tryLock(0, 30, TimeUnit.SECONDS)", "100/day", "100ms");
+  CHECK_THAT(advice_of(system).settings.at(0), ContainsSubstring("tryLock(0, "));
+  system["settings"] = "@Transactional void f() { lock.lock(); }";
+  CHECK_THAT(system_of(system).doubt, ContainsSubstring("after the release"));
+}
+
 TEST_CASE("every value that an answer prints is accepted, and means the same", "[choose]") {
   CHECK(system_of({{"lock", "jdbclockregistry"}}).ttl == 10s);
   CHECK(system_of({{"lock", "hangfire"}, {"servers", "SQL Server"}, {"hosts", 1}}).is_on_sql_server);
