@@ -92,6 +92,7 @@ struct FactWords {
   bool (*ends_idle_session)(const Fact&) = nullptr;
 
   std::string_view metric;  ///< the number of a run that counts it; facts about the same value count once
+  bool hinders_for_value = false;  ///< its value is how long the hindrance lasts
 };
 
 struct ErrorWords {

@@ -11,13 +11,19 @@ namespace {
 bool is_brief(const Json& value) { return value.dump().size() <= 40; }
 std::string shown_value(const Json& value) { return value.is_string() ? value.get<std::string>() : value.dump(); }
 
+std::string lock_of(const Json& scenario) {
+  const Json lock = scenario.value("algorithm", Json());
+  return lock.is_object() ? shown_value(lock.value("lua_name", lock.value("name", Json("in Lua")))) : "";
+}
+
 void add_differences(const std::string& place, const Json& before, const Json& after, std::vector<std::string>& out) {
   if (before == after) return;
   if (!before.is_object() || !after.is_object()) {
     const std::string was = !before.is_null() && is_brief(before) ? " (was " + shown_value(before) + ")" : "";
-    out.push_back(after.is_null()   ? "no " + place
-                  : is_brief(after) ? place + ' ' + shown_value(after) + was
-                                    : place + " changed");
+    out.push_back(after.is_null()    ? "no " + place
+                  : is_brief(after)  ? place + ' ' + shown_value(after) + was
+                  : before.is_null() ? place + " added"
+                                     : place + " changed");
     return;
   }
   const auto below = [&place](std::string key) {
@@ -52,6 +58,11 @@ std::vector<std::string> describe_edits(const Json& original, const Json& edited
     for (const char* key : {"title", "question", "lesson", "source", "exercise", "answer", "expect", "choices"})
       scenario->erase(key);
     if (has_fault_edits) scenario->erase("faults");
+  }
+  // Another lock has other settings.
+  if (lock_of(before) != lock_of(after)) {
+    edits.push_back("lock " + lock_of(after) + " (was " + lock_of(before) + ")");
+    before["algorithm"] = after["algorithm"];
   }
   add_differences("", before, after, edits);
   return edits;

@@ -51,6 +51,7 @@ class LuaPanel final : public Panel {
     if (starts_at_opening_ == model.openings && lab_->current_run() == model.recording.get()) {
       starts_at_opening_.reset();
       is_open_ = true;
+      lab_->apply(model, with_client);
       use(model, starter_lua_lock(), "");
     }
     const std::optional<LuaLock> lock = lab_->has_scenario() ? lua_lock_of(lab_->branches().json()) : std::nullopt;

@@ -83,6 +83,11 @@ export function connectInput(canvas, program, frames) {
   });
   canvas.addEventListener("pointerup", changeButtons);
   canvas.addEventListener("pointercancel", changeButtons);
+  // A lifted finger hovers over nothing, so its tooltip goes.
+  canvas.addEventListener("pointerleave", () => {
+    program._page_pointer(-1, -1);
+    frames.soon();
+  });
   canvas.addEventListener("contextmenu", (event) => event.preventDefault());
   canvas.addEventListener("wheel", (event) => {
     event.preventDefault();

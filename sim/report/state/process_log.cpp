@@ -128,7 +128,6 @@ bool is_traffic(FactKind kind) {
 
 bool is_failure(const Fact& fact) {
   return fact.kind == FactKind::request_timed_out || fact.kind == FactKind::connection_failed ||
-         (fact.kind == FactKind::message_sent && fact.outcome != Outcome::none && fact.extra != 0) ||
          words_of(fact.kind).hinders == Hindrance::requests;
 }
 
@@ -147,6 +146,8 @@ ProcessLog::ProcessLog(const Recording& recording)
   for (const exports::KeyLease& key : recording.story.keys)
     if (const Acquisition* const by = recording.run.history.find(recording.fact(key.fact).acquisition))
       is_shared_[{key.resource, key.token}] = by->others_max > 0;
+  for (const exports::Hold& hold : recording.story.holds)
+    if (hold.others_max > 0) shared_locks_.insert(hold.resource);
   std::vector<ProcessState> states;
   states.reserve(checkpoints_.size());
   for (const std::vector<ProcessState>& first : checkpoints_) states.push_back(first.front());
@@ -162,10 +163,12 @@ ProcessLog::ProcessLog(const Recording& recording)
   std::span<const Detail> details = recording.trace().details();
   for (std::uint32_t i = 0; i < recording.fact_count(); ++i) {
     const Fact& fact = recording.fact(i);
-    const bool is_reply = fact.kind == FactKind::message_sent && fact.outcome != Outcome::none;
-    const ProcessId process = fact.kind == FactKind::store_read || is_reply ? fact.peer : fact.process;
+    if (fact.kind == FactKind::message_sent && fact.outcome != Outcome::none && fact.extra != 0)
+      errors_[{fact.peer, fact.message}] = i;
+    const bool is_reply = fact.kind == FactKind::message_delivered && fact.outcome != Outcome::none;
+    const ProcessId process = fact.kind == FactKind::store_read ? fact.peer : fact.process;
     if (!is_traffic(fact.kind) || ends_leadership(fact.kind) || is_failure(fact) ||
-        (is_reply && states[process.value].failure))
+        (is_reply && (states[process.value].failure || errors_.contains({process, fact.message}))))
       add(process, {i});
     for (; !details.empty() && details.front().fact <= i; details = details.subspan(1))
       add(details.front().server, {i, details.data()});
@@ -207,6 +210,27 @@ ProcessState ProcessLog::after(ProcessId process, std::size_t fact, TrueTime at)
       return key.ttl && state.left_of(*key.ttl, state.halt == Halt::crashed ? state.halted_at : at) <= -1ms;
     });
   return state;
+}
+
+TrueTime ProcessLog::next_change(ProcessId server, Resource resource, std::size_t fact, TrueTime latest) const {
+  using enum FactKind;
+  const TrueTime now = recording_.fact(fact).at;
+  if (service_.expiry == RecordExpiry::removed) {
+    const ProcessState state = after(server, fact, now);
+    for (const ProcessState::Key& key : state.keys)
+      if (key.name == resource && key.ttl) latest = now + std::clamp(state.left_of(*key.ttl, now), 1ns, latest - now);
+  }
+  const std::vector<Change>& changes = changes_[server.value];
+  for (auto change =
+           std::partition_point(changes.begin(), changes.end(), [fact](auto& one) { return one.fact <= fact; });
+       change != changes.end() && recording_.fact(change->fact).at < latest; ++change)
+    if (const Fact& next = recording_.fact(change->fact);
+        next.at > now &&
+        (next.kind == crashed || ((!resource || next.resource == resource) &&
+                                  (next.kind == key_set || next.kind == key_deleted || next.kind == key_expired ||
+                                   next.kind == key_evicted || next.kind == key_lost || next.kind == store_written))))
+      return next.at;
+  return latest;
 }
 
 ProcessState::Key ProcessLog::key_of(std::size_t index, const ProcessState& state) const {
@@ -257,9 +281,12 @@ void ProcessLog::apply_fact(std::size_t index, ProcessState& state) const {
   if (fact.kind == FactKind::key_set || fact.kind == FactKind::granted || fact.kind == FactKind::crashed)
     state.failure.reset();
   switch (fact.kind) {
-    case FactKind::message_sent:
-      if (const Fact& failure = recording_.fact(*state.failure);
-          fact.process == failure.process || fact.process == failure.peer)
+    case FactKind::message_delivered:
+      if (const auto error = errors_.find({fact.process, fact.message});
+          error != errors_.end() && error->second < index)
+        state.failure = error->second;
+      else if (const Fact& failure = recording_.fact(*state.failure);
+               fact.peer == failure.process || fact.peer == failure.peer)
         state.failure.reset();
       break;
     case FactKind::wall_clock_set:

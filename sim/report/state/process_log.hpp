@@ -5,6 +5,7 @@
 #include <array>
 #include <map>
 #include <optional>
+#include <set>
 #include <vector>
 
 #include "sim/report/picture/recording.hpp"
@@ -88,8 +89,12 @@ class ProcessLog {
 
   /// `at`: no earlier than the fact. Keys expire between facts.
   ProcessState after(ProcessId process, std::size_t fact, TrueTime at) const;
+  /// When the server's key or register next changes hands or value after the instant of the fact, or `latest`.
+  TrueTime next_change(ProcessId server, Resource resource, std::size_t fact, TrueTime latest) const;
   /// Some process has the keys of several locks, or wants several locks, at once.
   bool has_several_locks() const { return has_several_locks_; }
+  /// Some client asks for it as one of several holders.
+  bool is_shared(Resource lock) const { return shared_locks_.contains(lock); }
   const ServiceWords& service() const { return service_; }
   const RecordWords& record_words() const;
 
@@ -109,7 +114,9 @@ class ProcessLog {
   const ServiceWords& service_;
   std::vector<std::vector<Change>> changes_;            // by process
   std::vector<std::vector<ProcessState>> checkpoints_;  // by process: at first, and after every so many changes
-  std::map<std::pair<Resource, std::uint64_t>, bool> is_shared_;  // by a key's name and value
+  std::map<std::pair<Resource, std::uint64_t>, bool> is_shared_;   // by a key's name and value
+  std::map<std::pair<ProcessId, MessageId>, std::size_t> errors_;  // the facts that send them, by client and request
+  std::set<Resource> shared_locks_;
   bool has_several_locks_ = false;
 };
 

@@ -29,7 +29,8 @@ constexpr FactWords facts[] = {
                  "(lock-delay).",
      .is_turn = true,
      .hinders = Hindrance::requests,
-     .hindrance = "{process} refused every acquire during the lock-delay"},
+     .hindrance = "{process} refused every acquire during the lock-delay",
+     .hinders_for_value = true},
 };
 
 constexpr RecordWords records[] = {

@@ -31,9 +31,11 @@ struct Draft : Step {
   std::vector<ProcessId> servers;  ///< of an expiry
   // Of a request, whose `end` is when it takes effect.
   TrueTime replied{};
+  TrueTime outdated = TrueTime::max();  ///< from then on, a picture would not show what it says
   AcquisitionId acquisition{};
   bool has_parts = false;  ///< servers did different things with it
-  bool enters = false;     ///< it tells the grant too
+  bool leaves_at_once = false;
+  bool enters = false;  ///< it tells the grant too
 
   bool is_like(const Draft& other) const {
     return is_request() == other.is_request() && (is_request() || kind == other.kind) && subject == other.subject &&

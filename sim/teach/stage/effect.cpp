@@ -64,6 +64,13 @@ class EffectFinder {
       const ProcessId owner = scope_.owner_in(index);
       return owner == exchange_.client ? ProcessId() : owner;
     };
+    if (fact.kind == FactKind::key_deleted && !scope_.is_scripted() &&
+        scope_.log.service().expiry == RecordExpiry::kept) {
+      const picture::ProcessState after = scope_.log.after(fact.process, index, fact.at);
+      for (const auto& row : after.keys)  // released by a clock that is ahead
+        if (row.name == fact.resource && row.ttl)
+          return {{renews, other(), fact.resource, as_told(after.left_of(*row.ttl, fact.at))}};
+    }
     if (fact.kind == FactKind::key_deleted) return {{deletes, other(), fact.resource}};
     std::optional<Duration> ttl;
     if (fact.value != no_deadline)
@@ -115,7 +122,8 @@ class EffectFinder {
                                   : fact.process != facts_[effect.fact].process || fact.at != facts_[effect.fact].at))
         continue;
       if (fact.kind == FactKind::key_set && effect.begins_with(RecordChange::Kind::deletes) && fact.peer &&
-          fact.peer != exchange_.client && told_.trace.role_of(fact.peer) == Role::client)
+          fact.peer != exchange_.client && told_.trace.role_of(fact.peer) == Role::client &&
+          (scope_.is_scripted() || !scope_.log.is_shared(fact.resource)))
         effect.changes.push_back({RecordChange::Kind::hands_over, fact.peer, fact.resource});
       // A watch or a ping is answered while other requests change the key.
       if (fact.peer != exchange_.client ||

@@ -93,9 +93,12 @@ class EventTeller {
   }
 
   Draft& add_expiry(TrueTime at, ProcessId server, ProcessId owner, Resource lock) {
+    std::string record = scope_.record_of(owner, lock);
+    for (const auto& next : scope_.log.after(server, recording_.fact_at(at), at).keys)
+      if (owner && !scope_.is_scripted() && next.name == lock && next.owner == owner && expires_by_leader())
+        record = fmt::format("{}'s older {}", told_.name(owner), scope_.words.name);
     Draft& step =
-        add_at(expiry, at, owner,
-               say(scope_.is_scripted() ? RecordWords().expires : scope_.words.expires, scope_.record_of(owner, lock)));
+        add_at(expiry, at, owner, say(scope_.is_scripted() ? RecordWords().expires : scope_.words.expires, record));
     step.clause.keeps_case = owner || scope_.is_for_cues;
     step.traits = {lock.value};
     step.servers = {server};
@@ -212,7 +215,8 @@ class EventTeller {
       add(key_loss, i,
           say("{} {}", who, say(scope_.words.deletes, scope_.record_of(scope_.owner_in(i), fact.resource)).words));
     } else if (const FactWords& words = words_of(fact.kind);
-               !words.sentence.empty() && words.is_turn && (!fact.resource || told_.is_lock(fact.resource))) {
+               !words.sentence.empty() && (words.is_turn || fact.kind == raft::fact::leadership_given_up) &&
+               (!fact.resource || told_.is_lock(fact.resource))) {
       add(service_event, i, {told_.narrator.fill(words.sentence.of(fact), fact), true, true});
     }
   }
@@ -337,6 +341,10 @@ class EventTeller {
         break;
       case FactKind::granted:
         add(grant, i, say("{} enters the critical section", who)).acquisition = fact.acquisition;
+        steps_.back().leaves_at_once =
+            !scope_.is_scripted() &&
+            recording_.run.history.find(fact.acquisition)->phase_after(recording_.fact_at(fact.at)) != Phase::inside &&
+            told_.find_fact(fact.at, fact.process, FactKind::crashed) == SIZE_MAX;
         break;
       case FactKind::refused:
         add(give_up, i, say("{} stops trying to acquire the lock", who));
@@ -352,7 +360,13 @@ class EventTeller {
       case FactKind::elected:
         candidates_.erase(static_cast<std::uint64_t>(fact.value));
         if (told_.trace.role_of(fact.process) == Role::node && fact.at > TrueTime())
-          add(new_leader, i, say("{} is elected leader with {} votes", who, fact.extra), {fact.extra});
+          add(new_leader, i,
+              say("{} is elected {} with {} votes", who,
+                  scope_.is_for_cues || told_.find_fact(fact.at, fact.process, FactKind::role_changed) == SIZE_MAX
+                      ? "leader"
+                      : "master",
+                  fact.extra),
+              {fact.extra});
         break;
       case FactKind::role_changed:
         if (fact.value == 1 && fact.at > TrueTime()) tell_promotion(i);

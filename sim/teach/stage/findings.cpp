@@ -115,6 +115,7 @@ std::string numbers_text(const picture::Recording& recording) {
     const std::optional<std::int64_t> value = metrics.value(name);
     if (!value) continue;
     const std::string words = words_of_metric(recording.scenario, name, *value);
+    if (name == "refusals") name = "acquires that gave up";
     std::replace_if(
         name.begin(), name.end(), [](char c) { return c == '_' || c == '.'; }, ' ');
     text += fmt::format("{}{} = {}", text.empty() ? "Measured: " : ", ", name, words);

@@ -54,12 +54,21 @@ class RequestTeller {
   };
   using PartIterator = std::vector<Part>::iterator;
 
-  /// Those that take effect long after the first, or after the grant, get another step.
+  TrueTime outdated_at(const Part& part) const {
+    if (part.effect.kind <= Effect::Kind::error) return TrueTime::max();
+    const Fact& effect = facts_[part.effect.fact];
+    const Resource resource =
+        part.effect.changes.empty() ? story_.trips[part.exchange->trip].resource : part.effect.changes.front().lock;
+    return scope_.log.next_change(effect.process, resource, part.effect.fact, effect.at + 2s);
+  }
+
+  /// Those that take effect long after the first, after the grant, or when another is outdated, get another step.
   PartIterator put_late_last(PartIterator begin, PartIterator end) const {
     const auto time_of = [this](const Part& part) { return facts_[part.effect.fact].at; };
     const TrueTime first =
         time_of(*std::min_element(begin, end, [&](auto& a, auto& b) { return time_of(a) < time_of(b); }));
     TrueTime last = first + 200ms;
+    for (const Part& part : std::span(begin, end)) last = std::min(last, outdated_at(part) - 1ns);
     if (const Acquisition* const served =
             scope_.recording.run.history.find(story_.trips[begin->exchange->trip].acquisition))
       if (served->granted && served->granted.at >= first) last = std::min(last, served->granted.at);
@@ -272,6 +281,7 @@ class RequestTeller {
       if (!scope_.is_scripted() && !effect.changes.empty())
         changes_.emplace(first.client, facts_[effect.fact].process, facts_[effect.fact].at);
       parts.push_back({exchange, effect});
+      step.outdated = std::min(step.outdated, outdated_at(parts.back()));
       step.fact = std::max(step.fact, effect.fact);
       step.replied = std::max(step.replied, is_cut_short ? facts_[effect.fact].at : exchange->life.end);
       step.tone = std::max(step.tone, effect.tone());

@@ -268,7 +268,7 @@ class StorySelector {
 bool leads_to(const Draft& request, const Draft& grant) {
   return request.is_request() && grant.kind == StepKind::grant && grant.acquisition &&
          request.subject == grant.subject && request.acquisition == grant.acquisition && grant.end - request.end < 1s &&
-         (request.kind == StepKind::acquire || request.replied == grant.end);
+         grant.end < request.outdated && (request.kind == StepKind::acquire || request.replied == grant.end);
 }
 
 std::vector<Draft> story_of(const Scope& scope, const std::vector<Draft>& all) {

@@ -135,7 +135,7 @@ class Snapshots::Writer {
   }
 
   void add_failure(BoxState& out, const Fact& fact, bool wants_lock) const {
-    if (moment_.at - fact.at > 5s) return;
+    if (moment_.at - fact.at > (words_of(fact.kind).hinders_for_value ? Duration(fact.value) : 5s)) return;
     if (const FactWords& words = words_of(fact.kind); words.hinders == Hindrance::requests) {
       std::string reason(words.name);
       std::replace(reason.begin(), reason.end(), '_', ' ');
@@ -332,7 +332,8 @@ class Snapshots::Writer {
   void add_queues(BoxState& out, const ProcessState& state) const {
     for (const Detail* const queue : state.queues) {
       if (queue->value < 2 || state.halt == Halt::crashed) continue;
-      const std::string lead = names_locks() ? name(queue->lock) + ", then: " : "then: ";
+      const bool is_shared = of_.log_.is_shared(queue->lock);
+      const std::string lead = (names_locks() ? name(queue->lock) + ", " : "") + (is_shared ? "also: " : "then: ");
       Wordings text = {fmt::format("+{} {}{}", queue->value - 1, record_name(), queue->value > 2 ? "s" : ""),
                        fmt::format("+{}", queue->value - 1)};
       std::string names;
@@ -342,7 +343,8 @@ class Snapshots::Writer {
                     lead + names + (shown + 1 < queue->value ? fmt::format(" +{}", queue->value - shown - 1) : ""));
       }
       if (!names_locks())
-        text.insert(text.begin(), fmt::format("queue: {}, {}{}", name(queue->queue[0].client), names,
+        text.insert(text.begin(), fmt::format("{}: {}, {}{}", is_shared ? fmt::format("{}s", record_name()) : "queue",
+                                              name(queue->queue[0].client), names,
                                               queue->value > 4 ? fmt::format(" +{}", queue->value - 4) : ""));
       out.notes.push_back({std::move(text)});
     }

@@ -79,6 +79,7 @@ std::vector<Draft> with_grants_joined(std::vector<Draft> all) {
       continue;
     }
     kept.back().enters = true;
+    kept.back().leaves_at_once = step.leaves_at_once;
     kept.back().end = step.end;
     kept.back().fact = step.fact;
   }
@@ -90,7 +91,8 @@ void extend_to_replies(std::vector<Draft>& steps) {
   TrueTime next = TrueTime::max();
   for (auto step = steps.rbegin(); step != steps.rend(); ++step) {
     const TrueTime effect = step->end;
-    if (step->enters || step->replied < next) step->end = std::max(effect, step->replied);
+    if ((step->enters || step->replied < next) && step->replied < step->outdated)
+      step->end = std::max(effect, step->replied);
     next = std::min(next, effect);
   }
 }
@@ -108,6 +110,11 @@ void complete_instants(const picture::Recording& recording, std::vector<Draft>& 
     for (auto later = step + 1; later != steps.end() && later->end <= now; ++later)
       if (later->is_fault() && later->end == now && later->first_fact > own)
         shown = std::min(shown, later->first_fact - 1);
+    // Also a restart that no step tells.
+    if (const std::size_t restart =
+            step->is_fault() ? picture::told(recording).find_fact(now, step->subject, FactKind::restarted) : 0;
+        restart > own)
+      shown = std::min(shown, restart - 1);
     step->fact = shown;
   }
 }
@@ -123,9 +130,12 @@ std::string sentence_of(const Scope& scope, const Draft& step) {
     else
       clause.words += " on " + servers;
   }
-  if (step.enters)
+  if (step.enters && step.replied >= step.outdated && scope.is_scripted() && !scope.is_for_cues)
+    clause.words += say(", so {} will enter the critical section", trace.name_of(step.subject)).words;
+  else if (step.enters)
     clause.words += say(step.has_parts ? "; {} then enters" : ", and {} enters", trace.name_of(step.subject)).words +
                     " the critical section";
+  if (step.leaves_at_once) clause.words += " and leaves it at once";
   if (!clause.has_stop) clause.words += '.';
   if (step.repeats > 0)
     clause = say(step.repeats == 1 ? "again, {1}" : "another {} times, {}", step.repeats, clause.words);

@@ -9,7 +9,7 @@
 #include "sim/services/list/state/readers.hpp"
 #include "sim/teach/course/course.hpp"
 #include "tests/support/quick.hpp"
-#include "tests/viz/oracle/truth.hpp"
+#include "tests/viz/oracle/statements.hpp"
 #include "tests/viz/story/told_run.hpp"
 #include "viz/story/inspection.hpp"
 
@@ -54,7 +54,8 @@ class Comparison {
  public:
   Comparison(const Walkthrough& run, Findings& findings) : run_(run), recording_(*run.recording), findings_(findings) {}
 
-  void compare(const std::vector<stage::Moment>& moments) {
+  /// `every`: they are each so-manyth of the run's, and have its sentences.
+  void compare(const std::vector<stage::Moment>& moments, std::size_t every = 0) {
     std::set<Instant> instants;
     for (const stage::Moment& moment : moments) instants.emplace(moment.at, moment.fact);
     const std::map<Instant, Truth> truths = truth_at(recording_, instants);
@@ -66,6 +67,7 @@ class Comparison {
       snapshot_ = run_.snapshots.at(moment);
       for (std::size_t i = 0; i < run_.cast.boxes.size(); ++i)
         compare_box(run_.cast.boxes[i], snapshot_.boxes[i], truth);
+      compare_words(every * static_cast<std::size_t>(&moment - moments.data()), moment, truth);
       compare_tab(viz::inspect(picture::told(recording_), run_.log, playback, moment.fact + 1, moment.at), truth);
       while (read <= moment.fact) service.read(recording_.fact(read++));
       for (const StateTable& table : service.tables(moment.at)) compare_table(table, truth);
@@ -100,9 +102,21 @@ class Comparison {
     ++findings_.compared[kind];
     if (holds) return;
     ++findings_.wrong[kind];
-    if (!std::exchange(has_example_, true) && findings_.examples.size() < 20'000)
+    if (!std::exchange(has_example_, true) && findings_.wrong[kind] < 100 && findings_.examples.size() < 40'000)
       findings_.examples += fmt::format("{}: {} of {} {} at {} ns. {}\n", recording_.scenario.name, kind,
                                         name(process_), truth, snapshot_.at.ns(), description_of(snapshot_));
+  }
+
+  void compare_words(std::size_t step, const stage::Moment& moment, const Truth& truth) {
+    if (step > 0 && run_.steps[step - 1].kind != stage::StepKind::answer)
+      for (const Statement& said : statements_in(run_.steps[step - 1].text, recording_.trace(), truth))
+        expect(said.kind, said.holds, run_.steps[step - 1].text);
+    for (std::size_t i = 0; i < run_.cast.boxes.size(); ++i)
+      for (const stage::Note& note : snapshot_.boxes[i].notes)
+        for (const Statement& said :
+             statements_in_note(longest(note.text), process_ = run_.cast.boxes[i].members[0], recording_.trace(),
+                                                    {moment.at, moment.fact}, truth))
+          expect(said.kind, said.holds, longest(note.text));
   }
 
   void compare_box(const stage::Box& box, const stage::BoxState& shown, const Truth& all) {
@@ -250,10 +264,10 @@ void compare_run(const picture::RecordingPtr& recording, Findings& findings) {
   for (const Telling telling : {Telling::story, Telling::full}) {
     const Walkthrough run(recording, telling);
     std::vector<stage::Moment> moments;
-    for (std::size_t i = 0; i < run.moments.size(); i += 1 + run.moments.size() / 200)
-      moments.push_back(run.moments[i]);
+    const std::size_t every = 1 + run.moments.size() / 200;
+    for (std::size_t i = 0; i < run.moments.size(); i += every) moments.push_back(run.moments[i]);
     Comparison comparison(run, findings);
-    comparison.compare(moments);
+    comparison.compare(moments, every);
     comparison.compare_counts();
   }
 }
@@ -291,7 +305,8 @@ TEST_CASE("each step of the catalogue shows what the simulator has") {
   if (quick::is_on()) names.insert(names.end(), {"raft-split-vote", "curator-semaphore-pause", "election-pause"});
   for (const std::string& name : names) compare_run(picture::record(testing::catalogue_scenario(name)), findings);
   findings.require_none({"stage TTL", "stage owner", "stage lease", "stage queue", "stage register", "stage votes",
-                         "tab TTL", "tab queue", "tab role", "count"});
+                         "tab TTL", "tab queue", "tab role", "count", "sentence of a refusal", "sentence of an expiry",
+                         "sentence of a holder", "note of an end"});
 }
 
 TEST_CASE("so does each step of the lessons, and a step that stops before a restart's data loss does not") {
@@ -299,7 +314,7 @@ TEST_CASE("so does each step of the lessons, and a step that stops before a rest
   const course::ReadCourse read = course::read_course(LOCKSTEP_SOURCE_DIR "/courses/locks");
   for (const auto& lesson : read.course.value().lessons) {
     const Walkthrough& run = *lesson->walkthrough;
-    Comparison(run, findings).compare(run.moments);
+    Comparison(run, findings).compare(run.moments, 1);
     for (std::size_t i = 0; i < run.recording->fact_count(); ++i)
       if (const Fact& fact = run.recording->fact(i); fact.kind == FactKind::restarted)
         Comparison(run, halfway).compare({{fact.at, i}});
