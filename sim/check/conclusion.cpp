@@ -83,7 +83,11 @@ Headline what_happened(const Trace& trace, std::span<const Violation> violations
     return {"No jobs overlapped", fmt::format("{} {} skipped while an earlier job held the lock", violations.size(),
                                               violations.size() == 1 ? "was" : "were")};
   const bool overlap_is_worst = times_of(Check::mutual_exclusion) > 0 && times_of(Check::ran_twice) == 0;
-  if (const std::string jobs = what_became_of_jobs(counts); !jobs.empty() && !overlap_is_worst) return {jobs, ""};
+  if (const std::string jobs = what_became_of_jobs(counts); !jobs.empty() && !overlap_is_worst) {
+    const auto skipped = std::count_if(violations.begin(), violations.end(),
+                                       [](const Violation& one) { return one.which == ViolationCase::skipped; });
+    return {skipped == 0 ? jobs : fmt::format("{}, besides {} skipped", jobs, skipped), ""};
+  }
 
   Check worst = violations.front().check;
   for (const Check worse : {Check::token_order, Check::foreign_release, Check::starvation, Check::deadlock,

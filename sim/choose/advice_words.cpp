@@ -289,6 +289,25 @@ bool leads_with_ttl(const JobSystem& system, const Changes& changes) {
   return system.has_guessed_ttl && title_of(changes.advised->option) == title_of(changes.present->option);
 }
 
+std::string unread_words(const JobSystem& system) {
+  std::vector<std::string> names = system.unread_code.value_or(std::vector<std::string>());
+  if (const std::size_t count = names.size(); count > 6) {
+    names.resize(5);
+    names.push_back(fmt::format("{} more", count - 5));
+  }
+  return names.empty() ? "" : fmt::format("Not read: {}.", in_a_row(names));
+}
+
+/// No parser follows pasted code, so only its settings can earn the verdict.
+std::string keep_words(const JobSystem& system, const Findings& present) {
+  const std::string skips = present.skipped > 0 ? ", if you accept the skipped runs" : "";
+  if (!system.unread_code) return "Keep the lock as it is" + skips + '.';
+  return sentences({"Keep the lock's settings" + skips + '.',
+                    "The code was not checked: all hosts must take the same lock, and do the work, up to its commit, "
+                    "only while they hold it.",
+                    unread_words(system)});
+}
+
 std::vector<AnswerLine> opening_for(const JobSystem& system, const Changes& changes, const Advice& advice) {
   const Findings &present = *changes.present, &advised = *changes.advised;
   const AnswerLine today{
@@ -309,10 +328,11 @@ std::vector<AnswerLine> opening_for(const JobSystem& system, const Changes& chan
             price(price_words(system, unknown, advised))};
   }
   if (&advised == &present)
-    return {
-        today, {"Change", missed.empty() ? "Keep the lock as it is." : missed}, price(blocking_words(system, advised))};
+    return {today,
+            {"Change", missed.empty() ? keep_words(system, present) : missed},
+            price(blocking_words(system, advised))};
   return {today,
-          {"Change", sentences({gain_words(present, advised), missed})},
+          {"Change", sentences({gain_words(present, advised), missed, unread_words(system)})},
           price(price_words(system, present, advised))};
 }
 

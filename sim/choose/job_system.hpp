@@ -86,6 +86,8 @@ struct JobSystem {
   bool may_overlap = false;       ///< and that is all: no lock is held during the run
   bool is_on_sql_server = false;
   std::vector<Duration> gaps;  ///< between the ticks of an uneven schedule, whose mean is `jobs`
+  /// Of pasted code: its calls and annotations that are not simulated.
+  std::optional<std::vector<std::string>> unread_code;
   std::string doubt;           ///< why there can be no verdict: something that the user gave was not simulated
 
   Duration gap_after(std::size_t tick) const { return gaps.empty() ? jobs : gaps[tick % gaps.size()]; }

@@ -39,14 +39,15 @@ const LibrarySetting* find_setting(std::span<const LibrarySetting> settings, con
 
 /// Of everyFiveMinutes(), EVERY_30_SECONDS or dailyAt(); empty: it is no such name.
 std::string cron_of_frequency(const std::string& name) {
-  static const std::map<std::string, std::string> numbers = {
-      {"two", "2"}, {"odd", "2"},  {"three", "3"},    {"four", "4"},    {"five", "5"},
-      {"six", "6"}, {"ten", "10"}, {"fifteen", "15"}, {"twenty", "20"}, {"thirty", "30"}};
+  static const std::map<std::string, std::string> numbers = {{"two", "2"},      {"three", "3"},   {"four", "4"},
+                                                             {"five", "5"},     {"six", "6"},     {"ten", "10"},
+                                                             {"fifteen", "15"}, {"twenty", "20"}, {"thirty", "30"}};
   static const std::map<std::string, std::string> units = {
       {"second", "*/N * * * * *"}, {"minute", "*/N * * * *"}, {"hour", "0 */N * * *"}, {"day", "0 0 */N * *"}};
   std::vector<std::string> words = words_of_name(name.substr(name.rfind('.') + 1));
   words.erase(std::find_if(words.begin(), words.end(), [](auto& word) { return word == "at" || word == "on"; }),
               words.end());
+  if (words == std::vector<std::string>{"every", "odd", "hour"}) return "0 1-23/2 * * *";
   if (words.size() == 1) return cron_at_start('@' + words[0]);
   if (words.empty() || words.size() > 3 || words[0] != "every") return "";
   const auto unit = units.find(boost::trim_right_copy_if(words.back(), boost::is_any_of("s")));
@@ -82,10 +83,11 @@ class SettingsPicker {
     std::size_t read_to = 0;
     for (const NamedValue& named : names_) {
       if (named.begin < read_to) continue;
-      if (read_schedule(named) || read_setting(named) || (is_harmless(named.name) && !named.is_call)) {
+      if (read_schedule(named) || read_setting(named) ||
+          (is_harmless(named.name) && !named.is_call && !named.is_annotation)) {
         read_to = named.end;
         read_at_.push_back(named.begin);
-      } else if (!read_call(named) && !is_harmless(named.name)) {
+      } else if (!read_call(named) && (named.is_annotation || !is_harmless(named.name))) {
         others.push_back(&named);
       }
     }
@@ -113,8 +115,11 @@ class SettingsPicker {
         read_to = named->end;
       } else if (is_list && !named->value.empty() && cron_at_start(named->value).empty()) {
         found_.unknown_names.push_back(named->name);
-      } else if (named->is_call && !is_definition(*named) && !has_setting(*named) && found_.unread_calls.size() < 6) {
-        found_.unread_calls.push_back(named->name.substr(0, 40) + "()");
+      } else if ((named->is_annotation || (named->is_call && !is_definition(*named))) && !has_setting(*named)) {
+        const std::string name =
+            named->is_annotation ? '@' + named->name.substr(0, 40) : named->name.substr(0, 40) + "()";
+        if (std::count(found_.unread_calls.begin(), found_.unread_calls.end(), name) == 0)
+          found_.unread_calls.push_back(name);
       }
     }
     return std::move(found_);

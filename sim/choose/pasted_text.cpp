@@ -31,6 +31,8 @@ std::string unquoted(std::string text) {
 std::string without_comments(std::string text) {
   for (const char* quote : {"\u201C", "\u201D", "\u2018", "\u2019"}) boost::replace_all(text, quote, "\"");
   for (const char* space : {"\u00A0", "\uFEFF", "\t"}) boost::replace_all(text, space, " ");
+  boost::replace_all(text, "$$\"", "\"");  // Kotlin's ways to write a property
+  boost::replace_all(text, "\\${", "${");
   std::replace(text.begin(), text.end(), '\r', '\n');
   for (std::size_t i = 0; i < text.size(); i = closing_quote(text, i) + 1) {
     const std::string_view rest = std::string_view(text).substr(i);
@@ -119,6 +121,7 @@ class NameScanner {
     NamedValue named{.name = unquoted(text_.substr(begin, end - begin)), .begin = begin, .end = end};
     std::size_t at = after_spaces(text_, end);
     named.is_call = text_[at] == '(';
+    named.is_annotation = begin > 0 && text_[begin - 1] == '@';
     const bool is_redis_option = named.name == "EX" || named.name == "PX";
     const std::size_t sign = named.is_call || (is_redis_option && text_[at] == ',') ? 1 : assignment_at(text_, at);
     if (sign > 0 || is_redis_option) {

@@ -16,6 +16,7 @@ struct NamedValue {
   std::string value;  ///< of a call: all its arguments; empty: the name stands alone
   bool is_call = false;
   std::size_t begin = 0, end = 0;  ///< in the text
+  bool is_annotation = false;
 };
 
 /// In the order of the text, also those within the value of another. Comments are left out.

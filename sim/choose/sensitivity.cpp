@@ -172,7 +172,8 @@ void add_sensitivity(const JobSystem& system, const TrialOptions& options, Advic
   for (const DecidingGuess& one : found.deciding)
     if (!one.assumed.empty()) assumed.push_back(one.assumed);
   if (!assumed.empty())
-    advice.opening.at(advice.opening.size() - 2).text += fmt::format(" That holds only if {}.", in_a_row(assumed));
+    advice.opening.at(advice.opening.size() - 2).text +=
+        fmt::format(" {} holds only if {}.", system.unread_code ? "The advice" : "That", in_a_row(assumed));
   std::erase_if(found.deciding, [](const DecidingGuess& one) { return one.doubled.value == 0; });
   advice.sensitive = sensitivity_text(found, found.deciding.size());
   std::erase_if(found.deciding, [](const DecidingGuess& one) { return !one.assumed.empty(); });

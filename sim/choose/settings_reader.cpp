@@ -71,8 +71,7 @@ class SettingsReader {
           pasted_.hand_off);
     if (!pasted_.renewing_call.empty() && !values_.contains("renew"))
       system_.doubt = fmt::format("{}() renews the lock. Say how often with --renew.", pasted_.renewing_call);
-    if (!read_.empty() && !pasted_.unread_calls.empty())
-      read_.push_back("but not " + boost::join(pasted_.unread_calls, ", "));
+    if (pasted_.is_code) system_.unread_code = pasted_.unread_calls;
     if (!read_.empty()) system_.remarks["settings"] = boost::join(read_, ", ");
     if (pasted_.known.empty() && pasted_.schedules.empty() && !system_.remarks.contains("settings_warning") &&
         problems_.size() == problems_before && text.find_first_not_of(" {}") != std::string::npos)

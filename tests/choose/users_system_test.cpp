@@ -87,7 +87,9 @@ TEST_CASE("a call that is not simulated is named, and leaves no verdict if it mo
   const auto pasted = [](const char* text) { return system_of({{"settings", text}}); };
   CHECK_THAT(pasted("$s->job(new Mail)->hourly()->onOneServer();").doubt, ContainsSubstring("queue"));
   CHECK_THAT(pasted("await redlock.using(['a'], 5000, work);").doubt, ContainsSubstring("--renew"));
-  CHECK_THAT(pasted("$s->hourly()->onOneServer()->twice();").remarks.at("settings"), ContainsSubstring("not twice()"));
+  const Json system = question("redisson", "@Async void f() { lock.lock(); twice(); }", "1/day", "100ms");
+  CHECK_THAT(advice_of(system).opening.at(1).text,
+             ContainsSubstring("code was not checked") && ContainsSubstring("Not read: @Async and twice()."));
 }
 
 TEST_CASE("the printed code waits as the pasted one, and a transaction around it leaves no verdict", "[choose]") {
