@@ -289,29 +289,42 @@ bool leads_with_ttl(const JobSystem& system, const Changes& changes) {
   return system.has_guessed_ttl && title_of(changes.advised->option) == title_of(changes.present->option);
 }
 
+/// No parser follows pasted text, so only the settings that were read can earn a verdict.
 std::string unread_words(const JobSystem& system) {
-  std::vector<std::string> names = system.unread_code.value_or(std::vector<std::string>());
+  if (!system.unread_code)
+    return system.has_unused_settings ? "The unused settings were not checked: all hosts must still take the same lock."
+                                      : "";
+  std::vector<std::string> names = *system.unread_code;
   if (const std::size_t count = names.size(); count > 6) {
     names.resize(5);
     names.push_back(fmt::format("{} more", count - 5));
   }
-  return names.empty() ? "" : fmt::format("Not read: {}.", in_a_row(names));
+  return sentences(
+      {"The code was not checked: all hosts must take the same lock, and do the work, up to its commit, "
+       "only while they hold it.",
+       names.empty() ? "" : fmt::format("Not read: {}.", in_a_row(names))});
 }
 
-/// No parser follows pasted code, so only its settings can earn the verdict.
 std::string keep_words(const JobSystem& system, const Findings& present) {
-  const std::string skips = present.skipped > 0 ? ", if you accept the skipped runs" : "";
-  if (!system.unread_code) return "Keep the lock as it is" + skips + '.';
-  return sentences({"Keep the lock's settings" + skips + '.',
-                    "The code was not checked: all hosts must take the same lock, and do the work, up to its commit, "
-                    "only while they hold it.",
-                    unread_words(system)});
+  const std::string unread = unread_words(system);
+  return sentences({fmt::format("Keep {}{}.", unread.empty() ? "the lock as it is" : "the lock's settings",
+                                present.skipped > 0 ? ", if you accept the skipped runs" : ""),
+                    unread});
+}
+
+std::string host_start_words(const JobSystem& system, const Option& option) {
+  if (!system.is_out_of_phase() || system.hosts < 2 || option.hold_at_least == 0s ||
+      option.hold_at_least >= system.jobs)
+    return "";
+  return fmt::format("Not counted: when a host starts, one run can follow the last after only {}.",
+                     setting_words(option.hold_at_least));
 }
 
 std::vector<AnswerLine> opening_for(const JobSystem& system, const Changes& changes, const Advice& advice) {
   const Findings &present = *changes.present, &advised = *changes.advised;
   const AnswerLine today{
-      "Today", sentences({diagnosis(system, present), objection(system, present), skipped_ticks(system, present)})};
+      "Today", sentences({diagnosis(system, present), objection(system, present), skipped_ticks(system, present),
+                          host_start_words(system, present.option)})};
   if (!system.doubt.empty()) return {{"Today", "Unknown."}, {"Change", "No verdict: " + system.doubt}};
   const std::string lack = lack_of_advice(system, changes);
   if (advice.is_partial && !meets_target(system, advised) && &advised == &present) return {today};

@@ -74,6 +74,16 @@ bool is_harmless(const std::string& name) {
       name);
 }
 
+/// It turns clustering off, or names a store that each host has for itself.
+bool keeps_lock_on_host(const NamedValue& named) {
+  const std::vector<std::string> words = words_of_name(named.name);
+  const auto has_word = [&words](std::string_view any) {
+    return std::any_of(words.begin(), words.end(), [any](const std::string& word) { return is_named(any, word); });
+  };
+  return (has_word("clustered clustering") && boost::iequals(named.value, "false")) ||
+         (has_word("store cache") && is_named("RAMJobStore memory array file", named.value));
+}
+
 class SettingsPicker {
  public:
   SettingsPicker(const std::vector<NamedValue>& names, const LibraryTerms& terms) : names_(names), terms_(terms) {}
@@ -94,6 +104,8 @@ class SettingsPicker {
     const bool is_list = std::none_of(names_.begin(), names_.end(), [](auto& one) { return one.is_call; });
     for (const NamedValue& named : names_)
       if (named.is_call && is_named(terms_.renewing_call, named.name)) found_.renewing_call = named.name;
+    if (const auto local = std::find_if(names_.begin(), names_.end(), keeps_lock_on_host); local != names_.end())
+      found_.local_store = local->name + '=' + local->value;
     found_.is_code = !is_list;
     found_.tasks = std::max<std::ptrdiff_t>(
         std::ssize(found_.schedules), std::count_if(names_.begin(), names_.end(), [this](auto& one) {
@@ -110,7 +122,7 @@ class SettingsPicker {
                  is_named("days weekdays weekends between unlessBetween when skip", named->name)) {
         found_.unknown_names.push_back(named->name);
         read_to = named->end;
-      } else if (may_be_duration(*named)) {
+      } else if (may_be_duration(*named) && cron_at_start(named->value).empty()) {
         found_.unknown_durations.push_back({named->name, named->value});
         read_to = named->end;
       } else if (is_list && !named->value.empty() && cron_at_start(named->value).empty()) {
@@ -250,7 +262,7 @@ class SettingsPicker {
   /// To a queue or a thread, where the lock no longer covers it.
   bool hands_work_off(const NamedValue& named) const {
     return named.is_call && !is_definition(named) &&
-           (is_named("dispatch apply_async enqueue perform_async perform_later submit runAsync supplyAsync",
+           (is_named("dispatch apply_async enqueue perform_async perform_later submit runAsync supplyAsync subscribe",
                      named.name) ||
             (named.name == "job" && terms_.setting(Means::once_per_tick) != nullptr));
   }

@@ -20,6 +20,7 @@ struct PastedSettings {
   std::vector<std::string> unknown_names;  ///< of other values, if the text is only a list of settings
   std::vector<std::string> unread_calls;
   std::string hand_off, renewing_call;  ///< calls that pass the work on, and that renew the lock
+  std::string local_store;              ///< a setting by which the hosts share no lock
   bool is_code = false;
   std::ptrdiff_t tasks = 0;  ///< that it schedules
 };

@@ -71,6 +71,10 @@ class SettingsReader {
           pasted_.hand_off);
     if (!pasted_.renewing_call.empty() && !values_.contains("renew"))
       system_.doubt = fmt::format("{}() renews the lock. Say how often with --renew.", pasted_.renewing_call);
+    if (!pasted_.local_store.empty())
+      system_.doubt = fmt::format(
+          "with {}, each host has its own lock and runs every job. Give them a shared store, and ask again.",
+          quote(pasted_.local_store));
     if (pasted_.is_code) system_.unread_code = pasted_.unread_calls;
     if (!read_.empty()) system_.remarks["settings"] = boost::join(read_, ", ");
     if (pasted_.known.empty() && pasted_.schedules.empty() && !system_.remarks.contains("settings_warning") &&
@@ -197,6 +201,7 @@ class SettingsReader {
       else if (unused.size() < 8)
         unused.push_back(quote(name));
     }
+    system_.has_unused_settings = !unused.empty();
     if (!unused.empty())
       system_.remarks["settings_warning"] =
           fmt::format("Your {} {} not used: {}.", boost::join(unused, ", "), unused.size() > 1 ? "are" : "is",

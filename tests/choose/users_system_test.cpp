@@ -92,6 +92,13 @@ TEST_CASE("a call that is not simulated is named, and leaves no verdict if it mo
              ContainsSubstring("code was not checked") && ContainsSubstring("Not read: @Async and twice()."));
 }
 
+TEST_CASE("settings that are not used earn no plain verdict, and a store on each host none at all", "[choose]") {
+  CHECK_THAT(system_of(question("quartz", "org.quartz.jobStore.isClustered=false", "1/day", "1s")).doubt,
+             ContainsSubstring("its own lock"));
+  CHECK_THAT(advice_of(question("redisson", "codec: json", "1/day", "100ms")).opening.at(1).text,
+             ContainsSubstring("unused settings were not checked"));
+}
+
 TEST_CASE("the printed code waits as the pasted one, and a transaction around it leaves no verdict", "[choose]") {
   Json system = question("redisson", "lock.tryLock(0, 30, TimeUnit.SECONDS)", "100/day", "100ms");
   CHECK_THAT(advice_of(system).settings.at(0), ContainsSubstring("tryLock(0, "));
