@@ -64,6 +64,7 @@ struct Algorithm {
   std::string_view confirmed_with = {};
   Terms terms = {};                 ///< those that the fields above do not give
   bool terms_are_declared = false;  ///< by a user's lock, in `terms` or when it runs
+  bool hides_validity = false;      ///< it asks several nodes, and tells its holder no time at which the lease ends
 
   bool uses(std::string_view option) const;
 };

@@ -28,9 +28,9 @@ void CommandLock::begin(Client& client, LeaseHolder& holder) {
   std::string nodes;
   for (std::size_t i = 0; i < nodes_.size(); ++i)
     nodes += fmt::format(R"({}{{"host":"{}","port":6379}})", i == 0 ? "" : ",", host_name(i));
-  send_event("start",
-             fmt::format(R"(,"name":{},"seed":{},"ttl_ms":{},"nodes":[{}])", protocol::json_of_text(client.name()),
-                         client.random_bits() >> 32, options_.ttl / 1ms, nodes));
+  send_event("start", fmt::format(R"(,"name":{},"seed":{},"ttl_ms":{},"nodes":[{}]{})",
+                                  protocol::json_of_text(client.name()), client.random_bits() >> 32, options_.ttl / 1ms,
+                                  nodes, CallStacksWanted::exists() ? R"(,"stacks":true)" : ""));
 }
 
 Task<AcquireResult> CommandLock::acquire(Client& client, Resource resource) {
@@ -150,7 +150,7 @@ void CommandLock::carry_out(const protocol::Action& action) {
     }
     case Kind::write:
       last_write_ = client_->now(ClockKind::monotonic);
-      problem = sockets_->write(action.number, action.text);
+      problem = sockets_->write(action.number, action.text, action.stack);
       break;
     case Kind::close:
       sockets_->close(action.number);

@@ -40,7 +40,7 @@ Task<void> Sockets::stay_connected(std::int64_t number, NodeId node, std::uint64
   }
 }
 
-std::string Sockets::write(std::int64_t number, std::string_view bytes) {
+std::string Sockets::write(std::int64_t number, std::string_view bytes, const std::vector<std::string>& stack) {
   Socket* socket = find(number);
   if (socket == nullptr) return "";
   if (!socket->is_connected) return "writes to a socket that is not connected yet";
@@ -48,18 +48,19 @@ std::string Sockets::write(std::int64_t number, std::string_view bytes) {
   while (std::optional<std::vector<std::string>> argv = socket->parser.next()) {
     for (const char* name : {"subscribe", "psubscribe", "ssubscribe"})
       socket->has_subscribed = socket->has_subscribed || is_redis_command(*argv, name);
-    tasks_.start(send(number, std::move(*argv)));
+    tasks_.start(send(number, std::move(*argv), stack));
   }
   return socket->parser.problem().empty() ? ""
                                           : "writes something that is no Redis command: " + socket->parser.problem() +
                                                 ". --lock-command simulates Redis only";
 }
 
-Task<void> Sockets::send(std::int64_t number, std::vector<std::string> argv) {
+Task<void> Sockets::send(std::int64_t number, std::vector<std::string> argv, std::vector<std::string> stack) {
   Socket* socket = find(number);
   const std::uint64_t index = socket->first_unanswered + socket->replies.size();
   socket->replies.emplace_back();
   const std::shared_ptr<LockCall> call = owner_->call_of(argv);
+  call->library_lines = std::move(stack);
   const Request request = call->redis_command(*client_, std::move(argv), socket->connection, false);
   const LocalTime sent = client_->now(ClockKind::monotonic);
   const Reply reply = co_await client_->ask(socket->node, request, Client::no_timeout);

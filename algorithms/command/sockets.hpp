@@ -34,7 +34,7 @@ class Sockets {
 
   // Each returns what is wrong, continuing the sentence "the lock command ...", or nothing.
   std::string connect(std::int64_t number, NodeId node);
-  std::string write(std::int64_t number, std::string_view bytes);
+  std::string write(std::int64_t number, std::string_view bytes, const std::vector<std::string>& stack = {});
 
   void close(std::int64_t number);
 
@@ -54,7 +54,7 @@ class Sockets {
 
   Socket* find(std::int64_t number);
   Task<void> stay_connected(std::int64_t number, NodeId node, std::uint64_t connection);
-  Task<void> send(std::int64_t number, std::vector<std::string> argv);
+  Task<void> send(std::int64_t number, std::vector<std::string> argv, std::vector<std::string> stack);
   Task<void> disconnect(NodeId node, std::uint64_t connection);
   /// Appends what the server wrote. False: the connection ends here.
   bool append_output(const Reply& reply, std::string& bytes) const;

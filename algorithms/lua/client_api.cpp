@@ -1,4 +1,5 @@
 // What a script has on every service: its client's clocks, random numbers, sleep and background work.
+#include <algorithm>
 #include <cmath>
 
 #include "algorithms/lua/lua_lock.hpp"
@@ -129,11 +130,25 @@ Duration node_timeout_of(lua_State* lua) {
   return std::max<Duration>(timeout, 1us);
 }
 
+void Call::note_lines(lua_State* running) {
+  line = 0;
+  callers = {};
+  std::size_t count = 0;
+  const auto add = [&](int found) { (line == 0 ? line : callers.at(std::min(count++, callers.size() - 1))) = found; };
+  constexpr int levels_max = 50;
+  lua_Debug frame;
+  int outermost = 0;
+  for (lua_State* thread : {running == lua ? nullptr : running, lua})
+    for (int level = 0; thread != nullptr && level < levels_max && lua_getstack(thread, level, &frame) != 0; ++level)
+      if (outermost = Interpreter::line_of(thread, frame); outermost != 0) add(outermost);
+  if (outermost == 0) add(entry_line);  // a tail call leaves no line
+}
+
 int wait_for(lua_State* lua, Task<int> task) {
   LuaHost::of(lua).charge(lua, steps_per_wait);
   Call& call = current_call(lua);
   call.wait = std::move(task);
-  call.line = Interpreter::line_of(lua);
+  call.note_lines(lua);
   return lua_yield(lua, 0);
 }
 

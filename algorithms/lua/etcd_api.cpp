@@ -1,4 +1,7 @@
 // The table `etcd` of a script: transactions, leases and watches.
+#include <algorithm>
+#include <map>
+#include <set>
 #include "algorithms/etcd/session.hpp"
 #include "algorithms/lua/etcd_tables.hpp"
 #include "algorithms/lua/long_poll.hpp"
@@ -26,6 +29,23 @@ std::string lock_key_of(const Call& call, const etcd::Put& put) {
   return put.key.substr(0, put.key.find('/', name + call.key.size()));
 }
 
+/// How surely a put that lock_key_of() accepts is the lock's, and no helper's; 0: it is not.
+int likelihood_of(const Call& call, const etcd::Txn& txn, const etcd::Put& put) {
+  const bool is_guarded =
+      std::any_of(txn.compare.begin(), txn.compare.end(), [&](auto& one) { return one.keys.key == put.key; });
+  const bool is_named = lock_key_of(call, put) == call.key;
+  return (put.lease != etcd::no_lease ? 4 : 0) + (is_named ? 2 : 0) + (is_guarded ? 1 : 0);
+}
+
+/// etcd's client resumes a watch where a broken connection has left it.
+Task<Reply> watch_until_events(Client& client, NodeId member, Request request) {
+  for (;;) {
+    const Reply reply = co_await client.ask(member, request, Client::no_timeout);
+    if (reply.error != ReplyError::closed) co_return reply;
+    co_await client.sleep_for(1s);
+  }
+}
+
 /// The acquire's owner token and fencing token are those of the key that it has put.
 void note_puts(Call& call, const etcd::Txn& txn, const etcd::TxnReply& reply) {
   for (const etcd::RequestOp& operation : reply.succeeded ? txn.success : txn.failure) {
@@ -46,6 +66,9 @@ class EtcdApi final : public ServiceApi {
   std::optional<LocalTime> session_valid_until() const override {
     return has_session_ ? std::optional(session_.valid_until()) : std::nullopt;
   }
+  bool has_ended(std::uint64_t session) const override {
+    return sessions_.contains(session) && session != session_.lease().value;
+  }
   Task<void> end(Client& client) override { return session_.close(client); }
 
   Task<int> open_session(Call& call) {
@@ -54,6 +77,7 @@ class EtcdApi final : public ServiceApi {
     if (opened != Outcome::yes) co_return push_unknown(call.lua, "timeout");
     if (!session_.lease()) co_return push_unknown(call.lua, "expired");  // before its grant was read
     call.owner = session_.lease().value;
+    sessions_.insert(call.owner);
     lua_pushnumber(call.lua, static_cast<double>(call.owner));
     co_return 1;
   }
@@ -61,6 +85,7 @@ class EtcdApi final : public ServiceApi {
   /// A grant, keep-alive or revocation.
   Task<int> ask_about_lease(Call& call, Request request, Duration timeout) {
     call.last_sent = call.client->now(ClockKind::monotonic);
+    call.mark(LuaMark::Kind::sends);
     const Reply reply = co_await call.client->ask(member_, request, timeout);
     if (reply.unknown() || reply.error != ReplyError::none) co_return push_no_reply(call, reply);
     if (reply.no()) co_return push_failure(call.lua, etcd::text_of(etcd::Error::lease_not_found));
@@ -75,11 +100,8 @@ class EtcdApi final : public ServiceApi {
 
   /// `is_single`: the script gets the response of the only operation.
   Task<int> transact(Call& call, std::shared_ptr<etcd::TxnPayload> payload, Duration timeout, bool is_single) {
-    for (const auto* operations : {&payload->txn.success, &payload->txn.failure})
-      for (const etcd::RequestOp& operation : *operations)
-        if (const auto* put = std::get_if<etcd::Put>(&operation.request); put != nullptr && payload->lock_key.empty())
-          payload->lock_key = lock_key_of(call, *put);
-    payload->lua_line = call.line;
+    guess_lock_key(call, *payload);
+    call.add_lines_to(*payload);
     const Request request{.operation = only_reads(payload->txn) ? etcd::op::range : etcd::op::transaction,
                           .resource = call.lock,
                           .argument = call.client->add_payload(payload)};
@@ -97,11 +119,11 @@ class EtcdApi final : public ServiceApi {
   }
 
   Task<int> watch(Call& call, std::shared_ptr<etcd::WatchPayload> payload, Duration timeout) {
-    payload->lua_line = call.line;
+    call.add_lines_to(*payload);
     const Request request{
         .operation = etcd::op::watch, .resource = call.lock, .argument = call.client->add_payload(payload)};
     LongPoll poll;
-    poll.open(ask_without_timeout(*call.client, member_, request));
+    poll.open(watch_until_events(*call.client, member_, request));
     const std::optional<Reply> events = co_await poll.wait(*call.client, timeout);
     const Reply reply = events.value_or(Reply{});
     if (!reply.yes()) co_return push_no_reply(call, reply);
@@ -110,6 +132,24 @@ class EtcdApi final : public ServiceApi {
   }
 
  private:
+  /// A key that is less likely than an earlier one of the same lock is a helper.
+  void guess_lock_key(Call& call, etcd::TxnPayload& payload) {
+    for (const auto* operations : {&payload.txn.success, &payload.txn.failure})
+      for (const etcd::RequestOp& operation : *operations) {
+        const auto* put = std::get_if<etcd::Put>(&operation.request);
+        const std::string key = put == nullptr ? "" : lock_key_of(call, *put);
+        if (key.empty()) continue;
+        int& best = likelihoods_.try_emplace(call.lock, 1).first->second;
+        const int likelihood = likelihood_of(call, payload.txn, *put);
+        if (likelihood < best || (likelihood == best && !payload.lock_key.empty())) continue;
+        best = likelihood;
+        payload.lock_key = key;
+        call.session = static_cast<std::uint64_t>(put->lease);
+      }
+  }
+
+  std::map<Resource, int> likelihoods_;
+  std::set<std::uint64_t> sessions_;
   NodeId member_;
   EtcdSession session_;
   bool has_session_ = false;

@@ -4,6 +4,7 @@
 
 #include <cstring>
 
+#include "algorithms/lua/hints.hpp"
 #include "algorithms/lua/service_api.hpp"
 #include "sim/lua/step_budget.hpp"
 #include "sim/services/redis/argv/lua/patterns.hpp"
@@ -102,7 +103,7 @@ void Interpreter::prepare(lua_State* lua) const {
   redis::lua::load_text(lua, source_->text, ("@" + source_->name).c_str());
   lua_setfield(lua, LUA_REGISTRYINDEX, top_level_key);
   lua_settop(lua, 0);
-  lua_sethook(lua, count_steps, LUA_MASKCOUNT, steps_per_hook);  // new threads inherit it
+  lua_sethook(lua, on_hook, LUA_MASKCOUNT | LUA_MASKRET, steps_per_hook);  // new threads inherit it
 }
 
 bool Interpreter::run_top_level(double ttl_ms, double node_timeout_ms, std::size_t nodes) {
@@ -117,7 +118,7 @@ bool Interpreter::run_top_level(double ttl_ms, double node_timeout_ms, std::size
   if (lua_isfunction(thread, 1))
     resume(thread, 0);
   else
-    error_ = abbreviated(lua_tostring(thread, 1), 300);
+    error_ = with_hint(abbreviated(lua_tostring(thread, 1), 300), source_->text);
   lua_settop(lua, 0);
   // From here on the host reads globals outside of any protected call.
   lua_pushnil(lua);
@@ -131,6 +132,7 @@ Interpreter::Status Interpreter::resume(lua_State* thread, int values) {
     return Status::failed;
   }
   is_running_ = true;
+  return_lines_ = {};
   const int status = lua_resume(thread, values);
   is_running_ = false;
   if (status == 0) return Status::returned;
@@ -140,23 +142,31 @@ Interpreter::Status Interpreter::resume(lua_State* thread, int values) {
   const std::string message = lua_isstring(thread, -1) != 0 ? abbreviated(lua_tostring(thread, -1), 300) : "an error";
   const std::string_view place = std::string_view(message).substr(0, message.find(": "));
   const bool has_line = place.find(':') != std::string_view::npos && !place.starts_with("prelude:");
-  error_ = has_line ? message : at_line(line_of(thread), message);
+  error_ = has_line ? with_hint(message, "") : at_line(line_of(thread), message);
   return Status::failed;
 }
 
 int Interpreter::line_of(lua_State* thread) {
   lua_Debug frame;
   for (int level = 0; lua_getstack(thread, level, &frame) != 0; ++level)
-    if (lua_getinfo(thread, "Sl", &frame) != 0 && frame.currentline > 0 && std::strcmp(frame.source, prelude_name) != 0)
-      return frame.currentline;
+    if (const int line = line_of(thread, frame); line != 0) return line;
   return 0;
+}
+
+int Interpreter::line_of(lua_State* thread, lua_Debug& frame) {
+  if (lua_getinfo(thread, "l", &frame) == 0 || frame.currentline <= 0) return 0;
+  lua_getinfo(thread, "S", &frame);
+  return std::strcmp(frame.source, prelude_name) == 0 ? 0 : frame.currentline;
 }
 
 std::string Interpreter::at_line(int line, std::string_view text) const {
   return line == 0 ? fmt::format("{}: {}", name(), text) : fmt::format("{}:{}: {}", name(), line, text);
 }
 
-void Interpreter::count_steps(lua_State* lua, lua_Debug*) { of(lua).charge(lua, steps_per_hook); }
+void Interpreter::on_hook(lua_State* lua, lua_Debug* where) {
+  if (where->event == LUA_HOOKCOUNT) return of(lua).charge(lua, steps_per_hook);
+  if (const int line = line_of(lua, *where); line != 0) of(lua).return_lines_ = {line, of(lua).return_lines_[0]};
+}
 
 void Interpreter::charge(lua_State* lua, std::uint64_t steps) {
   steps_ += steps;

@@ -1,6 +1,7 @@
 // One client's copy of a lock's script: a Lua 5.1 sandbox without files or real time, with limits on steps and memory.
 #pragma once
 
+#include <array>
 #include <memory>
 #include <string>
 
@@ -37,6 +38,10 @@ class Interpreter final : public LuaHost {
   const std::string& error() const { return error_; }
   /// The script's line at which this thread is; 0: none.
   static int line_of(lua_State* thread);
+  static int line_of(lua_State* thread, lua_Debug& frame);
+  /// At which a function of the script has last returned.
+  int return_line() const { return return_lines_[0]; }
+  int previous_return_line() const { return return_lines_[1]; }
   /// "my-lock.lua:12: " and `text`.
   std::string at_line(int line, std::string_view text) const;
 
@@ -46,11 +51,12 @@ class Interpreter final : public LuaHost {
   bool may_allocate(std::size_t in_use, std::size_t size) override;
   void prepare(lua_State* lua) const;
   void note_exhausted_memory(lua_State* thread);
-  static void count_steps(lua_State* lua, lua_Debug* where);
+  static void on_hook(lua_State* lua, lua_Debug* where);
   static int raise_unless_catchable(lua_State* lua);
 
   const LuaSource* source_;
   LuaLock* lock_;
+  std::array<int, 2> return_lines_{};
   bool is_running_ = false;
   const char* exhausted_ = nullptr;  // which limit of memory
   std::uint64_t steps_ = 0, steps_before_instant_ = 0;

@@ -106,6 +106,11 @@ Call LuaLock::make_call(const Thread& thread, Resource resource) {
 }
 
 Task<void> LuaLock::run(Call& call, int arguments) {
+  if (lua_Debug function; lua_isfunction(call.lua, 1)) {
+    lua_pushvalue(call.lua, 1);
+    lua_getinfo(call.lua, ">S", &function);
+    call.entry_line = std::max(function.linedefined, 0);
+  }
   for (int values = arguments;;) {
     if (const MonotonicTime now = client_->monotonic_now(); std::exchange(last_ran_, now) != now)
       interpreter_->begin_instant();
@@ -117,6 +122,12 @@ Task<void> LuaLock::run(Call& call, int arguments) {
     Task<int> wait = std::move(call.wait);
     values = co_await std::move(wait);
   }
+  call.line = interpreter_->return_line();
+  call.callers = {};
+  // A function of one line only wraps the one that has decided.
+  if (const int inner = interpreter_->previous_return_line(); inner != 0 && call.line == call.entry_line)
+    call.callers[0] = std::exchange(call.line, inner);
+  call.has_result = lua_gettop(call.lua) > 0;
   lua_settop(call.lua, 1);
 }
 
@@ -146,6 +157,9 @@ Task<AcquireResult> LuaLock::acquire(Client& client, Resource resource) {
   lua_pushlstring(lua, name.data(), name.size());
   if (client.wants_shared()) lua_pushboolean(lua, 1);
   co_await run(call, client.wants_shared() ? 2 : 1);
+  call.mark(outcome_of(lua) == Outcome::yes ? LuaMark::Kind::grants
+            : call.has_result               ? LuaMark::Kind::refuses
+                                            : LuaMark::Kind::returns_nothing);
   if (const Outcome outcome = outcome_of(lua); outcome != Outcome::yes) co_return outcome;
 
   if (!lua_istable(lua, 1)) {
@@ -164,6 +178,12 @@ Task<AcquireResult> LuaLock::acquire(Client& client, Resource resource) {
                             lua_isnumber(lua, -1) != 0 ? fmt::format("{}", token) : "no number");
   }
   if (!problem.empty()) fail(problem);
+  // A hold ends with the session that owns its key, and no later session renews it.
+  if (api_->has_ended(call.session)) {
+    if (!declaration_.states_validity)
+      lease.valid_until = std::min(lease.valid_until, client.now(lease.valid_until.clock));
+    background_.report_loss(client, *holder_, resource);
+  }
   lua_settop(lua, 1);
   if (const auto forgotten = leases_.add(lease, luaL_ref(lua, LUA_REGISTRYINDEX)))
     luaL_unref(lua, LUA_REGISTRYINDEX, static_cast<int>(*forgotten));
@@ -190,6 +210,7 @@ Task<Outcome> LuaLock::release(Client&, Lease lease) {
     luaL_unref(call.lua, LUA_REGISTRYINDEX, static_cast<int>(*handle));
   }
   co_await run(call, 1);
+  call.mark(LuaMark::Kind::releases);
   co_return outcome_of(call.lua);
 }
 
@@ -199,6 +220,7 @@ Task<AcquireResult> LuaLock::extend(Client&, Lease lease) {
   call.owner = lease.owner.value;
   push_call(call, "extend", leases_.handle_of(lease));
   co_await run(call, 1);
+  call.mark(outcome_of(call.lua) == Outcome::yes ? LuaMark::Kind::renews : LuaMark::Kind::fails_to_renew);
   if (const Outcome outcome = outcome_of(call.lua); outcome != Outcome::yes) co_return outcome;
   std::string problem;
   lease.valid_until = validity_of(call.lua, call, problem);
@@ -220,6 +242,7 @@ Task<void> LuaLock::run_spawned(std::unique_ptr<Thread> thread, LockCall parent)
   Call call{std::move(parent), client_, thread->get()};
   call.acquires = false;
   co_await run(call, 0);
+  call.mark(LuaMark::Kind::ends_spawned);
 }
 
 void LuaLock::report(lua_State* lua, bool is_lost) {
@@ -234,6 +257,9 @@ void LuaLock::report(lua_State* lua, bool is_lost) {
     return is_it;
   });
   if (held == nullptr) return;
+  current_->note_lines(lua);
+  client_->add_lua_mark({is_lost ? LuaMark::Kind::fails_to_renew : LuaMark::Kind::renews, held->lease.resource,
+                         current_->line, current_->callers});
   if (is_lost)
     background_.report_loss(*client_, *holder_, held->lease.resource);
   else

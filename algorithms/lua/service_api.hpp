@@ -21,7 +21,13 @@ struct Call : LockCall {
   lua_State* lua = nullptr;
   Task<int> wait;
   std::optional<std::uint64_t> multi_connection{};  ///< to Redis, from its MULTI on; 0: it has failed
+  std::uint64_t session = 0;                        ///< to which the last key that it has asked for belongs
+  int entry_line = 0;                               ///< where its function begins
+  bool has_result = false;
 
+  /// Sets `line` and `callers`. `running`: its own thread, or that of a pcall.
+  void note_lines(lua_State* running);
+  void mark(LuaMark::Kind kind) const { client->add_lua_mark({kind, lock, line, callers}); }
   bool has_key_prefix() const { return key != client->name_of(lock); }
 };
 
@@ -34,6 +40,8 @@ class ServiceApi {
   virtual void begin(LeaseHolder&) {}
   /// If its leases last as long as a session.
   virtual std::optional<LocalTime> session_valid_until() const { return std::nullopt; }
+  /// Whether this was one of its sessions, and is over.
+  virtual bool has_ended(std::uint64_t /*session*/) const { return false; }
   virtual Task<void> end(Client&) { co_return; }
 };
 

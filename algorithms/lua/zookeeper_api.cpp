@@ -67,6 +67,7 @@ class ZooKeeperApi final : public ServiceApi {
   std::string_view service() const override { return "zookeeper"; }
   void begin(LeaseHolder& holder) override { session_.begin(holder); }
   std::optional<LocalTime> session_valid_until() const override { return session_.valid_until(); }
+  bool has_ended(std::uint64_t session) const override { return session != 0 && session != session_.id().value; }
   Task<void> end(Client& client) override { return session_.close(client); }
 
   Task<int> session_id(Call& call) {
@@ -79,7 +80,7 @@ class ZooKeeperApi final : public ServiceApi {
     Client& client = *call.client;
     const bool is_event = payload->kind == ZnodeCall::Kind::next_event;
     if (!is_event) co_await session_.connected(client);
-    payload->lua_line = call.line;
+    call.add_lines_to(*payload);
     payload->lock_path = lock_path_of(call, *payload);
     const Operation operation = is_event            ? zookeeper::op::next_event
                                 : payload->writes() ? zookeeper::op::write
@@ -88,6 +89,7 @@ class ZooKeeperApi final : public ServiceApi {
                           .resource = call.lock,
                           .token = call.owner = session_.id().value,
                           .argument = client.add_payload(payload)};
+    if (payload->ephemeral && !payload->lock_path.empty()) call.session = request.token;
     std::optional<Reply> reply;
     if (is_event) {
       if (!next_event_.is_open()) next_event_.open(session_.ask(client, request));

@@ -41,7 +41,7 @@ Request LockCall::redis_command(Client& client, std::vector<std::string> argv, s
   payload->connection = connection;
   payload->opens = opens;
   payload->lock_key = key;
-  payload->lua_line = line;
+  add_lines_to(*payload);
   payload->argv = std::move(argv);
   return {.operation = locks ? redis::op::lock_command : redis::op::command,
           .resource = lock,

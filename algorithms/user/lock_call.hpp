@@ -17,6 +17,14 @@ struct LockCall {
   FencingToken created{};   ///< the revision or zxid of the last key that it created
   std::string first_write;  ///< of an acquire on Redis: "set", or the digest of a script
   int line = 0;             ///< of a Lua lock, at which it waits
+  LuaCallers callers{};
+  std::vector<std::string> library_lines{};  ///< as in Payload, for its next request
+
+  void add_lines_to(Payload& payload) const {
+    payload.lua_line = line;
+    payload.lua_callers = callers;
+    payload.library_lines = library_lines;
+  }
 
   /// The request for a Redis command on the connection with this number.
   Request redis_command(Client& client, std::vector<std::string> argv, std::uint64_t connection, bool opens);

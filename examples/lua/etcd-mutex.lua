@@ -21,11 +21,13 @@ function acquire(name)
   local prefix = name .. "/"
   local key = prefix .. session
   local oldest = { get = prefix, prefix = true, sort = "create", limit = 1 }
+  local cancelled = "cancelled/" .. random_token()
   local reply = etcd.txn({
-    compare = { { key = key, target = "create", value = 0 } },
+    compare = { { key = key, target = "create", value = 0 }, { key = cancelled, target = "create", value = 0 } },
     success = { { put = key, lease = session }, oldest },
     failure = { { get = key }, oldest },
   })
+  if reply == nil then cancel(cancelled, key, session) end
   if not reply then return reply end
   local revision = reply.succeeded and reply.revision or reply.responses[1].kvs[1].create_revision
   local lease = { key = key, fencing_token = revision }
@@ -45,6 +47,14 @@ function release(lease)
   while true do
     local reply = etcd.txn({ compare = { own }, success = { { delete = lease.key } } })
     if reply then return reply.succeeded end
+    sleep(500)
+  end
+end
+
+-- A request that has timed out may still arrive, and create a key that nobody deletes. The marker makes it fail.
+function cancel(marker, key, session)
+  local once = { key = marker, target = "create", value = 0 }
+  while etcd.txn({ compare = { once }, success = { { put = marker, lease = session }, { delete = key } } }) == nil do
     sleep(500)
   end
 end

@@ -19,6 +19,21 @@ bool is_first_use_of_lock_command();
 /// It has given two different answers to the same events, so no further run of it can be trusted.
 bool has_lock_command_diverged();
 
+/// While one exists, this thread's runs ask the adapter for the call stack of each write, which is too slow for a
+/// search.
+class CallStacksWanted {
+ public:
+  CallStacksWanted() { ++count_; }
+  CallStacksWanted(const CallStacksWanted&) = delete;
+  CallStacksWanted& operator=(const CallStacksWanted&) = delete;
+  ~CallStacksWanted() { --count_; }
+
+  static bool exists() { return count_ > 0; }
+
+ private:
+  static inline thread_local int count_ = 0;
+};
+
 class ChildProcess;
 
 /// A child process while it plays the clients of one run. Afterwards it waits for another run, of any thread.

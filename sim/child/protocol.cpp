@@ -100,11 +100,21 @@ class AnswerReader {
     return "";
   }
 
+  static std::vector<std::string> stack(const Value& object) {
+    constexpr std::size_t frames_max = 6;
+    std::vector<std::string> frames;
+    if (const auto given = object.find("stack"); given != object.end() && given->is_array())
+      for (const Value& frame : *given)
+        if (frame.is_string() && frames.size() < frames_max) frames.push_back(one_line(frame.get<std::string>()));
+    return frames;
+  }
+
   Action read_action(const Value& object) {
     using Kind = Action::Kind;
     const std::string kind = text(object, "do");
     if (kind == "connect") return {Kind::connect, whole(object, "socket"), text(object, "host")};
-    if (kind == "write") return {Kind::write, whole(object, "socket"), bytes(object)};
+    if (kind == "write")
+      return {.kind = Kind::write, .number = whole(object, "socket"), .text = bytes(object), .stack = stack(object)};
     if (kind == "close") return {Kind::close, whole(object, "socket")};
     if (kind == "lost") return {Kind::lost, whole(object, "lease")};
     if (kind == "crash") return {Kind::crash, 0, one_line(text(object, "reason"))};

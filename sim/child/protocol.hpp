@@ -25,6 +25,7 @@ struct Action {
   std::optional<std::int64_t> valid_until_us;
   std::int64_t fencing_token = 0;
   ClockKind validity_clock = ClockKind::wall;
+  std::vector<std::string> stack{};  ///< of a write
 };
 
 struct Answer {

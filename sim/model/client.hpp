@@ -16,6 +16,7 @@
 #include "sim/model/pending_replies.hpp"
 #include "sim/model/request.hpp"
 #include "sim/trace/ids.hpp"
+#include "sim/trace/lua_mark.hpp"
 #include "sim/trace/payload.hpp"
 
 namespace lockstep {
@@ -48,6 +49,7 @@ class Client {
   std::string_view name_of(Resource lock) const;
   /// Stores the payload of a request.
   PayloadId add_payload(std::shared_ptr<const Payload> payload);
+  void add_lua_mark(LuaMark mark);
   /// The payload of a reply. Valid until the run ends.
   const Payload& payload(PayloadId id) const;
 

@@ -251,6 +251,10 @@ std::string_view Client::name_of(Resource lock) const { return process_->recorde
 PayloadId Client::add_payload(std::shared_ptr<const Payload> payload) {
   return process_->recorder().trace().add_payload(std::move(payload));
 }
+void Client::add_lua_mark(LuaMark mark) {
+  mark.client = process_->id();
+  if (process_->recorder().on()) process_->recorder().trace().add_lua_mark(mark);
+}
 const Payload& Client::payload(PayloadId id) const { return process_->recorder().trace().payload(id); }
 
 void Client::close_connection(NodeId node) { process_->close_connection(node); }

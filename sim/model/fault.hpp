@@ -54,6 +54,7 @@ struct Trigger {
   Resource resource{};
   Operation operation = no_operation;
   std::uint64_t nth = 1;  ///< the n-th fact that matches
+  Operation alias = no_operation;  ///< matches as `operation` does: the same request, from a user's lock
 };
 
 struct Fault {

@@ -37,6 +37,8 @@ FaultInjector::FaultInjector(Simulator& simulator, Network& network, Choices& ch
 
 void FaultInjector::add(Fault fault) {
   const std::size_t index = faults_.size();
+  faults_.reserve(3);  // as many as a search injects
+  actions_.reserve(6);
   faults_.push_back({.fault = std::move(fault)});
   Armed& armed = faults_.back();
   const std::string name = name_of(index);
@@ -59,7 +61,8 @@ std::string FaultInjector::name_of(std::size_t index) const {
 bool FaultInjector::matches(const Trigger& trigger, const Fact& fact) const {
   return fact.kind == trigger.fact && (!trigger.process || fact.process == trigger.process) &&
          (!trigger.peer || fact.peer == trigger.peer) && (!trigger.resource || fact.resource == trigger.resource) &&
-         (trigger.operation == no_operation || fact.operation == trigger.operation);
+         (trigger.operation == no_operation || fact.operation == trigger.operation ||
+          (trigger.alias != no_operation && fact.operation == trigger.alias));
 }
 
 void FaultInjector::saw(const Fact& fact) {
@@ -116,7 +119,7 @@ void FaultInjector::act(std::uint32_t handle) {
 void FaultInjector::begin(const Action& action) {
   Armed& armed = faults_[action.fault];
   const bool happens = armed.fault.probability >= 1 || armed.chances.chance(armed.fault.probability);
-  const Fault fault = armed.fault;  // what begins below may add facts, and facts may trigger faults
+  const Fault& fault = armed.fault;
   std::optional<Duration> lasts;
   if (happens) {
     armed.first_begin = std::min(armed.first_begin, simulator_->now());
@@ -163,7 +166,7 @@ Duration FaultInjector::stays_away(ProcessId id) const {
 }
 
 void FaultInjector::end(const Action& action) {
-  const Fault fault = faults_[action.fault].fault;
+  const Fault& fault = faults_[action.fault].fault;
   for (std::size_t i = 0; i < action.processes.size(); ++i) end_one(action.fault, action.processes[i], action.lives[i]);
   if (!fault.links.empty() && --faults_[action.fault].links_in_force == 0) end_links(fault);
 }

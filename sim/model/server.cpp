@@ -299,6 +299,14 @@ void Server::answer(MessageId request, const Reply& reply) {
   }
 }
 
+void Server::reset_streams_of(ProcessId client) {
+  for (const MessageHandle handle : std::exchange(dead_streams_, {}))
+    if (network_->sender(network_->at(handle)) == client)
+      network_->reply(handle, {.outcome = Outcome::unknown, .error = ReplyError::closed});
+    else
+      dead_streams_.push_back(handle);
+}
+
 void Server::close_client_connections() {
   recorder().record({.kind = FactKind::clients_closed, .process = id()});
   constexpr Reply closed{.outcome = Outcome::unknown, .error = ReplyError::closed};
@@ -346,7 +354,9 @@ void Server::on_crash(Ending how) {
   stop_waiting();
   interrupted_ = no_epoch;
   const auto give_up = [this, how](MessageHandle request, Outcome outcome) {
-    if (how == Ending::power_loss)
+    if (how == Ending::power_loss && service_->is_stream(network_->at(request).request))
+      dead_streams_.push_back(request);
+    else if (how == Ending::power_loss)
       network_->free(request);
     else
       network_->died_with_server(request, outcome);

@@ -46,6 +46,8 @@ class Server : public Process, public Endpoint, public ServerMessageReceiver {
   bool occupied() const { return current_ == own_work && !committing_; }
   /// The answer to a request that was deferred, unless its client's connection is gone.
   void answer(MessageId request, const Reply& reply);
+  /// A client learns that a power loss has ended its streams when it next sends something, and gets a reset.
+  void reset_streams_of(ProcessId client);
   /// The connection over which this request came, for a service that hears of their ends: Network::connection_began.
   MessageId connection_of(ProcessId client, MessageId request) const {
     return network_->connection_began(client, id(), request);
@@ -172,6 +174,7 @@ class Server : public Process, public Endpoint, public ServerMessageReceiver {
   std::deque<Incoming, PoolAllocator<Incoming>> incoming_;  // came while it was stopped or busy
   std::uint32_t interrupted_ = no_epoch; // the epoch of the current service, when messages wait for its end
   static constexpr std::uint32_t no_epoch = ~std::uint32_t{0};
+  std::vector<MessageHandle> dead_streams_;
   std::vector<MessageHandle> deferred_;  // executed, not answered yet
 
   std::size_t waiting_ = 0, queue_longest_ = 0;

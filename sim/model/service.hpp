@@ -49,6 +49,8 @@ class Service {
 
   // For services whose state hangs on their clients' connections.
 
+  /// Whether it stays open on a connection that carries other requests too: see Server::reset_streams_of().
+  virtual bool is_stream(const Request& /*request*/) const { return false; }
   /// How long a client may be silent until its connection counts as dead, such as `system_keep_alive`. Nothing: the
   /// service does not want to hear of its clients' connections. Asked once.
   virtual std::optional<Duration> keep_alive() const { return std::nullopt; }

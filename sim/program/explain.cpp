@@ -11,9 +11,11 @@
 #include "sim/program/common/failure_command.hpp"
 #include "sim/program/common/output_file.hpp"
 #include "sim/program/common/timing_options.hpp"
+#include "sim/program/explain_breach.hpp"
 #include "sim/report/summary.hpp"
 #include "sim/report/table.hpp"
 #include "sim/report/text_page.hpp"
+#include "sim/scenario/batch.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/format/settings.hpp"
 #include "sim/scenario/format/write.hpp"
@@ -26,6 +28,7 @@ struct ExplainArguments {
   TimingTexts timing;
   std::string folder;  ///< for the experiments' scenarios
   bool details = false;
+  std::size_t jobs = default_jobs();
 };
 
 /// The commands that repeat experiments. With a folder, each experiment is saved there.
@@ -154,7 +157,7 @@ int explain_command(const ChosenFailure& chosen, const ExplainArguments& argumen
   }
   const Explanation explanation =
       explain(chosen.scenario, chosen.failure,
-              {.source = chosen.source, .should_stop = run_counter(context), .timing = timing});
+              {.source = chosen.source, .should_stop = run_counter(context), .timing = timing, .jobs = arguments.jobs});
   Console console =
       brief_unless(arguments.details || !arguments.folder.empty() || !chosen.out.empty(), context.console);
   ExperimentCommands commands(chosen, arguments.folder);
@@ -180,12 +183,16 @@ Action add_explain(CLI::App& app, const CommandContext& context) {
   const auto arguments = std::make_shared<ExplainArguments>();
   add_timing_options(*command, arguments->timing);
   command->add_flag("--details", arguments->details, "Also each experiment, with its command");
+  command->add_option("--jobs", arguments->jobs, "Number of parallel runs (default: one per core)")
+      ->type_name("N")
+      ->check(CLI::Range(1, 1024).description(""));
   CLI::Option* save =
       command->add_option("--save", arguments->folder, "The details, with each experiment saved as a scenario there")
           ->type_name("DIR");
   Action action = on_chosen_failure(
       *command, context, "Write the details to this file instead of printing them",
-      [arguments, context](const ChosenFailure& chosen) { return explain_command(chosen, *arguments, context); });
+      [arguments, context](const ChosenFailure& chosen) { return explain_command(chosen, *arguments, context); },
+      [context](const ChosenFailure& chosen) { return explain_breach(chosen, context.console); });
   save->excludes("--json");
   return action;
 }

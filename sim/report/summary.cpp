@@ -13,6 +13,7 @@
 #include "sim/analysis/needed_faults.hpp"
 #include "sim/analysis/progress.hpp"
 #include "sim/check/words.hpp"
+#include "sim/child/lock_command.hpp"
 #include "sim/report/programs.hpp"
 #include "sim/report/text_timeline.hpp"
 #include "sim/scenario/format/warnings.hpp"
@@ -124,8 +125,14 @@ Summary summarise_with_cause(const Scenario& scenario, const Run& run) {
 }
 
 std::string broken_obligation_text(const Scenario& scenario, const Run& run) {
-  const std::optional<analysis::Breach> breach = first_breach(analysis::contract_of(scenario), scenario, run);
+  const analysis::Contract contract = analysis::contract_of(scenario);
+  std::optional<analysis::Breach> breach = first_breach(contract, scenario, run);
   if (!breach) return "";
+  if (scenario.algorithm.name == command_algorithm) {
+    const CallStacksWanted stacks;
+    const auto again = first_breach(contract, scenario, lockstep::run(scenario, {.seed = run.seed}));
+    if (again && again->evidence == breach->evidence) breach = again;
+  }
   const std::string place = place_of(*breach, scenario);
   return fmt::format("The lock breaks the obligation {}: {}{}.", name_of(breach->obligation), breach->what,
                      place.empty() ? "" : " (" + place + ")");

@@ -10,6 +10,7 @@
 #include "sim/kernel/lock_error.hpp"
 #include "sim/kernel/frame_pool.hpp"
 #include "sim/services/list/services.hpp"
+#include "sim/services/list/words.hpp"
 #include "sim/scenario/format/client_defaults.hpp"
 #include "sim/scenario/format/vocabulary.hpp"
 #include "sim/scenario/program.hpp"
@@ -367,12 +368,16 @@ Fault BuiltWorld::Parts::resolve(const FaultSpec& spec) {
                          .resource = spec.when->resource.empty() ? Resource() : resource(spec.when->resource),
                          .operation = spec.when->operation,
                          .nth = spec.when->nth};
+    for (const OperationWords& own : service_of(scenario).words->operations)
+      if (own.has_payload && spec.when->operation != no_operation && own.also == name_of(spec.when->operation))
+        fault.when->alias = own.operation;
   }
   return fault;
 }
 
 void BuiltWorld::Parts::add_faults() {
   std::vector<Fault> faults;
+  faults.reserve(scenario.faults.size());
   for (const FaultSpec& spec : scenario.faults) {
     Fault fault = resolve(spec);
     if (!spec.rate || spec.processes.empty()) {

@@ -38,7 +38,7 @@ std::map<Resource, WrittenKey> keys_written_by_acquires(const Trace& trace, cons
 
 /// By lock. Its key is removed by a release or expires, and is set only where it is absent. A counter of tokens is only
 /// overwritten, and a key that describes the holder is written after the lock's.
-std::map<Resource, Resource> likeliest_keys(const Trace& trace, const History& history) {
+std::map<Resource, Resource> likeliest_keys(Trace& trace, const History& history) {
   const std::map<Resource, WrittenKey> keys = keys_written_by_acquires(trace, history);
   if (std::all_of(keys.begin(), keys.end(), [&](const auto& entry) { return history.is_lock(entry.first); })) return {};
   std::set<Resource> declared;
@@ -54,15 +54,20 @@ std::map<Resource, Resource> likeliest_keys(const Trace& trace, const History& h
   const auto likelihood = [&](Resource key) {
     const WrittenKey& one = keys.at(key);
     return std::tuple(one.is_released || one.expires, set_if_absent.contains(trace.name_of(key)), !one.is_overwritten,
-                      key == one.lock, one.is_released, SIZE_MAX - one.first_write);
+                      key == one.lock, one.is_released);
   };
   std::map<Resource, Resource> best;
   for (const auto& [key, one] : keys) {
     if (declared.contains(one.lock)) continue;
     if (key != one.lock && (history.is_lock(key) || (one.is_overwritten && !one.is_released && !one.expires))) continue;
     Resource& chosen = best.try_emplace(one.lock, key).first->second;
-    if (likelihood(key) > likelihood(chosen)) chosen = key;
+    if (std::pair(likelihood(key), keys.at(chosen).first_write) > std::pair(likelihood(chosen), one.first_write))
+      chosen = key;
   }
+  for (const auto& [key, one] : keys)
+    if (const auto chosen = best.find(one.lock);
+        chosen != best.end() && key != chosen->second && likelihood(key) == likelihood(chosen->second))
+      trace.add_rival_key(key);
   std::erase_if(best, [](const auto& entry) { return entry.first == entry.second; });
   return best;
 }

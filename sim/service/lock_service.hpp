@@ -152,6 +152,8 @@ struct LockService {
   /// For the lock options "ttl" and "lock_delay"; nullptr: the value is taken as it is.
   ValueInForce (*ttl_in_force)(const NodeSpec& node, Duration asked) = nullptr;
   ValueInForce (*lock_delay_in_force)(const NodeSpec& node, Duration asked) = nullptr;
+  /// Where locks and waits last as long as their connections: the time until a dead one is noticed.
+  Duration (*tcp_keep_alive)(const NodeSpec& node) = nullptr;
 };
 
 }  // namespace lockstep

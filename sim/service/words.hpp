@@ -92,7 +92,7 @@ struct FactWords {
   bool (*ends_idle_session)(const Fact&) = nullptr;
 
   std::string_view metric;  ///< the number of a run that counts it; facts about the same value count once
-  bool hinders_for_value = false;  ///< its value is how long the hindrance lasts
+  bool hinders_for_value = false;  ///< the hindrance lasts for its value, in milliseconds
 };
 
 struct ErrorWords {
@@ -138,6 +138,7 @@ struct ServiceWords {
   std::span<const RecordWords> records{};  ///< the one that StateReader::record_name() names, or else the first
   std::span<const PurposeWords> purposes{};
   OperationSet watches{};                 ///< their reply wakes a waiter
+  Operation revoke = no_operation;        ///< it deletes the keys of the lease that is its token
 };
 
 }  // namespace lockstep

@@ -36,7 +36,12 @@ std::string_view Trace::name_of(Resource resource) const {
   return resource ? std::string_view(resources_.at(resource.value - 1)) : "nothing";
 }
 
-Role Trace::role_of(ProcessId process) const { return processes_.at(process.value - 1).role; }
+std::uint64_t Trace::digest() const {
+  if (!defers_digest_) return digest_.value();
+  Digest whole;
+  for (const Fact& fact : facts_) whole.add(fact);
+  return whole.value();
+}
 
 std::string to_hex(std::uint64_t digest) {
   constexpr std::string_view digits = "0123456789abcdef";

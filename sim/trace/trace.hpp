@@ -13,6 +13,7 @@
 
 #include "sim/trace/detail.hpp"
 #include "sim/trace/fact.hpp"
+#include "sim/trace/lua_mark.hpp"
 #include "sim/trace/payload.hpp"
 #include "sim/trace/terms.hpp"
 
@@ -64,7 +65,7 @@ class Trace {
   void expect_facts(std::size_t count) { facts_.reserve(facts_.size() + count); }
 
   void append(const Fact& fact) {
-    digest_.add(fact);
+    if (!defers_digest_) digest_.add(fact);
     facts_.push_back(fact);
   }
 
@@ -98,13 +99,20 @@ class Trace {
   /// The key whose events stand under this lock's name, and under whose name those of a key named like the lock stand.
   Resource key_of(Resource lock) const;
   void set_key(Resource lock, Resource key) { keys_.emplace_back(lock, key); }
+  /// Keys on Redis that fit a lock as well as the one that was taken for it.
+  std::span<const Resource> rival_keys() const { return rival_keys_; }
+  void add_rival_key(Resource key) { rival_keys_.push_back(key); }
+  std::span<const LuaMark> lua_marks() const { return lua_marks_; }
+  void add_lua_mark(const LuaMark& mark) { lua_marks_.emplace_back(mark).fact = facts_.size(); }
 
   /// In order; only with RunOptions::records_details.
   std::span<const Detail> details() const { return details_; }
   void add_detail(Detail detail) { details_.push_back(std::move(detail)); }
 
   std::span<const Fact> facts() const { return facts_; }
-  std::uint64_t digest() const { return digest_.value(); }
+  std::uint64_t digest() const;
+  /// Appending gets faster, and each digest() reads all facts.
+  void defer_digest() { defers_digest_ = true; }
   /// The true time up to which the run was simulated: that of its last fact.
   TrueTime end() const { return facts_.empty() ? TrueTime() : facts_.back().at; }
 
@@ -113,17 +121,20 @@ class Trace {
   /// "nobody" or "nothing" for the zero id.
   std::string_view name_of(ProcessId process) const;
   std::string_view name_of(Resource resource) const;
-  Role role_of(ProcessId process) const;
+  Role role_of(ProcessId process) const { return processes_.at(process.value - 1).role; }
 
  private:
   std::vector<ProcessInfo> processes_;
   std::vector<std::string> resources_;
   std::vector<Fact> facts_;
   Digest digest_;
+  bool defers_digest_ = false;
   std::vector<std::shared_ptr<const Payload>> payloads_;
   std::vector<std::pair<std::size_t, std::int64_t>> notes_;
   std::vector<std::pair<Resource, Resource>> keys_;
   std::vector<Detail> details_;
+  std::vector<Resource> rival_keys_;
+  std::vector<LuaMark> lua_marks_;
   Terms terms_;
 };
 

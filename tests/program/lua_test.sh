@@ -36,3 +36,22 @@ for command in run sweep explore; do
 done
 status 2 "$lockstep" matrix mine.lua
 says err "mine.lua:1: attempt to perform arithmetic"
+
+# hints STATUS BODY WORDS: a beginner's acquire.
+hints() {
+  printf 'function acquire(name)\n%b\nend\nfunction release() return true end\n' "$2" >beginner.lua
+  status "$1" "$lockstep" explore beginner.lua --max-faults 0
+  cat out err | tr -s ' \n' ' ' >one-line.txt
+  says one-line.txt "$3"
+}
+hints 2 'return name != 1' 'as ~='
+hints 2 'return \0342\0200\0234yes\0342\0200\0235' 'curly quotes'
+hints 2 'return os.time()' 'use now()'
+hints 1 'held = true return held' 'do not share its globals'
+hints 1 'redis.call("SET", name, random_token(), "NX", "PX", ttl)' 'acquire returned nothing'
+
+# A breach without damage is explained by its evidence.
+sed 's/now() + ttl/now() + 2 * ttl/' "$source_folder/examples/lua/set-nx-px.lua" >optimistic.lua
+status 1 "$lockstep" explain mine.json --with /algorithm/lua=optimistic.lua --jobs 2
+says out "obligation validity, without damage"
+says out "optimistic.lua:12: SET job"

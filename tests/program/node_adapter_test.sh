@@ -15,6 +15,7 @@ two_workers 1 '{"name": "set-token", "ttl": "1s", "retry_delay": "300ms"}' >calm
 runs_cleanly calm.json "node '$node_examples/redlock-5-retrying.js'"
 runs_cleanly calm.json "node '$node_examples/plain-del.js'"
 search 1 calm.json --faults pause --check foreign_release --first --lock-command "node '$node_examples/plain-del.js'"
+says out "plain-del.js:13: del job"
 cat >fix.sed <<'FIX'
 s/({ name }) => redis.del(name)/({ name, token }) => redis.eval(\
 "return redis.call('get', KEYS[1]) == ARGV[1] and redis.call('del', KEYS[1])", 1, name, token)/

@@ -33,6 +33,7 @@ one_digest "$python renewing.py" 20
 two_workers 1 '{"name": "set-token", "ttl": "1s", "retry_delay": "5s"}' >calm.json
 runs_cleanly calm.json "$python '$python_examples/setnx_expire.py'"
 search 1 calm.json --faults 'crash<=1s' --check stuck_lock --first --lock-command "$python '$python_examples/setnx_expire.py'"
+says out "setnx_expire.py:17: SETNX"
 sed '/redis.pexpire/d; s/setnx(lease.name, token)/set(lease.name, token, nx=True, px=self.ttl_ms)/' \
   "$python_examples/setnx_expire.py" >fixed.py
 search 0 calm.json --faults 'crash<=1s' --check stuck_lock --lock-command "$python fixed.py"

@@ -120,7 +120,7 @@ inline const std::vector<Layer>& layers() {
        {"sim/scenario/", "sim/measurements/", "sim/input/", "sim/services/list/", "algorithms/", "sim/child/lock_command.hpp", "sim/check/", "sim/lock/", "sim/service/", "sim/model/", "sim/trace/", "sim/kernel/"},
        "a run does not know what is said about it, and knows services by their list alone"},
       {"sim/report/",
-       {"sim/report/", "sim/analysis/", "sim/scenario/", "sim/input/", "sim/services/list/", "algorithms/", "sim/check/", "sim/service/", "sim/model/", "sim/trace/", "sim/kernel/"},
+       {"sim/report/", "sim/analysis/", "sim/scenario/", "sim/input/", "sim/services/list/", "algorithms/", "sim/child/lock_command.hpp", "sim/check/", "sim/service/", "sim/model/", "sim/trace/", "sim/kernel/"},
        "a report is about one run, and knows services by their list alone"},
       {"sim/input/", {"sim/input/", "sim/kernel/"}, "a duration or a JSON text is read without knowing what it is for"},
       {"sim/measurements/", {"sim/measurements/", "sim/input/", "sim/kernel/"}, "a file of measurements knows no scenario"},

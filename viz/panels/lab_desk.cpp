@@ -214,6 +214,9 @@ std::optional<Judgement> LabDesk::judgement(const Model& model) const {
   }
   if (!review) return Judgement{Judgement::Result::same, shown.conclusion};
   Judgement judgement = review->judgement;
+  if (!rules().is_set && judgement.result == Judgement::Result::holds && shown.scenario.faults.empty() &&
+      lua_lock_of(branches_.json()))
+    return Judgement{Judgement::Result::same, shown.conclusion + " This is one run without a fault: try \"Find a failure\"."};
   if (!rules().is_set && judgement.result == Judgement::Result::mended)
     judgement.sentence += changes_ == 1 ? " This is one seed: \"Many runs\" estimates the probability."
                                         : fmt::format(" You changed {} settings: which one mattered?", changes_);

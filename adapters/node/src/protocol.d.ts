@@ -15,6 +15,7 @@ export type Start = ClientEvent & {
   role?: "setup" | "process" | "check";
   group?: number;
   inspect?: boolean;
+  stacks?: boolean;
 };
 
 export type Call = { call: number } & (
@@ -65,7 +66,7 @@ export type Report =
 
 export type Action =
   | { do: "connect"; socket: number; host: string; service?: "postgres" }
-  | { do: "write"; socket: number; bytes: string; at?: string }
+  | { do: "write"; socket: number; bytes: string; at?: string; stack?: string[] }
   | { do: "close"; socket: number }
   | Report
   | (RecorderRequest & { call: number; at: string })

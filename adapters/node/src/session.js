@@ -6,6 +6,7 @@ const { EventLoop } = require("./event-loop");
 const { Modules } = require("./modules");
 const { Process, running } = require("./process");
 const { Source, prepareSources } = require("./sources");
+const { TracedProcess } = require("./stacks");
 
 /** @typedef {import("./protocol").Event} Event */
 /** @typedef {import("./api").Setup<unknown>} Setup */
@@ -49,7 +50,7 @@ class Session {
 
   /** @param {import("./protocol").Start} start */
   create(start) {
-    return new Process(start);
+    return start.stacks ? new TracedProcess(start) : new Process(start);
   }
 
   reset() {

@@ -18,6 +18,7 @@ from .exits import end_by
 from .memory import Memory
 from .process import Process, Running
 from .runtime import Runtime
+from .stacks import TracedProcess
 
 
 class _Simulated(Runtime):
@@ -86,7 +87,8 @@ class Session:
     def _add_client(self, event: Message) -> None:
         nodes = [Node(node["host"], node["port"]) for node in event["nodes"]]
         client = Client(event["name"], event["ttl_ms"] / 1000, event["ttl_ms"], nodes)
-        process = Process(client.name, event["seed"], [node.host for node in nodes])
+        kind = TracedProcess if event.get("stacks") else Process
+        process = kind(client.name, event["seed"], [node.host for node in nodes])
         self._clients[event["client"]] = (process, Calls(_Simulated(process), client, self._setup, self._refusals))
 
     def _answer(self, event: Message) -> Message:

@@ -208,7 +208,8 @@ std::vector<Algorithm> locks() {
      .stays_alive = true,
      .version = "Redisson 4.8",
      .if_server_dies = ServerDeath::fails,
-     .blocks = always_blocks},
+     .blocks = always_blocks,
+     .hides_validity = true},
     {.name = "redisson-multi-lock",
      .summary = "redisson-lock on all servers, acquired sequentially",
      .source = "Redisson, RedissonMultiLock",
@@ -222,7 +223,9 @@ std::vector<Algorithm> locks() {
      .stays_alive = true,
      .version = "Redisson 4.8",
      .if_server_dies = ServerDeath::fails,
-     .blocks = always_blocks},
+     .blocks = always_blocks,
+     .terms = {.quorum = false},
+     .hides_validity = true},
   };
 }
 

@@ -117,13 +117,18 @@ std::vector<const KeyLease*> CauseIndex::keys_of(const Hold& hold, TrueTime at) 
   else if (hold.granted)  // then by time: it was gone before the grant, and written for an earlier attempt
     std::erase_if(own, [&](const KeyLease* key) {
       if (key->life.end >= *hold.granted) return false;
-      if (key->life.begin < hold.asked || key->ended_by != hold.client) return key->life.begin < hold.asked;
+      if (key->life.begin < hold.asked) return true;
+      if (key->ended_by != hold.client && (key->end != KeyLease::End::expired || node_count() == 1)) return false;
       const std::vector<const Exchange*> later = requests(hold.client, {key->life.end, *hold.granted});
       return std::any_of(later.begin(), later.end(), [&](const Exchange* one) {
         return one->server == key->node && one->life.begin > key->life.end && one->life.begin < *hold.granted &&
                words_of(trip_of(*one).operation).use == Use::locking;
       });
     });
+  // So is the key of its previous hold, if the release that removed it had returned before it asked again.
+  std::erase_if(own, [&](const KeyLease* key) {
+    return key->life.begin < hold.asked && key->ended_by == hold.client && key->life.end <= hold.asked;
+  });
   std::vector<const KeyLease*> latest;
   for (const KeyLease* key : own) {
     std::erase_if(latest, [key](const KeyLease* earlier) { return earlier->node == key->node; });

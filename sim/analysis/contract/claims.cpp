@@ -7,6 +7,7 @@
 #include "sim/analysis/contract/lock_judge.hpp"
 #include "sim/check/words.hpp"
 #include "sim/scenario/format/client_defaults.hpp"
+#include "sim/services/list/words.hpp"
 
 namespace lockstep::analysis {
 namespace {
@@ -42,6 +43,11 @@ bool LockJudge::is_reentry(const Call& call) const {
 LockJudge::Call* LockJudge::find(AcquisitionId id) {
   const auto found = std::find_if(calls_.rbegin(), calls_.rend(), [id](const Call& call) { return call.id == id; });
   return found == calls_.rend() ? nullptr : &*found;
+}
+
+std::string LockJudge::cite_claim(const Call& call) {
+  return (hearing_.run.trace.facts()[call.claimed].kind == FactKind::granted ? "granted at " : "renewed at ") +
+         hearing_.cite(call.claimed);
 }
 
 void LockJudge::on_call(const Fact& fact) {
@@ -99,7 +105,7 @@ void LockJudge::claim(Call& call, const Fact& fact) {
         last_request(call) < call.claimed)
       hearing_.blame(Obligation::renewal, last_request(call),
                      fmt::format("{} counted a renewal at {} without a request, although its lease had expired",
-                                 hearing_.name_of(call.client), words_of(fact.at)));
+                                 hearing_.name_of(call.client), hearing_.cite_present()));
     return;
   }
   call.state = Call::State::held;
@@ -124,14 +130,25 @@ void LockJudge::claim(Call& call, const Fact& fact) {
     if ((call.is_stated || (contract_.voters > 1 && ends)) && late >= key_resolution)
       hearing_.blame(Obligation::elapsed_time, last_request(call),
                      fmt::format("{} was granted a lease at {} that had expired {} before",
-                                 hearing_.name_of(call.client), words_of(fact.at), words_of(late)));
+                                 hearing_.name_of(call.client), hearing_.cite_present(), words_of(late)));
     judge_order(call);
   }
   judge_exclusion(call);
 }
 
+/// It is from an earlier attempt: its owner has asked that server for the lock again since it ended.
+bool LockJudge::is_outdated(const LockKey& key) const {
+  const TrueTime end = keys_.end_of(key);
+  const std::span<const Fact> facts = hearing_.run.trace.facts();
+  for (std::size_t i = hearing_.index; i > key.written && facts[i].at > end; --i)
+    if (facts[i].kind == FactKind::message_sent && facts[i].process == key.owner && facts[i].peer == key.node &&
+        words_of(facts[i].operation).use == Use::locking)
+      return true;
+  return false;
+}
+
 void LockJudge::judge_grant(const Call& call) {
-  std::vector<const LockKey*> keys = keys_.of_client(call.client, call.began);
+  PooledVector<const LockKey*> keys = keys_.of_client(call.client, call.began);
   if (const auto head = keys_.present().find(ProcessId()); head != keys_.present().end() && !head->second->owner)
     return;
   hearing_.has_stale_grant = hearing_.has_stale_grant || keys_.backed_until(call.client, call.began) <= hearing_.now;
@@ -144,29 +161,31 @@ void LockJudge::judge_grant(const Call& call) {
   const LockKey* deleted_late = late == keys.end() ? nullptr : *late;
   std::erase_if(keys, [](const LockKey* key) { return key->deleted_by != no_fact; });
   const std::string_view client = hearing_.name_of(call.client);
+  if (call.is_stated && is_valid(call)) std::erase_if(keys, [this](const LockKey* key) { return is_outdated(*key); });
   if (keys.size() >= needed) return judge_validity(call, std::move(keys), "granted");
+  for (const auto& [node, key] : keys_.present()) hearing_.cite(key->written);
   if (deleted_late != nullptr)
     return hearing_.blame(
         Obligation::ownership, deleted_late->deleted_by,
         fmt::format("an earlier request of {} deleted the key with which it was granted the lock at {}", client,
-                    words_of(hearing_.now)));
+                    hearing_.cite_present()));
   const std::string lack = contract_.key == Contract::Key::head_of_queue ? "although its key had not been the oldest"
                            : keys.empty()
                                ? "without its key on any server"
                                : fmt::format("with its key on too few servers: {} instead of {}", keys.size(), needed);
   hearing_.blame(Obligation::grant, last_request(call),
-                 fmt::format("{} was granted the lock at {} {}", client, words_of(hearing_.now), lack));
+                 fmt::format("{} was granted the lock at {} {}", client, hearing_.cite_present(), lack));
 }
 
 void LockJudge::judge_renewal(const Call& call, const Call& before) {
-  std::vector<const LockKey*> keys = keys_.of_client(call.client, call.began);
+  PooledVector<const LockKey*> keys = keys_.of_client(call.client, call.began);
   const auto anew =
       std::partition(keys.begin(), keys.end(), [&](const LockKey* key) { return key->created_by < before.claimed; });
   const std::string_view client = hearing_.name_of(call.client);
   if (anew - keys.begin() < static_cast<std::ptrdiff_t>(contract_.quorum()) && keys.size() >= contract_.quorum())
     return hearing_.blame(Obligation::renewal, (*anew)->created_by,
                           fmt::format("{} counted a renewal at {}, although its key had been gone and was created anew",
-                                      client, words_of(hearing_.now)));
+                                      client, hearing_.cite_present()));
   const auto is_renewed = [&](const LockKey* key) {
     return key->written > before.claimed ||
            key->horizon.at(static_cast<std::size_t>(call.clock)) > call.until - contract_.grace;
@@ -175,11 +194,11 @@ void LockJudge::judge_renewal(const Call& call, const Call& before) {
       static_cast<std::size_t>(std::count_if(keys.begin(), keys.end(), is_renewed)) < contract_.quorum())
     return hearing_.blame(Obligation::validity, last_request(call),
                           fmt::format("{} counted a renewal at {}, although {} had renewed its key", client,
-                                      words_of(hearing_.now), contract_.voters > 1 ? "no majority" : "no server"));
+                                      hearing_.cite_present(), contract_.voters > 1 ? "no majority" : "no server"));
   judge_validity(call, std::move(keys), "renewed");
 }
 
-void LockJudge::judge_validity(const Call& call, std::vector<const LockKey*> keys, std::string_view verb) {
+void LockJudge::judge_validity(const Call& call, PooledVector<const LockKey*> keys, std::string_view verb) {
   if (contract_.key != Contract::Key::on_each_node) return;
   // The key's life may be counted on either clock; a later step of the wall clock is judged when it comes.
   const auto left_of = [&](const LockKey* key) {
@@ -194,8 +213,9 @@ void LockJudge::judge_validity(const Call& call, std::vector<const LockKey*> key
   const Duration claimed = call.until - hearing_.read(call.client, call.clock);
   if (!call.is_stated) {
     if (key != nullptr && key->life != Duration::max() && call.until == Duration::max() && !contract_.may_be_endless)
-      hearing_.blame(Obligation::validity, key->written_by,
-                     fmt::format("{}'s lease is valid for ever, although its key expires", client));
+      hearing_.blame(
+          Obligation::validity, key->written_by,
+          fmt::format("{}'s lease is valid for ever, although its key expires; it was {}", client, cite_claim(call)));
     if (key != nullptr && key->life < contract_.ttl / 100)
       hearing_.blame(Obligation::validity, key->written_by,
                      fmt::format("{}'s key lives {}, although the TTL is {}", client, words_of(key->life),
@@ -204,9 +224,10 @@ void LockJudge::judge_validity(const Call& call, std::vector<const LockKey*> key
   }
   const Duration left = key == nullptr ? 0s : std::max<Duration>(left_of(key), 0s);
   if (claimed - key_resolution <= left) return;
+  if (key != nullptr) hearing_.cite(key->written);
   const bool is_written = key != nullptr && left > 0s && verb == "granted";
   hearing_.blame(Obligation::validity, is_written ? key->written_by : last_request(call),
-                 fmt::format("{}'s lease, {} at {}, ends {} after its key{}", client, verb, words_of(hearing_.now),
+                 fmt::format("{}'s lease, {} at {}, ends {} after its key{}", client, verb, hearing_.cite_present(),
                              words_of(claimed - left), contract_.voters > 1 ? "s on a majority" : ""));
 }
 
@@ -222,14 +243,16 @@ void LockJudge::judge_exclusion(const Call& call) {
             hearing_.read(one.client, one.clock) + contract_.grace < one.until);
   };
   if (!counts(call)) return;
-  std::vector<ProcessId> others;
+  PooledVector<ProcessId> others;
   bool is_barred = false;
   const Call* earlier = nullptr;
+  std::size_t full_since = 0;
   for (const Call& other : calls_) {
     if (other.client == call.client || !counts(other) || std::count(others.begin(), others.end(), other.client) > 0)
       continue;
     others.push_back(other.client);
     earlier = &other;
+    full_since = std::max(full_since, record_of(other).granted.fact);
     is_barred = is_barred || other.others_max == 0;
   }
   if (earlier == nullptr || (!is_barred && std::ssize(others) <= call.others_max)) return;
@@ -237,11 +260,35 @@ void LockJudge::judge_exclusion(const Call& call) {
   const std::string holders = others.size() > 1
                                   ? fmt::format("{} others", others.size())
                                   : fmt::format("{}, by its {} at {}", hearing_.name_of(earlier->client),
-                                                is_renewed ? "renewal" : "grant", words_of(earlier->since));
+                                                is_renewed ? "renewal" : "grant", hearing_.cite(earlier->claimed));
+  for (const Call& other : calls_)
+    if (counts(other)) hearing_.cite(other.claimed);
+  std::string what = fmt::format("{} had a valid lease at {}, and so had {}", hearing_.name_of(call.client),
+                                 hearing_.cite_present(), holders);
   // If the newcomer has the key, the other's claim is the wrong one.
-  hearing_.blame(Obligation::exclusion, follows_key() ? earlier->claimed_after : last_request(call),
-                 fmt::format("{} had a valid lease at {}, and so had {}", hearing_.name_of(call.client),
-                             words_of(hearing_.now), holders));
+  if (follows_key()) return hearing_.blame(Obligation::exclusion, earlier->claimed_after, std::move(what));
+  // While those holders left no room, a release had none to make.
+  const std::size_t release = release_since(full_since);
+  if (release != no_fact)
+    what += fmt::format("; {}'s release, sent at {}, was executed in between",
+                        hearing_.name_of(hearing_.run.trace.facts()[release].process), hearing_.cite(release));
+  hearing_.cite(last_request(call));
+  hearing_.blame(Obligation::exclusion, release != no_fact ? release : last_request(call), std::move(what));
+}
+
+/// The last request of a release that a server has executed since this fact.
+std::size_t LockJudge::release_since(std::size_t fact) const {
+  const std::span<const Fact> facts = hearing_.run.trace.facts();
+  std::set<MessageId> executed;
+  for (std::size_t i = hearing_.index; i > 0; --i) {
+    if (i > fact && facts[i].kind == FactKind::command_executed) executed.insert(facts[i].message);
+    if (facts[i].kind != FactKind::message_sent || facts[i].resource != hearing_.lock ||
+        !executed.contains(facts[i].message))
+      continue;
+    const Acquisition* const by = hearing_.run.history.find(facts[i].acquisition);
+    if (by != nullptr && by->client == facts[i].process && by->phase_after(i) == Phase::releasing) return i;
+  }
+  return no_fact;
 }
 
 void LockJudge::judge_order(const Call& call) {
@@ -251,8 +298,9 @@ void LockJudge::judge_order(const Call& call) {
         (other.others_max == 0 || call.others_max == 0))
       return hearing_.blame(
           Obligation::fairness, last_request(call),
-          fmt::format("{} was granted the lock at {}, although {} had waited {} longer", hearing_.name_of(call.client),
-                      words_of(hearing_.now), hearing_.name_of(other.client), words_of(call.arrived - other.began_at)));
+          fmt::format("{} was granted the lock at {}, although {} had waited {} longer, since {}",
+                      hearing_.name_of(call.client), hearing_.cite_present(), hearing_.name_of(other.client),
+                      words_of(call.arrived - other.began_at), hearing_.cite(other.began)));
 }
 
 void LockJudge::judge_failed_renewal(Call& call, const Fact& fact) {
@@ -261,7 +309,7 @@ void LockJudge::judge_failed_renewal(Call& call, const Fact& fact) {
   const std::string_view client = hearing_.name_of(call.client);
   if (conditions_.is_faultless() && is_valid(call) && !is_gone && hearing_.last_doubt[call.client.value] < call.claimed)
     hearing_.blame(Obligation::renewal, last_request(call),
-                   fmt::format("{}'s renewal failed at {} without any fault", client, words_of(fact.at)));
+                   fmt::format("{}'s renewal failed at {} without any fault", client, hearing_.cite_present()));
   const std::size_t request = last_request(call);
   if (fact.outcome != Outcome::no && is_gone && contract_.is_on_redis && contract_.loss_signal && request != no_fact &&
       request > call.claimed && hearing_.last_doubt[call.client.value] < call.claimed &&
@@ -270,7 +318,7 @@ void LockJudge::judge_failed_renewal(Call& call, const Fact& fact) {
       is_watching(hearing_.scenario, client))
     hearing_.blame(Obligation::renewal, request,
                    fmt::format("{}'s renewal was refused at {}, but its outcome was reported as unknown", client,
-                               words_of(fact.at)));
+                               hearing_.cite_present()));
   call.is_lost = fact.outcome == Outcome::no || is_gone || !is_valid(call);
 }
 
@@ -292,7 +340,7 @@ void LockJudge::finish(const Call& call, const Fact& fact) {
       contract_.is_on_redis)
     hearing_.blame(Obligation::availability, done.request,
                    fmt::format("{} was refused at {}, although {} and nobody else was waiting",
-                               hearing_.name_of(client), words_of(fact.at), room_for(call)));
+                               hearing_.name_of(client), hearing_.cite_present(), cite_room_for(call)));
   if (is_refused && (done.is_in_doubt || conditions_.calm_since() > call.began_at)) excused_.insert(client);
   has_refused_ = has_refused_ || is_refused;
   if (!is_refused) changed_ = fact.at;
@@ -307,42 +355,53 @@ void LockJudge::on_key(const Fact& fact, std::size_t request) {
   if (!change.actor || change.kind == Kind::none || !follows_key()) return;
   const LockKey& key = *change.key;
   const std::string_view actor = hearing_.name_of(change.actor);
-  const std::string where = key.node ? fmt::format(" on {}", hearing_.name_of(key.node)) : "";
-  if (key.owner && key.owner != change.actor)
+  const auto where = [&] { return key.node ? fmt::format(" on {}", hearing_.name_of(key.node)) : ""; };
+  if (key.owner && key.owner != change.actor) {
+    const PooledVector<const LockKey*> own = keys_.of_client(change.actor, 0);
+    const bool has_same_token =
+        contract_.is_on_redis && change.kind != Kind::replaced &&
+        std::any_of(own.begin(), own.end(), [&](const LockKey* one) { return one->token == key.token; });
+    hearing_.cite(key.created);
+    if (has_same_token) hearing_.cite(key.created_by);
     return hearing_.blame(Obligation::ownership, request,
-                          fmt::format("{} {} {}'s key{} at {}", actor,
+                          fmt::format("{} {} {}'s key{} at {}{}", actor,
                                       change.kind == Kind::deleted    ? "deleted"
                                       : change.kind == Kind::replaced ? "overwrote"
                                                                       : "renewed",
-                                      hearing_.name_of(key.owner), where, words_of(fact.at)));
+                                      hearing_.name_of(key.owner), where(), hearing_.cite_present(),
+                                      has_same_token ? "; both had written the same value" : ""));
+  }
   if (change.kind == Kind::deleted) return judge_own_deletion(key, request);
   if (change.kind == Kind::created && contract_.key == Contract::Key::head_of_queue && key.token == 0)
-    hearing_.blame(Obligation::expiry, request, fmt::format("{}'s key has no lease", actor));
+    hearing_.blame(Obligation::expiry, request,
+                   fmt::format("{}'s key has no lease at {}", actor, hearing_.cite_present()));
   if (contract_.voters > 1 && keys_.backed_until(change.actor, hearing_.index - 1) > fact.at)
     for (Call& call : calls_)
       if (call.client == change.actor) call.had_quorum = fact.at;
   const auto done = done_.find(change.actor);
   if (change.lasts_longer && done != done_.end() && request != no_fact &&
       hearing_.run.trace.facts()[request].at > done->second.at + contract_.grace)
-    hearing_.blame(Obligation::release, request,
-                   fmt::format("{} renewed its key{} at {}, after its {} at {}", actor, where, words_of(fact.at),
-                               done->second.was_refused ? "refusal" : "release", words_of(done->second.at)));
+    hearing_.blame(
+        Obligation::release, request,
+        fmt::format("{} renewed its key{} at {}, after its {} at {}", actor, where(), hearing_.cite_present(),
+                    done->second.was_refused ? "refusal" : "release", hearing_.cite(done->second.fact)));
 }
 
 void LockJudge::judge_own_deletion(const LockKey& key, std::size_t request) {
   if (hearing_.run.is_real) return;  // a server's events and a client's may have changed places
   for (const Call& call : calls_) {
     if (call.client != key.owner || !is_valid(call) || key.created_by > call.claimed) continue;
-    const std::vector<const LockKey*> keys = keys_.of_client(call.client, call.began);
+    const PooledVector<const LockKey*> keys = keys_.of_client(call.client, call.began);
     const auto is_kept = [](const LockKey* one) { return one->deleted_by == no_fact && !one->is_copy; };
     if (static_cast<std::size_t>(std::count_if(keys.begin(), keys.end(), is_kept)) >= contract_.quorum()) return;
     // A library may delete the key, and tell the program in the same instant.
     const Acquisition& hold = *hearing_.run.history.find(call.id);
     if (std::min(hold.lost.at, hold.belief_ended.at) <= hearing_.now + 1us && request > call.claimed) return;
+    hearing_.cite(call.claimed);
     return hearing_.blame(
         Obligation::ownership, request,
         fmt::format("{} deleted its own key at {}, while it held the lock{}", hearing_.name_of(key.owner),
-                    words_of(hearing_.now), request < call.claimed ? ", by an earlier request" : ""));
+                    hearing_.cite_present(), request < call.claimed ? ", by an earlier request" : ""));
   }
 }
 
@@ -363,7 +422,7 @@ void LockJudge::on_fault(const Fact& fact) {
       hearing_.blame(
           Obligation::validity, no_fact,
           fmt::format("{}'s lease is counted on the wall clock, whose step at {} made it {} longer, but not its key",
-                      hearing_.name_of(call.client), words_of(fact.at), words_of(back)));
+                      hearing_.name_of(call.client), hearing_.cite_present(), words_of(back)));
   }
 }
 

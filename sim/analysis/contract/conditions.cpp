@@ -19,10 +19,15 @@ Conditions::Conditions(const Contract& contract, const Scenario& scenario, const
       in_flight_until_(running_since_.size()) {
   for (std::size_t i = 0; i < std::min(scenario.faults.size(), run.fault_begins.size()); ++i) {
     const FaultSpec& fault = scenario.faults[i];
-    if (own_fault(fault.kind) == nullptr || run.fault_begins[i] == TrueTime::max()) continue;
+    const bool slows_server = fault.kind == FaultKind::slow_server;
+    if ((own_fault(fault.kind) == nullptr && !slows_server) || run.fault_begins[i] == TrueTime::max()) continue;
     const bool ends = fault.lasts && fault.lasts->is_constant() && !fault.every && !fault.rate;
+    // A command keeps the speed at which it began.
+    const Duration last_command =
+        slows_server ? scenario.nodes.front().service.write.quantile(0.99) * static_cast<std::int64_t>(fault.factor)
+                     : 0s;
     service_faults_.push_back(
-        {run.fault_begins[i], ends ? run.fault_begins[i] + fault.lasts->base() : TrueTime::max()});
+        {run.fault_begins[i], ends ? run.fault_begins[i] + fault.lasts->base() + last_command : TrueTime::max()});
   }
   std::sort(service_faults_.begin(), service_faults_.end(),
             [](const TimeSpan& a, const TimeSpan& b) { return a.begin > b.begin; });
@@ -82,6 +87,8 @@ void Conditions::apply(const Fact& fact) {
     case crashed:
       for (const FactKind halt : {stopped, slow_command_began}) faults_.erase({halt, who, {}, 0});
       running_since_[who.value] = now_;
+      if (fact.value == 1 || (is_client && has_fault_in_force()))  // its peers get no reset
+        calm_since_ = std::max(calm_since_, now_ + contract_.tcp_keep_alive);
       (is_client ? has_crashed_client_ : has_crashed_server_) = true;
       return set({crashed, who, {}, 0}, !is_client, now_);
     case restarted:
@@ -171,6 +178,7 @@ bool Conditions::is_impaired(ProcessId node) const {
 
 TrueTime Conditions::calm_since() const {
   if (faults_.empty()) return calm_since_;
+  if (contract_.quorum() == contract_.voters) return TrueTime::max();
   std::set<ProcessId> nodes;
   for (const auto& [fault, in_force] : faults_) nodes.insert(in_force.node);
   return nodes.contains(ProcessId()) || nodes.size() + contract_.quorum() > contract_.voters ? TrueTime::max()

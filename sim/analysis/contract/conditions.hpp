@@ -1,11 +1,10 @@
 // What a run has done to a lock so far: the faults in force, the clocks, and whether data was lost. Read fact by fact.
 #pragma once
 
-#include <map>
 #include <tuple>
-#include <vector>
 
 #include "sim/analysis/contract/contract.hpp"
+#include "sim/analysis/contract/pooled.hpp"
 #include "sim/kernel/clock_segment.hpp"
 
 namespace lockstep::analysis {
@@ -57,13 +56,13 @@ class Conditions {
   const Contract& contract_;
   const Trace& trace_;
   Duration usual_delay_;
-  std::vector<ClockSegment> clocks_, earlier_wall_clocks_;
-  std::vector<bool> has_clock_;
+  PooledVector<ClockSegment> clocks_, earlier_wall_clocks_;
+  PooledVector<bool> has_clock_;
   std::optional<Duration> first_wall_reading_;
-  std::map<Fault, InForce> faults_;
-  std::map<std::pair<ProcessId, ProcessId>, Duration> link_delays_;
-  std::vector<TimeSpan> service_faults_;  // which only their service knows
-  std::vector<TrueTime> running_since_, in_flight_until_;
+  PooledMap<Fault, InForce> faults_;
+  PooledMap<std::pair<ProcessId, ProcessId>, Duration> link_delays_;
+  PooledVector<TimeSpan> service_faults_;  // which only their service knows
+  PooledVector<TrueTime> running_since_, in_flight_until_;
   TrueTime now_{}, calm_since_{};
   bool has_crashed_client_ = false, has_crashed_server_ = false, has_other_fault_ = false;
   bool has_true_clocks_ = true, has_lost_data_ = false;

@@ -12,7 +12,10 @@
 #include "sim/analysis/contract/suite.hpp"
 #include "sim/analysis/programs.hpp"
 #include "sim/analysis/waits.hpp"
+#include "sim/input/limits.hpp"
 #include "sim/input/units.hpp"
+#include "sim/services/list/services.hpp"
+#include "sim/services/list/words.hpp"
 #include "sim/trace/clock_history.hpp"
 
 namespace lockstep::analysis {
@@ -99,9 +102,11 @@ class Prober {
     }
     contract_.fair = terms_.fair;
     contract_.replicas = std::max(terms_.replicas.value_or(0), lock_.wait ? lock_.wait->replicas : 0);
-    contract_.voters = row_.majority || terms_.quorum == true ? scenario_.nodes.size() : 1;
+    contract_.voters =
+        (row_.majority && row_.terms.quorum != false) || terms_.quorum == true ? scenario_.nodes.size() : 1;
     contract_.states_validity = contract_.is_on_redis && !is_external_ &&
-                                (row_.majority || row_.uses("check_elapsed") || row_.factory != nullptr);
+                                ((row_.majority && !row_.hides_validity) || row_.factory != nullptr ||
+                                 (row_.uses("check_elapsed") && (row_.defaults.check_elapsed || lock_.check_elapsed)));
     contract_.may_linger = row_.uses("at_least") || (scenario_.jobs && scenario_.jobs->lock_at_least_for);
     const LuaSource* script = lua_source_of(lock_);
     if (script != nullptr && script->text.find("local terms") != std::string::npos)
@@ -120,6 +125,10 @@ class Prober {
             error));
     if (is_external_ && !terms_.replicas) contract_.replicas = std::max(contract_.replicas, awaited_replicas(trace));
     if (turns.history.beliefs().empty()) return;
+    if (lua_source_of(lock_) != nullptr && std::none_of(trace.facts().begin(), trace.facts().end(),
+                                                        [](auto& fact) { return fact.kind == FactKind::message_sent; }))
+      contract_.warnings.emplace_back(
+          "the script sends no request. Clients do not share its globals, so keep the lock on a server.");
     const Acquisition& first = turns.history.acquisitions()[turns.history.beliefs().front().acquisition];
     std::set<ProcessId> masters, replicas;
     const Fact* last_write = nullptr;
@@ -133,7 +142,7 @@ class Prober {
     if (contract_.is_on_redis && (contract_.voters > 1 || (is_external_ && !terms_.quorum && masters.size() > 1)))
       contract_.voters = scenario_.nodes.size() - replicas.size();
     contract_.key_name = trace.name_of(trace.key_of(first.resource));
-    if (!contract_.is_exclusive() || !each_holder_writes_key(turns)) return;
+    if (!contract_.is_exclusive() || !each_holder_writes_key(turns) || has_several_keys(trace)) return;
     if (row_.service == "etcd" || row_.service == "zookeeper") contract_.key = Contract::Key::head_of_queue;
     if (!contract_.is_on_redis || last_write == nullptr) return;
     // It may need only some of several keys.
@@ -153,6 +162,22 @@ class Prober {
         (turns.history.beliefs().size() == 2 && std::any_of(trace.facts().begin(), trace.facts().end(), deletes) &&
          !outlives_crashed_holder()))
       contract_.key = Contract::Key::on_each_node;
+  }
+
+  /// Then nothing is judged by the one that was guessed.
+  bool has_several_keys(const Trace& trace) {
+    if (!is_external_) return false;
+    std::set<std::string> keys;
+    for (const Resource rival : trace.rival_keys())
+      keys.insert({contract_.key_name, std::string(trace.name_of(rival))});
+    for (const Fact& fact : trace.facts())
+      if (fact.kind == FactKind::message_sent && fact.outcome == Outcome::none && words_of(fact.operation).has_payload)
+        keys.insert(trace.payload(fact.value).guessed_key());
+    keys.erase("");
+    if (keys.size() < 2) return false;
+    contract_.warnings.push_back(fmt::format(
+        "several keys may be the lock's (\"{}\"), so none is judged. Declare key_prefix.", fmt::join(keys, "\", \"")));
+    return true;
   }
 
   /// Not so if a key is handed over, or has another name for each holder.
@@ -238,6 +263,8 @@ class Prober {
     for (const ClientSpec& client : scenario_.clients)
       if (const Duration own = scenario_.algorithm_of(client).ttl; client.algorithm && own != LockOptions::no_ttl)
         slowest = std::max(slowest, own);
+    if (const auto keep_alive = service_of(scenario_).tcp_keep_alive)
+      contract_.tcp_keep_alive = std::min(keep_alive(scenario_.nodes.front()), limits::duration);
     contract_.grace = 500ms + 20 * delay_of_links({}, scenario_.network);
     contract_.patience = std::chrono::ceil<std::chrono::seconds>(
         2 * slowest + lock_.lock_delay + 2 * lock_.retry_delay.quantile(0.99) + 4s + contract_.grace);

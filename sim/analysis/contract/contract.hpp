@@ -33,6 +33,8 @@ struct Contract {
 
   /// Sentences about what is likely a mistake in the lock file or the scenario.
   std::vector<std::string> warnings{};
+  /// Of a database: a connection keeps its locks for so long after its host has died unnoticed.
+  Duration tcp_keep_alive{0};
 
   std::size_t quorum() const { return voters / 2 + 1; }
   bool is_exclusive() const { return permits == 1 && !shared; }

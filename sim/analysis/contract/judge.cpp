@@ -9,8 +9,8 @@
 #include "sim/analysis/contract/lock_judge.hpp"
 #include "sim/check/client_crash.hpp"
 #include "sim/check/words.hpp"
+#include "sim/services/list/services.hpp"
 #include "sim/services/list/words.hpp"
-#include "sim/trace/abbreviated.hpp"
 
 namespace lockstep::analysis {
 namespace {
@@ -26,6 +26,7 @@ class RunJudge {
       : hearing_{contract, scenario, run, waived, Conditions(contract, scenario, run)}, trace_(run.trace) {
     hearing_.last_request.assign(trace_.processes().size() + 1, no_fact);
     hearing_.last_doubt.assign(trace_.processes().size() + 1, 0);
+    requests_.reserve(64);
     find_keys();
     for (const Violation& one : run.violations)
       if (one.check == Check::token_order || is_client_crash(one.check)) violations_.emplace(one.fact, &one);
@@ -49,7 +50,7 @@ class RunJudge {
     if (contract.key == Contract::Key::none) return;
     const std::size_t at = contract.key_name.find(contract.lock_name);
     const bool has_own_name = contract.key_name == contract.lock_name;
-    std::map<std::string_view, Resource> resources;
+    PooledMap<std::string_view, Resource> resources;
     for (std::uint32_t i = 1; i <= trace_.resource_count() && !has_own_name; ++i)
       resources.emplace(trace_.name_of(Resource(i)), Resource(i));
     lock_of_key_.resize(trace_.resource_count() + 1);
@@ -85,7 +86,8 @@ class RunJudge {
       if (fact.kind == FactKind::message_sent) note_doubt(fact.peer, fact.process);
       conditions.apply(fact);
     }
-    if (fact.kind == FactKind::message_delivered) hearing_.awaited.erase({fact.process, fact.peer});
+    if (fact.kind == FactKind::message_delivered && !hearing_.awaited.empty())
+      hearing_.awaited.erase({fact.process, fact.peer});
     if (fact.kind == FactKind::message_sent) {
       note_request(fact);
     } else if (fact.kind == FactKind::request_timed_out || fact.kind == FactKind::connection_failed ||
@@ -111,13 +113,19 @@ class RunJudge {
   void note_request(const Fact& fact) {
     if (trace_.role_of(fact.process) != Role::client || trace_.role_of(fact.peer) != Role::node) return;
     requests_.emplace_back(fact.message, hearing_.index);
+    if (fact.operation == revoke_ && revoke_ != no_operation)
+      hearing_.last_request[fact.process.value] = revokes_[{fact.process, fact.token}] = hearing_.index;
     if (!fact.resource || is_routine(fact.operation)) return;
     hearing_.last_request[fact.process.value] = hearing_.index;
     // A library that returns at a majority may finish with the rest in a thread, unless its process ends first.
     if (hearing_.contract.voters > 1 && hearing_.scenario.algorithm.name == command_algorithm)
       hearing_.awaited.emplace(fact.process, fact.peer);
+    if (hearing_.contract.is_on_redis) return;
     if (words_of(fact.operation).use == Use::locking) last_write_[fact.acquisition] = hearing_.index;
-    if (!hearing_.contract.is_on_redis && is_releasing(fact.acquisition)) last_release_[fact.process] = hearing_.index;
+    if (words_of(fact.operation).use == Use::locking && words_of(fact.operation).has_payload &&
+        !is_releasing(fact.acquisition) && !trace_.payload(fact.value).guessed_key().empty())
+      last_put_[fact.acquisition] = hearing_.index;
+    if (is_releasing(fact.acquisition)) last_release_[fact.process] = hearing_.index;
   }
 
   bool is_releasing(AcquisitionId id) const {
@@ -137,12 +145,17 @@ class RunJudge {
         if (later.peer == actor && found != requests_.end() && found->first == later.message) return found->second;
         break;
       }
+    if (const auto revoke = revokes_.find({actor, change.token});
+        revoke != revokes_.end() && change.kind == FactKind::key_deleted)
+      return revoke->second;
     const Acquisition* by = hearing_.run.history.find(change.acquisition);
     if (!hearing_.contract.is_on_redis && (by == nullptr || by->resource != change.resource))
       return no_fact;  // a session's end
     if (!hearing_.contract.is_on_redis && change.kind == FactKind::key_deleted && by->granted &&
         !is_releasing(by->id) && last_release_.contains(actor))
       return last_release_.at(actor);  // a late request of an earlier acquire
+    if (const auto put = last_put_.find(change.acquisition); put != last_put_.end() && change.kind == FactKind::key_set)
+      return put->second;
     const auto write = last_write_.find(change.acquisition);
     return hearing_.contract.is_on_redis || write == last_write_.end() ? hearing_.last_request[actor.value]
                                                                        : write->second;
@@ -173,7 +186,7 @@ class RunJudge {
                       key.life == Duration::max() ? "has no TTL"
                                                   : fmt::format("gets a TTL of {} instead of {}", words_of(key.life),
                                                                 words_of(hearing_.contract.ttl)),
-                      words_of(written_at_)));
+                      hearing_.cite(key.written)));
     }
     written_.clear();
   }
@@ -184,44 +197,50 @@ class RunJudge {
     hearing_.lock = Resource();
     std::string what = violation.text;
     if (what.ends_with('.')) what.pop_back();
-    if (violation.check != Check::token_order) return hearing_.blame(Obligation::no_crash, no_fact, std::move(what));
+    if (violation.check != Check::token_order) {
+      hearing_.cite(violation.fact);
+      return hearing_.blame(Obligation::no_crash, no_fact, std::move(what));
+    }
     const bool is_stale = hearing_.has_stale_grant || hearing_.contract.key == Contract::Key::none;
     const bool is_added = hearing_.scenario.algorithm.fencing && !hearing_.contract.states_validity;  // by the scenario
     if (conditions.has_lost_data() || !hearing_.contract.is_exclusive() ||
         (is_stale && (is_added || !conditions.has_true_clocks())))
       return;
+    for (const ProcessId client : violation.clients) hearing_.cite(hearing_.last(FactKind::granted, client));
     hearing_.blame(Obligation::fencing, hearing_.last_request[violation.clients.front().value], std::move(what));
   }
 
   Hearing hearing_;
   const Trace& trace_;
-  std::vector<Resource> lock_of_key_;
-  std::map<Resource, LockJudge> locks_;
-  std::vector<std::pair<MessageId, std::size_t>> requests_;
-  std::map<AcquisitionId, std::size_t> last_write_;
-  std::map<ProcessId, std::size_t> last_release_;
-  std::vector<std::pair<Resource, ProcessId>> written_;  // by the present command
+  const Operation revoke_ = service_of(hearing_.scenario).words->revoke;
+  PooledVector<Resource> lock_of_key_;
+  PooledMap<Resource, LockJudge> locks_;
+  PooledVector<std::pair<MessageId, std::size_t>> requests_;
+  PooledMap<AcquisitionId, std::size_t> last_write_, last_put_;
+  PooledMap<std::pair<ProcessId, std::uint64_t>, std::size_t> revokes_;  // by client and lease
+  PooledMap<ProcessId, std::size_t> last_release_;
+  PooledVector<std::pair<Resource, ProcessId>> written_;  // by the present command
   TrueTime written_at_{};
   std::multimap<std::size_t, const Violation*> violations_;
 };
 
 }  // namespace
 
-void Hearing::blame(Obligation obligation, std::size_t request, std::string what) {
-  if (breach || waived[static_cast<std::size_t>(obligation)]) return;
-  const auto is_other = [this](const Acquisition& one) { return one.resource != lock; };
-  if (lock && std::any_of(run.history.acquisitions().begin(), run.history.acquisitions().end(), is_other))
-    what += ", for " + quoted(run.trace, lock);
-  breach = {.obligation = obligation, .what = std::move(what), .fact = index};
-  if (request == no_fact) return;
-  const Fact& fact = run.trace.facts()[request];
-  if (!words_of(fact.operation).has_payload || fact.value == 0) {
-    breach->request = lockstep::name_of(fact.operation);
-    return;
-  }
-  const Payload& payload = run.trace.payload(fact.value);
-  breach->request = abbreviated(payload.text(), 100);
-  breach->line = payload.lua_line;
+std::size_t Hearing::last(FactKind kind, ProcessId client) const {
+  for (std::size_t i = index + 1; i-- > 0;)
+    if (const Fact& fact = run.trace.facts()[i];
+        fact.kind == kind && (!client || fact.process == client) && (!lock || fact.resource == lock))
+      return i;
+  return no_fact;
+}
+
+std::size_t Hearing::last_request_about_lock(ProcessId client) const {
+  const std::size_t newest = last_request[client.value];
+  if (newest == no_fact || !run.trace.facts()[newest].resource || run.trace.facts()[newest].resource == lock ||
+      scenario.algorithm.name == command_algorithm)
+    return newest;
+  const std::size_t own = last(FactKind::message_sent, client);
+  return own == no_fact ? newest : own;
 }
 
 std::optional<Breach> first_breach(const Contract& contract, const Scenario& scenario, const Run& run,

@@ -91,6 +91,7 @@ const LockKey* LockKeys::original_of(const Fact& copy) const {
 LockKey& LockKeys::create(const LockKey& key, std::size_t index, TrueTime now) {
   end(key.node, index, now);
   LockKey& added = all_.emplace_back(key);
+  added.created = index;
   present_[key.node] = latest_[{key.owner, key.node}] = &added;
   return added;
 }
@@ -126,15 +127,15 @@ TrueTime LockKeys::end_of(const LockKey& key) const {
   return conditions_.clock(key.node, ClockKind::wall).first_at(Duration(key.deadline) + 1ms);
 }
 
-std::vector<const LockKey*> LockKeys::of_client(ProcessId client, std::size_t since) const {
-  std::vector<const LockKey*> keys;
+PooledVector<const LockKey*> LockKeys::of_client(ProcessId client, std::size_t since) const {
+  PooledVector<const LockKey*> keys;
   for (auto at = latest_.lower_bound({client, ProcessId()}); at != latest_.end() && at->first.first == client; ++at)
     if (at->second->ended > since || at->second->written > since) keys.push_back(at->second);
   return keys;
 }
 
 TrueTime LockKeys::backed_until(ProcessId client, std::size_t since) const {
-  std::vector<TrueTime> ends;
+  PooledVector<TrueTime> ends;
   for (const LockKey* key : of_client(client, since)) ends.push_back(end_of(*key));
   std::sort(ends.rbegin(), ends.rend());
   return ends.size() < contract_.quorum() ? TrueTime() : ends[contract_.quorum() - 1];

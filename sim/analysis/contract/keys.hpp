@@ -2,10 +2,6 @@
 // its value. On etcd and ZooKeeper it is the head of the queue, and the whole cluster counts as one server.
 #pragma once
 
-#include <deque>
-#include <map>
-#include <vector>
-
 #include "sim/analysis/contract/conditions.hpp"
 
 namespace lockstep::analysis {
@@ -20,7 +16,7 @@ struct LockKey {
   // Indices of facts.
   std::size_t created_by = no_fact, written_by = no_fact;  ///< requests
   std::size_t asked_for = 0;                               ///< the acquire that created it
-  std::size_t written = 0, ended = no_fact;
+  std::size_t created = 0, written = 0, ended = no_fact;
   std::size_t deleted_by = no_fact;  ///< a request of its owner
   TrueTime ended_at = TrueTime::max();
   std::int64_t deadline = no_deadline;  ///< on its server's wall clock
@@ -55,10 +51,10 @@ class LockKeys {
   /// When it was removed or will expire, by its server's present clock.
   TrueTime end_of(const LockKey& key) const;
   /// The client's latest key on each server, unless that was gone before this fact.
-  std::vector<const LockKey*> of_client(ProcessId client, std::size_t since) const;
+  PooledVector<const LockKey*> of_client(ProcessId client, std::size_t since) const;
   /// Until when the client has its key on enough servers.
   TrueTime backed_until(ProcessId client, std::size_t since) const;
-  const std::map<ProcessId, LockKey*>& present() const { return present_; }
+  const PooledMap<ProcessId, LockKey*>& present() const { return present_; }
 
  private:
   Change apply_to_queue(const Fact& fact, std::size_t index, std::size_t request);
@@ -71,9 +67,9 @@ class LockKeys {
   const Contract& contract_;
   const Run& run_;
   const Conditions& conditions_;
-  std::deque<LockKey> all_;
-  std::map<ProcessId, LockKey*> present_;                       // by node
-  std::map<std::pair<ProcessId, ProcessId>, LockKey*> latest_;  // by owner and node
+  PooledList<LockKey> all_;
+  PooledMap<ProcessId, LockKey*> present_;                       // by node
+  PooledMap<std::pair<ProcessId, ProcessId>, LockKey*> latest_;  // by owner and node
 };
 
 }  // namespace lockstep::analysis

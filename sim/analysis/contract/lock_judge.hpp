@@ -1,7 +1,6 @@
 // The obligations of one lock of a run. claims.cpp has those that an event breaks, waits.cpp those that time does.
 #pragma once
 
-#include <list>
 #include <set>
 
 #include "sim/analysis/contract/judge.hpp"
@@ -20,13 +19,20 @@ struct Hearing {
   TrueTime now{};
   Resource lock{};  ///< that is being judged
   /// By client: its last request, and the last fact that left the outcome of one unknown.
-  std::vector<std::size_t> last_request{}, last_doubt{};
+  PooledVector<std::size_t> last_request{}, last_doubt{};
   std::set<std::pair<ProcessId, ProcessId>> awaited{};  ///< of a quorum lock: a client, and a node whose reply is due
   bool has_stale_grant = false;                         ///< one came when its key was gone already
   std::optional<Breach> breach{};
+  std::set<std::size_t> cited{};  ///< for the next blame()
 
   std::string_view name_of(ProcessId process) const { return run.trace.name_of(process); }
   Duration read(ProcessId process, ClockKind clock) const { return conditions.clock(process, clock).read(now); }
+  /// Up to the present fact, about the lock; without a client, of any.
+  std::size_t last(FactKind kind, ProcessId client = {}) const;
+  std::size_t last_request_about_lock(ProcessId client) const;
+  /// Makes the fact evidence, and returns its time in words. A breach states no other times.
+  std::string cite(std::size_t fact);
+  std::string cite_present() { return cite(index); }
   /// `request`: the index of its fact, or no_fact.
   void blame(Obligation obligation, std::size_t request, std::string what);
 };
@@ -86,15 +92,20 @@ class LockJudge {
   bool is_valid(const Call& call) const;
   bool is_reentry(const Call& call) const;
   Call* find(AcquisitionId id);
-  std::size_t last_request(const Call& call) const { return hearing_.last_request[call.client.value]; }
+  std::size_t last_request(const Call& call) const { return hearing_.last_request_about_lock(call.client); }
+  const Acquisition& record_of(const Call& call) const { return *hearing_.run.history.find(call.id); }
+  /// "granted at 2 s", "renewed at 5 s"
+  std::string cite_claim(const Call& call);
 
   // claims.cpp
   void begin(const Fact& fact);
   void claim(Call& call, const Fact& fact);
   void judge_grant(const Call& call);
   void judge_renewal(const Call& call, const Call& before);
-  void judge_validity(const Call& call, std::vector<const LockKey*> keys, std::string_view verb);
+  void judge_validity(const Call& call, PooledVector<const LockKey*> keys, std::string_view verb);
   void judge_exclusion(const Call& call);
+  std::size_t release_since(std::size_t fact) const;
+  bool is_outdated(const LockKey& key) const;
   void judge_order(const Call& call);
   void judge_failed_renewal(Call& call, const Fact& fact);
   void judge_own_deletion(const LockKey& key, std::size_t request);
@@ -102,7 +113,8 @@ class LockJudge {
 
   // waits.cpp
   bool has_room_for(const Call& call) const;
-  std::string_view room_for(const Call& call) const;
+  std::string cite_room_for(const Call& call);
+  const LockKey* blocking_key(const Call& call) const;
   bool is_split_by_scenario(const Call& call, TrueTime since) const;
   void judge_holder(const Call& call);
   void judge_waiter(const Call& call);
@@ -112,8 +124,8 @@ class LockJudge {
   const Contract& contract_;
   const Conditions& conditions_;
   LockKeys keys_;
-  std::list<Call> calls_;
-  std::map<ProcessId, Done> done_;
+  PooledList<Call> calls_;
+  PooledMap<ProcessId, Done> done_;
   TrueTime changed_{};  // when a client last got or gave up the lock
   TrueTime judged_{};
   bool has_refused_ = false;

@@ -1,6 +1,7 @@
 #include "sim/analysis/contract/obligation.hpp"
 
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 #include <array>
@@ -89,7 +90,18 @@ bool is_damage_of(const Breach& breach, const Failure& failure, const Run& run) 
   }
 }
 
+std::string place_text(const SourcePlace& place, const Scenario& scenario) {
+  if (const std::vector<std::string>& stack = place.library_lines; !stack.empty())
+    return fmt::format("{}: {}{}{}", stack.front(), place.what, stack.size() > 1 ? ", called from " : "",
+                       fmt::join(stack.begin() + 1, stack.end(), ", from "));
+  if (place.lines.empty()) return place.what;
+  return fmt::format("{}:{}: {}{}{}", title_of_lock(scenario.algorithm), place.lines.front(), place.what,
+                     place.lines.size() > 1 ? ", called from line " : "",
+                     fmt::join(place.lines.begin() + 1, place.lines.end(), ", from "));
+}
+
 std::string place_of(const Breach& breach, const Scenario& scenario) {
+  if (!breach.places.empty()) return place_text(breach.places.front(), scenario);
   if (breach.line == 0) return breach.request;
   return fmt::format("{}:{}: {}", title_of_lock(scenario.algorithm), breach.line, breach.request);
 }

@@ -8,6 +8,7 @@
 
 #include "algorithms/registry.hpp"
 #include "algorithms/user/user_locks.hpp"
+#include "sim/analysis/contract/feature_pairs.hpp"
 #include "sim/input/units.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/format/user_lock.hpp"
@@ -35,25 +36,26 @@ class SuiteBuilder {
       : scenario_(scenario), contract_(contract), row_(*find_algorithm(scenario.algorithm.name)) {}
 
   std::vector<Program> build() {
-    add("three clients", {work(20), work(20), work(20)}, 6);
-    add("repeated acquires", {in_turn({work(5), work(5), sleep(120), work(20)}), in_turn({work(5), work(20)})}, 2);
-    if (!row_.retries_itself) add("acquire timeout", {work(50), in_turn({attempt(), attempt()}), work(20)}, 6);
-    if (contract_.renews) add("long work", long_work(), 6);
+    add(feature::three_clients, {work(20), work(20), work(20)}, 6);
+    add(feature::repeats, {in_turn({work(5), work(5), sleep(120), work(20)}), in_turn({work(5), work(20)})}, 2);
+    if (!row_.retries_itself) add(feature::timeout, {work(50), in_turn({attempt(), attempt()}), work(20)}, 6);
+    if (contract_.renews) add(feature::long_work, long_work(), 6);
     if (!contract_.renews) add_renewed_by_program();
     if (contract_.reentrant) add(nested_acquire, {in_turn({nested(), sleep(30), work(20)}), work(20)}, 6);
     if (contract_.shared && row_.others_max == nullptr && row_.terms_are_declared)
-      add("readers and writers",
+      add(feature::readers,
           {in_turn({read(30), sleep(40), read(5)}), read(60), work(20), in_turn({sleep(10), read(20), work(5)})}, 6);
     if (!contract_.is_exclusive()) add_overlapping_holders();
     add_several_locks();
     add_late_client();
     add_colliding_tokens();
     if (contract_.voters % 2 == 1 && contract_.voters > 1 && scenario_.source == default_source) {
-      std::vector<NodeSpec>& nodes = add("an even number of nodes", {work(20), work(20)}, 6).nodes;
+      std::vector<NodeSpec>& nodes = add(feature::even_nodes, {work(20), work(20)}, 6).nodes;
       nodes.push_back(nodes.back());
       nodes.back().name = fmt::format("n{}", nodes.size());
       ++programs_.back().contract.voters;
     }
+    add_pairs();
     return std::move(programs_);
   }
 
@@ -95,11 +97,33 @@ class SuiteBuilder {
     return programs_.emplace_back(Program{std::string(name), std::move(scenario), contract_}).scenario;
   }
 
+  /// A feature fits the lock if it has got a program of its own, whose servers and options the pair takes over.
+  void add_pairs() {
+    const auto program_for = [this](std::string_view feature) {
+      return std::find_if(programs_.begin(), programs_.end(),
+                          [feature](const Program& one) { return one.name == feature; });
+    };
+    for (FeaturePair& pair :
+         feature_pairs(contract_, [&](std::string_view feature) { return program_for(feature) != programs_.end(); })) {
+      Scenario& scenario =
+          add(fmt::format("{} with {}", pair.features[0], pair.features[1]), std::move(pair.clients), 6);
+      scenario.duration = std::max(scenario.duration, pair.duration);
+      programs_.back().is_pair = true;
+      for (const std::string_view feature : pair.features) {
+        const Program& single = *program_for(feature);
+        if (single.scenario.algorithm.extension) scenario.algorithm.extension = single.scenario.algorithm.extension;
+        if (single.contract.voters == contract_.voters) continue;
+        scenario.nodes = single.scenario.nodes;
+        programs_.back().contract = single.contract;
+      }
+    }
+  }
+
   /// Whether a real library has `extend` shows only when it is called.
   void add_renewed_by_program() {
     const bool is_unknown = !contract_.can_extend && scenario_.algorithm.name == command_algorithm;
     if (!contract_.can_extend && !is_unknown) return;
-    Scenario& scenario = add("long work", long_work(), 6);
+    Scenario& scenario = add(feature::long_work, long_work(), 6);
     scenario.algorithm.extension = {.every = std::chrono::ceil<std::chrono::milliseconds>(contract_.ttl / 3)};
     try {
       if (is_unknown) run(scenario);
@@ -113,7 +137,7 @@ class SuiteBuilder {
     const bool reads = contract_.shared && row_.terms_are_declared;
     if (!reads && contract_.permits == 1) return;
     const Steps hold = reads ? read(80) : work(80);
-    add("overlapping holders", {in_turn({hold, hold}), in_turn({hold, hold}), in_turn({sleep(15), work(20)})}, 45);
+    add(feature::overlap, {in_turn({hold, hold}), in_turn({hold, hold}), in_turn({sleep(15), work(20)})}, 45);
   }
 
   /// One name begins with another, and a client holds two locks, of which nobody else wants the inner one. A lock that
@@ -126,7 +150,7 @@ class SuiteBuilder {
     };
     const Steps outer = work(10), inner = renamed(work(contract_.renews ? 150 : 10), contract_.lock_name + "3");
     const Scenario& scenario =
-        add("several locks",
+        add(feature::several_locks,
             {renamed(work(80), other), work(10), in_turn({sleep(100), {outer[0]}, inner, {outer[1], outer[2]}})}, 6);
     try {
       const Trace trace = run(scenario, {.until = share(50)}).trace;

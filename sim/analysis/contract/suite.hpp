@@ -13,6 +13,7 @@ struct Program {
   std::string name;  ///< "long work"; empty: the scenario's own
   Scenario scenario;
   Contract contract;
+  bool is_pair = false;  ///< of two features. There are many, so they get random schedules and no aimed ones
 };
 
 /// Each has the scenario's lock and servers, and no faults. A correct lock violates no check in them.

@@ -5,6 +5,7 @@
 
 #include "sim/analysis/contract/lock_judge.hpp"
 #include "sim/check/words.hpp"
+#include "sim/input/limits.hpp"
 
 namespace lockstep::analysis {
 
@@ -32,10 +33,19 @@ bool LockJudge::has_room_for(const Call& call) const {
   return holders == 0 || !has_waiting_writer;
 }
 
+const LockKey* LockJudge::blocking_key(const Call& call) const {
+  for (const auto& [node, key] : keys_.present())
+    if (follows_key() && key->owner && key->owner != call.client && keys_.end_of(*key) > hearing_.now) return key;
+  return nullptr;
+}
+
 /// Needs: has_room_for().
-std::string_view LockJudge::room_for(const Call& call) const {
+std::string LockJudge::cite_room_for(const Call& call) {
+  hearing_.cite(record_of(call).started.fact);
+  hearing_.cite(hearing_.last(FactKind::released));
   const auto holds = [](const Call& other) { return other.state == Call::State::held; };
-  if (std::none_of(calls_.begin(), calls_.end(), holds)) return "the lock was free";
+  if (std::none_of(calls_.begin(), calls_.end(), holds))
+    return follows_key() && blocking_key(call) == nullptr ? "the lock was free" : "no client held the lock";
   return contract_.is_exclusive()       ? "it held the reentrant lock"
          : call.others_max == INT64_MAX ? "only readers held the lock"
                                         : "a permit was free";
@@ -64,15 +74,16 @@ void LockJudge::judge_holder(const Call& call) {
   if (contract_.renews && conditions_.is_faultless())
     return hearing_.blame(
         Obligation::renewal, last_request(call),
-        fmt::format("{}'s lease expired at {} without any fault, although the lock renews", client, words_of(lapse)));
+        fmt::format("{}'s lease, {}, expired without any fault, although the lock renews", client, cite_claim(call)));
   // A lease that has no end leaves its holder nothing but the signal, so that must also come in a partition.
   const TrueTime able =
       is_endless && conditions_.has_true_clocks() ? conditions_.running_since(call.client) : conditions_.calm_since();
   if (!hearing_.breach && contract_.loss_signal && able < hearing_.now &&
       hearing_.now - std::max({lapse, able, call.since}) > contract_.ttl) {
-    hearing_.blame(Obligation::renewal, last_request(call),
-                   fmt::format("{} lost its lease at {}, and had not been told at {}", client, words_of(lapse),
-                               words_of(std::max({lapse, able, call.since}) + contract_.ttl)));
+    hearing_.blame(
+        Obligation::renewal, last_request(call),
+        fmt::format("{} lost its lease, {}, and had not been told {} after the loss", client, cite_claim(call),
+                    words_of(std::max({lapse, able, call.since}) + contract_.ttl - lapse)));
     if (hearing_.breach) hearing_.breach->lacks_loss_signal = true;
   }
 }
@@ -85,32 +96,42 @@ void LockJudge::judge_waiter(const Call& call) {
   if (!is_slow && hearing_.now - since <= contract_.patience) return;
   const std::string_view client = hearing_.name_of(call.client);
   if (is_slow)
-    return hearing_.blame(Obligation::availability, last_request(call),
-                          fmt::format("{} asked at {} and was not granted the lock within {}, although {}", client,
-                                      words_of(call.since), words_of(prompt), room_for(call)));
+    return hearing_.blame(
+        Obligation::availability, last_request(call),
+        fmt::format("{} asked at {} and was not granted the lock within {}, although {}", client,
+                    hearing_.cite(record_of(call).started.fact), words_of(prompt), cite_room_for(call)));
   since = std::max(since, conditions_.calm_since());
   if (waits ? !has_room_for(call) || is_split_by_scenario(call, since) : conditions_.has_fault_in_force()) return;
-  // A key that a fault has left behind is there until it expires. One that has no TTL lasts as long as its session.
-  const auto is_excused = [this](ProcessId owner) { return done_.contains(owner) && excused_.contains(owner); };
-  if (waits && !contract_.is_on_redis && !follows_key() && std::any_of(excused_.begin(), excused_.end(), is_excused))
-    return;
+  // A key that a fault has left behind is there until it expires.
   for (const auto& [node, key] : keys_.present()) {
     if (!waits || !follows_key()) break;
-    if (!contract_.is_on_redis && is_excused(key->owner)) return;
     if (const TrueTime end = keys_.end_of(*key);
         end != TrueTime::max() && hearing_.run.trace.facts()[key->written].at < since)
       since = std::max(since, end - contract_.ttl);
   }
   // A replica may need Redis's repl-timeout to notice that its link is dead.
   if (contract_.replicas > 0 && !conditions_.has_only_crashed_clients() && since < hearing_.now) since += 60s;
+  // A request that a fault has lost is awaited for its timeout, of which the patience covers one TTL.
+  if (const Duration timeout = hearing_.scenario.algorithm.node_timeout;
+      timeout > contract_.ttl && timeout <= limits::duration && !conditions_.is_faultless() && since < hearing_.now)
+    since += timeout;
   if (since >= hearing_.now || hearing_.now - since <= contract_.patience) return;
   const char* reach = conditions_.has_fault_in_force() ? "a majority could be reached" : "no fault was in force";
-  hearing_.blame(Obligation::availability, last_request(call),
-                 waits
-                     ? fmt::format("{} waited from {} for over {}, although {} and {}", client, words_of(since),
-                                   words_of(contract_.patience), room_for(call), reach)
-                     : fmt::format("{}'s release, begun at {}, had not returned at {}, although {} from {} on", client,
-                                   words_of(call.since), words_of(since + contract_.patience), reach, words_of(since)));
+  if (!waits)
+    return hearing_.blame(
+        Obligation::availability, last_request(call),
+        fmt::format("{}'s release, begun at {}, had not returned after {} in which {}", client,
+                    hearing_.cite(record_of(call).release_started.fact), words_of(contract_.patience), reach));
+  std::string what = fmt::format("{} asked at {}, and waited for over {} in which {} and {}", client,
+                                 hearing_.cite(record_of(call).started.fact), words_of(contract_.patience),
+                                 cite_room_for(call), reach);
+  const LockKey* const key = blocking_key(call);
+  const auto done = key == nullptr ? done_.end() : done_.find(key->owner);
+  if (done == done_.end()) return hearing_.blame(Obligation::availability, last_request(call), std::move(what));
+  hearing_.cite(key->created);
+  what += fmt::format("; {} had a key, although its {} had returned at {}", hearing_.name_of(key->owner),
+                      done->second.was_refused ? "refused acquire" : "release", hearing_.cite(done->second.fact));
+  hearing_.blame(Obligation::availability, key->created_by, std::move(what));
 }
 
 /// On Redis a key expires, so only an undisturbed call has to remove it. A session keeps its key alive.
@@ -126,9 +147,11 @@ void LockJudge::judge_leftover(const LockKey& key) {
   if (calm >= hearing_.now || (!is_undisturbed && (contract_.is_on_redis || is_excused))) return;
   const TrueTime due = is_undisturbed ? done.at + contract_.grace : std::max(done.at, calm) + contract_.patience;
   if (due >= hearing_.now || keys_.end_of(key) <= due + contract_.ttl / 20) return;
+  hearing_.cite(key.created);
+  hearing_.cite(key.created_by);
   hearing_.blame(Obligation::release, done.request,
                  fmt::format("{}'s {} at {} leaves its key{}", hearing_.name_of(key.owner),
-                             done.was_refused ? "refused acquire" : "release", words_of(done.at),
+                             done.was_refused ? "refused acquire" : "release", hearing_.cite(done.fact),
                              key.node ? fmt::format(" on {}", hearing_.name_of(key.node)) : ""));
 }
 

@@ -35,7 +35,8 @@ bool names_check_or_mechanism(const std::string& name) {
 }
 
 int choose_failure(const FailureArguments& arguments, const CommandContext& context,
-                   const std::function<int(const ChosenFailure&)>& work) {
+                   const std::function<int(const ChosenFailure&)>& work,
+                   const std::function<int(const ChosenFailure&)>& on_breach) {
   const Console& console = context.console;
   const ParsedRunOptions parsed = parse(arguments.run);
   const std::optional<std::string> file = find_one_scenario(arguments.path, context);
@@ -74,7 +75,9 @@ int choose_failure(const FailureArguments& arguments, const CommandContext& cont
   if (chosen != failures.end())
     status = work({scenario, *source, *chosen, program_name() + " run " + input, arguments.json, arguments.out});
   else if (const std::string broken = failures.empty() ? summarise_with_cause(scenario, done).broken : "";
-           !broken.empty())
+           !broken.empty() && on_breach && arguments.check.empty())
+    status = on_breach({scenario, *source, {}, program_name() + " run " + input, arguments.json, arguments.out});
+  else if (!broken.empty())
     console.err << fmt::format("{}\nNothing to {} beyond that: this run has no violation.\n",
                                fmt::join(wrapped(plain(broken), page_width_of(console)), "\n"), arguments.command);
   else
@@ -115,7 +118,8 @@ class RunCounterLine {
 }  // namespace
 
 Action on_chosen_failure(CLI::App& command, const CommandContext& context, const std::string& out_help,
-                         std::function<int(const ChosenFailure&)> work) {
+                         std::function<int(const ChosenFailure&)> work,
+                         std::function<int(const ChosenFailure&)> on_breach) {
   auto arguments = std::make_shared<FailureArguments>();
   arguments->command = command.get_name();
   command.add_option("SCENARIO", arguments->path, "A scenario file, or a name from the catalogue")
@@ -129,7 +133,9 @@ Action on_chosen_failure(CLI::App& command, const CommandContext& context, const
       ->type_name("NAME");
   command.add_flag("--json", arguments->json, "Print one JSON object");
   command.add_option("--out", arguments->out, out_help)->type_name("FILE");
-  return [arguments, context, work = std::move(work)] { return choose_failure(*arguments, context, work); };
+  return [arguments, context, work = std::move(work), on_breach = std::move(on_breach)] {
+    return choose_failure(*arguments, context, work, on_breach);
+  };
 }
 
 std::function<bool()> run_counter(const CommandContext& context) {

@@ -66,6 +66,7 @@ void read_own_algorithm(const Reading::OwnAlgorithm& own, Reading& reading) {
     if (!algorithm->uses(name) || changes.contains(name)) common.erase(name);
     if (algorithm->uses(name) && changes.contains(name) && changes[name].is_null()) changes.erase(name);
   }
+  if (common.contains("lua")) changes["lua"] = common["lua"];  // each reading requires it
   const bool says_timeout = common.contains("node_timeout") || changes.contains("node_timeout");
   Problems said_already;
   ObjectCursor inherited(JsonCursor(common, "/algorithm", said_already), ObjectKind::algorithm);

@@ -1,6 +1,7 @@
 #include "sim/search/explain/any_timing.hpp"
 
 #include <algorithm>
+#include <mutex>
 
 #include "algorithms/user/user_locks.hpp"
 #include "sim/analysis/waits.hpp"
@@ -91,7 +92,6 @@ TimingSearch::Found TimingSearch::search(const Scenario& drawn, const CheckSet& 
   };
   const auto search_once = [&](const Scenario& base, const explore::Menu& menu, std::size_t moved_fault, bool aims) {
     if (is_decided || (checks.any() && !found.failures.empty())) return;
-    std::uint64_t runs = 0;
     explore::Options options{.menu = menu,
                              .max_faults = menu.size(),
                              .checks = checks,
@@ -102,13 +102,18 @@ TimingSearch::Found TimingSearch::search(const Scenario& drawn, const CheckSet& 
     options.aims = aims;
     options.random_runs = aims ? 0 : runs_max / (menu.empty() && !needed_.empty() ? 10 : 2);
     options.timing.others_max = std::min<std::size_t>(options.timing.others_max, 4);
-    options.progress = [&](const explore::Result& so_far) {
-      runs = so_far.runs();
+    options.jobs = options_.jobs;
+    options.is_enough = [&](const explore::Result& so_far) {
       for (const explore::Finding& one : so_far.findings)
         is_decided = is_decided ||
                      (&drawn != &scenario_ && !one.only_blocks && !is_set_aside(one) && still_fails(one.failure, base));
+      return is_decided || so_far.runs() > runs_max;
     };
-    options.should_stop = [&] { return lab_.should_stop() || is_decided || runs > runs_max; };
+    std::mutex mutex;
+    options.should_stop = [&] {
+      const std::lock_guard guard(mutex);
+      return lab_.should_stop();
+    };
     try {
       explore::Result result = explore::search(base, options);
       found.scope.runs += result.runs();

@@ -105,6 +105,7 @@ struct ExplainOptions {
   Json source{};
   std::function<bool()> should_stop{};  ///< asked before each run; may be empty
   explore::Timing timing{};             ///< if fixed, thresholds and remedies are those of this one schedule
+  std::size_t jobs = 1;                 ///< threads of the searches, which take turns in `should_stop`
 };
 
 /// Needs: `failure` is one of the scenario's. Errors: TooMuchWork, from the unchanged scenario only.

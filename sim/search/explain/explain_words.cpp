@@ -170,8 +170,9 @@ std::vector<std::string> summary_sentences(const Explanation& explanation) {
     const bool is_setting = !threshold.pointer.starts_with("/faults/");
     std::string clause = fmt::format("if {}{}", limit_text(threshold, worst ? *worst->safe : threshold.passes),
                                      caveat_of(worst ? &worst->scope : nullptr));
-    if (worst && is_setting)
-      clause += fmt::format(" (use {} for headroom)", amount_text(threshold.quantity, advised_value(threshold)));
+    if (worst)
+      clause += fmt::format(" ({} {} for headroom)", is_setting ? "use" : "allow only",
+                            amount_text(threshold.quantity, std::abs(advised_value(threshold))));
     improvements.add(threshold.passing, std::move(clause), !worst);
     has_ttl_threshold = has_ttl_threshold || threshold.pointer == "/algorithm/ttl";
     has_named_limit = has_named_limit || !is_setting;
@@ -212,7 +213,9 @@ std::vector<std::string> summary_sentences(const Explanation& explanation) {
   improvements.write(lines);
   if (!faults.empty()) lines.push_back(fmt::format("Those settings were tested against --faults '{}'.", faults));
   if (has_named_limit)
-    lines.emplace_back("The limit for a fault holds only for the client or server that it hits here.");
+    lines.emplace_back(
+        "The limit for a fault holds only for the client or server that it hits here, and further clients can use up "
+        "its headroom.");
   for (const auto& [cause, remedies] : by_other_cause) {
     add_alternatives(lines, "This run improves", remedies);
     lines.back() +=

@@ -60,6 +60,7 @@ struct Options {
   bool has_suite = false;         ///< the standard programs are searched too
   std::uint64_t random_runs = 0;  ///< of each program, beside the aimed ones; `allows` does not see them
   bool aims = true;               ///< false: there are only the random ones
+  std::function<bool(const Result&)> is_enough{};  ///< ends the search at the same run for any `jobs`
 };
 
 /// What `random_runs` should be for a user's search.

@@ -45,10 +45,12 @@ class Simplifier {
         std::max<std::int64_t>(std::ssize(finding.scenario.faults) - std::ssize(scenario_.faults) +
                                    std::ssize(finding.scenario.choices) - std::ssize(scenario_.choices),
                                0);
+    const CallStacksWanted stacks;
     const std::optional<Finding> again = judging_.reproduce(finding, finding.scenario);
     if (!again) return;
     finding.failure = again->failure;
     finding.breach = again->breach;
+    if (finding.breach) analysis::word_events(*finding.breach, run(finding.scenario));
     if (judging_.contract != nullptr) finding.blame = again->blame;
     if (finding.is_violation && !finding.only_blocks)
       finding.failure.cause = with_needed_faults(finding.scenario, run(finding.scenario), again->failure).cause;
@@ -138,6 +140,15 @@ bool counts_without_damage(const analysis::Breach& breach, const Scenario& scena
          (breach.obligation == release && scenario.faults.empty());
 }
 
+/// Breaking these lets no second holder in.
+analysis::ObligationSet only_blocking() {
+  using enum analysis::Obligation;
+  analysis::ObligationSet all;
+  for (const analysis::Obligation one : {expiry, release, fairness, availability})
+    all.set(static_cast<std::size_t>(one));
+  return all;
+}
+
 }  // namespace
 
 std::vector<Finding> Judging::findings_in(const Scenario& scenario, const Run& run) const {
@@ -162,8 +173,15 @@ std::vector<Finding> Judging::findings_in(const Scenario& scenario, const Run& r
   Finding mistake = damage != findings.end()
                         ? *damage
                         : Finding{.failure = {.cause = breach->what}, .scenario = scenario, .is_violation = false};
+  if (damage != findings.end()) breach->damage = run.violations[damage->failure.violation].text;
   std::erase_if(findings, [&](const Finding& one) {
-    return one.is_violation && run.violations[one.failure.violation].fact >= breach->fact;
+    if (!one.is_violation) return false;
+    const std::size_t fact = run.violations[one.failure.violation].fact;
+    if (fact < breach->fact) return false;
+    if (is_liveness(one.failure.check) || !only_blocking()[static_cast<std::size_t>(breach->obligation)]) return true;
+    const std::optional<analysis::Breach> unsafe =
+        analysis::first_breach(*contract, scenario, run, waived | only_blocking());
+    return unsafe && unsafe->fact <= fact;
   });
   mistake.blame = Blame::confirmed;
   mistake.breach = std::move(breach);

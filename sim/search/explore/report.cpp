@@ -132,6 +132,14 @@ std::vector<std::string> opening_of(const Exploration& search, const analysis::V
   return lines;
 }
 
+std::vector<int> lines_of(const analysis::Breach& breach) {
+  std::vector<int> lines;
+  for (const analysis::SourcePlace& place : breach.places)
+    for (const int line : place.lines)
+      if (std::count(lines.begin(), lines.end(), line) == 0) lines.push_back(line);
+  return lines;
+}
+
 bool has_searched(const Result& result) { return result.no_progress.empty() || result.runs() > 0; }
 
 /// The checks, and the functions of the lock, that no run exercised.
@@ -155,7 +163,7 @@ std::string_view hint_for(const Finding& finding, const analysis::Contract& cont
   if (broken == availability && contract.voters > 1 && lock.retry_delay.is_constant())
     return "with a constant \"retry_delay\", clients that have split the nodes between them meet again";
   if (!find_algorithm(lock.name)->terms_are_declared) return "";
-  if (broken == exclusion && contract.is_exclusive() && finding.scenario.faults.empty())
+  if (broken == exclusion && contract.is_exclusive() && finding.scenario.faults.empty() && contract.warnings.empty())
     return "a semaphore or read-write lock declares the term permits or shared";
   if (broken == ownership && analysis::program_of(finding.scenario) == analysis::nested_acquire)
     return "a lock that is not meant to be nested declares the term reentrant = false";
@@ -173,9 +181,14 @@ void write_finding(TextPage& page, std::size_t number, const Finding& finding, c
     page.heading(fmt::format("{}. {} ({})", number, name_of(breach->obligation), runs));
     page.hanging("rule   ", definition_of(breach->obligation));
     page.hanging("broken ", page.in_brief(breach->what));
-    if (const std::string place = place_of(*breach, scenario); !place.empty()) page.hanging("at     ", place);
+    if (breach->places.empty() && !breach->request.empty()) page.hanging("at     ", place_of(*breach, scenario));
+    for (const analysis::SourcePlace& place : breach->places)
+      page.hanging(&place == breach->places.data() ? "at     " : "and    ",
+                   place_text(place, scenario) + " (" + place.who + ')');
     if (finding.is_violation)
-      page.hanging("damage ", page.in_brief(fmt::format("{}: {}", titles_of(finding), finding.failure.cause)));
+      page.hanging("damage ",
+                   page.in_brief(fmt::format("{}: {}", titles_of(finding),
+                                             breach->damage.empty() ? finding.failure.cause : breach->damage)));
     if (!finding.is_violation) page.hanging("risk   ", risk_of(breach->obligation));
   } else {
     page.heading(
@@ -270,8 +283,13 @@ void write_scope(TextPage& page, const Exploration& search, const analysis::Verd
           result.is_shuffled ? "; program points in random order, since there are many" : ""));
   std::vector<std::string_view> suite;
   for (const analysis::Program& program : result.programs)
-    if (!program.name.empty()) suite.push_back(program.name);
-  if (!suite.empty()) page.hanging("Suite: ", fmt::format("{}", fmt::join(suite, ", ")));
+    if (!program.name.empty() && !program.is_pair) suite.push_back(program.name);
+  const auto pairs =
+      std::count_if(result.programs.begin(), result.programs.end(), [](auto& one) { return one.is_pair; });
+  if (!suite.empty())
+    page.hanging("Suite: ",
+                 fmt::format("{}{}", fmt::join(suite, ", "),
+                             pairs == 0 ? "" : "; " + counted(pairs, "pair") + " of these, with random faults only"));
   if (result.is_judged && !result.programs.empty()) {
     const analysis::Contract& contract = result.programs.front().contract;
     page.hanging("Contract: ", contract.text() + (contract.key == analysis::Contract::Key::none
@@ -341,6 +359,9 @@ TextPage Report::page_for(const Console& console) const {
     page.part(i == 0 ? Shown::always : Shown::if_room);
     write_finding(page, i + 1, result.findings[i], search);
     if (!folder.empty()) page.line("file   " + plain(file_of(result.findings[i])));
+    page.part(Shown::in_details);
+    if (const std::optional<analysis::Breach>& breach = result.findings[i].breach)
+      for (const std::string& event : breach->events) page.hanging("event  ", event);
   }
   if (result.violations() > 0) write_scope(page, search, found, seconds, counts);
   write_limits(page, in_full, search);
@@ -395,7 +416,10 @@ std::string Report::json_lines() const {
       line.update({{"obligation", name_of(breach->obligation)},
                    {"broken", breach->what},
                    {"request", breach->request.empty() ? Json() : Json(breach->request)},
-                   {"line", breach->line == 0 ? Json() : Json(breach->line)}});
+                   {"line", breach->line == 0 ? Json() : Json(breach->line)},
+                   {"lines", lines_of(*breach)},
+                   {"at", place_of(*breach, finding.scenario)},
+                   {"evidence", breach->events}});
     if (const analysis::Program* of_suite = search.result.program_of(finding)) line["program"] = of_suite->name;
     if (finding.expectation) line["expectation"] = finding.expectation->text;
     lines += compact_text(line) + "\n";

@@ -38,6 +38,20 @@ std::string level_text(const Coverage& level, RunCounts counts) {
   return level_text(level, counts, level.is_complete(), share_of(level));
 }
 
+/// An estimate. Each other timing costs as much as one program does at its own.
+double single_faults_left(const Result& result) {
+  const Coverage &singles = result.coverage.front(), &retimed = result.retimed;
+  const auto parents_left = [](const Coverage& level) {
+    return static_cast<double>(level.parents) * (1 - share_of(level));
+  };
+  const auto runs_each = [](const Coverage& level) {
+    return static_cast<double>(level.runs * Coverage::whole) /
+           static_cast<double>(std::max<std::uint64_t>(level.done, 1));
+  };
+  return parents_left(singles) * runs_each(singles) +
+         parents_left(retimed) * runs_each(retimed.done > 0 ? retimed : singles);
+}
+
 /// They are complete only at all timings, and the search for races yields those.
 std::string single_faults_text(const Result& result, RunCounts counts) {
   Coverage singles = result.coverage.front();
@@ -45,7 +59,8 @@ std::string single_faults_text(const Result& result, RunCounts counts) {
     return fmt::format("{} at the scenario's timing; {} at other timings", level_text(singles, counts),
                        level_text(result.retimed, counts));
   singles.add(result.retimed);
-  return level_text(singles, counts) +
+  const auto made = static_cast<double>(singles.runs);
+  return level_text(singles, counts, singles.is_complete(), made / std::max(made + single_faults_left(result), 1.0)) +
          (singles.is_complete() && !result.races.is_complete() ? ", but only at the timings searched so far" : "");
 }
 
@@ -92,7 +107,10 @@ void Result::add(Finding finding) {
   });
   if (same == findings.end()) return findings.push_back(std::move(finding));
   finding.runs = same->runs += finding.runs;
-  const auto key = [](const Finding& one) { return std::pair(one.breach && !one.is_violation, one.size); };
+  // Damage is worth one fault, but no second.
+  const auto key = [](const Finding& one) {
+    return std::tuple(one.size.front() > 1, one.breach && !one.is_violation, one.size);
+  };
   if (key(finding) < key(*same)) *same = std::move(finding);
 }
 
@@ -202,12 +220,18 @@ std::vector<std::string> coverage_lines(const Result& result, RunCounts counts) 
     for (std::size_t faults = 2; faults <= result.coverage.size(); ++faults) {
       const Coverage& level = result.coverage[faults - 1];
       share *= share_of(level);
-      last.push_back(fmt::format("{}: {}.", faults == 2 ? "Pairs" : "Triples",
-                                 level_text(level, counts, result.is_complete(faults), share)));
+      last.push_back(
+          fmt::format("{}: {}.", faults == 2 ? "Pairs" : "Triples",
+                      level.runs == 0 && !result.is_complete(faults) &&
+                              std::any_of(result.findings.begin(), result.findings.end(),
+                                          [faults](auto& one) { return std::cmp_equal(one.size.front(), faults); })
+                          ? "only at random"
+                          : level_text(level, counts, result.is_complete(faults), share)));
     }
   }
   if (counts == RunCounts::total)
-    last.push_back(fmt::format("In all, {}.", runs_text(result.runs())));
+    last.push_back(
+        fmt::format("In all, {}.", runs_text(result.runs() + std::max<std::size_t>(result.programs.size(), 1))));
   else if (result.random.runs > 0)
     last.push_back(fmt::format("Random schedules: {}.", runs_text(result.random.runs)));
   if (!last.empty()) lines.push_back(fmt::to_string(fmt::join(last, " ")));
@@ -233,8 +257,7 @@ std::string remaining_text(const Result& result, double seconds_so_far) {
   const bool is_lower_bound = !result.races.is_complete() && singles.done > 0;
   if (!result.is_complete(1) && singles.done > 0) {
     what = "single faults";
-    const double timings = static_cast<double>(result.retimed.parents) * left_of(result.retimed);
-    runs += whole_of(singles) * (left_of(singles) + timings);
+    runs += single_faults_left(result);
   } else if (result.coverage.size() > 1 && result.coverage[1].done > 0) {
     what = "pairs";
     runs = whole_of(result.coverage[1]) * left_of(result.coverage[1]);

@@ -1,6 +1,6 @@
 // The order of a search: other timings without a fault, all single faults, the same at a few other timings, and then
 // further faults on the runs that survived, the most promising first. Its programs go through these steps side by side,
-// and random schedules get a fifth of the runs.
+// and random schedules get a fifth of the runs until Options::random_runs are made.
 //
 // A parent is extended in stages, so that many parents get their likeliest second faults before any gets all of them.
 // Results are taken in the order in which trials were planned, whichever thread ran them.
@@ -83,7 +83,7 @@ class Progress {
           std::min(last_run_,
                    result.runs() + (one.breach && (!one.is_violation || one.size.front() > 0) ? runs_for_damage_ : 0));
     }
-    if (result.runs() >= last_run_) stop();
+    if (result.runs() >= last_run_ || (options_.is_enough && options_.is_enough(result))) stop();
     if (options_.progress) options_.progress(result);
   }
 
@@ -98,6 +98,7 @@ class Progress {
 Options options_for(const analysis::Program& program, Options options) {
   if (program.name.empty()) return options;
   options.expectations.clear();
+  if (program.is_pair) options.timing.has_races = false;
   options.timing.others_max = 0;  // the suite has other programs instead
   options.timing.draws_delays = options.random_runs == 0;
   return options;
@@ -134,7 +135,7 @@ class Search {
                        has_idle_tail(base_, base_run_)),
         timings_{base_},
         contentions_{contention_of(base_run_, base_, classes_)},
-        waiting_(result_.coverage.size()) {
+        waiting_(program.is_pair ? 0 : result_.coverage.size()) {
     if (options_.random_runs > 0) random_.emplace(program, base_run_, options_, retiming_, targets_);
     const Menu menu = targets_.fitting();
     if (number == 0) {
@@ -174,6 +175,7 @@ class Search {
     return next.timing > 0 ? Stage::other_timings : next.stage == 0 ? Stage::first_faults : Stage::other_faults;
   }
   std::uint64_t runs() const { return runs_; }
+  bool is_pair() const { return result_.programs[static_cast<std::size_t>(number_)].is_pair; }
 
   void step() {
     if (stage() == Stage::first_races || stage() == Stage::other_races) return search_races(next_family_++);
@@ -437,7 +439,10 @@ void take_turns(std::deque<Search>& searches, const Options& options, bool is_sl
     const bool is_done = !options.aims || next.stage() == Search::Stage::done;
     if (drawn < options.random_runs && (is_done || drawn < 2 * batch || 5 * result.random.runs < result.runs())) {
       const std::uint64_t begin = std::exchange(drawn, std::min(drawn + batch, options.random_runs));
-      for (Search& search : searches) search.run_random_schedules(begin, drawn);
+      for (Search& search : searches) {
+        const std::uint64_t divisor = search.is_pair() ? 4 : 1;
+        search.run_random_schedules(begin / divisor, drawn / divisor);
+      }
     } else if (is_done) {
       return;
     } else {

@@ -61,7 +61,7 @@ class Judge {
     ++coverage.runs;
     const DefectsThrow defects_throw;
     try {
-      RunOptions options{.events_max = setup_.events_max};
+      RunOptions options{.events_max = setup_.events_max, .defers_digest = true};
       if (setup_.has_idle_tail) options.observers = stop_when_finished(scenario);
       Outcome outcome{run(scenario, options), true};
       outcome.course = course_of(*outcome.run);

@@ -48,6 +48,7 @@ Member::Member(Recorder& recorder, ProcessId self, const raft::ClusterSettings& 
       state_(std::in_place, times_) {}
 
 OperationSet Member::reads() const { return op::reads; }
+bool Member::is_stream(const Request& request) const { return request.operation == op::watch; }
 
 std::string Member::prefix_of(Resource lock) const { return std::string(recorder().trace().name_of(lock)) + "/"; }
 std::string Member::key_of(const Request& request) const {
@@ -62,6 +63,7 @@ Clocks Member::clocks() const {
 /// The member that is asked for a lease chooses its id, so that all members know it by the same.
 Reply Member::execute(const Request& asked, ProcessId client, MessageId message, WallTime started) {
   Request request = asked;
+  server().reset_streams_of(client);
   if (request.operation == op::grant_lease) request.token = new_id();
   request_began_ = started;
   const Reply reply = ReplicatedService::execute(request, client, message, started);
@@ -107,7 +109,13 @@ Reply Member::wait_for_deletion(const Command& command) {
 }
 
 Reply Member::wait_for_events(const Command& command) {
-  const WatchId watch = state_->watches().add(recorder().trace().payload<WatchPayload>(command.request.argument).watch);
+  const auto& asked = recorder().trace().payload<WatchPayload>(command.request.argument);
+  // Deviation: after a loss of all data, the real watch would wait for a revision that may never come.
+  if (asked.resumes_from != 0 && has_lost_memory_) return {.outcome = Outcome::no};
+  Watch wanted = asked.watch;
+  if (asked.resumes_from != 0) wanted.start_revision = asked.resumes_from;
+  asked.resumes_from = wanted.start_revision != 0 ? wanted.start_revision : state_->revision() + 1;
+  const WatchId watch = state_->watches().add(wanted);
   if (state_->watches().ready().count(watch) == 0) {
     watching_.emplace(watch, Waiting{.command = command, .arrival = ++arrivals_});
     return later;
@@ -290,6 +298,7 @@ void Member::crashed(Ending how) {
 
 void Member::lose_memory() {
   state_.emplace(times_);
+  has_lost_memory_ = true;
   records_.clear();
   creators_.clear();
   ReplicatedService::lose_memory();
@@ -362,6 +371,10 @@ void Member::record(FactKind kind, Resource lock, const Record& key, const Cause
                      .token = static_cast<std::uint64_t>(key.lease),
                      .value = deadline},
                     key.created);
+  // The deadline counts from the request's beginning, and the wall clock may have stepped since.
+  if (recorder().wants_details() && request_began_ && deadline != no_deadline && state_->leases().has(key.lease) &&
+      (kind == FactKind::key_set || kind == FactKind::key_retimed))
+    record_ttl(lock, state_->leases().left(key.lease, server().monotonic_now()));
 }
 
 }  // namespace lockstep::etcd

@@ -33,6 +33,7 @@ class Member : public raft::ReplicatedService {
 
   Reply execute(const Request& request, ProcessId client, MessageId message, WallTime started) override;
   OperationSet reads() const override;
+  bool is_stream(const Request& request) const override;
   void started(Server& server) override;
   void crashed(Ending how) override;
   void lose_memory() override;
@@ -97,6 +98,7 @@ class Member : public raft::ReplicatedService {
   std::uint64_t arrivals_ = 0;
   std::optional<WallTime> request_began_;  // the wall clock stands still while a client's request is executed
 
+  bool has_lost_memory_ = false;
   // For the trace alone.
   std::map<Resource, Record> records_;
   std::map<Resource, std::string> lock_keys_;  // of locks that are not built in: TxnPayload::lock_key

@@ -14,6 +14,7 @@ struct TxnPayload : Payload {
   std::string lock_key;
   bool serializable = false;  ///< it only reads, and the member that is asked answers from its own state
 
+  std::string guessed_key() const override { return lock_key; }
   std::string text() const override;
 };
 
@@ -26,6 +27,8 @@ struct TxnReplyPayload : Payload {
 /// Of op::watch. The reply comes with the first events, and ends the watch.
 struct WatchPayload : Payload {
   Watch watch;
+  /// Set by the member that takes it up, so that the same request resumes the watch after a broken connection.
+  mutable Revision resumes_from = 0;
 
   std::string text() const override;
 };

@@ -19,9 +19,9 @@ constexpr OperationWords operations[] = {
     {op::delete_key,     "DeleteRange",    Use::request, "delete {resource}/{token}"},
     {op::get_record,     "Get Lease",      Use::request, "read the Lease {resource}"},
     {op::update_record,  "Update Lease",   Use::locking, "write {token} to the Lease {resource} if unchanged"},
-    {op::transaction,    "any Txn",        Use::locking, {}, "", true},
-    {op::range,          "any Range",      Use::request, {}, "", true},
-    {op::watch,          "any Watch",      Use::request, {}, "", true},
+    {op::transaction,    "any Txn",        Use::locking, {}, "Txn", true},
+    {op::range,          "any Range",      Use::request, {}, "Range", true},
+    {op::watch,          "any Watch",      Use::request, {}, "Watch", true},
 };
 // clang-format on
 
@@ -31,7 +31,7 @@ constexpr RecordWords records[] = {
      .creates = "takes {0}",
      .overwrites = "takes over {0}",
      .deletes = "releases {0}",
-     .is_refused = "is refused, since {0} has changed",
+     .is_refused = "is refused because of {0}",
      .holder_learns = "cannot renew the Lease",
      .was_deleted = "released"}};
 constexpr PurposeWords purposes[] = {{op::keep_alive, "renewal"}};
@@ -39,6 +39,7 @@ constexpr PurposeWords purposes[] = {{op::keep_alive, "renewal"}};
 }  // namespace
 
 constexpr ServiceWords words{.operations = operations, .node = "etcd", .ttl_clock = ClockKind::monotonic,
-                             .expiry = RecordExpiry::by_leader, .records = records, .purposes = purposes};
+                             .expiry = RecordExpiry::by_leader, .records = records, .purposes = purposes,
+                             .revoke = op::revoke_lease};
 
 }  // namespace lockstep::etcd

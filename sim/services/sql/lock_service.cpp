@@ -61,6 +61,8 @@ void check(Deployment& deployment, const Demands&, Complaints& complaints) {
     complaints.expected("/nodes", "one database (replicas are not simulated)", std::to_string(deployment.nodes.size()));
 }
 
+Duration tcp_keep_alive(const NodeSpec& node) { return node.own.as<Settings>().keep_alive; }
+
 constexpr Setup setups[] = {{.servers = Servers::one,
                              .text = "single-node PostgreSQL",
                              .scenario = R"({"nodes": {"service": "sql", "names": ["postgresql"]}})",
@@ -79,7 +81,8 @@ const LockService& lock_service() {
                                        .install = make_installation<SqlInstallation>,
                                        .setups = setups,
                                        .keeps_store = true,
-                                       .check = check};
+                                       .check = check,
+                                       .tcp_keep_alive = tcp_keep_alive};
   return service;
 }
 

@@ -21,6 +21,7 @@ struct CallPayload : Payload {
   /// This ephemeral znode, or its first sequential child, holds the lock that is the request's resource.
   /// Empty: this request does not tell.
   std::string lock_path;
+  std::string guessed_key() const override { return lock_path; }
 
   bool writes() const { return kind <= Kind::set_data; }
   std::string text() const override;

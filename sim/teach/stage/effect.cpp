@@ -85,7 +85,13 @@ class EffectFinder {
             row.owner != exchange_.client)
           return {{overwrites, row.owner, fact.resource}};
     }
-    return {{creates, {}, fact.resource, ttl}};
+    const auto kept = scope_.log.after(fact.process, scope_.recording.fact_at(fact.at), fact.at).keys;
+    return {{creates,
+             {},
+             fact.resource,
+             ttl,
+             !scope_.is_scripted() &&
+                 std::none_of(kept.begin(), kept.end(), [&](auto& key) { return key.name == fact.resource; })}};
   }
 
   /// Whether the client has sent another request about the same lock before this change of its key.

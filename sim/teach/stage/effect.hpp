@@ -13,6 +13,7 @@ struct RecordChange {
   ProcessId other{};  ///< whose record it is, unless the client's own
   Resource lock{};
   std::optional<Duration> ttl{};
+  bool ends_at_once = false;
 };
 
 struct Effect {

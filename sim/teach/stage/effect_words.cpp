@@ -10,6 +10,7 @@ std::string change_words(const Scope& scope, const RecordChange& change) {
                     ttl = length_text(change.ttl.value_or(Duration(0)));
   switch (change.kind) {
     case RecordChange::Kind::creates:
+      if (change.ends_at_once) return say(scope.words.creates, record).words + ", which is gone at once";
       // The TTL is that of a session, which may be older than the record.
       if (change.ttl && !scope.is_for_cues && scope.log.service().expiry == RecordExpiry::by_leader)
         return say(scope.words.creates, record).words + ", with " + ttl + " until it expires";

@@ -150,6 +150,8 @@ Step answer_step(const picture::Recording& recording, TrueTime at) {
   const analysis::Verdict& verdict = recording.verdict;
   at = std::max(at, TrueTime(Duration(recording.scene.last_act)));
   for (const Violation& violation : recording.run.violations) at = std::max(at, onset_of(recording, violation).at);
+  for (const Acquisition& call : recording.run.history.acquisitions())
+    if (call.released) at = std::max(at, call.released.at);
   Step step{
       .kind = StepKind::answer, .text = recording.conclusion, .begin = at, .end = at, .fact = recording.fact_at(at)};
   step.tone = !verdict.passed() ? Tone::danger : verdict.is_clean() ? Tone::good : Tone::plain;

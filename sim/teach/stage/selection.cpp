@@ -226,7 +226,7 @@ class StorySelector {
     std::vector<std::string> parts;
     if (grants > 0) parts.push_back(counted(grants, "acquisition"));
     if (!failed.empty())
-      parts.push_back(counted(counts[StepKind::failed_attempt], "failed attempt") + " by " +
+      parts.push_back(counted(counts[StepKind::failed_attempt], "failed lock request") + " by " +
                       (failed.size() > 2 ? counted(failed.size(), "client")
                                          : names_of(recording_.trace(), std::vector(failed.begin(), failed.end()))));
     others -= counts[StepKind::grant] + counts[StepKind::failed_attempt] + counts[StepKind::skipped];

@@ -135,7 +135,7 @@ class Snapshots::Writer {
   }
 
   void add_failure(BoxState& out, const Fact& fact, bool wants_lock) const {
-    if (moment_.at - fact.at > (words_of(fact.kind).hinders_for_value ? Duration(fact.value) : 5s)) return;
+    if (moment_.at - fact.at > (words_of(fact.kind).hinders_for_value ? fact.value * 1ms : 5000ms)) return;
     if (const FactWords& words = words_of(fact.kind); words.hinders == Hindrance::requests) {
       std::string reason(words.name);
       std::replace(reason.begin(), reason.end(), '_', ' ');
@@ -369,7 +369,8 @@ class Snapshots::Writer {
         out.notes.push_back({{fmt::format("highest token {}", highest), fmt::format("token {}", highest)}});
     }
     if (state.rejected && state.rejected != process)
-      out.notes.push_back({{fmt::format("rejected {}'s write", name(state.rejected)), "write rejected"}, Tone::good});
+      out.notes.push_back({{fmt::format("rejected {}'s write", name(state.rejected)), "write rejected"},
+                           recording_.verdict.passed() ? Tone::good : Tone::turn});
   }
 
   void add_clock(BoxState& out, const ProcessState& state) const {

@@ -217,6 +217,9 @@ std::vector<Step> steps_of(const picture::Recording& recording, const picture::P
                            Telling telling) {
   std::vector<Step> steps = worded_steps({recording, log, cast, telling});
   if (telling != Telling::scripted) {
+    // A rejected write or abandoned work is no good news where it has not prevented the failure.
+    for (Step& step : steps)
+      if (step.tone == picture::Tone::good && !recording.verdict.passed()) step.tone = picture::Tone::turn;
     steps.push_back(answer_step(recording, steps.empty() ? TrueTime() : steps.back().end));
     return steps;
   }

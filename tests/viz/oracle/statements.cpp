@@ -98,7 +98,7 @@ class Reader {
     if (reads(clause, "(?:since|because of|behind|finds) @'s %", m))
       expect_record("sentence of a refusal", clause, id_of(m[1]), m[2], true);
     if (reads(clause, "(?:creates|takes|acquires|takes over|overwrites) (?:the|\\S+'s) %", m))
-      expect_record("sentence of an acquire", clause, client, m[1], true);
+      expect_record("sentence of an acquire", clause, client, m[1], clause.find("gone at once") == std::string::npos);
     else if (reads(clause, "(?:deletes|frees|releases) (?:the|@'s) %", m))
       expect_record("sentence of a release", clause, m[1].matched ? id_of(m[1]) : client, m[2], false);
     if (reads(clause, "@'s % (?:expires|is deleted with|ends with|is lost)", m))

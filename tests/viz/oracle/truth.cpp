@@ -6,6 +6,7 @@
 #include "sim/model/store.hpp"
 #include "sim/scenario/build.hpp"
 #include "sim/scenario/program.hpp"
+#include "sim/services/chubby/operations.hpp"
 #include "sim/services/chubby/server.hpp"
 #include "sim/services/consul/server.hpp"
 #include "sim/services/etcd/member.hpp"
@@ -184,6 +185,14 @@ class Probe final : public Recorder::Watcher {
   }
   void look_at(chubby::ChubbyServer& service, const Server& server, TrueProcess& out) {
     look_at_sessions(service, service.locks_, server, out);
+    // Once its end is in the log, a session's deadline is only that of a retry.
+    for (TrueRecord& record : out.records)
+      for (raft::Index i = 1; record.left && service.raft() != nullptr && i <= service.raft()->log().last_index(); ++i)
+        if (const auto& [term, command] = service.raft()->log()[i];
+            term == service.raft()->current_term_ && !command.client &&
+            command.request.operation == chubby::op::end_session &&
+            command.request.token == service.locks_[record.lock.value].session)
+          record.left = 0s;
   }
 
   void look_at(wlock::WLockServer& service, const Server& server, TrueProcess& out) {

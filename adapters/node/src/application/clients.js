@@ -7,6 +7,7 @@ const { ownFrames } = require("./frames");
 /**
  * @typedef {object} Observer
  * @property {(args: unknown[], frames: Frame[]) => ((error?: unknown) => void) | void} issued may return a listener for the reply
+ * @property {() => Frame[]} [frames] those that it wants; by default the user's
  * @property {(frames: Frame[]) => void} [connects]
  * @property {(file: string, exports: unknown) => void} [loaded] for each module that Node.js itself loads
  */
@@ -31,7 +32,7 @@ function before(owner, name, listener) {
  * A stack trace costs more than the rest of a command, and CLIENT is part of every handshake.
  * @param {any} command of ioredis
  */
-const noteFrames = (command) => (command[createdAt] = command.name === "client" ? [] : ownFrames());
+const noteFrames = (command, frames = ownFrames) => (command[createdAt] = command.name === "client" ? [] : frames());
 
 /** @type {(prototype: any, observer: Observer) => void} */
 function observeIoredis(prototype, observer) {
@@ -53,7 +54,7 @@ function observeNodeRedis(prototype, observer) {
   const addCommand = prototype?.addCommand;
   if (!addCommand) return;
   prototype.addCommand = function (/** @type {unknown[]} */ args, /** @type {unknown[]} */ ...rest) {
-    const settled = observer.issued(args, ownFrames());
+    const settled = observer.issued(args, (observer.frames ?? ownFrames)());
     /** @type {Promise<unknown>} */
     const reply = addCommand.call(this, args, ...rest);
     if (!settled) return reply;
@@ -69,7 +70,7 @@ function observeClients(observer) {
     observer.loaded?.(filename, exports);
     const prototype = () => (exports.default ?? exports).prototype;
     if (/\/built\/redis(\/index)?\.js$/i.test(filename)) observeIoredis(prototype(), observer);
-    if (/\/built\/command\.js$/i.test(filename)) before(prototype(), "initPromise", noteFrames);
+    if (/\/built\/command\.js$/i.test(filename)) before(prototype(), "initPromise", (command) => noteFrames(command, observer.frames));
     if (/\/client\/commands-queue\.js$/.test(filename)) observeNodeRedis(prototype(), observer);
   };
   for (const module of Object.values(require.cache)) if (module?.loaded) observe(module);

@@ -23,10 +23,10 @@ const toPath = (name) => (name.startsWith("file:") ? fileURLToPath(name) : name)
 /** @param {string} file */
 const shorten = (file) => (file.startsWith(project) ? file.slice(project.length) : file);
 
-/** @param {NodeJS.CallSite} site */
-function isOwn(site) {
+/** @type {(site: NodeJS.CallSite, folders: string[]) => boolean} */
+function isOutside(site, folders) {
   const file = toPath(site.getFileName() ?? "");
-  return file.startsWith("/") && !file.startsWith(adapter) && !file.includes("/node_modules/");
+  return file.startsWith("/") && !file.startsWith(adapter) && !folders.some((folder) => file.includes(folder));
 }
 
 /**
@@ -73,7 +73,13 @@ function callSites() {
 }
 
 /** The user's frames that call or await the running code, the innermost first. */
-const ownFrames = (sites = callSites()) => sites.filter(isOwn).map(toFrame);
+const ownFrames = (sites = callSites()) => sites.filter((site) => isOutside(site, ["/node_modules/"])).map(toFrame);
+
+/** @param {string[]} packages */
+function framesOutside(packages) {
+  const folders = packages.map((name) => `/node_modules/${name}/`);
+  return callSites().filter((site) => isOutside(site, folders)).map(toFrame);
+}
 
 /** Lets `originOf` know where errors were created. */
 function trackErrors() {
@@ -118,4 +124,4 @@ function sourceLine({ file, line }) {
 const traceback = (frames) =>
   frames.map((frame) => `at ${frame.name ? `${frame.name} (${lineOf([frame])})` : lineOf([frame])}\n  ${sourceLine(frame)}`).join("\n");
 
-module.exports = { attribute, callSites, insertions, lineAt, lineOf, originOf, ownFrames, shorten, sitesOf, sourceMaps, traceback, trackErrors };
+module.exports = { attribute, callSites, framesOutside, insertions, lineAt, lineOf, originOf, ownFrames, shorten, sitesOf, sourceMaps, traceback, trackErrors };

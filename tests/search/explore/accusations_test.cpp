@@ -1,0 +1,185 @@
+// A correct lock is not accused, and no fault excuses one that never recovers.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <catch2/generators/catch_generators.hpp>
+#include <catch2/matchers/catch_matchers_string.hpp>
+#include <filesystem>
+
+#include "algorithms/registry.hpp"
+#include "sim/analysis/contract/judge.hpp"
+#include "sim/scenario/format/settings.hpp"
+#include "tests/search/explore/support.hpp"
+
+namespace lockstep::explore {
+namespace {
+
+using Catch::Matchers::ContainsSubstring;
+
+Options every_single_fault() {
+  Options options = with_menu("default,restart,loss,slow_command,slow_server");
+  options.timing = fixed_timing;
+  options.jobs = 2;
+  options.finishes = false;
+  return options;
+}
+
+void check_accusations(const Scenario& scenario, const Options& options, const std::set<std::string_view>& expected) {
+  const Result result = search(scenario, options);
+  std::set<std::string_view> broken;
+  std::string reports;
+  for (const Finding& finding : result.findings)
+    if (finding.breach) {
+      broken.insert(name_of(finding.breach->obligation));
+      reports += fmt::format("{}; {}\n", finding.breach->what, fmt::join(fault_texts(finding.scenario), "; "));
+    }
+  INFO(reports);
+  CHECK(result.is_complete(1));
+  CHECK(broken == expected);
+}
+
+TEST_CASE("under any single fault, a built-in lock breaks only what is documented", "[explore][exhaustive]") {
+  // See docs/known-failures.md.
+  const std::map<std::string_view, std::set<std::string_view>> known = {
+      {"setnx", {"expiry"}},
+      {"setnx-expire", {"expiry"}},
+      {"setnx-expire-always", {"expiry"}},
+      {"set-blind-del", {"ownership"}},
+      {"set-get-del", {"ownership"}},
+      {"etcd-mutex", {"ownership"}},
+      {"etcd-mutex-3.4", {"ownership"}},
+      {"zookeeper-node", {"ownership"}},
+      {"redisson-fair-lock", {"availability"}},
+      {"redisson-write-lock", {"availability"}},
+      {"redisson-semaphore", {"availability"}},
+      {"redisson-permit-semaphore", {"availability"}},
+      {"redisson-redlock", {"availability"}},
+      {"redisson-multi-lock", {"ownership"}},
+      {"node-redlock", {"elapsed_time", "validity"}},
+      {"redsync", {"ownership"}},
+      {"redlock-py", {"availability", "validity"}},
+      {"redlock-net", {"ownership", "renewal"}},
+      {"laravel-scheduler", {"availability", "ownership"}},
+      {"sidekiq-unique-jobs", {"expiry"}}};
+  for (const Algorithm& lock : algorithms()) {
+    CAPTURE(lock.name);
+    Json json = two_workers_json();
+    const bool is_single = lock.service == "sql" || (lock.service == "redis" && !lock.majority);
+    json["nodes"] = {{"service", lock.service}, {"count", is_single ? 1 : 3}};
+    json["algorithm"] = {{"name", lock.name}};
+    if (lock.is_latch || lock.is_election || lock.grants_once) continue;
+    if (lock.uses("ttl"))
+      json["algorithm"]["ttl"] = format_duration(std::clamp<Duration>(10s, lock.ttl_min, lock.ttl_max));
+    if (lock.uses("retry_delay")) json["algorithm"]["retry_delay"] = {{"uniform", {"500ms", "1s"}}};
+    check_accusations(contract::parse(json), every_single_fault(),
+                      known.contains(lock.name) ? known.at(lock.name) : std::set<std::string_view>());
+  }
+}
+
+TEST_CASE("under any single fault, the shipped Lua locks break nothing in the suite", "[explore][exhaustive]") {
+  for (const auto& file : std::filesystem::directory_iterator(LOCKSTEP_SOURCE_DIR "/examples/lua")) {
+    const std::string name = file.path().filename();
+    CAPTURE(name);
+    Options options = every_single_fault();
+    options.has_suite = true;
+    options.random_runs = 400;
+    check_accusations(scenario_of_script(text_of_lock("examples/lua/" + name)).value(), options, {});
+  }
+}
+
+TEST_CASE("the twins of locks with a distant mistake are not accused", "[explore][long]") {
+  const std::string lock =
+      GENERATE("etcd-epoch", "etcd-own-lease", "redlock-retries", "semaphore", "watchdog-flags", "zk-protected");
+  CAPTURE(lock);
+  const Scenario scenario =
+      scenario_of_script(text_of_lock("tests/search/explore/locks/correct-" + lock + ".lua")).value();
+  CHECK(search_suite(scenario, with_menu("default"), 2000).own_failures() == 0);
+}
+
+Json on_etcd_with(const std::string& script, std::string_view faults) {
+  Json json = two_workers_json(
+      R"({"duration": "120s", "nodes": {"service": "etcd", "count": 1}, "algorithm": {"name": null}})");
+  json["algorithm"]["lua"] = script;
+  for (Json& client : json["clients"]) client["does"].push_back({{"sleep", "1h"}});
+  json["faults"] = Json::parse(faults);
+  return json;
+}
+
+std::string breach_text(const Json& json) {
+  const Scenario scenario = contract::parse(json);
+  return broken_obligation_text(scenario, run(scenario));
+}
+
+TEST_CASE("a watch on etcd resumes after a power loss", "[explore]") {
+  const Json json = on_etcd_with(text_of_lock("tests/search/explore/locks/correct-etcd-epoch.lua"),
+                                 R"([{"at": "1s", "power_loss": "n1", "for": "1s"}])");
+  CHECK(breach_text(json).empty());
+  CHECK(contract::acquisitions_of(run(contract::parse(json)), "bob").at(0).granted);
+}
+
+TEST_CASE("a late request that blocks a lock for ever breaks availability", "[explore]") {
+  std::string script = text_of_lock("examples/lua/etcd-mutex.lua");
+  const auto breach_of = [](const std::string& lua) {
+    Json json = on_etcd_with(lua, R"([{"when": {"client": "alice", "sends": "Txn"}, "pause": "n2", "for": "8s"}])");
+    json["nodes"]["count"] = 3;
+    json["clients"]["bob"]["starts"] = "15s";
+    std::string text;
+    for (const char* node : {"n1", "n2", "n3"}) {
+      json["faults"][0]["pause"] = node;
+      text += breach_text(json);
+    }
+    return text;
+  };
+  CHECK(breach_of(script).empty());
+  CHECK_THAT(breach_of(script + "function cancel() end"),
+             ContainsSubstring("availability") && ContainsSubstring("alice had a key"));
+}
+
+TEST_CASE("a hold ends with the session that owns its key", "[explore][long]") {
+  const std::string script = R"(service = "etcd"
+    function acquire(name)
+      local session = etcd.session()
+      local reply = session and etcd.txn({ compare = { { key = name, target = "create", value = 0 } },
+                                           success = { { put = name, value = "", lease = session } } })
+      sleep(100)
+      etcd.session()
+      return reply and reply.succeeded
+    end
+    function release() return true end)";
+  Json json = on_etcd_with(script, R"([{"at": "50ms", "pause": "alice", "for": "15s"}])");
+  json["clients"]["alice"]["does"][2]["work"] = json["clients"]["bob"]["does"][2]["work"] = "200s";
+  const Summary summary = contract::summary_of(json);
+  CHECK(summary.violation_counts[static_cast<std::size_t>(Check::mutual_exclusion)] > 0);
+  CHECK(summary.violation_counts[static_cast<std::size_t>(Check::lease_overlap)] == 0);
+}
+
+TEST_CASE("of two keys that fit equally, neither is judged", "[explore]") {
+  const std::string script = R"(
+    function acquire(name)
+      redis.call("SET", "seen:" .. name, random_token(), "NX", "PX", ttl)
+      return redis.call("SET", "lock:" .. name, random_token(), "NX", "PX", ttl) and true
+    end
+    function release(lease) return redis.call("DEL", "seen:" .. lease.name, "lock:" .. lease.name) end)";
+  const analysis::Contract guessed = analysis::contract_of(scenario_of_script(script).value());
+  CHECK(guessed.key == analysis::Contract::Key::none);
+  CHECK_THAT(guessed.warnings.at(0), ContainsSubstring("key_prefix"));
+  CHECK(analysis::contract_of(scenario_of_script("key_prefix = 'lock:'" + script).value()).key ==
+        analysis::Contract::Key::on_each_node);
+}
+
+TEST_CASE("a broken obligation that only blocks leaves the other failures listed", "[explore]") {
+  const Scenario scenario = two_workers(R"({"nodes": {"count": 1}, "algorithm": {"name": "setnx", "ttl": null}})");
+  const Result result = search(scenario, fixed_if_quick(with_menu("crash")));
+  CHECK(result.findings.at(0).breach.value().obligation == analysis::Obligation::expiry);
+  CHECK(result.violated()[static_cast<std::size_t>(Check::mutual_exclusion)]);
+}
+
+TEST_CASE("a client inherits the script under its own options", "[explore]") {
+  const Scenario scenario =
+      with_lua("correct-set-nx-px", R"({"nodes": {"count": 1}, "clients": {"alice": {"algorithm": {"ttl": "30s"}}}})");
+  CHECK(contract::acquisitions_of(run(scenario), "alice").at(0).granted);
+  CHECK(scenario.clients.at(0).algorithm.value().ttl == 30s);
+}
+
+}  // namespace
+}  // namespace lockstep::explore

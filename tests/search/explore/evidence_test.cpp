@@ -1,0 +1,126 @@
+// What a report says of a breach is in its trace, and its lines lead to the mistake.
+#include <catch2/generators/catch_generators.hpp>
+#include <catch2/matchers/catch_matchers_string.hpp>
+
+#include "sim/check/words.hpp"
+#include "tests/search/explore/mutants.hpp"
+#include "tests/search/explore/support.hpp"
+
+namespace lockstep::explore {
+namespace {
+
+using Catch::Matchers::ContainsSubstring;
+
+/// A sentence that names a client and then a time states an event of one of these kinds.
+struct StatedEvent {
+  std::regex words;
+  std::set<FactKind> kinds;
+};
+
+const std::vector<StatedEvent>& stated_events() {
+  using enum FactKind;
+  const auto stated = [](const std::string& words, std::set<FactKind> kinds) {
+    return StatedEvent{std::regex(R"((\w+))" + words + R"( at (\d+\.\d+ s))"), std::move(kinds)};
+  };
+  static const std::vector<StatedEvent> all = {
+      stated("(?: was granted the lock| was granted a lease|'s lease, granted| lost its lease, granted|, by its grant)",
+             {granted}),
+      stated("(?:'s lease, renewed| lost its lease, renewed| counted a renewal|, by its renewal)", {extended}),
+      stated(" had a valid lease", {granted, extended}),
+      stated("'s renewal (?:failed|was refused)", {extension_failed}),
+      stated(" asked", {acquire_started}),
+      stated("(?: was refused|'s refused acquire)", {refused}),
+      stated("'s release, begun", {release_started}),
+      stated("'s release, sent", {message_sent}),
+      stated("'s release", {released}),
+      stated(" deleted (?:its own|\\w+'s) key[^,;]*?", {key_deleted}),
+      stated(" overwrote [^,;]*?", {key_set}),
+      stated("'s key on \\w+ (?:has no TTL|gets a TTL [^,;]*?)", {key_set, key_retimed})};
+  return all;
+}
+
+/// Returns the number of events that the sentence states.
+std::size_t check_evidence(const analysis::Breach& breach, const Trace& trace) {
+  CAPTURE(breach.what);
+  const std::span<const Fact> facts = trace.facts();
+  REQUIRE_FALSE(breach.evidence.empty());
+  REQUIRE(breach.evidence.back() <= breach.fact);
+  const auto is_cited = [&](const std::string& time, const std::function<bool(const Fact&)>& fits) {
+    return std::any_of(breach.evidence.begin(), breach.evidence.end(),
+                       [&](std::size_t i) { return words_of(facts[i].at) == time && fits(facts[i]); });
+  };
+  const auto matches = [&breach](const std::regex& pattern) {
+    return std::vector<std::smatch>(std::sregex_iterator(breach.what.begin(), breach.what.end(), pattern), {});
+  };
+  static const std::regex any_time(R"(\b(?:at|since|from|until) (\d+\.\d+ s))");
+  for (const std::smatch& time : matches(any_time)) CHECK(is_cited(time[1], [](const Fact&) { return true; }));
+  std::size_t count = 0;
+  for (const StatedEvent& event : stated_events())
+    for (const std::smatch& said : matches(event.words)) {
+      const std::string who = said[1];
+      if (who == "it" || who == "renewal") continue;
+      CAPTURE(said.str());
+      ++count;
+      CHECK(is_cited(said[2], [&](const Fact& fact) {
+        return event.kinds.contains(fact.kind) &&
+               (trace.role_of(fact.process) == Role::node || trace.name_of(fact.process) == who);
+      }));
+    }
+  return count;
+}
+
+void check_evidence_of_mutants(const std::string& lock, std::uint64_t runs) {
+  std::size_t stated = 0;
+  for (const Mutant& mutant : mutants_of(text_of_lock(lock))) {
+    CAPTURE(lock, mutant.change);
+    const std::optional<Scenario> scenario = scenario_of_script(mutant.script);
+    if (!scenario) continue;
+    Options options = with_menu("pause,crash,partition");
+    options.finishes = false;
+    options.events_max = 20'000;
+    try {
+      run(*scenario, {.events_max = options.events_max});
+      for (const Finding& finding : search_suite(*scenario, options, runs).findings)
+        if (finding.breach) stated += check_evidence(*finding.breach, run(finding.scenario).trace);
+    } catch (const RunError&) {
+      continue;  // it does not run
+    }
+  }
+  CHECK(stated >= 5);
+}
+
+TEST_CASE("each time and event in the report of a mutant is in its evidence", "[explore][mutation][long]") {
+  check_evidence_of_mutants(GENERATE("tests/search/explore/locks/correct-watchdog.lua", "examples/lua/semaphore.lua"),
+                            200);
+}
+
+TEST_CASE("the same for the mutants of locks on each service", "[explore][mutation][exhaustive]") {
+  check_evidence_of_mutants(
+      GENERATE("examples/lua/etcd-mutex.lua", "examples/lua/zookeeper-queue.lua", "examples/lua/redlock.lua",
+               "examples/lua/read-write.lua", "tests/search/explore/locks/correct-fenced.lua",
+               "tests/search/explore/locks/correct-fair.lua", "tests/search/explore/locks/correct-reentrant.lua"),
+      600);
+}
+
+TEST_CASE("a mistake away from the failing request gets its cause and a line near it", "[explore][long]") {
+  const auto [lock, obligation, words, line] = GENERATE(table<std::string, std::string, std::string, int>(
+      {{"watchdog-shared-flag", "renewal", "expired without any fault", 9},
+       {"etcd-watch-from-now", "availability", "the lock was free", 34},
+       {"redlock-votes-carry-over", "grant", "its key on", 20},
+       {"zk-sorts-by-name", "grant", "not been the oldest", 13},
+       {"semaphore-pops-oldest", "exclusion", "release, sent at", 22},
+       {"etcd-one-lease-for-all", "ownership", "its own key", 5}}));
+  CAPTURE(lock);
+  const Scenario scenario = scenario_of_script(text_of_lock("tests/search/explore/locks/" + lock + ".lua")).value();
+  const Finding finding = search_suite(scenario, with_menu("default"), 30'000).findings.at(0);
+  const analysis::Breach& breach = finding.breach.value();
+  CHECK(name_of(breach.obligation) == obligation);
+  CHECK_THAT(breach.what, ContainsSubstring(words));
+  CHECK(check_evidence(breach, run(finding.scenario).trace) > 0);
+  std::set<int> lines;
+  for (const analysis::SourcePlace& place : breach.places) lines.insert(place.lines.begin(), place.lines.end());
+  CHECK(lines.contains(line));
+}
+
+}  // namespace
+}  // namespace lockstep::explore
