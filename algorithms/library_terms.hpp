@@ -121,6 +121,7 @@ struct LibraryTerms {
   std::string_view calls = {};
   std::string_view cron_dialect = {}, usual_servers = {};
   std::string_view renewing_call{};  ///< with which the lock renews, unlike its model
+  std::string_view as_simulated{};   ///< names and values of settings that leave the lock as its model has it
 
   /// nullptr: it has none.
   const LibrarySetting* setting(LibrarySetting::Means means) const;

@@ -56,6 +56,7 @@ struct Advice {
   std::vector<PossibleCause> causes;
   bool is_kept = false;
   std::vector<std::string> minor_caveats{};  ///< those of `caveats` that the short answer leaves out
+  std::string doubt{};  ///< why there is no verdict
 };
 
 /// Sets `answer` from its parts.

@@ -75,7 +75,7 @@ std::string advice_html(const AdvicePage& page) {
   out += "</ul>\n" + assumed_html(page);
   out += fmt::format("<p>{} {} To repeat it:</p>\n<pre>{}</pre>\n", escaped(advice.sensitive),
                      escaped(method_words(advice)), escaped(page.command));
-  if (!page.system.doubt.empty()) return out + markup::html_foot;
+  if (!advice.doubt.empty()) return out + markup::html_foot;
   out += fmt::format("<h2>Settings for {}</h2>\n", escaped(title_of(advice.findings.front().option)));
   for (const std::string& note : advice.notes) out += "<p>" + escaped(note) + "</p>\n";
   out += "<pre>";

@@ -163,7 +163,7 @@ std::string advice_text(const Console& console, const AdvicePage& page, bool all
   if (has_symptom) return out.take();
 
   out.part(Shown::always);
-  if (!page.system.doubt.empty()) return out.take();
+  if (!advice.doubt.empty()) return out.take();
   if (console.is_brief && advice.is_kept) out.append(paragraph(not_simulated, width));
   out.raw(fmt::format("\nSettings for {}", title_of(advice.findings.front().option)));
   out.part(Shown::if_room);
@@ -187,7 +187,7 @@ std::string advice_json(const AdvicePage& page) {
                {"partial", advice.is_partial}};
   json["advised_system"] = system_with(Json::object(), page.system, advice.findings.front().option);
   json["advised_settings"] = settings_json(advice.findings.front().option);
-  json["no_verdict"] = page.system.doubt.empty() ? Json() : Json(page.system.doubt);
+  json["no_verdict"] = advice.doubt.empty() ? Json() : Json(advice.doubt);
   json["guessed_ttl"] = page.system.has_guessed_ttl;
   json["causes"] = json["steps"] = Json::array();
   for (const PossibleCause& cause : advice.causes)

@@ -123,7 +123,7 @@ std::string gain_words(const Findings& from, const Findings& to) {
   if (!adds_duplicates(from, to)) gains.push_back("that leaves " + per_month(to.doubled));
   if (to.skipped_by_hold < from.skipped_by_hold)
     gains.push_back(to.skipped > 0 ? fmt::format("about {} runs are then skipped", count_words(to.skipped))
-                                   : "no run is then skipped");
+                                   : "only a fault or clock skew then skips a run");
   if (!from.survives_outage && to.survives_outage) gains.emplace_back("the leader then survives the outage");
   if (adds_duplicates(from, to) && is_quicker(from, to)) gains.push_back("recovery then takes " + recovery_words(to));
   if (gains.empty()) gains.emplace_back("that removes this risk");
@@ -279,9 +279,10 @@ std::string missed_target_words(const JobSystem& system, const Changes& changes)
   if (advised.doubled.value <= system.target()) return "";
   if (changes.own == nullptr && !system.recover_within)
     return "That misses the target; to tune its TTL, ask again with --lock " + advised.option.lock + ".";
-  return fmt::format("No setting {} reaches the target of {} a month.",
+  return fmt::format("No setting {} reaches the target of {} a month{}.",
                      system.recover_within ? "within your recovery limit" : "that was tried",
-                     count_words(system.target()));
+                     count_words(system.target()),
+                     loses_runs(system, *changes.present) ? " without skipping runs" : "");
 }
 
 /// Without a TTL there is no number for today, unless the lock itself has to go.
@@ -291,9 +292,7 @@ bool leads_with_ttl(const JobSystem& system, const Changes& changes) {
 
 /// No parser follows pasted text, so only the settings that were read can earn a verdict.
 std::string unread_words(const JobSystem& system) {
-  if (!system.unread_code)
-    return system.has_unused_settings ? "The unused settings were not checked: all hosts must still take the same lock."
-                                      : "";
+  if (!system.unread_code) return system.unused_settings.empty() ? "" : "The unused settings may undo that.";
   std::vector<std::string> names = *system.unread_code;
   if (const std::size_t count = names.size(); count > 6) {
     names.resize(5);
@@ -320,12 +319,25 @@ std::string host_start_words(const JobSystem& system, const Option& option) {
                      setting_words(option.hold_at_least));
 }
 
+bool is_overloaded(const Findings& found) { return found.load && !found.load->wait_p50; }
+
+/// Any setting of a lock can turn it off, so one is kept only if all that it was given are understood.
+std::string doubt_of(const JobSystem& system, const Changes& changes) {
+  if (!system.doubt.empty() || system.unused_settings.empty() || changes.advised != changes.present ||
+      is_overloaded(*changes.present) || !lack_of_advice(system, changes).empty())
+    return system.doubt;
+  return fmt::format(
+      "what was simulated needs no change, but {} may decide it. If all hosts still hold the same lock during the "
+      "work, ask again without {}.",
+      in_a_row(system.unused_settings), system.unused_settings.size() > 1 ? "them" : "it");
+}
+
 std::vector<AnswerLine> opening_for(const JobSystem& system, const Changes& changes, const Advice& advice) {
   const Findings &present = *changes.present, &advised = *changes.advised;
   const AnswerLine today{
       "Today", sentences({diagnosis(system, present), objection(system, present), skipped_ticks(system, present),
                           host_start_words(system, present.option)})};
-  if (!system.doubt.empty()) return {{"Today", "Unknown."}, {"Change", "No verdict: " + system.doubt}};
+  if (!advice.doubt.empty()) return {{"Today", "Unknown."}, {"Change", "No verdict: " + advice.doubt}};
   const std::string lack = lack_of_advice(system, changes);
   if (advice.is_partial && !meets_target(system, advised) && &advised == &present) return {today};
   if (!lack.empty()) return {today, {"Change", lack}};
@@ -446,8 +458,6 @@ std::string watch_step(const Findings& own, const Findings& watching) {
       "this is no guarantee. Price: the work must be cancellable.",
       signal.empty() ? "for a refused renewal" : signal, number_words(own.harmed), number_words(watching.harmed));
 }
-
-bool is_overloaded(const Findings& found) { return found.load && !found.load->wait_p50; }
 
 std::string load_words(const JobSystem& system, const Findings& found) {
   if (!found.load) return "";
@@ -593,6 +603,7 @@ std::string guess_words(const JobSystem& system, const Findings& found, std::str
 void write_answer(const JobSystem& system, const Changes& changes, Advice& advice) {
   const Findings& present = *changes.present;
   const LibraryTerms& terms = terms_of(present.option);
+  advice.doubt = doubt_of(system, changes);
   advice.warnings = {advice.is_partial ? "Interrupted: this is what is known so far." : "", input_warnings(system),
                      zero_words(system, present)};
   advice.caveats = {
@@ -604,7 +615,7 @@ void write_answer(const JobSystem& system, const Changes& changes, Advice& advic
     if (system.has_guessed_ttl)
       advice.caveats.back() =
           fmt::format("You gave no TTL: the conditions are for a guess of {}.", setting_words(system.ttl));
-  } else if (!system.doubt.empty()) {
+  } else if (!advice.doubt.empty()) {
     advice.opening = opening_for(system, changes, advice);
   } else if (is_overloaded(present)) {
     advice.opening = {{"Today", load_words(system, present)}, {"Change", overload_answer(system, advice)}};
@@ -656,10 +667,10 @@ std::vector<AdviceStep> steps_for(const JobSystem& system, const Changes& change
       is_overloaded(present) || !is_acceptable(system, *changes.advised) || system.tolerates_none() ? nullptr
                                                                                                     : changes.advised;
   if (advised == &present && lacks_headroom(system, present.option)) advised = nullptr;
-  if (!system.doubt.empty() || (advice.is_partial && !meets_target(system, *changes.advised))) advised = nullptr;
+  if (!advice.doubt.empty() || (advice.is_partial && !meets_target(system, *changes.advised))) advised = nullptr;
   std::vector<AdviceStep> steps = {
       {"keep",
-       fmt::format("{}: {}{}{}; {}.", system.doubt.empty() ? "Keep it" : "As simulated", per_month(present.doubled),
+       fmt::format("{}: {}{}{}; {}.", advice.doubt.empty() ? "Keep it" : "As simulated", per_month(present.doubled),
                    present.skipped > 0 ? fmt::format(", and {} skipped runs", count_words(present.skipped)) : "",
                    lacks_headroom(system, present.option) ? ", without headroom" : "", blocking_words(system, present)),
        advised == &present}};

@@ -88,7 +88,7 @@ struct JobSystem {
   std::vector<Duration> gaps;  ///< between the ticks of an uneven schedule, whose mean is `jobs`
   /// Of pasted code: its calls and annotations that are not simulated.
   std::optional<std::vector<std::string>> unread_code;
-  bool has_unused_settings = false;
+  std::vector<std::string> unused_settings;  ///< of the lock, quoted; with any, it cannot be kept
   std::string doubt;           ///< why there can be no verdict: something that the user gave was not simulated
 
   Duration gap_after(std::size_t tick) const { return gaps.empty() ? jobs : gaps[tick % gaps.size()]; }

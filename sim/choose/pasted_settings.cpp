@@ -48,6 +48,7 @@ std::string cron_of_frequency(const std::string& name) {
   words.erase(std::find_if(words.begin(), words.end(), [](auto& word) { return word == "at" || word == "on"; }),
               words.end());
   if (words == std::vector<std::string>{"every", "odd", "hour"}) return "0 1-23/2 * * *";
+  if (words == std::vector<std::string>{"minutely"}) return "* * * * *";
   if (words.size() == 1) return cron_at_start('@' + words[0]);
   if (words.empty() || words.size() > 3 || words[0] != "every") return "";
   const auto unit = units.find(boost::trim_right_copy_if(words.back(), boost::is_any_of("s")));
@@ -70,7 +71,8 @@ bool speaks_of_time(const std::string& name) {
 bool is_harmless(const std::string& name) {
   return is_named(
       "name key port db database version id priority initialDelay timeUnit zone timeZone driftFactor WithDriftFactor "
-      "retryJitter max_retries threadCount replicas print println exit if for while range async function func fn",
+      "queue retry bind base keys graceful retryJitter max_retries threadCount replicas print println exit if for "
+      "while range async function func fn",
       name);
 }
 
@@ -93,10 +95,11 @@ class SettingsPicker {
     std::size_t read_to = 0;
     for (const NamedValue& named : names_) {
       if (named.begin < read_to) continue;
-      if (read_schedule(named) || read_setting(named) ||
+      if (read_schedule(named) || read_setting(named) || is_as_simulated(named) ||
           (is_harmless(named.name) && !named.is_call && !named.is_annotation)) {
         read_to = named.end;
         read_at_.push_back(named.begin);
+        if (!is_harmless(named.name)) settings_at_.push_back(named.begin);
       } else if (!read_call(named) && (named.is_annotation || !is_harmless(named.name))) {
         others.push_back(&named);
       }
@@ -125,7 +128,8 @@ class SettingsPicker {
       } else if (may_be_duration(*named) && cron_at_start(named->value).empty()) {
         found_.unknown_durations.push_back({named->name, named->value});
         read_to = named->end;
-      } else if (is_list && !named->value.empty() && cron_at_start(named->value).empty()) {
+      } else if ((is_list || is_option_of_lock(*named)) && !named->value.empty() &&
+                 cron_at_start(named->value).empty()) {
         found_.unknown_names.push_back(named->name);
       } else if ((named->is_annotation || (named->is_call && !is_definition(*named))) && !has_setting(*named)) {
         const std::string name =
@@ -254,6 +258,29 @@ class SettingsPicker {
     return false;
   }
 
+  bool is_as_simulated(const NamedValue& named) const {
+    return !named.is_call &&
+           (is_named(terms_.as_simulated, named.name) ||
+            is_named(terms_.as_simulated, boost::trim_left_copy_if(named.value, boost::is_any_of(":"))));
+  }
+
+  /// A keyword argument of a call that has a setting, or the library's mark.
+  bool is_option_of_lock(const NamedValue& named) const {
+    if (named.is_call || named.value.starts_with('{')) return false;
+    const auto is_within = [](const NamedValue& call, std::size_t at) {
+      return call.is_call && call.begin < at && at < call.end;
+    };
+    const auto call =
+        std::find_if(names_.rbegin(), names_.rend(), [&](auto& one) { return is_within(one, named.begin); });
+    if (call == names_.rend()) return is_named("lock", named.name) && named.value.starts_with(':');
+    if (call->value.find(';') != std::string::npos) return false;  // a callback
+    const std::vector<std::string> marks = items_of(terms_.marks);
+    return std::any_of(settings_at_.begin(), settings_at_.end(),
+                       [&](std::size_t at) { return is_within(*call, at); }) ||
+           std::any_of(marks.begin(), marks.end(),
+                       [&](auto& mark) { return boost::contains(call->name + ' ' + call->value, mark); });
+  }
+
   bool has_setting(const NamedValue& call) const {
     return std::any_of(read_at_.begin(), read_at_.end(),
                        [&](std::size_t at) { return call.begin < at && at < call.end; });
@@ -289,7 +316,7 @@ class SettingsPicker {
   const std::vector<NamedValue>& names_;
   const LibraryTerms& terms_;
   PastedSettings found_;
-  std::vector<std::size_t> read_at_;
+  std::vector<std::size_t> read_at_, settings_at_;
   std::set<std::string> constants_;                                   // that a setting uses
   std::vector<std::pair<const NamedValue*, std::string>> arguments_;  // that were read, with their calls
 };

@@ -201,7 +201,7 @@ class SettingsReader {
       else if (unused.size() < 8)
         unused.push_back(quote(name));
     }
-    system_.has_unused_settings = !unused.empty();
+    system_.unused_settings = unused;
     if (!unused.empty())
       system_.remarks["settings_warning"] =
           fmt::format("Your {} {} not used: {}.", boost::join(unused, ", "), unused.size() > 1 ? "are" : "is",

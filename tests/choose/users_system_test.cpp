@@ -92,11 +92,15 @@ TEST_CASE("a call that is not simulated is named, and leaves no verdict if it mo
              ContainsSubstring("code was not checked") && ContainsSubstring("Not read: @Async and twice()."));
 }
 
-TEST_CASE("settings that are not used earn no plain verdict, and a store on each host none at all", "[choose]") {
+TEST_CASE("settings that are not used keep no lock, and neither does a store on each host", "[choose]") {
   CHECK_THAT(system_of(question("quartz", "org.quartz.jobStore.isClustered=false", "1/day", "1s")).doubt,
              ContainsSubstring("its own lock"));
   CHECK_THAT(advice_of(question("redisson", "codec: json", "1/day", "100ms")).opening.at(1).text,
-             ContainsSubstring("unused settings were not checked"));
+             ContainsSubstring("No verdict"));
+  const auto unused = [](const char* text) { return system_of({{"settings", text}}).unused_settings; };
+  CHECK(unused("@task(base=QueueOnce, once={'timeout': 60, 'unlock_before_run': True})").size() == 1);
+  CHECK(unused("sidekiq_options retry: 10, lock: :until_executing, lock_ttl: 60").size() == 1);
+  CHECK(unused("sidekiq_options retry: 10, lock: :until_executed, lock_ttl: 60").empty());
 }
 
 TEST_CASE("the printed code waits as the pasted one, and a transaction around it leaves no verdict", "[choose]") {

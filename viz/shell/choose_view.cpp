@@ -208,7 +208,7 @@ void ChooseView::draw_result(Model& model, Ui& ui) {
     if (!answer_->link.fragment.empty())
       notice_ += " Open it with lockstep view 'LINK', or after the site's choose.html.";
   }
-  if (has_symptom || !answer_->system.doubt.empty()) return draw_causes(model, ui, answer_->causes);
+  if (has_symptom || !answer_->advice.doubt.empty()) return draw_causes(model, ui, answer_->causes);
   ImGui::SameLine();
   if (button(ui, "choose/settings", "Copy settings"))
     ImGui::SetClipboardText(fmt::format("{}\n", fmt::join(advice.settings, "\n")).c_str());
