@@ -195,6 +195,17 @@ class WaitForGraph {
   std::set<Indices> known_;
 };
 
+/// It sent requests, and no server executed one.
+bool waits_for_servers(const Trace& trace, const Acquisition& wait) {
+  bool has_sent = false;
+  for (std::size_t i = wait.started.fact; i < std::min(wait.wait_ended.fact, trace.facts().size()); ++i) {
+    const Fact& fact = trace.facts()[i];
+    if (fact.kind == FactKind::command_executed && fact.peer == wait.client) return false;
+    has_sent = has_sent || (fact.kind == FactKind::message_sent && fact.acquisition == wait.id);
+  }
+  return has_sent;
+}
+
 /// The shortest circle: a client asks again for the lock that it has, and is not given it. A lock that is given to
 /// whoever has it already keeps nobody waiting, and neither does one whose lease is over.
 void check_waits_for_itself(const Trace& trace, const History& history, std::vector<Violation>& violations) {
@@ -206,6 +217,7 @@ void check_waits_for_itself(const Trace& trace, const History& history, std::vec
     if (own == nullptr || own->belief_ended < wait.started || !history.lease_is_in_force(*own, wait.started.at)) continue;
     if (wait.backs_off) continue;
     if (may_share(*own, wait) || (wait.granted && history.lease_is_in_force(*own, wait.granted.at))) continue;
+    if (waits_for_servers(trace, wait)) continue;
     const Duration lasted = wait.wait_ended.at - wait.started.at;
     violations.push_back({.check = Check::deadlock,
                           .at = wait.started.at,

@@ -129,8 +129,12 @@ void check_stale_write(const Trace& trace, const History& history, std::vector<V
 
 void check_token_order(const Trace& trace, const History& history, std::vector<Violation>& violations) {
   std::vector<TokenGrant> grants;
-  for (const Holding& belief : history.beliefs())
-    if (const Acquisition& one = history.acquisitions()[belief.acquisition]; one.fencing) grants.push_back({&one, one.counts_from});
+  for (const Holding& belief : history.beliefs()) {
+    const Acquisition& one = history.acquisitions()[belief.acquisition];
+    // Only the first of several sharers has a record, so an old one may be that of an attempt that failed.
+    const bool is_undated = one.others_max > 0 && !grants.empty() && one.counts_from < grants.back().at;
+    if (one.fencing && !is_undated) grants.push_back({&one, one.counts_from});
+  }
   if (grants.size() < 2) return;
   const auto by_time = [](const TokenGrant& a, const TokenGrant& b) { return a.at < b.at; };
   if (!std::is_sorted(grants.begin(), grants.end(), by_time)) {

@@ -29,7 +29,7 @@ class Records {
     Record& record = records_[{.first = fact.process.value, .second = fact.resource.value}];
     if (record.lifetime != lifetime_[fact.process.value]) record = Record{};
     const bool touched = fact.kind == FactKind::key_deleted || fact.kind == FactKind::key_retimed;
-    if (touched && is_foreign(fact, record)) violations.push_back(foreign(fact, index, record));
+    if (touched && is_foreign(fact, record) && !is_takeover(index)) violations.push_back(foreign(fact, index, record));
 
     // Where clients INCR the key, it is that of the one that counted to 1.
     const bool is_increment = fact.extra != 0 && fact.token == static_cast<std::uint64_t>(fact.extra) + 1;
@@ -58,6 +58,14 @@ class Records {
   bool is_foreign(const Fact& fact, const Record& record) const {
     return record.creator && fact.peer && record.creator != fact.peer &&
            trace_.role_of(fact.peer) == Role::client;
+  }
+
+  /// A script that removes the last expired member of a set and adds its own has overwritten the key.
+  bool is_takeover(std::size_t index) const {
+    if (index + 1 == trace_.facts().size()) return false;
+    const Fact &deletion = trace_.facts()[index], &next = trace_.facts()[index + 1];
+    return deletion.kind == FactKind::key_deleted && next.kind == FactKind::key_set && next.at == deletion.at &&
+           next.process == deletion.process && next.peer == deletion.peer && next.resource == deletion.resource;
   }
 
   Violation foreign(const Fact& fact, std::size_t index, const Record& record) const {

@@ -396,7 +396,7 @@ class CauseOracle {
         {"request at #", {sent}},
         {"waited since #", {sent}},
         {"at # got no reply", {sent}},
-        {"appeared at #", {[set](const Who&) { return set({}); }}},
+        {"got the lock at #", {[set](const Who&) { return set({}); }}},
         {"from # to #", {sent, or_wait(reply)}},
         {"took effect at #", {set}},
         {"wrote the lock at #", {set}},

@@ -146,8 +146,8 @@ class Orphan {
         !(run_.is_answered(*last) && key_.ended_by == owner_)) {
       if (repeated == nullptr && write == nullptr && unanswered != nullptr)
         return with_faults(because(Mechanism::lost_reply,
-                                   "{who} got no result for its request at {until}, and its key appeared at {at}", set_,
-                                   unanswered->life.begin),
+                                   "{who} got no result for its request at {until}, and its key got the lock at {at}",
+                                   set_, unanswered->life.begin),
                            unanswered->life);
       if (repeated == nullptr && write != nullptr)
         return because(Mechanism::self_blocked,
@@ -169,9 +169,9 @@ class Orphan {
           unanswered->life);
     }
     if (write == nullptr)
-      return with_faults(because(Mechanism::orphaned_key,
-                                 "{who}'s key appeared at {at}, but its acquire did not return the lock", set_),
-                         attempt);
+      return with_faults(
+          because(Mechanism::orphaned_key, "{who}'s key got the lock at {at}, but its acquire did not return it", set_),
+          attempt);
     if (write->end == Exchange::End::timed_out && write->life.end < run_.trip_of(*write).arrivals.front())
       return with_faults(because(Mechanism::late_request,
                                  "{who}'s request did not reach {whom} until {at}, after {who} had given up", set_),

@@ -141,6 +141,15 @@ class LateHolder {
   }
 
  private:
+  /// Of a holder that never tried to renew: its acquire of another lock, which lasted until the expiry.
+  const Hold* other_wait() const {
+    if (!hold_.extended.empty() || !hold_.not_extended.empty() || hold_.valid_until == TrueTime::max()) return nullptr;
+    for (const Fact* start : run_.events(FactKind::acquire_started, {*hold_.granted, expired_}))
+      if (const Hold* next = run_.hold(start->acquisition);
+          next != nullptr && next->client == who_ && next->wait(run_.story.end).end >= expired_)
+        return next;
+    return nullptr;
+  }
   ClockKind clock() const { return run_.trace.facts()[hold_.grant_fact].clock; }
   bool is_at_store(const Disturbance& fault) const {
     return fault.request != nullptr && run_.has_role(fault.request->server, Role::store);
@@ -195,10 +204,13 @@ class LateHolder {
     if (fault.effect.end <= *hold_.granted || delays_acquire)
       return {Mechanism::expired_when_granted, {fault.evidence, late_return(), expiry()}};
     Evidence effect{.pattern = ", so {who} could not renew", .who = who_};
+    if (!renews()) effect = late_return();
     // The fault need not have prevented the renewal: a reply was late, or the other nodes would have sufficed.
-    if (fault.request != nullptr &&
-        (run_.is_answered(*fault.request) ? fault.request->life.end <= expired_
-                                          : std::ssize(fault.evidence.group) == 1 && run_.nodes_asked(hold_) > 2))
+    if (const Hold* const other = other_wait(); other != nullptr)
+      effect = {.pattern = "{who} was still waiting for {resource}", .who = who_, .resource = other->resource};
+    else if (fault.request != nullptr &&
+             (run_.is_answered(*fault.request) ? fault.request->life.end <= expired_
+                                               : std::ssize(fault.evidence.group) == 1 && run_.nodes_asked(hold_) > 2))
       effect = {.pattern = "{who} waited for {whom} from {at} to {until} and did not renew in time",
                 .who = who_,
                 .whom = fault.request->server,
@@ -231,7 +243,10 @@ class LateHolder {
             .detail = lease_word()};
   }
 
-  const char* lease_word() const { return run_.has_session(hold_) ? "session" : "lease"; }
+  const char* lease_word() const {
+    const bool outlasts_key = hold_.valid_until > at_ && hold_.valid_until != TrueTime::max();
+    return run_.has_session(hold_) ? "session" : outlasts_key ? "key" : "lease";
+  }
 
   Evidence late_return() const {
     return {

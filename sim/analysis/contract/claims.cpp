@@ -276,19 +276,25 @@ void LockJudge::judge_exclusion(const Call& call) {
   hearing_.blame(Obligation::exclusion, release != no_fact ? release : last_request(call), std::move(what));
 }
 
-/// The last request of a release that a server has executed since this fact.
+/// Of the requests of releases that a server has executed since this fact, the last that deleted a key, or else the
+/// last that was not refused.
 std::size_t LockJudge::release_since(std::size_t fact) const {
   const std::span<const Fact> facts = hearing_.run.trace.facts();
-  std::set<MessageId> executed;
+  std::map<MessageId, bool> has_deleted;
+  std::size_t last = no_fact;
   for (std::size_t i = hearing_.index; i > 0; --i) {
-    if (i > fact && facts[i].kind == FactKind::command_executed) executed.insert(facts[i].message);
+    const bool deletes = facts[i - 1].kind == FactKind::key_deleted;
+    if (i > fact && facts[i].kind == FactKind::command_executed && (deletes || facts[i].outcome != Outcome::no))
+      has_deleted[facts[i].message] = deletes;
     if (facts[i].kind != FactKind::message_sent || facts[i].resource != hearing_.lock ||
-        !executed.contains(facts[i].message))
+        !has_deleted.contains(facts[i].message))
       continue;
     const Acquisition* const by = hearing_.run.history.find(facts[i].acquisition);
-    if (by != nullptr && by->client == facts[i].process && by->phase_after(i) == Phase::releasing) return i;
+    if (by == nullptr || by->client != facts[i].process || by->phase_after(i) != Phase::releasing) continue;
+    if (has_deleted[facts[i].message]) return i;
+    if (last == no_fact) last = i;
   }
-  return no_fact;
+  return last;
 }
 
 void LockJudge::judge_order(const Call& call) {

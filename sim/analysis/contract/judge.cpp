@@ -4,6 +4,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "algorithms/user/user_locks.hpp"
 #include "sim/analysis/contract/lock_judge.hpp"
@@ -163,6 +164,10 @@ class RunJudge {
 
   void take_key(const Fact& fact) {
     const Resource lock = fact.resource.value < lock_of_key_.size() ? lock_of_key_[fact.resource.value] : Resource();
+    constexpr std::int64_t counter_max = 1'000'000;  // other values are hashes
+    if (!lock && fact.kind == FactKind::key_set && fact.extra < counter_max && std::cmp_less(fact.token, fact.extra) &&
+        hearing_.contract.is_on_redis)
+      lowered_counter_ = request_behind(fact, fact.peer);
     if (!lock) return;
     LockJudge& judge = judge_of(lock);
     judge.let_time_pass();
@@ -206,8 +211,21 @@ class RunJudge {
     if (conditions.has_lost_data() || !hearing_.contract.is_exclusive() ||
         (is_stale && (is_added || !conditions.has_true_clocks())))
       return;
-    for (const ProcessId client : violation.clients) hearing_.cite(hearing_.last(FactKind::granted, client));
-    hearing_.blame(Obligation::fencing, hearing_.last_request[violation.clients.front().value], std::move(what));
+    // A grant counts from the write of its key.
+    for (const Acquisition& one : hearing_.run.history.acquisitions()) {
+      if (!one.granted || one.granted.fact > hearing_.index || one.resource != violation.resource ||
+          std::count(violation.clients.begin(), violation.clients.end(), one.client) == 0)
+        continue;
+      hearing_.cite(one.granted.fact);
+      for (std::size_t i = one.started.fact; i < one.granted.fact; ++i)
+        if (const Fact& fact = trace_.facts()[i]; fact.kind == FactKind::key_set && fact.at == one.counts_from)
+          hearing_.cite(i);
+    }
+    const std::size_t drawn = hearing_.last_request[violation.clients.front().value];
+    hearing_.cite(drawn);
+    if (lowered_counter_ != no_fact)
+      what += "; a request sent at " + hearing_.cite(lowered_counter_) + " had lowered a counter";
+    hearing_.blame(Obligation::fencing, lowered_counter_ != no_fact ? lowered_counter_ : drawn, std::move(what));
   }
 
   Hearing hearing_;
@@ -220,6 +238,7 @@ class RunJudge {
   PooledMap<std::pair<ProcessId, std::uint64_t>, std::size_t> revokes_;  // by client and lease
   PooledMap<ProcessId, std::size_t> last_release_;
   PooledVector<std::pair<Resource, ProcessId>> written_;  // by the present command
+  std::size_t lowered_counter_ = no_fact;                 // a request
   TrueTime written_at_{};
   std::multimap<std::size_t, const Violation*> violations_;
 };

@@ -84,7 +84,9 @@ bool is_damage_of(const Breach& breach, const Failure& failure, const Run& run) 
     case Obligation::ownership:
       return has(Check::foreign_release) || has(Check::lease_overlap);
     case Obligation::renewal:
-      return has(Check::lease_overlap) ? !has_lost_data(run) : corrupts_data(failure.checks);
+      return has(Check::lease_overlap)
+                 ? !has_lost_data(run)
+                 : corrupts_data(failure.checks) || (has(Check::mutual_exclusion) && run.fault_begins.empty());
     default:
       return !is_liveness(failure.check) && failure.check != Check::foreign_release;
   }

@@ -71,10 +71,16 @@ void LockJudge::judge_holder(const Call& call) {
       contract_.key == Contract::Key::on_each_node ? keys_.backed_until(call.client, call.began) : claim_ends;
   if (lapse >= hearing_.now || lapse < call.since - contract_.patience) return;
   const std::string_view client = hearing_.name_of(call.client);
-  if (contract_.renews && conditions_.is_faultless())
+  if (contract_.renews && conditions_.is_faultless()) {
+    // The release of another lock may have stopped the watchdog.
+    for (const Acquisition& other : hearing_.run.history.acquisitions())
+      if (other.client == call.client && other.released && other.released.fact > call.claimed &&
+          other.released.fact < hearing_.index && other.released.at < lapse)
+        hearing_.cite(other.released.fact);
     return hearing_.blame(
         Obligation::renewal, last_request(call),
         fmt::format("{}'s lease, {}, expired without any fault, although the lock renews", client, cite_claim(call)));
+  }
   // A lease that has no end leaves its holder nothing but the signal, so that must also come in a partition.
   const TrueTime able =
       is_endless && conditions_.has_true_clocks() ? conditions_.running_since(call.client) : conditions_.calm_since();
@@ -149,9 +155,15 @@ void LockJudge::judge_leftover(const LockKey& key) {
   if (due >= hearing_.now || keys_.end_of(key) <= due + contract_.ttl / 20) return;
   hearing_.cite(key.created);
   hearing_.cite(key.created_by);
+  // In a queue, the key of an earlier acquire shows only when it has reached the head.
+  const Acquisition* const creator = hearing_.run.history.find(hearing_.run.trace.facts()[key.created].acquisition);
+  const bool is_earlier = !contract_.is_on_redis && creator != nullptr && creator->client == key.owner &&
+                          creator->wait_ended.fact < done.fact &&
+                          hearing_.run.trace.facts()[creator->wait_ended.fact].kind == FactKind::refused;
   hearing_.blame(Obligation::release, done.request,
                  fmt::format("{}'s {} at {} leaves its key{}", hearing_.name_of(key.owner),
-                             done.was_refused ? "refused acquire" : "release", hearing_.cite(done.fact),
+                             done.was_refused || is_earlier ? "refused acquire" : "release",
+                             hearing_.cite(is_earlier ? creator->wait_ended.fact : done.fact),
                              key.node ? fmt::format(" on {}", hearing_.name_of(key.node)) : ""));
 }
 

@@ -40,27 +40,26 @@ void check_accusations(const Scenario& scenario, const Options& options, const s
 
 TEST_CASE("under any single fault, a built-in lock breaks only what is documented", "[explore][exhaustive]") {
   // See docs/known-failures.md.
-  const std::map<std::string_view, std::set<std::string_view>> known = {
-      {"setnx", {"expiry"}},
-      {"setnx-expire", {"expiry"}},
-      {"setnx-expire-always", {"expiry"}},
-      {"set-blind-del", {"ownership"}},
-      {"set-get-del", {"ownership"}},
-      {"etcd-mutex", {"ownership"}},
-      {"etcd-mutex-3.4", {"ownership"}},
-      {"zookeeper-node", {"ownership"}},
-      {"redisson-fair-lock", {"availability"}},
-      {"redisson-write-lock", {"availability"}},
-      {"redisson-semaphore", {"availability"}},
-      {"redisson-permit-semaphore", {"availability"}},
-      {"redisson-redlock", {"availability"}},
-      {"redisson-multi-lock", {"ownership"}},
-      {"node-redlock", {"elapsed_time", "validity"}},
-      {"redsync", {"ownership"}},
-      {"redlock-py", {"availability", "validity"}},
-      {"redlock-net", {"ownership", "renewal"}},
-      {"laravel-scheduler", {"availability", "ownership"}},
-      {"sidekiq-unique-jobs", {"expiry"}}};
+  const std::map<std::string_view, std::set<std::string_view>> known = {{"setnx", {"expiry"}},
+                                                                        {"setnx-expire", {"expiry"}},
+                                                                        {"setnx-expire-always", {"expiry"}},
+                                                                        {"set-blind-del", {"ownership"}},
+                                                                        {"set-get-del", {"ownership"}},
+                                                                        {"etcd-mutex", {"ownership"}},
+                                                                        {"etcd-mutex-3.4", {"ownership"}},
+                                                                        {"zookeeper-node", {"ownership"}},
+                                                                        {"redisson-fair-lock", {"availability"}},
+                                                                        {"redisson-write-lock", {"availability"}},
+                                                                        {"redisson-semaphore", {"availability"}},
+                                                                        {"redisson-permit-semaphore", {"availability"}},
+                                                                        {"redisson-redlock", {"availability"}},
+
+                                                                        {"node-redlock", {"elapsed_time", "validity"}},
+                                                                        {"redsync", {"ownership"}},
+                                                                        {"redlock-py", {"availability", "validity"}},
+                                                                        {"redlock-net", {"ownership", "renewal"}},
+                                                                        {"laravel-scheduler", {"ownership"}},
+                                                                        {"sidekiq-unique-jobs", {"expiry"}}};
   for (const Algorithm& lock : algorithms()) {
     CAPTURE(lock.name);
     Json json = two_workers_json();
@@ -172,6 +171,16 @@ TEST_CASE("a broken obligation that only blocks leaves the other failures listed
   const Result result = search(scenario, fixed_if_quick(with_menu("crash")));
   CHECK(result.findings.at(0).breach.value().obligation == analysis::Obligation::expiry);
   CHECK(result.violated()[static_cast<std::size_t>(Check::mutual_exclusion)]);
+}
+
+TEST_CASE("a nested acquire that reaches no server is no deadlock", "[explore]") {
+  const auto has_deadlock = [](const std::string& faults) {
+    return violated_checks(run(with_lua("correct-set-nx-px", R"({"nodes": {"count": 1}, "faults": )" + faults + R"(,
+      "clients": {"alice": {"does": [{"acquire": "job"}, {"work": "1s"}, {"acquire": "job"}]}}})")))
+        [static_cast<std::size_t>(Check::deadlock)];
+  };
+  CHECK(has_deadlock("[]"));
+  CHECK_FALSE(has_deadlock(R"([{"at": "100ms", "crash": "n1"}])"));
 }
 
 TEST_CASE("a client inherits the script under its own options", "[explore]") {
