@@ -122,6 +122,8 @@ struct LibraryTerms {
   std::string_view cron_dialect = {}, usual_servers = {};
   std::string_view renewing_call{};  ///< with which the lock renews, unlike its model
   std::string_view as_simulated{};   ///< names and values of settings that leave the lock as its model has it
+  std::string_view assumes{};        ///< what its model needs and no input says, to follow "This assumes"
+  std::string_view on_postgres{};    ///< as `on_redis`
 
   /// nullptr: it has none.
   const LibrarySetting* setting(LibrarySetting::Means means) const;

@@ -47,7 +47,7 @@ std::string why_not_exercised(Check check, const Observations& observed, const S
       return first_missing({{grant, no_grant},
                             {lock_key, "the lock's key is unknown"},
                             {contention, alone},
-                            {late_release, "no client released or renewed after another had taken its place"}});
+                            {late_release, "no client released or renewed during another's exclusive hold"}});
     case Check::token_order:
       return first_missing({{token, "no token was issued"}, {second_token, "no lock issued two tokens"}});
     case Check::stuck_lock:

@@ -195,15 +195,22 @@ class WaitForGraph {
   std::set<Indices> known_;
 };
 
-/// It sent requests, and no server executed one.
-bool waits_for_servers(const Trace& trace, const Acquisition& wait) {
-  bool has_sent = false;
-  for (std::size_t i = wait.started.fact; i < std::min(wait.wait_ended.fact, trace.facts().size()); ++i) {
+constexpr Duration reply_time = 100ms;
+
+/// A fault explains the wait: no server executed a request of it, or one struck it before a reply could show more.
+bool waits_for_fault(const Trace& trace, const Acquisition& wait) {
+  using enum FactKind;
+  bool has_sent = false, is_served = false;
+  for (std::size_t i = wait.started.fact; i <= wait.wait_ended.fact && i < trace.facts().size(); ++i) {
     const Fact& fact = trace.facts()[i];
-    if (fact.kind == FactKind::command_executed && fact.peer == wait.client) return false;
-    has_sent = has_sent || (fact.kind == FactKind::message_sent && fact.acquisition == wait.id);
+    if (is_served && fact.at > wait.started.at + reply_time) return false;
+    if (fact.process != wait.client && fact.peer != wait.client) continue;
+    for (const FactKind fault : {stopped, suspended, crashed, message_lost, request_timed_out})
+      if (fact.kind == fault && (has_sent || fact.at == wait.started.at)) return true;
+    is_served = is_served || fact.kind == command_executed;
+    has_sent = has_sent || (fact.kind == message_sent && fact.acquisition == wait.id);
   }
-  return has_sent;
+  return has_sent && !is_served;
 }
 
 /// The shortest circle: a client asks again for the lock that it has, and is not given it. A lock that is given to
@@ -217,7 +224,8 @@ void check_waits_for_itself(const Trace& trace, const History& history, std::vec
     if (own == nullptr || own->belief_ended < wait.started || !history.lease_is_in_force(*own, wait.started.at)) continue;
     if (wait.backs_off) continue;
     if (may_share(*own, wait) || (wait.granted && history.lease_is_in_force(*own, wait.granted.at))) continue;
-    if (waits_for_servers(trace, wait)) continue;
+    if (wait.granted && wait.granted.at < std::max(own->valid_to, wait.started.at + reply_time)) continue;
+    if (waits_for_fault(trace, wait)) continue;
     const Duration lasted = wait.wait_ended.at - wait.started.at;
     violations.push_back({.check = Check::deadlock,
                           .at = wait.started.at,

@@ -304,11 +304,16 @@ std::string unread_words(const JobSystem& system) {
        names.empty() ? "" : fmt::format("Not read: {}.", in_a_row(names))});
 }
 
+std::string model_words(const Option& option) {
+  const std::string_view assumed = terms_of(option).assumes;
+  return assumed.empty() ? "" : fmt::format("This assumes {}.", assumed);
+}
+
 std::string keep_words(const JobSystem& system, const Findings& present) {
   const std::string unread = unread_words(system);
   return sentences({fmt::format("Keep {}{}.", unread.empty() ? "the lock as it is" : "the lock's settings",
                                 present.skipped > 0 ? ", if you accept the skipped runs" : ""),
-                    unread});
+                    model_words(present.option), unread});
 }
 
 std::string host_start_words(const JobSystem& system, const Option& option) {
@@ -336,10 +341,10 @@ std::vector<AnswerLine> opening_for(const JobSystem& system, const Changes& chan
   const Findings &present = *changes.present, &advised = *changes.advised;
   const AnswerLine today{
       "Today", sentences({diagnosis(system, present), objection(system, present), skipped_ticks(system, present),
-                          host_start_words(system, present.option)})};
+                          present.doubled.value < 0.01 ? host_start_words(system, present.option) : ""})};
   if (!advice.doubt.empty()) return {{"Today", "Unknown."}, {"Change", "No verdict: " + advice.doubt}};
   const std::string lack = lack_of_advice(system, changes);
-  if (advice.is_partial && !meets_target(system, advised) && &advised == &present) return {today};
+  if (advice.is_partial && &advised == &present) return {today};
   if (!lack.empty()) return {today, {"Change", lack}};
   const std::string missed = advice.is_partial ? "" : missed_target_words(system, changes);
   const auto price = [](const std::string& text) { return AnswerLine{"Price", capitalised(text) + "."}; };
@@ -356,9 +361,10 @@ std::vector<AnswerLine> opening_for(const JobSystem& system, const Changes& chan
     return {today,
             {"Change", missed.empty() ? keep_words(system, present) : missed},
             price(blocking_words(system, advised))};
-  return {today,
-          {"Change", sentences({gain_words(present, advised), missed, unread_words(system)})},
-          price(price_words(system, present, advised))};
+  return {
+      today,
+      {"Change", sentences({gain_words(present, advised), missed, model_words(advised.option), unread_words(system)})},
+      price(price_words(system, present, advised))};
 }
 
 /// Quartz's number depends on a setting of each job, which users seldom know to name.

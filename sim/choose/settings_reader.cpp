@@ -195,7 +195,7 @@ class SettingsReader {
       const std::optional<std::string> meant = suggest(name, known);
       if (terms_.library.empty() && pasted_.known.empty() &&
           (pasted_.schedules.empty() || !pasted_.unknown_durations.empty()))
-        problems_.push_back({"/settings", "a library as the lock, whose setting this is", quote(name), ""});
+        problems_.push_back({"/settings", "a library as the lock (--lock), whose setting this is", quote(name), ""});
       else if (meant && meant != name && name.size() <= meant->size() + 2 && name.size() + 2 >= meant->size())
         problems_.push_back({"/settings", fmt::format("a setting of {}", terms_.library), quote(name), *meant});
       else if (unused.size() < 8)

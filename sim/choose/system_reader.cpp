@@ -203,12 +203,15 @@ class SystemReader {
     if (!values_.contains("lock")) values_["lock"] = product->lock;
     const Algorithm* lock = find_algorithm(text_at("lock"));
     const std::string_view service = find_algorithm(product->lock)->service;
-    if (lock == nullptr || lock->service == service) return;
+    if (lock == nullptr) return;
     const Option asked{.lock = std::string(lock->name), .library = system_.library};
-    if (const LibraryTerms* row = service == "redis" ? find_mapped_library(terms_of(asked).on_redis) : nullptr) {
+    const std::string_view variant = service == "redis" && lock->service != service ? terms_of(asked).on_redis
+                                     : product->typed.starts_with("postgres")       ? terms_of(asked).on_postgres
+                                                                                    : "";
+    if (const LibraryTerms* row = variant.empty() ? nullptr : find_mapped_library(variant)) {
       values_["lock"] = row->model;
       system_.library = row->library;
-    } else {
+    } else if (lock->service != service) {
       complain("servers", fmt::format("{} is simulated on {}, not on {}; the nearest lock there is {}", title_of(asked),
                                       lock->service, product->typed, product->lock));
     }

@@ -23,7 +23,7 @@ std::map<Resource, WrittenKey> keys_written_by_acquires(const Trace& trace, cons
   for (const std::size_t index : history.key_facts()) {
     const Fact& fact = trace.facts()[index];
     const Acquisition* by = history.find(fact.acquisition);
-    if (fact.kind == FactKind::key_set && by != nullptr && index < by->wait_ended.fact)
+    if (fact.kind == FactKind::key_set && by != nullptr && (index < by->wait_ended.fact || !by->granted))
       keys.try_emplace(fact.resource, WrittenKey{by->resource, index});
     const auto found = keys.find(fact.resource);
     if (found == keys.end()) continue;
@@ -53,8 +53,10 @@ std::map<Resource, Resource> likeliest_keys(Trace& trace, const History& history
   }
   const auto likelihood = [&](Resource key) {
     const WrittenKey& one = keys.at(key);
-    return std::tuple(one.is_released || one.expires, set_if_absent.contains(trace.name_of(key)), !one.is_overwritten,
-                      key == one.lock, one.is_released);
+    // Without a grant, the run has mostly shown the keys of waiters.
+    return std::tuple(one.is_released || one.expires, history.beliefs().empty() && key == one.lock,
+                      set_if_absent.contains(trace.name_of(key)), !one.is_overwritten, key == one.lock,
+                      one.is_released);
   };
   std::map<Resource, Resource> best;
   for (const auto& [key, one] : keys) {

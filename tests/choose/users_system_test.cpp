@@ -112,6 +112,9 @@ TEST_CASE("the printed code waits as the pasted one, and a transaction around it
 
 TEST_CASE("every value that an answer prints is accepted, and means the same", "[choose]") {
   CHECK(system_of({{"lock", "jdbclockregistry"}}).ttl == 10s);
+  CHECK(system_of({{"lock", "hangfire"}, {"servers", "postgres"}}).library == "hangfire-postgres");
+  CHECK(system_of({{"settings", "c.UsePostgreSqlStorage(db); [DisableConcurrentExecution(60)]"}}).library ==
+        "hangfire-postgres");
   CHECK(system_of({{"lock", "hangfire"}, {"servers", "SQL Server"}, {"hosts", 1}}).is_on_sql_server);
   for (const LibraryTerms& terms : library_terms())
     for (const char* jobs : {"20/min", "hourly"}) {

@@ -141,14 +141,12 @@ class LateHolder {
   }
 
  private:
-  /// Of a holder that never tried to renew: its acquire of another lock, which lasted until the expiry.
-  const Hold* other_wait() const {
-    if (!hold_.extended.empty() || !hold_.not_extended.empty() || hold_.valid_until == TrueTime::max()) return nullptr;
-    for (const Fact* start : run_.events(FactKind::acquire_started, {*hold_.granted, expired_}))
-      if (const Hold* next = run_.hold(start->acquisition);
-          next != nullptr && next->client == who_ && next->wait(run_.story.end).end >= expired_)
-        return next;
-    return nullptr;
+  /// Requests that name no lock may be those of another lock.
+  bool surely_renews() const {
+    if (!hold_.extended.empty() || !hold_.not_extended.empty() || hold_.valid_until == TrueTime::max()) return true;
+    const auto starts = run_.events(FactKind::acquire_started, {*hold_.granted, expired_});
+    return renews() &&
+           std::none_of(starts.begin(), starts.end(), [this](const Fact* one) { return one->process == who_; });
   }
   ClockKind clock() const { return run_.trace.facts()[hold_.grant_fact].clock; }
   bool is_at_store(const Disturbance& fault) const {
@@ -204,10 +202,9 @@ class LateHolder {
     if (fault.effect.end <= *hold_.granted || delays_acquire)
       return {Mechanism::expired_when_granted, {fault.evidence, late_return(), expiry()}};
     Evidence effect{.pattern = ", so {who} could not renew", .who = who_};
-    if (!renews()) effect = late_return();
     // The fault need not have prevented the renewal: a reply was late, or the other nodes would have sufficed.
-    if (const Hold* const other = other_wait(); other != nullptr)
-      effect = {.pattern = "{who} was still waiting for {resource}", .who = who_, .resource = other->resource};
+    if (!surely_renews())
+      effect.pattern = "{who} did not release in time";
     else if (fault.request != nullptr &&
              (run_.is_answered(*fault.request) ? fault.request->life.end <= expired_
                                                : std::ssize(fault.evidence.group) == 1 && run_.nodes_asked(hold_) > 2))
@@ -484,15 +481,13 @@ Cause granted_anyway(const CauseIndex& run, const Hold& first, const Hold& secon
         return {Mechanism::lost_in_restart,
                 {run.crash_as(*crash, "{who} {detail} at {at} and lost its data while {whom} held the lock",
                               first.client)}};
-    return {
-        Mechanism::granted_while_held,
-        {{.pattern =
-              "{who} acquired the lock at {at}, and {whom} at {until}; the trace shows no key of {who} for {resource}",
-          .who = first.client,
-          .whom = second.client,
-          .at = *first.granted,
-          .until = *second.granted,
-          .resource = first.resource}}};
+    return {Mechanism::granted_while_held,
+            {{.pattern = "{who} acquired the lock at {at}, and {whom} at {until}, before {who} had released {resource}",
+              .who = first.client,
+              .whom = second.client,
+              .at = *first.granted,
+              .until = *second.granted,
+              .resource = first.resource}}};
   }
   Evidence held{.pattern = "{who} held the lock on {group}", .who = first.client};
   Evidence taken{.pattern = ", and {who} acquired it on {group} only", .who = second.client, .at = *second.granted};

@@ -386,8 +386,9 @@ class StuckCause {
                  {run_.crash_as(*restart, "{who} {detail} at {at} and lost its data"), failed_attempts()}};
     } else if (keys_.empty() && grant == nullptr) {
       cause.evidence.push_back({.pattern = ", although nobody had acquired the lock or written its key"});
-    } else if (grant != nullptr && std::none_of(keys_.begin(), keys_.end(),
-                                                [this](const KeyLease* key) { return blocked_by(*key) > 0s; })) {
+    } else if (grant != nullptr && std::none_of(keys_.begin(), keys_.end(), [this](const KeyLease* key) {
+                 return blocked_by(*key) > 0s || (key->life.begin < span_.begin && key->life.end > span_.begin + 100ms);
+               })) {
       cause.evidence.push_back(
           {.pattern = ", although the last holder, {who}, had left no key", .who = grant->process});
     }

@@ -225,10 +225,13 @@ void LockJudge::judge_validity(const Call& call, PooledVector<const LockKey*> ke
   const Duration left = key == nullptr ? 0s : std::max<Duration>(left_of(key), 0s);
   if (claimed - key_resolution <= left) return;
   if (key != nullptr) hearing_.cite(key->written);
-  const bool is_written = key != nullptr && left > 0s && verb == "granted";
+  const bool is_leftover = key != nullptr && !key->is_copy && key->written < call.began;
+  const bool is_written =
+      key != nullptr && left > 0s && verb == "granted" && key->written > record_of(call).started.fact;
   hearing_.blame(Obligation::validity, is_written ? key->written_by : last_request(call),
-                 fmt::format("{}'s lease, {} at {}, ends {} after its key{}", client, verb, hearing_.cite_present(),
-                             words_of(claimed - left), contract_.voters > 1 ? "s on a majority" : ""));
+                 fmt::format("{}'s lease, {} at {}, ends {} after its key{}{}", client, verb, hearing_.cite_present(),
+                             words_of(claimed - left), contract_.voters > 1 ? "s on a majority" : "",
+                             is_leftover ? ", which an earlier acquire had left" : ""));
 }
 
 void LockJudge::judge_exclusion(const Call& call) {

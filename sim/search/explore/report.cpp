@@ -221,7 +221,7 @@ void write_limits(TextPage& page, std::size_t first, const Exploration& search) 
   const std::size_t end = result.violations();
   if (first == end) return;
   page.part(Shown::if_room);
-  page.heading((result.is_judged && !search.options.against ? "Other failures, not caused by a broken obligation"
+  page.heading((result.is_judged && !search.options.against ? "Other failures, not traced to a broken obligation"
                                                             : "Limits that " + result.reference + " shares") +
                fmt::format(" ({} in all)", end - first));
   for (std::size_t i = first; i < end; ++i) {
@@ -233,7 +233,9 @@ void write_limits(TextPage& page, std::size_t first, const Exploration& search) 
 void write_coverage(TextPage& page, const Result& result, bool is_good_news, double seconds, RunCounts counts) {
   // A headline that clears the lock says itself whether the search was complete.
   const bool clears_lock = result.own_failures() == 0;
-  const bool may_have_more = !clears_lock && !result.is_complete(1);
+  // The lines of a mistake take the room of what else was searched.
+  const bool has_lines = !clears_lock && result.findings.front().breach.value_or(analysis::Breach()).places.size() > 1;
+  const bool may_have_more = !clears_lock && !has_lines && !result.is_complete(1);
   page.part(clears_lock || may_have_more ? Shown::always : Shown::in_details);
   page.heading("Searched");
   page.hanging("Fault menu: ", result.menu.empty() ? "no kind of fault fits" : result.menu);

@@ -291,7 +291,7 @@ class EventTeller {
     const bool follows_split = ++candidates_[fact.token] == 1 && candidates_[fact.token - 1] > 1 && !scope_.is_for_cues;
     Draft& step =
         add(candidacy, i,
-            say(follows_split ? "after a split vote, term {1} has no leader; {0} times out and asks for votes again"
+            say(follows_split ? "after a split vote, term {1} has no leader; {0} times out and starts a new election"
                               : "{} hears from no leader and asks the others for their votes",
                 told_.name(fact.process), fact.token - 1));
     const std::vector<exports::Trip>& trips = told_.story.trips;

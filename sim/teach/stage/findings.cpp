@@ -53,7 +53,7 @@ std::optional<Clause> violation_clause(const Scope& scope, const Violation& viol
     case Check::stuck_lock:
       if (scope.is_scripted())
         return say("for {} the lock has had no holder, and yet nobody could acquire it", length_text(violation.lasted));
-      return say("an outage: for {} the lock has had no holder, and yet nobody can acquire it",
+      return say("an outage: the lock has no holder, and yet attempts to acquire it have failed for {}",
                  length_text(onset_of(recording, violation).at - violation.at));
     case Check::foreign_release:
       if (scope.is_scripted()) return std::nullopt;
@@ -141,7 +141,8 @@ std::vector<Draft> finding_steps(const Scope& scope) {
     const TrueTime at = outage->begin + outage_min;
     steps.push_back(
         {{.kind = StepKind::outage, .tone = Tone::turn, .begin = at, .end = at, .fact = recording.fact_at(at)},
-         say("an outage: for {} the lock has had no holder, and yet nobody can acquire it", length_text(outage_min))});
+         say("an outage: the lock has no holder, and yet attempts to acquire it have failed for {}",
+             length_text(outage_min))});
   }
   return steps;
 }

@@ -130,6 +130,11 @@ class Comparison {
     const TrueProcess& truth = all[(process_ = box.members[0]).value];
     expect("stage halt", (shown.halt == stage::Halt::crashed) == truth.is_down &&
                              (shown.halt == stage::Halt::paused) == truth.is_paused);
+    if (const Duration origin = truth.wall_clock - shown.skew - snapshot_.at.since_zero();
+        !truth.is_down && box.role != Role::store) {
+      if (!clock_origin_) clock_origin_ = origin;
+      expect("stage clock", is_near(origin, clock_origin_));
+    }
     std::vector<std::string> lines;
     for (const stage::Badge& badge : shown.badges) lines.push_back(longest(badge.title));
     for (const stage::Note& note : shown.notes) lines.push_back(longest(note.text));
@@ -256,6 +261,7 @@ class Comparison {
   Findings& findings_;
   stage::Snapshot snapshot_;
   ProcessId process_{};  // that is being compared
+  std::optional<Duration> clock_origin_;
   bool has_example_ = false;
 };
 

@@ -78,6 +78,7 @@ class Probe final : public Recorder::Watcher {
     Truth truth(world_.trace().processes().size() + 1);
     for (std::uint32_t id = 1; id < truth.size(); ++id) {
       const Process& process = world_.process(ProcessId(id));
+      truth[id].wall_clock = process.wall_now().since_zero();
       truth[id].is_down = !process.alive();
       truth[id].is_paused = process.alive() && process.stops_ > 0;
     }

@@ -35,6 +35,7 @@ struct TrueProcess {
   std::size_t votes = 0;
   ProcessId voted_for{}, leader{};
   std::optional<double> election_timer;
+  Duration wall_clock{0};
 };
 
 /// By process id.
