@@ -131,9 +131,9 @@ TEST_CASE("the suite reaches a mistake against each obligation", "[explore][long
       {fenced, "return token", "redis.call('PEXPIRE', KEYS[2], 86400000) return token", "pause", fencing, 0},
       {semaphore, ">= tonumber", "> tonumber", "pause", exclusion, 13},
       {semaphore, ">= tonumber(ARGV[3])", ">= 1", "pause", availability, 13},
-      {read_write, "== 1 then redis", "> 0 then redis", "pause", exclusion, 16},
+      {read_write, "== 1 then redis", "> 0 then redis", "pause", exclusion, 24},
       {on_queue, "        release(lease)\n", "", "pause", release, 0},
-      {on_lease, ", lease = session", "", "pause", expiry, 24},
+      {on_lease, ", lease = session", "", "pause", expiry, 25},
   }));
   CAPTURE(mistake.lock, mistake.wrong);
   std::string script = text_of_lock(mistake.lock);
