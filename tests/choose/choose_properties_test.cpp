@@ -142,7 +142,7 @@ TEST_CASE("the number of today and of the advice is that of an ordinary scenario
                  {"crashes", "never"},
                  {"partitions", "never"},
                  {"recover_within", "50s"}};
-    if (draws.one_in(3)) json.update({{"shape", "scheduled"}, {"jobs", "every 2min"}, {"skew", "0s"}});
+    if (draws.one_in(3)) json.update({{"shape", "scheduled"}, {"jobs", "every 2min"}, {"skew", "0s"}, {"waits", "no"}});
     const ReadSystem read = read_system(json);
     if (!read.problems.empty() || terms_of(options_for(read.system, false).front()).workload == Workload::leader)
       continue;
