@@ -21,10 +21,10 @@ export class Background {
   /**
    * Cancels the call before it. The function returns JSON, and finds `files` in its working directory.
    * @param {import("./program").TextFunction} name @param {string[]} values
-   * @param {{files?: File[], onProgress?: (count: number) => void}} options
+   * @param {{files?: File[], onProgress?: (count: number) => void, onLoading?: (text: string) => void}} options
    * @returns {Promise<any>}
    */
-  call(name, values, { files = [], onProgress } = {}) {
+  call(name, values, { files = [], onProgress, onLoading } = {}) {
     this.cancel();
     this.#isBusy = true;
     const worker = this.prepare();
@@ -40,6 +40,7 @@ export class Background {
       };
       worker.onmessage = ({ data }) => {
         if (data.problem !== undefined) return fail(data.problem);
+        if (data.loaded !== undefined) return onLoading?.(data.loaded);
         if (data.result === undefined) return onProgress?.(data.progress);
         this.#isBusy = false;
         resolve(data.result);

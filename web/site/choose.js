@@ -6,7 +6,7 @@ const FILE_BYTES_MAX = 256 << 20;
 
 const background = new Background();
 /** @type {{fields: import("./program").Field[], example: import("./program").Form}} */
-const { fields, example } = await background.call("choose_fields", []);
+const { fields, example } = await background.call("choose_fields", [], { onLoading: (text) => setText("message", text) });
 /** @type {import("./program").Form} */
 let form = { ...example, system: {} };
 /** By name. @type {Map<string, File>} */

@@ -1,7 +1,7 @@
 // Loads the compiled program, and shows how far that has come in the page's element with `data-loading`.
 
-/** @param {string[]} files @returns {Promise<ArrayBuffer[]>} */
-async function download(files) {
+/** @param {string[]} files @param {(text: string) => void} [onLoading] @returns {Promise<ArrayBuffer[]>} */
+async function download(files, onLoading) {
   const shown = globalThis.document?.querySelector("[data-loading]");
   const responses = await Promise.all(files.map((file) => fetch(new URL(file, import.meta.url))));
   // The length of a compressed file says nothing about the bytes that arrive.
@@ -16,7 +16,9 @@ async function download(files) {
         const counter = new TransformStream({
           transform(chunk, output) {
             received += chunk.length;
-            if (shown?.ariaBusy === "true") shown.textContent = `Loading the simulator: ${megabytes(received)}${total ? ` of ${megabytes(total)}` : ""} MB`;
+            const text = `Loading the simulator: ${megabytes(received)}${total ? ` of ${megabytes(total)}` : ""} MB`;
+            if (shown?.ariaBusy === "true") shown.textContent = text;
+            onLoading?.(text);
             output.enqueue(chunk);
           },
         });
@@ -30,12 +32,14 @@ async function download(files) {
 
 /**
  * Only a program with a canvas needs its fonts and its catalogue.
- * @param {import("./program").ProgramOptions} options @returns {Promise<import("./program").Program>}
+ * @param {import("./program").ProgramOptions} options
+ * @param {(text: string) => void} [onLoading] for a worker, which has no page
+ * @returns {Promise<import("./program").Program>}
  */
-export async function loadSimulator(options = {}) {
+export async function loadSimulator(options = {}, onLoading) {
   const [{ default: createProgram }, [wasmBinary, data]] = await Promise.all([
     import(new URL("lockstep.js", import.meta.url).href),
-    download(options.canvas ? ["lockstep.wasm", "lockstep.data"] : ["lockstep.wasm"]),
+    download(options.canvas ? ["lockstep.wasm", "lockstep.data"] : ["lockstep.wasm"], onLoading),
   ]);
   return createProgram({ wasmBinary, getPreloadedPackage: (/** @type {string} */ _, /** @type {number} */ size) => data ?? new ArrayBuffer(size), ...options });
 }

@@ -5,13 +5,14 @@ const REPORT_EVERY_MS = 200;
 const FILES = "/files";
 let reported = 0;
 
-const loading = loadSimulator({
-  onRuns(progress) {
-    if (performance.now() - reported < REPORT_EVERY_MS) return;
-    reported = performance.now();
-    postMessage({ progress });
-  },
-}).then((program) => {
+/** @param {number} progress */
+function onRuns(progress) {
+  if (performance.now() - reported < REPORT_EVERY_MS) return;
+  reported = performance.now();
+  postMessage({ progress });
+}
+
+const loading = loadSimulator({ onRuns }, (loaded) => postMessage({ loaded })).then((program) => {
   program.FS.mkdir(FILES);
   program.FS.chdir(FILES);
   return program;

@@ -103,3 +103,14 @@ test("mistakes are shown at their fields, as text; Stop and a damaged link give 
   assert.notEqual(await page.locator("#problem-pause").innerText(), "");
   assert.equal(await page.locator("#answer").isVisible(), false);
 });
+
+test("the form shows its loading progress", async () => {
+  const page = await browser.newPage();
+  await page.addInitScript(() => {
+    globalThis.messages = [];
+    new MutationObserver(() => globalThis.messages.push(document.getElementById("message")?.textContent)).observe(document, { childList: true, subtree: true });
+  });
+  await page.goto(`${browser.origin}/choose.html`);
+  await page.getByRole("button", { name: "Fill in an example" }).waitFor();
+  assert.match(await page.evaluate(() => globalThis.messages.join()), /\d of [\d.]+ MB/);
+});
