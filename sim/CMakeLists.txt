@@ -106,6 +106,12 @@ lockstep_library(other_commands OPTIMISE -Og PARTS program ${other_helpers} prog
 add_executable(lockstep program/main/lockstep_main.cpp)
 target_link_libraries(lockstep PRIVATE lockstep::other_commands)
 lockstep_optimise(-Og lockstep lockstep-search)
+if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND NOT LOCKSTEP_SANITIZE AND NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
+  add_library(lockstep_small_blocks OBJECT program/main/small_blocks.cpp)
+  target_compile_features(lockstep_small_blocks PRIVATE cxx_std_20)
+  target_link_libraries(lockstep PRIVATE lockstep_small_blocks)
+  target_link_libraries(lockstep-search PRIVATE lockstep_small_blocks)
+endif()
 
 # Application tests, and runs on real servers. The program `lockstep` alone has them, and only on Linux.
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux")

@@ -240,9 +240,20 @@ void check_waits_for_itself(const Trace& trace, const History& history, std::vec
   }
 }
 
+/// Whether a client begins an acquire before it is done with another. No deadlock does without that.
+bool has_overlapping_calls(const Trace& trace, const History& history) {
+  std::vector<std::size_t> busy_until(trace.processes().size() + 1);
+  for (const Acquisition& one : history.acquisitions()) {
+    if (one.started.fact < busy_until[one.client.value]) return true;
+    busy_until[one.client.value] = (one.granted ? one.belief_ended : one.wait_ended).fact;
+  }
+  return false;
+}
+
 }  // namespace
 
 void check_deadlock(const Trace& trace, const History& history, std::vector<Violation>& violations) {
+  if (!has_overlapping_calls(trace, history)) return;
   WaitForGraph graph(trace, history, violations);
   for (const LockFact lock_fact : history.lock_facts()) graph.apply(lock_fact);
   check_waits_for_itself(trace, history, violations);

@@ -244,11 +244,11 @@ class Network {
   EventKind kind_of(const Message& message) const { return message.is_reply() ? reply_kind_ : request_kind_; }
   TrueTime in_order(const Wire& wire, TrueTime arrival) const { return wire.datagrams ? arrival : wire.last_arrival; }
   [[gnu::cold, gnu::noinline]] void new_message();
-  [[gnu::cold, gnu::noinline]] void send_on_record(MessageHandle handle, std::int64_t round);
-  [[gnu::cold, gnu::noinline]] void reply_on_record(MessageHandle handle);
-  [[gnu::cold]] void record_request(const Message& message, std::int64_t round);
-  [[gnu::cold]] void record_reply(const Message& message);
-  [[gnu::cold]] void deliver_on_record(MessageHandle handle);
+  [[gnu::noinline]] void send_on_record(MessageHandle handle, std::int64_t round);
+  [[gnu::noinline]] void reply_on_record(MessageHandle handle);
+  [[gnu::noinline]] void record_request(const Message& message, std::int64_t round);
+  [[gnu::noinline]] void record_reply(const Message& message);
+  [[gnu::noinline]] void deliver_on_record(MessageHandle handle);
   [[gnu::noinline]] void transmit_slow(MessageHandle handle);
   void transmit_now(MessageHandle handle);
   void transmission_lost(MessageHandle handle, Wire& wire);
