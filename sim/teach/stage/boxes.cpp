@@ -50,7 +50,7 @@ void BoxPainter::paint(const Area& area, const Box& box, const BoxState& state, 
   for (std::size_t i = 0; i < std::min(room, notes.size()); ++i) {
     if (i + 1 == room && notes.size() > room) {
       const std::string shortest = notes[i].text.back();
-      for (std::string& text : notes[i].text) text += fmt::format(" (+{})", notes.size() - room);
+      for (std::string& text : notes[i].text) text += fmt::format(" (+{} more)", notes.size() - room);
       notes[i].text.push_back(shortest);
     }
     paint_note(take(note_height), notes[i]);

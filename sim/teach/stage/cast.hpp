@@ -1,6 +1,7 @@
 // Who has a box on the stage. It is the same throughout a run, so nothing moves from step to step.
 #pragma once
 
+#include <algorithm>
 #include <optional>
 #include <set>
 #include <utility>
@@ -32,6 +33,13 @@ struct Cast {
 
   std::size_t box_of(ProcessId process) const { return box_of_[process.value]; }
   bool has_own_box(ProcessId process) const { return box_of(process) != no_box && !boxes[box_of(process)].is_group(); }
+  /// Boxes of their two roles exchange messages.
+  bool may_talk(std::size_t a, std::size_t b) const {
+    return a != no_box && b != no_box && a != b && std::any_of(links.begin(), links.end(), [&](const auto& link) {
+             return std::minmax(boxes[link.first].role, boxes[link.second].role) ==
+                    std::minmax(boxes[a].role, boxes[b].role);
+           });
+  }
   std::size_t colour_of(ProcessId process) const {
     return box_of(process) == no_box ? 0 : boxes[box_of(process)].colour;
   }

@@ -149,8 +149,7 @@ class EventTeller {
       if (woken.size() >= 3) {
         Draft& step =
             add(herd, woken.back()->sent_fact, say("a thundering herd: {} waiters are woken at once", woken.size()));
-        for (const exports::Trip* const trip : woken)
-          step.messages.push_back({trip->from, trip->to, "watch event", 0, trip->arrivals.empty()});
+        for (const exports::Trip* const trip : woken) step.messages.push_back(message_of(*trip, "watch event"));
       }
       woken.clear();
     };
@@ -173,11 +172,10 @@ class EventTeller {
            });
   }
 
-  /// "between alice and D, E", of the links that carry messages.
+  /// "between alice and D, E", of the links that may carry messages.
   std::string between(std::vector<exports::Cut::Link> links) const {
     const auto is_unused = [this](const exports::Cut::Link& link) {
-      const std::size_t from = scope_.cast.box_of(link.from), to = scope_.cast.box_of(link.to);
-      return !scope_.cast.links.contains({std::min(from, to), std::max(from, to)});
+      return !scope_.cast.may_talk(scope_.cast.box_of(link.from), scope_.cast.box_of(link.to));
     };
     if (!std::all_of(links.begin(), links.end(), is_unused)) std::erase_if(links, is_unused);
     const auto listed = [this](const std::vector<ProcessId>& side) {
@@ -298,7 +296,7 @@ class EventTeller {
     for (auto trip = std::partition_point(trips.begin(), trips.end(), [i](auto& one) { return one.sent_fact < i; });
          trip != trips.end() && trip->sent == fact.at; ++trip)
       if (trip->from == fact.process && told_.trace.role_of(trip->to) == Role::node)
-        step.messages.push_back({trip->from, trip->to, "vote for me", 0, trip->arrivals.empty()});
+        step.messages.push_back(message_of(*trip, "vote for me"));
   }
 
   void tell_fact(std::size_t i) {
@@ -355,7 +353,7 @@ class EventTeller {
       case FactKind::vote_granted:
         if (fact.peer != fact.process)
           add(vote, i, say("{} votes for {}", who, peer), {fact.peer.value}).messages = {
-              {fact.process, fact.peer, "vote"}};
+              {.from = fact.process, .to = fact.peer, .label = "vote", .sent = i, .arrives = TrueTime::max()}};
         break;
       case FactKind::elected:
         candidates_.erase(static_cast<std::uint64_t>(fact.value));

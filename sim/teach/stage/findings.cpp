@@ -120,7 +120,8 @@ std::string numbers_text(const picture::Recording& recording) {
         name.begin(), name.end(), [](char c) { return c == '_' || c == '.'; }, ' ');
     text += fmt::format("{}{} = {}", text.empty() ? "Measured: " : ", ", name, words);
   }
-  return text.empty() ? "" : text + '.';
+  return text.empty() ? ""
+                      : text + ", over the whole run of " + length_text(recording.trace().end().since_zero()) + '.';
 }
 
 }  // namespace

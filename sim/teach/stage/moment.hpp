@@ -2,7 +2,6 @@
 #pragma once
 
 #include <algorithm>
-#include <map>
 #include <string>
 
 #include "sim/report/picture/recording.hpp"
@@ -11,15 +10,8 @@ namespace lockstep::stage {
 
 struct Moment {
   TrueTime at{};
-  std::size_t fact = 0;  ///< the last that has happened
-  /// While a step's messages travel, those whom they have reached are shown as of a later fact.
-  std::map<ProcessId, std::size_t> later_facts;
+  std::size_t fact = 0;            ///< the last that has happened
   bool has_every_message = false;  ///< else only the slow ones are shown in flight
-
-  std::size_t fact_of(ProcessId process) const {
-    const auto later = later_facts.find(process);
-    return later == later_facts.end() ? fact : std::max(fact, later->second);
-  }
 };
 
 /// From when on it is a violation. A wait becomes one when it exceeds its bound.

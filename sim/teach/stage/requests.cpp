@@ -138,7 +138,7 @@ class RequestTeller {
     if (replied - request.sent > std::chrono::seconds(1)) return 1;
     // Of each server, when it last heard of the request, and which hop that begins.
     std::map<ProcessId, std::pair<TrueTime, std::size_t>> reached{{exchange.server, {request.arrivals.front(), 1}}};
-    std::map<std::pair<MessageId, ProcessId>, std::size_t> hop_of;
+    std::map<std::pair<MessageId, ProcessId>, Message> under_way;
     std::set<std::pair<ProcessId, ProcessId>> links;
     std::size_t hops = 1;
     for (std::size_t i = first_fact_at(facts_, request.arrivals.front()); i < story_.trips[*exchange.reply].sent_fact;
@@ -147,13 +147,13 @@ class RequestTeller {
       if (!fact.peer || told_.trace.role_of(fact.peer) != Role::node) continue;
       const auto from = reached.find(fact.process);
       if (fact.kind == FactKind::message_sent && from != reached.end() && fact.at - from->second.first < 5ms)
-        hop_of[{fact.message, fact.process}] = from->second.second;
-      const auto sent = hop_of.find({fact.message, fact.peer});
-      if (fact.kind != FactKind::message_delivered || sent == hop_of.end()) continue;
+        under_way[{fact.message, fact.process}] = {fact.process, fact.peer, "", from->second.second, false, i};
+      const auto sent = under_way.find({fact.message, fact.peer});
+      if (fact.kind != FactKind::message_delivered || sent == under_way.end()) continue;
       if (!links.emplace(fact.peer, fact.process).second) continue;
-      step.messages.push_back({fact.peer, fact.process, "", sent->second});
-      reached[fact.process] = {fact.at, sent->second + 1};
-      hops = std::max(hops, sent->second + 1);
+      step.messages.emplace_back(sent->second).arrives = fact.at;
+      reached[fact.process] = {fact.at, sent->second.hop + 1};
+      hops = std::max(hops, sent->second.hop + 1);
     }
     return hops;
   }
@@ -286,13 +286,11 @@ class RequestTeller {
       step.replied = std::max(step.replied, is_cut_short ? facts_[effect.fact].at : exchange->life.end);
       step.tone = std::max(step.tone, effect.tone());
       step.is_news = step.is_news || is_to_store || deletes;
-      step.messages.push_back({first.client, exchange->server, step.command, 0, trip.arrivals.empty()});
+      step.messages.push_back(message_of(trip, step.command));
       const std::size_t hop = is_to_store || is_quorum ? 1 : add_hops_between_servers(*exchange, step);
       if (exchange->reply)
         step.messages.push_back(
-            {exchange->server, first.client, reply_label(scope_, *exchange, effect), hop,
-             story_.trips[*exchange->reply].arrivals.empty() ||
-                 (story_.trips[*exchange->reply].ignored && !story_.trips[*exchange->reply].losses.empty())});
+            message_of(story_.trips[*exchange->reply], reply_label(scope_, *exchange, effect), hop));
     }
     if (parts.empty()) return;
     step.kind = kind_of(request, parts, is_late);

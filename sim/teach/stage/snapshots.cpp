@@ -79,9 +79,7 @@ class Snapshots::Writer {
   std::string name(Resource resource) const { return std::string(recording_.trace().name_of(resource)); }
   bool names_locks() const { return story_.locks.size() > 1 || recording_.run.test_failure; }
   bool is_client(ProcessId process) const { return process && recording_.trace().role_of(process) == Role::client; }
-  ProcessState state_of(ProcessId process) const {
-    return of_.log_.after(process, moment_.fact_of(process), moment_.at);
-  }
+  ProcessState state_of(ProcessId process) const { return of_.log_.after(process, moment_.fact, moment_.at); }
   std::string_view record_name() const { return of_.log_.record_words().name; }
 
   void set_timer(Badge& badge, const ProcessState& state, const Timer& timer, bool is_lease) const {
@@ -119,7 +117,7 @@ class Snapshots::Writer {
 
   /// An application's process has no other state that a test can see than its last step.
   void add_application_step(BoxState& out, ProcessId process) {
-    for (std::size_t i = moment_.fact_of(process); i > 0 && is_client(process); --i) {
+    for (std::size_t i = moment_.fact; i > 0 && is_client(process); --i) {
       const Fact& fact = recording_.fact(i);
       if (fact.process == process && fact.kind == FactKind::restarted) return;
       if (fact.process != process || (fact.kind != FactKind::message_sent && !application::fact::is_one(fact.kind)))
@@ -183,7 +181,7 @@ class Snapshots::Writer {
   void add_role(BoxState& out, ProcessId server) {
     const picture::Lane* const lane = recording_.scene.lane(server);
     if (lane == nullptr) return;
-    const std::size_t fact = moment_.fact_of(server);
+    const std::size_t fact = moment_.fact;
     if (const picture::Item* const role = item_after(lane->roles, fact, moment_.at)) {
       const bool is_master = role->look == static_cast<std::uint8_t>(picture::RoleLook::master);
       out.status = {is_master ? "master" : "replica"};
@@ -413,7 +411,7 @@ class Snapshots::Writer {
                            Tone::world});
     const picture::Lane* const lane = recording_.scene.lane(process);
     if (lane == nullptr) return;
-    const picture::Item* const item = item_after(lane->conditions, moment_.fact_of(process), moment_.at);
+    const picture::Item* const item = item_after(lane->conditions, moment_.fact, moment_.at);
     if (item == nullptr || item->end <= moment_.at.ns()) return;
     const exports::Condition& condition = story_.conditions[item->ref];
     if (condition.kind == Trouble::slowed)
@@ -482,7 +480,7 @@ class Snapshots::Writer {
     for (std::size_t i = 0; i < all.size() && all[i].at <= moment_.at; ++i) {
       const Violation& one = all[i];
       const auto [onset, fact] = of_.onsets_[i];
-      if (onset > moment_.at || fact > moment_.fact_of(recording_.fact(fact).process)) continue;
+      if (onset > moment_.at || fact > moment_.fact) continue;
       auto& [count, last] = seen[one.check];
       ++count;
       last = &one;
@@ -540,14 +538,14 @@ class Snapshots::Writer {
     const auto add = [&](const std::vector<exports::Cut::Link>& links, bool is_cut, const std::string& label) {
       for (const exports::Cut::Link& link : links) {
         const std::size_t from = cast_.box_of(link.from), to = cast_.box_of(link.to);
+        for (const auto& [one, other] : {std::pair(from, to), {to, from}})
+          if (is_cut && cast_.may_talk(from, to)) cut_from[one].insert(other);
         if (!cast_.links.contains({std::min(from, to), std::max(from, to)})) continue;
         const auto is_same = [&](const LinkFault& one) {
           return std::minmax(one.from, one.to) == std::minmax(from, to);
         };
         if (std::none_of(out_.link_faults.begin(), out_.link_faults.end(), is_same))
           out_.link_faults.push_back({from, to, is_cut, label});
-        for (const auto& [one, other] : {std::pair(from, to), {to, from}})
-          if (is_cut) cut_from[one].insert(other);
       }
     };
     for (const exports::Cut& cut : story_.cuts)
@@ -585,12 +583,12 @@ class Snapshots::Writer {
       const picture::Arrow& arrow = recording_.scene.arrows[i];
       const exports::Trip& trip = story_.trips[arrow.trip];
       // A step ends with its reply, when the server may have had the next step's request already.
-      const bool is_untold = !trip.is_reply && arrow.arrived > recording_.fact(moment_.fact_of(trip.to)).at.ns();
+      const bool is_untold = !trip.is_reply && arrow.arrived > recording_.fact(moment_.fact).at.ns();
       if ((arrow.arrived <= now && (!is_untold || arrow.is_lost)) || arrow.is_in_vain) continue;
       const std::size_t from = cast_.box_of(trip.from), to = cast_.box_of(trip.to);
       if (from == no_box || to == no_box || from == to) continue;
       if (is_cut(from, to)) continue;
-      if (trip.sent == moment_.at && trip.sent_fact > moment_.fact_of(trip.from)) continue;
+      if (trip.sent == moment_.at && trip.sent_fact > moment_.fact) continue;
       if (!moment_.has_every_message &&
           arrow.arrived - arrow.sent <= picture::slow_flights * recording_.scene.typical_flight)
         continue;

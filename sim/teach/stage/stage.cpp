@@ -37,8 +37,7 @@ class StagePainter {
       if (!cast_.boxes[i].is_group() && (in_.is_live || stage_.snapshot.boxes[i].has_wrong_clock))
         painter.paint_clock(layout.clock_of(i), stage_.snapshot.boxes[i], is_pointed_at(Target::Part::clock, i));
     }
-    if (cast_.plotted)
-      painter.paint_plot(layout.plot, *in_.transition.run->recording, cast_.plotted, last_store_fact(moment));
+    if (cast_.plotted) painter.paint_plot(layout.plot, *in_.transition.run->recording, cast_.plotted, moment.fact);
     for (const Arrow& arrow : arrows) paint_label(arrow.curve, arrow.label, arrow.colour, arrow.reach > 0);
     for (const LinkFault& fault : stage_.snapshot.link_faults)
       paint_label(layout.curve(fault.from, fault.to), fault.label, look_.fault, true);
@@ -52,12 +51,6 @@ class StagePainter {
     Colour colour;
     std::string label;
   };
-
-  std::size_t last_store_fact(const Moment& moment) const {
-    for (const exports::StoreAccess& access : in_.transition.run->recording->story.accesses)
-      if (access.resource == cast_.plotted) return moment.fact_of(access.store);
-    return moment.fact;
-  }
 
   bool is_pointed_at(Target::Part part, std::size_t box, std::size_t other = 0) const {
     const std::optional<Target>& target = stage_.pointed_at;
@@ -176,8 +169,9 @@ class StagePainter {
                      stage_.layout.boxes[to].width() * (member + 0.5F) / static_cast<float>(group.size());
         curve.control.x = (curve.from.x + curve.to.x) / 2;
       }
-      arrows.push_back({curve, static_cast<float>(std::clamp(hop - static_cast<double>(message.hop), 0.0, 1.0)),
-                        message.is_lost, colour_of(from), message.label});
+      const double farthest = message.arrives > in_.transition.to.at ? 0.6 : 1;
+      const auto reach = static_cast<float>(std::clamp(hop - static_cast<double>(message.hop), 0.0, farthest));
+      arrows.push_back({curve, reach, message.is_lost, colour_of(from), message.label});
     }
     return arrows;
   }

@@ -116,6 +116,7 @@ void complete_instants(const picture::Recording& recording, std::vector<Draft>& 
         restart > own)
       shown = std::min(shown, restart - 1);
     step->fact = shown;
+    std::erase_if(step->messages, [shown](const Message& one) { return one.sent > shown; });
   }
 }
 

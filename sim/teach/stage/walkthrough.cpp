@@ -54,21 +54,17 @@ Moment Transition::moment_at(double progress) const {
     return begin + std::chrono::duration_cast<Duration>((end - begin) * std::clamp(part, 0.0, 1.0));
   };
   const double hop = hop_at(progress);
+  const picture::Recording& recording = *run->recording;
   Moment now = from;
-  now.at = hop < 0 ? between(from.at, step->begin, progress * seconds() / seconds_of_waiting)
-                   : between(step->begin, to.at, hop / std::max(hops_of(step), 1.0));
-  // A server that answers a waiter has seen all that happened during the wait.
-  const bool is_answered = hop >= 1 && hops_of(step) <= 2;
-  const TrueTime known = is_answered ? to.at : std::min(now.at, step->begin);
-  if (known > from.at) now.fact = std::clamp(run->recording->fact_at(known - Duration(1)), from.fact, to.fact);
-  if (hop >= 0 && step->is_request() && step->begin < to.at)
-    now.later_facts[step->subject] = std::clamp(run->recording->fact_at(step->begin), now.fact, to.fact);
-  // A process changes when the last message to it has arrived.
-  std::map<ProcessId, double> arrivals;
-  for (const Message& message : step->messages)
-    arrivals[message.to] = std::max(arrivals[message.to], static_cast<double>(message.hop + 1));
-  for (const auto& [process, arrival] : arrivals)
-    if (hop >= arrival) now.later_facts[process] = to.fact_of(process);
+  now.at = hop < 0 ? between(from.at, step->begin, progress * seconds() / seconds_of_waiting) : step->begin;
+  if (now.at > from.at) now.fact = std::clamp(recording.fact_at(now.at - Duration(1)), from.fact, to.fact);
+  // Each frame is one instant of the run: that in which the last of the travelling messages was sent.
+  for (const Message& message : step->messages) {
+    if (static_cast<double>(message.hop) > hop) continue;
+    if (message.sent == 0 && message.hop > 0) return to;
+    now.fact = std::max(now.fact, message.sent);
+  }
+  now.at = std::max(now.at, recording.fact(now.fact).at);
   return now;
 }
 

@@ -107,7 +107,29 @@ class Comparison {
                                         name(process_), truth, snapshot_.at.ns(), description_of(snapshot_));
   }
 
+  /// An arrow was sent by then, and reaches its end only if it was delivered. No frame is ahead of its step.
+  void compare_arrows(std::size_t step) {
+    const stage::Transition transition = run_.step_to(step);
+    const auto past = recording_.trace().facts().first(recording_.fact_at(transition.to.at) + 1);
+    for (const stage::Message& arrow : transition.step->messages) {
+      expect("arrow sent", arrow.sent <= transition.to.fact);
+      if (arrow.sent == 0 || arrow.sent >= past.size() || arrow.is_lost) continue;
+      const auto delivers = [&](const Fact& fact) {
+        return fact.kind == FactKind::message_delivered && fact.process == arrow.to &&
+               fact.message == past[arrow.sent].message;
+      };
+      const auto since = past.subspan(arrow.sent);
+      if (arrow.arrives <= transition.to.at) expect("arrow arrived", std::any_of(since.begin(), since.end(), delivers));
+    }
+    for (const double progress : {0.1, 0.5, 0.9}) {
+      const stage::Moment frame = transition.moment_at(progress);
+      expect("frame", frame.fact <= transition.to.fact && recording_.fact(frame.fact).at <= frame.at &&
+                          (frame.at == TrueTime() || frame.fact >= recording_.fact_at(frame.at - 1ns)));
+    }
+  }
+
   void compare_words(std::size_t step, const stage::Moment& moment, const Truth& truth) {
+    if (step > 0) compare_arrows(step);
     if (step > 0 && run_.steps[step - 1].kind != stage::StepKind::answer)
       for (const Statement& said : statements_in(run_.steps[step - 1].text, recording_.trace(), truth))
         expect(said.kind, said.holds, run_.steps[step - 1].text);
