@@ -233,6 +233,7 @@ Failure with_needed_faults(const Scenario& scenario, const Run& run, Failure fai
   const Cause cause = tested_cause_of(scenario, run, run.violations.at(failure.violation));
   failure.mechanism = cause.mechanism;
   failure.cause = describe(run.trace, cause);
+  failure.brief_cause = describe_briefly(run.trace, cause);
   return failure;
 }
 

@@ -59,7 +59,7 @@ std::string detail_of(const Trace& trace, const Violation& violation, bool has_p
     case Check::lease_overlap:
       return all + " held valid leases at once";
     case Check::stuck_lock:
-      return fmt::format("{} had no holder and could not be acquired for {}", quoted(trace, violation.resource),
+      return fmt::format("{} had no holder for {}, although a client wanted it", quoted(trace, violation.resource),
                          words_of(violation.lasted));
     case Check::deadlock:
       if (violation.clients.size() == 1) return fmt::format("{} waits for a lock that it holds itself", first);

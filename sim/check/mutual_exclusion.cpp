@@ -20,12 +20,30 @@ std::string end_of_lease(const Trace& trace, const History& history, const Acqui
   return fmt::format("{}'s lease had expired at {} on its own clock", name, words_of(ended));
 }
 
+/// By acquisition: it lies within another of its client, whose lease it shares, and so adds no overlap.
+std::vector<bool> nested_sections(const History& history) {
+  std::vector<bool> nested(history.acquisitions().size());
+  FlatIndex<const Acquisition*> outermost;  // by client and lock
+  for (const Holding& section : history.beliefs()) {
+    const Acquisition& one = history.acquisitions()[section.acquisition];
+    const Acquisition*& outer = outermost[{.first = one.client.value, .second = one.resource.value}];
+    if (outer == nullptr || outer->belief_ended < one.belief_ended)
+      outer = &one;
+    else
+      nested[section.acquisition] = outer->others_max == 0 && outer->valid_to == one.valid_to;
+  }
+  return nested;
+}
+
 }  // namespace
 
 void check_mutual_exclusion(const Trace& trace, const History& history, std::vector<Violation>& violations) {
+  std::vector<bool> nested;
   for_each_overlap(history, history.critical_sections(), [&](const Holding& earlier, const Holding& later, TrueTime end) {
     const Acquisition& first = history.acquisitions()[earlier.acquisition];
     const Acquisition& second = history.acquisitions()[later.acquisition];
+    if (nested.empty()) nested = nested_sections(history);
+    if ((nested[earlier.acquisition] || nested[later.acquisition]) && !may_share(first, second)) return;
     const TrueTime at = later.begin;
     const Duration lasted = end - at;
     const bool first_over = !history.lease_is_in_force(first, at);

@@ -163,7 +163,7 @@ std::string confirmation_page(const Console& console, const Plan& plan, const Co
                               const std::vector<std::string>& changes, const std::string& view_command) {
   TextPage page(console, page_width_of(console));
   const JudgedRun& typical = confirmation.typical();
-  page.raw(styled(console, Style::strong, page.in_brief(headline(plan, confirmation))));
+  page.raw(styled(console, Style::strong, headline(plan, confirmation)));
   if (!typical.not_counted.empty()) page.paragraph(fmt::format("In the first, {}.", typical.not_counted));
   if (!typical.difference.empty())
     page.paragraph(fmt::format(
@@ -189,8 +189,7 @@ std::string confirmation_page(const Console& console, const Plan& plan, const Co
     page.part(Shown::if_room);
     for (const Violation& violation : typical.real.run.violations) {
       const auto number = static_cast<std::size_t>(violation.check);
-      if (shown[number])
-        page.hanging(fmt::format("Run {}: ", &typical - confirmation.runs.data() + 1), page.in_brief(violation.text));
+      if (shown[number]) page.hanging(fmt::format("Run {}: ", &typical - confirmation.runs.data() + 1), violation.text);
       shown.reset(number);
     }
   }

@@ -7,7 +7,7 @@
 #include <memory>
 #include <ostream>
 
-#include "sim/check/words.hpp"
+#include "sim/check/brief_times.hpp"
 #include "sim/choose/advice_words.hpp"
 #include "sim/program/common/commands.hpp"
 #include "sim/program/common/output_file.hpp"
@@ -142,11 +142,12 @@ std::string unchecked_failure(const Console& console, const std::string& title, 
   std::size_t shown = 0;
   for (const Acquisition& one : done.history.acquisitions()) {
     if (++shown > 8) break;
-    std::string text = fmt::format("{} asks for \"{}\" at {}", done.trace.name_of(one.client), done.trace.name_of(one.resource), words_of(one.started.at));
+    const std::vector<TrueTime> times = {one.started.at, one.wait_ended.at, one.belief_ended.at};
+    std::string text = fmt::format("{} asks for \"{}\" at {}", done.trace.name_of(one.client), done.trace.name_of(one.resource), brief_words_of(one.started.at, times));
     for (const auto& [what, moment] : {std::pair("acquires it", one.granted), {"is refused", one.refused}, {"gives it up", one.abandoned},
                                        {"releases it", one.release_started}, {"crashes", one.crashed}})
-      if (moment) text += fmt::format(", {} at {}", what, words_of(moment.at));
-    page.hanging("- ", page.in_brief(text + (one.left_without_lock ? ", and works without the lock." : ".")));
+      if (moment) text += fmt::format(", {} at {}", what, brief_words_of(moment.at, times));
+    page.hanging("- ", text + (one.left_without_lock ? ", and works without the lock." : "."));
   }
   page.hanging("", "No check of a single run reports this.");
   return page.take();

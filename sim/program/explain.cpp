@@ -79,20 +79,22 @@ std::string explanation_page(const Console& console, const Explanation& explanat
     lacks_commands = lacks_commands || command.empty();
     if (!command.empty()) page.line("  " + styled(console, Style::faint, command));
   };
+  const Run unchanged = run(chosen.scenario);
+  Summary summary = summarise_with_cause(chosen.scenario, unchanged);
+  const bool is_damage = summary.is_caused_by_breach && !is_liveness(explanation.failure.check);
   page.heading(fmt::format("Cause ({})", name_of(explanation.failure.mechanism)));
-  page.paragraph(page.in_brief(explanation.failure.cause + ". " + explanation.verdict,
-                               explanation.failure.cause + ". " + explanation.brief_verdict));
+  page.paragraph(page.in_brief(
+      (is_damage ? summary.cause : explanation.failure.cause) + ". " + explanation.verdict,
+      (is_damage ? summary.brief_cause : explanation.failure.brief_cause) + ". " + explanation.brief_verdict));
   if (const std::optional<Failure>& worse = explanation.worse)
     page.paragraph(
         fmt::format("At another timing the data is corrupted ({}). To see how, use explore with --check data.",
                     check_titles(worse->checks)));
-  const Run unchanged = run(chosen.scenario);
-  const Summary summary = summarise_with_cause(chosen.scenario, unchanged);
-  const std::string broken =
-      summary.broken.empty() ? broken_obligation_text(chosen.scenario, unchanged) : summary.broken;
-  if (!broken.empty())
-    page.paragraph(page.in_brief(broken) +
-                   (summary.broken.empty() ? " A change of settings may only hide this bug." : " Fix that first."));
+  const bool is_users_bug = !summary.broken.empty();
+  if (!is_users_bug) add_broken_obligation(summary, chosen.scenario, unchanged);
+  if (!summary.broken.empty())
+    page.paragraph(page.in_brief(summary.broken, summary.brief_broken) +
+                   (is_users_bug ? " Fix that first." : " A change of settings may only hide this bug."));
   for (const std::string& warning : summary.warnings) page.hanging("Warning: ", warning);
   page.raw("");
   for (const std::string& sentence : summary_sentences(explanation)) page.hanging("- ", sentence);

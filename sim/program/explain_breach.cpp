@@ -5,7 +5,7 @@
 #include "sim/analysis/contract/judge.hpp"
 #include "sim/child/lock_command.hpp"
 #include "sim/program/common/output_file.hpp"
-#include "sim/report/text_page.hpp"
+#include "sim/report/breach_lines.hpp"
 #include "sim/scenario/format/settings.hpp"
 #include "sim/scenario/format/write.hpp"
 
@@ -35,11 +35,7 @@ std::string breach_page(const analysis::Breach& breach, const std::vector<Tested
   TextPage page(console, page_width_of(console));
   page.heading(
       fmt::format("The lock breaks the obligation {}, without damage in this run", name_of(breach.obligation)));
-  page.hanging("rule   ", definition_of(breach.obligation));
-  page.hanging("broken ", breach.what);
-  for (const analysis::SourcePlace& place : breach.places)
-    page.hanging(&place == breach.places.data() ? "at     " : "and    ",
-                 place_text(place, scenario) + " (" + place.who + ')');
+  write_breach(page, breach, scenario);
   page.hanging("risk   ", risk_of(breach.obligation));
   for (const TestedFault& fault : faults)
     page.hanging("fault  ", fault.text + (fault.is_needed ? " (needed)" : " (also broken without it)"));

@@ -149,7 +149,7 @@ void write_verdict(TextPage& page, const Summary& summary) {
   page.heading("Verdict");
   // The bad news comes first.
   if (!summary.violations.empty() || summary.broken.empty()) page.paragraph(page.in_brief(summary.conclusion, summary.verdict.brief_conclusion));
-  if (!summary.broken.empty()) page.paragraph(page.in_brief(summary.broken));
+  if (!summary.broken.empty()) page.paragraph(page.in_brief(summary.broken, summary.brief_broken));
   if (summary.violations.empty() && !summary.broken.empty()) page.hanging("Other checks: ", page.in_brief(summary.conclusion, summary.verdict.brief_conclusion));
   if (!summary.verdict.passed() && !summary.verdict.caveats.empty())
     page.hanging("Also: ", fmt::format("{}.", fmt::join(summary.verdict.caveats, "; ")));
@@ -189,7 +189,7 @@ void write_brief(TextPage& page, const Summary& summary, bool is_changed) {
     });
     if (has_several) page.hanging("All violations: ", fmt::format("{}.", fmt::join(counts, ", ")));
     page.heading(has_several ? "Cause of the worst" : "Cause");
-    page.paragraph(page.in_brief(summary.cause.empty() ? summary.violations.front().text : summary.cause + "."));
+    page.paragraph(summary.cause.empty() ? summary.violations.front().text : page.in_brief(summary.cause, summary.brief_cause) + ".");
   }
   page.part(Shown::if_room);
   if (!summary.timeline.empty()) page.raw("");

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <set>
 #include <utility>
 
 #include "algorithms/registry.hpp"
@@ -47,6 +48,25 @@ std::vector<UnmetWish> unmet_wishes(const Scenario& scenario, const Run& run) {
                      .waited = attempt->wait_ended.at - attempt->started.at,
                      .is_waiting = !attempt->refused});
   return unmet;
+}
+
+/// The stories of sim/analysis/cause assume a lock that keeps its contract. So the damage of a breach gets the faults,
+/// and then only what the breach's evidence proves.
+void blame_breach(Summary& summary, const analysis::Breach& breach, Cause cause, const Scenario& scenario, const Run& run) {
+  const std::vector<Failure> failures = failures_in(run);
+  if (failures.empty() || is_liveness(failures.front().check) || breach.obligation == analysis::Obligation::no_crash ||
+      !analysis::is_damage_of(breach, failures.front(), run))
+    return;
+  if (run.trace.facts()[breach.fact].kind == FactKind::wall_clock_set) return;  // a fault, whose part has been tested
+  std::set<std::size_t> named = {0};
+  std::erase_if(cause.evidence, [&](const Evidence& one) { return !one.pattern.starts_with('{') || !named.insert(one.fault).second; });
+  cause.evidence.push_back({.pattern = "{detail}", .detail = breach.what});
+  summary.cause = describe(run.trace, cause);
+  cause.evidence.back().detail = fmt::format("the lock broke the obligation {}", name_of(breach.obligation));
+  summary.brief_cause = describe_briefly(run.trace, cause);
+  for (std::size_t i = 1; i < breach.places.size(); ++i)
+    summary.brief_cause += (i == 1 ? ". Also involved: " : "; ") + place_text(breach.places[i], scenario);
+  summary.is_caused_by_breach = true;
 }
 
 }  // namespace
@@ -112,30 +132,45 @@ Summary summarise_with_cause(const Scenario& scenario, const Run& run) {
   if (summary.harm != Harm::data)
     for (std::string& sentence : near_misses(run)) summary.warnings.push_back(std::move(sentence));
   summary.timeline = text_timeline(run);
-  if (const std::optional<std::size_t> worst = headline_violation(run.violations))
-    summary.cause = describe(run.trace, tested_cause_of(scenario, run, run.violations[*worst]));
+  Cause cause;
+  if (const std::optional<std::size_t> worst = headline_violation(run.violations)) {
+    cause = tested_cause_of(scenario, run, run.violations[*worst]);
+    summary.cause = describe(run.trace, cause);
+    summary.brief_cause = describe_briefly(run.trace, cause);
+  }
   // A contract takes further runs, which a child process with its output and side effects gets only for a reason.
   const bool is_suspected = !run.violations.empty() || scenario.title.starts_with(analysis::counterexample_title);
   const bool shows_only_breach = is_suspected && run.violations.empty();
   if (run.is_real || !(find_algorithm(scenario.algorithm.name)->terms_are_declared || shows_only_breach) ||
       (scenario.algorithm.name == command_algorithm && !is_suspected))
     return summary;
-  summary.broken = broken_obligation_text(scenario, run);
+  if (const auto breach = add_broken_obligation(summary, scenario, run)) blame_breach(summary, *breach, cause, scenario, run);
   return summary;
 }
 
 std::string broken_obligation_text(const Scenario& scenario, const Run& run) {
+  Summary summary;
+  add_broken_obligation(summary, scenario, run);
+  return summary.broken;
+}
+
+std::optional<analysis::Breach> add_broken_obligation(Summary& summary, const Scenario& scenario, const Run& run) {
   const analysis::Contract contract = analysis::contract_of(scenario);
   std::optional<analysis::Breach> breach = first_breach(contract, scenario, run);
-  if (!breach) return "";
+  if (!breach) return breach;
   if (scenario.algorithm.name == command_algorithm) {
     const CallStacksWanted stacks;
     const auto again = first_breach(contract, scenario, lockstep::run(scenario, {.seed = run.seed}));
     if (again && again->evidence == breach->evidence) breach = again;
   }
   const std::string place = place_of(*breach, scenario);
-  return fmt::format("The lock breaks the obligation {}: {}{}.", name_of(breach->obligation), breach->what,
-                     place.empty() ? "" : " (" + place + ")");
+  const auto sentence = [&](const std::string& what) {
+    return fmt::format("The lock breaks the obligation {}: {}{}.", name_of(breach->obligation), what,
+                       place.empty() ? "" : " (" + place + ")");
+  };
+  summary.broken = sentence(breach->what);
+  summary.brief_broken = sentence(describe_briefly(*breach, contract, scenario, run));
+  return breach;
 }
 
 }  // namespace lockstep

@@ -7,6 +7,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/analysis/contract/obligation.hpp"
 #include "sim/analysis/expectations.hpp"
 #include "sim/analysis/verdict.hpp"
 #include "sim/check/check_table.hpp"
@@ -64,6 +65,8 @@ struct Summary {
   std::string stuck_title{title_of(Check::stuck_lock)};  ///< or a more specific term, by the cause
   analysis::Verdict verdict{};
   std::vector<std::string> timeline{};  ///< in text; only summarise_with_cause draws it
+  std::string brief_cause{}, brief_broken{};  ///< with rounded times
+  bool is_caused_by_breach = false;           ///< `cause` is worded from the evidence of `broken`
 
   bool ok() const;
   /// The number of that name, or zero when the run has none.
@@ -78,5 +81,7 @@ Summary summarise(const Scenario& scenario, const Run& run);
 Summary summarise_with_cause(const Scenario& scenario, const Run& run);
 /// A sentence; empty: the lock keeps its contract in this run. Takes further runs.
 std::string broken_obligation_text(const Scenario& scenario, const Run& run);
+/// Sets `broken` and `brief_broken`, for any lock.
+std::optional<analysis::Breach> add_broken_obligation(Summary& summary, const Scenario& scenario, const Run& run);
 
 }  // namespace lockstep

@@ -96,6 +96,9 @@ bool attribute_keys_to_locks(Trace& trace, const History& history) {
     } else if (fact.kind == FactKind::granted || fact.kind == FactKind::release_started) {
       if (const auto token = owner_tokens.find(fact.acquisition); token != owner_tokens.end())
         fact.token = token->second;
+    } else if (const Acquisition* by = fact.kind == FactKind::key_set ? history.find(fact.acquisition) : nullptr;
+               by != nullptr && by->others_max > 0 && by->owner.value == fact.token) {
+      owner_tokens.erase(by->id);  // a semaphore with a key for each permit has gone on to another
     }
   });
   return true;

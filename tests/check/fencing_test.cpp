@@ -192,6 +192,18 @@ TEST_CASE("a grant that is read late keeps its place, unless the service never m
   }
 }
 
+TEST_CASE("the record of a reader's failed attempt does not date its token", "[check][token_order]") {
+  HistoryBuilder story;
+  const ProcessId alice = story.client("alice"), bob = story.client("bob"), node = story.node("n1");
+  const Resource file = story.resource("file");
+  const AcquisitionId reader = story.at(1s).acquire(alice, file, 5), writer = story.acquire(bob, file);
+  story.record({.kind = FactKind::key_set, .process = node, .peer = alice, .resource = file, .acquisition = reader});
+  story.at(2s).grant(writer, {.fencing = 1});
+  story.at(5s).grant(reader, {.fencing = 2});
+  story.at(20s).end();
+  CHECK(story.violations(Check::token_order).empty());
+}
+
 TEST_CASE("who finds its own record again has the same fencing token, and that is in order", "[check][token_order]") {
   Writers story;
   story.grant(story.at(0s).acquire(story.alice, story.file), {.fencing = 34, .owner = 7});

@@ -2,9 +2,17 @@
 #include "sim/check/words.hpp"
 
 #include <catch2/catch_test_macros.hpp>
+#include "sim/check/brief_times.hpp"
 
 namespace lockstep {
 namespace {
+
+TEST_CASE("brief times are rounded unless two would look alike", "[check]") {
+  const std::vector<TrueTime> times = {TrueTime(1'002'100us), TrueTime(1'002'300us), TrueTime(2'000'600us)};
+  CHECK(brief_words_of(times[0], times) == "1.002100 s");
+  CHECK(brief_words_of(times[2], times) == "2.001 s");
+  CHECK(brief_words_of(times[2], {}) == "2.000600 s");
+}
 
 TEST_CASE("a length is written in the unit that fits", "[check][words]") {
   CHECK(words_of(Duration(0)) == "0 ns");

@@ -124,7 +124,9 @@ class StoryPanel final : public Panel {
                                                          : ui.look.ink;
       look.edge = tone_colour(sentence.tone, ui.look);
       // The headline has the cause.
-      const std::size_t cause = sentence.text.find(" Cause: " + model.recording->reason);
+      const auto& headline = model.recording->headline;
+      const bool is_headline = headline && model.recording->run.violations[*headline].at == sentence.at;
+      const std::size_t cause = is_headline ? sentence.cause_begins : std::string::npos;
       if (row(ui, fmt::format("story/{}", i),
               fmt::format("{}  {}{}", time_words(model, sentence.at), sign(sentence.tone),
                           plain_words(model, sentence.text.substr(0, cause))), look))

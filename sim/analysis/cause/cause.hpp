@@ -117,6 +117,11 @@ std::vector<Cause> causes_of(const Trace& trace, const exports::Story& story, st
 
 /// One sentence without a final full stop: "alice was paused from 0.050 s to 15.000 s; its lease expired at ...".
 std::string describe(const Trace& trace, const Cause& cause);
+/// The same with times in milliseconds, unless two would then look alike.
+std::string describe_briefly(const Trace& trace, const Cause& cause);
+
+/// Its first observation, with those that continue it.
+Cause first_clause_of(Cause cause);
 
 /// The violation whose cause a report states: the first of mutual exclusion, or else the first of all.
 std::optional<std::size_t> headline_violation(std::span<const Violation> violations);

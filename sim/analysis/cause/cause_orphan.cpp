@@ -200,14 +200,16 @@ class Orphan {
           renewal->peer != owner_ && run_.has_role(renewal->peer, Role::client))
         return cause.evidence.push_back({.pattern = "attempts by {who} reset the key's TTL", .who = renewal->peer});
     Evidence place{.pattern = "its key, which had no TTL, remained on {group}"};
+    bool has_ttl = false;
     for (const KeyLease* copy : copies_) {
-      if (copy->end == key_.end && std::chrono::abs(copy->life.end - key_.life.end) < 100ms)
+      if (copy->end == key_.end && std::chrono::abs(copy->life.end - key_.life.end) < 100ms &&
+          (copy->node == key_.node || !run_.is_down(copy->node, key_.life.end - 1ns)))
         place.group.push_back(copy->node);
       if (run_.trace.facts()[copy->fact].value != no_deadline || !copy->retimed.empty() ||
           copy->end == KeyLease::End::expired)
-        place.pattern = "its key remained on {group}";
+        has_ttl = true;
     }
-    const bool has_ttl = place.pattern == "its key remained on {group}";
+    if (has_ttl) place.pattern = "its key remained on {group}";
     cause.evidence.push_back(place);
     if (has_ttl && place.group.size() == 1 && run_.is_replicated() &&
         run_.clock_offset(key_.node, key_.life.begin) < 0s)

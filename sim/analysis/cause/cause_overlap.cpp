@@ -119,6 +119,8 @@ class LateHolder {
       return {Mechanism::expired_when_granted, {pause.evidence, expiry()}};
     if (!hold_.extended.empty())
       return {Mechanism::work_outlasted_lease, {{.pattern = "{who} did not renew in time", .who = who_}, expiry()}};
+    if ((*hold_.granted - taken_) * 10 > expired_ - taken_)
+      return {Mechanism::work_outlasted_lease, {late_return(), expiry()}};
     return {Mechanism::work_outlasted_lease,
             {{.pattern = "{who} kept working {length}",
               .who = who_,
@@ -190,11 +192,12 @@ class LateHolder {
     if (fault.is_pause() && fault.fault->hits(who_))
       return {Mechanism::paused_past_expiry,
               {fault.evidence,
-               {.pattern = run_.has_session(hold_)
-                               ? "its session expired at {at}, unnoticed"
-                               : "its lease expired at {at}, while it was still in the critical section",
+               {.pattern = run_.has_session(hold_) && !is_reported()
+                               ? "its {detail} at {at}, unnoticed"
+                               : "its {detail} at {at}, while it was still in the critical section",
                 .who = who_,
-                .at = expired_}}};
+                .at = expired_,
+                .detail = std::string(run_.has_session(hold_) ? "session" : "lease") + end_verb()}}};
     if (fault.fault->hits(who_)) return {Mechanism::slowed_past_expiry, {fault.evidence, expiry()}};
     if (is_at_store(fault)) return store_wait().value_or(Cause{Mechanism::slow_store, {fault.evidence, expiry()}});
     const bool delays_acquire = fault.request != nullptr && fault.request->life.begin < *hold_.granted &&
@@ -233,16 +236,20 @@ class LateHolder {
   }
 
   Evidence expiry() const {
-    return {.pattern = "{who}'s {detail} expired at {at}, and it kept working for another {length}",
+    return {.pattern = "{who}'s {detail} at {at}, and it kept working for another {length}",
             .who = who_,
             .at = expired_,
             .length = hold_.believed_until - expired_,
-            .detail = lease_word()};
+            .detail = ending()};
   }
 
-  const char* lease_word() const {
+  /// A lock's loss signal may come before or after the expiry.
+  bool is_reported() const { return std::count(hold_.not_extended.begin(), hold_.not_extended.end(), expired_) > 0; }
+  const char* end_verb() const { return is_reported() ? " was reported lost" : " expired"; }
+
+  std::string ending() const {
     const bool outlasts_key = hold_.valid_until > at_ && hold_.valid_until != TrueTime::max();
-    return run_.has_session(hold_) ? "session" : outlasts_key ? "key" : "lease";
+    return std::string(run_.has_session(hold_) ? "session" : outlasts_key ? "key" : "lease") + end_verb();
   }
 
   Evidence late_return() const {
@@ -276,13 +283,12 @@ class LateHolder {
     const TimeSpan wait = slowest->life;
     for (const Fact* write : run_.events(FactKind::store_written, {at_, slowest->executed.value_or(run_.story.end)}))
       if (write->message == slowest->message)
-        return Cause{
-            Mechanism::delayed_write,
-            {{.pattern = "{who} sent a write at {at}, and it was in flight for {length}",
-              .who = who_,
-              .at = wait.begin,
-              .length = write->at - wait.begin},
-             {.pattern = "{who}'s {detail} expired at {at}", .who = who_, .at = expired_, .detail = lease_word()}}};
+        return Cause{Mechanism::delayed_write,
+                     {{.pattern = "{who} sent a write at {at}, and it was in flight for {length}",
+                       .who = who_,
+                       .at = wait.begin,
+                       .length = write->at - wait.begin},
+                      {.pattern = "{who}'s {detail} at {at}", .who = who_, .at = expired_, .detail = ending()}}};
     return Cause{Mechanism::slow_store,
                  {{.pattern = "{who} waited for {whom} from {at} to {until}",
                    .who = who_,
@@ -471,6 +477,16 @@ std::optional<Cause> failed_open(const CauseIndex& run, const Hold& hold) {
   return cause;
 }
 
+/// A nested acquire that has not renewed the lease has that of its outer one.
+const Hold& owner_of_lease(const CauseIndex& run, const Hold& hold) {
+  for (const Hold* outer : run.holders(hold.resource, {hold.asked, hold.asked}))
+    if (outer->client == hold.client && outer->grant_fact < hold.asked_fact &&
+        outer->believed_until >= hold.believed_until && outer->valid_until >= hold.valid_until &&
+        outer->others_max == hold.others_max)
+      return *outer;
+  return hold;
+}
+
 /// No key was lost. Servers record none for some holders, such as all readers but the first.
 Cause granted_anyway(const CauseIndex& run, const Hold& first, const Hold& second, TrueTime at) {
   const std::vector<const KeyLease*> keys = run.keys_of(first, at), others = run.keys_of(second, at);
@@ -482,7 +498,8 @@ Cause granted_anyway(const CauseIndex& run, const Hold& first, const Hold& secon
                 {run.crash_as(*crash, "{who} {detail} at {at} and lost its data while {whom} held the lock",
                               first.client)}};
     return {Mechanism::granted_while_held,
-            {{.pattern = "{who} acquired the lock at {at}, and {whom} at {until}, before {who} had released {resource}",
+            {{.pattern =
+                  "{who} acquired the lock at {at}, and {whom} at {until}, before the former had released {resource}",
               .who = first.client,
               .whom = second.client,
               .at = *first.granted,
@@ -520,7 +537,8 @@ Cause granted_anyway(const CauseIndex& run, const Hold& first, const Hold& secon
 
 }  // namespace
 
-Cause cause_of_overlap(const CauseIndex& run, const Hold& one, const Hold& other, TrueTime at) {
+Cause cause_of_overlap(const CauseIndex& run, const Hold& one_call, const Hold& other_call, TrueTime at) {
+  const Hold &one = owner_of_lease(run, one_call), &other = owner_of_lease(run, other_call);
   const bool in_order = std::pair(run.taken_at(one), one.grant_fact) < std::pair(run.taken_at(other), other.grant_fact);
   const Hold& first = in_order ? one : other;
   const Hold& second = in_order ? other : one;

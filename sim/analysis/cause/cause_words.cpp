@@ -6,7 +6,7 @@
 #include "sim/analysis/cause/cause.hpp"
 #include "sim/analysis/index/narrator.hpp"
 #include "sim/analysis/index/wording.hpp"
-#include "sim/check/words.hpp"
+#include "sim/check/brief_times.hpp"
 
 namespace lockstep {
 
@@ -81,24 +81,48 @@ std::string_view title_of(Check check, Mechanism mechanism) {
   return check == Check::stuck_lock && is_orphaned ? "lock unavailable (orphaned)" : title_of(check);
 }
 
-std::string describe(const Trace& trace, const Cause& cause) {
+namespace {
+
+bool are_two_clauses(const Evidence& one, const Evidence& next) {
+  return !one.pattern.ends_with(' ') && !next.pattern.starts_with(',') && !next.pattern.starts_with(' ');
+}
+
+std::string sentence_of(const Trace& trace, const Cause& cause, const std::vector<TrueTime>& times) {
   std::string text;
   for (const Evidence& one : cause.evidence) {
-    if (!text.empty() && !text.ends_with(' ') && !one.pattern.starts_with(',') && !one.pattern.starts_with(' '))
-      text += "; ";
+    if (!text.empty() && are_two_clauses(*std::prev(&one), one)) text += "; ";
     if (one.fact) {
       text += exports::Narrator(trace).fill(one.pattern, *one.fact);
       continue;
     }
-    text += fmt::format(fmt::runtime(one.pattern), fmt::arg("who", trace.name_of(one.who)),
-                        fmt::arg("whom", trace.name_of(one.whom)), fmt::arg("group", names_of(trace, one.group)),
-                        fmt::arg("was", one.group.size() > 1 ? "were" : "was"), fmt::arg("at", words_of(one.at)),
-                        fmt::arg("until", words_of(one.until)), fmt::arg("length", exports::short_length(one.length)),
-                        fmt::arg("count", one.count), fmt::arg("total", one.total),
-                        fmt::arg("resource", quoted(trace, one.resource)), fmt::arg("detail", one.detail));
+    text += fmt::format(
+        fmt::runtime(one.pattern), fmt::arg("who", trace.name_of(one.who)), fmt::arg("whom", trace.name_of(one.whom)),
+        fmt::arg("group", names_of(trace, one.group)), fmt::arg("was", one.group.size() > 1 ? "were" : "was"),
+        fmt::arg("at", brief_words_of(one.at, times)), fmt::arg("until", brief_words_of(one.until, times)),
+        fmt::arg("length", exports::short_length(one.length)), fmt::arg("count", one.count),
+        fmt::arg("total", one.total), fmt::arg("resource", quoted(trace, one.resource)),
+        fmt::arg("detail", one.detail));
     if (one.pattern.ends_with(" to {until}") && one.until == trace.end()) text += ", when the run ended";
   }
   return text;
+}
+
+}  // namespace
+
+Cause first_clause_of(Cause cause) {
+  const auto last = std::adjacent_find(cause.evidence.begin(), cause.evidence.end(), are_two_clauses);
+  if (last != cause.evidence.end()) cause.evidence.erase(last + 1, cause.evidence.end());
+  return cause;
+}
+
+std::string describe(const Trace& trace, const Cause& cause) { return sentence_of(trace, cause, {}); }
+
+std::string describe_briefly(const Trace& trace, const Cause& cause) {
+  std::vector<TrueTime> times;
+  for (const Evidence& one : cause.evidence)
+    for (const auto& [gap, time] : {std::pair("{at}", one.at), {"{until}", one.until}})
+      if (one.pattern.find(gap) != std::string_view::npos) times.push_back(time);
+  return sentence_of(trace, cause, times);
 }
 
 }  // namespace lockstep

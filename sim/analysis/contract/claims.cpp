@@ -136,12 +136,12 @@ void LockJudge::claim(Call& call, const Fact& fact) {
   judge_exclusion(call);
 }
 
-/// It is from an earlier attempt: its owner has asked that server for the lock again since it ended.
-bool LockJudge::is_outdated(const LockKey& key) const {
+/// It is from an earlier attempt: the call has asked that server for the lock again since it ended.
+bool LockJudge::is_outdated(const LockKey& key, const Call& call) const {
   const TrueTime end = keys_.end_of(key);
   const std::span<const Fact> facts = hearing_.run.trace.facts();
   for (std::size_t i = hearing_.index; i > key.written && facts[i].at > end; --i)
-    if (facts[i].kind == FactKind::message_sent && facts[i].process == key.owner && facts[i].peer == key.node &&
+    if (facts[i].kind == FactKind::message_sent && facts[i].acquisition == call.id && facts[i].peer == key.node &&
         words_of(facts[i].operation).use == Use::locking)
       return true;
   return false;
@@ -161,7 +161,8 @@ void LockJudge::judge_grant(const Call& call) {
   const LockKey* deleted_late = late == keys.end() ? nullptr : *late;
   std::erase_if(keys, [](const LockKey* key) { return key->deleted_by != no_fact; });
   const std::string_view client = hearing_.name_of(call.client);
-  if (call.is_stated && is_valid(call)) std::erase_if(keys, [this](const LockKey* key) { return is_outdated(*key); });
+  if (call.is_stated && is_valid(call))
+    std::erase_if(keys, [&](const LockKey* key) { return is_outdated(*key, call); });
   if (keys.size() >= needed) return judge_validity(call, std::move(keys), "granted");
   for (const auto& [node, key] : keys_.present()) hearing_.cite(key->written);
   if (deleted_late != nullptr)
@@ -271,12 +272,30 @@ void LockJudge::judge_exclusion(const Call& call) {
   // If the newcomer has the key, the other's claim is the wrong one.
   if (follows_key()) return hearing_.blame(Obligation::exclusion, earlier->claimed_after, std::move(what));
   // While those holders left no room, a release had none to make.
+  for (const Call& other : calls_)
+    if (const std::size_t deletion = counts(other) ? foreign_deletion_of(other) : no_fact; deletion != no_fact) {
+      const Fact& fact = hearing_.run.trace.facts()[deletion];
+      what += fmt::format("; {} deleted {}'s key on {} at {}", hearing_.name_of(fact.peer),
+                          hearing_.name_of(other.client), hearing_.name_of(fact.process), hearing_.cite(deletion));
+      return hearing_.blame(Obligation::exclusion, hearing_.command_behind(deletion), std::move(what));
+    }
   const std::size_t release = release_since(full_since);
   if (release != no_fact)
     what += fmt::format("; {}'s release, sent at {}, was executed in between",
                         hearing_.name_of(hearing_.run.trace.facts()[release].process), hearing_.cite(release));
   hearing_.cite(last_request(call));
   hearing_.blame(Obligation::exclusion, release != no_fact ? release : last_request(call), std::move(what));
+}
+
+/// Of a key on Redis, under any name, whose value is the call's owner token.
+std::size_t LockJudge::foreign_deletion_of(const Call& call) const {
+  const Trace& trace = hearing_.run.trace;
+  for (std::size_t i = call.claimed; i < hearing_.index && contract_.is_on_redis; ++i)
+    if (const Fact& fact = trace.facts()[i]; fact.kind == FactKind::key_deleted &&
+                                             fact.token == record_of(call).owner.value && fact.peer &&
+                                             fact.peer != call.client && trace.role_of(fact.peer) == Role::client)
+      return i;
+  return no_fact;
 }
 
 /// Of the requests of releases that a server has executed since this fact, the last that deleted a key, or else the

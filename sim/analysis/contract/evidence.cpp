@@ -6,7 +6,7 @@
 
 #include "sim/analysis/contract/lock_judge.hpp"
 #include "sim/analysis/index/narrator.hpp"
-#include "sim/check/words.hpp"
+#include "sim/check/brief_times.hpp"
 #include "sim/services/list/words.hpp"
 #include "sim/trace/abbreviated.hpp"
 
@@ -102,7 +102,7 @@ void word_events(Breach& breach, const Run& run) {
 std::string Hearing::cite(std::size_t fact) {
   if (fact == no_fact) return "";
   cited.insert(fact);
-  return words_of(run.trace.facts()[fact].at);
+  return brief_words_of(run.trace.facts()[fact].at, brief_times);
 }
 
 void Hearing::blame(Obligation obligation, std::size_t request, std::string what) {

@@ -27,13 +27,14 @@ class RunJudge {
       : hearing_{contract, scenario, run, waived, Conditions(contract, scenario, run)}, trace_(run.trace) {
     hearing_.last_request.assign(trace_.processes().size() + 1, no_fact);
     hearing_.last_doubt.assign(trace_.processes().size() + 1, 0);
-    requests_.reserve(64);
+    hearing_.requests.reserve(64);
     find_keys();
     for (const Violation& one : run.violations)
       if (one.check == Check::token_order || is_client_crash(one.check)) violations_.emplace(one.fact, &one);
   }
 
-  std::optional<Breach> judge() {
+  std::optional<Breach> judge(std::vector<TrueTime> brief_times = {}) {
+    hearing_.brief_times = std::move(brief_times);
     const std::span<const Fact> facts = trace_.facts();
     for (std::size_t& i = hearing_.index; i < facts.size() && !hearing_.breach; ++i) {
       hearing_.now = facts[i].at;
@@ -113,7 +114,7 @@ class RunJudge {
 
   void note_request(const Fact& fact) {
     if (trace_.role_of(fact.process) != Role::client || trace_.role_of(fact.peer) != Role::node) return;
-    requests_.emplace_back(fact.message, hearing_.index);
+    hearing_.requests.emplace_back(fact.message, hearing_.index);
     if (fact.operation == revoke_ && revoke_ != no_operation)
       hearing_.last_request[fact.process.value] = revokes_[{fact.process, fact.token}] = hearing_.index;
     if (!fact.resource || is_routine(fact.operation)) return;
@@ -138,14 +139,9 @@ class RunJudge {
   std::size_t request_behind(const Fact& change, ProcessId actor) const {
     if (!actor) return no_fact;
     if (hearing_.contract.is_on_redis)
-      for (const Fact& later : trace_.facts().subspan(hearing_.index)) {
-        if (later.at > change.at) break;
-        if (later.kind != FactKind::command_executed || later.process != change.process) continue;
-        const auto found =
-            std::lower_bound(requests_.begin(), requests_.end(), std::pair(later.message, std::size_t{0}));
-        if (later.peer == actor && found != requests_.end() && found->first == later.message) return found->second;
-        break;
-      }
+      if (const std::size_t request = hearing_.command_behind(hearing_.index);
+          request != no_fact && trace_.facts()[request].process == actor)
+        return request;
     if (const auto revoke = revokes_.find({actor, change.token});
         revoke != revokes_.end() && change.kind == FactKind::key_deleted)
       return revoke->second;
@@ -165,9 +161,10 @@ class RunJudge {
   void take_key(const Fact& fact) {
     const Resource lock = fact.resource.value < lock_of_key_.size() ? lock_of_key_[fact.resource.value] : Resource();
     constexpr std::int64_t counter_max = 1'000'000;  // other values are hashes
-    if (!lock && fact.kind == FactKind::key_set && fact.extra < counter_max && std::cmp_less(fact.token, fact.extra) &&
-        hearing_.contract.is_on_redis)
-      lowered_counter_ = request_behind(fact, fact.peer);
+    const bool lowers = fact.kind == FactKind::key_set
+                            ? fact.extra < counter_max && std::cmp_less(fact.token, fact.extra)
+                            : fact.kind == FactKind::key_deleted && fact.token > 0 && fact.token < counter_max;
+    if (!lock && lowers && hearing_.contract.is_on_redis) lowered_counter_ = request_behind(fact, fact.peer);
     if (!lock) return;
     LockJudge& judge = judge_of(lock);
     judge.let_time_pass();
@@ -196,35 +193,48 @@ class RunJudge {
     written_.clear();
   }
 
+  /// A grant counts from the write of its key. Empty: there was none, and its client has yet to hear of it.
+  std::string cite_grant(const Acquisition& one) {
+    std::string at = one.granted.fact <= hearing_.index ? hearing_.cite(one.granted.fact) : "";
+    for (std::size_t i = one.started.fact; i < std::min(one.granted.fact, hearing_.index); ++i)
+      if (const Fact& fact = trace_.facts()[i]; fact.kind == FactKind::key_set && fact.at == one.counts_from)
+        at = hearing_.cite(i);
+    return at.empty() ? at : " at " + at;
+  }
+
+  std::string token_order_text(const Violation& violation) {
+    const History& history = hearing_.run.history;
+    const Acquisition& later = *history.find(trace_.facts()[violation.fact].acquisition);
+    const Acquisition* earlier = &later;
+    for (const Acquisition& one : history.acquisitions())
+      if (&one != &later && one.granted && one.client == violation.clients.back() && one.resource == later.resource &&
+          one.fencing >= later.fencing && (earlier == &later || one.counts_from < earlier->counts_from))
+        earlier = &one;
+    return fmt::format("{} was granted {}{} with fencing token {}, which is not larger than token {} of {}'s grant{}",
+                       hearing_.name_of(later.client), quoted(trace_, later.resource), cite_grant(later),
+                       later.fencing.value, earlier->fencing.value, hearing_.name_of(earlier->client),
+                       cite_grant(*earlier));
+  }
+
   /// With a wrong clock, a lock cannot know that its key was gone when it drew the token.
   void judge_violation(const Violation& violation) {
     const Conditions& conditions = hearing_.conditions;
     hearing_.lock = Resource();
-    std::string what = violation.text;
-    if (what.ends_with('.')) what.pop_back();
     if (violation.check != Check::token_order) {
       hearing_.cite(violation.fact);
-      return hearing_.blame(Obligation::no_crash, no_fact, std::move(what));
+      return hearing_.blame(Obligation::no_crash, no_fact,
+                            violation.text.substr(0, violation.text.find_last_not_of('.') + 1));
     }
     const bool is_stale = hearing_.has_stale_grant || hearing_.contract.key == Contract::Key::none;
     const bool is_added = hearing_.scenario.algorithm.fencing && !hearing_.contract.states_validity;  // by the scenario
     if (conditions.has_lost_data() || !hearing_.contract.is_exclusive() ||
         (is_stale && (is_added || !conditions.has_true_clocks())))
       return;
-    // A grant counts from the write of its key.
-    for (const Acquisition& one : hearing_.run.history.acquisitions()) {
-      if (!one.granted || one.granted.fact > hearing_.index || one.resource != violation.resource ||
-          std::count(violation.clients.begin(), violation.clients.end(), one.client) == 0)
-        continue;
-      hearing_.cite(one.granted.fact);
-      for (std::size_t i = one.started.fact; i < one.granted.fact; ++i)
-        if (const Fact& fact = trace_.facts()[i]; fact.kind == FactKind::key_set && fact.at == one.counts_from)
-          hearing_.cite(i);
-    }
+    std::string what = token_order_text(violation);
     const std::size_t drawn = hearing_.last_request[violation.clients.front().value];
     hearing_.cite(drawn);
     if (lowered_counter_ != no_fact)
-      what += "; a request sent at " + hearing_.cite(lowered_counter_) + " had lowered a counter";
+      what += "; a request sent at " + hearing_.cite(lowered_counter_) + " had lowered or deleted a counter";
     hearing_.blame(Obligation::fencing, lowered_counter_ != no_fact ? lowered_counter_ : drawn, std::move(what));
   }
 
@@ -233,7 +243,6 @@ class RunJudge {
   const Operation revoke_ = service_of(hearing_.scenario).words->revoke;
   PooledVector<Resource> lock_of_key_;
   PooledMap<Resource, LockJudge> locks_;
-  PooledVector<std::pair<MessageId, std::size_t>> requests_;
   PooledMap<AcquisitionId, std::size_t> last_write_, last_put_;
   PooledMap<std::pair<ProcessId, std::uint64_t>, std::size_t> revokes_;  // by client and lease
   PooledMap<ProcessId, std::size_t> last_release_;
@@ -253,6 +262,17 @@ std::size_t Hearing::last(FactKind kind, ProcessId client) const {
   return no_fact;
 }
 
+std::size_t Hearing::command_behind(std::size_t change) const {
+  const std::span<const Fact> rest = run.trace.facts().subspan(change);
+  for (const Fact& later : rest) {
+    if (later.at > rest.front().at) break;
+    if (later.kind != FactKind::command_executed || later.process != rest.front().process) continue;
+    const auto found = std::lower_bound(requests.begin(), requests.end(), std::pair(later.message, std::size_t{0}));
+    return found != requests.end() && found->first == later.message ? found->second : no_fact;
+  }
+  return no_fact;
+}
+
 std::size_t Hearing::last_request_about_lock(ProcessId client) const {
   const std::size_t newest = last_request[client.value];
   if (newest == no_fact || !run.trace.facts()[newest].resource || run.trace.facts()[newest].resource == lock ||
@@ -265,6 +285,15 @@ std::size_t Hearing::last_request_about_lock(ProcessId client) const {
 std::optional<Breach> first_breach(const Contract& contract, const Scenario& scenario, const Run& run,
                                    ObligationSet waived) {
   return contract.applies ? RunJudge(contract, scenario, run, waived).judge() : std::nullopt;
+}
+
+std::string describe_briefly(const Breach& breach, const Contract& contract, const Scenario& scenario, const Run& run) {
+  std::vector<TrueTime> times;
+  for (const std::size_t fact : breach.evidence)
+    if (fact < run.trace.facts().size()) times.push_back(run.trace.facts()[fact].at);
+  const ObligationSet others = ~ObligationSet().set(static_cast<std::size_t>(breach.obligation));
+  const std::optional<Breach> again = RunJudge(contract, scenario, run, others).judge(std::move(times));
+  return again && again->fact == breach.fact ? again->what : breach.what;
 }
 
 }  // namespace lockstep::analysis

@@ -18,6 +18,9 @@ using ObligationSet = std::bitset<static_cast<std::size_t>(Obligation::count)>;
 std::optional<Breach> first_breach(const Contract& contract, const Scenario& scenario, const Run& run,
                                    ObligationSet waived = {});
 
+/// Its `what` with times in milliseconds, unless two would then look alike.
+std::string describe_briefly(const Breach& breach, const Contract& contract, const Scenario& scenario, const Run& run);
+
 /// Ways to call a lock. Journals store them by number.
 enum class Usage : std::uint8_t { renewal, second_acquire, nested_acquire, refusal, shared_acquire, count };
 using Usages = std::bitset<static_cast<std::size_t>(Usage::count)>;

@@ -23,13 +23,17 @@ struct Hearing {
   std::set<std::pair<ProcessId, ProcessId>> awaited{};  ///< of a quorum lock: a client, and a node whose reply is due
   bool has_stale_grant = false;                         ///< one came when its key was gone already
   std::optional<Breach> breach{};
-  std::set<std::size_t> cited{};  ///< for the next blame()
+  PooledVector<std::pair<MessageId, std::size_t>> requests{};  ///< to nodes, with their facts
+  std::set<std::size_t> cited{};                               ///< for the next blame()
+  std::vector<TrueTime> brief_times{};  ///< of the evidence, when a known breach is worded briefly
 
   std::string_view name_of(ProcessId process) const { return run.trace.name_of(process); }
   Duration read(ProcessId process, ClockKind clock) const { return conditions.clock(process, clock).read(now); }
   /// Up to the present fact, about the lock; without a client, of any.
   std::size_t last(FactKind kind, ProcessId client = {}) const;
   std::size_t last_request_about_lock(ProcessId client) const;
+  /// The request of the Redis command that made this change, or no_fact.
+  std::size_t command_behind(std::size_t change) const;
   /// Makes the fact evidence, and returns its time in words. A breach states no other times.
   std::string cite(std::size_t fact);
   std::string cite_present() { return cite(index); }
@@ -105,7 +109,8 @@ class LockJudge {
   void judge_validity(const Call& call, PooledVector<const LockKey*> keys, std::string_view verb);
   void judge_exclusion(const Call& call);
   std::size_t release_since(std::size_t fact) const;
-  bool is_outdated(const LockKey& key) const;
+  std::size_t foreign_deletion_of(const Call& call) const;
+  bool is_outdated(const LockKey& key, const Call& call) const;
   void judge_order(const Call& call);
   void judge_failed_renewal(Call& call, const Fact& fact);
   void judge_own_deletion(const LockKey& key, std::size_t request);

@@ -55,6 +55,7 @@ struct Breach {
   std::vector<SourcePlace> places{};    ///< behind those, the request to blame first
   std::vector<std::string> events{};    ///< the evidence in words, of a search's finished finding
   std::string damage{};                 ///< of such a finding: its violation
+  std::string brief{};                  ///< of such a finding: `what` with rounded times
 };
 
 /// What the title of a saved counterexample begins with.

@@ -36,6 +36,8 @@ std::string counted(std::int64_t number, std::string_view what) {
 }  // namespace
 
 Narrator::Narrator(const Trace& trace, bool is_real) : trace_(trace), is_real_(is_real), tokens_(trace), wall_(trace) {
+  if (const ServiceWords* words = service_words_of(trace); words != nullptr && !words->records.empty())
+    deletes_ = words->records.front().deletes;
   std::map<std::pair<ProcessId, FactKind>, std::size_t> line;
   std::map<ProcessId, std::size_t> waiting;  // messages, of those that are stopped
   for (std::size_t i = 0; i < trace.facts().size(); ++i) {
@@ -143,7 +145,8 @@ std::string Narrator::key_phrase(const Fact& fact) const {
     return fmt::format("resets the TTL of {} = {}{}, {}", key, token,
                        fact.peer ? fmt::format(" for {}", trace_.name_of(fact.peer)) : std::string(), until);
   if (fact.kind == FactKind::key_deleted)
-    return fmt::format("deletes {} = {}", key, token) + (fact.peer ? fmt::format(" for {}", trace_.name_of(fact.peer)) : "");
+    return fmt::format(fmt::runtime(deletes_), fmt::format("{} = {}", key, token)) +
+           (fact.peer ? fmt::format(" for {}", trace_.name_of(fact.peer)) : "");
   return fmt::format("finds {} = {} expired", key, token);
 }
 

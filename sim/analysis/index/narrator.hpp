@@ -44,6 +44,7 @@ class Narrator {
 
   const Trace& trace_;
   bool is_real_;
+  std::string_view deletes_ = "deletes {0}";
   TokenNames tokens_;
   WallNames wall_;
   std::map<std::pair<MessageId, ProcessId>, std::size_t> sent_;  // by number and sender

@@ -175,17 +175,19 @@ void Painter::paint_conditions(const Lane& lane, const LaneBox& box, float top, 
         const Colour colour = look_.fault.faded(seen);
         sheet_.fill(bar, mixed(look_.ground, look_.fault, 0.18).faded(seen), em(0.12F));
         const std::string lasting = exports::short_length(Duration(item.end - item.begin));
-        std::string words;
+        std::string words, rest;
         switch (condition.kind) {
           case exports::Condition::Trouble::stopped:
             use(Sign::stopped);
             sheet_.hatch(bar, colour.faded(0.7), em(0.45F));
-            words = "paused for " + lasting;
+            words = "paused";
+            rest = " for " + lasting;
             break;
           case exports::Condition::Trouble::suspended:
             use(Sign::stopped);
             sheet_.hatch(bar, colour.faded(0.7), em(0.3F));
-            words = "suspended for " + lasting + ", clock too";
+            words = "suspended";
+            rest = " for " + lasting + ", clock too";
             break;
           case exports::Condition::Trouble::slowed:
             use(Sign::slowed);
@@ -194,7 +196,8 @@ void Painter::paint_conditions(const Lane& lane, const LaneBox& box, float top, 
           case exports::Condition::Trouble::occupied:
             use(Sign::occupied);
             sheet_.hatch(bar, colour.faded(0.5), em(0.6F));
-            words = "slow command; all others wait";
+            words = "slow command";
+            rest = "; all others wait";
             break;
           case exports::Condition::Trouble::crashed: {
             use(Sign::crashed);
@@ -203,13 +206,14 @@ void Painter::paint_conditions(const Lane& lane, const LaneBox& box, float top, 
             sheet_.line({bar.left, middle}, {bar.right, middle}, look_.danger.faded(seen), em(0.12F));
             sheet_.line({bar.left - em(0.3F), top}, {bar.left + em(0.3F), bottom}, look_.danger.faded(seen), em(0.14F));
             sheet_.line({bar.left - em(0.3F), bottom}, {bar.left + em(0.3F), top}, look_.danger.faded(seen), em(0.14F));
-            words = condition.lost_memory ? "down; restarts empty" : "down";
+            words = "down";
+            if (condition.lost_memory) rest = "; restarts empty";
             break;
           }
         }
         sheet_.frame(bar, is_selected(item.fact) ? look_.accent : colour, em(0.08F), em(0.12F));
         if (box.bottom - box.top > em(1.6F))
-          label_bar(bar, {words, words.substr(0, words.find(';')), words.substr(0, words.find(" for "))}, Face::small, look_.ink.faded(seen),
+          label_bar(bar, {words + rest, words}, Face::small, look_.ink.faded(seen),
                     look_.ground.faded(0.85));
         hit(bar, Hit::Target::fact, item.fact);
       },

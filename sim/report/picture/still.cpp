@@ -108,9 +108,9 @@ class StillPainter {
   }
   /// The cause's first clause, if a line holds it.
   void tell_root_cause(float left) {
-    const std::string& cause = recording_.reason;
-    const std::string clause = exports::with_short_times(cause.substr(0, cause.find(';')) + ".");
-    if (!cause.empty() && metrics_.width(Face::text, clause) <= right() - left) write(clause, Face::text, look_.ink, left);
+    if (!recording_.cause) return;
+    const std::string clause = exports::with_short_times(lockstep::describe(recording_.trace(), first_clause_of(*recording_.cause)) + ".");
+    if (metrics_.width(Face::text, clause) <= right() - left) write(clause, Face::text, look_.ink, left);
   }
   void tell(std::string_view sentence, Colour colour, float left) {
     write(exports::with_short_times(sentence), Face::text, colour, left);

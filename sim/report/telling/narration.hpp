@@ -27,6 +27,7 @@ struct Sentence {
   ProcessId who{};
   Tone tone{};
   std::string text;
+  std::size_t cause_begins = std::string::npos;  ///< in the text of a violation
 };
 
 struct Narration {

@@ -306,11 +306,13 @@ void NarrationWriter::tell_violations() {
     const Violation& violation = shown[i];
     std::string text = fmt::format("{}: {}", heading_of(violation.check, causes[i].mechanism), violation.text);
     if (text.back() != '.') text += '.';
+    const std::size_t length = text.size();
     if (causes[i].mechanism != Mechanism::unknown)
       if (const auto [cause, is_new] = stated.insert(lockstep::describe(told_.trace, causes[i])); is_new)
         text += fmt::format(" Cause: {}.", *cause);
     add(violation.at, violation.clients.empty() ? ProcessId() : violation.clients.front(), Tone::danger, text,
-        violation.fact);
+        violation.fact)
+        .cause_begins = length;
   }
 }
 

@@ -50,10 +50,15 @@ class Simplifier {
     if (!again) return;
     finding.failure = again->failure;
     finding.breach = again->breach;
-    if (finding.breach) analysis::word_events(*finding.breach, run(finding.scenario));
+    const Run done = run(finding.scenario);
+    if (finding.breach) {
+      analysis::word_events(*finding.breach, done);
+      finding.breach->brief = describe_briefly(*finding.breach, *judging_.contract, finding.scenario, done);
+    }
     if (judging_.contract != nullptr) finding.blame = again->blame;
-    if (finding.is_violation && !finding.only_blocks)
-      finding.failure.cause = with_needed_faults(finding.scenario, run(finding.scenario), again->failure).cause;
+    if (!finding.is_violation || finding.only_blocks) return;
+    finding.failure = with_needed_faults(finding.scenario, done, again->failure);
+    finding.failure.mechanism = again->failure.mechanism;  // which names the finding
   }
 
  private:

@@ -11,6 +11,7 @@
 #include "algorithms/user/user_locks.hpp"
 #include "sim/input/units.hpp"
 #include "sim/kernel/phrases.hpp"
+#include "sim/report/breach_lines.hpp"
 #include "sim/report/junit_writer.hpp"
 #include "sim/report/table.hpp"
 #include "sim/report/text_page.hpp"
@@ -177,23 +178,18 @@ std::string_view hint_for(const Finding& finding, const analysis::Contract& cont
 void write_finding(TextPage& page, std::size_t number, const Finding& finding, const Exploration& search) {
   const Scenario& scenario = base_of(finding, search);
   const std::string runs = finding.runs == 0 ? "replayed" : counted(finding.runs, "run");
+  const std::string cause = page.in_brief(finding.failure.cause, finding.failure.brief_cause);
   if (const std::optional<analysis::Breach>& breach = finding.breach) {
     page.heading(fmt::format("{}. {} ({})", number, name_of(breach->obligation), runs));
-    page.hanging("rule   ", definition_of(breach->obligation));
-    page.hanging("broken ", page.in_brief(breach->what));
-    if (breach->places.empty() && !breach->request.empty()) page.hanging("at     ", place_of(*breach, scenario));
-    for (const analysis::SourcePlace& place : breach->places)
-      page.hanging(&place == breach->places.data() ? "at     " : "and    ",
-                   place_text(place, scenario) + " (" + place.who + ')');
+    write_breach(page, *breach, scenario);
     if (finding.is_violation)
       page.hanging("damage ",
-                   page.in_brief(fmt::format("{}: {}", titles_of(finding),
-                                             breach->damage.empty() ? finding.failure.cause : breach->damage)));
+                   fmt::format("{}: {}", titles_of(finding), breach->damage.empty() ? cause : breach->damage));
     if (!finding.is_violation) page.hanging("risk   ", risk_of(breach->obligation));
   } else {
     page.heading(
         fmt::format("{}. {}{} ({})", number, is_race(finding, scenario) ? "race: " : "", titles_of(finding), runs));
-    page.hanging("cause  ", page.in_brief(finding.failure.cause));
+    page.hanging("cause  ", cause);
   }
   const analysis::Program* of_suite = search.result.program_of(finding);
   if (of_suite != nullptr) page.hanging("suite  ", of_suite->name);

@@ -86,14 +86,19 @@ const OperationWords& words_of(Operation operation) {
   return *row;
 }
 
-ClockKind ttl_clock_of(const Trace& trace) {
+const ServiceWords* service_words_of(const Trace& trace) {
   for (const Fact& fact : trace.facts()) {
     if (fact.kind != FactKind::message_sent) continue;
     for (const LockService* service : lock_services())
       for (const OperationWords& row : service->words->operations)
-        if (row.operation == fact.operation) return service->words->ttl_clock;
+        if (row.operation == fact.operation) return service->words;
   }
-  return ClockKind::wall;
+  return nullptr;
+}
+
+ClockKind ttl_clock_of(const Trace& trace) {
+  const ServiceWords* words = service_words_of(trace);
+  return words == nullptr ? ClockKind::wall : words->ttl_clock;
 }
 
 const FactWords& words_of(FactKind kind) {

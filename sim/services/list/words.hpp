@@ -23,7 +23,9 @@ bool is_message(Operation operation);
 /// Whether it does so all the time: pictures leave it out.
 bool is_routine(Operation operation);
 
-/// Of the service that the trace's clients ask: ServiceWords::ttl_clock.
+/// Of the service that the trace's clients ask; nullptr: they ask none.
+const ServiceWords* service_words_of(const Trace& trace);
+/// Its ServiceWords::ttl_clock.
 ClockKind ttl_clock_of(const Trace& trace);
 
 /// All that a simulation has, in the order of their numbers.

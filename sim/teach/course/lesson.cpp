@@ -161,8 +161,7 @@ class LessonReader {
       problems_.add(std::move(problem));
     }
     if (read.exercise) lesson_.graded = grading::goal_sentences(*read.exercise);
-    // The controls allow nothing else.
-    std::erase_if(lesson_.graded, [](const std::string& sentence) { return sentence.starts_with("You may change"); });
+    if (read.exercise) lesson_.graded.pop_back();  // what may be changed: the controls allow nothing else
   }
 
   /// Each entry looks for its step from that of the entry before.

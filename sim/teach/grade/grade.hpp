@@ -43,7 +43,7 @@ Grade grade(const Exercise& exercise, Submission submission, const GradeOptions&
 Grade grade(const Exercise& exercise, const std::function<Submission()>& read, const GradeOptions& options = {});
 
 /// Everything that is graded, in plain words. The first call may search the timings of the exercise's answer, as a
-/// grade does; `options` are for that.
+/// grade does; `options` are for that. The last sentence says what may be changed.
 std::vector<std::string> goal_sentences(const Exercise& exercise, const GradeOptions& options = {});
 
 }  // namespace lockstep::grading

@@ -39,6 +39,33 @@ TEST_CASE("a failing timing of a scenario that has only a population can be repl
   CHECK_FALSE(run(read_scenario_json(json, "", "").scenario.value()).violations.empty());
 }
 
+TEST_CASE("a third client can break the longest safe pause, but not the advised one", "[exhaustive]") {
+  for (const char* name : {"etcd-pause", "zookeeper-pause"}) {
+    CAPTURE(name);
+    const Scenario scenario = catalogue_story(name);
+    const std::vector<Threshold> all = explained(scenario, any_timing).thresholds;
+    const auto pause = std::find_if(all.begin(), all.end(), [](auto& one) { return one.pointer == "/faults/0/for"; });
+    REQUIRE(pause != all.end());
+    // Alice waits for bob, so her pause can begin anywhere between two of her heartbeats.
+    const auto failures_with = [&scenario](std::int64_t microseconds) {
+      Scenario three = scenario;
+      three.clients.emplace_back(scenario.clients.back()).name = "carol";
+      three.clients.back().starts = Distribution::constant(6s);
+      three.faults.front().lasts = Distribution::constant(std::chrono::microseconds(microseconds));
+      int failures = 0;
+      for (Duration start = 200ms; start < 6s; start += 50ms)
+        for (Duration begin = 6s; begin < 7200ms; begin += 50ms) {
+          three.clients.front().starts = Distribution::constant(start);
+          three.faults.front().at = Distribution::constant(begin);
+          failures += run(three).violations.empty() ? 0 : 1;
+        }
+      return failures;
+    };
+    CHECK(failures_with(pause->any_timing.value().safe.value()) > 0);
+    CHECK(failures_with(advised_value(*pause)) == 0);
+  }
+}
+
 TEST_CASE("a remedy that another cause defeats is reported with that cause", "[long]") {
   const Scenario scenario = catalogue_story("redlock-restart-without-persistence");
   const Explanation explanation = explained(scenario, any_timing);

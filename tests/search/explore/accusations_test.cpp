@@ -183,6 +183,27 @@ TEST_CASE("a nested acquire that reaches no server is no deadlock", "[explore]")
   CHECK_FALSE(has_deadlock(R"([{"at": "100ms", "crash": "n1"}])"));
 }
 
+TEST_CASE("a semaphore that prunes a dead holder's permit makes no foreign release", "[explore]") {
+  const Run done = run(with_lua("correct-semaphore", R"({"nodes": {"count": 1},
+    "faults": [{"at": "1s", "crash": "alice"}], "clients": {"bob": {"starts": "12s"}}})"));
+  const auto facts = done.trace.facts().first(contract::acquisitions_of(done, "bob").at(0).granted.fact);
+  CHECK(std::any_of(facts.begin(), facts.end(), [](const Fact& one) { return one.kind == FactKind::key_deleted; }));
+  CHECK(done.violations.empty());
+}
+
+TEST_CASE("a nested acquire that only counts has its outer hold's key and lease", "[explore]") {
+  const auto with = [](const std::string& fault) {
+    return with_lua("correct-local-count", R"({"nodes": {"count": 1}, "faults": [)" + fault + R"(],
+      "clients": {"bob": {"starts": "11s"}, "alice": {"does": [{"acquire": "job"}, {"work": "4s"}, {"acquire": "other"},
+        {"acquire": "job"}, {"work": "9s"}, {"release": "job"}, {"work": "1s"}, {"release": "job"}]}}})");
+  };
+  const Scenario emptied = with(R"({"at": "1s", "crash": "n1", "for": "1s"})"), calm = with("");
+  CHECK(broken_obligation_text(emptied, run(emptied)).empty());
+  const Summary summary = summarise_with_cause(calm, run(calm));
+  CHECK(summary.violation_counts[static_cast<std::size_t>(Check::mutual_exclusion)] == 1);
+  CHECK_THAT(summary.cause, ContainsSubstring("past its 10 s lease"));
+}
+
 TEST_CASE("a client inherits the script under its own options", "[explore]") {
   const Scenario scenario =
       with_lua("correct-set-nx-px", R"({"nodes": {"count": 1}, "clients": {"alice": {"algorithm": {"ttl": "30s"}}}})");

@@ -122,5 +122,42 @@ TEST_CASE("a mistake away from the failing request gets its cause and a line nea
   CHECK(lines.contains(line));
 }
 
+TEST_CASE("the release that resets a counter is blamed for the next fencing token", "[explore]") {
+  const std::string script = R"(key_prefix = "lock:"
+    function acquire(name)
+      return redis.call("SET", "lock:" .. name, random_token(), "NX", "PX", ttl)
+        and { name = name, fencing_token = redis.call("INCR", "fence") }
+    end
+    function release(lease)
+      redis.call("DECR", "fence")
+      return redis.call("DEL", "lock:" .. lease.name)
+    end)";
+  const Scenario scenario = scenario_of_script(script).value();
+  const Run done = run(scenario);
+  const analysis::Breach breach = first_breach(analysis::contract_of(scenario), scenario, done).value();
+  CHECK(breach.obligation == analysis::Obligation::fencing);
+  CHECK(breach.line == 7);
+  check_evidence(breach, done.trace);
+}
+
+TEST_CASE("the cause of a breach's damage is that breach, whichever key it concerns", "[explore][long]") {
+  const std::string script = R"(terms = { permits = 2 }
+    function acquire(name)
+      for slot = 1, 2 do
+        local lease = { key = name .. ":" .. slot, valid_until = now() + ttl }
+        if redis.call("SET", lease.key, random_token(), "NX", "PX", ttl) and now() < lease.valid_until then return lease end
+      end
+      return false
+    end
+    function release(lease) return redis.call("DEL", lease.key) end)";
+  const Finding finding = search_suite(scenario_of_script(script).value(), with_menu("pause"), 30'000).findings.at(0);
+  const analysis::Breach& breach = finding.breach.value();
+  const Run done = run(finding.scenario);
+  CHECK(breach.line == 9);
+  CHECK_THAT(breach.what, ContainsSubstring("deleted"));
+  CHECK(check_evidence(breach, done.trace) >= 2);
+  CHECK(summarise_with_cause(finding.scenario, done).cause.ends_with(breach.what));
+}
+
 }  // namespace
 }  // namespace lockstep::explore
