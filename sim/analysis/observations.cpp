@@ -22,9 +22,10 @@ struct LockDemand {
   /// Returns whether there is contention now.
   bool add(const Acquisition& next) {
     std::erase_if(under_way, [&next](const Acquisition* one) {
-      return end_of_demand(*one) < next.started || one->client == next.client;
+      return end_of_demand(*one) < next.started || (one->client == next.client && one->others_max > next.others_max);
     });
-    under_way.push_back(&next);
+    const auto is_outer = [&next](const Acquisition* one) { return one->client == next.client; };
+    if (std::none_of(under_way.begin(), under_way.end(), is_outer)) under_way.push_back(&next);
     const auto is_too_many = [this](const Acquisition* one) { return std::ssize(under_way) - 1 > one->others_max; };
     const auto is_granted = [](const Acquisition* one) { return static_cast<bool>(one->granted); };
     return std::any_of(under_way.begin(), under_way.end(), is_too_many) &&

@@ -197,16 +197,25 @@ class WaitForGraph {
 
 constexpr Duration reply_time = 100ms;
 
+bool has_link_fault(const Trace& trace, ProcessId client, std::size_t before) {
+  const std::span<const Fact> facts = trace.facts().first(before);
+  return std::any_of(facts.rbegin(), facts.rend(), [client](const Fact& fact) {
+    return (fact.kind == FactKind::link_cut || fact.kind == FactKind::link_changed) && fact.peer == client;
+  });
+}
+
 /// A fault explains the wait: no server executed a request of it, or one struck it before a reply could show more.
 bool waits_for_fault(const Trace& trace, const Acquisition& wait) {
   using enum FactKind;
-  bool has_sent = false, is_served = false;
+  bool has_sent = false, is_served = false, is_reply_due = false;
   for (std::size_t i = wait.started.fact; i <= wait.wait_ended.fact && i < trace.facts().size(); ++i) {
     const Fact& fact = trace.facts()[i];
-    if (is_served && fact.at > wait.started.at + reply_time) return false;
+    if (is_served && fact.at > wait.started.at + reply_time) return is_reply_due && has_link_fault(trace, wait.client, i);
     if (fact.process != wait.client && fact.peer != wait.client) continue;
     for (const FactKind fault : {stopped, suspended, crashed, message_lost, request_timed_out})
       if (fact.kind == fault && (has_sent || fact.at == wait.started.at)) return true;
+    if (fact.kind == message_sent && fact.peer == wait.client) is_reply_due = true;
+    if (fact.kind == message_delivered && fact.process == wait.client) is_reply_due = false;
     is_served = is_served || fact.kind == command_executed;
     has_sent = has_sent || (fact.kind == message_sent && fact.acquisition == wait.id);
   }

@@ -154,6 +154,7 @@ void check_token_order(const Trace& trace, const History& history, std::vector<V
     if (may_share(acquisition, *before)) continue;  // two readers may be let in in any order
     // Its release was lost, and its record found again: one grant, of which the client has been told twice.
     if (before->owner && before->owner == acquisition.owner && before->fencing == acquisition.fencing) continue;
+    const bool is_in_order = before->granted < acquisition.granted;
     violations.push_back(
         {.check = Check::token_order,
          .at = acquisition.granted.at,
@@ -161,10 +162,11 @@ void check_token_order(const Trace& trace, const History& history, std::vector<V
          .resource = acquisition.resource,
          .text =
              fmt::format("{} was granted {} at {} with fencing token {}, which is not larger than token {} of {}'s "
-                         "grant at {}.",
+                         "grant{} at {}.",
                          trace.name_of(acquisition.client), quoted(trace, acquisition.resource),
-                         words_of(grant.at), acquisition.fencing.value, before->fencing.value,
-                         trace.name_of(before->client), words_of(earlier.at)),
+                         words_of(acquisition.granted.at), acquisition.fencing.value, before->fencing.value,
+                         trace.name_of(before->client), is_in_order ? "" : ", which came first but reached it only",
+                         words_of(before->granted.at)),
          .fact = acquisition.granted.fact});
   }
 }

@@ -93,8 +93,11 @@ std::string explanation_page(const Console& console, const Explanation& explanat
   const bool is_users_bug = !summary.broken.empty();
   if (!is_users_bug) add_broken_obligation(summary, chosen.scenario, unchanged);
   if (!summary.broken.empty())
-    page.paragraph(page.in_brief(summary.broken, summary.brief_broken) +
-                   (is_users_bug ? " Fix that first." : " A change of settings may only hide this bug."));
+    page.paragraph(
+        page.in_brief(summary.broken, summary.brief_broken) +
+        (is_users_bug
+             ? " Fix that first: what follows concerns only this violation, and no limit or setting removes the bug."
+             : " A change of settings may only hide this bug."));
   for (const std::string& warning : summary.warnings) page.hanging("Warning: ", warning);
   page.raw("");
   for (const std::string& sentence : summary_sentences(explanation)) page.hanging("- ", sentence);

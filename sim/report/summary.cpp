@@ -50,11 +50,11 @@ std::vector<UnmetWish> unmet_wishes(const Scenario& scenario, const Run& run) {
   return unmet;
 }
 
-/// The stories of sim/analysis/cause assume a lock that keeps its contract. So the damage of a breach gets the faults,
+/// The stories of sim/analysis/cause assume a lock that keeps its contract. So a second holder that a breach lets in gets the faults,
 /// and then only what the breach's evidence proves.
 void blame_breach(Summary& summary, const analysis::Breach& breach, Cause cause, const Scenario& scenario, const Run& run) {
   const std::vector<Failure> failures = failures_in(run);
-  if (failures.empty() || is_liveness(failures.front().check) || breach.obligation == analysis::Obligation::no_crash ||
+  if (failures.empty() || is_liveness(failures.front().check) || breach.obligation == analysis::Obligation::no_crash || breach.obligation == analysis::Obligation::fencing ||
       !analysis::is_damage_of(breach, failures.front(), run))
     return;
   if (run.trace.facts()[breach.fact].kind == FactKind::wall_clock_set) return;  // a fault, whose part has been tested

@@ -236,7 +236,7 @@ class LateHolder {
   }
 
   Evidence expiry() const {
-    return {.pattern = "{who}'s {detail} at {at}, and it kept working for another {length}",
+    return {.pattern = "{who}'s {detail} at {at}, and it stayed in the critical section for another {length}",
             .who = who_,
             .at = expired_,
             .length = hold_.believed_until - expired_,

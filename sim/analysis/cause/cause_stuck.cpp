@@ -262,7 +262,10 @@ class StuckCause {
         continue;
       Cause cause{
           Mechanism::hung_request,
-          {{.pattern = "{who}'s request to {whom} at {at} got no reply, and {who} waited for one without a timeout",
+          {{.pattern =
+                never_ends && !(last->executed && words_of(run_.trip_of(*last).operation).has_payload)
+                    ? "{who}'s request to {whom} at {at} got no reply, and {who} waited for one without a timeout"
+                    : "{who}'s request to {whom} at {at} got no reply, and {who} went on waiting for one",
             .who = waiter,
             .whom = last->server,
             .at = last->life.begin,

@@ -420,6 +420,9 @@ void LockJudge::judge_own_deletion(const LockKey& key, std::size_t request) {
   for (const Call& call : calls_) {
     if (call.client != key.owner || !is_valid(call) || key.created_by > call.claimed) continue;
     const PooledVector<const LockKey*> keys = keys_.of_client(call.client, call.began);
+    // An abandoned attempt may write its key late, and rightly deletes it.
+    const auto backs_claim = [&](const LockKey* one) { return one->created < call.claimed && one->token == key.token; };
+    if (!backs_claim(&key) && std::none_of(keys.begin(), keys.end(), backs_claim)) continue;
     const auto is_kept = [](const LockKey* one) { return one->deleted_by == no_fact && !one->is_copy; };
     if (static_cast<std::size_t>(std::count_if(keys.begin(), keys.end(), is_kept)) >= contract_.quorum()) return;
     // A library may delete the key, and tell the program in the same instant.

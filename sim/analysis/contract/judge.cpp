@@ -193,15 +193,6 @@ class RunJudge {
     written_.clear();
   }
 
-  /// A grant counts from the write of its key. Empty: there was none, and its client has yet to hear of it.
-  std::string cite_grant(const Acquisition& one) {
-    std::string at = one.granted.fact <= hearing_.index ? hearing_.cite(one.granted.fact) : "";
-    for (std::size_t i = one.started.fact; i < std::min(one.granted.fact, hearing_.index); ++i)
-      if (const Fact& fact = trace_.facts()[i]; fact.kind == FactKind::key_set && fact.at == one.counts_from)
-        at = hearing_.cite(i);
-    return at.empty() ? at : " at " + at;
-  }
-
   std::string token_order_text(const Violation& violation) {
     const History& history = hearing_.run.history;
     const Acquisition& later = *history.find(trace_.facts()[violation.fact].acquisition);
@@ -210,10 +201,12 @@ class RunJudge {
       if (&one != &later && one.granted && one.client == violation.clients.back() && one.resource == later.resource &&
           one.fencing >= later.fencing && (earlier == &later || one.counts_from < earlier->counts_from))
         earlier = &one;
-    return fmt::format("{} was granted {}{} with fencing token {}, which is not larger than token {} of {}'s grant{}",
-                       hearing_.name_of(later.client), quoted(trace_, later.resource), cite_grant(later),
-                       later.fencing.value, earlier->fencing.value, hearing_.name_of(earlier->client),
-                       cite_grant(*earlier));
+    return fmt::format("{} was granted {} at {} with fencing token {}, which is not larger than token {} of {}'s {}",
+                       hearing_.name_of(later.client), quoted(trace_, later.resource),
+                       hearing_.cite(later.granted.fact), later.fencing.value, earlier->fencing.value,
+                       hearing_.name_of(earlier->client),
+                       earlier->granted < later.granted ? "grant at " + hearing_.cite(earlier->granted.fact)
+                                                        : "earlier grant, whose acquire had not yet returned");
   }
 
   /// With a wrong clock, a lock cannot know that its key was gone when it drew the token.

@@ -79,6 +79,10 @@ bool is_damage_of(const Breach& breach, const Failure& failure, const Run& run) 
       return is_liveness(failure.check) && !has_wrong_clock(run);
     // A pause gives any lock two holders, and lost data or a server's wrong clock two valid leases.
     case Obligation::validity:
+      if (const Acquisition* hold = run.history.find(run.trace.facts()[breach.fact].acquisition);
+          hold != nullptr && (hold->belief_ended.fact < violation.fact || failure.mechanism == Mechanism::client_clock))
+        return false;
+      [[fallthrough]];
     case Obligation::exclusion:
       return has(Check::lease_overlap) && !has_lost_data(run) && !has_wrong_clock(run);
     case Obligation::ownership:

@@ -44,10 +44,11 @@ std::string LockJudge::cite_room_for(const Call& call) {
   hearing_.cite(record_of(call).started.fact);
   hearing_.cite(hearing_.last(FactKind::released));
   const auto holds = [](const Call& other) { return other.state == Call::State::held; };
-  if (std::none_of(calls_.begin(), calls_.end(), holds))
+  // Those who shared the lock may have left during the wait.
+  if (std::none_of(calls_.begin(), calls_.end(), holds) && (call.others_max == 0 || changed_ <= call.since))
     return follows_key() && blocking_key(call) == nullptr ? "the lock was free" : "no client held the lock";
   return contract_.is_exclusive()       ? "it held the reentrant lock"
-         : call.others_max == INT64_MAX ? "only readers held the lock"
+         : call.others_max == INT64_MAX ? "no writer held the lock"
                                         : "a permit was free";
 }
 

@@ -173,6 +173,13 @@ class RemedyList {
   /// The lock's version that has a known fix, and the usual lock of its service. They keep the options that they have
   /// too.
   void add_siblings() {
+    // What a user's lock promises shows only in a run.
+    bool has_tokens = false;
+    if (algorithm_.terms_are_declared)
+      for (const Run done = run(scenario_); const Acquisition& one : done.history.acquisitions()) {
+        if (one.others_max > 0) return;
+        has_tokens = has_tokens || one.fencing;
+      }
     std::vector<const Algorithm*> siblings;
     if (const Algorithm* fixed = find_algorithm(lock_.name + "-db-time")) siblings.push_back(fixed);
     const Algorithm* usual = usual_lock_like(lock_);
@@ -183,6 +190,7 @@ class RemedyList {
       for (const auto& option : own.items())
         if (sibling->uses(option.key())) lock[option.key()] = option.value();
       if (has_ttl() && sibling->uses("ttl")) lock["ttl"] = format_duration(lock_.ttl);
+      if (has_tokens && sibling->uses("fencing")) lock["fencing"] = true;
       add(fmt::format("with the lock {}", sibling->name), {{"/algorithm", lock}});
     }
   }

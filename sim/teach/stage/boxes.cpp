@@ -10,6 +10,22 @@
 #include "sim/trace/store_operations.hpp"
 
 namespace lockstep::stage {
+namespace {
+
+/// A note that is too wide even in its shortest wording takes the rows that are free.
+void wrap_notes(std::vector<Note>& notes, std::size_t rows, float width, float height) {
+  const auto fits = [&](std::string_view text) { return width_of(text, Face::strong, height) <= width; };
+  for (std::size_t i = 0; i < notes.size() && notes.size() < rows; ++i) {
+    const std::string text = notes[i].text.back();
+    std::size_t end = text.size();
+    while (end != std::string::npos && end > 0 && !fits(text.substr(0, end))) end = text.rfind(' ', end - 1);
+    if (end >= text.size()) continue;
+    notes[i].text = {text.substr(0, end)};
+    notes.insert(notes.begin() + static_cast<std::ptrdiff_t>(i + 1), {{text.substr(end + 1)}, notes[i].tone});
+  }
+}
+
+}  // namespace
 
 using picture::Look;
 using picture::Tone;
@@ -47,10 +63,12 @@ void BoxPainter::paint(const Area& area, const Box& box, const BoxState& state, 
     if (state.badges.size() > badges) notes.push_back({{fmt::format("+{} more locks", state.badges.size() - badges)}});
   }
   const auto room = std::max<std::size_t>(1, static_cast<std::size_t>(rest.height() / (note_height * em) + 0.1F));
+  wrap_notes(notes, room, rest.width() - 0.2F * em, pen.smallest);
   for (std::size_t i = 0; i < std::min(room, notes.size()); ++i) {
     if (i + 1 == room && notes.size() > room) {
       const std::string shortest = notes[i].text.back();
-      for (std::string& text : notes[i].text) text += fmt::format(" (+{} more)", notes.size() - room);
+      for (std::string& text : notes[i].text)
+        text += fmt::format(" (+{} note{})", notes.size() - room, notes.size() > room + 1 ? "s" : "");
       notes[i].text.push_back(shortest);
     }
     paint_note(take(note_height), notes[i]);

@@ -53,7 +53,7 @@ std::optional<Clause> violation_clause(const Scope& scope, const Violation& viol
     case Check::stuck_lock:
       if (scope.is_scripted())
         return say("for {} the lock has had no holder, and yet nobody could acquire it", length_text(violation.lasted));
-      return say("an outage: the lock has no holder, and yet attempts to acquire it have failed for {}",
+      return say("an outage: the lock has no holder, and yet no waiter has got it for {}",
                  length_text(onset_of(recording, violation).at - violation.at));
     case Check::foreign_release:
       if (scope.is_scripted()) return std::nullopt;
@@ -142,8 +142,7 @@ std::vector<Draft> finding_steps(const Scope& scope) {
     const TrueTime at = outage->begin + outage_min;
     steps.push_back(
         {{.kind = StepKind::outage, .tone = Tone::turn, .begin = at, .end = at, .fact = recording.fact_at(at)},
-         say("an outage: the lock has no holder, and yet attempts to acquire it have failed for {}",
-             length_text(outage_min))});
+         say("an outage: the lock has no holder, and yet no waiter has got it for {}", length_text(outage_min))});
   }
   return steps;
 }
@@ -154,6 +153,10 @@ Step answer_step(const picture::Recording& recording, TrueTime at) {
   for (const Violation& violation : recording.run.violations) at = std::max(at, onset_of(recording, violation).at);
   for (const Acquisition& call : recording.run.history.acquisitions())
     if (call.released) at = std::max(at, call.released.at);
+  // Replicas follow the last release a moment later.
+  const TrueTime settled = at + 20ms;
+  for (const exports::KeyLease& key : recording.story.keys)
+    if (key.end == exports::KeyLease::End::deleted && key.life.end <= settled) at = std::max(at, key.life.end);
   Step step{
       .kind = StepKind::answer, .text = recording.conclusion, .begin = at, .end = at, .fact = recording.fact_at(at)};
   step.tone = !verdict.passed() ? Tone::danger : verdict.is_clean() ? Tone::good : Tone::plain;

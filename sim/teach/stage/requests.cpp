@@ -296,6 +296,9 @@ class RequestTeller {
     step.kind = kind_of(request, parts, is_late);
     step.end = facts_[step.fact].at;
     add_words(step, parts);
+    if (!scope_.is_scripted() && !request.arrivals.empty() && request.arrivals.front() - request.sent >= 1s &&
+        request.arrivals.front() <= step.end)
+      step.detail = fmt::format("The request was sent {} ago.", length_text(step.end - request.sent));
     // A reply that waits for a paused client is read in a later step.
     if (step.replied - step.end >= 1s)
       step.replied = step.end;

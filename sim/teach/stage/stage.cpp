@@ -104,18 +104,33 @@ class StagePainter {
     for (int i = 0; i < pieces; i += is_dashed ? 2 : 1) sheet_.line(at(i), at(i + 1), colour, thickness * em_);
   }
 
-  /// One that the step's messages take.
-  bool is_on_other_link(Point at, const LinkFault& fault) const {
-    if (in_.transition.step == nullptr) return false;
-    for (const Message& message : in_.transition.step->messages) {
-      const std::size_t a = cast_.box_of(message.from), b = cast_.box_of(message.to);
-      if (a == no_box || b == no_box || a == b || std::minmax(a, b) == std::minmax(fault.from, fault.to)) continue;
-      const Curve curve = stage_.layout.curve(a, b);
-      for (int i = 0; i <= 40; ++i)
-        if (const Point on = curve.at(static_cast<float>(i) / 40); std::hypot(on.x - at.x, on.y - at.y) < 1.2F * em_)
-          return true;
+  /// A free place near its middle, and clear of the links that work.
+  Point place_of_cut(const Curve& cut, const std::vector<Point>& healthy) const {
+    Point best = cut.at(0.5F);
+    float best_gap = -1;
+    for (const float place : {0.5F, 0.4F, 0.6F, 0.3F, 0.7F, 0.2F, 0.8F, 0.12F, 0.88F}) {
+      const Point at = cut.at(place);
+      if (best_gap >= em_ * em_ || !is_free(Area{at.x, at.y, at.x, at.y}.grown(0.55F * em_))) continue;
+      float gap = em_ * em_;  // squared
+      for (const Point on : healthy) gap = std::min(gap, (on.x - at.x) * (on.x - at.x) + (on.y - at.y) * (on.y - at.y));
+      if (gap > best_gap) best = at;
+      best_gap = std::max(gap, best_gap);
     }
-    return false;
+    return best;
+  }
+
+  std::vector<Point> points_on_healthy_links() const {
+    const std::vector<LinkFault>& faults = stage_.snapshot.link_faults;
+    std::vector<Point> points;
+    for (const auto& link : cast_.links) {
+      const auto cuts = [&link](const LinkFault& one) {
+        return one.is_cut && std::minmax(one.from, one.to) == std::minmax(link.first, link.second);
+      };
+      if (faults.empty() || std::any_of(faults.begin(), faults.end(), cuts)) continue;
+      const Curve curve = stage_.layout.curve(link.first, link.second);
+      for (int i = 0; i <= 40; ++i) points.push_back(curve.at(static_cast<float>(i) / 40));
+    }
+    return points;
   }
 
   /// Of many, only those of one box stand out: the one under the pointer, or the step's.
@@ -129,14 +144,12 @@ class StagePainter {
             stage_.layout.curve(a, b), 0, 1,
             is_hot ? look_.accent : look_.faint.faded(cast_.links.size() <= few || a == focus || b == focus ? 1 : 0.25),
             is_hot ? 0.16F : 0.05F);
+    const std::vector<Point> healthy = points_on_healthy_links();
     for (const LinkFault& fault : stage_.snapshot.link_faults) {
       const Curve curve = stage_.layout.curve(fault.from, fault.to);
       stroke(curve, 0, 1, look_.fault, fault.is_cut ? 0.09F : 0.14F, true);
       if (!fault.is_cut) continue;
-      Point at = curve.at(0.5F);
-      for (const float place : {0.3F, 0.7F, 0.2F, 0.8F, 0.4F})
-        if (!is_free(Area{at.x, at.y, at.x, at.y}.grown(0.55F * em_)) || is_on_other_link(at, fault))
-          at = curve.at(place);
+      const Point at = place_of_cut(curve, healthy);
       sheet_.disc(at, 0.55F * em_, look_.fault);
       draw_cross(sheet_, at, 0.25F * em_, picture::Look::ink_on(look_.fault));
       taken_.push_back(Area{at.x, at.y, at.x, at.y}.grown(0.55F * em_));

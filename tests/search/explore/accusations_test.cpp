@@ -86,6 +86,27 @@ TEST_CASE("under any single fault, the shipped Lua locks break nothing in the su
   }
 }
 
+TEST_CASE("no correct Lua lock is accused under random schedules of several faults", "[explore][exhaustive]") {
+  for (const std::string folder : {"examples/lua/", "tests/search/explore/locks/"})
+    for (const auto& file : std::filesystem::directory_iterator(LOCKSTEP_SOURCE_DIR "/" + folder)) {
+      const std::string name = file.path().filename();
+      if (folder != "examples/lua/" && !name.starts_with("correct-")) continue;
+      // Clock faults keep a lease valid for long, and so need the late requests of a link fault to matter.
+      for (const char* menu : {"default", "partition,stall,drift"}) {
+        Options options = with_menu(menu, 3);
+        options.has_suite = true;
+        options.aims = options.finishes = false;
+        options.random_runs = 500;
+        options.jobs = 2;
+        const Result result = search(scenario_of_script(text_of_lock(folder + name)).value(), options);
+        CHECK(result.random.runs > options.random_runs);
+        for (const Finding& one : result.findings)
+          if (one.breach)
+            FAIL_CHECK(fmt::format("{}: {}; {}", name, one.breach->what, fmt::join(fault_texts(one.scenario), "; ")));
+      }
+    }
+}
+
 TEST_CASE("the twins of locks with a distant mistake are not accused", "[explore][long]") {
   const std::string lock =
       GENERATE("etcd-epoch", "etcd-own-lease", "redlock-retries", "semaphore", "watchdog-flags", "zk-protected");
@@ -181,6 +202,7 @@ TEST_CASE("a nested acquire that reaches no server is no deadlock", "[explore]")
   };
   CHECK(has_deadlock("[]"));
   CHECK_FALSE(has_deadlock(R"([{"at": "100ms", "crash": "n1"}])"));
+  CHECK_FALSE(has_deadlock(R"([{"at": "100ms", "stall": [["n1"], ["alice"]], "one_way": true}])"));
 }
 
 TEST_CASE("a semaphore that prunes a dead holder's permit makes no foreign release", "[explore]") {
