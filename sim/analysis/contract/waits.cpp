@@ -123,6 +123,12 @@ void LockJudge::judge_waiter(const Call& call) {
       timeout > contract_.ttl && timeout <= limits::duration && !conditions_.is_faultless() && since < hearing_.now)
     since += timeout;
   if (since >= hearing_.now || hearing_.now - since <= contract_.patience) return;
+  // A cluster that has lost its data counts revisions anew, so a watch from an old revision sees nothing.
+  const std::span<const Fact> facts = hearing_.run.trace.facts().first(hearing_.index);
+  if (waits && !contract_.is_on_redis && conditions_.has_lost_data() &&
+      std::any_of(facts.begin() + static_cast<std::ptrdiff_t>(call.began), facts.end(),
+                  [](const Fact& one) { return one.kind == FactKind::memory_lost; }))
+    return;
   const char* reach = conditions_.has_fault_in_force() ? "a majority could be reached" : "no fault was in force";
   if (!waits)
     return hearing_.blame(
