@@ -56,6 +56,8 @@ std::string why_not_exercised(Check check, const Observations& observed, const S
       if (observed.has(lasting_demand) || may_wait_longer_than(scenario.bounds.stuck_lock, scenario)) return "";
       return "every client gives up within the bound of " + words_of(scenario.bounds.stuck_lock);
     case Check::starvation:
+      if (observed.has(contention) && !observed.has(time_to_starve) && scenario.duration > scenario.bounds.starvation)
+        return "no run with contention was checked for a wait of " + words_of(scenario.bounds.starvation);
       return first_missing(
           {{grant, no_grant}, {contention, alone}, {time_to_starve, too_short(scenario.bounds.starvation)}});
     case Check::deadlock:

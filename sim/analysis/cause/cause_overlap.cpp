@@ -490,10 +490,12 @@ const Hold& owner_of_lease(const CauseIndex& run, const Hold& hold) {
 /// No key was lost. Servers record none for some holders, such as all readers but the first.
 Cause granted_anyway(const CauseIndex& run, const Hold& first, const Hold& second, TrueTime at) {
   const std::vector<const KeyLease*> keys = run.keys_of(first, at), others = run.keys_of(second, at);
-  if (keys.empty()) {
+  // The key of a semaphore may have outlived its first holder's permit.
+  if (keys.empty() || (first.others_max > 0 && second.others_max > 0)) {
     for (const Condition* crash : run.conditions({first.asked, at}))
-      if (crash->lost_memory && crash->span.begin >= first.asked && crash->span.end <= at && run.node_count() == 1 &&
-          run.has_role(crash->process, Role::node) && may_have_locked(run, first, crash->span.begin))
+      if (keys.empty() && crash->lost_memory && crash->span.begin >= first.asked && crash->span.end <= at &&
+          run.node_count() == 1 && run.has_role(crash->process, Role::node) &&
+          may_have_locked(run, first, crash->span.begin))
         return {Mechanism::lost_in_restart,
                 {run.crash_as(*crash, "{who} {detail} at {at} and lost its data while {whom} held the lock",
                               first.client)}};

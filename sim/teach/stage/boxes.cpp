@@ -12,6 +12,15 @@
 namespace lockstep::stage {
 namespace {
 
+/// "w-3" after "worker-3".
+Wordings with_short_name(Wordings names) {
+  const std::string name = names.empty() ? "" : names.back();
+  if (const std::size_t dash = name.rfind('-');
+      dash != std::string::npos && dash > 1 && std::isalpha(static_cast<unsigned char>(name[0])) != 0)
+    names.push_back(name[0] + name.substr(dash));
+  return names;
+}
+
 /// A note that is too wide even in its shortest wording takes the rows that are free.
 void wrap_notes(std::vector<Note>& notes, std::size_t rows, float width, float height) {
   const auto fits = [&](std::string_view text) { return width_of(text, Face::strong, height) <= width; };
@@ -85,10 +94,7 @@ void BoxPainter::paint_heading(const Area& area, const Box& box, const BoxState&
                ground, 0.35F * em);
   const Colour ink = is_coloured ? Look::ink_on(ground) : look.ink;
   const char* const kind = box.role == Role::store ? "store" : box.role == Role::node ? "server" : "monitor";
-  Wordings names = {state.name};
-  if (const std::size_t dash = state.name.rfind('-'); dash != std::string::npos && dash > 1 && !box.is_group() &&
-                                                      std::isalpha(static_cast<unsigned char>(state.name[0])) != 0)
-    names.push_back(state.name[0] + state.name.substr(dash));
+  const Wordings names = box.is_group() ? Wordings{state.name} : with_short_name({state.name});
   const float side = (area.width() > 7 * em && !box.is_group() ? 1.1F : 0.3F) * em;
   write(pen, {area.left + side, area.top + 0.18F * em, area.right - side, area.top + 1.33F * em}, names, Face::strong,
         ink);
@@ -114,7 +120,8 @@ void BoxPainter::paint_badge(const Area& area, const Badge& badge) const {
   if (is_over) sheet.frame(area, own, 0.1F * em, 0.3F * em);
   const float left = area.left + 0.2F * em, right = area.right - 0.2F * em;
   const float top = badge.detail.empty() ? middle_of(area).y - 0.5F * em : area.top + 0.08F * em;
-  write(pen, {left, top, right, top + em}, badge.title, Face::strong, ink);
+  write(pen, {left, top, right, top + em}, badge.colour ? with_short_name(badge.title) : badge.title, Face::strong,
+        ink);
   write(pen, {left, top + em, right, top + 1.82F * em}, badge.detail, is_over ? Face::strong : Face::text,
         is_over ? look.danger_text : ink);
   if (!badge.left || is_over) return;

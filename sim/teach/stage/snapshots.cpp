@@ -176,6 +176,7 @@ class Snapshots::Writer {
     }
     if (state.job != 0) out.notes.push_back({{fmt::format("{} job {}", state.runs_job ? "runs" : "ran", state.job)}});
     if (!details.empty()) out.notes.push_back({{fmt::format("{}", fmt::join(details, ", ")), details.back()}});
+    if (state.read && details.size() == 1) out.notes.back().text.push_back(fmt::format("read {}", *state.read));
   }
 
   void add_role(BoxState& out, ProcessId server) {
@@ -402,7 +403,7 @@ class Snapshots::Writer {
     // For as long again as it lasted.
     if (const Duration paused = state.resumed_at - state.halted_at;
         state.halt == Halt::none && paused >= 10ms && moment_.at <= state.resumed_at + paused)
-      out.notes.push_back({{"was paused for " + rough_text(paused), "paused " + rough_text(paused)}, Tone::world});
+      out.notes.push_back({{"was paused for " + rough_text(paused), "resumed"}, Tone::world});
     if (state.claim_end == ClaimEnd::crashed_inside)
       out.notes.push_back({{"never released the lock", "did not release"}, Tone::turn});
     if (state.halt == Halt::none && state.restarted_at > TrueTime())

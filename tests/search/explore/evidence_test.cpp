@@ -144,12 +144,12 @@ TEST_CASE("the cause of a breach's damage is that breach, whichever key it conce
   const std::string script = R"(terms = { permits = 2 }
     function acquire(name)
       for slot = 1, 2 do
-        local lease = { key = name .. ":" .. slot, valid_until = now() + ttl }
+        local lease = { name = name, key = name .. ":" .. slot, valid_until = now() + ttl }
         if redis.call("SET", lease.key, random_token(), "NX", "PX", ttl) and now() < lease.valid_until then return lease end
       end
       return false
     end
-    function release(lease) return redis.call("DEL", lease.key) end)";
+    function release(lease) return redis.call("DEL", lease.name .. ":1", lease.name .. ":2") end)";
   const Finding finding = search_suite(scenario_of_script(script).value(), with_menu("pause"), 30'000).findings.at(0);
   const analysis::Breach& breach = finding.breach.value();
   const Run done = run(finding.scenario);
