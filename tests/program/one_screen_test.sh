@@ -77,10 +77,11 @@ tr -s ' \n' ' ' <out | grep -q 'checks the token on reads too' || fail "the cond
 fits choose --ttl 60s --takes 5s..20s --jobs 1000/s --pauses never
 says out "Keep the lock"
 says out "(--downtime)"
-# Every guess of the details is in the short answer.
+# The details have the guesses that do not matter too.
 "$lockstep" choose --ttl 60s --takes 5s..20s --jobs 1000/s --pauses never --details | awk '$1 == "?" { print $2 }' >guesses
 says guesses shape
-while read -r guess; do grep -Eq -- "--$guess([ ,.]|$)" out || fail "the guess --$guess"; done <guesses
+says guesses polls
+! grep -q -- --polls out || fail "a guess that does not matter"
 fits choose --shape hot-key --jobs 5000rps --takes 5-20ms --ttl 3s --clients 3
 says out "Price   A crashed holder"
 fits explain redlock-pause-after-check --with '/algorithm/fencing=true; /storage/checks_fencing_token=true' --check 'two holders'
