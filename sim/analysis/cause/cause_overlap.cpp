@@ -478,13 +478,13 @@ std::optional<Cause> failed_open(const CauseIndex& run, const Hold& hold) {
 }
 
 /// A nested acquire that has not renewed the lease has that of its outer one.
-const Hold& owner_of_lease(const CauseIndex& run, const Hold& hold) {
+const Hold* owner_of_lease(const CauseIndex& run, const Hold& hold) {
   for (const Hold* outer : run.holders(hold.resource, {hold.asked, hold.asked}))
     if (outer->client == hold.client && outer->grant_fact < hold.asked_fact &&
         outer->believed_until >= hold.believed_until && outer->valid_until >= hold.valid_until &&
         outer->others_max == hold.others_max)
-      return *outer;
-  return hold;
+      return outer;
+  return &hold;
 }
 
 /// No key was lost. Servers record none for some holders, such as all readers but the first.
@@ -540,7 +540,7 @@ Cause granted_anyway(const CauseIndex& run, const Hold& first, const Hold& secon
 }  // namespace
 
 Cause cause_of_overlap(const CauseIndex& run, const Hold& one_call, const Hold& other_call, TrueTime at) {
-  const Hold &one = owner_of_lease(run, one_call), &other = owner_of_lease(run, other_call);
+  const Hold &one = *owner_of_lease(run, one_call), &other = *owner_of_lease(run, other_call);
   const bool in_order = std::pair(run.taken_at(one), one.grant_fact) < std::pair(run.taken_at(other), other.grant_fact);
   const Hold& first = in_order ? one : other;
   const Hold& second = in_order ? other : one;
