@@ -83,7 +83,7 @@ std::string explanation_page(const Console& console, const Explanation& explanat
   Summary summary = summarise_with_cause(chosen.scenario, unchanged);
   const bool is_damage = summary.is_caused_by_breach && !is_liveness(explanation.failure.check);
   page.heading(fmt::format("Cause ({})", name_of(explanation.failure.mechanism)));
-  page.paragraph(page.in_brief(
+  page.paragraph(page.wording(
       (is_damage ? summary.cause : explanation.failure.cause) + ". " + explanation.verdict,
       (is_damage ? summary.brief_cause : explanation.failure.brief_cause) + ". " + explanation.brief_verdict));
   if (const std::optional<Failure>& worse = explanation.worse)
@@ -94,7 +94,7 @@ std::string explanation_page(const Console& console, const Explanation& explanat
   if (!is_users_bug) add_broken_obligation(summary, chosen.scenario, unchanged);
   if (!summary.broken.empty())
     page.paragraph(
-        page.in_brief(summary.broken, summary.brief_broken) +
+        page.wording(summary.broken, summary.brief_broken) +
         (is_users_bug
              ? " Fix that first: what follows concerns only this violation, and no limit or setting removes the bug."
              : " A change of settings may only hide this bug."));

@@ -8,7 +8,7 @@ namespace lockstep {
 
 inline void write_breach(TextPage& page, const analysis::Breach& breach, const Scenario& scenario) {
   page.hanging("rule   ", definition_of(breach.obligation));
-  page.hanging("broken ", page.in_brief(breach.what, breach.brief));
+  page.hanging("broken ", page.wording(breach.what, breach.brief));
   if (breach.places.empty() && !breach.request.empty()) page.hanging("at     ", place_of(breach, scenario));
   for (const analysis::SourcePlace& place : breach.places)
     page.hanging(&place == breach.places.data() ? "at     " : "and    ",

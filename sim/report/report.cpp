@@ -148,9 +148,9 @@ void write_counts(TextPage& page, const Summary& summary) {
 void write_verdict(TextPage& page, const Summary& summary) {
   page.heading("Verdict");
   // The bad news comes first.
-  if (!summary.violations.empty() || summary.broken.empty()) page.paragraph(page.in_brief(summary.conclusion, summary.verdict.brief_conclusion));
-  if (!summary.broken.empty()) page.paragraph(page.in_brief(summary.broken, summary.brief_broken));
-  if (summary.violations.empty() && !summary.broken.empty()) page.hanging("Other checks: ", page.in_brief(summary.conclusion, summary.verdict.brief_conclusion));
+  if (!summary.violations.empty() || summary.broken.empty()) page.paragraph(page.wording(summary.conclusion, summary.verdict.brief_conclusion));
+  if (!summary.broken.empty()) page.paragraph(page.wording(summary.broken, summary.brief_broken));
+  if (summary.violations.empty() && !summary.broken.empty()) page.hanging("Other checks: ", page.wording(summary.conclusion, summary.verdict.brief_conclusion));
   if (!summary.verdict.passed() && !summary.verdict.caveats.empty())
     page.hanging("Also: ", fmt::format("{}.", fmt::join(summary.verdict.caveats, "; ")));
   for (const std::string& warning : summary.warnings) page.hanging("Warning: ", warning);
@@ -189,7 +189,7 @@ void write_brief(TextPage& page, const Summary& summary, bool is_changed) {
     });
     if (has_several) page.hanging("All violations: ", fmt::format("{}.", fmt::join(counts, ", ")));
     page.heading(has_several ? "Cause of the worst" : "Cause");
-    page.paragraph(summary.cause.empty() ? summary.violations.front().text : page.in_brief(summary.cause, summary.brief_cause) + ".");
+    page.paragraph(summary.cause.empty() ? summary.violations.front().text : page.wording(summary.cause, summary.brief_cause) + ".");
   }
   page.part(Shown::if_room);
   if (!summary.timeline.empty()) page.raw("");
@@ -340,7 +340,7 @@ std::string full_report(const Console& console, const Summary& summary, const Re
   if (!summary.broken.empty() && (is_judged ? summary.judgement.is_good() || summary.violations.empty() : summary.expectations.empty())) {
     page.raw(styled(console, Style::bad, "The lock breaks an obligation.") + fmt::format(" Digest {}.", to_hex(summary.digest)));
   } else if (is_judged) {
-    const std::string sentence = page.in_brief(summary.judgement.sentence, summary.judgement.brief);
+    const std::string sentence = page.wording(summary.judgement.sentence, summary.judgement.brief);
     const std::size_t command = sentence.find(program_name() + " grade ");  // it is never broken
     for (const std::string& line : wrapped(sentence.substr(0, command), page_width_of(console)))
       page.raw(styled(console, summary.judgement.is_good() ? Style::good : Style::bad, line));

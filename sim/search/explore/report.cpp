@@ -178,7 +178,7 @@ std::string_view hint_for(const Finding& finding, const analysis::Contract& cont
 void write_finding(TextPage& page, std::size_t number, const Finding& finding, const Exploration& search) {
   const Scenario& scenario = base_of(finding, search);
   const std::string runs = finding.runs == 0 ? "replayed" : counted(finding.runs, "run");
-  const std::string cause = page.in_brief(finding.failure.cause, finding.failure.brief_cause);
+  const std::string cause = page.wording(finding.failure.cause, finding.failure.brief_cause);
   if (const std::optional<analysis::Breach>& breach = finding.breach) {
     page.heading(fmt::format("{}. {} ({})", number, name_of(breach->obligation), runs));
     write_breach(page, *breach, scenario);
