@@ -368,6 +368,10 @@ class EventTeller {
         break;
       case FactKind::role_changed:
         if (fact.value == 1 && fact.at > TrueTime()) tell_promotion(i);
+        if (fact.value == 1)
+          masters_.insert(fact.process);
+        else if (masters_.erase(fact.process) > 0 && fact.peer && !scope_.is_scripted())
+          add(service_event, i, say("{}, the old master, becomes a replica of {}", who, peer), {fact.peer.value});
         break;
       default:
         break;
@@ -456,7 +460,8 @@ class EventTeller {
   std::map<std::pair<ProcessId, Resource>, Fact> deadlines_;  // the facts that set them last
   std::map<std::uint64_t, std::size_t> candidates_;           // by term, until it has a leader
   std::set<ProcessId> warned_;                                // that their lease has no end
-  bool is_raft_ = false;                                      // its replication is part of a request's step
+  std::set<ProcessId> masters_;
+  bool is_raft_ = false;  // its replication is part of a request's step
 };
 
 }  // namespace

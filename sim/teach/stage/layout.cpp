@@ -6,7 +6,7 @@
 namespace lockstep::stage {
 namespace {
 
-constexpr float header_height = 1.7F, arches_height = 1.7F;
+constexpr float header_height = 1.7F, arches_height = 1.7F, plot_width_min = 6;
 
 struct Row {
   std::vector<std::size_t> boxes;  // no_box: the plot
@@ -71,6 +71,8 @@ StageLayout::StageLayout(const Cast& cast, std::size_t badges, const Area& area,
     }
     if (em >= readable) break;
   }
+  for (Row& row : rows)
+    if (area.width() < plot_width_min * em * static_cast<float>(row.boxes.size())) std::erase(row.boxes, no_box);
   header = {area.left + 0.3F * em, area.top + 0.15F * em, area.right - 0.3F * em,
             area.top + (header_height - 0.25F) * em};
   const float spare = std::max(0.0F, area.height() - height_of(rows) * em) / static_cast<float>(rows.size() + 1);

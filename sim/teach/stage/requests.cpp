@@ -286,7 +286,11 @@ class RequestTeller {
       step.replied = std::max(step.replied, is_cut_short ? facts_[effect.fact].at : exchange->life.end);
       step.tone = std::max(step.tone, effect.tone());
       step.is_news = step.is_news || is_to_store || deletes;
-      step.messages.push_back(message_of(trip, step.command));
+      Message& arrow = step.messages.emplace_back(message_of(trip, step.command));
+      if (arrow.is_lost && exchange->reply) {  // the host got it, and reset the connection
+        arrow.is_lost = false;
+        arrow.arrives = story_.trips[*exchange->reply].sent;
+      }
       const std::size_t hop = is_to_store || is_quorum ? 1 : add_hops_between_servers(*exchange, step);
       if (exchange->reply)
         step.messages.push_back(
@@ -296,8 +300,8 @@ class RequestTeller {
     step.kind = kind_of(request, parts, is_late);
     step.end = facts_[step.fact].at;
     add_words(step, parts);
-    if (!scope_.is_scripted() && !request.arrivals.empty() && request.arrivals.front() - request.sent >= 1s &&
-        request.arrivals.front() <= step.end)
+    if (const TrueTime arrival = step.messages.front().arrives;
+        !scope_.is_scripted() && arrival - request.sent >= 1s && arrival <= step.end)
       step.detail = fmt::format("The request was sent {} ago.", length_text(step.end - request.sent));
     // A reply that waits for a paused client is read in a later step.
     if (step.replied - step.end >= 1s)

@@ -248,6 +248,16 @@ class Snapshots::Writer {
     return has_other;
   }
 
+  /// A replica keeps an expired key until its master replaces it.
+  bool had_expired(std::uint32_t index) const {
+    const exports::KeyLease& key = story_.keys[index];
+    if (key.end == exports::KeyLease::End::expired || moment_.at < key.life.end) return true;
+    if (of_.log_.service().expiry != RecordExpiry::removed || key.end == exports::KeyLease::End::lost) return false;
+    const TrueTime before = key.life.end - 1ns;
+    const ProcessState state = of_.log_.after(key.node, recording_.fact_at(before), before);
+    return std::find(state.ended_keys.begin(), state.ended_keys.end(), index) != state.ended_keys.end();
+  }
+
   void add_end_of_key(BoxState& out, std::uint32_t index) const {
     using End = exports::KeyLease::End;
     const exports::KeyLease& key = story_.keys[index];
@@ -260,19 +270,20 @@ class Snapshots::Writer {
     // A database releases a lock unasked only by a rollback.
     const bool is_rolled_back =
         is_by_owner && of_.log_.service().expiry == RecordExpiry::kept && !is_ended_by_earlier_request(key);
+    const bool is_expired = had_expired(index);
     const std::string how = is_rolled_back ? "lost"
                             : key.end == End::expired && of_.log_.service().expiry == RecordExpiry::kept
                                 ? "taken as expired"
-                            : key.end == End::expired || moment_.at < key.life.end ? "expired"
-                            : key.end == End::overwritten                          ? "overwritten"
-                            : key.end == End::deleted ? std::string(of_.log_.record_words().was_deleted)
-                            : is_evicted              ? "evicted"
-                                                      : "lost";
+                            : is_expired                  ? "expired"
+                            : key.end == End::overwritten ? "overwritten"
+                            : key.end == End::deleted     ? std::string(of_.log_.record_words().was_deleted)
+                            : is_evicted                  ? "evicted"
+                                                          : "lost";
     Wordings text = {fmt::format("{}'s {} {}", name(owner), record_name(), how),
                      fmt::format("old {} {}", record_name(), how), "old: " + how};
-    if (is_by_owner && is_ended_by_earlier_request(key)) {
+    if (is_by_owner && !is_expired && is_ended_by_earlier_request(key)) {
       text.insert(text.begin(), {fmt::format("{} by {}'s late release", how, name(owner)), how + " by a late release"});
-    } else if (is_client(key.ended_by) && key.end != End::expired && !is_rolled_back && moment_.at >= key.life.end) {
+    } else if (is_client(key.ended_by) && !is_expired && !is_rolled_back) {
       text.insert(text.begin(), fmt::format("{} by {}", text.front(), name(key.ended_by)));
       text.insert(text.begin() + 1, fmt::format("{} by {}", how, name(key.ended_by)));
     }

@@ -37,7 +37,8 @@ class StagePainter {
       if (!cast_.boxes[i].is_group() && (in_.is_live || stage_.snapshot.boxes[i].has_wrong_clock))
         painter.paint_clock(layout.clock_of(i), stage_.snapshot.boxes[i], is_pointed_at(Target::Part::clock, i));
     }
-    if (cast_.plotted) painter.paint_plot(layout.plot, *in_.transition.run->recording, cast_.plotted, moment.fact);
+    if (layout.plot.width() > 0)
+      painter.paint_plot(layout.plot, *in_.transition.run->recording, cast_.plotted, moment.fact);
     for (const Arrow& arrow : arrows) paint_label(arrow.curve, arrow.label, arrow.colour, arrow.reach > 0);
     for (const LinkFault& fault : stage_.snapshot.link_faults)
       paint_label(layout.curve(fault.from, fault.to), fault.label, look_.fault, true);

@@ -113,12 +113,19 @@ class Comparison {
     const auto past = recording_.trace().facts().first(recording_.fact_at(transition.to.at) + 1);
     for (const stage::Message& arrow : transition.step->messages) {
       expect("arrow sent", arrow.sent <= transition.to.fact);
-      if (arrow.sent == 0 || arrow.sent >= past.size() || arrow.is_lost) continue;
+      if (arrow.sent == 0 || arrow.sent >= past.size()) continue;
+      const auto since = past.subspan(arrow.sent);
+      const bool is_answered = recording_.trace().role_of(arrow.from) == Role::client &&
+                               std::any_of(since.begin(), since.end(), [&](const Fact& fact) {
+                                 return fact.kind == FactKind::message_sent && fact.process == arrow.to &&
+                                        fact.message == since.front().message;
+                               });
+      if (arrow.is_lost) expect("arrow lost", !is_answered);
+      if (arrow.is_lost || is_answered) continue;
       const auto delivers = [&](const Fact& fact) {
         return fact.kind == FactKind::message_delivered && fact.process == arrow.to &&
                fact.message == past[arrow.sent].message;
       };
-      const auto since = past.subspan(arrow.sent);
       if (arrow.arrives <= transition.to.at) expect("arrow arrived", std::any_of(since.begin(), since.end(), delivers));
     }
     for (const double progress : {0.1, 0.5, 0.9}) {
