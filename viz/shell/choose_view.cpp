@@ -141,7 +141,11 @@ void ChooseView::draw_field(Ui& ui, const choose::Field& field) {
   const bool is_edited = ImGui::IsItemActive() || is_entered;
   ui.mark("choose/field/" + field.key);
   if (field.takes_file && ImGui::IsItemHovered()) hovered_file_field_ = field.key;
-  if (!ImGui::IsItemActive()) explain_item(ui, field.help);
+  std::vector<std::string> problems;
+  if (answer_ && asked_.text_of(field.key) == before)
+    for (const choose::FieldProblem& problem : answer_->problems)
+      if (problem.key == field.key) problems.push_back(problem.text);
+  if (!ImGui::IsItemActive() && problems.empty()) explain_item(ui, field.help);
   if (is_edited) form_.set(field.key, std::string_view(text).substr(0, text.find('\0')));
   if (has_choices) ImGui::SameLine(0, 0);
   if (has_choices && ImGui::BeginCombo(("##choices/" + field.key).c_str(), "", ImGuiComboFlags_NoPreview)) {
@@ -149,9 +153,7 @@ void ChooseView::draw_field(Ui& ui, const choose::Field& field) {
       if (ImGui::Selectable(choice.c_str())) form_.set(field.key, choice);
     ImGui::EndCombo();
   }
-  if (answer_ && asked_.text_of(field.key) == form_.text_of(field.key))
-    for (const choose::FieldProblem& problem : answer_->problems)
-      if (problem.key == field.key) ui.words(problem.text, Face::small, ui.look.danger_text);
+  for (const std::string& problem : problems) ui.words(problem, Face::small, ui.look.danger_text);
   if (is_entered) ask();
 }
 

@@ -129,6 +129,7 @@ struct Model {
   std::vector<Lesson> lessons;  ///< those in it; empty until somebody wished for them
   std::string course;           ///< the folder of lesson mode's course; empty: there is no lesson mode
   bool shows_course = false;    ///< instead of all else
+  bool has_seen_course = false;
   bool shows_choose = false;    ///< the form "Which TTL do I need?", instead of all else
   std::string folder;           ///< the one that the file chooser shows
   std::vector<FolderEntry> folder_entries;

@@ -40,7 +40,7 @@ std::string Errands::open_course(const std::string& folder) {
       progress = Json::parse(std::ifstream(std::filesystem::path(state_folder_) / progress_file), nullptr, false);
     app_.course().open(std::move(*read.course), std::move(progress));
   }
-  model.shows_course = true;
+  model.shows_course = model.has_seen_course = true;
   return "";
 }
 

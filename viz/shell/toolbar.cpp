@@ -70,6 +70,9 @@ class Toolbar {
             "view.link", "Copy a link to what you see",
             false,       model_.has_run() && !model_.is_read_only()};
   }
+  static Tool course() {
+    return {"Course", "course", "course.open", "Lessons: predict a failure, watch it, and fix it"};
+  }
   static Tool open() { return {"Open", "open", "file.choose", "The catalogue, or a file (Ctrl+O)"}; }
 
   void draw_undoing() {
@@ -84,17 +87,18 @@ class Toolbar {
            {"Next \u25B6", "present/next", "present.next", "Right, PageDown", true}});
     if (model_.has_run() && !model_.recording->verdict.passed())
       group({{"To the failure", "present/failure", "present.failure",
-              "The failure; again for the next kind of violation. N stops at its cause first"}});
+              "Go to the first violation, or to the next kind of violation"}});
     else if (!model_.is_read_only())
       group({{"Find a failure", "present/find", "lab.find-failure",
               "Search for the fewest faults that break this lock"}});
     group({{"All steps", "present/all", "present.all-steps", "Every step, or only the story (A)",
             model_.shows_all_steps}});
     draw_undoing();
-    const std::vector<Tool> right = {open(),
-                                     share(),
-                                     {"Full screen", "full-screen", "window.full-screen", "F"},
-                                     {"Timeline", "present", "present.toggle", "Stop presenting (Esc)"}};
+    std::vector<Tool> right = {open(),
+                               share(),
+                               {"Full screen", "full-screen", "window.full-screen", "F"},
+                               {"Timeline", "present", "present.toggle", "Stop presenting (Esc)"}};
+    if (model_.has_seen_course) right.insert(right.begin(), course());
     float room = area_.right - at_.x - ui_.em(1.5F);
     for (const Tool& tool : right) room -= width_of(tool);
     const std::string text = !model_.rerunning.empty() ? model_.rerunning
@@ -111,8 +115,7 @@ class Toolbar {
   void draw_usual() {
     const bool has_run = model_.has_run();
     if (!has_threads) group({{"Lockstep", "home", "site.home", "The start page"}});
-    if (!model_.course.empty())
-      group({{"Course", "course", "course.open", "Lessons: predict a failure, watch it, and fix it"}});
+    if (!model_.course.empty()) group({course()});
     group({{"Present", "present", "present.toggle", "The stage fills the window, and a click injects a fault (F2)",
             true, has_run}});
     group({{"\u25C0", "previous", "cursor.previous", "Previous event (,)", false, has_run},

@@ -33,7 +33,8 @@ const kept = { openings: 0, isFromAddress: true, home: "", draft: "", drafts: /*
 function stop(text) {
   if (hasStopped) return;
   hasStopped = true;
-  element("message").textContent = text;
+  const home = Object.assign(document.createElement("a"), { href: "./", textContent: "Start page" });
+  element("message").replaceChildren(text, " ", home);
   element("message").hidden = false;
 }
 
