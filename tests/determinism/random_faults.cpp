@@ -114,6 +114,8 @@ std::vector<Subject> all_subjects(bool is_long) {
       scenario["algorithm"] = lock;
       scenario.merge_patch(Json::parse(setup.scenario));
       scenario.merge_patch(Json::parse(setup.quick_failover));
+      if (is_long && scenario["nodes"].contains("replica_of") && lock.contains("lua"))  // a script may wait for two
+        scenario["nodes"]["names"].push_back("replica-2");
       subjects.push_back({fmt::format("{} on {}", name, setup.text), std::move(scenario), name});
     }
   }
