@@ -86,7 +86,7 @@ lockstep_library(picture OPTIMISE -O2
                  PARTS report/picture report/state report/telling analysis/index/causality.cpp service/state services/list/state
                        services/redis/state services/raft/state services/etcd/state services/zookeeper/state
                        services/sql/state
-                 LINKS lockstep::exports)
+                 LINKS lockstep::exports lockstep::contract)
 if(LOCKSTEP_SANITIZE)
   target_compile_options(lockstep_picture PRIVATE -O1)  # also in an unoptimised build: the tests paint thousands of frames
   set_target_properties(lockstep_picture PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)

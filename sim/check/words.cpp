@@ -78,7 +78,7 @@ std::string names_of(const Trace& trace, std::span<const ProcessId> clients) {
 
 std::string words_of_permits(const Acquisition& one, const Acquisition& other) {
   if (!may_share(one, other)) return "";
-  return fmt::format(", too many for its {} permits,", std::min(one.others_max, other.others_max) + 1);
+  return fmt::format(", with others too many for its {} permits,", std::min(one.others_max, other.others_max) + 1);
 }
 
 }  // namespace lockstep

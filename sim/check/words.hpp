@@ -24,7 +24,7 @@ std::string quoted(const Trace& trace, Resource resource);
 /// "alice", "alice and bob", "alice, bob and carol", "alice, bob, carol and 7 others".
 std::string names_of(const Trace& trace, std::span<const ProcessId> clients);
 
-/// Of two who have a lock that they may share, and should not have it together: ", too many for its 2 permits,". Nothing
+/// Of two who have a lock that they may share, and should not have it together: ", with others too many for its 2 permits,". Nothing
 /// for others.
 std::string words_of_permits(const Acquisition& one, const Acquisition& other);
 

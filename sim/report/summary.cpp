@@ -9,6 +9,7 @@
 #include "algorithms/registry.hpp"
 #include "algorithms/user/user_locks.hpp"
 #include "sim/analysis/cause/cause_verdict.hpp"
+#include "sim/analysis/contract/breach_cause.hpp"
 #include "sim/analysis/contract/judge.hpp"
 #include "sim/analysis/near_misses.hpp"
 #include "sim/analysis/needed_faults.hpp"
@@ -50,17 +51,7 @@ std::vector<UnmetWish> unmet_wishes(const Scenario& scenario, const Run& run) {
   return unmet;
 }
 
-/// The stories of sim/analysis/cause assume a lock that keeps its contract. So a second holder that a breach lets in gets the faults,
-/// and then only what the breach's evidence proves.
 void blame_breach(Summary& summary, const analysis::Breach& breach, Cause cause, const Scenario& scenario, const Run& run) {
-  const std::vector<Failure> failures = failures_in(run);
-  if (failures.empty() || is_liveness(failures.front().check) || breach.obligation == analysis::Obligation::no_crash || breach.obligation == analysis::Obligation::fencing ||
-      !analysis::is_damage_of(breach, failures.front(), run))
-    return;
-  if (run.trace.facts()[breach.fact].kind == FactKind::wall_clock_set) return;  // a fault, whose part has been tested
-  std::set<std::size_t> named = {0};
-  std::erase_if(cause.evidence, [&](const Evidence& one) { return !one.pattern.starts_with('{') || !named.insert(one.fault).second; });
-  cause.evidence.push_back({.pattern = "{detail}", .detail = breach.what});
   summary.cause = describe(run.trace, cause);
   cause.evidence.back().detail = fmt::format("the lock broke the obligation {}", name_of(breach.obligation));
   summary.brief_cause = describe_briefly(run.trace, cause);
@@ -144,7 +135,8 @@ Summary summarise_with_cause(const Scenario& scenario, const Run& run) {
   if (run.is_real || !(find_algorithm(scenario.algorithm.name)->terms_are_declared || shows_only_breach) ||
       (scenario.algorithm.name == command_algorithm && !is_suspected))
     return summary;
-  if (const auto breach = add_broken_obligation(summary, scenario, run)) blame_breach(summary, *breach, cause, scenario, run);
+  if (const auto breach = add_broken_obligation(summary, scenario, run))
+    if (const auto blamed = cause_by_breach(cause, *breach, run)) blame_breach(summary, *breach, *blamed, scenario, run);
   return summary;
 }
 

@@ -28,6 +28,12 @@ Resource Trace::key_of(Resource lock) const {
   return found == keys_.end() ? lock : found->second;
 }
 
+std::string_view Trace::key_name(Resource resource) const {
+  for (const auto& [lock, key] : keys_)
+    if (resource == lock || resource == key) return name_of(resource == lock ? key : lock);
+  return name_of(resource);
+}
+
 std::string_view Trace::name_of(ProcessId process) const {
   return process ? std::string_view(processes_.at(process.value - 1).name) : "nobody";
 }

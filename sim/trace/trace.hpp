@@ -98,6 +98,8 @@ class Trace {
   void set_terms(const Terms& terms) { terms_ = terms; }
   /// The key whose events stand under this lock's name, and under whose name those of a key named like the lock stand.
   Resource key_of(Resource lock) const;
+  /// The name that the server has for the key of such an event.
+  std::string_view key_name(Resource resource) const;
   void set_key(Resource lock, Resource key) { keys_.emplace_back(lock, key); }
   /// Keys on Redis that fit a lock as well as the one that was taken for it.
   std::span<const Resource> rival_keys() const { return rival_keys_; }

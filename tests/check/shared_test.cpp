@@ -49,7 +49,7 @@ TEST_CASE("a semaphore has too many inside when one more comes than it has permi
   REQUIRE(violations.size() == 1);
   CHECK(violations[0].lasted == 2s);  // until bob has left, there are three
   CHECK(violations[0].text ==
-        "alice and carol were both in the critical section of \"pool\", too many for its 2 permits, from 6.000 s for "
+        "alice and carol were both in the critical section of \"pool\", with others too many for its 2 permits, from 6.000 s for "
         "2 s; alice's lease had expired at 5.000 s on its own clock.");
   CHECK(story.violations(Check::lease_overlap).empty());
 }
@@ -62,7 +62,7 @@ TEST_CASE("of clients that know different numbers of permits, the smallest numbe
   story.at(4s).end();
   const auto violations = story.violations(Check::mutual_exclusion);
   REQUIRE(violations.size() == 1);
-  CHECK(violations[0].text.find("alice and carol were both in the critical section of \"pool\", too many for its 2 permits") == 0);
+  CHECK(violations[0].text.find("alice and carol were both in the critical section of \"pool\", with others too many for its 2 permits") == 0);
 }
 
 TEST_CASE("who may share a lock writes no stale data, needs no order of tokens, and waits for no other reader",

@@ -1,5 +1,6 @@
 #include "viz/panels/story_desk.hpp"
 
+#include "sim/analysis/contract/breach_cause.hpp"
 #include "sim/analysis/needed_faults.hpp"
 
 namespace lockstep::viz {
@@ -60,8 +61,9 @@ const std::vector<Reason>& StoryDesk::reasons(const Model& model, std::size_t vi
     explained_ = violation;
     is_testing_ = true;
     tester_.order([of = model.recording, violation](auto& desk) {
-      desk.publish(
-          lockstep::describe(of->trace(), tested_cause_of(of->scenario, of->run, of->run.violations[violation])));
+      Cause cause = tested_cause_of(of->scenario, of->run, of->run.violations[violation]);
+      if (violation == of->headline) cause = analysis::with_breach_of_script(cause, of->scenario, of->run);
+      desk.publish(lockstep::describe(of->trace(), cause));
     });
   }
   return reasons_;

@@ -99,6 +99,8 @@ class KeyLoss {
         if (!key.ended_by) return restart(key);
         if (!by_client) return std::nullopt;
         if (key.ended_by == first_.client) return own_delete(key);
+        // The key of all who share the lock goes with its last entry, which may have expired.
+        if (first_.others_max > 0 && first_.valid_until <= key.life.end) return std::nullopt;
         return cause_of_foreign_act(run_, Mechanism::foreign_delete,
                                     end_of(key, " deleted {whom}'s key on {group} at {at}"));
       case KeyLease::End::overwritten:

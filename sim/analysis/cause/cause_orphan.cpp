@@ -61,8 +61,25 @@ class Orphan {
     return cause;
   }
 
+  /// Those who share a lock may share its key, which then outlives the release of the one who created it.
+  std::optional<Cause> other_sharer() const {
+    if (hold_ == nullptr || hold_->others_max == 0 || hold_->release != Outcome::yes) return std::nullopt;
+    const AcquisitionId creator = run_.trace.facts()[key_.fact].acquisition;
+    for (const Hold& one : run_.story.holds) {
+      if (one.resource != key_.resource || one.others_max == 0 || one.refused || one.release == Outcome::yes) continue;
+      const TrueTime ended = one.wait(run_.story.end).end;  // with the grant, or with a crash
+      if (ended <= wait_.begin && (ended >= set_ || one.acquisition == creator))
+        return Cause{Mechanism::orphaned_key,
+                     {{.pattern = "no successful release followed {who}'s shared acquire at {at}",
+                       .who = one.client,
+                       .at = one.asked}}};
+    }
+    return std::nullopt;
+  }
+
   Cause origin() const {
     if (!owner_) return because(Mechanism::orphaned_key, "the lock had no known owner", set_);
+    if (const std::optional<Cause> cause = other_sharer()) return *cause;
     const bool was_held = hold_ != nullptr && hold_->granted && *hold_->granted <= wait_.begin;
     if (was_held && hold_->release == Outcome::yes)
       for (const Fact* load : run_.events(FactKind::data_loaded, {hold_->believed_until, key_.life.begin}))

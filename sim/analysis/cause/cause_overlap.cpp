@@ -121,6 +121,12 @@ class LateHolder {
       return {Mechanism::work_outlasted_lease, {{.pattern = "{who} did not renew in time", .who = who_}, expiry()}};
     if ((*hold_.granted - taken_) * 10 > expired_ - taken_)
       return {Mechanism::work_outlasted_lease, {late_return(), expiry()}};
+    if (run_.pause_of(who_, {hold_.asked, *hold_.granted}))  // which may have used up part of the lease
+      return {Mechanism::work_outlasted_lease,
+              {{.pattern = "{who}'s acquire returned with {length} of its lease left",
+                .who = who_,
+                .length = expired_ - *hold_.granted},
+               expiry()}};
     return {Mechanism::work_outlasted_lease,
             {{.pattern = "{who} kept working {length}",
               .who = who_,
@@ -218,8 +224,21 @@ class LateHolder {
                 .until = fault.request->life.end};
     else if (run_.nodes_asked(hold_) == 0 && has_majority_without(fault.evidence))
       effect.pattern = "{who} did not renew in time on the other nodes, which were a majority";
+    else if (const Exchange* last = last_request_to_server();
+             last != nullptr && !run_.is_answered(*last) && std::max(last->life.end, fault.fault->span.end) < expired_)
+      effect = {.pattern = "{who}'s request at {at} got no result, and it did not try again in time",
+                .who = who_,
+                .at = last->life.begin};
     return {fault.evidence.who ? Mechanism::renewal_cut_off : Mechanism::renewal_unanswered,
             {fault.evidence, effect, expiry()}};
+  }
+
+  /// While it held the lock, before the expiry. A session's heartbeats may not be in the trace.
+  const Exchange* last_request_to_server() const {
+    const Exchange* last = nullptr;
+    for (const Exchange* one : run_.requests(who_, {*hold_.granted, expired_}))
+      if (run_.has_role(one->server, Role::node) && one->life.begin > *hold_.granted) last = one;
+    return run_.has_session(hold_) ? nullptr : last;
   }
 
   /// The fault is one server's, and the holder had its key on a majority of independent nodes without that one.

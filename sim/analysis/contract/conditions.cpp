@@ -7,6 +7,17 @@
 #include "sim/services/list/services.hpp"
 
 namespace lockstep::analysis {
+namespace {
+
+/// Before its first request, a service has nothing to lose.
+bool has_served(const Trace& trace, TrueTime by) {
+  const auto first = std::find_if(trace.facts().begin(), trace.facts().end(), [](const Fact& fact) {
+    return fact.kind == FactKind::message_delivered || fact.kind == FactKind::key_set;
+  });
+  return first != trace.facts().end() && first->at <= by;
+}
+
+}  // namespace
 
 Conditions::Conditions(const Contract& contract, const Scenario& scenario, const Run& run)
     : contract_(contract),
@@ -121,7 +132,7 @@ void Conditions::apply(const Fact& fact) {
       calm_since_ = std::max(calm_since_, now_);
       break;
     default:
-      has_lost_data_ = has_lost_data_ || fact.kind != data_loaded || fact.extra > 0;
+      has_lost_data_ = has_lost_data_ || ((fact.kind != data_loaded || fact.extra > 0) && has_served(trace_, now_));
       calm_since_ = std::max(calm_since_, now_);
       if (fact.kind == memory_lost) return;  // part of a crash
   }

@@ -6,8 +6,23 @@
 #include "sim/analysis/contract/lock_judge.hpp"
 #include "sim/check/words.hpp"
 #include "sim/input/limits.hpp"
+#include "sim/services/list/words.hpp"
 
 namespace lockstep::analysis {
+namespace {
+
+/// An etcd that has lost its data counts revisions anew, so a watch from an old revision sees nothing.
+bool watches_lost_revision(const Hearing& hearing, ProcessId client, std::size_t since) {
+  bool watches = false, is_lost = false;
+  for (const Fact& fact : hearing.run.trace.facts().first(hearing.index).subspan(since)) {
+    is_lost = is_lost || fact.kind == FactKind::memory_lost;
+    watches = watches || (fact.kind == FactKind::message_sent && fact.process == client &&
+                          words_of(fact.operation).also == "Watch");
+  }
+  return watches && is_lost;
+}
+
+}  // namespace
 
 void LockJudge::let_time_pass() {
   if (hearing_.now - judged_ < contract_.grace / 10) return;  // a crowd of waiters is not walked at each of its events
@@ -123,12 +138,7 @@ void LockJudge::judge_waiter(const Call& call) {
       timeout > contract_.ttl && timeout <= limits::duration && !conditions_.is_faultless() && since < hearing_.now)
     since += timeout;
   if (since >= hearing_.now || hearing_.now - since <= contract_.patience) return;
-  // A cluster that has lost its data counts revisions anew, so a watch from an old revision sees nothing.
-  const std::span<const Fact> facts = hearing_.run.trace.facts().first(hearing_.index);
-  if (waits && !contract_.is_on_redis && conditions_.has_lost_data() &&
-      std::any_of(facts.begin() + static_cast<std::ptrdiff_t>(call.began), facts.end(),
-                  [](const Fact& one) { return one.kind == FactKind::memory_lost; }))
-    return;
+  if (waits && conditions_.has_lost_data() && watches_lost_revision(hearing_, call.client, call.began)) return;
   const char* reach = conditions_.has_fault_in_force() ? "a majority could be reached" : "no fault was in force";
   if (!waits)
     return hearing_.blame(
@@ -167,9 +177,11 @@ void LockJudge::judge_leftover(const LockKey& key) {
   const bool is_earlier = !contract_.is_on_redis && creator != nullptr && creator->client == key.owner &&
                           creator->wait_ended.fact < done.fact &&
                           hearing_.run.trace.facts()[creator->wait_ended.fact].kind == FactKind::refused;
-  hearing_.blame(Obligation::release, done.request,
+  const bool was_refused = done.was_refused || is_earlier;
+  hearing_.cite(done.request);
+  hearing_.blame(Obligation::release, was_refused && key.created_by != no_fact ? key.created_by : done.request,
                  fmt::format("{}'s {} at {} leaves its key{}", hearing_.name_of(key.owner),
-                             done.was_refused || is_earlier ? "refused acquire" : "release",
+                             was_refused ? "refused acquire" : "release",
                              hearing_.cite(is_earlier ? creator->wait_ended.fact : done.fact),
                              key.node ? fmt::format(" on {}", hearing_.name_of(key.node)) : ""));
 }

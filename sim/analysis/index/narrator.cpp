@@ -132,7 +132,7 @@ std::string Narrator::clock_phrase(std::size_t index) const {
 }
 
 std::string Narrator::key_phrase(const Fact& fact) const {
-  const std::string_view key = trace_.name_of(fact.resource);
+  const std::string_view key = trace_.key_name(fact.resource);
   const std::string token = tokens_(fact.token);
   const std::string until = fact.value == no_deadline ? std::string("without expiry")
                                                       : fmt::format("until {} on its wall clock", wall_(fact.value));
@@ -217,7 +217,6 @@ std::string Narrator::delivery_phrase(std::size_t index) const {
 
 // What a node does besides executing commands.
 std::string Narrator::node_phrase(const Fact& fact) const {
-  const auto resource = [&] { return trace_.name_of(fact.resource); };
   switch (fact.kind) {
     case FactKind::slow_command_began:
       if (fact.peer)
@@ -227,14 +226,14 @@ std::string Narrator::node_phrase(const Fact& fact) const {
     case FactKind::slow_command_ended:
       return "is no longer blocked";
     case FactKind::key_evicted:
-      return fmt::format("evicts {} to free memory ({} of {} bytes)", resource(), fact.value, fact.extra);
+      return fmt::format("evicts {} to free memory ({} of {} bytes)", trace_.key_name(fact.resource), fact.value, fact.extra);
     case FactKind::fsynced:
       return fmt::format("has flushed {} to disk", counted(fact.value, "write"));
     case FactKind::snapshot_saved:
       return fmt::format("has saved a snapshot taken at {} s with {}", seconds(fact.extra, 6),
                          counted(fact.value, "key"));
     case FactKind::key_lost:
-      return fmt::format("restarts without {}, which was not persisted", resource());
+      return fmt::format("restarts without {}, which was not persisted", trace_.key_name(fact.resource));
     default: {
       const std::string lost = fact.extra == 0 ? "nothing" : counted(fact.extra, "write");
       return fmt::format("has loaded {} from disk; {} {} lost", counted(fact.value, "key"), lost,

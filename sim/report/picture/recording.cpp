@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/analysis/contract/breach_cause.hpp"
 #include "sim/analysis/needed_faults.hpp"
 #include "sim/report/picture/excerpt.hpp"
 #include "sim/report/picture/reason.hpp"
@@ -27,10 +28,10 @@ void copy_payloads(const Trace& whole, Trace& part) {
 
 /// A recording is made at every drag of a slider, so only a short run is repeated without each fault. The beginning of a
 /// run, which has no count of events, is not.
+bool is_repeated(const Run& run) { return run.counters.events > 0 && run.counters.events <= 50'000; }
+
 Cause cause_in(const Scenario& scenario, const Run& run, const exports::Story& story, const Violation& violation) {
-  constexpr std::uint64_t events_max = 50'000;
-  return run.counters.events > 0 && run.counters.events <= events_max ? tested_cause_of(scenario, run, violation)
-                                                                     : cause_of(run.trace, story, violation);
+  return is_repeated(run) ? tested_cause_of(scenario, run, violation) : cause_of(run.trace, story, violation);
 }
 
 /// A real run says so, and has no lesson or exercise: those are about the simulation.
@@ -56,7 +57,7 @@ Recording::Recording(Scenario of, Run recorded)
       headline(headline_of(run.violations)),
       cause(headline && !run.is_real ? std::optional(cause_in(scenario, run, story, run.violations[*headline]))
                                      : std::nullopt),
-      reason(cause ? describe(run.trace, *cause) : ""),
+      reason(cause ? describe(run.trace, is_repeated(run) ? analysis::with_breach_of_script(*cause, scenario, run) : *cause) : ""),
       callouts(callouts_of(run, story, headline, cause)),
       folding(folded_lanes(*this)) {}
 

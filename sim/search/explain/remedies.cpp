@@ -221,7 +221,8 @@ class RemedyList {
       add("with holders that watch for lock loss", on_every_client("on_refused_renewal", "leave"));
     if (algorithm_.loss_signal == LossSignal::watchable && (lock_.extension || algorithm_.stays_alive))
       add("with holders that leave when a renewal fails", on_every_client("on_failed_renewal", "leave"));
-    if (has_ttl()) add("with holders that stop at expiry", on_every_client("on_expiry", "abort"));
+    if (has_ttl())
+      add("with holders that stop at expiry and leave their work unfinished", on_every_client("on_expiry", "abort"));
   }
 
   void add_lock_remedies() {

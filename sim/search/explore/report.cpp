@@ -429,9 +429,10 @@ std::string Report::incidents_text() const {
   std::string text;
   for (std::size_t i = 0; i < search.result.incidents.size(); ++i) {
     const Incident& one = search.result.incidents[i];
-    text += fmt::format(
-        "No verdict{}: {}\n  input: {}\n", one.is_defect ? ", a defect of the simulator" : "", plain(one.what),
-        folder.empty() ? compact_text(changes_of(one.scenario, search.scenario)) : plain(file_of_incident(i)));
+    if (i == 0 || one.what != search.result.incidents[i - 1].what)
+      text += fmt::format("No verdict{}: {}\n", one.is_defect ? ", a defect of the simulator" : "", plain(one.what));
+    text += fmt::format("  input: {}\n", folder.empty() ? compact_text(changes_of(one.scenario, search.scenario))
+                                                        : plain(file_of_incident(i)));
   }
   return text;
 }

@@ -206,7 +206,7 @@ class EventTeller {
       add(fault, i, say("{} becomes {} times slower", who, exports::times_words(fact.value)));
     } else if (fact.kind == FactKind::key_expired && !told_.is_lock(fact.resource)) {
       if (!told_.is_real)
-        add(warning, i, say("{} finds that the key \"{}\" has expired", who, told_.name(fact.resource)));
+        add(warning, i, say("{} finds that the key \"{}\" has expired", who, told_.trace.key_name(fact.resource)));
     } else if (fact.kind == FactKind::key_expired && expires_by_leader()) {
       add_expiry(fact.at, fact.process, scope_.owner_in(i), fact.resource).fact = i;
     } else if (fact.kind == FactKind::key_deleted && !fact.peer && told_.is_lock(fact.resource)) {

@@ -3,6 +3,7 @@
 #include <catch2/matchers/catch_matchers_string.hpp>
 
 #include "sim/check/words.hpp"
+#include "sim/report/picture/recording.hpp"
 #include "tests/search/explore/mutants.hpp"
 #include "tests/search/explore/support.hpp"
 
@@ -157,6 +158,29 @@ TEST_CASE("the cause of a breach's damage is that breach, whichever key it conce
   CHECK_THAT(breach.what, ContainsSubstring("deleted"));
   CHECK(check_evidence(breach, done.trace) >= 2);
   CHECK(summarise_with_cause(finding.scenario, done).cause.ends_with(breach.what));
+  CHECK(picture::record(finding.scenario)->reason.ends_with(breach.what));
+}
+
+TEST_CASE("a trace calls a guessed key by its name on the server", "[explore]") {
+  const Run done = run(
+      scenario_of_script(text_of_lock("tests/search/explore/locks/correct-fenced.lua") + "key_prefix = nil").value());
+  const auto facts = done.trace.facts();
+  const auto set = std::find_if(facts.begin(), facts.end(), [](auto& one) { return one.kind == FactKind::key_set; });
+  REQUIRE(set != facts.end());
+  CHECK(exports::Narrator(done.trace)
+            .phrase(static_cast<std::size_t>(set - facts.begin()))
+            .starts_with("sets lock:job = "));
+}
+
+TEST_CASE("the crash of a server that has no data yet excuses nothing", "[explore]") {
+  Scenario scenario =
+      scenario_of_script(std::regex_replace(text_of_lock("tests/search/explore/locks/correct-fenced.lua"),
+                                            std::regex("return token"), "return 1"))
+          .value();
+  scenario.faults =
+      with_lua("correct-fenced", R"({"nodes": {"count": 1}, "faults": [{"at": "0s", "crash": "n1", "for": "1ms"}]})")
+          .faults;
+  CHECK_THAT(broken_obligation_text(scenario, run(scenario)), ContainsSubstring("fencing"));
 }
 
 }  // namespace

@@ -1,0 +1,18 @@
+// The causes of sim/analysis/cause assume a lock that keeps its contract. These are for one that does not.
+#pragma once
+
+#include <optional>
+
+#include "sim/analysis/cause/cause.hpp"
+#include "sim/analysis/contract/obligation.hpp"
+
+namespace lockstep::analysis {
+
+/// If `breach` led to the run's first failure,
+/// this has the faults of that failure's `cause`, and last what the breach's evidence proves.
+std::optional<Cause> cause_by_breach(Cause cause, const Breach& breach, const Run& run);
+
+/// That cause if the lock is a Lua script, whose further runs have no side effects; otherwise `cause`.
+Cause with_breach_of_script(const Cause& cause, const Scenario& scenario, const Run& run);
+
+}  // namespace lockstep::analysis
