@@ -44,7 +44,7 @@ class TextTimeline {
   std::vector<std::string> draw() {
     if (!choose_window()) return {};
     add(holder_rows(), "client");
-    add(fault_rows(), "fault");
+    add(fault_rows(), "fault row");
     add(violation_rows(), "check");
     std::size_t width = 0;
     for (const Row& row : rows_) width = std::max(width, columns_of(row.label) + 1);

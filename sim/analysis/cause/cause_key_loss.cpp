@@ -48,9 +48,17 @@ class KeyLoss {
     if (losses.empty()) return has_expired ? lost_renewal() : disjoint_quorums();
 
     Cause cause = losses.front();
-    if (losses.size() > 1)
-      cause.evidence.insert(cause.evidence.end(), losses[1].evidence.begin(), losses[1].evidence.end());
-    if (losses.size() > 2) cause.evidence.push_back({.pattern = "and {count} more", .count = std::ssize(losses) - 2});
+    const auto is_new_fault = [&cause](const Evidence& one) {
+      return one.fault != 0 && std::none_of(cause.evidence.begin(), cause.evidence.end(),
+                                            [&one](const Evidence& named) { return named.fault == one.fault; });
+    };
+    std::int64_t more = 0;
+    for (std::size_t i = 1; i < losses.size(); ++i)
+      if (const auto& loss = losses[i].evidence; i == 1 || std::any_of(loss.begin(), loss.end(), is_new_fault))
+        cause.evidence.insert(cause.evidence.end(), loss.begin(), loss.end());
+      else
+        ++more;
+    if (more > 0) cause.evidence.push_back({.pattern = "and {count} more", .count = more});
     if (const std::int64_t asked = run_.nodes_asked(first_);
         asked > 2 && !has_expired && run_.events(FactKind::role_changed, {TrueTime(), at_}).empty())
       cause.evidence.push_back({.pattern = "{who} was left with {count} of {total} nodes",

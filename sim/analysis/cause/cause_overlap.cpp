@@ -229,8 +229,17 @@ class LateHolder {
       effect = {.pattern = "{who}'s request at {at} got no result, and it did not try again in time",
                 .who = who_,
                 .at = last->life.begin};
+    else if (const std::optional<TrueTime> renewed = renewal_despite(fault))
+      effect = {.pattern = "{who} still had a successful renewal at {at}", .who = who_, .at = *renewed};
     return {fault.evidence.who ? Mechanism::renewal_cut_off : Mechanism::renewal_unanswered,
             {fault.evidence, effect, expiry()}};
+  }
+
+  /// The last before the expiry. The first during the fault may have been in flight when that began.
+  std::optional<TrueTime> renewal_despite(const Disturbance& fault) const {
+    const auto first = std::upper_bound(hold_.extended.begin(), hold_.extended.end(), fault.fault->span.begin),
+               end = std::lower_bound(first, hold_.extended.end(), expired_);
+    return end - first > 1 ? std::optional(*std::prev(end)) : std::nullopt;
   }
 
   /// While it held the lock, before the expiry. A session's heartbeats may not be in the trace.
