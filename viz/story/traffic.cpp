@@ -16,7 +16,10 @@ void Traffic::apply(const Fact& fact) {
     case FactKind::message_sent: {
       flights[{fact.message, fact.process}] = {fact.process, fact.peer, fact.operation, fact.outcome, fact.resource,
                                                index,        0};
-      if (fact.outcome != Outcome::none) break;
+      if (fact.outcome != Outcome::none) {
+        flights.erase({fact.message, fact.peer});  // a request that is reset has no delivery
+        break;
+      }
       ++who.pending;
       who.asking = fact.operation;
       if (words_of(fact.operation).use == Use::locking) {
@@ -40,8 +43,10 @@ void Traffic::apply(const Fact& fact) {
           ++flight->second.lost;
       }
       break;
-    case FactKind::request_timed_out:
     case FactKind::connection_failed:
+      flights.erase({fact.message, fact.process});
+      [[fallthrough]];
+    case FactKind::request_timed_out:
       if (who.pending > 0) --who.pending;
       break;
     case FactKind::link_cut:

@@ -99,6 +99,7 @@ class Teller {
         end_request(fact, Exchange::End::timed_out);
         break;
       case FactKind::connection_failed:
+        if (Trip* trip = trip_of(fact.message, fact.process)) trip->lost = fact.at;
         end_request(fact, Exchange::End::no_connection);
         break;
       case FactKind::link_cut:
@@ -266,6 +267,9 @@ class Teller {
       story_.exchanges.push_back(exchange);
     } else if (auto asked = request_of_.find(fact.message); asked != request_of_.end()) {
       story_.exchanges[asked->second].reply = number;
+      // A host that resets the connection has got the request, though no server has read it.
+      if (Trip& request = story_.trips[story_.exchanges[asked->second].trip]; request.arrivals.empty())
+        request.arrivals.push_back(fact.at);
     }
   }
 

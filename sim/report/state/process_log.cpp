@@ -143,6 +143,7 @@ ProcessLog::ProcessLog(const Recording& recording)
       changes_(recording.trace().processes().size() + 1),
       checkpoints_(changes_.size(), {ProcessState()}) {
   add_first_registers();
+  find_full_ttls();
   for (const exports::KeyLease& key : recording.story.keys)
     if (const Acquisition* const by = recording.run.history.find(recording.fact(key.fact).acquisition))
       is_shared_[{key.resource, key.token}] = by->others_max > 0;
@@ -188,6 +189,17 @@ void ProcessLog::add_first_registers() {
         if (found != resources.end()) checkpoints_[id].front().registers.push_back({found->second, value});
       }
     }
+}
+
+void ProcessLog::find_full_ttls() {
+  std::map<std::pair<Resource, std::uint64_t>, Duration> by_value;
+  for (const exports::KeyLease& key : recording_.story.keys) {
+    const Fact& set = recording_.fact(key.fact);
+    Duration& ttl = by_value[{key.resource, key.token}];
+    if (set.peer && recording_.trace().role_of(set.peer) == Role::client && set.value != no_deadline)
+      ttl = Duration(set.value) - recording_.story.clocks.read(key.node, ClockKind::wall, set.at);
+    full_ttls_.push_back(ttl);
+  }
 }
 
 const RecordWords& ProcessLog::record_words() const {
@@ -242,6 +254,7 @@ ProcessState::Key ProcessLog::key_of(std::size_t index, const ProcessState& stat
   if (lease != all.end() && lease->fact == index) {
     key.index = static_cast<std::uint32_t>(lease - all.begin());
     key.owner = recording_.scene.key_owners[*key.index];
+    if (key.ttl) key.ttl->length = std::max(key.ttl->length, full_ttls_[*key.index]);
   }
   // With a queue, each holder has a record of its own.
   if (const auto shared = is_shared_.find({key.name, key.token}); shared != is_shared_.end() && shared->second)

@@ -105,6 +105,7 @@ class ProcessLog {
   };
 
   void add_first_registers();
+  void find_full_ttls();
   void apply(const Change& change, ProcessState& state) const;
   void apply_fact(std::size_t index, ProcessState& state) const;
   void apply_to_keys(std::size_t index, ProcessState& state) const;
@@ -116,6 +117,7 @@ class ProcessLog {
   std::vector<std::vector<ProcessState>> checkpoints_;  // by process: at first, and after every so many changes
   std::map<std::pair<Resource, std::uint64_t>, bool> is_shared_;   // by a key's name and value
   std::map<std::pair<ProcessId, MessageId>, std::size_t> errors_;  // the facts that send them, by client and request
+  std::vector<Duration> full_ttls_;  // by index into Story::keys: as a client set it, also of a copy
   std::set<Resource> shared_locks_;
   bool has_several_locks_ = false;
 };

@@ -167,7 +167,7 @@ std::string_view migrated_sentence(const Fact& fact) {
   if (fact.extra == 0 && refused) return "{process} aborts the migration of slot {value} to {peer}: it is not possible now.";
   if (fact.extra == 0) return "{process} aborts the migration of slot {value} to {peer}: no reply.";
   if (refused) return "{process} keeps the keys of slot {value}: {peer} rejects them.";
-  if (fact.outcome == Outcome::yes) return "{process} has migrated the keys of slot {value} to {peer}.";
+  if (fact.outcome == Outcome::yes) return "{process} has migrated keys to {peer}, but still owns slot {value}.";
   return "{process} keeps the keys of slot {value}, and does not know whether {peer} has them too.";
 }
 
@@ -251,6 +251,7 @@ constexpr FactWords facts[] = {
      .name = "slot_taken",
      .phrase = "takes over slot {value} from {peer}",
      .sentence = "{process} now owns slot {value}.",
+     .is_turn = true,
      .mark = FactMark::switched},
 };
 

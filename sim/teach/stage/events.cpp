@@ -126,7 +126,7 @@ class EventTeller {
         const bool is_told =
             std::find(hold.not_extended.begin(), hold.not_extended.end(), span.begin) != hold.not_extended.end();
         add_at(lapse, span.begin, hold.client,
-               say(is_told ? "{0} is told that the lock is lost, but is still in the critical section"
+               say(is_told ? "{0}'s lock is reported lost, but {0} is still in the critical section"
                            : "{0}'s lease expires, but {0} is still in the critical section",
                    told_.name(hold.client)))
             .fact = recording_.fact_at(span.begin);
@@ -279,7 +279,10 @@ class EventTeller {
                               ? fact.outcome == Outcome::no
                               : told_.find_fact(fact.at, fact.process, FactKind::memory_lost) != SIZE_MAX;
     add(is_empty ? fault : recovery, i,
-        say("{} restarts{}", told_.name(fact.process), is_empty ? " with empty memory" : ""),
+        say("{} restarts{}", told_.name(fact.process),
+            is_empty                                 ? " with empty memory"
+            : fact.value == 1 && !scope_.is_for_cues ? " and loads its data from disk"
+                                                     : ""),
         {static_cast<std::int64_t>(fact.outcome)})
         .tone = Tone::world;
   }

@@ -286,11 +286,7 @@ class RequestTeller {
       step.replied = std::max(step.replied, is_cut_short ? facts_[effect.fact].at : exchange->life.end);
       step.tone = std::max(step.tone, effect.tone());
       step.is_news = step.is_news || is_to_store || deletes;
-      Message& arrow = step.messages.emplace_back(message_of(trip, step.command));
-      if (arrow.is_lost && exchange->reply) {  // the host got it, and reset the connection
-        arrow.is_lost = false;
-        arrow.arrives = story_.trips[*exchange->reply].sent;
-      }
+      step.messages.push_back(message_of(trip, step.command));
       const std::size_t hop = is_to_store || is_quorum ? 1 : add_hops_between_servers(*exchange, step);
       if (exchange->reply)
         step.messages.push_back(

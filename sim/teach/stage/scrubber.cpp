@@ -105,7 +105,7 @@ class ScrubberPainter {
     if (bar.height() < unit_ || in_.cast.boxes[in_.cast.box_of(holders_[row])].is_group()) return;
     const std::string label =
         fmt::format("{} {}", in_.recording.trace().name_of(holders_[row]),
-                    in_.recording.story.locks.size() > 1 ? "holds a lock" : "in the critical section");
+                    in_.recording.story.locks.size() > 1 ? "in a critical section" : "in the critical section");
     const float wide = width_of(label, Face::strong, bar.height()), left = bar.left + 0.3F * unit_;
     if (left + wide < bar.right)
       write({sheet_}, {left, bar.top, left + wide, bar.bottom}, {label}, Face::strong,

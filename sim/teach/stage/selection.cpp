@@ -163,7 +163,7 @@ class StorySelector {
            (is_kept_[i + 1] || first_violations_.contains(i + 1));
   }
 
-  /// Retries, repeated requests and violations, and the releases with which a failed attempt cleans up.
+  /// Retries, repeated requests, elections and violations, and the releases with which a failed attempt cleans up.
   std::vector<bool> routine_in(std::size_t begin, std::size_t end) {
     std::vector<bool> is_routine(all_.size());
     for (std::size_t i = begin; i < end; ++i) {
@@ -173,6 +173,9 @@ class StorySelector {
         if (!is_routine[i]) first_violations_.insert(i);
       } else if (step.kind == StepKind::fault) {
         requests_.clear();
+        candidacies_.clear();
+      } else if (step.kind == StepKind::candidacy) {
+        is_routine[i] = ++candidacies_[step.subject] > 2;
       } else if (step.kind == StepKind::failed_attempt) {
         is_routine[i] = !attempts_.emplace(step.subject, step.tone).second;
         has_failed_.insert(step.subject);
@@ -260,6 +263,7 @@ class StorySelector {
   std::set<std::size_t> first_violations_;
   std::set<std::pair<ProcessId, picture::Tone>> attempts_;
   std::set<ProcessId> has_failed_;
+  std::map<ProcessId, int> candidacies_;
   std::set<std::tuple<ProcessId, std::string, std::vector<std::int64_t>>> requests_;
 };
 

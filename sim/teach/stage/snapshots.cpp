@@ -167,7 +167,7 @@ class Snapshots::Writer {
         out.status = {"waiting for " + (names_locks() ? name(claim.lock) : "the lock"), "waiting"};
       } else {
         Badge& badge = out.badges.emplace_back(Badge{{"critical section", "holder"}, {}, colour});
-        if (names_locks()) badge.title = {"holds " + name(claim.lock), name(claim.lock)};
+        if (names_locks()) badge.title = {"critical section: " + name(claim.lock), name(claim.lock)};
         if (claim.lacks_lock) badge = {{"critical section", "inside"}, {"without the lock", "no lock"}, colour, 0.0};
         if (claim.lease) set_timer(badge, state, *claim.lease, true);
         if (claim.is_lost) std::tie(badge.detail, badge.left) = std::pair(Wordings{"lock lost", "lost"}, 0.0);

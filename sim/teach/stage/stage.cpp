@@ -120,14 +120,17 @@ class StagePainter {
     return best;
   }
 
-  std::vector<Point> points_on_healthy_links() const {
+  bool is_cut(std::size_t a, std::size_t b) const {
     const std::vector<LinkFault>& faults = stage_.snapshot.link_faults;
+    return std::any_of(faults.begin(), faults.end(), [&](const LinkFault& one) {
+      return one.is_cut && std::minmax(one.from, one.to) == std::minmax(a, b);
+    });
+  }
+
+  std::vector<Point> points_on_healthy_links() const {
     std::vector<Point> points;
     for (const auto& link : cast_.links) {
-      const auto cuts = [&link](const LinkFault& one) {
-        return one.is_cut && std::minmax(one.from, one.to) == std::minmax(link.first, link.second);
-      };
-      if (faults.empty() || std::any_of(faults.begin(), faults.end(), cuts)) continue;
+      if (stage_.snapshot.link_faults.empty() || is_cut(link.first, link.second)) continue;
       const Curve curve = stage_.layout.curve(link.first, link.second);
       for (int i = 0; i <= 40; ++i) points.push_back(curve.at(static_cast<float>(i) / 40));
     }
@@ -183,7 +186,7 @@ class StagePainter {
                      stage_.layout.boxes[to].width() * (member + 0.5F) / static_cast<float>(group.size());
         curve.control.x = (curve.from.x + curve.to.x) / 2;
       }
-      const double farthest = message.arrives > in_.transition.to.at ? 0.6 : 1;
+      const double farthest = message.arrives <= in_.transition.to.at ? 1 : is_cut(from, to) ? 0.1 : 0.6;
       const auto reach = static_cast<float>(std::clamp(hop - static_cast<double>(message.hop), 0.0, farthest));
       arrows.push_back({curve, reach, message.is_lost, colour_of(from), message.label});
     }

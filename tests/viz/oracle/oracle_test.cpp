@@ -7,6 +7,7 @@
 #include "sim/search/explore/random_schedule.hpp"
 #include "sim/services/list/services.hpp"
 #include "sim/services/list/state/readers.hpp"
+#include "sim/services/list/words.hpp"
 #include "sim/teach/course/course.hpp"
 #include "tests/support/quick.hpp"
 #include "tests/viz/oracle/statements.hpp"
@@ -69,6 +70,7 @@ class Comparison {
         compare_box(run_.cast.boxes[i], snapshot_.boxes[i], truth);
       compare_words(every * static_cast<std::size_t>(&moment - moments.data()), moment, truth);
       compare_tab(viz::inspect(picture::told(recording_), run_.log, playback, moment.fact + 1, moment.at), truth);
+      compare_flights(moment, playback.after(moment.fact + 1), truth);
       while (read <= moment.fact) service.read(recording_.fact(read++));
       for (const StateTable& table : service.tables(moment.at)) compare_table(table, truth);
     }
@@ -133,6 +135,21 @@ class Comparison {
       expect("frame", frame.fact <= transition.to.fact && recording_.fact(frame.fact).at <= frame.at &&
                           (frame.at == TrueTime() || frame.fact >= recording_.fact_at(frame.at - 1ns)));
     }
+  }
+
+  /// What is shown in flight still exists. The stage takes its flights from the timeline's arrows.
+  void compare_flights(const stage::Moment& moment, const viz::Traffic& traffic, const Truth& truth) {
+    const auto expect_in_network = [&](const char* kind, std::size_t index) {
+      const Fact& sent = recording_.fact(index);
+      expect(kind, truth[(process_ = sent.process).value].messages.contains(sent.message),
+             fmt::format("{} sent at {} ns", name_of(sent.operation), sent.at.ns()));
+    };
+    const auto [first, last] = recording_.scene.arrows_between(moment.at.ns(), moment.at.ns() + 1);
+    for (const picture::Arrow& arrow : std::span(recording_.scene.arrows).subspan(first, last - first))
+      if (arrow.sent < moment.at.ns() && moment.at.ns() < arrow.arrived)
+        expect_in_network("timeline flight", recording_.story.trips[arrow.trip].sent_fact);
+    if (moment.fact != recording_.fact_at(moment.at)) return;
+    for (const auto& [id, flight] : traffic.flights) expect_in_network("tab flight", flight.fact);
   }
 
   void compare_words(std::size_t step, const stage::Moment& moment, const Truth& truth) {
@@ -341,7 +358,7 @@ TEST_CASE("each step of the catalogue shows what the simulator has") {
   for (const std::string& name : names) compare_run(picture::record(testing::catalogue_scenario(name)), findings);
   findings.require_none({"stage TTL", "stage owner", "stage lease", "stage queue", "stage register", "stage votes",
                          "tab TTL", "tab queue", "tab role", "count", "sentence of a refusal", "sentence of an expiry",
-                         "sentence of a holder", "note of an end"});
+                         "sentence of a holder", "note of an end", "timeline flight", "tab flight"});
 }
 
 TEST_CASE("so does each step of the lessons, and a step that stops before a restart's data loss does not") {

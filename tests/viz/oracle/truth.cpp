@@ -88,7 +88,17 @@ class Probe final : public Recorder::Watcher {
       if (server->alive())
         look_as<Store, RedisNode, raft::ReplicatedService, etcd::Member, consul::ConsulServer, chubby::ChubbyServer,
                 wlock::WLockServer, zookeeper::Member, sql::DatabaseServer>(*server, truth[server->id().value]);
+    look_at_network(truth);
     return truth;
+  }
+
+  void look_at_network(Truth& truth) {
+    const Network& network = world_.network();
+    std::vector<bool> is_free(network.messages_.size());
+    for (MessageHandle one = network.free_; one < is_free.size(); one = network.messages_[one].next)
+      is_free[one] = true;
+    for (std::size_t i = 0; i < is_free.size(); ++i)
+      if (!is_free[i]) truth[network.sender(network.messages_[i]).value].messages.insert(network.messages_[i].id);
   }
 
   template <class... Services>

@@ -36,6 +36,7 @@ struct TrueProcess {
   ProcessId voted_for{}, leader{};
   std::optional<double> election_timer;
   Duration wall_clock{0};
+  std::set<MessageId> messages;  ///< that it has sent, and that are in the network or in a receiver's queue
 };
 
 /// By process id.
