@@ -210,13 +210,14 @@ class LateHolder {
                                 fault.fault->span.end <= *hold_.granted;
     if (fault.effect.end <= *hold_.granted || delays_acquire)
       return {Mechanism::expired_when_granted, {fault.evidence, late_return(), expiry()}};
+    if (!surely_renews())
+      return {Mechanism::work_outlasted_lease,
+              {fault.evidence, {.pattern = "{who} did not release in time", .who = who_}, expiry()}};
     Evidence effect{.pattern = ", so {who} could not renew", .who = who_};
     // The fault need not have prevented the renewal: a reply was late, or the other nodes would have sufficed.
-    if (!surely_renews())
-      effect.pattern = "{who} did not release in time";
-    else if (fault.request != nullptr &&
-             (run_.is_answered(*fault.request) ? fault.request->life.end <= expired_
-                                               : std::ssize(fault.evidence.group) == 1 && run_.nodes_asked(hold_) > 2))
+    if (fault.request != nullptr &&
+        (run_.is_answered(*fault.request) ? fault.request->life.end <= expired_
+                                          : std::ssize(fault.evidence.group) == 1 && run_.nodes_asked(hold_) > 2))
       effect = {.pattern = "{who} waited for {whom} from {at} to {until} and did not renew in time",
                 .who = who_,
                 .whom = fault.request->server,

@@ -1,9 +1,12 @@
 #include "sim/analysis/contract/breach_cause.hpp"
 
+#include <fmt/format.h>
+
 #include <set>
 
 #include "algorithms/user/user_locks.hpp"
 #include "sim/analysis/contract/judge.hpp"
+#include "sim/analysis/contract/suite.hpp"
 #include "sim/analysis/failure.hpp"
 
 namespace lockstep::analysis {
@@ -29,6 +32,20 @@ Cause with_breach_of_script(const Cause& cause, const Scenario& scenario, const 
   if (run.is_real || lua_source_of(scenario.algorithm) == nullptr) return cause;
   const std::optional<Breach> breach = first_breach(contract_of(scenario), scenario, run);
   return breach ? cause_by_breach(cause, *breach, run).value_or(cause) : cause;
+}
+
+Verdict verdict_with_breach(const Scenario& scenario, const Run& run) {
+  Verdict verdict = verdict_of(scenario, run);
+  // An exercise is graded by its own obligations.
+  const bool is_judged = scenario.title.starts_with(counterexample_title) ||
+                         (lua_source_of(scenario.algorithm) != nullptr && scenario.exercise.empty());
+  if (!verdict.passed() || run.is_real || !is_judged) return verdict;
+  if (const std::optional<Breach> breach = first_breach(contract_of(scenario), scenario, run)) {
+    verdict.caveats.push_back(fmt::format("The lock breaks the obligation {}", name_of(breach->obligation)));
+    verdict.conclusion =
+        fmt::format("{}: {}. Other checks: {}", verdict.caveats.back(), breach->what, verdict.conclusion);
+  }
+  return verdict;
 }
 
 }  // namespace lockstep::analysis

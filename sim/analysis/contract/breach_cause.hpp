@@ -5,6 +5,7 @@
 
 #include "sim/analysis/cause/cause.hpp"
 #include "sim/analysis/contract/obligation.hpp"
+#include "sim/analysis/verdict.hpp"
 
 namespace lockstep::analysis {
 
@@ -14,5 +15,8 @@ std::optional<Cause> cause_by_breach(Cause cause, const Breach& breach, const Ru
 
 /// That cause if the lock is a Lua script, whose further runs have no side effects; otherwise `cause`.
 Cause with_breach_of_script(const Cause& cause, const Scenario& scenario, const Run& run);
+
+/// The run's verdict. If a script or a counterexample breaks an obligation without a violation, it says so.
+Verdict verdict_with_breach(const Scenario& scenario, const Run& run);
 
 }  // namespace lockstep::analysis

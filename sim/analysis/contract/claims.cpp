@@ -124,6 +124,8 @@ void LockJudge::claim(Call& call, const Fact& fact) {
   if (is_grant && hearing_.last_doubt[call.client.value] > call.began) excused_.insert(call.client);
   if (is_grant && follows_key()) judge_grant(call);
   if (!is_grant && contract_.key == Contract::Key::on_each_node) judge_renewal(call, before);
+  if (!is_grant && contract_.key == Contract::Key::head_of_queue)
+    judge_validity(call, keys_.of_client(call.client, call.began), "renewed");
   const auto is_outer = [&call](const Call& other) { return other.client == call.client && other.id != call.id; };
   if (is_grant && std::none_of(calls_.begin(), calls_.end(), is_outer)) {
     const Duration late = hearing_.read(call.client, call.clock) - call.until;
@@ -200,7 +202,9 @@ void LockJudge::judge_renewal(const Call& call, const Call& before) {
 }
 
 void LockJudge::judge_validity(const Call& call, PooledVector<const LockKey*> keys, std::string_view verb) {
-  if (contract_.key != Contract::Key::on_each_node) return;
+  // After a fault, a lease on etcd may have been renewed by a member that did not have its key yet.
+  if (contract_.key == Contract::Key::head_of_queue && (!call.is_stated || keys.empty() || !conditions_.is_faultless()))
+    return;
   // The key's life may be counted on either clock; a later step of the wall clock is judged when it comes.
   const auto left_of = [&](const LockKey* key) {
     Duration left = Duration::min();
@@ -229,7 +233,10 @@ void LockJudge::judge_validity(const Call& call, PooledVector<const LockKey*> ke
   const bool is_leftover = key != nullptr && !key->is_copy && key->written < call.began;
   const bool is_written =
       key != nullptr && left > 0s && verb == "granted" && key->written > record_of(call).started.fact;
-  hearing_.blame(Obligation::validity, is_written ? key->written_by : last_request(call),
+  std::size_t request = is_written ? key->written_by : last_request(call);
+  // A keep-alive names no lock.
+  if (key != nullptr && !contract_.is_on_redis && verb != "granted") request = hearing_.command_behind(key->written);
+  hearing_.blame(Obligation::validity, request,
                  fmt::format("{}'s lease, {} at {}, ends {} after its key{}{}", client, verb, hearing_.cite_present(),
                              words_of(claimed - left), contract_.voters > 1 ? "s on a majority" : "",
                              is_leftover ? ", which an earlier acquire had left" : ""));
@@ -269,6 +276,8 @@ void LockJudge::judge_exclusion(const Call& call) {
     if (counts(other)) hearing_.cite(other.claimed);
   std::string what = fmt::format("{} had a valid lease at {}, and so had {}", hearing_.name_of(call.client),
                                  hearing_.cite_present(), holders);
+  if (others.size() == 1 && std::max(call.others_max, earlier->others_max) == INT64_MAX)
+    what += fmt::format("; only {} was a reader", hearing_.name_of((call.others_max == 0 ? *earlier : call).client));
   // If the newcomer has the key, the other's claim is the wrong one.
   if (follows_key()) return hearing_.blame(Obligation::exclusion, earlier->claimed_after, std::move(what));
   // While those holders left no room, a release had none to make.

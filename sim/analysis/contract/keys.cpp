@@ -43,12 +43,14 @@ LockKeys::Change LockKeys::apply(const Fact& fact, std::size_t index, std::size_
   if (!change.actor) return change;
   key->written = index;
   key->written_by = request;
-  for (const ClockKind clock : {ClockKind::monotonic, ClockKind::wall}) {
-    const Duration now = conditions_.clock(change.actor, clock).read(fact.at);
-    key->horizon.at(static_cast<std::size_t>(clock)) =
-        key->life > Duration::max() / 2 ? Duration::max() : now + key->life;
-  }
+  set_horizon(*key, change.actor, fact.at);
   return change;
+}
+
+void LockKeys::set_horizon(LockKey& key, ProcessId client, TrueTime written) const {
+  for (const ClockKind clock : {ClockKind::monotonic, ClockKind::wall})
+    key.horizon.at(static_cast<std::size_t>(clock)) =
+        key.life > Duration::max() / 2 ? Duration::max() : conditions_.clock(client, clock).read(written) + key.life;
 }
 
 /// A command reads its server's clock when it begins. If that was stepped since the request, either reading may count.
@@ -75,7 +77,16 @@ LockKeys::Change LockKeys::apply_to_queue(const Fact& fact, std::size_t index, s
                       .written_by = request,
                       .asked_for = by == nullptr ? 0 : by->started.fact,
                       .written = index};
-    return {Change::Kind::created, &create(key, index, fact.at), key.owner};
+    create(key, index, fact.at);
+  }
+  if ((fact.kind == FactKind::key_set || fact.kind == FactKind::key_retimed) && revision >= newest && !all_.empty()) {
+    LockKey& head = all_.back();
+    if (head.owner && fact.value != no_deadline) {  // which only etcd's leader records
+      head.written = index;
+      head.life = life_of(fact, no_fact);
+      set_horizon(head, head.owner, fact.at);
+    }
+    if (head.created == index) return {Change::Kind::created, &head, head.owner};
   }
   const bool removes = fact.kind == FactKind::key_deleted || fact.kind == FactKind::key_expired;
   return removes && revision == newest ? remove(ProcessId(), fact, index, request) : Change();

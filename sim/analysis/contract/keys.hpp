@@ -61,6 +61,7 @@ class LockKeys {
   LockKey& create(const LockKey& key, std::size_t index, TrueTime now);
   Change remove(ProcessId node, const Fact& fact, std::size_t index, std::size_t request);
   void end(ProcessId node, std::size_t index, TrueTime now);
+  void set_horizon(LockKey& key, ProcessId client, TrueTime written) const;
   Duration life_of(const Fact& write, std::size_t request) const;
   const LockKey* original_of(const Fact& copy) const;
 

@@ -1,4 +1,4 @@
-#include "sim/analysis/verdict.hpp"
+#include "sim/analysis/contract/breach_cause.hpp"
 #include "sim/program/common/export_run.hpp"
 
 #include <fmt/format.h>
@@ -37,7 +37,7 @@ std::string export_run(const Scenario& scenario, const Run& run, ExportFormat fo
       .question = scenario.question,
       .subtitle = run.test_failure ? "an application test" : run.is_real ? scenario.name + ", with a real library and real servers"
                               : fmt::format("{}, seed {}, algorithm {}", scenario.name, run.seed, scenario.algorithm.name),
-      .conclusion = analysis::verdict_of(scenario, run).conclusion,
+      .conclusion = analysis::verdict_with_breach(scenario, run).conclusion,
       .cause = format == ExportFormat::text && !run.is_real ? summarise_with_cause(scenario, run).cause : "",
       .is_real = run.is_real};
   switch (format) {

@@ -52,7 +52,7 @@ Recording::Recording(Scenario of, Run recorded)
       narrator(run.trace, run.is_real),
       causality(run.trace),
       scene(run.trace, story, run.violations, scenario, run.is_real),
-      verdict(analysis::verdict_of(scenario, run)),
+      verdict(is_repeated(run) ? analysis::verdict_with_breach(scenario, run) : analysis::verdict_of(scenario, run)),
       conclusion(verdict.conclusion),
       headline(headline_of(run.violations)),
       cause(headline && !run.is_real ? std::optional(cause_in(scenario, run, story, run.violations[*headline]))

@@ -155,7 +155,7 @@ std::string outcome_text(const Experiment& experiment) {
 
 std::vector<std::string> summary_sentences(const Explanation& explanation) {
   Improvements improvements;
-  std::vector<std::string> unbounded, useless, abandoning, different, inconclusive;
+  std::vector<std::string> unbounded, undecided, useless, abandoning, different, inconclusive;
   std::map<Mechanism, std::vector<std::string>> by_other_cause;
   std::string faults;
   bool has_ttl_threshold = false, has_remedy = false, has_named_limit = false;
@@ -163,8 +163,9 @@ std::vector<std::string> summary_sentences(const Explanation& explanation) {
     const std::optional<WorstCase>& worst = threshold.any_timing;
     if (threshold.passing.effect > Effect::others_remain || is_longer_fault(threshold)) continue;
     if (worst && !worst->safe) {
-      unbounded.push_back(fmt::format("for {} (it fails at {})", threshold.subject,
-                                      amount_text(threshold.quantity, std::abs(worst->fails))));
+      (worst->is_undecided ? undecided : unbounded)
+          .push_back(fmt::format("for {} (it fails at {})", threshold.subject,
+                                 amount_text(threshold.quantity, std::abs(worst->fails))));
       continue;
     }
     const bool is_setting = !threshold.pointer.starts_with("/faults/");
@@ -227,6 +228,7 @@ std::vector<std::string> summary_sentences(const Explanation& explanation) {
   const bool lacks_remedy = !has_remedy && explanation.is_complete;
   if (lacks_remedy) add_alternatives(lines, "The result is inconclusive", inconclusive);
   add_alternatives(lines, "No safe value was found", unbounded);
+  add_alternatives(lines, "The search could not decide on a limit", undecided);
   if (lacks_remedy) lines.emplace_back("A different lock or a restructured client program may still help.");
   return lines;
 }

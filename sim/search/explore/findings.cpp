@@ -58,10 +58,33 @@ class Simplifier {
     if (judging_.contract != nullptr) finding.blame = again->blame;
     if (!finding.is_violation || finding.only_blocks) return;
     finding.failure = with_needed_faults(finding.scenario, done, again->failure);
+    if (!finding.breach && drop_misleading_fault(finding)) return simplify(finding);
     finding.failure.mechanism = again->failure.mechanism;  // which names the finding
   }
 
  private:
+  /// A fault that the failure does not need stays if it gave the finding its name, or hid a broken obligation.
+  /// Needs: the finding has its tested mechanism.
+  bool drop_misleading_fault(Finding& finding) const {
+    const DefectsThrow defects_throw;
+    for (std::size_t i = scenario_.faults.size(); i < finding.scenario.faults.size(); ++i) try {
+        Scenario fewer = finding.scenario;
+        shrinking::remove_faults(fewer, i, 1);
+        for (Finding& other : judging_.findings_in(fewer, run(fewer))) {
+          if (!other.is_violation || other.only_blocks || other.failure.mechanism != finding.failure.mechanism ||
+              (finding.failure.checks & ~other.failure.checks).any())
+            continue;
+          other.size = finding.size;
+          other.runs = finding.runs;
+          finding = std::move(other);
+          return true;
+        }
+      } catch (const std::exception&) {
+        continue;  // a variant without a verdict replaces nothing
+      }
+    return false;
+  }
+
   bool keeps(const Finding& finding, const Scenario& candidate) const {
     const auto is_allowed = [&](const FaultSpec& fault) { return is_on_menu(fault, options_.menu, candidate); };
     const auto [own, injected] = std::mismatch(scenario_.faults.begin(), scenario_.faults.end(),

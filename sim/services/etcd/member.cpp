@@ -341,7 +341,11 @@ void Member::record_change(Resource lock, Record& known, const Cause& cause) {
   std::vector<KeyValue> oldest = state_->range(oldest_under(has_own_key ? own->second + "/" : prefix_of(lock))).reply.kvs;
   if (oldest.empty() && has_own_key) oldest = state_->range({.keys = {own->second}}).reply.kvs;
   const Record present = oldest.empty() ? Record{} : Record{oldest.front().lease, oldest.front().create_revision};
-  if (present.created == known.created) return;
+  if (present.created == known.created) {
+    if (std::exchange(known.lease, present.lease) != present.lease)
+      record(FactKind::key_retimed, lock, present, cause, deadline_of(present.lease));
+    return;
+  }
   if (known.created != 0)
     record(cause.client ? FactKind::key_deleted : FactKind::key_expired, lock, known, cause);
   known = present;

@@ -7,7 +7,9 @@
 #include <filesystem>
 
 #include "algorithms/registry.hpp"
+#include "sim/analysis/contract/breach_cause.hpp"
 #include "sim/analysis/contract/judge.hpp"
+#include "sim/analysis/needed_faults.hpp"
 #include "sim/scenario/format/settings.hpp"
 #include "tests/search/explore/support.hpp"
 
@@ -173,6 +175,50 @@ TEST_CASE("a hold ends with the session that owns its key", "[explore][long]") {
   const Summary summary = contract::summary_of(json);
   CHECK(summary.violation_counts[static_cast<std::size_t>(Check::mutual_exclusion)] > 0);
   CHECK(summary.violation_counts[static_cast<std::size_t>(Check::lease_overlap)] == 0);
+}
+
+TEST_CASE("a lease on etcd may last as long as its key's present lease, and no longer", "[explore]") {
+  const auto conclusion_with = [](const std::string& renewal, const std::string& counted_from) {
+    Json json = on_etcd_with(R"(service = "etcd"
+      function acquire(name)
+        local lease = { name = name, valid_until = now() + ttl }
+        lease.id = etcd.grant(ttl)
+        return etcd.txn({ compare = { { key = name, target = "create", value = 0 } },
+                          success = { { put = name, value = "", lease = lease.id } } }).succeeded and lease
+      end
+      function release(lease) return etcd.revoke(lease.id) end
+      function extend(lease)
+        local asked = now() )" + renewal +
+                                 " lease.valid_until = " + counted_from + " + ttl return lease end",
+                             "[]");
+    json["algorithm"]["extension"] = {{"every", "3s"}};
+    json["clients"]["alice"]["does"][2]["work"] = "25s";
+    const Scenario scenario = contract::parse(json);
+    return analysis::verdict_with_breach(scenario, run(scenario)).conclusion;
+  };
+  for (const char* renewal : {"etcd.keep_alive(lease.id)",
+                              "lease.id = etcd.grant(ttl) "
+                              "etcd.txn({ success = { { put = lease.name, value = '', lease = lease.id } } })"}) {
+    CHECK_THAT(conclusion_with(renewal, "asked"),
+               ContainsSubstring("No violation") && !ContainsSubstring("obligation"));
+    CHECK_THAT(conclusion_with(renewal, "lease.valid_until"), ContainsSubstring("validity: alice's lease, renewed"));
+  }
+}
+
+TEST_CASE("a finding is named after the cause that `run` gives for it", "[explore][long]") {
+  Options options = with_menu("default", 3);
+  options.has_suite = true;
+  options.aims = false;
+  options.random_runs = 300;
+  for (const std::string lock : {"watchdog-flags", "redlock-retries"}) {
+    const Result result = search(
+        scenario_of_script(text_of_lock("tests/search/explore/locks/correct-" + lock + ".lua")).value(), options);
+    CHECK(result.findings.size() > 3);
+    for (const Finding& one : result.findings)
+      if (one.is_violation && !one.only_blocks)
+        CHECK(name_of(one.failure.mechanism) ==
+              name_of(with_needed_faults(one.scenario, run(one.scenario), one.failure).mechanism));
+  }
 }
 
 TEST_CASE("of two keys that fit equally, neither is judged", "[explore]") {
