@@ -187,10 +187,7 @@ void Network::lose(MessageHandle handle) {
 void Network::arrived_too_late(MessageHandle handle) {
   const Message& message = messages_[handle];
   if (message.fate == Fate::closes) return connection_ended(handle);
-  if (const auto listener = listeners_.find(sender(message));
-      listener != listeners_.end() && listener->second.death == ServerDeath::fails_after_reboot &&
-      powerless_.count(receiver(message)) != 0 && simulator_->find(message.wait) != nullptr)
-    return transmission_lost(handle, wire_of(message));
+  if (awaits_reboot(message)) return transmission_lost(handle, wire_of(message));
   if (message.fate != Fate::refused || is_down(receiver(message)))
     return is_heard(message) ? died_with_server(handle, Outcome::no) : lose(handle);
   reply(handle, {.outcome = Outcome::unknown, .error = ReplyError::closed});

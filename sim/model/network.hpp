@@ -270,6 +270,7 @@ class Network {
   void client_closes(ConnectionIndex connection, ConnectionEnd how);
   // For clients that hear when a server dies: network_deaths.cpp.
   bool is_heard(const Message& request) const;
+  bool awaits_reboot(const Message& request) const;
   void keep(MessageHandle request);
   void try_to_reconnect(ConnectionIndex connection);
   void reconnect(ConnectionIndex connection);

@@ -10,7 +10,7 @@
 #include <utility>
 
 #include "sim/model/broken_connection.hpp"
-#include "sim/model/process.hpp"
+#include "sim/model/server.hpp"
 
 namespace lockstep {
 
@@ -21,6 +21,16 @@ void Network::tell_of_deaths(ProcessId client, ServerDeath death, const Distribu
 
 bool Network::is_heard(const Message& request) const {
   return !request.is_reply() && listeners_.count(sender(request)) != 0 && powerless_.count(receiver(request)) == 0;
+}
+
+/// Its server has lost power, and it is retransmitted until the rebooted host resets the connection.
+bool Network::awaits_reboot(const Message& request) const {
+  const auto listener = listeners_.find(sender(request));
+  if (listener == listeners_.end() || powerless_.count(receiver(request)) == 0 || simulator_->find(request.wait) == nullptr)
+    return false;
+  auto* server = dynamic_cast<Server*>(hosts_[receiver(request).value].endpoint);
+  return listener->second.death == ServerDeath::fails_after_reboot ||
+         (server != nullptr && server->service().is_stream(request.request));
 }
 
 void Network::died_with_server(MessageHandle request, Outcome outcome) {

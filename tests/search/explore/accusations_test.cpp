@@ -100,7 +100,7 @@ TEST_CASE("no correct Lua lock is accused under random schedules of several faul
         Options options = with_menu(menu, 3);
         options.has_suite = true;
         options.aims = options.finishes = false;
-        options.random_runs = 500;
+        options.random_runs = 1500;
         options.jobs = 2;
         const Result result = search(scenario_of_script(text_of_lock(folder + name)).value(), options);
         CHECK(result.random.runs > options.random_runs);
@@ -135,8 +135,9 @@ std::string breach_text(const Json& json) {
 }
 
 TEST_CASE("a watch on etcd resumes after a power loss", "[explore]") {
+  const std::string trigger = GENERATE(R"("at": "1s")", R"("when": {"client": "bob", "sends": "Watch"})");
   const Json json = on_etcd_with(text_of_lock("tests/search/explore/locks/correct-etcd-epoch.lua"),
-                                 R"([{"at": "1s", "power_loss": "n1", "for": "1s"}])");
+                                 "[{" + trigger + R"(, "power_loss": "n1", "for": "1s"}])");
   CHECK(breach_text(json).empty());
   CHECK(contract::acquisitions_of(run(contract::parse(json)), "bob").at(0).granted);
 }
