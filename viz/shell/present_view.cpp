@@ -329,7 +329,8 @@ void PresentView::draw(Model& model, Ui& ui, const Area& area, double seconds) {
        .is_live = !model.is_read_only(),
        .pointer = ImGui::IsItemHovered() && !grip_ && !model.is_read_only() ? std::optional(pointer) : std::nullopt,
        .smallest = stage::smallest_line(area, ui.fonts.scale())},
-      caption_, grip_ ? grip_->scale.end : stage::scrubber_end(*model.recording), grip_ && grip_->bar);
+      caption_, grip_ ? grip_->scale.end : std::max(stage::scrubber_end(*model.recording), now.run->moments.back().at),
+      grip_ && grip_->bar);
   draw_sheet(screen_->sheet, *ImGui::GetWindowDrawList(), {}, ui.fonts);
   mark_controls(ui);
   take_drags(model, ui, pointer);

@@ -25,8 +25,11 @@ class EffectFinder {
 
   Effect find() const {
     using enum Effect::Kind;
-    if (!exchange_.executed && !exchange_.reply)
-      return {request_.arrivals.empty() ? lost : unanswered, request_.sent_fact};
+    if (!exchange_.executed && !exchange_.reply) {
+      if (!request_.arrivals.empty()) return {unanswered, request_.sent_fact};
+      const TrueTime at = message_of(request_, "").arrives;
+      return {lost, scope_.is_scripted() || at == request_.sent ? request_.sent_fact : scope_.recording.fact_at(at)};
+    }
     const std::size_t last = exchange_.reply ? story_.trips[*exchange_.reply].sent_fact
                                              : first_fact_at(facts_, *exchange_.executed + Duration(1)) - 1;
     if (told_.trace.role_of(exchange_.server) == Role::store ||

@@ -130,6 +130,10 @@ class EventTeller {
                            : "{0}'s lease expires, but {0} is still in the critical section",
                    told_.name(hold.client)))
             .fact = recording_.fact_at(span.begin);
+        if (std::binary_search(hold.extended.begin(), hold.extended.end(), span.end) && span.end < hold.believed_until)
+          add_at(service_event, span.end, hold.client,
+                 say("a renewal makes {}'s lease valid again", told_.name(hold.client)))
+              .fact = recording_.fact_at(span.end);
       }
     for (const exports::KeyLease& key : told_.story.keys)
       if (!expires_by_leader() && key.end == exports::KeyLease::End::expired && scope_.has(key.life.end) &&
@@ -198,6 +202,9 @@ class EventTeller {
     const std::string_view who = told_.name(fact.process);
     if (fact.kind == FactKind::entered_without_lock) {
       add(grant, i, say("{} enters the critical section without the lock", who)).tone = Tone::turn;
+    } else if (fact.kind == FactKind::extension_failed) {
+      if (fact.outcome != Outcome::no && failed_renewals_.insert(fact.acquisition).second)
+        add(warning, i, say("{}'s renewal fails", who));
     } else if (fact.kind == FactKind::job_begun) {
       add(job, i, say("{} begins job {}", who, fact.value));
     } else if (fact.kind == FactKind::slow_command_began && !fact.peer) {
@@ -464,6 +471,7 @@ class EventTeller {
   std::map<std::uint64_t, std::size_t> candidates_;           // by term, until it has a leader
   std::set<ProcessId> warned_;                                // that their lease has no end
   std::set<ProcessId> masters_;
+  std::set<AcquisitionId> failed_renewals_;
   bool is_raft_ = false;  // its replication is part of a request's step
 };
 

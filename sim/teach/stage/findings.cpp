@@ -36,6 +36,15 @@ std::optional<StuckLock> outage_of(const picture::Recording& recording) {
   return longest;
 }
 
+/// As for the check, a lock is held until its release returns.
+std::string beginning_of(const StuckLock& outage, const Run& run) {
+  for (const Acquisition& hold : run.history.acquisitions())
+    if (hold.released && hold.released.at == outage.begin && outage.begin - hold.belief_ended.at > 100ms)
+      return fmt::format("The outage counts from the return of {}'s release, which took {}.",
+                         run.trace.name_of(hold.client), length_text(outage.begin - hold.release_started.at));
+  return "";
+}
+
 /// Nothing: another step says it.
 std::optional<Clause> violation_clause(const Scope& scope, const Violation& violation) {
   const picture::Recording& recording = scope.recording;
@@ -143,6 +152,7 @@ std::vector<Draft> finding_steps(const Scope& scope) {
     steps.push_back(
         {{.kind = StepKind::outage, .tone = Tone::turn, .begin = at, .end = at, .fact = recording.fact_at(at)},
          say("an outage: the lock has no holder, and yet no waiter has got it for {}", length_text(outage_min))});
+    steps.back().detail = beginning_of(*outage, recording.run);
   }
   return steps;
 }
@@ -172,6 +182,7 @@ Step answer_step(const picture::Recording& recording, TrueTime at) {
     step.text =
         fmt::format("An outage: nobody could acquire the lock for {}{}. {}", length_text(outage->end - outage->begin),
                     outage->was_granted ? "" : ", and nobody did afterwards", step.text);
+    add(step.detail, beginning_of(*outage, recording.run));
     add(step.detail, fmt::format("An outage is a violation from {} on.", length_text(recording.run.bounds.stuck_lock)));
     step.tone = Tone::plain;
   } else {

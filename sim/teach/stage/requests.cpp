@@ -268,6 +268,9 @@ class RequestTeller {
     // A register in a database.
     if (step.command.empty() && !request.acquisition && !told_.is_lock(request.resource))
       step.command = name_of(request.operation);
+    if (step.command.empty() && !scope_.is_scripted() && first.end == Exchange::End::timed_out &&
+        phase_of(request) == Phase::inside)
+      step.command = name_of(request.operation);
     if (request.operation == store::op::raise_fence) step.command = "token";
     std::vector<Part> parts;
     for (const auto& [exchange, effect] : round) {
@@ -297,7 +300,8 @@ class RequestTeller {
     step.end = facts_[step.fact].at;
     add_words(step, parts);
     if (const TrueTime arrival = step.messages.front().arrives;
-        !scope_.is_scripted() && arrival - request.sent >= 1s && arrival <= step.end)
+        !scope_.is_scripted() && arrival <= step.end &&
+        (first.end == Exchange::End::timed_out ? step.end : arrival) - request.sent >= 1s)
       step.detail = fmt::format("The request was sent {} ago.", length_text(step.end - request.sent));
     // A reply that waits for a paused client is read in a later step.
     if (step.replied - step.end >= 1s)

@@ -611,6 +611,7 @@ class Snapshots::Writer {
       const double part =
           std::min(1.0, static_cast<double>(now - arrow.sent) / static_cast<double>(arrow.arrived - arrow.sent + 1));
       std::string label = trip.is_reply ? "reply" : std::string(lockstep::name_of(trip.operation));
+      if (!trip.is_reply && trip.operation == store::op::write_fenced) label = "write";
       if (!trip.is_reply && words_of(trip.operation).has_payload) {
         label = recording_.narrator.request(recording_.fact(trip.sent_fact));
         label.erase(std::min(label.find(' '), label.size()));

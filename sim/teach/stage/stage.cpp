@@ -186,7 +186,9 @@ class StagePainter {
                      stage_.layout.boxes[to].width() * (member + 0.5F) / static_cast<float>(group.size());
         curve.control.x = (curve.from.x + curve.to.x) / 2;
       }
-      const double farthest = message.arrives <= in_.transition.to.at ? 1 : is_cut(from, to) ? 0.1 : 0.6;
+      const double farthest = message.is_lost || message.arrives <= in_.transition.to.at ? 1
+                              : is_cut(from, to)                                         ? 0.1
+                                                                                         : 0.6;
       const auto reach = static_cast<float>(std::clamp(hop - static_cast<double>(message.hop), 0.0, farthest));
       arrows.push_back({curve, reach, message.is_lost, colour_of(from), message.label});
     }

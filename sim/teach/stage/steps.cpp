@@ -117,6 +117,10 @@ void complete_instants(const picture::Recording& recording, std::vector<Draft>& 
       shown = std::min(shown, restart - 1);
     step->fact = shown;
     std::erase_if(step->messages, [shown](const Message& one) { return one.sent > shown; });
+    // A message is not lost before the fault that destroys it.
+    for (Message& message : step->messages)
+      for (auto later = step + 1; message.is_lost && later != steps.end() && later->end <= message.arrives; ++later)
+        message.is_lost = later->kind != StepKind::fault || message.arrives <= now;
   }
 }
 
@@ -137,6 +141,11 @@ std::string sentence_of(const Scope& scope, const Draft& step) {
     clause.words += say(step.has_parts ? "; {} then enters" : ", and {} enters", trace.name_of(step.subject)).words +
                     " the critical section";
   if (step.leaves_at_once) clause.words += " and leaves it at once";
+  if (const Acquisition* const hold = scope.recording.run.history.find(step.acquisition);
+      step.kind == StepKind::write && !scope.is_scripted() && !clause.has_stop && hold != nullptr &&
+      hold->release_started && hold->release_started.at == step.end && hold->release_started.fact <= step.fact &&
+      hold->belief_ended.at == step.end)
+    clause.words += say("; {} then leaves the critical section", trace.name_of(step.subject)).words;
   if (!clause.has_stop) clause.words += '.';
   if (step.repeats > 0)
     clause = say(step.repeats == 1 ? "again, {1}" : "another {} times, {}", step.repeats, clause.words);

@@ -17,13 +17,13 @@ struct Message {
   std::size_t hop = 0;  ///< messages of one hop travel together, after those of the hop before
   bool is_lost = false;
   std::size_t sent = 0;  ///< its fact, if the step knows it
-  TrueTime arrives{};    ///< after the step's end, it stays in flight
+  TrueTime arrives{};    ///< or is lost. After the step's end, it stays in flight
 };
 
 inline Message message_of(const exports::Trip& trip, std::string label, std::size_t hop = 0) {
   const bool is_lost = trip.arrivals.empty() || (trip.is_reply && trip.ignored && !trip.losses.empty());
-  return {
-      trip.from, trip.to, std::move(label), hop, is_lost, trip.sent_fact, is_lost ? TrueTime() : trip.arrivals.front()};
+  const TrueTime lost = trip.losses.empty() ? trip.lost.value_or(trip.sent) : trip.losses.front();
+  return {trip.from, trip.to, std::move(label), hop, is_lost, trip.sent_fact, is_lost ? lost : trip.arrivals.front()};
 }
 
 enum class StepKind : std::uint8_t {

@@ -109,6 +109,14 @@ class Comparison {
                                         name(process_), truth, snapshot_.at.ns(), description_of(snapshot_));
   }
 
+  TrueTime first_loss_of(std::size_t sent) const {
+    const auto since = recording_.trace().facts().subspan(sent);
+    for (const Fact& fact : since)
+      if (fact.kind == FactKind::message_lost && fact.message == since[0].message && fact.process == since[0].process)
+        return fact.at;
+    return since[0].at;
+  }
+
   /// An arrow was sent by then, and reaches its end only if it was delivered. No frame is ahead of its step.
   void compare_arrows(std::size_t step) {
     const stage::Transition transition = run_.step_to(step);
@@ -123,6 +131,9 @@ class Comparison {
                                         fact.message == since.front().message;
                                });
       if (arrow.is_lost) expect("arrow lost", !is_answered);
+      if (arrow.is_lost && step < run_.steps.size() && run_.steps[step].kind == stage::StepKind::fault &&
+          run_.steps[step].end > transition.to.at)
+        expect("arrow lost too early", first_loss_of(arrow.sent) < run_.steps[step].end);
       if (arrow.is_lost || is_answered) continue;
       const auto delivers = [&](const Fact& fact) {
         return fact.kind == FactKind::message_delivered && fact.process == arrow.to &&

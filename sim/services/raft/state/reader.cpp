@@ -39,8 +39,10 @@ class RaftReader final : public StateReader {
   std::string summary() const override {
     if (!has_had_election()) return "";
     const auto split = std::find_if(terms_.begin(), terms_.end(), [this](const auto& term) {
-      return term.second.votes.size() > 1 && !term.second.leader &&
-             (term.first < terms_.rbegin()->first || have_all_voted(term.first, term.second));
+      const auto& votes = term.second.votes;
+      return votes.size() > 1 &&
+             std::all_of(votes.begin(), votes.end(), [this](auto& one) { return one.second.size() < majority_; }) &&
+             (term.first < terms_.rbegin()->first || have_all_voted(term.first));
     });
     const auto winner =
         std::find_if(terms_.rbegin(), terms_.rend(), [](const auto& term) { return term.second.leader; });
@@ -98,14 +100,12 @@ class RaftReader final : public StateReader {
     return election->second.votes.at(candidate).size();
   }
 
-  /// Those that are up, and no candidate has a majority.
-  bool have_all_voted(std::int64_t term, const Election& election) const {
+  /// Those that are up.
+  bool have_all_voted(std::int64_t term) const {
     const auto has_voted = [&](const auto& server) {
       return is_down(server.first) || (server.second.term == term && server.second.voted_for);
     };
-    const auto has_majority = [this](const auto& candidate) { return candidate.second.size() >= majority_; };
-    return std::all_of(servers_.begin(), servers_.end(), has_voted) &&
-           std::none_of(election.votes.begin(), election.votes.end(), has_majority);
+    return std::all_of(servers_.begin(), servers_.end(), has_voted);
   }
 
   void on_event(const Fact& event) override {
