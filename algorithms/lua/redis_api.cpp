@@ -115,9 +115,11 @@ class RedisApi final : public ServiceApi {
     if (subscriber_ == 0 && messages_.empty()) co_return push_unknown(call.lua, "not subscribed");
     if (messages_.empty()) {
       Client& client = *call.client;
-      if (!receiving_.is_open())
+      if (!receiving_.is_open()) {
+        call.mark(LuaMark::Kind::sends);
         receiving_.open(ask_without_timeout(client, nodes_.front(),
                                             redis_connection_request(client, redis::op::receive, subscriber_)));
+      }
       const std::optional<Reply> reply = co_await receiving_.wait(client, timeout);
       if (reply) keep_messages(call, *reply);
       if (messages_.empty()) co_return push_no_reply(call, reply.value_or(Reply{}));

@@ -31,7 +31,9 @@ std::string why_not_exercised(Check check, const Observations& observed, const S
   const auto too_short = [](Duration bound) {
     return bound == Duration::max() ? "its bound is off" : "the run is too short for a wait of " + words_of(bound);
   };
-  constexpr std::string_view alone = "no two clients competed";
+  // A client may wait for the key of one that has crashed or left.
+  const std::string_view alone =
+      observed.has(unserved_client) ? "no client competed with a live holder" : "no two clients competed";
   if (!observed.has(run)) return is_applicable(check, scenario) ? "" : "the scenario cannot violate it";
   switch (check) {
     case Check::lease_overlap:
@@ -47,7 +49,7 @@ std::string why_not_exercised(Check check, const Observations& observed, const S
       return first_missing({{grant, no_grant},
                             {lock_key, "the lock's key is unknown"},
                             {contention, alone},
-                            {late_release, "no client released or renewed during another's exclusive hold"}});
+                            {late_release, "no client released or renewed during a later exclusive hold"}});
     case Check::token_order:
       return first_missing({{token, "no token was issued"}, {second_token, "no lock issued two tokens"}});
     case Check::stuck_lock:

@@ -100,7 +100,7 @@ std::string explanation_page(const Console& console, const Explanation& explanat
              : " A change of settings may only hide this bug."));
   for (const std::string& warning : summary.warnings) page.hanging("Warning: ", warning);
   page.raw("");
-  for (const std::string& sentence : summary_sentences(explanation)) page.hanging("- ", sentence);
+  for (const std::string& sentence : summary_sentences(explanation, is_users_bug)) page.hanging("- ", sentence);
   page.part(Shown::in_details);
   if (!explanation.without_fault.empty()) page.heading("Faults");
   for (const Experiment& experiment : explanation.without_fault) show(experiment, title_of(experiment.effect));

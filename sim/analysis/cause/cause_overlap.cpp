@@ -60,7 +60,11 @@ class LateHolder {
     if (*hold_.granted >= expired_) return late_grant();
     const Disturbances faults = needed_faults();
     if (faults.empty()) return store_wait();
+    // A fault of the servers may last long, yet cost a holder that does not renew only one timeout of its acquire.
+    Disturbances direct = faults;
+    std::erase_if(direct, [this](const Disturbance& one) { return !one.fault->hits(who_) && !is_at_store(one); });
     Cause cause = because_of(longest(faults));
+    if (cause.mechanism == Mechanism::work_outlasted_lease && !direct.empty()) cause = because_of(longest(direct));
     add_faults(cause, faults);
     return cause;
   }

@@ -30,7 +30,7 @@ class PlaceFinder {
   SourcePlace of_request(std::size_t index) const {
     const Fact& fact = trace_.facts()[index];
     SourcePlace place{.what = std::string(name_of(fact.operation)), .who = call_behind(index)};
-    if (words_of(fact.operation).has_payload && fact.value != 0) {
+    if (words_of(fact.operation).has_payload && fact.value != 0 && !trace_.payload(fact.value).text().empty()) {
       const Payload& payload = trace_.payload(fact.value);
       place.what = abbreviated(payload.text(), 100);
       place.lines = lines_from(payload.lua_line, payload.lua_callers);

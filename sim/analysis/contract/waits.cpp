@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "algorithms/user/user_locks.hpp"
 #include "sim/analysis/contract/lock_judge.hpp"
 #include "sim/check/words.hpp"
 #include "sim/input/limits.hpp"
@@ -20,6 +21,27 @@ bool watches_lost_revision(const Hearing& hearing, ProcessId client, std::size_t
                           words_of(fact.operation).also == "Watch");
   }
   return watches && is_lost;
+}
+
+/// The request that the client sent last, unless it has heard from a server since.
+std::size_t open_request_of(const Hearing& hearing, ProcessId client, std::size_t since) {
+  const std::span<const Fact> facts = hearing.run.trace.facts();
+  for (std::size_t i = hearing.index; i-- > since;) {
+    if (facts[i].process != client) continue;
+    if (facts[i].kind == FactKind::message_sent) return i;
+    if (facts[i].kind == FactKind::message_delivered || facts[i].kind == FactKind::request_timed_out) break;
+  }
+  return no_fact;
+}
+
+/// Its server has lost power. An idle etcd client finds out by TCP keep-alive, after Linux's two hours.
+bool is_dead_watch(const Hearing& hearing, std::size_t request) {
+  if (request == no_fact) return false;
+  const auto facts = hearing.run.trace.facts().first(hearing.index).subspan(request);
+  const Fact& sent = facts.front();
+  return words_of(sent.operation).also == "Watch" && std::any_of(facts.begin(), facts.end(), [&sent](const Fact& one) {
+           return one.kind == FactKind::crashed && one.process == sent.peer && one.value == 1;
+         });
 }
 
 }  // namespace
@@ -139,6 +161,8 @@ void LockJudge::judge_waiter(const Call& call) {
     since += timeout;
   if (since >= hearing_.now || hearing_.now - since <= contract_.patience) return;
   if (waits && conditions_.has_lost_data() && watches_lost_revision(hearing_, call.client, call.began)) return;
+  const std::size_t open = open_request_of(hearing_, call.client, call.began);
+  if (is_dead_watch(hearing_, open)) return;
   const char* reach = conditions_.has_fault_in_force() ? "a majority could be reached" : "no fault was in force";
   if (!waits)
     return hearing_.blame(
@@ -150,7 +174,13 @@ void LockJudge::judge_waiter(const Call& call) {
                                  cite_room_for(call), reach);
   const LockKey* const key = blocking_key(call);
   const auto done = key == nullptr ? done_.end() : done_.find(key->owner);
-  if (done == done_.end()) return hearing_.blame(Obligation::availability, last_request(call), std::move(what));
+  if (done == done_.end()) {
+    // A script's wait for a published message names no lock.
+    const bool hangs = open != no_fact && contract_.is_on_redis &&
+                       lua_source_of(hearing_.scenario.algorithm) != nullptr &&
+                       hearing_.now - hearing_.run.trace.facts()[open].at > contract_.ttl;
+    return hearing_.blame(Obligation::availability, hangs ? open : last_request(call), std::move(what));
+  }
   hearing_.cite(key->created);
   what += fmt::format("; {} had a key, although its {} had returned at {}", hearing_.name_of(key->owner),
                       done->second.was_refused ? "refused acquire" : "release", hearing_.cite(done->second.fact));

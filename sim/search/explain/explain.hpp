@@ -128,6 +128,8 @@ std::string outcome_text(const Experiment& experiment);
 /// "This failure was not found if ...; still found: ... It still fails with ..."
 std::string summary_of(const Explanation& explanation);
 std::vector<std::string> summary_sentences(const Explanation& explanation);
+/// The searches look for violations alone, so with a broken obligation they rule out only this failure.
+std::vector<std::string> summary_sentences(const Explanation& explanation, bool has_breach);
 /// `run_command`, such as "lockstep run mine.json", followed by the experiment's changes, quoted for a POSIX shell.
 std::string command_of(const Experiment& experiment, const std::string& run_command);
 Json to_json(const Explanation& explanation, const std::string& run_command);

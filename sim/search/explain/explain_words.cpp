@@ -154,6 +154,10 @@ std::string outcome_text(const Experiment& experiment) {
 }
 
 std::vector<std::string> summary_sentences(const Explanation& explanation) {
+  return summary_sentences(explanation, false);
+}
+
+std::vector<std::string> summary_sentences(const Explanation& explanation, bool has_breach) {
   Improvements improvements;
   std::vector<std::string> unbounded, undecided, useless, abandoning, different, inconclusive;
   std::map<Mechanism, std::vector<std::string>> by_other_cause;
@@ -174,7 +178,7 @@ std::vector<std::string> summary_sentences(const Explanation& explanation) {
     if (worst)
       clause += fmt::format(" ({} {} for headroom)", is_setting ? "use" : "allow only",
                             amount_text(threshold.quantity, std::abs(advised_value(threshold))));
-    improvements.add(threshold.passing, std::move(clause), !worst);
+    improvements.add(threshold.passing, std::move(clause), !worst && !has_breach);
     has_ttl_threshold = has_ttl_threshold || threshold.pointer == "/algorithm/ttl";
     has_named_limit = has_named_limit || !is_setting;
     if (!is_setting) continue;
@@ -186,7 +190,8 @@ std::vector<std::string> summary_sentences(const Explanation& explanation) {
         (remedy.changes.size() == 1 || !helps(remedy.effect)))
       continue;
     if (helps(remedy.effect)) {
-      improvements.add(remedy, remedy.what + std::string(caveat_of(remedy.scope ? &*remedy.scope : nullptr)), true);
+      improvements.add(remedy, remedy.what + std::string(caveat_of(remedy.scope ? &*remedy.scope : nullptr)),
+                       !has_breach);
       has_remedy = true;
       if (remedy.scope) faults = remedy.scope->faults;
     } else if (remedy.effect == Effect::work_not_done) {

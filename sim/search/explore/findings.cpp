@@ -177,6 +177,29 @@ analysis::ObligationSet only_blocking() {
   return all;
 }
 
+/// If a lock breaks `availability`, a wait that ends with its run may be that breach, before it is due.
+void drop_unfinished_breaches(Result& result) {
+  const auto is_unavailable = [](const std::optional<analysis::Breach>& breach) {
+    return breach && breach->obligation == analysis::Obligation::availability;
+  };
+  if (std::none_of(result.findings.begin(), result.findings.end(),
+                   [&](auto& one) { return is_unavailable(one.breach); }))
+    return;
+  const DefectsThrow defects_throw;
+  std::erase_if(result.findings, [&](const Finding& one) {
+    if (!one.is_shared() || !one.is_violation || !is_liveness(one.failure.check)) return false;
+    const analysis::Program* program = result.program_of(one);
+    const analysis::Contract& contract = (program != nullptr ? *program : result.programs.front()).contract;
+    Scenario longer = one.scenario;
+    longer.duration += 2 * contract.patience;
+    try {
+      return is_unavailable(analysis::first_breach(contract, longer, run(longer), result.waived));
+    } catch (const std::exception&) {
+      return false;  // a variant without a verdict replaces nothing
+    }
+  });
+}
+
 }  // namespace
 
 std::vector<Finding> Judging::findings_in(const Scenario& scenario, const Run& run) const {
@@ -314,6 +337,7 @@ void finish(Result& result, const Scenario& scenario, const Options& options) {
     finding.scenario.question.clear();
     if (of_suite == nullptr) finding.scenario.source.clear();
   }
+  drop_unfinished_breaches(result);
   result.reduce();  // one that has lost its faults may now repeat another
   // Two findings of one cause differ in a check, after which the later one is named.
   for (auto later = result.findings.begin(); later != result.findings.end(); ++later)

@@ -142,6 +142,41 @@ TEST_CASE("a watch on etcd resumes after a power loss", "[explore]") {
   CHECK(contract::acquisitions_of(run(contract::parse(json)), "bob").at(0).granted);
 }
 
+TEST_CASE("only a power loss excuses an idle client's endless watch", "[explore]") {
+  const auto breach_after = [](const std::string& fault) {
+    return breach_text(on_etcd_with(R"(service = "etcd"
+      function acquire(name)
+        if etcd.get(name).count > 0 then etcd.watch(name, { only = "put" }) end
+        local id = etcd.grant(ttl)
+        return etcd.txn({ success = { { put = name, value = "", lease = id } } }) and { id = id }
+      end
+      function release(lease) return etcd.revoke(lease.id) end)",
+                                    R"([{"at": "1s", "for": "1ms", ")" + fault + R"(": "n1"}])"));
+  };
+  CHECK(breach_after("power_loss").empty());
+  CHECK_THAT(breach_after("pause"), ContainsSubstring("availability"));
+}
+
+TEST_CASE("a lost wake-up is reported once, at the line that waits", "[explore][long]") {
+  const Scenario scenario = scenario_of_script(R"(function acquire(name)
+      local lease = { name = name, token = random_token() }
+      if not redis.subscribe("free") then return nil end
+      if redis.call("SET", name, lease.token, "NX", "PX", ttl) then return lease end
+      redis.next_message()
+    end
+    function release(lease)
+      redis.call("DELEX", lease.name, "IFEQ", lease.token)
+      return redis.call("PUBLISH", "free", 1)
+    end)")
+                                .value();
+  Options options = with_menu("crash,step_clock", 2);
+  options.aims = false;
+  options.random_runs = 1000;
+  const Result result = search(scenario, options);
+  CHECK(result.findings.at(0).breach.value().line == 5);
+  for (const Finding& one : result.findings) CHECK((one.breach || one.failure.mechanism != Mechanism::lost_wakeup));
+}
+
 TEST_CASE("a late request that blocks a lock for ever breaks availability", "[explore]") {
   std::string script = text_of_lock("examples/lua/etcd-mutex.lua");
   const auto breach_of = [](const std::string& lua) {
