@@ -11,6 +11,17 @@
 namespace lockstep::exports {
 namespace {
 
+/// Of the release that ends with this fact, a request timed out or got an error.
+bool has_failed_request(const Trace& trace, std::size_t released) {
+  const std::span<const Fact> facts = trace.facts();
+  const ProcessId client = facts[released].process;
+  for (std::size_t i = released; i > 0 && !(facts[i].kind == FactKind::release_started && facts[i].process == client); --i)
+    if ((facts[i].kind == FactKind::request_timed_out && facts[i].process == client) ||
+        (facts[i].kind == FactKind::message_sent && facts[i].peer == client && facts[i].extra != 0))
+      return true;
+  return false;
+}
+
 std::string rate(std::int64_t ppb) {
   if (ppb == 0) return "at the true rate";
   if (ppb == ClockSegment::rate_min) return "not at all";
@@ -351,6 +362,8 @@ std::string Narrator::phrase(std::size_t index) const {
     case FactKind::entered_without_lock:
     case FactKind::left_without_lock:
     case FactKind::write_started:
+      if (fact.kind == FactKind::released && fact.outcome == Outcome::no && has_failed_request(trace_, index))
+        return fmt::format("ends its release of {} without success", trace_.name_of(fact.resource));
       return lock_phrase(fact);
     case FactKind::store_read:
     case FactKind::store_written:

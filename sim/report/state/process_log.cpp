@@ -295,6 +295,7 @@ void ProcessLog::apply_fact(std::size_t index, ProcessState& state) const {
     state.failure.reset();
   switch (fact.kind) {
     case FactKind::message_delivered:
+      if (index + 1 < recording_.fact_count() && recording_.fact(index + 1).kind == FactKind::message_ignored) break;
       if (const auto error = errors_.find({fact.process, fact.message});
           error != errors_.end() && error->second < index)
         state.failure = error->second;

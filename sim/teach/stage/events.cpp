@@ -288,7 +288,7 @@ class EventTeller {
     add(is_empty ? fault : recovery, i,
         say("{} restarts{}", told_.name(fact.process),
             is_empty                                 ? " with empty memory"
-            : fact.value == 1 && !scope_.is_for_cues ? " and loads its data from disk"
+            : fact.value == 1 && !scope_.is_for_cues ? " with its persisted data"
                                                      : ""),
         {static_cast<std::int64_t>(fact.outcome)})
         .tone = Tone::world;

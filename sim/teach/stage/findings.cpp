@@ -28,7 +28,12 @@ std::optional<StuckLock> outage_of(const picture::Recording& recording) {
       return fault.span.begin <= stuck.end && stuck.begin <= fault.span.end;
     };
     const exports::Story& story = recording.story;
-    if ((std::any_of(story.conditions.begin(), story.conditions.end(), meets) ||
+    // A failed release leaves its key beyond the fault.
+    const auto before = std::find_if(story.holds.rbegin(), story.holds.rend(), [&stuck](const exports::Hold& hold) {
+      return hold.resource == stuck.lock && hold.granted && *hold.granted <= stuck.begin;
+    });
+    const bool follows_failure = before != story.holds.rend() && before->release && before->release != Outcome::yes;
+    if ((follows_failure || std::any_of(story.conditions.begin(), story.conditions.end(), meets) ||
          std::any_of(story.cuts.begin(), story.cuts.end(), meets)) &&
         (!longest || length(stuck) > length(*longest)))
       longest = std::move(stuck);

@@ -153,7 +153,7 @@ class Snapshots::Writer {
                                                   {"gave up"},
                                                   {"done"},
                                                   {"released"},
-                                                  {"nothing to release", "done"},
+                                                  {"release failed", "failed"},
                                                   {"release not confirmed", "unconfirmed"},
                                                   {}}};
     if (state.claims.empty()) out.status = ends.at(static_cast<std::size_t>(state.claim_end));
@@ -191,7 +191,9 @@ class Snapshots::Writer {
     }
     const auto bar_in = [&](StateRow row) {
       const picture::Item* const item = item_after(lane->states[static_cast<std::size_t>(row)], fact, moment_.at);
-      return item == nullptr ? nullptr : &recording_.scene.state_bars[item->ref];
+      const bool has_ended = item == nullptr || (row == StateRow::locks && item->end <= moment_.at.ns() &&
+                                                 item->end < recording_.scene.end);
+      return has_ended ? nullptr : &recording_.scene.state_bars[item->ref];
     };
     if (const StateBar* const bar = bar_in(StateRow::role)) {
       out.status = bar->wordings;

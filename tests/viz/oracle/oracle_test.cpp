@@ -203,6 +203,8 @@ class Comparison {
     if (box.role == Role::client) compare_holds(shown, truth);
     if (box.role != Role::node) return;
     compare_records(shown, lines, truth);
+    for (const std::string& line : lines)
+      if (has(line, " blocks ")) expect("stage blocker", !truth.is_down);
     if (shown.halt == stage::Halt::none && !truth.role.empty()) compare_role(shown, truth);
   }
 
