@@ -52,7 +52,9 @@ void add_faults_of_attempt(const CauseIndex& run, const Hold& hold, TrueTime unt
   if (const Condition* crash = run.condition(hold.client, Condition::Trouble::crashed, window);
       crash != nullptr && crash->span.begin >= hold.asked && !hold.release)
     add_fault(cause, run.crash_as(*crash, "{who} {detail} at {at}"));
-  const Disturbances faults = run.delays_of(hold.client, window);
+  Disturbances faults = run.delays_of(hold.client, window);
+  // A client can do without one server of several, so its own faults come first.
+  std::stable_partition(faults.begin(), faults.end(), [](const Disturbance& one) { return !one.fault->is_of_servers; });
   const Duration most = longest(faults).overlap;
   for (const Disturbance& fault : faults) {
     const bool is_broken = fault.request != nullptr && !run.is_answered(*fault.request);

@@ -277,7 +277,9 @@ class StuckCause {
         // The service may keep the place of a rival that crashed before it had a key.
         const Condition* crash = crashed_rival();
         const auto is_its = [&](const KeyLease* key) { return run_.owner_of(*key) == crash->process; };
-        if (crash != nullptr && crash->process != waiter && std::none_of(keys_.begin(), keys_.end(), is_its)) continue;
+        if (crash != nullptr && crash->process != waiter && std::none_of(keys_.begin(), keys_.end(), is_its) &&
+            run_.events(FactKind::memory_lost, {crash->span.begin, span_.begin}).empty())
+          continue;
         cause.mechanism = Mechanism::lost_wakeup;
         cause.evidence.front().pattern =
             "{who} waited for a notification from {whom} from {at} to {until}, and got none "
@@ -303,7 +305,8 @@ class StuckCause {
     const std::vector<const KeyLease*> keys = run_.keys(lock_, {since, wait.life.end});
     return std::any_of(keys.begin(), keys.end(), [&](const KeyLease* key) {
       return key->node == wait.server && key->life.end < wait.life.end &&
-             (key->end == KeyLease::End::deleted || key->end == KeyLease::End::expired);
+             (key->end == KeyLease::End::deleted || key->end == KeyLease::End::expired ||
+              key->end == KeyLease::End::lost);
     });
   }
 

@@ -28,9 +28,13 @@ std::optional<Cause> cause_by_breach(Cause cause, const Breach& breach, const Ru
   return cause;
 }
 
+std::optional<Breach> breach_of_script(const Scenario& scenario, const Run& run) {
+  if (run.is_real || lua_source_of(scenario.algorithm) == nullptr) return std::nullopt;
+  return first_breach(contract_of(scenario), scenario, run);
+}
+
 Cause with_breach_of_script(const Cause& cause, const Scenario& scenario, const Run& run) {
-  if (run.is_real || lua_source_of(scenario.algorithm) == nullptr) return cause;
-  const std::optional<Breach> breach = first_breach(contract_of(scenario), scenario, run);
+  const std::optional<Breach> breach = breach_of_script(scenario, run);
   return breach ? cause_by_breach(cause, *breach, run).value_or(cause) : cause;
 }
 

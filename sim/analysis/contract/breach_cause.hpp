@@ -13,7 +13,10 @@ namespace lockstep::analysis {
 /// this has the faults of that failure's `cause`, and last what the breach's evidence proves.
 std::optional<Cause> cause_by_breach(Cause cause, const Breach& breach, const Run& run);
 
-/// That cause if the lock is a Lua script, whose further runs have no side effects; otherwise `cause`.
+/// Nothing for other locks than Lua scripts, whose further runs have no side effects.
+std::optional<Breach> breach_of_script(const Scenario& scenario, const Run& run);
+
+/// That cause if the lock is a Lua script; otherwise `cause`.
 Cause with_breach_of_script(const Cause& cause, const Scenario& scenario, const Run& run);
 
 /// The run's verdict. If a script or a counterexample breaks an obligation without a violation, it says so.

@@ -6,11 +6,21 @@
 #include <algorithm>
 #include <array>
 
+#include "algorithms/user/user_locks.hpp"
 #include "sim/check/client_crash.hpp"
 #include "sim/scenario/format/user_lock.hpp"
 
 namespace lockstep::analysis {
 namespace {
+
+/// Of a tail call, Lua keeps no line, so that of its function stands for it.
+bool begins_function(const Scenario& scenario, int line) {
+  const LuaSource* source = lua_source_of(scenario.algorithm);
+  if (source == nullptr) return false;
+  std::string_view rest = source->text;
+  while (--line > 0) rest.remove_prefix(rest.find('\n') + 1);
+  return rest.starts_with("function ");
+}
 
 struct ObligationWords {
   std::string_view name, definition, risk;
@@ -101,9 +111,14 @@ std::string place_text(const SourcePlace& place, const Scenario& scenario) {
     return fmt::format("{}: {}{}{}", stack.front(), place.what, stack.size() > 1 ? ", called from " : "",
                        fmt::join(stack.begin() + 1, stack.end(), ", from "));
   if (place.lines.empty()) return place.what;
-  return fmt::format("{}:{}: {}{}{}", title_of_lock(scenario.algorithm), place.lines.front(), place.what,
-                     place.lines.size() > 1 ? ", called from line " : "",
-                     fmt::join(place.lines.begin() + 1, place.lines.end(), ", from "));
+  std::string text = fmt::format("{}:{}: {}", title_of_lock(scenario.algorithm), place.lines.front(), place.what);
+  for (std::size_t i = 1; i < place.lines.size(); ++i)
+    text += fmt::format(", {}from {}{}", i == 1 ? "called " : "",
+                        begins_function(scenario, place.lines[i]) ? "the function at line "
+                        : i == 1                                  ? "line "
+                                                                  : "",
+                        place.lines[i]);
+  return text;
 }
 
 std::string place_of(const Breach& breach, const Scenario& scenario) {

@@ -4,6 +4,7 @@
 #include <set>
 
 #include "algorithms/registry.hpp"
+#include "sim/analysis/contract/breach_cause.hpp"
 #include "sim/input/units.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/format/warnings.hpp"
@@ -45,7 +46,8 @@ Experimenter::Experimenter(const Scenario& scenario, const Failure& failure, con
       options_(options),
       source_(options.source.is_null() ? to_json(scenario) : options.source),
       baseline_(run(scenario)),
-      originals_(failures_in(baseline_)) {}
+      originals_(failures_in(baseline_)),
+      has_breach_(analysis::breach_of_script(scenario, baseline_).has_value()) {}
 
 std::optional<Scenario> Experimenter::changed(const std::vector<Change>& changes) const {
   Json json = source_;
@@ -71,6 +73,7 @@ std::optional<Run> Experimenter::try_run(const Scenario& scenario) {
 }
 
 bool Experimenter::is_other_original(const Failure& failure) const {
+  if (has_breach_ && (failure.checks & failure_.checks).any()) return false;
   return failure.mechanism != failure_.mechanism &&
          std::any_of(originals_.begin(), originals_.end(), [&](const Failure& original) {
            return original.mechanism == failure.mechanism && (failure.checks & ~original.checks).none();
@@ -97,7 +100,7 @@ Effect Experimenter::effect_in(const Run& run) const {
     return Effect::others_remain;
   if (corrupts_data(failure_.checks) && !corrupts_data(violated_checks(run))) return Effect::data_intact;
   const bool is_same = std::any_of(failures.begin(), failures.end(), [this](const Failure& one) {
-    return one.mechanism == failure_.mechanism && (one.checks & failure_.checks).any();
+    return (has_breach_ || one.mechanism == failure_.mechanism) && (one.checks & failure_.checks).any();
   });
   return is_same ? Effect::still_fails : Effect::other_failure;
 }

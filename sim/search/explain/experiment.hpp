@@ -47,6 +47,7 @@ class Experimenter {
   Json source_;
   Run baseline_;
   std::vector<Failure> originals_;
+  bool has_breach_;  // then one bug may show as several mechanisms
   std::uint64_t runs_ = 1;
   bool is_stopped_ = false;
 };

@@ -57,6 +57,7 @@ class Simplifier {
     }
     if (judging_.contract != nullptr) finding.blame = again->blame;
     if (!finding.is_violation || finding.only_blocks) return;
+    finding.is_worst = failures_in(done).front().mechanism == again->failure.mechanism;
     finding.failure = with_needed_faults(finding.scenario, done, again->failure);
     if (!finding.breach && drop_misleading_fault(finding)) return simplify(finding);
     finding.failure.mechanism = again->failure.mechanism;  // which names the finding

@@ -384,7 +384,7 @@ std::string Report::text(const Console& console) const {
   const Finding& first = search.result.findings.front();
   std::string command = program_name() + (first.is_violation ? " explain" : " run");
   // The run has other failures too, of which `explain` would take the worst.
-  if (first.is_violation && first.scenario.expect.sometimes != listed_checks(first.failure.checks))
+  if (first.is_violation && (!first.is_worst || first.scenario.expect.sometimes != listed_checks(first.failure.checks)))
     command +=
         fmt::format(" --check {}", first.failure.mechanism == Mechanism::unknown ? name_of(first.failure.check)
                                                                                  : name_of(first.failure.mechanism));

@@ -41,6 +41,7 @@ struct Finding {
   /// Then `failure` is its damage, if `is_violation`.
   std::optional<analysis::Breach> breach{};
   bool is_named_after_breach = false;  ///< although it has damage, since another has the same
+  bool is_worst = true;                ///< of the failures in its run
 
   bool is_shared() const { return blame >= Blame::shared; }
 
