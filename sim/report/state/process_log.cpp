@@ -300,7 +300,7 @@ void ProcessLog::apply_fact(std::size_t index, ProcessState& state) const {
           error != errors_.end() && error->second < index)
         state.failure = error->second;
       else if (const Fact& failure = recording_.fact(*state.failure);
-               fact.peer == failure.process || fact.peer == failure.peer)
+               fact.peer == failure.process || fact.peer == failure.peer || fact.at - failure.at > 1s)
         state.failure.reset();
       break;
     case FactKind::wall_clock_set:

@@ -101,7 +101,8 @@ class EffectFinder {
   bool has_later_request(const Fact& change) const {
     const Exchange* const end = story_.exchanges.data() + story_.exchanges.size();
     for (const Exchange* next = &exchange_ + 1; next != end && next->life.begin < change.at; ++next)
-      if (next->client == exchange_.client && next->life.begin > exchange_.life.begin &&
+      if (next->client == exchange_.client &&
+          (next->life.begin > exchange_.life.begin || (!request_.resource && !scope_.is_scripted())) &&
           story_.trips[next->trip].resource == change.resource)
         return true;
     return false;

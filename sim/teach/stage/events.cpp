@@ -200,7 +200,15 @@ class EventTeller {
   void tell_further_fact(std::size_t i) {
     const Fact& fact = told_.facts()[i];
     const std::string_view who = told_.name(fact.process);
-    if (fact.kind == FactKind::entered_without_lock) {
+    const std::pair record(fact.resource, fact.kind == FactKind::key_deleted || fact.kind == FactKind::key_expired
+                                              ? told_.trace.note_of(i)
+                                              : 0);
+    if (fact.kind == FactKind::key_deleted && record.second != 0) deleted_[record] = fact.token;
+    if (const auto known = deleted_.find(record);
+        fact.kind == FactKind::key_expired && known != deleted_.end() && known->second == fact.token) {
+      // A snapshot does not say why a record is gone.
+      add(copy, i, say("{} catches up, and drops {}", who, scope_.record_of(scope_.owner_in(i), fact.resource)));
+    } else if (fact.kind == FactKind::entered_without_lock) {
       add(grant, i, say("{} enters the critical section without the lock", who)).tone = Tone::turn;
     } else if (fact.kind == FactKind::extension_failed) {
       if (fact.outcome != Outcome::no && failed_renewals_.insert(fact.acquisition).second)
@@ -467,9 +475,10 @@ class EventTeller {
   const Scope& scope_;
   const picture::Told told_;
   std::vector<Draft>& steps_;
-  std::map<std::pair<ProcessId, Resource>, Fact> deadlines_;  // the facts that set them last
-  std::map<std::uint64_t, std::size_t> candidates_;           // by term, until it has a leader
-  std::set<ProcessId> warned_;                                // that their lease has no end
+  std::map<std::pair<ProcessId, Resource>, Fact> deadlines_;            // the facts that set them last
+  std::map<std::uint64_t, std::size_t> candidates_;                     // by term, until it has a leader
+  std::set<ProcessId> warned_;                                          // that their lease has no end
+  std::map<std::pair<Resource, std::int64_t>, std::uint64_t> deleted_;  // tokens, by the revision of creation
   std::set<ProcessId> masters_;
   std::set<AcquisitionId> failed_renewals_;
   bool is_raft_ = false;  // its replication is part of a request's step

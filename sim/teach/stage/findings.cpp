@@ -184,9 +184,9 @@ Step answer_step(const picture::Recording& recording, TrueTime at) {
   add(step.text, recording.scene.service_summary);
   if (!verdict.passed()) return step;
   if (const std::optional<StuckLock> outage = outage_of(recording)) {
-    step.text =
-        fmt::format("An outage: nobody could acquire the lock for {}{}. {}", length_text(outage->end - outage->begin),
-                    outage->was_granted ? "" : ", and nobody did afterwards", step.text);
+    step.text = fmt::format("An outage: the lock had no holder for {}, although a client wanted it{}. {}",
+                            length_text(outage->end - outage->begin),
+                            outage->was_granted ? "" : "; nobody got it afterwards", step.text);
     add(step.detail, beginning_of(*outage, recording.run));
     add(step.detail, fmt::format("An outage is a violation from {} on.", length_text(recording.run.bounds.stuck_lock)));
     step.tone = Tone::plain;

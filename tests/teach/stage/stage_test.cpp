@@ -7,6 +7,7 @@
 #include "sim/analysis/near_misses.hpp"
 #include "sim/scenario/format/catalogue.hpp"
 #include "sim/scenario/format/reader.hpp"
+#include "sim/scenario/format/write.hpp"
 #include "tests/support/quick.hpp"
 
 namespace lockstep::stage {
@@ -169,6 +170,32 @@ TEST_CASE("a pass that may be luck ends with its warning") {
     if (++warned == quick::or_full(1U, 3U)) break;
   }
   CHECK(warned > 0);
+}
+
+std::string narration_of(const std::string& name, std::string_view faults = "") {
+  Json json = to_json(read_scenario_file(story_named(name, catalogue).value()).scenario.value());
+  if (!faults.empty()) json["faults"] = Json::parse(faults);
+  const Walkthrough run(picture::record(read_scenario_json(json, "", "").scenario.value()), Telling::full);
+  std::string text;
+  for (const Step& step : run.steps) text += step.text + '\n';
+  return text;
+}
+
+TEST_CASE("a vote is split only between candidates that stand at once") {
+  CHECK_THAT(narration_of("raft-split-vote"), ContainsSubstring("Split vote"));
+  CHECK_THAT(narration_of("etcd-minority", R"([{"at": "3.5s", "partition": [["n1", "alice"]], "for": "12s"}])"),
+             ContainsSubstring("was elected") && !ContainsSubstring("Split vote"));
+}
+
+TEST_CASE("a release after a reconnect is no error, and on a lagging server no expiry") {
+  CHECK_THAT(narration_of("zookeeper-leader-dies",
+                          R"([{"at": "3s", "crash": "carol"}, {"at": "6s", "pause": "n3", "for": "12s"}])"),
+             ContainsSubstring("n3 catches up, and drops alice's znode") && !ContainsSubstring("but fails"));
+}
+
+TEST_CASE("renewals that fail or come late are told") {
+  CHECK_THAT(narration_of("chubby-new-master"), ContainsSubstring("makes alice's lease valid again"));
+  CHECK_THAT(narration_of("sentinel-partition-both-sides"), ContainsSubstring("alice's renewal fails."));
 }
 
 TEST_CASE("a long run has steps around its failure, and counts the requests that it skips") {

@@ -40,7 +40,7 @@ class RaftReader final : public StateReader {
     if (!has_had_election()) return "";
     const auto split = std::find_if(terms_.begin(), terms_.end(), [this](const auto& term) {
       const auto& votes = term.second.votes;
-      return votes.size() > 1 &&
+      return term.second.is_contested &&
              std::all_of(votes.begin(), votes.end(), [this](auto& one) { return one.second.size() < majority_; }) &&
              (term.first < terms_.rbegin()->first || have_all_voted(term.first));
     });
@@ -72,6 +72,7 @@ class RaftReader final : public StateReader {
   struct Election {
     std::map<ProcessId, std::set<ProcessId>> votes;  // cast, by candidate
     ProcessId leader{};
+    bool is_contested = false;  // two candidates stood at once
   };
 
   static std::string role_name(const Member& server) {
@@ -143,6 +144,10 @@ class RaftReader final : public StateReader {
       server.voted_for = event.peer;
       server.timer_started = event.at;
       terms_[event.value].votes[event.peer].insert(event.process);
+      for (const auto& [id, rival] : servers_)
+        if (event.peer == event.process && id != event.process && !is_down(id) && rival.role == Part::candidate &&
+            rival.term == event.value)
+          terms_[event.value].is_contested = true;
       if (servers_.count(event.peer) != 0) show_role(event.peer);
     } else if (event.kind == FactKind::elected) {
       server.role = Part::leader;
