@@ -8,6 +8,8 @@
 #include "sim/choose/pasted_settings.hpp"
 #include "sim/choose/quantities.hpp"
 #include "sim/input/units.hpp"
+#include "sim/input/suggestion.hpp"
+#include "algorithms/registry.hpp"
 
 namespace lockstep::choose {
 namespace {

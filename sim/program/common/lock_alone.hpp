@@ -7,6 +7,7 @@
 
 #include "sim/report/console.hpp"
 #include "sim/scenario/variation.hpp"
+#include "sim/scenario/format/scenario.hpp"
 
 namespace lockstep {
 

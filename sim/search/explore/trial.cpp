@@ -7,6 +7,7 @@
 #include "sim/kernel/defect.hpp"
 #include "sim/search/explore/course.hpp"
 #include "sim/search/explore/judging.hpp"
+#include "sim/search/explore/retiming.hpp"
 
 namespace lockstep::explore {
 namespace {

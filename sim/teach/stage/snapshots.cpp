@@ -13,6 +13,7 @@
 #include "sim/services/list/words.hpp"
 #include "sim/trace/abbreviated.hpp"
 #include "sim/trace/application_facts.hpp"
+#include "sim/trace/store_operations.hpp"
 
 namespace lockstep::stage {
 namespace {
