@@ -7,6 +7,7 @@
 #include "sim/application/saved_failure.hpp"
 #include "sim/kernel/phrases.hpp"
 #include "sim/report/console.hpp"
+#include "sim/report/table.hpp"
 #include "sim/trace/abbreviated.hpp"
 
 namespace lockstep::application {

@@ -3,13 +3,13 @@
 
 #include <boost/algorithm/string.hpp>
 
+#include "algorithms/registry.hpp"
 #include "sim/choose/library_reader.hpp"
 #include "sim/choose/library_settings.hpp"
 #include "sim/choose/pasted_settings.hpp"
 #include "sim/choose/quantities.hpp"
-#include "sim/input/units.hpp"
 #include "sim/input/suggestion.hpp"
-#include "algorithms/registry.hpp"
+#include "sim/input/units.hpp"
 
 namespace lockstep::choose {
 namespace {

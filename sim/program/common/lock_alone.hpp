@@ -6,8 +6,8 @@
 #include <vector>
 
 #include "sim/report/console.hpp"
-#include "sim/scenario/variation.hpp"
 #include "sim/scenario/format/scenario.hpp"
+#include "sim/scenario/variation.hpp"
 
 namespace lockstep {
 

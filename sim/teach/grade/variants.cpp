@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "sim/analysis/contract/judge.hpp"
 #include "sim/analysis/contract/suite.hpp"
 #include "sim/scenario/format/settings.hpp"
 #include "sim/search/explore/explore.hpp"

@@ -5,6 +5,7 @@
 #include <catch2/generators/catch_generators.hpp>
 #include <catch2/matchers/catch_matchers_string.hpp>
 #include <filesystem>
+#include <set>
 
 #include "algorithms/registry.hpp"
 #include "sim/analysis/contract/breach_cause.hpp"
