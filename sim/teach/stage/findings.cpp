@@ -24,6 +24,7 @@ std::optional<StuckLock> outage_of(const picture::Recording& recording) {
   std::optional<StuckLock> longest;
   for (StuckLock& stuck : stuck_locks(recording.run.history, outage_min)) {
     if (length(stuck) > recording.run.bounds.stuck_lock) return std::nullopt;
+    if (longest && length(stuck) <= length(*longest)) continue;
     const auto meets = [&stuck](const auto& fault) {
       return fault.span.begin <= stuck.end && stuck.begin <= fault.span.end;
     };
@@ -33,9 +34,8 @@ std::optional<StuckLock> outage_of(const picture::Recording& recording) {
       return hold.resource == stuck.lock && hold.granted && *hold.granted <= stuck.begin;
     });
     const bool follows_failure = before != story.holds.rend() && before->release && before->release != Outcome::yes;
-    if ((follows_failure || std::any_of(story.conditions.begin(), story.conditions.end(), meets) ||
-         std::any_of(story.cuts.begin(), story.cuts.end(), meets)) &&
-        (!longest || length(stuck) > length(*longest)))
+    if (follows_failure || std::any_of(story.conditions.begin(), story.conditions.end(), meets) ||
+        std::any_of(story.cuts.begin(), story.cuts.end(), meets))
       longest = std::move(stuck);
   }
   return longest;
