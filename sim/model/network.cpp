@@ -4,6 +4,7 @@
 
 #include "sim/kernel/assert.hpp"
 #include "sim/model/subjects.hpp"
+#include "sim/model/server.hpp"
 
 namespace lockstep {
 
@@ -187,6 +188,8 @@ void Network::lose(MessageHandle handle) {
 void Network::arrived_too_late(MessageHandle handle) {
   const Message& message = messages_[handle];
   if (message.fate == Fate::closes) return connection_ended(handle);
+  if (powerless_.count(receiver(message)) != 0)
+    if (auto* server = dynamic_cast<Server*>(hosts_[receiver(message).value].endpoint)) server->reset_streams_at_restart(sender(message));
   if (awaits_reboot(message)) return transmission_lost(handle, wire_of(message));
   if (message.fate != Fate::refused || is_down(receiver(message)))
     return is_heard(message) ? died_with_server(handle, Outcome::no) : lose(handle);

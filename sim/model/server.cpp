@@ -307,6 +307,11 @@ void Server::reset_streams_of(ProcessId client) {
       dead_streams_.push_back(handle);
 }
 
+void Server::reset_streams_at_restart(ProcessId client) {
+  if (!dead_streams_.empty() && std::find(retransmitting_.begin(), retransmitting_.end(), client) == retransmitting_.end())
+    retransmitting_.push_back(client);
+}
+
 void Server::close_client_connections() {
   recorder().record({.kind = FactKind::clients_closed, .process = id()});
   constexpr Reply closed{.outcome = Outcome::unknown, .error = ReplyError::closed};
@@ -394,6 +399,7 @@ void Server::on_restart(std::optional<bool> data_kept) {
   else if (!data_kept)
     service_->load();
   start();
+  for (const ProcessId client : std::exchange(retransmitting_, {})) reset_streams_of(client);
 }
 
 }  // namespace lockstep

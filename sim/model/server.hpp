@@ -48,6 +48,8 @@ class Server : public Process, public Endpoint, public ServerMessageReceiver {
   void answer(MessageId request, const Reply& reply);
   /// A client learns that a power loss has ended its streams when it next sends something, and gets a reset.
   void reset_streams_of(ProcessId client);
+  /// The client has sent something while the power was off, which TCP retransmits until it gets that reset.
+  void reset_streams_at_restart(ProcessId client);
   /// The connection over which this request came, for a service that hears of their ends: Network::connection_began.
   MessageId connection_of(ProcessId client, MessageId request) const {
     return network_->connection_began(client, id(), request);
@@ -175,6 +177,7 @@ class Server : public Process, public Endpoint, public ServerMessageReceiver {
   std::uint32_t interrupted_ = no_epoch; // the epoch of the current service, when messages wait for its end
   static constexpr std::uint32_t no_epoch = ~std::uint32_t{0};
   std::vector<MessageHandle> dead_streams_;
+  std::vector<ProcessId> retransmitting_;
   std::vector<MessageHandle> deferred_;  // executed, not answered yet
 
   std::size_t waiting_ = 0, queue_longest_ = 0;

@@ -21,6 +21,13 @@ bool is_watching(const Scenario& scenario, std::string_view client) {
   });
 }
 
+std::size_t expiry_since(const Hearing& hearing, std::size_t since) {
+  const std::span<const Fact> facts = hearing.run.trace.facts();
+  for (std::size_t i = since; i < hearing.index; ++i)
+    if (facts[i].kind == FactKind::key_expired && facts[i].resource == hearing.lock) return i;
+  return no_fact;
+}
+
 }  // namespace
 
 /// A cluster that has lost data may count revisions anew.
@@ -278,6 +285,8 @@ void LockJudge::judge_exclusion(const Call& call) {
                                  hearing_.cite_present(), holders);
   if (others.size() == 1 && std::max(call.others_max, earlier->others_max) == INT64_MAX)
     what += fmt::format("; only {} was a reader", hearing_.name_of((call.others_max == 0 ? *earlier : call).client));
+  if (others.size() > 1 && call.others_max == 0 && earlier->others_max == INT64_MAX)
+    what += fmt::format("; {} was a writer", hearing_.name_of(call.client));
   // If the newcomer has the key, the other's claim is the wrong one.
   if (follows_key()) return hearing_.blame(Obligation::exclusion, earlier->claimed_after, std::move(what));
   // While those holders left no room, a release had none to make.
@@ -288,6 +297,10 @@ void LockJudge::judge_exclusion(const Call& call) {
                           hearing_.name_of(other.client), hearing_.name_of(fact.process), hearing_.cite(deletion));
       return hearing_.blame(Obligation::exclusion, hearing_.command_behind(deletion), std::move(what));
     }
+  const std::size_t expiry = contract_.is_on_redis ? expiry_since(hearing_, full_since) : no_fact;
+  if (expiry != no_fact)
+    what += fmt::format("; {} had found the lock's key expired at {}",
+                        hearing_.name_of(hearing_.run.trace.facts()[expiry].process), hearing_.cite(expiry));
   const std::size_t release = release_since(full_since);
   if (release != no_fact)
     what += fmt::format("; {}'s release, sent at {}, was executed in between",

@@ -35,13 +35,20 @@ std::size_t open_request_of(const Hearing& hearing, ProcessId client, std::size_
 }
 
 /// Its server has lost power. An idle etcd client finds out by TCP keep-alive, after Linux's two hours.
-bool is_dead_watch(const Hearing& hearing, std::size_t request) {
-  if (request == no_fact) return false;
-  const auto facts = hearing.run.trace.facts().first(hearing.index).subspan(request);
-  const Fact& sent = facts.front();
-  return words_of(sent.operation).also == "Watch" && std::any_of(facts.begin(), facts.end(), [&sent](const Fact& one) {
-           return one.kind == FactKind::crashed && one.process == sent.peer && one.value == 1;
-         });
+bool has_dead_watch(const Hearing& hearing, ProcessId client, std::size_t since) {
+  const Fact* watch = nullptr;
+  bool is_dead = false;
+  for (const Fact& fact : hearing.run.trace.facts().first(hearing.index).subspan(since)) {
+    if (fact.kind == FactKind::message_sent && words_of(fact.operation).also == "Watch" && fact.process == client) {
+      watch = &fact;
+      is_dead = false;
+    } else if (watch != nullptr && fact.process == watch->peer) {
+      if (fact.kind == FactKind::crashed && fact.value == 1) is_dead = true;
+      if (fact.kind == FactKind::message_sent && fact.peer == client && (is_dead || fact.operation == watch->operation))
+        watch = nullptr;
+    }
+  }
+  return watch != nullptr && is_dead;
 }
 
 }  // namespace
@@ -81,9 +88,11 @@ std::string LockJudge::cite_room_for(const Call& call) {
   hearing_.cite(record_of(call).started.fact);
   hearing_.cite(hearing_.last(FactKind::released));
   const auto holds = [](const Call& other) { return other.state == Call::State::held; };
+  const auto is_live = [this](const auto& one) { return keys_.end_of(*one.second) > hearing_.now; };
+  const bool is_free = follows_key() && std::none_of(keys_.present().begin(), keys_.present().end(), is_live);
   // Those who shared the lock may have left during the wait.
   if (std::none_of(calls_.begin(), calls_.end(), holds) && (call.others_max == 0 || changed_ <= call.since))
-    return follows_key() && blocking_key(call) == nullptr ? "the lock was free" : "no client held the lock";
+    return is_free ? "the lock was free" : "no client held the lock";
   return contract_.is_exclusive()       ? "it held the reentrant lock"
          : call.others_max == INT64_MAX ? "no writer held the lock"
                                         : "a permit was free";
@@ -162,7 +171,7 @@ void LockJudge::judge_waiter(const Call& call) {
   if (since >= hearing_.now || hearing_.now - since <= contract_.patience) return;
   if (waits && conditions_.has_lost_data() && watches_lost_revision(hearing_, call.client, call.began)) return;
   const std::size_t open = open_request_of(hearing_, call.client, call.began);
-  if (is_dead_watch(hearing_, open)) return;
+  if (has_dead_watch(hearing_, call.client, call.began)) return;
   const char* reach = conditions_.has_fault_in_force() ? "a majority could be reached" : "no fault was in force";
   if (!waits)
     return hearing_.blame(
@@ -175,6 +184,9 @@ void LockJudge::judge_waiter(const Call& call) {
   const LockKey* const key = blocking_key(call);
   const auto done = key == nullptr ? done_.end() : done_.find(key->owner);
   if (done == done_.end()) {
+    if (const auto head = keys_.present().find(ProcessId());
+        follows_key() && head != keys_.present().end() && head->second->owner == call.client)
+      what += "; the oldest key was its own";
     // A script's wait for a published message names no lock.
     const bool hangs = open != no_fact && contract_.is_on_redis &&
                        lua_source_of(hearing_.scenario.algorithm) != nullptr &&

@@ -137,8 +137,9 @@ std::string breach_text(const Json& json) {
 
 TEST_CASE("a watch on etcd resumes after a power loss", "[explore]") {
   const std::string trigger = GENERATE(R"("at": "1s")", R"("when": {"client": "bob", "sends": "Watch"})");
+  const std::string length = GENERATE("1s", "30s");  // the latter outlasts the session and its keep-alives
   const Json json = on_etcd_with(text_of_lock("tests/search/explore/locks/correct-etcd-epoch.lua"),
-                                 "[{" + trigger + R"(, "power_loss": "n1", "for": "1s"}])");
+                                 "[{" + trigger + R"(, "power_loss": "n1", "for": ")" + length + "\"}]");
   CHECK(breach_text(json).empty());
   CHECK(contract::acquisitions_of(run(contract::parse(json)), "bob").at(0).granted);
 }
@@ -156,6 +157,37 @@ TEST_CASE("only a power loss excuses an idle client's endless watch", "[explore]
   };
   CHECK(breach_after("power_loss").empty());
   CHECK_THAT(breach_after("pause"), ContainsSubstring("availability"));
+}
+
+TEST_CASE("a lock is not called free while the waiter's own key blocks it", "[explore]") {
+  const std::string text = breach_text(on_etcd_with(R"(service = "etcd"
+      function acquire(name)
+        local has_waited = etcd.get(name).count > 0 and etcd.watch(name, { only = "delete" })
+        etcd.txn({ compare = { { key = name, target = "create", value = 0 } },
+                   success = { { put = name, value = "", lease = etcd.session() } } })
+        if has_waited then etcd.watch(name, { only = "delete" }) end
+        return { name = name }
+      end
+      function release(lease) return etcd.delete(lease.name) end)",
+                                                    "[]"));
+  CHECK_THAT(text, ContainsSubstring("no client held the lock") && ContainsSubstring("the oldest key was its own"));
+}
+
+TEST_CASE("a shared lock whose key expires under its readers is told so", "[explore]") {
+  const Scenario scenario = scenario_of_script(R"(terms = { shared = true }
+    local add = [[local old = redis.call("GET", KEYS[1])
+      if not old then return redis.call("SET", KEYS[1], ARGV[1], "PX", ARGV[2]) end
+      return old == "r" and ARGV[1] == "r"]]
+    function acquire(name, shared)
+      local lease = { valid_until = now() + ttl }
+      return redis.call("EVAL", add, 1, name, shared and "r" or "w", ttl) and lease
+    end
+    function release(lease) return true end)")
+                                .value();
+  std::string text;
+  for (const Finding& one : search_suite(scenario, with_menu("pause"), 200).findings)
+    if (one.breach) text += one.breach->what;
+  CHECK_THAT(text, ContainsSubstring("n1 had found the lock's key expired"));
 }
 
 TEST_CASE("a lost wake-up is reported once, at the line that waits", "[explore][long]") {
