@@ -1,8 +1,7 @@
 #include "sim/check/client_crash.hpp"
 
-#include <fmt/format.h>
-
 #include "sim/check/user_checks.hpp"
+#include "sim/check/violation_text.hpp"
 #include "sim/check/words.hpp"
 
 namespace lockstep {
@@ -11,13 +10,11 @@ namespace {
 std::vector<Violation> find_client_crashes(const Trace& trace, const History& /*history*/) {
   std::vector<Violation> violations;
   for (std::size_t i = 0; i < trace.facts().size(); ++i)
-    if (const Fact& fact = trace.facts()[i]; fact.kind == FactKind::crashed && fact.extra != 0)
-      violations.push_back(
-          {.at = fact.at,
-           .clients = {fact.process},
-           .text = fmt::format("the lock's code crashed {}'s process at {}: {}.", trace.name_of(fact.process),
-                               words_of(fact.at), trace.payload(fact.extra).text()),
-           .fact = i});
+    if (const Fact& fact = trace.facts()[i]; fact.kind == FactKind::crashed && fact.extra != 0) {
+      violations.push_back({.at = fact.at, .clients = {fact.process}, .fact = i});
+      append_text(violations.back(), "the lock's code crashed {}'s process at {}: {}.", trace.name_of(fact.process),
+                  fact.at, trace.payload(fact.extra).text());
+    }
   return violations;
 }
 

@@ -8,6 +8,7 @@
 #include <set>
 
 #include "sim/check/words.hpp"
+#include "sim/check/violation_text.hpp"
 
 namespace lockstep {
 namespace {
@@ -178,7 +179,7 @@ class WaitForGraph {
       if (std::find(clients.begin(), clients.end(), client_of(hold)) == clients.end())
         violation.clients.push_back(client_of(hold));
     }
-    violation.text = fmt::format("From {} for {} {}.", words_of(at), words_of(violation.lasted), chain);
+    append_text(violation, "From {} for {} {}.", at, violation.lasted, chain);
     violations_.push_back(std::move(violation));
   }
 
@@ -241,11 +242,9 @@ void check_waits_for_itself(const Trace& trace, const History& history, std::vec
                           .lasted = lasted,
                           .clients = {wait.client},
                           .resource = wait.resource,
-                          .text = fmt::format("From {} for {} {} waits for itself: it tries to acquire {}, which it has held "
-                                              "since {}.",
-                                              words_of(wait.started.at), words_of(lasted), trace.name_of(wait.client),
-                                              quoted(trace, wait.resource), words_of(own->granted.at)),
                           .fact = wait.started.fact});
+    append_text(violations.back(), "From {} for {} {} waits for itself: it tries to acquire {}, which it has held since {}.",
+                wait.started.at, lasted, trace.name_of(wait.client), quoted(trace, wait.resource), own->granted.at);
   }
 }
 

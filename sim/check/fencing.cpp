@@ -1,12 +1,11 @@
 #include "sim/check/fencing.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 #include <set>
 
 #include "sim/check/words.hpp"
 #include "sim/trace/store_operations.hpp"
+#include "sim/check/violation_text.hpp"
 
 namespace lockstep {
 namespace {
@@ -78,19 +77,16 @@ class StaleWrites {
     const Acquisition* newer = grants_[own.resource.value].by_other_than(own.client);
     if (newer == nullptr || newer->counts_from <= own.counts_from || may_share(own, *newer)) return;
     const std::string_view name = trace_.name_of(own.client);
-    const std::string own_part =
-        is_released ? fmt::format("{} had released it at {}", name, words_of(own.release_started.at))
-                    : fmt::format("{} had acquired it at {}", name, words_of(own.granted.at));
     violations_.push_back(
         {.check = Check::stale_write,
          .at = write.at,
          .clients = {own.client, newer->client},
          .resource = own.resource,
-         .text = fmt::format("The store accepted {}'s write of {} at {}, {} after {} had acquired {}; {}.", name,
-                             quoted(trace_, write.resource), words_of(write.at),
-                             words_of(write.at - newer->granted.at), trace_.name_of(newer->client),
-                             quoted(trace_, own.resource), own_part),
          .fact = index});
+    append_text(violations_.back(), "The store accepted {}'s write of {} at {}, {} after {} had acquired {}; {} had {} it at {}.",
+                name, quoted(trace_, write.resource), write.at, write.at - newer->granted.at, trace_.name_of(newer->client),
+                quoted(trace_, own.resource), name, is_released ? "released" : "acquired",
+                is_released ? own.release_started.at : own.granted.at);
   }
 
   const Trace& trace_;
@@ -160,14 +156,12 @@ void check_token_order(const Trace& trace, const History& history, std::vector<V
          .at = acquisition.granted.at,
          .clients = {acquisition.client, before->client},
          .resource = acquisition.resource,
-         .text =
-             fmt::format("{} was granted {} at {} with fencing token {}, which is not larger than token {} of {}'s "
-                         "grant{} at {}.",
-                         trace.name_of(acquisition.client), quoted(trace, acquisition.resource),
-                         words_of(acquisition.granted.at), acquisition.fencing.value, before->fencing.value,
-                         trace.name_of(before->client), is_in_order ? "" : ", which came first but reached it only",
-                         words_of(before->granted.at)),
          .fact = acquisition.granted.fact});
+    append_text(violations.back(),
+                "{} was granted {} at {} with fencing token {}, which is not larger than token {} of {}'s grant{} at {}.",
+                trace.name_of(acquisition.client), quoted(trace, acquisition.resource), acquisition.granted.at,
+                acquisition.fencing.value, before->fencing.value, trace.name_of(before->client),
+                is_in_order ? "" : ", which came first but reached it only", before->granted.at);
   }
 }
 

@@ -1,8 +1,7 @@
 #include "sim/check/foreign_release.hpp"
 
-#include <fmt/format.h>
-
 #include "sim/check/words.hpp"
+#include "sim/check/violation_text.hpp"
 
 namespace lockstep {
 namespace {
@@ -69,15 +68,15 @@ class Records {
   }
 
   Violation foreign(const Fact& fact, std::size_t index, const Record& record) const {
-    return {.check = Check::foreign_release,
-            .at = fact.at,
-            .clients = {fact.peer, record.creator},
-            .resource = fact.resource,
-            .text = fmt::format("{} {} the lock record of {} on {} at {}, which {} had created at {}.",
-                                trace_.name_of(fact.peer), fact.kind == FactKind::key_deleted ? "deleted" : "renewed",
-                                quoted(trace_, fact.resource), trace_.name_of(fact.process), words_of(fact.at),
-                                trace_.name_of(record.creator), words_of(record.created)),
-            .fact = index};
+    Violation violation{.check = Check::foreign_release,
+                        .at = fact.at,
+                        .clients = {fact.peer, record.creator},
+                        .resource = fact.resource,
+                        .fact = index};
+    append_text(violation, "{} {} the lock record of {} on {} at {}, which {} had created at {}.", trace_.name_of(fact.peer),
+                fact.kind == FactKind::key_deleted ? "deleted" : "renewed", quoted(trace_, fact.resource),
+                trace_.name_of(fact.process), fact.at, trace_.name_of(record.creator), record.created);
+    return violation;
   }
 
   const Trace& trace_;

@@ -1,10 +1,9 @@
 #include "sim/check/jobs.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
 #include "sim/check/words.hpp"
+#include "sim/check/violation_text.hpp"
 
 namespace lockstep {
 namespace {
@@ -17,46 +16,42 @@ Violation twice(const Trace& trace, const JobRecord& job, const JobRecord::Doubl
   const TrueTime at = second.begun.at;
   const bool at_once = second.begun < first.ended;
   const Duration together = at_once ? std::min(first.ended.at, second.ended.at) - at : Duration(0);
-  const std::string meanwhile =
-      at_once ? fmt::format("while {} was still running it; they overlapped for {}", first_name, words_of(together))
-              : fmt::format("{} after {} had finished it", words_of(at - first.ended.at), first_name);
-  const std::string more = job.runs.size() > 2 ? fmt::format("; it was started {} times in all", job.runs.size()) : "";
-  return {.check = Check::ran_twice,
-          .at = at,
-          .lasted = together,
-          .clients = {first.worker, second.worker},
-          .resource = job.lock,
-          .text = fmt::format("{} ran job {} again at {}, {}{}.", trace.name_of(second.worker), job.number, words_of(at),
-                              meanwhile, more),
-          .fact = second.begun.fact,
-          .which = at_once ? ViolationCase::usual : ViolationCase::sequential};
+  Violation violation{.check = Check::ran_twice,
+                      .at = at,
+                      .lasted = together,
+                      .clients = {first.worker, second.worker},
+                      .resource = job.lock,
+                      .fact = second.begun.fact,
+                      .which = at_once ? ViolationCase::usual : ViolationCase::sequential};
+  append_text(violation, "{} ran job {} again at {}, ", trace.name_of(second.worker), job.number, at);
+  if (at_once)
+    append_text(violation, "while {} was still running it; they overlapped for {}", first_name, together);
+  else
+    append_text(violation, "{} after {} had finished it", at - first.ended.at, first_name);
+  if (job.runs.size() > 2) append_text(violation, "; it was started {} times in all", job.runs.size());
+  violation.text += '.';
+  return violation;
 }
 
 /// `running`: the run of an earlier job under the same lock that ended last; nullptr: there is none.
 Violation never(const Trace& trace, const History& history, const JobRecord& job, const JobRun* running) {
   const Duration waited = history.end().at - job.due.at;
-  std::string why = "no worker had started it";
-  std::vector<ProcessId> clients;
-  ViolationCase which = ViolationCase::usual;
-  if (job.runs.empty() && running != nullptr && job.due < running->ended) {
-    which = ViolationCase::skipped;
-    why += fmt::format("; it was skipped while {} held the lock for an earlier job", trace.name_of(running->worker));
-  }
+  Violation violation{
+      .check = Check::never_ran, .at = job.due.at, .lasted = waited, .resource = job.lock, .fact = history.end().fact};
+  append_text(violation, "Job {} was due at {} and never completed: when the run ended {} later, ", job.number, job.due.at, waited);
   if (!job.runs.empty()) {
-    which = ViolationCase::unfinished;
+    violation.which = ViolationCase::unfinished;
     const JobRun& last = job.runs.back();
-    clients.push_back(last.worker);
-    why = fmt::format("{} had left it unfinished at {}", trace.name_of(last.worker), words_of(last.ended.at));
+    violation.clients.push_back(last.worker);
+    append_text(violation, "{} had left it unfinished at {}.", trace.name_of(last.worker), last.ended.at);
+  } else if (running != nullptr && job.due < running->ended) {
+    violation.which = ViolationCase::skipped;
+    append_text(violation, "no worker had started it; it was skipped while {} held the lock for an earlier job.",
+                trace.name_of(running->worker));
+  } else {
+    violation.text += "no worker had started it.";
   }
-  return {.check = Check::never_ran,
-          .at = job.due.at,
-          .lasted = waited,
-          .clients = std::move(clients),
-          .resource = job.lock,
-          .text = fmt::format("Job {} was due at {} and never completed: when the run ended {} later, {}.", job.number,
-                              words_of(job.due.at), words_of(waited), why),
-          .fact = history.end().fact,
-          .which = which};
+  return violation;
 }
 
 }  // namespace

@@ -1,11 +1,10 @@
 #include "sim/check/lease_overlap.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
 #include "sim/check/overlap.hpp"
 #include "sim/check/words.hpp"
+#include "sim/check/violation_text.hpp"
 
 namespace lockstep {
 
@@ -18,13 +17,11 @@ void check_lease_overlap(const Trace& trace, const History& history, std::vector
          .lasted = lasted,
          .clients = {earlier.client, later.client},
          .resource = later.resource,
-         .text =
-             fmt::format("{} and {} both held a lease on {}{} that was valid on the owner's own clock, from {} for {}.",
-                         trace.name_of(earlier.client), trace.name_of(later.client), quoted(trace, later.resource),
-                         words_of_permits(history.acquisitions()[earlier.acquisition],
-                                          history.acquisitions()[later.acquisition]),
-                         words_of(later.begin), words_of(lasted)),
          .fact = later.fact});
+    append_text(violations.back(), "{} and {} both held a lease on {}{} that was valid on the owner's own clock, from {} for {}.",
+                trace.name_of(earlier.client), trace.name_of(later.client), quoted(trace, later.resource),
+                words_of_permits(history.acquisitions()[earlier.acquisition], history.acquisitions()[later.acquisition]),
+                later.begin, lasted);
   });
 }
 

@@ -1,9 +1,8 @@
 #include "sim/check/lost_update.hpp"
 
-#include <fmt/format.h>
-
 #include "sim/check/words.hpp"
 #include "sim/trace/store_operations.hpp"
+#include "sim/check/violation_text.hpp"
 
 namespace lockstep {
 namespace {
@@ -78,16 +77,12 @@ class Registers {
   }
 
   Violation lost(const Fact& fact, std::size_t index, const Read& basis, const Write& other) const {
-    return {.check = Check::lost_update,
-            .at = fact.at,
-            .clients = {fact.peer, other.client},
-            .resource = fact.resource,
-            .text = fmt::format(
-                "At {} {} wrote {} based on its read at {} (version {}), overwriting {}'s update "
-                "at {} (version {}).",
-                words_of(fact.at), trace_.name_of(fact.peer), quoted(trace_, fact.resource), words_of(basis.at),
-                basis.version, trace_.name_of(other.client), words_of(other.at), other.version),
-            .fact = index};
+    Violation violation{
+        .check = Check::lost_update, .at = fact.at, .clients = {fact.peer, other.client}, .resource = fact.resource, .fact = index};
+    append_text(violation, "At {} {} wrote {} based on its read at {} (version {}), overwriting {}'s update at {} (version {}).",
+                fact.at, trace_.name_of(fact.peer), quoted(trace_, fact.resource), basis.at, basis.version,
+                trace_.name_of(other.client), other.at, other.version);
+    return violation;
   }
 
   const Trace& trace_;
@@ -139,9 +134,9 @@ void check_oversold(const Trace& trace, const History& history, std::vector<Viol
                           .at = fact.at,
                           .clients = {fact.peer},
                           .resource = fact.resource,
-                          .text = fmt::format("{} decremented {} to {} at {}, below zero.", trace.name_of(fact.peer),
-                                              quoted(trace, fact.resource), fact.value, words_of(fact.at)),
                           .fact = index});
+    append_text(violations.back(), "{} decremented {} to {} at {}, below zero.", trace.name_of(fact.peer),
+                quoted(trace, fact.resource), fact.value, fact.at);
   }
 }
 

@@ -1,23 +1,22 @@
 #include "sim/check/mutual_exclusion.hpp"
 
-#include <fmt/format.h>
-
 #include <algorithm>
 
 #include "sim/check/overlap.hpp"
 #include "sim/check/words.hpp"
+#include "sim/check/violation_text.hpp"
 
 namespace lockstep {
 namespace {
 
-std::string end_of_lease(const Trace& trace, const History& history, const Acquisition& acquisition, TrueTime at) {
+void append_end_of_lease(Violation& violation, const Trace& trace, const History& history, const Acquisition& acquisition) {
   const std::string_view name = trace.name_of(acquisition.client);
-  if (!acquisition.granted) return fmt::format("{} had been refused the lock and continued without it", name);
-  const TrueTime ended = history.lease_ended_before(acquisition, at);
-  if (ended <= acquisition.granted.at) return fmt::format("{}'s lease had already expired when it was granted", name);
+  if (!acquisition.granted) return append_text(violation, "{} had been refused the lock and continued without it", name);
+  const TrueTime ended = history.lease_ended_before(acquisition, violation.at);
+  if (ended <= acquisition.granted.at) return append_text(violation, "{}'s lease had already expired when it was granted", name);
   if (ended == acquisition.lost.at)
-    return fmt::format("{}'s library had learned at {} that the lock was lost", name, words_of(ended));
-  return fmt::format("{}'s lease had expired at {} on its own clock", name, words_of(ended));
+    return append_text(violation, "{}'s library had learned at {} that the lock was lost", name, ended);
+  append_text(violation, "{}'s lease had expired at {} on its own clock", name, ended);
 }
 
 /// By acquisition: it lies within another of its client, whose lease it shares, and so adds no overlap.
@@ -49,13 +48,6 @@ void check_mutual_exclusion(const Trace& trace, const History& history, std::vec
     const bool first_over = !history.lease_is_in_force(first, at);
     const bool second_over = !history.lease_is_in_force(second, at);
 
-    std::string why = "neither lease had expired on its owner's clock";
-    if (first_over && second_over) {
-      why = end_of_lease(trace, history, first, at) + ", and " + end_of_lease(trace, history, second, at);
-    } else if (first_over || second_over) {
-      why = end_of_lease(trace, history, first_over ? first : second, at);
-    }
-
     Violation violation{.check = Check::mutual_exclusion,
                         .at = at,
                         .lasted = lasted,
@@ -65,10 +57,12 @@ void check_mutual_exclusion(const Trace& trace, const History& history, std::vec
     if (first_over || second_over)
       violation.which = first.granted && second.granted ? ViolationCase::lease_expired : ViolationCase::without_lock;
     if (second_over && !first_over) std::swap(violation.clients[0], violation.clients[1]);
-    violation.text = fmt::format("{} and {} were both in the critical section of {}{} from {} for {}; {}.",
-                                 trace.name_of(earlier.client), trace.name_of(later.client),
-                                 quoted(trace, later.resource), words_of_permits(first, second), words_of(at),
-                                 words_of(lasted), why);
+    append_text(violation, "{} and {} were both in the critical section of {}{} from {} for {}; ", trace.name_of(earlier.client),
+                trace.name_of(later.client), quoted(trace, later.resource), words_of_permits(first, second), at, lasted);
+    if (first_over) append_end_of_lease(violation, trace, history, first);
+    if (first_over && second_over) violation.text += ", and ";
+    if (second_over) append_end_of_lease(violation, trace, history, second);
+    violation.text += first_over || second_over ? "." : "neither lease had expired on its owner's clock.";
     violations.push_back(std::move(violation));
   });
 }

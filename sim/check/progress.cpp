@@ -6,6 +6,7 @@
 #include <tuple>
 
 #include "sim/check/words.hpp"
+#include "sim/check/violation_text.hpp"
 
 namespace lockstep {
 namespace {
@@ -91,17 +92,15 @@ void check_stuck_lock(const Trace& trace, const History& history, Duration bound
   if (history.end().at - TrueTime() <= bound) return;
   for (StuckLock& stuck : stuck_locks(history, bound)) {
     const Duration lasted = stuck.end - stuck.begin;
-    std::string text = fmt::format("{} had no holder from {} for {}, although {} tried to acquire it{}.",
-                                   quoted(trace, stuck.lock), words_of(stuck.begin), words_of(lasted),
-                                   names_of(trace, stuck.clients),
-                                   stuck.end == trace.end() ? "; then the run ended" : "");
     violations.push_back({.check = Check::stuck_lock,
                           .at = stuck.begin,
                           .lasted = lasted,
                           .clients = std::move(stuck.clients),
                           .resource = stuck.lock,
-                          .text = std::move(text),
                           .fact = stuck.fact});
+    append_text(violations.back(), "{} had no holder from {} for {}, although {} tried to acquire it{}.",
+                quoted(trace, stuck.lock), stuck.begin, lasted, names_of(trace, violations.back().clients),
+                stuck.end == trace.end() ? "; then the run ended" : "");
   }
 }
 
@@ -149,10 +148,10 @@ void check_starvation(const Trace& trace, const History& history, Duration bound
     const std::string_view name = trace.name_of(theirs.client);
     std::string meanwhile;
     if (other == end) {
-      meanwhile = fmt::format("{} held it, since {}", name, words_of(theirs.begin));
+      meanwhile = fmt::format("{} held it, since", name);
     } else {
       const std::string others = served == 1 ? std::string() : fmt::format("others {} times, first to ", served);
-      meanwhile = fmt::format("it went to {}{} at {}", others, name, words_of(theirs.begin));
+      meanwhile = fmt::format("it went to {}{} at", others, name);
     }
     violations.push_back(
         {.check = Check::starvation,
@@ -160,10 +159,9 @@ void check_starvation(const Trace& trace, const History& history, Duration bound
          .lasted = waited,
          .clients = {wait.client, theirs.client},
          .resource = wait.resource,
-         .text = fmt::format("{} waited {} for {}, from {} until {}; meanwhile {}.", trace.name_of(wait.client),
-                             words_of(waited), quoted(trace, wait.resource), words_of(wait.started.at), ending,
-                             meanwhile),
          .fact = wait.wait_ended.fact});
+    append_text(violations.back(), "{} waited {} for {}, from {} until {}; meanwhile {} {}.", trace.name_of(wait.client), waited,
+                quoted(trace, wait.resource), wait.started.at, ending, meanwhile, theirs.begin);
   }
 }
 

@@ -9,6 +9,7 @@
 
 #include "sim/check/words.hpp"
 #include "sim/trace/raft_facts.hpp"
+#include "sim/check/violation_text.hpp"
 
 namespace lockstep {
 namespace {
@@ -135,9 +136,8 @@ class RaftSafety {
     violations_.push_back({.check = Check::raft_safety,
                            .at = fact.at,
                            .clients = std::move(servers),
-                           .text = fmt::format("Violation of {}: at {} {} {}.", property, words_of(fact.at),
-                                               trace_.name_of(fact.process), how),
                            .fact = fact_});
+    append_text(violations_.back(), "Violation of {}: at {} {} {}.", property, fact.at, trace_.name_of(fact.process), how);
   }
 
   struct Known {

@@ -59,6 +59,12 @@ enum class ViolationCase : std::uint8_t {
 };
 
 /// One offending interval or write; never one per event.
+/// A time or a length in seconds, and its place in a violation's text.
+struct StatedTime {
+  Duration value{0};
+  std::uint32_t begin = 0, size = 0;
+};
+
 struct Violation {
   Check check{};
   TrueTime at{};                   ///< when it began
@@ -68,6 +74,7 @@ struct Violation {
   std::string text;      ///< one sentence with names, times and lengths
   std::size_t fact = 0;  ///< index of the fact in the trace that completes the violation
   ViolationCase which = ViolationCase::usual;
+  std::array<StatedTime, 4> times{};  ///< in the order of `text`; a check may leave them out
 };
 
 /// How long is too long, for the checks that need to be told.

@@ -96,7 +96,7 @@ class ComparePanel final : public Panel {
     }
     if (changed_ && is_open_ && other_ != nullptr && model.has_run()) {
       if (kind_ == "real")
-        difference_ = {.turn = plain_words(model, model.real.parting(model.trace(), other_->trace()))};
+        difference_ = {.turn = model.real.parting(model.trace(), other_->trace())};
       else
         difference_ = compare(told(*other_), told(*model.recording), kind_ == "before" ? "before" : "below");
       changed_ = false;

@@ -57,13 +57,14 @@ const std::vector<Reason>& StoryDesk::reasons(const Model& model, std::size_t vi
   if (violation != explained_ && violation < violations.size()) {
     reasons_ = explain_violation(told(*model.recording), model.recording->causality, violations[violation]);
     const Trace& trace = model.recording->trace();
-    cause_ = lockstep::describe(trace, cause_of(trace, model.recording->story, violations[violation]));
+    const Cause untested = cause_of(trace, model.recording->story, violations[violation]);
+    cause_ = {lockstep::describe(trace, untested), short_text_of(trace, untested)};
     explained_ = violation;
     is_testing_ = true;
     tester_.order([of = model.recording, violation](auto& desk) {
       Cause cause = tested_cause_of(of->scenario, of->run, of->run.violations[violation]);
       if (violation == of->headline) cause = analysis::with_breach_of_script(cause, of->scenario, of->run);
-      desk.publish(lockstep::describe(of->trace(), cause));
+      desk.publish(CauseText{lockstep::describe(of->trace(), cause), short_text_of(of->trace(), cause)});
     });
   }
   return reasons_;

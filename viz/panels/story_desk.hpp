@@ -29,7 +29,8 @@ class StoryDesk {
   const std::vector<Reason>& reasons(const Model& model, std::size_t violation);
   /// The cause of the violation that `reasons` was last asked about: from the trace alone, until the runs without each
   /// fault have been made.
-  const std::string& cause() const { return cause_; }
+  const std::string& cause() const { return cause_.exact; }
+  const std::string& short_cause() const { return cause_.rounded; }
 
  private:
   struct Telling {
@@ -53,8 +54,11 @@ class StoryDesk {
   std::size_t inspected_fact_ = SIZE_MAX;
   TrueTime inspected_at_{};
   std::vector<Reason> reasons_;
-  std::string cause_;
-  Latest<std::string> tester_;
+  struct CauseText {
+    std::string exact, rounded;
+  };
+  CauseText cause_;
+  Latest<CauseText> tester_;
   bool is_testing_ = false;  // until its result is taken
   std::size_t explained_ = SIZE_MAX;
 };

@@ -127,9 +127,11 @@ class StoryPanel final : public Panel {
       const auto& headline = model.recording->headline;
       const bool is_headline = headline && model.recording->run.violations[*headline].at == sentence.at;
       const std::size_t cause = is_headline ? sentence.cause_begins : std::string::npos;
+      const std::string text = model.shows_details || sentence.short_text.empty()
+                                   ? sentence.text.substr(0, cause)
+                                   : sentence.short_text + (is_headline ? "" : sentence.short_cause);
       if (row(ui, fmt::format("story/{}", i),
-              fmt::format("{}  {}{}", time_words(model, sentence.at), sign(sentence.tone),
-                          plain_words(model, sentence.text.substr(0, cause))), look))
+              fmt::format("{}  {}{}", time_words(model, sentence.at), sign(sentence.tone), text), look))
         ui.ask("select.fact", std::to_string(sentence.fact));
       if (i == current && scrolled_to_ != current) {
         ImGui::SetScrollHereY(0.4F);

@@ -42,7 +42,7 @@ class VerdictsPanel final : public Panel {
     ImGui::PushID(static_cast<int>(number));
     const ImVec2 start = ImGui::GetCursorScreenPos();
     ui.words(fmt::format("\u25B2 {}", lockstep::title_of(violation.check)), Face::strong, ui.look.danger_text);
-    ui.words(plain_words(model, violation.text), Face::small, ui.look.ink);
+    ui.words(plain_words(model, violation), Face::small, ui.look.ink);
     const ImVec2 end = ImGui::GetCursorScreenPos();
     const float wide = ImGui::GetContentRegionAvail().x;
     ImGui::SetCursorScreenPos(start);

@@ -48,7 +48,7 @@ class WhyPanel final : public Panel {
     const auto& violations = model.recording->run.violations;
     if (violation_ >= violations.size()) return;
     const Violation& violation = violations[violation_];
-    ui.words(fmt::format("\u25B2 {}", plain_words(model, violation.text)), Face::text, ui.look.danger_text);
+    ui.words(fmt::format("\u25B2 {}", plain_words(model, violation)), Face::text, ui.look.danger_text);
     if (violations.size() > 1) {
       if (button(ui, "why/previous", "\u2190", violation_ > 0)) ui.ask("why.previous");
       ImGui::SameLine();
@@ -58,7 +58,7 @@ class WhyPanel final : public Panel {
     }
     ImGui::Dummy({1, ui.em(0.2F)});
     const std::vector<Reason>& reasons = desk_->reasons(model, violation_);
-    ui.words("Cause: " + plain_words(model, desk_->cause()) + ".");
+    ui.words("Cause: " + (model.shows_details ? desk_->cause() : desk_->short_cause()) + ".");
     ui.mark("why/cause");
     for (std::size_t i = 0; i < reasons.size(); ++i) {
       const Reason& reason = reasons[i];
@@ -68,8 +68,7 @@ class WhyPanel final : public Panel {
       look.colour = reason.is_causal ? ui.look.ink : ui.look.quiet;
       look.edge = reason.is_causal ? ui.look.past : ui.look.fault;
       if (row(ui, fmt::format("why/{}", i),
-              fmt::format("{}  {}", time_words(model, model.recording->fact(reason.fact).at),
-                          plain_words(model, reason.text)),
+              fmt::format("{}  {}", time_words(model, model.recording->fact(reason.fact).at), reason.text),
               look))
         ui.ask("select.fact", std::to_string(reason.fact));
     }

@@ -9,6 +9,7 @@
 #include "sim/analysis/index/wording.hpp"
 #include "viz/story/filter.hpp"
 #include "viz/story/pattern.hpp"
+#include "sim/analysis/index/short_times.hpp"
 
 namespace lockstep::viz {
 
@@ -31,8 +32,8 @@ std::string time_words(const Model& model, TrueTime at) {
   return exports::seconds(at.ns() + 500'000, 3) + " s";  // rounded, as plain_words() does
 }
 
-std::string plain_words(const Model& model, std::string_view sentence) {
-  return model.shows_details ? std::string(sentence) : exports::with_short_times(sentence);
+std::string plain_words(const Model& model, const Violation& violation) {
+  return model.shows_details ? violation.text : short_text_of(violation);
 }
 
 Scale best_scale(const Recording& recording) {

@@ -191,7 +191,7 @@ std::string title_of(const Model& model);
 /// "4.200 s"; with details also what is smaller.
 std::string time_words(const Model& model, TrueTime at);
 /// A sentence about the run, its times with as many decimals as tell them apart; all of them where details are shown.
-std::string plain_words(const Model& model, std::string_view sentence);
+std::string plain_words(const Model& model, const Violation& violation);
 
 /// The scale in which most of a story can be read at once: gaps are squeezed where messages could not be seen.
 Scale best_scale(const Recording& recording);

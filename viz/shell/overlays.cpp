@@ -92,7 +92,7 @@ void draw_headline(const Model& model, Ui& ui, const Area& area) {
                          packed(ui.look.danger));
   text(Face::text, left + ui.em(1.4F), y, cut_to(ui.metrics, Face::text, words, wide - ui.em(1.4F)),
        data_suffered ? ui.look.danger_text : ui.look.ink);
-  const std::string reason = plain_words(model, model.recording->reason);
+  const std::string& reason = model.shows_details ? model.recording->reason : model.recording->short_reason;
   text(Face::text, left + ui.em(1.4F), y + ui.em(1.35F),
        cut_to(ui.metrics, Face::text, reason.empty() ? scenario.question : "How: " + reason + ".", wide - ui.em(1.4F)),
        reason.empty() ? ui.look.quiet : ui.look.ink);
@@ -100,7 +100,7 @@ void draw_headline(const Model& model, Ui& ui, const Area& area) {
   if (ImGui::InvisibleButton("headline", {std::max(1.0F, wide), ui.em(1.3F)}))
     ui.ask("select.fact", std::to_string(told.fact));
   ui.mark("headline");
-  explain_item(ui, plain_words(model, told.text) + (reason.empty() ? "" : "\nHow: " + reason + "."));
+  explain_item(ui, plain_words(model, told) + (reason.empty() ? "" : "\nHow: " + reason + "."));
 }
 
 void draw_bottom_line(const Model& model, Ui& ui, const Area& area) {

@@ -196,7 +196,7 @@ void TimelineView::explain(const Model& model, Ui& ui, const Hit& hit) const {
   ui.wrap_at = tooltip_width(ui);
   switch (hit.kind) {
     case Hit::Target::flag:
-      ui.words(plain_words(model, recording.run.violations[hit.index].text), Face::text, ui.look.danger_text);
+      ui.words(plain_words(model, recording.run.violations[hit.index]), Face::text, ui.look.danger_text);
       break;
     case Hit::Target::lane: {
       const Lane& lane = recording.scene.lanes[hit.index];
@@ -230,7 +230,7 @@ void TimelineView::explain(const Model& model, Ui& ui, const Hit& hit) const {
       std::size_t count = 0;
       for (const Violation& violation : recording.run.violations)
         if (violation.fact == hit.fact && ++count <= 2)
-          ui.words(plain_words(model, violation.text), Face::small, ui.look.danger_text);
+          ui.words(plain_words(model, violation), Face::small, ui.look.danger_text);
       if (count > 2) ui.quiet(fmt::format("and {} more violations", count - 2));
       break;
     }

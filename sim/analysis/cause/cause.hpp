@@ -119,6 +119,8 @@ std::vector<Cause> causes_of(const Trace& trace, const exports::Story& story, st
 std::string describe(const Trace& trace, const Cause& cause);
 /// The same with times in milliseconds, unless two would then look alike.
 std::string describe_briefly(const Trace& trace, const Cause& cause);
+/// The same for a picture, with as few decimals as tell its times apart.
+std::string short_text_of(const Trace& trace, const Cause& cause);
 
 /// Its first observation, with those that continue it.
 Cause first_clause_of(Cause cause);

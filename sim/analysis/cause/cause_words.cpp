@@ -5,6 +5,7 @@
 
 #include "sim/analysis/cause/cause.hpp"
 #include "sim/analysis/index/narrator.hpp"
+#include "sim/analysis/index/short_times.hpp"
 #include "sim/analysis/index/wording.hpp"
 #include "sim/check/brief_times.hpp"
 
@@ -87,7 +88,16 @@ bool are_two_clauses(const Evidence& one, const Evidence& next) {
   return !one.pattern.ends_with(' ') && !next.pattern.starts_with(',') && !next.pattern.starts_with(' ');
 }
 
-std::string sentence_of(const Trace& trace, const Cause& cause, const std::vector<TrueTime>& times) {
+std::vector<TrueTime> times_of(const Cause& cause) {
+  std::vector<TrueTime> times;
+  for (const Evidence& one : cause.evidence)
+    for (const auto& [gap, time] : {std::pair("{at}", one.at), {"{until}", one.until}})
+      if (one.pattern.find(gap) != std::string_view::npos) times.push_back(time);
+  return times;
+}
+
+template <class TimeWords>
+std::string sentence_of(const Trace& trace, const Cause& cause, const TimeWords& time_words) {
   std::string text;
   for (const Evidence& one : cause.evidence) {
     if (!text.empty() && are_two_clauses(*std::prev(&one), one)) text += "; ";
@@ -95,13 +105,12 @@ std::string sentence_of(const Trace& trace, const Cause& cause, const std::vecto
       text += exports::Narrator(trace).fill(one.pattern, *one.fact);
       continue;
     }
-    text += fmt::format(
-        fmt::runtime(one.pattern), fmt::arg("who", trace.name_of(one.who)), fmt::arg("whom", trace.name_of(one.whom)),
-        fmt::arg("group", names_of(trace, one.group)), fmt::arg("was", one.group.size() > 1 ? "were" : "was"),
-        fmt::arg("at", brief_words_of(one.at, times)), fmt::arg("until", brief_words_of(one.until, times)),
-        fmt::arg("length", exports::short_length(one.length)), fmt::arg("count", one.count),
-        fmt::arg("total", one.total), fmt::arg("resource", quoted(trace, one.resource)),
-        fmt::arg("detail", one.detail));
+    text += fmt::format(fmt::runtime(one.pattern), fmt::arg("who", trace.name_of(one.who)),
+                        fmt::arg("whom", trace.name_of(one.whom)), fmt::arg("group", names_of(trace, one.group)),
+                        fmt::arg("was", one.group.size() > 1 ? "were" : "was"), fmt::arg("at", time_words(one.at)),
+                        fmt::arg("until", time_words(one.until)), fmt::arg("length", exports::short_length(one.length)),
+                        fmt::arg("count", one.count), fmt::arg("total", one.total),
+                        fmt::arg("resource", quoted(trace, one.resource)), fmt::arg("detail", one.detail));
     if (one.pattern.ends_with(" to {until}") && one.until == trace.end()) text += ", when the run ended";
   }
   return text;
@@ -115,14 +124,18 @@ Cause first_clause_of(Cause cause) {
   return cause;
 }
 
-std::string describe(const Trace& trace, const Cause& cause) { return sentence_of(trace, cause, {}); }
+std::string describe(const Trace& trace, const Cause& cause) {
+  return sentence_of(trace, cause, [](TrueTime at) { return words_of(at); });
+}
 
 std::string describe_briefly(const Trace& trace, const Cause& cause) {
-  std::vector<TrueTime> times;
-  for (const Evidence& one : cause.evidence)
-    for (const auto& [gap, time] : {std::pair("{at}", one.at), {"{until}", one.until}})
-      if (one.pattern.find(gap) != std::string_view::npos) times.push_back(time);
-  return sentence_of(trace, cause, times);
+  return sentence_of(trace, cause, [times = times_of(cause)](TrueTime at) { return brief_words_of(at, times); });
+}
+
+std::string short_text_of(const Trace& trace, const Cause& cause) {
+  std::vector<Duration> times;
+  for (const TrueTime at : times_of(cause)) times.push_back(at.since_zero());
+  return sentence_of(trace, cause, [words = ShortTimes(times)](TrueTime at) { return words(at.since_zero()); });
 }
 
 }  // namespace lockstep

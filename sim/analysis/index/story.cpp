@@ -607,7 +607,9 @@ std::vector<Sides> sides_of(const std::vector<Cut::Link>& links, std::size_t mos
   return all;
 }
 
-std::string describe_links(const Trace& trace, const std::vector<Cut::Link>& links) {
+std::string describe_links(const Trace& trace, const std::vector<Cut::Link>& links) { return describe_sides(trace, links, " | "); }
+
+std::string describe_sides(const Trace& trace, const std::vector<Cut::Link>& links, std::string_view between) {
   const auto names = [&trace](const std::vector<ProcessId>& side) {
     std::string text;
     for (const ProcessId process : side) {
@@ -622,7 +624,7 @@ std::string describe_links(const Trace& trace, const std::vector<Cut::Link>& lin
   for (int told = 0; !rest.empty() && told < told_max; ++told) {
     const Sides sides = take_sides(rest);
     if (!text.empty()) text += "; ";
-    text += fmt::format("{} {} {}", names(sides.left), sides.both_ways ? "|" : "->", names(sides.right));
+    text += fmt::format("{}{}{}", names(sides.left), sides.both_ways ? between : " -> ", names(sides.right));
   }
   return rest.empty() ? text : text + "; others";
 }

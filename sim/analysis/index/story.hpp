@@ -217,6 +217,8 @@ std::vector<Sides> sides_of(const std::vector<Cut::Link>& links, std::size_t mos
 /// "alice | n3, n4" or "n3 -> alice" for one direction only; "alice | n3; bob | n4" where there is no one line
 /// between two sides.
 std::string describe_links(const Trace& trace, const std::vector<Cut::Link>& links);
+/// With `between` in place of " | ".
+std::string describe_sides(const Trace& trace, const std::vector<Cut::Link>& links, std::string_view between);
 
 /// "4x delay, 5 % loss".
 std::string describe_change(const LinkChange& change);

@@ -7,6 +7,7 @@
 #include <map>
 
 #include "sim/kernel/clock_segment.hpp"
+#include "sim/analysis/index/short_times.hpp"
 
 namespace lockstep::exports {
 namespace {
@@ -102,29 +103,17 @@ std::string with_short_times(std::string_view sentence) {
     for (std::size_t d = decimals; d < 9; ++d) value *= 10;
     const std::string_view unit = sentence.substr(end, 3);
     const bool is_seconds = unit.substr(0, 2) == " s" && (unit.size() < 3 || !is_letter(unit[2]));
-    if (is_seconds) times.push_back({i, end, value});
+    if (is_seconds) times.push_back({i, end + 2, value});
     i = end;
   }
-  const auto rounded = [](std::uint64_t value, int decimals) {
-    const auto step = static_cast<std::uint64_t>(powers_of_ten.at(static_cast<std::size_t>(9 - decimals)));
-    return (value + step / 2) / step;
-  };
-  int decimals = 1;
-  const auto tells_apart = [&] {
-    for (const Number& one : times) {
-      if (one.billionths != 0 && rounded(one.billionths, decimals) < 5) return false;  // below half a second: 0.25 s
-      for (const Number& other : times)
-        if (one.billionths != other.billionths && rounded(one.billionths, decimals) == rounded(other.billionths, decimals))
-          return false;
-    }
-    return true;
-  };
-  while (decimals < 9 && !tells_apart()) ++decimals;
+  std::vector<Duration> values;
+  for (const Number& time : times) values.emplace_back(time.billionths);
+  const ShortTimes words(values);
   std::string out;
   std::size_t copied = 0;
   for (const Number& time : times) {
     out += sentence.substr(copied, time.begin - copied);
-    out += trimmed(rounded(time.billionths, decimals), decimals);
+    out += words(Duration(time.billionths));
     copied = time.end;
   }
   return out.append(sentence.substr(copied));

@@ -24,6 +24,7 @@ std::string short_length(Duration length);
 
 /// A sentence with its times in the precision that matters: as few decimals as still tell them apart.
 /// "from 10.124060 s for 2.004 s; its lease had ended at 10.000 s": "from 10.1 s for 2 s; its lease had ended at 10 s".
+/// For programs that have only the text; a violation or a cause has short_text_of().
 std::string with_short_times(std::string_view sentence);
 
 /// A clock's deviation from the true rate: "+5 %", "-200 ppm"; "at the true rate" for none, "stands still".

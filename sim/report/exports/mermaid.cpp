@@ -23,6 +23,7 @@
 #include "sim/report/exports/formats.hpp"
 #include "sim/services/list/words.hpp"
 #include "sim/trace/wire_operations.hpp"
+#include "sim/analysis/index/short_times.hpp"
 
 namespace lockstep {
 namespace {
@@ -364,7 +365,7 @@ class Diagram {
     for (const ClockRate& rate : story_.clock_rates)
       note(rate.at, 0, rate.process, fmt::format("{} clock {}", name_of(rate.clock), rate_words(rate.ppb)), Need::turn);
     for (const Cut& cut : story_.cuts) {
-      const std::string links = spoken(describe_links(trace_, cut.links), cut.is_held ? " and " : " from ");
+      const std::string links = describe_sides(trace_, cut.links, cut.is_held ? " and " : " from ");
       note(cut.span.begin, 0, {}, fmt::format("{}: {}", cut.is_held ? "link stalled" : "partitioned", links),
            Need::turn);
       if (!cut.lasts)
@@ -372,7 +373,7 @@ class Diagram {
              Need::turn);
     }
     for (const LinkChange& change : story_.link_changes) {
-      const std::string links = spoken(describe_links(trace_, change.links), " and ");
+      const std::string links = describe_sides(trace_, change.links, " and ");
       note(change.span.begin, 0, {}, fmt::format("{}: {}", describe_change(change), links), Need::turn);
       if (!change.lasts) note(change.span.end, 0, {}, fmt::format("back to normal: {}", links), Need::detail);
     }
@@ -394,11 +395,6 @@ class Diagram {
     const std::size_t end = std::min(text.find_first_of(" :", begin + 2), text.size());
     const bool is_compared = begin >= 3 && text.compare(begin - 3, 3, " is") == 0;
     return text.substr(0, begin) + (is_compared ? " its own" : "") + text.substr(end);
-  }
-  /// "D, E | alice" as one would say it.
-  static std::string spoken(std::string links, std::string_view between) {
-    for (std::size_t at = links.find(" | "); at != std::string::npos; at = links.find(" | ")) links.replace(at, 3, between);
-    return links;
   }
 
   /// What a client says again before anything has happened to it is one line with its count.
@@ -458,7 +454,7 @@ class Diagram {
     std::vector<std::string> notes = {
         input_.conclusion.empty() ? conclusion_of(trace_, input_.history, input_.violations) : input_.conclusion};
     if (const std::optional<std::size_t> headline = headline_violation(input_.violations))
-      notes.push_back(with_short_times(input_.violations[*headline].text));
+      notes.push_back(short_text_of(input_.violations[*headline]));
     return notes;
   }
 

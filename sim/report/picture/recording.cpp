@@ -26,9 +26,10 @@ void copy_payloads(const Trace& whole, Trace& part) {
       while (copied < fact.value) copied = part.add_payload(std::make_shared<PayloadText>(whole.payload(copied + 1).text()));
 }
 
-/// A recording is made at every drag of a slider, so only a short run is repeated without each fault. The beginning of a
-/// run, which has no count of events, is not.
-bool is_repeated(const Run& run) { return run.counters.events > 0 && run.counters.events <= 50'000; }
+/// The beginning of a run has no count of events.
+bool is_whole(const Run& run) { return run.counters.events > 0; }
+/// A recording is made at every drag of a slider, so only a short run is repeated without each fault.
+bool is_repeated(const Run& run) { return is_whole(run) && run.counters.events <= 50'000; }
 
 Cause cause_in(const Scenario& scenario, const Run& run, const exports::Story& story, const Violation& violation) {
   return is_repeated(run) ? tested_cause_of(scenario, run, violation) : cause_of(run.trace, story, violation);
@@ -52,12 +53,14 @@ Recording::Recording(Scenario of, Run recorded)
       narrator(run.trace, run.is_real),
       causality(run.trace),
       scene(run.trace, story, run.violations, scenario, run.is_real),
-      verdict(is_repeated(run) ? analysis::verdict_with_breach(scenario, run) : analysis::verdict_of(scenario, run)),
+      verdict(is_whole(run) ? analysis::verdict_with_breach(scenario, run) : analysis::verdict_of(scenario, run)),
       conclusion(verdict.conclusion),
       headline(headline_of(run.violations)),
       cause(headline && !run.is_real ? std::optional(cause_in(scenario, run, story, run.violations[*headline]))
                                      : std::nullopt),
-      reason(cause ? describe(run.trace, is_repeated(run) ? analysis::with_breach_of_script(*cause, scenario, run) : *cause) : ""),
+      told_cause(cause && is_whole(run) ? analysis::with_breach_of_script(*cause, scenario, run) : cause),
+      reason(told_cause ? describe(run.trace, *told_cause) : ""),
+      short_reason(told_cause ? short_text_of(run.trace, *told_cause) : ""),
       callouts(callouts_of(run, story, headline, cause)),
       folding(folded_lanes(*this)) {}
 

@@ -30,7 +30,9 @@ struct Recording {
   const std::string conclusion;               ///< one sentence, with what became of the data
   const std::optional<std::size_t> headline;  ///< the violation to tell first
   const std::optional<Cause> cause;           ///< of that violation; a real run has too few facts for one
+  const std::optional<Cause> told_cause;      ///< the same, or the obligation that the user's lock broke first
   const std::string reason;                   ///< why it could happen; may be empty
+  const std::string short_reason;             ///< the same with rounded times
   const std::vector<Callout> callouts;
   const Folding folding;                      ///< the lanes of the whole run: those that are alike as one, a crowd left out
 

@@ -25,9 +25,7 @@ void SceneBuilder::add_faults() {
   };
   // "D, E | alice" as one would say it.
   const auto links_of = [&](const std::vector<exports::Cut::Link>& links, const std::string& between) {
-    std::string words = exports::describe_links(trace_, links);
-    for (std::size_t at = words.find(" | "); at != std::string::npos; at = words.find(" | ")) words.replace(at, 3, between);
-    return words;
+    return exports::describe_sides(trace_, links, between);
   };
   const auto lasting = [&](TimeSpan span, bool lasts) {
     return exports::short_length((lasts ? story_.end : span.end) - span.begin);

@@ -12,6 +12,7 @@
 #include "sim/report/picture/sheet_svg.hpp"
 #include "sim/report/picture/timeline.hpp"
 #include "sim/scenario/format/user_lock.hpp"
+#include "sim/analysis/index/short_times.hpp"
 
 namespace lockstep::picture {
 namespace {
@@ -99,8 +100,8 @@ class StillPainter {
       }
     }
     if (!is_slide()) {
-      if (recording_.headline) tell(recording_.run.violations[*recording_.headline].text, look_.ink, left);
-      if (!recording_.reason.empty()) tell("How: " + recording_.reason + ".", look_.ink, left);
+      if (recording_.headline) tell(short_text_of(recording_.run.violations[*recording_.headline]), look_.ink, left);
+      if (!recording_.reason.empty()) tell("How: " + recording_.short_reason + ".", look_.ink, left);
     }
     if (!summary.empty() && (!recording_.verdict.passed() || !is_slide())) tell(summary, look_.ink, left);
     if (summary.empty() && is_slide()) tell_root_cause(left);
@@ -109,11 +110,11 @@ class StillPainter {
   /// The cause's first clause, if a line holds it.
   void tell_root_cause(float left) {
     if (!recording_.cause) return;
-    const std::string clause = exports::with_short_times(lockstep::describe(recording_.trace(), first_clause_of(*recording_.cause)) + ".");
+    const std::string clause = short_text_of(recording_.trace(), first_clause_of(*recording_.cause)) + ".";
     if (metrics_.width(Face::text, clause) <= right() - left) write(clause, Face::text, look_.ink, left);
   }
   void tell(std::string_view sentence, Colour colour, float left) {
-    write(exports::with_short_times(sentence), Face::text, colour, left);
+    write(sentence, Face::text, colour, left);
   }
 
   /// `height`: how much room there is; 0: as much as they like.

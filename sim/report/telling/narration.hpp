@@ -28,6 +28,7 @@ struct Sentence {
   Tone tone{};
   std::string text;
   std::size_t cause_begins = std::string::npos;  ///< in the text of a violation
+  std::string short_text{}, short_cause{};       ///< a violation's two parts, with rounded times
 };
 
 struct Narration {

@@ -15,6 +15,7 @@
 #include "sim/services/list/words.hpp"
 #include "sim/trace/store_operations.hpp"
 #include "sim/trace/wire_operations.hpp"
+#include "sim/analysis/index/short_times.hpp"
 
 namespace lockstep::picture {
 
@@ -78,51 +79,39 @@ void NarrationWriter::tell_condition(const Condition& condition) {
 
 namespace {
 
-std::vector<std::string> parts_of(const std::string& text, std::string_view sign) {
-  std::vector<std::string> parts;
-  for (std::size_t at = 0; at != std::string::npos;) {
-    const std::size_t end = text.find(sign, at);
-    parts.push_back(text.substr(at, end == std::string::npos ? end : end - at));
-    at = end == std::string::npos ? end : end + sign.size();
-  }
-  return parts;
-}
-
-/// "A, B and C" of "A, B, C".
-std::string listed(const std::string& names) {
-  const std::size_t last = names.rfind(", ");
-  return last == std::string::npos ? names : names.substr(0, last) + " and " + names.substr(last + 2);
-}
-
-/// What exports::describe_links writes as "A, B | C; D -> E", each way in words.
+/// Two sides of faulty links, in words.
 struct Way {
-  std::string left, right;
-  bool both_ways = true;
+  const Trace& trace;
+  exports::Sides sides;
 
+  /// "A, B and C".
+  std::string listed(const std::vector<ProcessId>& side) const {
+    std::string text;
+    for (std::size_t i = 0; i < side.size(); ++i)
+      text += fmt::format("{}{}", i == 0 ? "" : i + 1 == side.size() ? " and " : ", ", trace.name_of(side[i]));
+    return text;
+  }
   /// "between A and B", "from A to B".
   std::string words() const {
-    if (!both_ways) return fmt::format("from {} to {}", listed(left), listed(right));
-    const bool one_each = right.find(", ") == std::string::npos && left.find(", ") == std::string::npos;
-    return one_each ? fmt::format("between {} and {}", left, right)
-                    : fmt::format("between {} on one side and {} on the other", listed(left), listed(right));
+    const std::string left = listed(sides.left), right = listed(sides.right);
+    if (!sides.both_ways) return fmt::format("from {} to {}", left, right);
+    return sides.left.size() + sides.right.size() == 2 ? fmt::format("between {} and {}", left, right)
+                                                       : fmt::format("between {} on one side and {} on the other", left, right);
   }
-  std::string is_cut() const {
-    if (!both_ways) return fmt::format("nothing from {} reaches {}", listed(left), listed(right));
+  std::string is_cut(bool is_first) const {
+    if (!sides.both_ways)
+      return fmt::format("{} from {} reaches {}", is_first ? "Nothing" : "nothing", listed(sides.left), listed(sides.right));
     // The smaller side is the one that is cut off.
-    const bool swaps = parts_of(right, ", ").size() < parts_of(left, ", ").size();
-    const std::string& few = swaps ? right : left;
-    return fmt::format("{} {} partitioned from {}", listed(few), few.find(", ") == std::string::npos ? "is" : "are",
-                       listed(swaps ? left : right));
+    const bool swaps = sides.right.size() < sides.left.size();
+    const std::vector<ProcessId>& few = swaps ? sides.right : sides.left;
+    return fmt::format("{} {} partitioned from {}", listed(few), few.size() == 1 ? "is" : "are",
+                       listed(swaps ? sides.left : sides.right));
   }
 };
 
-std::vector<Way> ways_of(const std::string& links) {
+std::vector<Way> ways_of(const Trace& trace, const std::vector<exports::Cut::Link>& links) {
   std::vector<Way> ways;
-  for (const std::string& part : parts_of(links, "; ")) {
-    const bool one_way = part.find(" -> ") != std::string::npos;
-    const std::vector<std::string> sides = parts_of(part, one_way ? " -> " : " | ");
-    if (sides.size() == 2) ways.push_back({sides[0], sides[1], !one_way});
-  }
+  for (exports::Sides& sides : exports::sides_of(links, 6)) ways.push_back({trace, std::move(sides)});
   return ways;
 }
 
@@ -134,27 +123,21 @@ std::string joined(const std::vector<Way>& ways, const Words& words) {
   return text;
 }
 
-std::string capital(std::string text) {
-  // Names keep their case; only our own words begin with a capital.
-  if (text.substr(0, 7) == "nothing") text[0] = 'N';
-  return text;
-}
-
 }  // namespace
 
 void NarrationWriter::tell_cut(const exports::Cut& cut) {
-  const std::vector<Way> ways = ways_of(exports::describe_links(told_.trace, cut.links));
+  const std::vector<Way> ways = ways_of(told_.trace, cut.links);
   const auto between = [](const Way& way) { return way.words(); };
   const std::string length = cut.lasts ? "" : " for " + short_length(cut.span.length());
   add(cut.span.begin, {}, Tone::world,
       cut.is_held ? fmt::format("Messages {} are stalled{}.", joined(ways, between), length)
-                  : capital(joined(ways, [](const Way& way) { return way.is_cut(); })) + length + '.');
+                  : joined(ways, [&ways](const Way& way) { return way.is_cut(&way == ways.data()); }) + length + '.');
   if (!cut.lasts && cut.span.length() > 1us)
     add(cut.span.end, {}, Tone::world, fmt::format("Messages flow again {}.", joined(ways, between)));
 }
 
 void NarrationWriter::tell_link_change(const exports::LinkChange& change) {
-  const std::vector<Way> ways = ways_of(exports::describe_links(told_.trace, change.links));
+  const std::vector<Way> ways = ways_of(told_.trace, change.links);
   const std::string where = joined(ways, [](const Way& way) { return way.words(); });
   std::string what;
   if (change.delay_factor != 1000)
@@ -304,15 +287,18 @@ void NarrationWriter::tell_violations() {
   std::set<std::string> stated;  // a consequence does not repeat its cause
   for (std::size_t i = 0; i < shown.size(); ++i) {
     const Violation& violation = shown[i];
-    std::string text = fmt::format("{}: {}", heading_of(violation.check, causes[i].mechanism), violation.text);
-    if (text.back() != '.') text += '.';
-    const std::size_t length = text.size();
-    if (causes[i].mechanism != Mechanism::unknown)
-      if (const auto [cause, is_new] = stated.insert(lockstep::describe(told_.trace, causes[i])); is_new)
-        text += fmt::format(" Cause: {}.", *cause);
-    add(violation.at, violation.clients.empty() ? ProcessId() : violation.clients.front(), Tone::danger, text,
-        violation.fact)
-        .cause_begins = length;
+    const auto headed = [&](const std::string& text) {
+      return fmt::format("{}: {}{}", heading_of(violation.check, causes[i].mechanism), text, text.ends_with('.') ? "" : ".");
+    };
+    Sentence& sentence = add(violation.at, violation.clients.empty() ? ProcessId() : violation.clients.front(), Tone::danger,
+                             headed(violation.text), violation.fact);
+    sentence.short_text = headed(short_text_of(violation));
+    sentence.cause_begins = sentence.text.size();
+    if (causes[i].mechanism == Mechanism::unknown) continue;
+    if (const auto [cause, is_new] = stated.insert(lockstep::describe(told_.trace, causes[i])); is_new) {
+      sentence.text += fmt::format(" Cause: {}.", *cause);
+      sentence.short_cause = fmt::format(" Cause: {}.", short_text_of(told_.trace, causes[i]));
+    }
   }
 }
 

@@ -225,8 +225,9 @@ class EventTeller {
     } else if (fact.kind == FactKind::key_expired && expires_by_leader()) {
       add_expiry(fact.at, fact.process, scope_.owner_in(i), fact.resource).fact = i;
     } else if (fact.kind == FactKind::key_deleted && !fact.peer && told_.is_lock(fact.resource)) {
-      add(key_loss, i,
-          say("{} {}", who, say(scope_.words.deletes, scope_.record_of(scope_.owner_in(i), fact.resource)).words));
+      const std::string gone = scope_.record_of(scope_.owner_in(i), fact.resource);
+      const bool has_crashed = told_.find_fact(fact.at, fact.process, FactKind::crashed) != SIZE_MAX;
+      add(key_loss, i, say("{} {}", who, say(has_crashed ? "loses {}" : scope_.words.deletes, gone).words));
     } else if (const FactWords& words = words_of(fact.kind);
                !words.sentence.empty() && (words.is_turn || fact.kind == raft::fact::leadership_given_up) &&
                (!fact.resource || told_.is_lock(fact.resource))) {

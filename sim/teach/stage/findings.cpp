@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "sim/analysis/index/short_times.hpp"
 #include "sim/analysis/index/wording.hpp"
 #include "sim/analysis/metrics.hpp"
 #include "sim/analysis/near_misses.hpp"
@@ -95,7 +96,7 @@ std::optional<Clause> violation_clause(const Scope& scope, const Violation& viol
     default:
       break;
   }
-  return Clause{exports::with_short_times(violation.text), true, true};
+  return Clause{short_text_of(violation), true, true};
 }
 
 Draft violation_step(const Scope& scope, const Violation& violation, Clause clause) {
@@ -178,7 +179,7 @@ Step answer_step(const picture::Recording& recording, TrueTime at) {
   const auto add = [](std::string& to, const std::string& sentence) {
     to += (to.empty() || sentence.empty() ? "" : " ") + sentence;
   };
-  if (!recording.reason.empty()) step.detail = "Cause: " + exports::with_short_times(recording.reason) + '.';
+  if (!recording.reason.empty()) step.detail = "Cause: " + recording.short_reason + '.';
   if (recording.run.test_failure)
     for (const std::string& sentence : recording.run.test_failure->schedule) add(step.detail, sentence);
   add(step.text, recording.scene.service_summary);

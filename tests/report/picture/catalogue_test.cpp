@@ -8,6 +8,9 @@
 #include "sim/scenario/format/catalogue.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "tests/support/quick.hpp"
+#include "sim/analysis/index/short_times.hpp"
+#include "sim/analysis/index/wording.hpp"
+#include "sim/check/violation_text.hpp"
 
 namespace lockstep::picture {
 namespace {
@@ -202,6 +205,18 @@ TEST_CASE("a story in which two are inside tells how that came about", "[picture
     CAPTURE(name, told.text);
     CHECK_FALSE(recording->reason.empty());
   }
+}
+
+TEST_CASE("a picture rounds each time of a violation, and no name", "[picture][catalogue]") {
+  for (const auto& [name, recording] : catalogue())
+    for (const Violation& violation : recording->run.violations) {
+      CAPTURE(name);
+      CHECK(violation.times.front().size > 0);
+      CHECK(short_text_of(violation) == exports::with_short_times(violation.text));
+    }
+  Violation violation;
+  append_text(violation, "{} waited {} from {}.", "cron {} 1.234 s", Duration(2004ms), TrueTime(10124ms));
+  CHECK(short_text_of(violation) == "cron {} 1.234 s waited 2 s from 10.1 s.");
 }
 
 TEST_CASE("the reason is what the story is about", "[picture][catalogue][reason]") {

@@ -1,0 +1,34 @@
+// A violation's sentence, whose times stay typed so that a picture can round them.
+#pragma once
+
+#include <string>
+#include <string_view>
+#include <type_traits>
+
+#include "sim/check/verdict.hpp"
+
+namespace lockstep {
+
+void append_value(Violation& violation, TrueTime at);
+void append_value(Violation& violation, Duration length);
+inline void append_value(Violation& violation, std::string_view words) { violation.text += words; }
+template <class Number>
+requires std::is_integral_v<Number>
+void append_value(Violation& violation, Number number) { violation.text += std::to_string(number); }
+
+/// Appends `pattern`, with one of `values` for each "{}".
+template <class... Values>
+void append_text(Violation& violation, std::string_view pattern, const Values&... values) {
+  constexpr std::size_t usual_size = 176;
+  violation.text.reserve(usual_size);
+  const auto append_next = [&](const auto& value) {
+    const std::size_t gap = pattern.find("{}");
+    violation.text += pattern.substr(0, gap);
+    append_value(violation, value);
+    pattern = pattern.substr(gap + 2);
+  };
+  (append_next(values), ...);
+  violation.text += pattern;
+}
+
+}  // namespace lockstep
