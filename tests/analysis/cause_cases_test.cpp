@@ -299,6 +299,31 @@ TEST_CASE("a lock that renews on a minority is not said to have been unable to r
   CHECK_THAT(failure.cause, !ContainsSubstring("could not renew"));
 }
 
+TEST_CASE("a key that would have outlasted the work is lost in the restart") {
+  const std::string lock =
+      redis_lock("return redis.call('SET', name, random_token(), 'NX', 'EX', ttl) and {name = name}");
+  check_cause(with_work(with_script(lock, "{}", R"({"at": "15s", "restart": "n1", "data": "lost"})"), 20s),
+              "lost_in_restart", {"without a's key"});
+}
+
+TEST_CASE("a reader without a key of its own loses its lease by a clock") {
+  const std::string lock = R"(terms = { shared = true }
+    local take = [[local now = redis.call("TIME")[1] * 1000
+      if redis.call("ZCOUNT", "holders", now, "+inf") > 0 then return false end
+      return redis.call("ZADD", "holders", now + ARGV[2] + 1000, ARGV[1])]]
+    function acquire(name)
+      local lease = { token = random_token(), valid_until = now() + ttl }
+      return redis.call("EVAL", take, 1, "holders", lease.token, ttl) and lease
+    end
+    function release(lease) return redis.call("ZREM", "holders", lease.token) end)";
+  const std::string reader =
+      R"({"clients": {"a": {"does": [{"acquire": "l", "shared": true}, {"work": "5s"}, {"release": "l"}]}}})";
+  check_cause(with_script(lock, reader, R"({"at": "2s", "step_clock": "n1", "by": "20s"})"), "server_clock",
+              {"by that clock a's lease had expired"});
+  check_cause(with_script(lock, reader, R"({"at": "2s", "suspend": "a", "for": "20s"})"), "paused_past_expiry",
+              {"not on its own clock"});
+}
+
 TEST_CASE("an inner release that deletes the key is not called late") {
   const std::string lock =
       "local me = random_token()\n" +

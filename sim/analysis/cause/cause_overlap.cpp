@@ -236,6 +236,9 @@ class LateHolder {
                 .at = last->life.begin};
     else if (const std::optional<TrueTime> renewed = renewal_despite(fault))
       effect = {.pattern = "{who} still had a successful renewal at {at}", .who = who_, .at = *renewed};
+    else if (const auto next = std::upper_bound(hold_.extended.begin(), hold_.extended.end(), fault.fault->span.begin);
+             next != hold_.extended.end() && *next < expired_)
+      effect = {.pattern = ", so {who} could not renew after {at}", .who = who_, .at = *next};
     return {fault.evidence.who ? Mechanism::renewal_cut_off : Mechanism::renewal_unanswered,
             {fault.evidence, effect, expiry()}};
   }
@@ -365,9 +368,21 @@ void add_overwrite(const CauseIndex& run, const Hold& late, const Hold& next, Ca
                                        .at = key->life.end});
 }
 
+/// A server has lost each of its keys, whose TTL would have kept a rival out at `at`.
+bool has_lost_live_keys(const CauseIndex& run, const Hold& hold, TrueTime at) {
+  const std::vector<const KeyLease*> keys = run.keys_of(hold, at);
+  return !keys.empty() && std::all_of(keys.begin(), keys.end(), [&](const KeyLease* key) {
+    const std::int64_t deadline = run.trace.facts()[key->fact].value;
+    return key->end == KeyLease::End::lost && key->life.end <= at && deadline != no_deadline &&
+           Duration(deadline) > run.story.clocks.read(key->node, ClockKind::wall, at);
+  });
+}
+
 /// The holder's own clock, or its library, says that the lease is over.
 Cause lapsed_lease(const CauseIndex& run, const Hold& first, const Hold& second, TrueTime expired, TrueTime at) {
   const LateHolder holder(run, first, expired, at);
+  if (has_lost_live_keys(run, first, at))
+    if (std::optional<Cause> loss = cause_of_key_loss(run, first, second, at)) return *loss;
   // A renewal also fails when the key is gone already; then what removed the key is the cause.
   if (holder.renews()) {
     if (std::optional<Cause> loss = cause_of_key_loss(run, first, second, at);
@@ -520,6 +535,41 @@ const Hold* owner_of_lease(const CauseIndex& run, const Hold& hold) {
   return &hold;
 }
 
+/// A holder of a shared lock may have no key of its own in the trace. Its lease is measured on the other clocks
+/// instead.
+std::optional<Cause> expired_by_other_clock(const CauseIndex& run, const Hold& hold, const Hold& rival, TrueTime at) {
+  const Fact* claim =
+      run.last(FactKind::extended, at, [&hold](const Fact& one) { return one.acquisition == hold.acquisition; });
+  if (claim == nullptr) claim = &run.trace.facts()[hold.grant_fact];
+  if (hold.others_max == 0 || claim->value == never_ends || claim->at >= at) return std::nullopt;
+  const TimeSpan since{claim->at, at};
+  const Duration left =
+      Duration(claim->value) - run.story.clocks.read(hold.client, claim->clock, claim->at) - since.length();
+  Evidence end{
+      .pattern = "{who}'s lease had expired by {at}, though not on its own clock", .who = hold.client, .at = at};
+  if (left <= 0s) {
+    if (run.clock_gain(hold.client, claim->clock, since) >= left) return std::nullopt;
+    const Disturbance pause = run.pause_of(hold.client, since);
+    Cause cause{Mechanism::client_clock, run.clock_faults(hold.client, claim->clock, since, -1, -left)};
+    if (cause.evidence.empty() && pause) cause = {Mechanism::paused_past_expiry, {pause.evidence}};
+    if (cause.evidence.empty()) return std::nullopt;
+    cause.evidence.push_back(end);
+    return cause;
+  }
+  if (run.has_session(hold)) return std::nullopt;  // which no wall clock ends
+  end.pattern = ", so by that clock {who}'s lease had expired by {at}";
+  for (const Exchange* request : run.requests(rival.client, {at, at}))
+    for (const ProcessId process : {request->server, rival.client}) {
+      if (run.has_role(process, Role::store) || run.clock_gain(process, ClockKind::wall, since) < left) continue;
+      Cause cause{process == rival.client ? Mechanism::client_clock : Mechanism::server_clock,
+                  run.clock_faults(process, ClockKind::wall, since, 1, left)};
+      if (cause.evidence.empty()) continue;
+      cause.evidence.push_back(end);
+      return cause;
+    }
+  return std::nullopt;
+}
+
 /// No key was lost. Servers record none for some holders, such as all readers but the first.
 Cause granted_anyway(const CauseIndex& run, const Hold& first, const Hold& second, TrueTime at) {
   const std::vector<const KeyLease*> keys = run.keys_of(first, at), others = run.keys_of(second, at);
@@ -599,6 +649,9 @@ Cause cause_of_overlap(const CauseIndex& run, const Hold& one_call, const Hold& 
       return completed(lapsed_lease(run, *suspect, rival_of(suspect), *expired, at), suspect);
   for (const Hold* suspect : suspects)
     if (std::optional<Cause> cause = unnoticed_loss(run, *suspect, rival_of(suspect), at))
+      return completed(*cause, suspect);
+  for (const Hold* suspect : suspects)
+    if (std::optional<Cause> cause = expired_by_other_clock(run, *suspect, rival_of(suspect), at))
       return completed(*cause, suspect);
   return completed(granted_anyway(run, first, second, at), &first);
 }

@@ -422,7 +422,7 @@ void LockJudge::on_key(const Fact& fact, std::size_t request) {
                                       has_same_token ? "; both had written the same value" : ""));
   }
   if (change.kind == Kind::deleted) return judge_own_deletion(key, request);
-  if (change.kind == Kind::created && contract_.key == Contract::Key::head_of_queue && key.token == 0)
+  if (contract_.key == Contract::Key::head_of_queue && key.token == 0)
     hearing_.blame(Obligation::expiry, request,
                    fmt::format("{}'s key has no lease at {}", actor, hearing_.cite_present()));
   if (contract_.voters > 1 && keys_.backed_until(change.actor, hearing_.index - 1) > fact.at)

@@ -1,6 +1,7 @@
 #include "sim/analysis/contract/keys.hpp"
 
 #include <algorithm>
+#include <utility>
 
 namespace lockstep::analysis {
 
@@ -87,6 +88,11 @@ LockKeys::Change LockKeys::apply_to_queue(const Fact& fact, std::size_t index, s
       set_horizon(head, head.owner, fact.at);
     }
     if (head.created == index) return {Change::Kind::created, &head, head.owner};
+    if (head.owner && std::exchange(head.token, fact.token) != 0 && fact.token == 0) {  // put again, without a lease
+      head.life = Duration::max();
+      set_horizon(head, head.owner, fact.at);
+      return {Change::Kind::rewritten, &head, actor_of(fact)};
+    }
   }
   const bool removes = fact.kind == FactKind::key_deleted || fact.kind == FactKind::key_expired;
   return removes && revision == newest ? remove(ProcessId(), fact, index, request) : Change();

@@ -173,6 +173,18 @@ TEST_CASE("a lock is not called free while the waiter's own key blocks it", "[ex
   CHECK_THAT(text, ContainsSubstring("no client held the lock") && ContainsSubstring("the oldest key was its own"));
 }
 
+TEST_CASE("a put that drops the key's lease breaks expiry", "[explore]") {
+  const std::string text = breach_text(on_etcd_with(R"(service = "etcd"
+      function acquire(name)
+        local reply = etcd.txn({ compare = { { key = name, target = "create", value = 0 } },
+                                 success = { { put = name, value = "", lease = etcd.session() } } })
+        return reply.succeeded and etcd.txn({ success = { { put = name, value = "held" } } }) and { name = name }
+      end
+      function release(lease) return etcd.delete(lease.name) end)",
+                                                    "[]"));
+  CHECK_THAT(text, ContainsSubstring("expiry: alice's key has no lease") && ContainsSubstring("script:5"));
+}
+
 TEST_CASE("a shared lock whose key expires under its readers is told so", "[explore]") {
   const Scenario scenario = scenario_of_script(R"(terms = { shared = true }
     local add = [[local old = redis.call("GET", KEYS[1])
