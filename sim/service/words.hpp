@@ -93,6 +93,8 @@ struct FactWords {
 
   std::string_view metric;  ///< the number of a run that counts it; facts about the same value count once
   bool hinders_for_value = false;  ///< the hindrance lasts for its value, in milliseconds
+  /// If its outcome says whether the server serves requests from now on: the name of the state in which it does not.
+  std::string_view not_serving{};
 };
 
 struct ErrorWords {

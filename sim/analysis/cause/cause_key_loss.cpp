@@ -2,6 +2,7 @@
 #include <utility>
 
 #include "sim/analysis/cause/cause_index.hpp"
+#include "sim/services/list/words.hpp"
 
 namespace lockstep::exports {
 namespace {
@@ -257,6 +258,14 @@ class KeyLoss {
     return std::nullopt;
   }
 
+  bool refuses_requests(ProcessId node) const {
+    for (int number = 0; number <= UINT8_MAX; ++number)
+      if (const auto kind = static_cast<FactKind>(number); !words_of(kind).not_serving.empty())
+        if (const Fact* state = run_.last(kind, at_, [node](const Fact& fact) { return fact.process == node; }))
+          return state->outcome == Outcome::no;
+    return false;
+  }
+
   Cause promoted_without_key(const Fact& promotion) const {
     for (const KeyLease* key : keys_)
       if (key->end == KeyLease::End::moved)
@@ -271,7 +280,8 @@ class KeyLoss {
                   .whom = first_.client,
                   .at = promotion.at}}};
     if (const KeyLease& old = *keys_.front(); old.node != promotion.process) {
-      const bool is_serving = !run_.is_down(old.node, at_) && !run_.pause_of(old.node, {at_ - 1ns, at_});
+      const bool is_serving =
+          !run_.is_down(old.node, at_) && !run_.pause_of(old.node, {at_ - 1ns, at_}) && !refuses_requests(old.node);
       const Fact* demotion =
           run_.last(FactKind::role_changed, at_, [&](const Fact& fact) { return fact.process == old.node; });
       cause.evidence.push_back(

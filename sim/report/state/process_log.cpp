@@ -169,6 +169,7 @@ ProcessLog::ProcessLog(const Recording& recording)
     const bool is_reply = fact.kind == FactKind::message_delivered && fact.outcome != Outcome::none;
     const ProcessId process = fact.kind == FactKind::store_read ? fact.peer : fact.process;
     if (!is_traffic(fact.kind) || ends_leadership(fact.kind) || is_failure(fact) ||
+        !words_of(fact.kind).not_serving.empty() ||
         (is_reply && (states[process.value].failure || errors_.contains({process, fact.message}))))
       add(process, {i});
     for (; !details.empty() && details.front().fact <= i; details = details.subspan(1))
@@ -287,6 +288,8 @@ void ProcessLog::apply_fact(std::size_t index, ProcessState& state) const {
   // Only a leader counts sessions down.
   if (ends_leadership(fact.kind) && service_.ttl_clock == ClockKind::monotonic)
     for (ProcessState::Key& key : state.keys) key.ttl.reset();
+  if (const std::string_view name = words_of(fact.kind).not_serving; !name.empty() || fact.kind == FactKind::crashed)
+    state.not_serving = fact.outcome == Outcome::no ? name : "";
   if (is_failure(fact)) {
     state.failure = index;
     return;

@@ -73,6 +73,7 @@ struct ProcessState {
   /// Of a client: its last request that failed, until that server answers another or it is granted a lock. Of a server:
   /// the last request that it refused for a reason of its own, until it grants a lock.
   std::optional<std::size_t> failure;
+  std::string_view not_serving;  ///< see FactWords
   std::int64_t job = 0;
   bool runs_job = false;
 

@@ -22,7 +22,7 @@ std::string reaction_to_signal(const ClientSpec& client, const Algorithm& algori
   if (algorithm.loss_signal == LossSignal::never) {
     if (watches && renews)
       return fmt::format("abandons its work on {}, although the real library does not report one", signal);
-    return "gets no signal from this lock";
+    return "gets no signal from this lock while it works";
   }
   if (algorithm.loss_signal_name.empty() && !renews) return "gets no signal (nothing renews the lock)";
   if (watches) return fmt::format("abandons its work on {}", signal);

@@ -303,6 +303,11 @@ class RequestTeller {
         !scope_.is_scripted() && arrival <= step.end &&
         (first.end == Exchange::End::timed_out ? step.end : arrival) - request.sent >= 1s)
       step.detail = fmt::format("The request was sent {} ago.", length_text(step.end - request.sent));
+    if (!scope_.is_scripted() && round.size() == 1 && first.reply && first.end == Exchange::End::timed_out) {
+      step.detail +=
+          fmt::format("{}The reply misses {}'s timeout.", step.detail.empty() ? "" : " ", told_.name(first.client));
+      step.traits.push_back(static_cast<std::int64_t>(first.end));
+    }
     // A reply that waits for a paused client is read in a later step.
     if (step.replied - step.end >= 1s)
       step.replied = step.end;

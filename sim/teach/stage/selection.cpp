@@ -212,15 +212,14 @@ class StorySelector {
   std::string left_out(std::size_t begin, std::size_t kept) const {
     std::map<StepKind, std::size_t> counts;
     std::set<ProcessId> failed;
-    std::size_t others = 0;
+    std::size_t total = 0, cleanups = 0;
     for (std::size_t i = begin; i < kept; ++i) {
       const Draft& step = all_[i];
+      if (is_kept_[i]) continue;
+      ++total;
       ++counts[step.kind];
       if (step.kind == StepKind::failed_attempt) failed.insert(step.subject);
-      others += (step.kind == StepKind::release && is_asking(step)) || step.kind == StepKind::acknowledged ||
-                        step.kind == StepKind::remark
-                    ? 0U
-                    : 1U;
+      cleanups += step.kind == StepKind::release && is_asking(step) ? 1U : 0U;
     }
     const std::size_t after = begin == 0 ? 0 : all_[begin - 1].fact;
     const auto grants = std::count_if(recording_.story.holds.begin(), recording_.story.holds.end(), [&](auto& hold) {
@@ -232,9 +231,10 @@ class StorySelector {
       parts.push_back(counted(counts[StepKind::failed_attempt], "failed lock request") + " by " +
                       (failed.size() > 2 ? counted(failed.size(), "client")
                                          : names_of(recording_.trace(), std::vector(failed.begin(), failed.end()))));
-    others -= counts[StepKind::grant] + counts[StepKind::failed_attempt] + counts[StepKind::skipped];
+    if (cleanups > 0) parts.push_back(counted(cleanups, "release") + " after a failed attempt");
     if (counts[StepKind::fault] > 0) parts.push_back(counted(counts[StepKind::fault], "fault"));
-    others -= counts[StepKind::fault];
+    const std::size_t others = total - cleanups - counts[StepKind::grant] - counts[StepKind::failed_attempt] -
+                               counts[StepKind::skipped] - counts[StepKind::fault];
     if (others > 0) parts.push_back(counted(others, parts.empty() ? "step" : "other step"));
     const bool is_partial = counts[StepKind::skipped] > 0 || !scope_.has(all_[kept].end);
     return parts.empty() ? "" : fmt::format("Skipped: {}{}.", is_partial ? "at least " : "", in_a_row(parts));
@@ -245,7 +245,9 @@ class StorySelector {
     for (std::size_t i = 0, next = 0; i < all_.size(); ++i) {
       if (!is_kept_[i]) continue;
       kept.push_back(all_[i]);
-      if (const std::string skipped = left_out(std::exchange(next, i + 1), i); !skipped.empty())
+      if (i < next) continue;
+      const std::size_t last = is_joined(i) ? grant_of_[i] : i;  // a request and its grant become one step
+      if (const std::string skipped = left_out(std::exchange(next, last + 1), last); !skipped.empty())
         kept.back().detail = all_[i].detail.empty() ? skipped : skipped + ' ' + all_[i].detail;
     }
     return kept;

@@ -100,6 +100,8 @@ class Snapshots::Writer {
       add_claims(out, state, box.colour);
     } else {
       add_role(out, process);
+      if (!state.not_serving.empty())
+        out.notes.push_back({{std::string(state.not_serving), "not serving"}, Tone::world});
       add_keys(out, state);
       add_queues(out, state);
       if (const auto& timer = state.election_timer; timer && out.role != StateTone::strong && state.halt == Halt::none)
@@ -268,20 +270,21 @@ class Snapshots::Writer {
     if (key.end == End::moved || !is_client(owner) || !is_missed(key, owner)) return;
     const bool is_by_owner = key.ended_by == owner;
     if (is_by_owner && key.end == End::overwritten) return;
-    const bool is_evicted =
-        picture::told(recording_).find_fact(key.life.end, key.node, FactKind::key_evicted) != SIZE_MAX;
+    const auto happens_at_end = [&](FactKind kind) {
+      return picture::told(recording_).find_fact(key.life.end, key.node, kind) != SIZE_MAX;
+    };
     // A database releases a lock unasked only by a rollback.
     const bool is_rolled_back =
         is_by_owner && of_.log_.service().expiry == RecordExpiry::kept && !is_ended_by_earlier_request(key);
     const bool is_expired = had_expired(index);
-    const std::string how = is_rolled_back ? "lost"
-                            : key.end == End::expired && of_.log_.service().expiry == RecordExpiry::kept
-                                ? "taken as expired"
-                            : is_expired                  ? "expired"
-                            : key.end == End::overwritten ? "overwritten"
-                            : key.end == End::deleted     ? std::string(of_.log_.record_words().was_deleted)
-                            : is_evicted                  ? "evicted"
-                                                          : "lost";
+    const std::string how =
+        is_rolled_back || (key.end == End::deleted && !key.ended_by && happens_at_end(FactKind::crashed)) ? "lost"
+        : key.end == End::expired && of_.log_.service().expiry == RecordExpiry::kept ? "taken as expired"
+        : is_expired                                                                 ? "expired"
+        : key.end == End::overwritten                                                ? "overwritten"
+        : key.end == End::deleted               ? std::string(of_.log_.record_words().was_deleted)
+        : happens_at_end(FactKind::key_evicted) ? "evicted"
+                                                : "lost";
     Wordings text = {fmt::format("{}'s {} {}", name(owner), record_name(), how),
                      fmt::format("old {} {}", record_name(), how), "old: " + how};
     if (is_by_owner && !is_expired && is_ended_by_earlier_request(key)) {

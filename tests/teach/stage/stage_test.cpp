@@ -92,6 +92,29 @@ TEST_CASE("a story has the words of its service and of its question") {
   CHECK_THAT(story_of("zookeeper-herd"), ContainsSubstring("520"));
 }
 
+TEST_CASE("a story says so wherever it skips a step") {
+  int gaps = 0;
+  for (const std::string& file : quick::sample(scenarios_below(catalogue).files, 5)) {
+    const Walkthrough story(run_of(file), Telling::story), full(story.recording, Telling::full);
+    for (std::size_t i = 1; i + 1 < story.steps.size(); ++i) {
+      const auto skipped = std::ranges::find_if(full.steps, [&](const Step& one) {
+        return one.kind != StepKind::skipped && story.steps[i - 1].end < one.begin && one.end < story.steps[i].begin;
+      });
+      if (skipped == full.steps.end()) continue;
+      CAPTURE(file, skipped->text, story.steps[i].text);
+      CHECK_THAT(story.steps[i].detail, ContainsSubstring("Skipped"));
+      ++gaps;
+    }
+  }
+  CHECK(gaps > 0);
+}
+
+TEST_CASE("a master in CLUSTERDOWN is no split brain") {
+  const auto reason_of = [](const char* name) { return run_of(story_named(name, catalogue).value())->reason; };
+  CHECK_THAT(reason_of("cluster-partition"), ContainsSubstring("lock was on") && !ContainsSubstring("split brain"));
+  CHECK_THAT(reason_of("wait-guarded-partition"), ContainsSubstring("split brain"));
+}
+
 TEST_CASE("the scrubber shows no violation before it happens") {
   const Walkthrough run(run_of(story_named("redlock-pause-after-check", catalogue).value()), Telling::story);
   const picture::Look look(picture::Theme::dark);
