@@ -408,7 +408,6 @@ class CauseOracle {
         {"renewal failed at #", {times({K::extension_failed})}},
         {"successful renewal at #", {times({K::extended})}},
         {"could not renew after #", {times({K::extended})}},
-        {"had expired by #", {times({K::granted, K::extended})}},
         {"acquired the lock at #", {grant}},
         {"at #, before the former", {grant}},
         {"anyway at #", {grant}},

@@ -212,7 +212,8 @@ class LateHolder {
     if (is_at_store(fault)) return store_wait().value_or(Cause{Mechanism::slow_store, {fault.evidence, expiry()}});
     const bool delays_acquire = fault.request != nullptr && fault.request->life.begin < *hold_.granted &&
                                 fault.fault->span.end <= *hold_.granted;
-    if (fault.effect.end <= *hold_.granted || delays_acquire)
+    const bool returned_late = !surely_renews() && (*hold_.granted - taken_) * 2 > expired_ - taken_;
+    if (fault.effect.end <= *hold_.granted || delays_acquire || returned_late)
       return {Mechanism::expired_when_granted, {fault.evidence, late_return(), expiry()}};
     if (!surely_renews())
       return {Mechanism::work_outlasted_lease,
@@ -222,7 +223,10 @@ class LateHolder {
     if (fault.request != nullptr &&
         (run_.is_answered(*fault.request) ? fault.request->life.end <= expired_
                                           : std::ssize(fault.evidence.group) == 1 && run_.nodes_asked(hold_) > 2))
-      effect = {.pattern = "{who} waited for {whom} from {at} to {until} and did not renew in time",
+      effect = {.pattern = std::binary_search(hold_.extended.begin(), hold_.extended.end(), fault.request->life.end) &&
+                                   fault.request->life.end <= expired_
+                               ? "{who} waited for {whom} from {at} to {until} and counted a renewal then"
+                               : "{who} waited for {whom} from {at} to {until} and did not renew in time",
                 .who = who_,
                 .whom = fault.request->server,
                 .at = fault.request->life.begin,
@@ -285,6 +289,8 @@ class LateHolder {
 
   std::string ending() const {
     const bool outlasts_key = hold_.valid_until > at_ && hold_.valid_until != TrueTime::max();
+    for (const KeyLease* key : run_.keys_of(hold_, at_))
+      if (key->end == KeyLease::End::overwritten && key->life.end == expired_) return "key was overwritten as expired";
     return std::string(run_.has_session(hold_) ? "session" : outlasts_key ? "key" : "lease") + end_verb();
   }
 
@@ -432,9 +438,51 @@ std::optional<Evidence> reported_renewal(const CauseIndex& run, const Hold& hold
                   .total = run.nodes_asked(hold)};
 }
 
+/// A holder of a shared lock may have no key of its own in the trace. Its lease is measured on the other clocks
+/// instead.
+std::optional<Cause> expired_by_other_clock(const CauseIndex& run, const Hold& hold, const Hold& rival, TrueTime at) {
+  const Fact* claim =
+      run.last(FactKind::extended, at, [&hold](const Fact& one) { return one.acquisition == hold.acquisition; });
+  if (claim == nullptr) claim = &run.trace.facts()[hold.grant_fact];
+  if (hold.others_max == 0 || claim->value == never_ends || claim->at >= at || *rival.granted != at)
+    return std::nullopt;
+  const TimeSpan since{claim->at, at};
+  const Duration left =
+      Duration(claim->value) - run.story.clocks.read(hold.client, claim->clock, claim->at) - since.length();
+  Evidence end{
+      .pattern = "{who}'s lease had expired, though not on its own clock, when {whom} acquired the lock at {at}",
+      .who = hold.client,
+      .whom = rival.client,
+      .at = at};
+  if (left <= 0s) {
+    if (run.clock_gain(hold.client, claim->clock, since) >= left) return std::nullopt;
+    const Disturbance pause = run.pause_of(hold.client, since);
+    Cause cause{Mechanism::client_clock, run.clock_faults(hold.client, claim->clock, since, -1, -left)};
+    if (cause.evidence.empty() && pause) cause = {Mechanism::paused_past_expiry, {pause.evidence}};
+    if (cause.evidence.empty()) return std::nullopt;
+    cause.evidence.push_back(end);
+    return cause;
+  }
+  if (run.has_session(hold)) return std::nullopt;  // which no wall clock ends
+  end.pattern = ", so by that clock {who}'s lease had expired when {whom} acquired the lock at {at}";
+  const TimeSpan held{claim->kind == FactKind::granted ? std::min(run.taken_at(hold), claim->at) : claim->at, at};
+  for (const Exchange* request : run.requests(rival.client, {at, at}))
+    for (const ProcessId process : {request->server, rival.client}) {
+      if (run.has_role(process, Role::store) || run.clock_gain(process, ClockKind::wall, held) < left) continue;
+      Cause cause{process == rival.client ? Mechanism::client_clock : Mechanism::server_clock,
+                  run.clock_faults(process, ClockKind::wall, held, 1, left)};
+      if (cause.evidence.empty()) continue;
+      cause.evidence.push_back(end);
+      return cause;
+    }
+  return std::nullopt;
+}
+
 /// The holder considers its lease valid, but the service does not. Nothing: its keys are all there.
 std::optional<Cause> unnoticed_loss(const CauseIndex& run, const Hold& first, const Hold& second, TrueTime at) {
   if (std::optional<Cause> loss = cause_of_key_loss(run, first, second, at)) {
+    if (loss->mechanism == Mechanism::foreign_delete)  // a semaphore's acquire removes expired permits
+      return expired_by_other_clock(run, first, second, at).value_or(*loss);
     if (loss->mechanism != Mechanism::foreign_overwrite || !can_expire(run, first)) return loss;
     // Some locks expire by being overwritten. Then the cause is whatever made the lease look expired.
     const Evidence& act = *std::find_if(loss->evidence.begin(), loss->evidence.end(),
@@ -533,41 +581,6 @@ const Hold* owner_of_lease(const CauseIndex& run, const Hold& hold) {
         outer->others_max == hold.others_max)
       return outer;
   return &hold;
-}
-
-/// A holder of a shared lock may have no key of its own in the trace. Its lease is measured on the other clocks
-/// instead.
-std::optional<Cause> expired_by_other_clock(const CauseIndex& run, const Hold& hold, const Hold& rival, TrueTime at) {
-  const Fact* claim =
-      run.last(FactKind::extended, at, [&hold](const Fact& one) { return one.acquisition == hold.acquisition; });
-  if (claim == nullptr) claim = &run.trace.facts()[hold.grant_fact];
-  if (hold.others_max == 0 || claim->value == never_ends || claim->at >= at) return std::nullopt;
-  const TimeSpan since{claim->at, at};
-  const Duration left =
-      Duration(claim->value) - run.story.clocks.read(hold.client, claim->clock, claim->at) - since.length();
-  Evidence end{
-      .pattern = "{who}'s lease had expired by {at}, though not on its own clock", .who = hold.client, .at = at};
-  if (left <= 0s) {
-    if (run.clock_gain(hold.client, claim->clock, since) >= left) return std::nullopt;
-    const Disturbance pause = run.pause_of(hold.client, since);
-    Cause cause{Mechanism::client_clock, run.clock_faults(hold.client, claim->clock, since, -1, -left)};
-    if (cause.evidence.empty() && pause) cause = {Mechanism::paused_past_expiry, {pause.evidence}};
-    if (cause.evidence.empty()) return std::nullopt;
-    cause.evidence.push_back(end);
-    return cause;
-  }
-  if (run.has_session(hold)) return std::nullopt;  // which no wall clock ends
-  end.pattern = ", so by that clock {who}'s lease had expired by {at}";
-  for (const Exchange* request : run.requests(rival.client, {at, at}))
-    for (const ProcessId process : {request->server, rival.client}) {
-      if (run.has_role(process, Role::store) || run.clock_gain(process, ClockKind::wall, since) < left) continue;
-      Cause cause{process == rival.client ? Mechanism::client_clock : Mechanism::server_clock,
-                  run.clock_faults(process, ClockKind::wall, since, 1, left)};
-      if (cause.evidence.empty()) continue;
-      cause.evidence.push_back(end);
-      return cause;
-    }
-  return std::nullopt;
 }
 
 /// No key was lost. Servers record none for some holders, such as all readers but the first.

@@ -117,7 +117,10 @@ std::optional<Cause> cause_of_token_order(const CauseIndex& run, const Violation
   if (is_timestamp(run, *earlier, earlier->client) && is_timestamp(run, *later, later->client)) {
     cause.evidence = timestamps(run, *earlier, *later);
   } else {
-    const TrueTime since = other != nullptr ? other->at + 1ns : earlier->asked;
+    const auto follows_draw = [other](const Fact& crash) { return &crash > other; };
+    const TrueTime since = other == nullptr                                                  ? earlier->asked
+                           : run.last(FactKind::crashed, other->at, follows_draw) != nullptr ? other->at
+                                                                                             : other->at + 1ns;
     cause = counter_loss(run, own, {since, *later->granted}).value_or(cause);
     if (earlier->client == later->client && !earlier->release)
       add_faults_of_attempt(run, *earlier, later->asked, cause);

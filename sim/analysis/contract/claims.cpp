@@ -21,6 +21,25 @@ bool is_watching(const Scenario& scenario, std::string_view client) {
   });
 }
 
+/// The client's last request to a server. Those that renew a session name no lock.
+std::size_t last_sent_by(const Hearing& hearing, ProcessId client, std::size_t since) {
+  const Trace& trace = hearing.run.trace;
+  for (std::size_t i = hearing.index; i-- > since;)
+    if (const Fact& fact = trace.facts()[i]; fact.kind == FactKind::message_sent && fact.process == client &&
+                                             trace.role_of(fact.peer) == Role::node &&
+                                             (!fact.resource || fact.resource == hearing.lock))
+      return i;
+  return no_fact;
+}
+
+bool has_timed_out(const Hearing& hearing, std::size_t request) {
+  if (request == no_fact) return false;
+  const auto facts = hearing.run.trace.facts().first(hearing.index).subspan(request);
+  return std::any_of(facts.begin(), facts.end(), [&sent = facts.front()](const Fact& one) {
+    return one.kind == FactKind::request_timed_out && one.process == sent.process && one.message == sent.message;
+  });
+}
+
 std::size_t expiry_since(const Hearing& hearing, std::size_t since) {
   const std::span<const Fact> facts = hearing.run.trace.facts();
   for (std::size_t i = since; i < hearing.index; ++i)
@@ -119,6 +138,7 @@ void LockJudge::claim(Call& call, const Fact& fact) {
   call.since = fact.at;
   call.claimed = hearing_.index;
   call.claimed_after = is_grant || last_request(call) > before.claimed ? last_request(call) : no_fact;
+  if (!is_grant && !contract_.is_on_redis) call.claimed_after = last_sent_by(hearing_, call.client, before.claimed);
   call.clock = fact.clock;
   call.until = Duration(fact.value);
   call.is_stated = ends && (contract_.states_validity || hearing_.run.trace.note_of(hearing_.index) != 0);
@@ -241,12 +261,14 @@ void LockJudge::judge_validity(const Call& call, PooledVector<const LockKey*> ke
   const bool is_written =
       key != nullptr && left > 0s && verb == "granted" && key->written > record_of(call).started.fact;
   std::size_t request = is_written ? key->written_by : last_request(call);
-  // A keep-alive names no lock.
-  if (key != nullptr && !contract_.is_on_redis && verb != "granted") request = hearing_.command_behind(key->written);
+  if (!contract_.is_on_redis && verb != "granted") request = call.claimed_after;
+  const bool is_unanswered = verb != "granted" && contract_.voters == 1 && has_timed_out(hearing_, call.claimed_after);
   hearing_.blame(Obligation::validity, request,
                  fmt::format("{}'s lease, {} at {}, ends {} after its key{}{}", client, verb, hearing_.cite_present(),
                              words_of(claimed - left), contract_.voters > 1 ? "s on a majority" : "",
-                             is_leftover ? ", which an earlier acquire had left" : ""));
+                             is_leftover     ? ", which an earlier acquire had left"
+                             : is_unanswered ? "; the request had timed out"
+                                             : ""));
 }
 
 void LockJudge::judge_exclusion(const Call& call) {
@@ -264,13 +286,14 @@ void LockJudge::judge_exclusion(const Call& call) {
   PooledVector<ProcessId> others;
   bool is_barred = false;
   const Call* earlier = nullptr;
-  std::size_t full_since = 0;
+  std::size_t full_since = 0, first_claim = no_fact;
   for (const Call& other : calls_) {
     if (other.client == call.client || !counts(other) || std::count(others.begin(), others.end(), other.client) > 0)
       continue;
     others.push_back(other.client);
     earlier = &other;
     full_since = std::max(full_since, record_of(other).granted.fact);
+    first_claim = std::min(first_claim, other.claimed);
     is_barred = is_barred || other.others_max == 0;
   }
   if (earlier == nullptr || (!is_barred && std::ssize(others) <= call.others_max)) return;
@@ -297,7 +320,7 @@ void LockJudge::judge_exclusion(const Call& call) {
                           hearing_.name_of(other.client), hearing_.name_of(fact.process), hearing_.cite(deletion));
       return hearing_.blame(Obligation::exclusion, hearing_.command_behind(deletion), std::move(what));
     }
-  const std::size_t expiry = contract_.is_on_redis ? expiry_since(hearing_, full_since) : no_fact;
+  const std::size_t expiry = contract_.is_on_redis ? expiry_since(hearing_, first_claim) : no_fact;
   if (expiry != no_fact)
     what += fmt::format("; {} had found the lock's key expired at {}",
                         hearing_.name_of(hearing_.run.trace.facts()[expiry].process), hearing_.cite(expiry));

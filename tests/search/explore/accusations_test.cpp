@@ -185,6 +185,22 @@ TEST_CASE("a put that drops the key's lease breaks expiry", "[explore]") {
   CHECK_THAT(text, ContainsSubstring("expiry: alice's key has no lease") && ContainsSubstring("script:5"));
 }
 
+TEST_CASE("a renewal that renews nothing is blamed at its own request", "[explore]") {
+  const std::string text = breach_text(on_etcd_with(R"(service = "etcd"
+      function acquire(name)
+        local lease = { valid_until = now() + ttl, id = etcd.grant(ttl) }
+        if not etcd.txn({ compare = { { key = name, target = "create", value = 0 } },
+                          success = { { put = name, value = "", lease = lease.id } } }).succeeded then return false end
+        spawn(function() sleep(500) lease.valid_until = now() + ttl
+          etcd.grant(ttl)
+          renewed(lease) end)
+        return lease
+      end
+      function release(lease) return etcd.revoke(lease.id) end)",
+                                                    "[]"));
+  CHECK_THAT(text, ContainsSubstring("validity") && ContainsSubstring("script:7"));
+}
+
 TEST_CASE("a shared lock whose key expires under its readers is told so", "[explore]") {
   const Scenario scenario = scenario_of_script(R"(terms = { shared = true }
     local add = [[local old = redis.call("GET", KEYS[1])
