@@ -144,6 +144,8 @@ ProcessLog::ProcessLog(const Recording& recording)
       checkpoints_(changes_.size(), {ProcessState()}) {
   add_first_registers();
   find_full_ttls();
+  for (const Fact& fact : recording.trace().facts())
+    if (not_serving_.empty()) not_serving_ = words_of(fact.kind).not_serving;
   for (const exports::KeyLease& key : recording.story.keys)
     if (const Acquisition* const by = recording.run.history.find(recording.fact(key.fact).acquisition))
       is_shared_[{key.resource, key.token}] = by->others_max > 0;
@@ -290,6 +292,8 @@ void ProcessLog::apply_fact(std::size_t index, ProcessState& state) const {
     for (ProcessState::Key& key : state.keys) key.ttl.reset();
   if (const std::string_view name = words_of(fact.kind).not_serving; !name.empty() || fact.kind == FactKind::crashed)
     state.not_serving = fact.outcome == Outcome::no ? name : "";
+  if (fact.kind == FactKind::restarted && recording_.trace().role_of(fact.process) == Role::node)
+    state.not_serving = not_serving_;
   if (is_failure(fact)) {
     state.failure = index;
     return;

@@ -118,6 +118,7 @@ class ProcessLog {
   std::vector<std::vector<ProcessState>> checkpoints_;  // by process: at first, and after every so many changes
   std::map<std::pair<Resource, std::uint64_t>, bool> is_shared_;   // by a key's name and value
   std::map<std::pair<ProcessId, MessageId>, std::size_t> errors_;  // the facts that send them, by client and request
+  std::string_view not_serving_;     // the state in which this service's servers restart, if it has one
   std::vector<Duration> full_ttls_;  // by index into Story::keys: as a client set it, also of a copy
   std::set<Resource> shared_locks_;
   bool has_several_locks_ = false;

@@ -307,6 +307,11 @@ class RequestTeller {
       step.detail +=
           fmt::format("{}The reply misses {}'s timeout.", step.detail.empty() ? "" : " ", told_.name(first.client));
       step.traits.push_back(static_cast<std::int64_t>(first.end));
+    } else if (!scope_.is_scripted() && round.size() == 1 && first.reply && first.end == Exchange::End::answered &&
+               step.replied - step.end >= 1s) {
+      step.detail += fmt::format("{}{} gets the reply only {} later.", step.detail.empty() ? "" : " ",
+                                 told_.name(first.client), length_text(step.replied - step.end));
+      step.traits.push_back(static_cast<std::int64_t>(first.end));
     }
     // A reply that waits for a paused client is read in a later step.
     if (step.replied - step.end >= 1s)

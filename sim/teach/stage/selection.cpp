@@ -90,6 +90,12 @@ class StorySelector {
     return kept_steps();
   }
 
+  /// Needs: select().
+  std::string left_out_at_end() const {
+    return left_out(static_cast<std::size_t>(is_kept_.rend() - std::find(is_kept_.rbegin(), is_kept_.rend(), true)),
+                    all_.size());
+  }
+
  private:
   bool is_evidence(const Draft& step) const {
     if (!recording_.cause || step.kind == StepKind::failed_attempt || step.kind == StepKind::lapse) return false;
@@ -223,7 +229,7 @@ class StorySelector {
     }
     const std::size_t after = begin == 0 ? 0 : all_[begin - 1].fact;
     const auto grants = std::count_if(recording_.story.holds.begin(), recording_.story.holds.end(), [&](auto& hold) {
-      return hold.granted && hold.grant_fact > after && hold.grant_fact < all_[kept].fact;
+      return hold.granted && hold.grant_fact > after && (kept == all_.size() || hold.grant_fact < all_[kept].fact);
     });
     std::vector<std::string> parts;
     if (grants > 0) parts.push_back(counted(grants, "acquisition"));
@@ -236,7 +242,8 @@ class StorySelector {
     const std::size_t others = total - cleanups - counts[StepKind::grant] - counts[StepKind::failed_attempt] -
                                counts[StepKind::skipped] - counts[StepKind::fault];
     if (others > 0) parts.push_back(counted(others, parts.empty() ? "step" : "other step"));
-    const bool is_partial = counts[StepKind::skipped] > 0 || !scope_.has(all_[kept].end);
+    const bool is_partial =
+        counts[StepKind::skipped] > 0 || !scope_.has(kept == all_.size() ? recording_.trace().end() : all_[kept].end);
     return parts.empty() ? "" : fmt::format("Skipped: {}{}.", is_partial ? "at least " : "", in_a_row(parts));
   }
 
@@ -277,8 +284,12 @@ bool leads_to(const Draft& request, const Draft& grant) {
          grant.end < request.outdated && (request.kind == StepKind::acquire || request.replied == grant.end);
 }
 
-std::vector<Draft> story_of(const Scope& scope, const std::vector<Draft>& all) {
-  return all.empty() ? all : StorySelector(scope, all).select();
+std::vector<Draft> story_of(const Scope& scope, const std::vector<Draft>& all, std::string& rest) {
+  if (all.empty()) return all;
+  StorySelector selector(scope, all);
+  std::vector<Draft> story = selector.select();
+  rest = selector.left_out_at_end();
+  return story;
 }
 
 std::size_t decisive_step(const picture::Recording& recording, const std::vector<const Step*>& steps) {

@@ -10,7 +10,8 @@ bool leads_to(const Draft& request, const Draft& grant);
 
 /// Keeps the failure, its cause and what else matters most, and notes in each step what is left out before it. A grant
 /// and the request that leads to it count as one. Needs: `all` is in the order of time.
-std::vector<Draft> story_of(const Scope& scope, const std::vector<Draft>& all);
+/// `rest` is set to what is skipped after the last step.
+std::vector<Draft> story_of(const Scope& scope, const std::vector<Draft>& all, std::string& rest);
 
 /// The step of the verdict's violation; without one, of what came nearest to one. Needs: there are steps.
 std::size_t decisive_step(const picture::Recording& recording, const std::vector<const Step*>& steps);

@@ -147,7 +147,11 @@ class Snapshots::Writer {
                             fmt::format("error: {}", error), "got an error"},
                            Tone::world});
     } else if (wants_lock) {
-      out.notes.push_back({{"no reply from " + name(fact.peer), "no reply"}, Tone::world});
+      out.notes.push_back(
+          {fact.kind == FactKind::request_timed_out
+               ? Wordings{"timed out waiting for " + name(fact.peer), "timeout: " + name(fact.peer), "timed out"}
+               : Wordings{"no reply from " + name(fact.peer), "no reply"},
+           Tone::world});
     }
   }
 
@@ -622,9 +626,11 @@ class Snapshots::Writer {
         label = recording_.narrator.request(recording_.fact(trip.sent_fact));
         label.erase(std::min(label.find(' '), label.size()));
       }
+      const bool was_lost = !trip.losses.empty() && trip.losses.front() < moment_.at;
+      if (was_lost) label += " (TCP retries)";
       // So that it is never hidden by a box.
       out_.flights.push_back(
-          {from, to, std::move(label), static_cast<float>(0.3 + part * (arrow.is_lost ? 0.2 : 0.5))});
+          {from, to, std::move(label), static_cast<float>(was_lost ? 0.3 : 0.3 + part * (arrow.is_lost ? 0.2 : 0.5))});
     }
   }
 

@@ -203,11 +203,11 @@ std::vector<Draft> drafts_of(Scope& scope) {
   return steps;
 }
 
-std::vector<Step> worded_steps(Scope scope) {
+std::vector<Step> worded_steps(Scope scope, std::string& rest) {
   std::vector<Draft> drafts = drafts_of(scope);
   if (!scope.is_scripted()) drafts = with_expiries_joined(std::move(drafts));
   extend_to_replies(drafts);
-  if (scope.telling == Telling::story) drafts = story_of(scope, drafts);
+  if (scope.telling == Telling::story) drafts = story_of(scope, drafts, rest);
   if (!scope.is_scripted()) drafts = with_grants_joined(std::move(drafts));
   if (scope.telling != Telling::story) drafts = without_repeats(scope, drafts);
   if (scope.is_scripted() && drafts.size() > scripted_steps_max) {
@@ -225,15 +225,17 @@ std::vector<Step> worded_steps(Scope scope) {
 
 std::vector<Step> steps_of(const picture::Recording& recording, const picture::ProcessLog& log, const Cast& cast,
                            Telling telling) {
-  std::vector<Step> steps = worded_steps({recording, log, cast, telling});
+  std::string rest;
+  std::vector<Step> steps = worded_steps({recording, log, cast, telling}, rest);
   if (telling != Telling::scripted) {
     // A rejected write or abandoned work is no good news where it has not prevented the failure.
     for (Step& step : steps)
       if (step.tone == picture::Tone::good && !recording.verdict.passed()) step.tone = picture::Tone::turn;
     steps.push_back(answer_step(recording, steps.empty() ? TrueTime() : steps.back().end));
+    if (!rest.empty()) steps.back().detail += (steps.back().detail.empty() ? "" : " ") + rest;
     return steps;
   }
-  const std::vector<Step> cues = worded_steps({recording, log, cast, telling, true});
+  const std::vector<Step> cues = worded_steps({recording, log, cast, telling, true}, rest);
   SIM_ASSERT(cues.size() == steps.size(), "the steps do not depend on their words");
   for (std::size_t i = 0; i < steps.size(); ++i) steps[i].cue = cues[i].text;
   return steps;

@@ -89,6 +89,9 @@ TEST_CASE("a story has the words of its service and of its question") {
   CHECK_THAT(story_of("for-update-deadlock"),
              ContainsSubstring("deadlock") && !ContainsSubstring(" lease") && !ContainsSubstring("deletes"));
   CHECK_THAT(story_of("raft-split-vote"), ContainsSubstring("plit vote"));
+  CHECK_THAT(story_of("election-late-answer"),
+             ContainsSubstring("alice gets the reply only 9 s later") &&
+                 ContainsSubstring("counted a renewal then; alice's key was overwritten"));
   CHECK_THAT(story_of("zookeeper-herd"), ContainsSubstring("520"));
 }
 
