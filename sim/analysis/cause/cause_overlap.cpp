@@ -123,10 +123,16 @@ class LateHolder {
       return {Mechanism::expired_when_granted, {pause.evidence, expiry()}};
     if (!hold_.extended.empty())
       return {Mechanism::work_outlasted_lease, {{.pattern = "{who} did not renew in time", .who = who_}, expiry()}};
+    // The work has outlasted the lease only if it would not have fitted without the delay either.
+    const auto after = [this](Duration delay) {
+      return hold_.believed_until - delay <= expired_ ? Mechanism::expired_when_granted
+                                                      : Mechanism::work_outlasted_lease;
+    };
     if ((*hold_.granted - taken_) * 10 > expired_ - taken_)
-      return {Mechanism::work_outlasted_lease, {late_return(), expiry()}};
-    if (run_.pause_of(who_, {hold_.asked, *hold_.granted}))  // which may have used up part of the lease
-      return {Mechanism::work_outlasted_lease,
+      return {after(*hold_.granted - taken_), {late_return(), expiry()}};
+    // A pause may have used up part of the lease before the key was written.
+    if (const Disturbance pause = run_.pause_of(who_, {hold_.asked, *hold_.granted}))
+      return {after(pause.effect.end + 100ms >= taken_ ? pause.overlap : 0s),
               {{.pattern = "{who}'s acquire returned with {length} of its lease left",
                 .who = who_,
                 .length = expired_ - *hold_.granted},
@@ -444,11 +450,13 @@ std::optional<Cause> expired_by_other_clock(const CauseIndex& run, const Hold& h
   const Fact* claim =
       run.last(FactKind::extended, at, [&hold](const Fact& one) { return one.acquisition == hold.acquisition; });
   if (claim == nullptr) claim = &run.trace.facts()[hold.grant_fact];
-  if (hold.others_max == 0 || claim->value == never_ends || claim->at >= at || *rival.granted != at)
-    return std::nullopt;
-  const TimeSpan since{claim->at, at};
+  if (hold.others_max == 0 || claim->value == never_ends || claim->at > at || *rival.granted != at) return std::nullopt;
+  TimeSpan since{claim->at, at};
+  for (const Exchange* request : run.requests(hold.client, {hold.asked, claim->at}))  // the last reply may be read late
+    if (request->executed && *request->executed <= claim->at && run.has_role(request->server, Role::node))
+      since.begin = *request->executed;
   const Duration left =
-      Duration(claim->value) - run.story.clocks.read(hold.client, claim->clock, claim->at) - since.length();
+      Duration(claim->value) - run.story.clocks.read(hold.client, claim->clock, since.begin) - since.length();
   Evidence end{
       .pattern = "{who}'s lease had expired, though not on its own clock, when {whom} acquired the lock at {at}",
       .who = hold.client,
@@ -465,12 +473,11 @@ std::optional<Cause> expired_by_other_clock(const CauseIndex& run, const Hold& h
   }
   if (run.has_session(hold)) return std::nullopt;  // which no wall clock ends
   end.pattern = ", so by that clock {who}'s lease had expired when {whom} acquired the lock at {at}";
-  const TimeSpan held{claim->kind == FactKind::granted ? std::min(run.taken_at(hold), claim->at) : claim->at, at};
   for (const Exchange* request : run.requests(rival.client, {at, at}))
     for (const ProcessId process : {request->server, rival.client}) {
-      if (run.has_role(process, Role::store) || run.clock_gain(process, ClockKind::wall, held) < left) continue;
+      if (run.has_role(process, Role::store) || run.clock_gain(process, ClockKind::wall, since) < left) continue;
       Cause cause{process == rival.client ? Mechanism::client_clock : Mechanism::server_clock,
-                  run.clock_faults(process, ClockKind::wall, held, 1, left)};
+                  run.clock_faults(process, ClockKind::wall, since, 1, left)};
       if (cause.evidence.empty()) continue;
       cause.evidence.push_back(end);
       return cause;

@@ -40,10 +40,18 @@ bool has_timed_out(const Hearing& hearing, std::size_t request) {
   });
 }
 
+/// Of a key, under any name, that a request for the lock has written.
 std::size_t expiry_since(const Hearing& hearing, std::size_t since) {
   const std::span<const Fact> facts = hearing.run.trace.facts();
-  for (std::size_t i = since; i < hearing.index; ++i)
-    if (facts[i].kind == FactKind::key_expired && facts[i].resource == hearing.lock) return i;
+  std::set<Resource> keys = {hearing.lock};
+  for (std::size_t i = 0; i < hearing.index; ++i) {
+    if (!keys.contains(facts[i].resource)) {
+      const std::size_t request = facts[i].kind == FactKind::key_set && i < since ? hearing.command_behind(i) : no_fact;
+      if (request != no_fact && facts[request].resource == hearing.lock) keys.insert(facts[i].resource);
+    } else if (i > since && facts[i].kind == FactKind::key_expired) {
+      return i;
+    }
+  }
   return no_fact;
 }
 
@@ -310,6 +318,8 @@ void LockJudge::judge_exclusion(const Call& call) {
     what += fmt::format("; only {} was a reader", hearing_.name_of((call.others_max == 0 ? *earlier : call).client));
   if (others.size() > 1 && call.others_max == 0 && earlier->others_max == INT64_MAX)
     what += fmt::format("; {} was a writer", hearing_.name_of(call.client));
+  if (is_renewed && others.size() == 1 && contract_.voters == 1 && has_timed_out(hearing_, earlier->claimed_after))
+    what += "; that renewal's request had timed out";
   // If the newcomer has the key, the other's claim is the wrong one.
   if (follows_key()) return hearing_.blame(Obligation::exclusion, earlier->claimed_after, std::move(what));
   // While those holders left no room, a release had none to make.
@@ -322,8 +332,9 @@ void LockJudge::judge_exclusion(const Call& call) {
     }
   const std::size_t expiry = contract_.is_on_redis ? expiry_since(hearing_, first_claim) : no_fact;
   if (expiry != no_fact)
-    what += fmt::format("; {} had found the lock's key expired at {}",
-                        hearing_.name_of(hearing_.run.trace.facts()[expiry].process), hearing_.cite(expiry));
+    what += fmt::format(
+        "; {} had found the key \"{}\" expired at {}", hearing_.name_of(hearing_.run.trace.facts()[expiry].process),
+        hearing_.run.trace.key_name(hearing_.run.trace.facts()[expiry].resource), hearing_.cite(expiry));
   const std::size_t release = release_since(full_since);
   if (release != no_fact)
     what += fmt::format("; {}'s release, sent at {}, was executed in between",

@@ -313,7 +313,7 @@ std::string Narrator::phrase(std::size_t index) const {
     case FactKind::message_ignored:
       return fmt::format("ignores a late message from {}", peer);
     case FactKind::request_timed_out:
-      return fmt::format("times out waiting for {}", peer);
+      return fmt::format("times out waiting for {}", fact.peer ? peer : "a server");
     case FactKind::connection_failed:
       return fmt::format("cannot connect to {}", peer);
     case FactKind::link_cut:

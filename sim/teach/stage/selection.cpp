@@ -124,6 +124,7 @@ class StorySelector {
       if (involved_.contains(step.subject)) weight += 15;
       if (step.is_request() && step.tone != picture::Tone::plain) weight += 15;
       if (step.kind == StepKind::vote && recording_.headline) weight -= 30;
+      if (step.kind == StepKind::lapse && !recording_.headline) weight += 35;  // the answer warns of it
       if (grant_of_[i] != SIZE_MAX) weight -= 12;
       if (is_evidence(step) || (first_grant != all_.end() && &step == &*first_grant) || follows_fault(i) ||
           completes_violation(i))

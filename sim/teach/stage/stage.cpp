@@ -6,6 +6,7 @@
 #include <array>
 #include <cmath>
 
+#include "sim/kernel/phrases.hpp"
 #include "sim/teach/stage/boxes.hpp"
 
 namespace lockstep::stage {
@@ -70,7 +71,7 @@ class StagePainter {
         write(pen_, room, {fmt::format("{:.3f} s", seconds)}, Face::strong, look_.quiet, Align::left).right + em_;
     std::vector<std::string> pills = snapshot.violations;
     if (snapshot.further_flights > 0 && shows_flights())
-      pills.push_back(fmt::format("+{} messages", snapshot.further_flights));
+      pills.push_back('+' + counted(snapshot.further_flights, "message"));
     float wanted = 0;
     for (std::size_t i = 0; i < pills.size(); ++i) {
       const auto width_in = [&](const std::string& pill) { return width_of(pill, Face::strong, em_) + 1.2F * em_; };

@@ -215,7 +215,7 @@ TEST_CASE("a shared lock whose key expires under its readers is told so", "[expl
   std::string text;
   for (const Finding& one : search_suite(scenario, with_menu("pause"), 200).findings)
     if (one.breach) text += one.breach->what;
-  CHECK_THAT(text, ContainsSubstring("n1 had found the lock's key expired"));
+  CHECK_THAT(text, ContainsSubstring("n1 had found the key \"job\" expired"));
 }
 
 TEST_CASE("a lost wake-up is reported once, at the line that waits", "[explore][long]") {
