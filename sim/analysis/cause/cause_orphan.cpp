@@ -151,7 +151,8 @@ class Orphan {
       last = one;
       if (words_of(trip.operation).use != Use::locking || trip.arrivals.empty()) continue;
       if (trip.arrivals.front() <= set_ && (!one->reply || run_.story.trips[*one->reply].sent >= set_) &&
-          (one->server == key_.node || run_.is_replicated()))
+          (one->server == key_.node || run_.is_replicated()) &&
+          (write == nullptr || write->executed != set_))  // others may be queued behind it
         write = one;
       if (!run_.is_answered(*one) && unanswered == nullptr) unanswered = one;
       if (run_.is_answered(*one) && unanswered != nullptr && (repeated == nullptr || repeated->life.end < set_))
@@ -211,10 +212,16 @@ class Orphan {
         {write->life.begin, std::max(write->life.end, last == write ? set_ : wait_.begin)});
   }
 
+  bool leads_to_grant(const Fact& write) const {
+    const Hold* attempt = run_.last_attempt(write.peer, key_.resource, write.at);
+    return attempt != nullptr && attempt->granted >= write.at &&
+           run_.sent_by(write.peer, {write.at, *attempt->granted - 1ns}).empty();
+  }
+
   void add_lifetime(Cause& cause) const {
     for (const Fact* renewal : run_.events(FactKind::key_retimed, {wait_.begin, std::min(wait_.end, key_.life.end)}))
       if (renewal->process == key_.node && renewal->resource == key_.resource && renewal->token == key_.token &&
-          renewal->peer != owner_ && run_.has_role(renewal->peer, Role::client))
+          renewal->peer != owner_ && run_.has_role(renewal->peer, Role::client) && !leads_to_grant(*renewal))
         return cause.evidence.push_back({.pattern = "attempts by {who} reset the key's TTL", .who = renewal->peer});
     Evidence place{.pattern = "its key, which had no TTL, remained on {group}"};
     bool has_ttl = false;

@@ -450,7 +450,9 @@ std::optional<Cause> expired_by_other_clock(const CauseIndex& run, const Hold& h
   const Fact* claim =
       run.last(FactKind::extended, at, [&hold](const Fact& one) { return one.acquisition == hold.acquisition; });
   if (claim == nullptr) claim = &run.trace.facts()[hold.grant_fact];
-  if (hold.others_max == 0 || claim->value == never_ends || claim->at > at || *rival.granted != at) return std::nullopt;
+  if (hold.others_max == 0 || claim->value == never_ends || claim->at > at ||
+      std::max(*hold.granted, *rival.granted) != at)
+    return std::nullopt;
   TimeSpan since{claim->at, at};
   for (const Exchange* request : run.requests(hold.client, {hold.asked, claim->at}))  // the last reply may be read late
     if (request->executed && *request->executed <= claim->at && run.has_role(request->server, Role::node))
@@ -468,9 +470,14 @@ std::optional<Cause> expired_by_other_clock(const CauseIndex& run, const Hold& h
     Cause cause{Mechanism::client_clock, run.clock_faults(hold.client, claim->clock, since, -1, -left)};
     if (cause.evidence.empty() && pause) cause = {Mechanism::paused_past_expiry, {pause.evidence}};
     if (cause.evidence.empty()) return std::nullopt;
+    if (*rival.granted != at) {
+      if (cause.mechanism == Mechanism::paused_past_expiry) cause.mechanism = Mechanism::expired_when_granted;
+      end.pattern = "{who}'s lease had already expired when its acquire returned";
+    }
     cause.evidence.push_back(end);
     return cause;
   }
+  if (*rival.granted != at) return std::nullopt;
   if (run.has_session(hold)) return std::nullopt;  // which no wall clock ends
   end.pattern = ", so by that clock {who}'s lease had expired when {whom} acquired the lock at {at}";
   for (const Exchange* request : run.requests(rival.client, {at, at}))

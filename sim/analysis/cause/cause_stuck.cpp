@@ -277,7 +277,8 @@ class StuckCause {
         // The service may keep the place of a rival that crashed before it had a key.
         const Condition* crash = crashed_rival();
         const auto is_its = [&](const KeyLease* key) { return run_.owner_of(*key) == crash->process; };
-        if (crash != nullptr && crash->process != waiter && std::none_of(keys_.begin(), keys_.end(), is_its) &&
+        if (crash != nullptr && crash->process != waiter && crash->span.begin <= span_.begin + 100ms &&
+            std::none_of(keys_.begin(), keys_.end(), is_its) &&
             run_.events(FactKind::memory_lost, {crash->span.begin, span_.begin}).empty())
           continue;
         cause.mechanism = Mechanism::lost_wakeup;

@@ -82,6 +82,8 @@ LockKeys::Change LockKeys::apply_to_queue(const Fact& fact, std::size_t index, s
   }
   if ((fact.kind == FactKind::key_set || fact.kind == FactKind::key_retimed) && revision >= newest && !all_.empty()) {
     LockKey& head = all_.back();
+    if (fact.kind == FactKind::key_set && fact.extra != 0 && actor_of(fact) != head.owner)
+      return {Change::Kind::replaced, &head, actor_of(fact)};
     if (head.owner && fact.value != no_deadline) {  // which only etcd's leader records
       head.written = index;
       head.life = life_of(fact, no_fact);

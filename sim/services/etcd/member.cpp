@@ -342,15 +342,18 @@ void Member::record_change(Resource lock, Record& known, const Cause& cause) {
   if (oldest.empty() && has_own_key) oldest = state_->range({.keys = {own->second}}).reply.kvs;
   const Record present = oldest.empty() ? Record{} : Record{oldest.front().lease, oldest.front().create_revision};
   if (present.created == known.created) {
-    if (std::exchange(known.lease, present.lease) != present.lease)
-      record(FactKind::key_retimed, lock, present, cause, deadline_of(present.lease));
-    return;
+    const LeaseId old = std::exchange(known.lease, present.lease);
+    if (old == present.lease) return;
+    if (!cause.client || !known.owner || std::exchange(known.owner, cause.client) == cause.client)
+      return record(FactKind::key_retimed, lock, present, cause, deadline_of(present.lease));
+    return record(FactKind::key_set, lock, present, cause, deadline_of(present.lease), old);
   }
   if (known.created != 0)
     record(cause.client ? FactKind::key_deleted : FactKind::key_expired, lock, known, cause);
   known = present;
   if (present.created == 0) return;
   const auto creator = creators_.extract(present.created);
+  if (creator) known.owner = creator.mapped().client;
   record(FactKind::key_set, lock, present, creator ? creator.mapped() : Cause{}, deadline_of(present.lease));
 }
 
@@ -366,14 +369,16 @@ std::int64_t Member::deadline_of(LeaseId lease) const {
   return leads() && lease != no_lease ? (now.wall + state_->leases().left(lease, now.monotonic)).ns() : no_deadline;
 }
 
-void Member::record(FactKind kind, Resource lock, const Record& key, const Cause& cause, std::int64_t deadline) const {
+void Member::record(FactKind kind, Resource lock, const Record& key, const Cause& cause, std::int64_t deadline,
+                    LeaseId replaced) const {
   recorder().record({.kind = kind,
                      .process = self(),
                      .peer = source_of(cause),
                      .resource = lock,
                      .acquisition = cause.acquisition,
                      .token = static_cast<std::uint64_t>(key.lease),
-                     .value = deadline},
+                     .value = deadline,
+                     .extra = replaced},
                     key.created);
   // The deadline counts from the request's beginning, and the wall clock may have stepped since.
   if (recorder().wants_details() && request_began_ && deadline != no_deadline && state_->leases().has(key.lease) &&

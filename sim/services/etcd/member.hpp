@@ -58,6 +58,7 @@ class Member : public raft::ReplicatedService {
   struct Record {
     LeaseId lease = no_lease;  // that it is named after
     Revision created = 0;      // 0: nobody holds the lock
+    ProcessId owner{};
   };
 
   std::optional<Reply> answer_alone(const Command& command) override;
@@ -83,7 +84,8 @@ class Member : public raft::ReplicatedService {
   void record_change(Resource lock, Record& record, const Cause& cause);
   void record_queue(Resource lock) const;
   void record_new_end(LeaseId lease, const Cause& cause);
-  void record(FactKind kind, Resource lock, const Record& key, const Cause& cause, std::int64_t deadline = 0) const;
+  void record(FactKind kind, Resource lock, const Record& key, const Cause& cause, std::int64_t deadline = 0,
+              LeaseId replaced = no_lease) const;
   std::int64_t deadline_of(LeaseId lease) const;
   std::string prefix_of(Resource lock) const;
   std::string key_of(const Request& request) const;

@@ -201,6 +201,16 @@ TEST_CASE("a renewal that renews nothing is blamed at its own request", "[explor
   CHECK_THAT(text, ContainsSubstring("validity") && ContainsSubstring("script:7"));
 }
 
+TEST_CASE("a put on another client's key overwrites it", "[explore]") {
+  const Json json = on_etcd_with(R"(service = "etcd"
+      function acquire(name)
+        return etcd.txn({ success = { { put = name, value = "", lease = etcd.session() } } }) and { name = name }
+      end
+      function release(lease) return etcd.delete(lease.name) end)",
+                                 "[]");
+  CHECK_THAT(breach_text(json), ContainsSubstring("bob overwrote alice's key"));
+}
+
 TEST_CASE("a shared lock whose key expires under its readers is told so", "[explore]") {
   const Scenario scenario = scenario_of_script(R"(terms = { shared = true }
     local add = [[local old = redis.call("GET", KEYS[1])
