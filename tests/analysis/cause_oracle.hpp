@@ -276,6 +276,8 @@ class CauseOracle {
       instants.insert(instants.end(), ends.begin(), ends.end());
       instants.push_back(seconds(violation_.at) + seconds(violation_.lasted) / 2);
       const double offset = seconds(Duration(line.value - first_wall_reading()) - line.at.since_zero());
+      for (const double asked : times({K::acquire_started})(who))
+        found.push_back(std::abs((seconds(violation_.at) - asked) * static_cast<double>(line.extra) / 1e9));
       for (const double at : instants)
         for (const double since : {seconds(line.at), last_write_before(at)})
           for (const double base : {0.0, offset})
@@ -343,6 +345,16 @@ class CauseOracle {
                      times({K::key_deleted, K::key_set, K::key_evicted, K::key_lost, K::memory_lost, K::key_retimed});
     return {
         {"paused from # to #", {times({K::stopped}), resumed}},
+        {"lasted from # to #",
+         {times({K::acquire_started, K::release_started, K::lease_abandoned}),
+          times({K::granted, K::refused, K::released, K::crashed, K::ended})}},
+        {"shared acquire at #", {times({K::acquire_started})}},
+        {"with # of its lease left", {[grant, expiry](const Who& who) {
+           Numbers left;
+           for (const double end : expiry(who))
+             for (const double begin : grant(who)) left.push_back(end - begin);
+           return left;
+         }}},
         {"suspended from # to #", {times({K::suspended}), resumed}},
         {"slowed down from # to #", {times({K::slowed, K::restarted}), times({K::slowed, K::crashed, K::ended})}},
         {"slow command from # to #",
@@ -532,7 +544,8 @@ class CauseOracle {
         {"unknown", [] { return true; }},
         {"paused_past_expiry", [&] { return paused() && granted(); }},
         {"slowed_past_expiry", [&] { return has({K::slowed}, Role::client) && granted(); }},
-        {"work_outlasted_lease", [&] { return granted() && !violations_without(all_faults()).empty(); }},
+        {"work_outlasted_lease",
+         [&] { return granted() && (has_inner_acquire() || !violations_without(all_faults()).empty()); }},
         {"expired_when_granted", [&] { return longest_acquire() > 100ms; }},
         {"slow_store",
          [&] {
@@ -628,6 +641,15 @@ class CauseOracle {
     return all;
   }
 
+  /// A fault may prolong a critical section that calls a lock.
+  bool has_inner_acquire() const {
+    std::map<ProcessId, int> held;
+    return count([&held](const Fact& fact) {
+             held[fact.process] += fact.kind == K::granted ? 1 : fact.kind == K::release_started ? -1 : 0;
+             if (fact.kind == K::crashed) held[fact.process] = 0;
+             return fact.kind == K::acquire_started && held[fact.process] > 0;
+           }) > 0;
+  }
   Duration longest_acquire() const {
     std::map<AcquisitionId, TrueTime> started;
     Duration most{0};

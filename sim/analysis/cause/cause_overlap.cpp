@@ -123,6 +123,7 @@ class LateHolder {
       return {Mechanism::expired_when_granted, {pause.evidence, expiry()}};
     if (!hold_.extended.empty())
       return {Mechanism::work_outlasted_lease, {{.pattern = "{who} did not renew in time", .who = who_}, expiry()}};
+    if (const std::optional<Evidence> call = inner_call()) return {Mechanism::work_outlasted_lease, {*call, expiry()}};
     // The work has outlasted the lease only if it would not have fitted without the delay either.
     const auto after = [this](Duration delay) {
       return hold_.believed_until - delay <= expired_ ? Mechanism::expired_when_granted
@@ -159,6 +160,29 @@ class LateHolder {
   }
 
  private:
+  /// A further acquire or release, without which the holder would have left in time.
+  std::optional<Evidence> inner_call() const {
+    for (const Fact* start : run_.events(FactKind::acquire_started, {*hold_.granted, expired_})) {
+      const Hold* inner = run_.hold(start->acquisition);
+      if (inner == nullptr || inner == &hold_ || inner->client != who_) continue;
+      const TimeSpan wait = inner->wait(run_.story.end);
+      Evidence call{.pattern = "{who}'s acquire of {resource} lasted from {at} to {until}",
+                    .who = who_,
+                    .at = wait.begin,
+                    .until = wait.end,
+                    .resource = inner->resource};
+      if (explains_delay(wait.length())) return call;
+      const Fact* end = run_.last(FactKind::released, hold_.believed_until,
+                                  [inner](const Fact& one) { return one.acquisition == inner->acquisition; });
+      if (end == nullptr || !inner->granted || !explains_delay(end->at - inner->believed_until)) continue;
+      call.pattern = "{who}'s release of {resource} lasted from {at} to {until}";
+      call.at = inner->believed_until;
+      call.until = end->at;
+      return call;
+    }
+    return std::nullopt;
+  }
+
   /// Requests that name no lock may be those of another lock.
   bool surely_renews() const {
     if (!hold_.extended.empty() || !hold_.not_extended.empty() || hold_.valid_until == TrueTime::max()) return true;
@@ -223,7 +247,8 @@ class LateHolder {
       return {Mechanism::expired_when_granted, {fault.evidence, late_return(), expiry()}};
     if (!surely_renews())
       return {Mechanism::work_outlasted_lease,
-              {fault.evidence, {.pattern = "{who} did not release in time", .who = who_}, expiry()}};
+              {fault.evidence, inner_call().value_or(Evidence{.pattern = "{who} did not release in time", .who = who_}),
+               expiry()}};
     Evidence effect{.pattern = ", so {who} could not renew", .who = who_};
     // The fault need not have prevented the renewal: a reply was late, or the other nodes would have sufficed.
     if (fault.request != nullptr &&

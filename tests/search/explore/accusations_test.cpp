@@ -12,6 +12,7 @@
 #include "sim/analysis/contract/judge.hpp"
 #include "sim/analysis/needed_faults.hpp"
 #include "sim/scenario/format/settings.hpp"
+#include "tests/analysis/cause_oracle.hpp"
 #include "tests/search/explore/support.hpp"
 
 namespace lockstep::explore {
@@ -110,6 +111,36 @@ TEST_CASE("no correct Lua lock is accused under random schedules of several faul
             FAIL_CHECK(fmt::format("{}: {}; {}", name, one.breach->what, fmt::join(fault_texts(one.scenario), "; ")));
       }
     }
+}
+
+TEST_CASE("the causes of a correct Lua lock's failures are true, and do not accuse it", "[explore][exhaustive]") {
+  using enum Mechanism;
+  const std::set<Mechanism> accusing = {granted_while_held, disjoint_quorums, foreign_delete, foreign_overwrite,
+                                        foreign_renewal,    self_blocked,     livelock,       unknown};
+  std::set<Mechanism> seen;
+  for (const std::string folder : {"examples/lua/", "tests/search/explore/locks/"})
+    for (const auto& file : std::filesystem::directory_iterator(LOCKSTEP_SOURCE_DIR "/" + folder)) {
+      const std::string name = file.path().filename();
+      if (folder != "examples/lua/" && !name.starts_with("correct-")) continue;
+      Options options = with_menu("default", 3);
+      options.has_suite = true;
+      options.aims = false;
+      options.random_runs = 600;
+      options.jobs = 2;
+      for (const Finding& one : search(scenario_of_script(text_of_lock(folder + name)).value(), options).findings) {
+        if (one.breach || one.only_blocks) continue;
+        const Run done = run(one.scenario);
+        const Failure failure = with_needed_faults(one.scenario, done, failures_in(done).at(0));
+        const lockstep::testing::CauseOracle oracle(one.scenario, done, done.violations[failure.violation]);
+        const auto objections =
+            oracle.check_evidence(name_of(failure.mechanism), failure.cause.substr(0, failure.cause.find("; as for ")));
+        CAPTURE(name, failure.cause, objections, to_json(one.scenario).dump());
+        CHECK(objections.empty());
+        CHECK_FALSE(accusing.contains(failure.mechanism));
+        seen.insert(failure.mechanism);
+      }
+    }
+  CHECK(seen.size() >= 15);
 }
 
 TEST_CASE("the twins of locks with a distant mistake are not accused", "[explore][long]") {
