@@ -144,6 +144,7 @@ class Orphan {
 
   /// The acquire wrote the key, or reached the head of a queue, but did not return the lock.
   Cause without_grant() const {
+    const auto is_refused = [this](const Exchange& one) { return run_.story.trips[*one.reply].outcome == Outcome::no; };
     const Exchange *write = nullptr, *unanswered = nullptr, *repeated = nullptr, *last = nullptr;
     for (const Exchange* one : run_.requests(owner_, {hold_->asked, wait_.begin + wait_.length() / 2})) {
       const Trip& trip = run_.trip_of(*one);
@@ -155,7 +156,8 @@ class Orphan {
           (write == nullptr || write->executed != set_))  // others may be queued behind it
         write = one;
       if (!run_.is_answered(*one) && unanswered == nullptr) unanswered = one;
-      if (run_.is_answered(*one) && unanswered != nullptr && (repeated == nullptr || repeated->life.end < set_))
+      if (run_.is_answered(*one) && unanswered != nullptr &&
+          (repeated == nullptr || repeated->life.end < set_ || (is_refused(*repeated) && !is_refused(*one))))
         repeated = one;
     }
     const TimeSpan attempt{hold_->asked, std::max(set_, wait_.begin)};

@@ -634,14 +634,22 @@ Cause granted_anyway(const CauseIndex& run, const Hold& first, const Hold& secon
         return {Mechanism::lost_in_restart,
                 {run.crash_as(*crash, "{who} {detail} at {at} and lost its data while {whom} held the lock",
                               first.client)}};
+    const bool is_in_order = first.grant_fact < second.grant_fact;
+    const Hold &earlier = is_in_order ? first : second, &later = is_in_order ? second : first;
+    Evidence grants{
+        .pattern = "{who} acquired the lock at {at}, and {whom} at {until}, before the former had released {resource}",
+        .who = earlier.client,
+        .whom = later.client,
+        .at = *earlier.granted,
+        .until = *later.granted,
+        .resource = first.resource};
+    Evidence full{.pattern = "{who} acquired the lock at {at}, although {group} held all its permits",
+                  .who = later.client,
+                  .at = *later.granted};
+    for (const Hold* holder : run.holders(first.resource, {full.at, full.at}))
+      if (holder != &later) full.group.push_back(holder->client);
     return {Mechanism::granted_while_held,
-            {{.pattern =
-                  "{who} acquired the lock at {at}, and {whom} at {until}, before the former had released {resource}",
-              .who = first.client,
-              .whom = second.client,
-              .at = *first.granted,
-              .until = *second.granted,
-              .resource = first.resource}}};
+            {later.others_max > 0 && std::ssize(full.group) > later.others_max ? full : grants}};
   }
   Evidence held{.pattern = "{who} held the lock on {group}", .who = first.client};
   Evidence taken{.pattern = ", and {who} acquired it on {group} only", .who = second.client, .at = *second.granted};

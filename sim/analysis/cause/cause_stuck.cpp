@@ -381,7 +381,11 @@ class StuckCause {
     Cause cause{Mechanism::requests_refused, {failed_attempts()}};
     const Fact* grant = last_grant();
     if (const Condition* crash = crashed_rival()) {
-      add_fault(cause, run_.crash_as(*crash, "{who} {detail} at {at}"));
+      const bool was_holder = grant != nullptr && grant->process == crash->process &&
+                              run_.hold(grant->acquisition)->believed_until == crash->span.begin;
+      if (was_holder) cause.mechanism = Mechanism::crashed_holder;
+      add_fault(cause, run_.crash_as(*crash, was_holder ? "{who} {detail} at {at} without having released the lock"
+                                                        : "{who} {detail} at {at}"));
     } else if (const Fact* loss =
                    run_.last(FactKind::memory_lost, span_.begin + span_.length() / 2, [&](const Fact& fact) {
                      return run_.has_role(fact.process, Role::node) &&

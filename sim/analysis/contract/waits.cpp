@@ -187,6 +187,13 @@ void LockJudge::judge_waiter(const Call& call) {
     if (const auto head = keys_.present().find(ProcessId());
         follows_key() && head != keys_.present().end() && head->second->owner == call.client)
       what += "; the oldest key was its own";
+    if (const std::size_t grant = hearing_.last(FactKind::granted); grant != no_fact && !follows_key())
+      if (const Acquisition* const last = hearing_.run.history.find(hearing_.run.trace.facts()[grant].acquisition);
+          last->crashed && last->crashed.fact < hearing_.index && !last->release_started) {
+        hearing_.cite(grant);
+        what += fmt::format("; its last holder, {}, had crashed at {}", hearing_.name_of(last->client),
+                            hearing_.cite(last->crashed.fact));
+      }
     // A script's wait for a published message names no lock.
     const bool hangs = open != no_fact && contract_.is_on_redis &&
                        lua_source_of(hearing_.scenario.algorithm) != nullptr &&

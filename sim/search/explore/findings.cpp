@@ -72,7 +72,8 @@ class Simplifier {
         Scenario fewer = finding.scenario;
         shrinking::remove_faults(fewer, i, 1);
         for (Finding& other : judging_.findings_in(fewer, run(fewer))) {
-          if (!other.is_violation || other.only_blocks || other.failure.mechanism != finding.failure.mechanism ||
+          if (!other.is_violation || other.only_blocks ||
+              (!other.breach && other.failure.mechanism != finding.failure.mechanism) ||
               (finding.failure.checks & ~other.failure.checks).any())
             continue;
           other.size = finding.size;
