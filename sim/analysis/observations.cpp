@@ -80,9 +80,11 @@ void Observations::observe_attempts(const Run& run) {
     const FactKind kind = run.trace.facts()[event.fact].kind;
     if (kind == FactKind::granted && (holder == nullptr || holder->counts_from <= one.counts_from)) holder = &one;
     if (kind == FactKind::released || kind == FactKind::extended || kind == FactKind::extension_failed)
-      note(Observation::late_release, holder != nullptr && holder->client != one.client && !may_share(*holder, one) &&
-                                          holder->phase_after(event.fact) == Phase::inside &&
-                                          (kind != FactKind::released || holder->counts_from < one.release_started.at));
+      note(Observation::late_release,
+           holder != nullptr && holder->client != one.client && !may_share(*holder, one) &&
+               (holder->phase_after(event.fact) == Phase::inside ||
+                (kind == FactKind::released && holder->phase_after(one.release_started.fact) == Phase::inside)) &&
+               (kind != FactKind::released || holder->counts_from < one.release_started.at));
   }
 }
 

@@ -30,9 +30,9 @@ class Records {
     const bool touched = fact.kind == FactKind::key_deleted || fact.kind == FactKind::key_retimed;
     if (touched && is_foreign(fact, record) && !is_takeover(index)) violations.push_back(foreign(fact, index, record));
 
-    // Where clients INCR the key, it is that of the one that counted to 1.
+    // Where clients INCR the key, it is that of the one that counted to 1. A key with a revision has lease ids instead.
     const bool is_increment = fact.extra != 0 && fact.token == static_cast<std::uint64_t>(fact.extra) + 1;
-    if (fact.kind == FactKind::key_set && is_increment && record.creator) {
+    if (fact.kind == FactKind::key_set && is_increment && record.creator && trace_.note_of(index) == 0) {
       record.token = fact.token;
     } else if (fact.kind == FactKind::key_set) {
       record = {.creator = creator,

@@ -319,7 +319,8 @@ class LateHolder {
   const char* end_verb() const { return is_reported() ? " was reported lost" : " expired"; }
 
   std::string ending() const {
-    const bool outlasts_key = hold_.valid_until > at_ && hold_.valid_until != TrueTime::max();
+    const bool outlasts_key =
+        hold_.valid_until > at_ && hold_.valid_until != TrueTime::max() && lapse_before(hold_, at_) != expired_;
     for (const KeyLease* key : run_.keys_of(hold_, at_))
       if (key->end == KeyLease::End::overwritten && key->life.end == expired_) return "key was overwritten as expired";
     return std::string(run_.has_session(hold_) ? "session" : outlasts_key ? "key" : "lease") + end_verb();

@@ -32,12 +32,17 @@ std::size_t last_sent_by(const Hearing& hearing, ProcessId client, std::size_t s
   return no_fact;
 }
 
-bool has_timed_out(const Hearing& hearing, std::size_t request) {
-  if (request == no_fact) return false;
+/// "; the renewal's request had timed out", or nothing. A script's reply on Redis means whatever its author likes.
+std::string_view failure_of_renewal(const Hearing& hearing, std::size_t request) {
+  if (request == no_fact || hearing.contract.voters > 1) return "";
   const auto facts = hearing.run.trace.facts().first(hearing.index).subspan(request);
-  return std::any_of(facts.begin(), facts.end(), [&sent = facts.front()](const Fact& one) {
-    return one.kind == FactKind::request_timed_out && one.process == sent.process && one.message == sent.message;
-  });
+  for (const Fact& one : facts) {
+    if (one.process != facts.front().process || one.message != facts.front().message) continue;
+    if (one.kind == FactKind::request_timed_out) return "; the renewal's request had timed out";
+    if (one.kind == FactKind::message_delivered && one.outcome == Outcome::no && !hearing.contract.is_on_redis)
+      return "; the renewal's request had been refused";
+  }
+  return "";
 }
 
 /// Of a key, under any name, that a request for the lock has written.
@@ -270,13 +275,11 @@ void LockJudge::judge_validity(const Call& call, PooledVector<const LockKey*> ke
       key != nullptr && left > 0s && verb == "granted" && key->written > record_of(call).started.fact;
   std::size_t request = is_written ? key->written_by : last_request(call);
   if (!contract_.is_on_redis && verb != "granted") request = call.claimed_after;
-  const bool is_unanswered = verb != "granted" && contract_.voters == 1 && has_timed_out(hearing_, call.claimed_after);
+  const std::string_view failure = verb == "granted" ? "" : failure_of_renewal(hearing_, call.claimed_after);
   hearing_.blame(Obligation::validity, request,
                  fmt::format("{}'s lease, {} at {}, ends {} after its key{}{}", client, verb, hearing_.cite_present(),
                              words_of(claimed - left), contract_.voters > 1 ? "s on a majority" : "",
-                             is_leftover     ? ", which an earlier acquire had left"
-                             : is_unanswered ? "; the request had timed out"
-                                             : ""));
+                             is_leftover ? ", which an earlier acquire had left" : failure));
 }
 
 void LockJudge::judge_exclusion(const Call& call) {
@@ -318,10 +321,11 @@ void LockJudge::judge_exclusion(const Call& call) {
     what += fmt::format("; only {} was a reader", hearing_.name_of((call.others_max == 0 ? *earlier : call).client));
   if (others.size() > 1 && call.others_max == 0 && earlier->others_max == INT64_MAX)
     what += fmt::format("; {} was a writer", hearing_.name_of(call.client));
-  if (is_renewed && others.size() == 1 && contract_.voters == 1 && has_timed_out(hearing_, earlier->claimed_after))
-    what += "; that renewal's request had timed out";
-  // If the newcomer has the key, the other's claim is the wrong one.
-  if (follows_key()) return hearing_.blame(Obligation::exclusion, earlier->claimed_after, std::move(what));
+  // If the newcomer has the key, the other's claim is the wrong one. A renewal makes nobody a newcomer.
+  const bool renews = hearing_.run.trace.facts()[call.claimed].kind == FactKind::extended;
+  const std::size_t request = (renews ? call : *earlier).claimed_after;
+  if (renews || (is_renewed && others.size() == 1)) what += failure_of_renewal(hearing_, request);
+  if (follows_key()) return hearing_.blame(Obligation::exclusion, request, std::move(what));
   // While those holders left no room, a release had none to make.
   for (const Call& other : calls_)
     if (const std::size_t deletion = counts(other) ? foreign_deletion_of(other) : no_fact; deletion != no_fact) {

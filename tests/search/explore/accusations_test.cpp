@@ -240,6 +240,10 @@ TEST_CASE("a put on another client's key overwrites it", "[explore]") {
       function release(lease) return etcd.delete(lease.name) end)",
                                  "[]");
   CHECK_THAT(breach_text(json), ContainsSubstring("bob overwrote alice's key"));
+  const Run done = run(contract::parse(json));
+  const auto release = std::ranges::find(done.violations, Check::foreign_release, &Violation::check);
+  REQUIRE(release != done.violations.end());
+  CHECK_THAT(release->text, ContainsSubstring("which bob had created"));
 }
 
 TEST_CASE("a shared lock whose key expires under its readers is told so", "[explore]") {
