@@ -350,10 +350,10 @@ class CauseOracle {
           times({K::granted, K::refused, K::released, K::crashed, K::ended})}},
         {"shared acquire at #", {times({K::acquire_started})}},
         {"with # of its lease left", {[grant, expiry](const Who& who) {
-           Numbers left;
+           Numbers lengths;
            for (const double end : expiry(who))
-             for (const double begin : grant(who)) left.push_back(end - begin);
-           return left;
+             for (const double begin : grant(who)) lengths.push_back(end - begin);
+           return lengths;
          }}},
         {"suspended from # to #", {times({K::suspended}), resumed}},
         {"slowed down from # to #", {times({K::slowed, K::restarted}), times({K::slowed, K::crashed, K::ended})}},

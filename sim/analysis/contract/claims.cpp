@@ -26,7 +26,7 @@ std::size_t last_sent_by(const Hearing& hearing, ProcessId client, std::size_t s
   const Trace& trace = hearing.run.trace;
   for (std::size_t i = hearing.index; i-- > since;)
     if (const Fact& fact = trace.facts()[i]; fact.kind == FactKind::message_sent && fact.process == client &&
-                                             trace.role_of(fact.peer) == Role::node &&
+                                             fact.peer && trace.role_of(fact.peer) == Role::node &&
                                              (!fact.resource || fact.resource == hearing.lock))
       return i;
   return no_fact;
@@ -275,10 +275,13 @@ void LockJudge::judge_validity(const Call& call, PooledVector<const LockKey*> ke
       key != nullptr && left > 0s && verb == "granted" && key->written > record_of(call).started.fact;
   std::size_t request = is_written ? key->written_by : last_request(call);
   if (!contract_.is_on_redis && verb != "granted") request = call.claimed_after;
+  // The verdict ignores a fault that ended the key early, but the sentence must not.
+  const bool is_gone = key != nullptr && contract_.voters == 1 && keys_.end_of(*key) <= hearing_.now;
+  const Duration gap = is_gone ? claimed + (hearing_.now - keys_.end_of(*key)) : claimed - left;
   const std::string_view failure = verb == "granted" ? "" : failure_of_renewal(hearing_, call.claimed_after);
   hearing_.blame(Obligation::validity, request,
                  fmt::format("{}'s lease, {} at {}, ends {} after its key{}{}", client, verb, hearing_.cite_present(),
-                             words_of(claimed - left), contract_.voters > 1 ? "s on a majority" : "",
+                             words_of(gap), contract_.voters > 1 ? "s on a majority" : "",
                              is_leftover ? ", which an earlier acquire had left" : failure));
 }
 
