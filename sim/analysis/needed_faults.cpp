@@ -1,8 +1,10 @@
 #include "sim/analysis/needed_faults.hpp"
 
-#include "sim/analysis/cause/cause_index.hpp"
+#include "algorithms/user/user_locks.hpp"
+#include "sim/analysis/cause/cause_observed.hpp"
 #include "sim/analysis/timeout_in_cause.hpp"
 #include "sim/scenario/format/settings.hpp"
+#include "sim/services/list/services.hpp"
 
 namespace lockstep {
 namespace exports {
@@ -18,6 +20,7 @@ class FaultTest {
 
   Cause find() {
     Cause cause = with_tested_faults();
+    if (std::optional<Cause> observed = of_script(cause.mechanism)) return *observed;
     add_node_timeout(scenario_, run_.trace, story_, violation_.resource, cause);
     return cause;
   }
@@ -29,9 +32,26 @@ class FaultTest {
   using Faults = std::bitset<tested_faults_max>;  // indexed like fired_
   using Kinds = std::initializer_list<FaultKind>;
 
+  bool is_testable() const {
+    return !fired_.empty() && fired_.size() <= tested_faults_max && run_.counters.events <= tested_events_max;
+  }
+
+  std::optional<Cause> of_script(Mechanism inferred) const {
+    if (lua_source_of(scenario_.algorithm) == nullptr || !is_testable() || needless_.count() == fired_.size())
+      return std::nullopt;
+    // Of a recurring fault, the test does not tell which occurrence matters.
+    for (std::size_t i = 0; i < fired_.size(); ++i)
+      if (!needless_[i] && (spec(i).every || spec(i).rate)) return std::nullopt;
+    const CauseIndex index(run_.trace, story_);
+    Cause faults;
+    add_unnamed(index, ~needless_, faults);
+    std::erase_if(faults.evidence, [](const Evidence& one) { return one.pattern.ends_with(' '); });  // conjunctions
+    return observed_cause(index, violation_, std::move(faults.evidence), inferred);
+  }
+
   Cause with_tested_faults() {
     Cause cause = cause_of(run_.trace, story_, violation_);
-    if (fired_.empty() || fired_.size() > tested_faults_max || run_.counters.events > tested_events_max) return cause;
+    if (!is_testable()) return cause;
     // Needless faults stay out of later runs. So of two that would each suffice, the one that is named remains.
     const Faults named = named_in(CauseIndex(run_.trace, story_), cause);
     for (const bool is_named : {false, true})
@@ -41,14 +61,18 @@ class FaultTest {
       find_dependent(cause.mechanism);
       cause = without_needless();
     }
-    const CauseIndex index(run_.trace, story_);
-    const Faults missing = needed_ & ~named_in(index, cause);
+    add_unnamed(CauseIndex(run_.trace, story_), needed_, cause);
+    return cause;
+  }
+
+  void add_unnamed(const CauseIndex& index, Faults faults, Cause& cause) const {
+    const Faults missing = faults & ~named_in(index, cause);
     std::vector<std::string> untraced;
     for (std::size_t i = 0; i < fired_.size(); ++i)
-      if (missing[i] && !add_traced(index, i, cause)) untraced.push_back('"' + fault_texts(scenario_)[fired_[i]] + '"');
+      if (missing[i] && !add_traced(index, i, cause) && needed_[i])
+        untraced.push_back('"' + fault_texts(scenario_)[fired_[i]] + '"');
     if (!untraced.empty())
       cause.evidence.push_back({.pattern = "the failure needs {detail}", .detail = listed(untraced)});
-    return cause;
   }
 
   const FaultSpec& spec(std::size_t i) const { return scenario_.faults[fired_[i]]; }
@@ -123,7 +147,12 @@ class FaultTest {
   Faults sources(const Condition& one) const {
     using enum FaultKind;
     const Kinds by_trouble[] = {{stop}, {suspend}, {slow}, {crash, restart, power_loss, shutdown}, {slow_command}};
-    return sources(by_trouble[static_cast<std::size_t>(one.kind)], one.span, one.process);
+    Faults found = sources(by_trouble[static_cast<std::size_t>(one.kind)], one.span, one.process);
+    // A service's own fault, such as a slow script, may occupy its server.
+    for (std::size_t i = 0; i < fired_.size() && one.kind == Condition::Trouble::occupied && found.none(); ++i)
+      if (own_fault(spec(i).kind) != nullptr)
+        found = sources({spec(i).kind}, {one.span.begin, one.span.begin}, one.process);
+    return found;
   }
   Faults sources(Kinds kinds, TimeSpan span, std::span<const Cut::Link> links) const {
     Faults found;

@@ -82,7 +82,8 @@ std::string explanation_page(const Console& console, const Explanation& explanat
   const Run unchanged = run(chosen.scenario);
   Summary summary = summarise_with_cause(chosen.scenario, unchanged);
   const bool is_damage = summary.is_caused_by_breach && !is_liveness(explanation.failure.check);
-  page.heading(fmt::format("Cause ({})", name_of(explanation.failure.mechanism)));
+  const Mechanism mechanism = explanation.failure.mechanism;
+  page.heading(mechanism == Mechanism::unknown ? "Cause" : fmt::format("Cause ({})", name_of(mechanism)));
   page.paragraph(page.wording(
       (is_damage ? summary.cause : explanation.failure.cause) + ". " + explanation.verdict,
       (is_damage ? summary.brief_cause : explanation.failure.brief_cause) + ". " + explanation.brief_verdict));

@@ -22,7 +22,8 @@ std::string shrunk_page(const Console& console, const Shrunk& shrunk, const Fail
   page.paragraph(fmt::format("Removed {}. It still violates {}.",
                              shrunk.removed.empty() ? "nothing" : listed(shrunk.removed),
                              listed(check_names(failure.checks))));
-  page.heading(fmt::format("Cause ({})", name_of(failure.mechanism)));
+  page.heading(failure.mechanism == Mechanism::unknown ? "Cause"
+                                                       : fmt::format("Cause ({})", name_of(failure.mechanism)));
   page.paragraph(failure.cause + '.');
   page.heading("Scenario");
   std::vector<std::string> nodes;

@@ -418,6 +418,7 @@ class CauseOracle {
         {"until #, after", {set}},
         {"token #", {token}},
         {"renewal failed at #", {times({K::extension_failed})}},
+        {"counted a renewal at #", {times({K::extended})}},
         {"successful renewal at #", {times({K::extended})}},
         {"could not renew after #", {times({K::extended})}},
         {"acquired the lock at #", {grant}},

@@ -21,7 +21,7 @@ std::optional<Cause> cause_by_breach(Cause cause, const Breach& breach, const Ru
     return std::nullopt;
   std::set<std::size_t> named = {0};
   std::erase_if(cause.evidence, [&](const Evidence& one) {
-    const bool stands_alone = one.pattern.starts_with('{');
+    const bool stands_alone = one.pattern.starts_with('{') || one.pattern.starts_with("the ");
     return !stands_alone || !named.insert(one.fault).second;
   });
   cause.evidence.push_back({.pattern = "{detail}", .detail = breach.what});

@@ -45,6 +45,24 @@ std::string_view failure_of_renewal(const Hearing& hearing, std::size_t request)
   return "";
 }
 
+/// The last request with which a client followed one that had timed out, if a server executed it since this fact.
+std::size_t clean_up_since(const Hearing& hearing, std::size_t since) {
+  const std::span<const Fact> facts = hearing.run.trace.facts();
+  std::map<ProcessId, TrueTime> timeouts;
+  std::map<MessageId, std::size_t> sent;
+  std::size_t last = no_fact;
+  for (std::size_t i = 0; i < hearing.index; ++i) {
+    const Fact& fact = facts[i];
+    if (fact.kind == FactKind::request_timed_out) timeouts[fact.process] = fact.at;
+    if (fact.kind == FactKind::message_sent && timeouts.contains(fact.process) && timeouts[fact.process] == fact.at)
+      sent[fact.message] = i;
+    if (i > since && fact.kind == FactKind::command_executed && fact.outcome != Outcome::no &&
+        sent.contains(fact.message))
+      last = sent[fact.message];
+  }
+  return last;
+}
+
 /// Of a key, under any name, that a request for the lock has written.
 std::size_t expiry_since(const Hearing& hearing, std::size_t since) {
   const std::span<const Fact> facts = hearing.run.trace.facts();
@@ -212,10 +230,10 @@ void LockJudge::judge_grant(const Call& call) {
         Obligation::ownership, deleted_late->deleted_by,
         fmt::format("an earlier request of {} deleted the key with which it was granted the lock at {}", client,
                     hearing_.cite_present()));
-  const std::string lack = contract_.key == Contract::Key::head_of_queue ? "although its key had not been the oldest"
-                           : keys.empty()
-                               ? "without its key on any server"
-                               : fmt::format("with its key on too few servers: {} instead of {}", keys.size(), needed);
+  const std::string lack =
+      contract_.key == Contract::Key::head_of_queue ? "although its key, if it had one, had not been the oldest"
+      : keys.empty()                                ? "without its key on any server"
+                     : fmt::format("with its key on too few servers: {} instead of {}", keys.size(), needed);
   hearing_.blame(Obligation::grant, last_request(call),
                  fmt::format("{} was granted the lock at {} {}", client, hearing_.cite_present(), lack));
 }
@@ -346,6 +364,9 @@ void LockJudge::judge_exclusion(const Call& call) {
   if (release != no_fact)
     what += fmt::format("; {}'s release, sent at {}, was executed in between",
                         hearing_.name_of(hearing_.run.trace.facts()[release].process), hearing_.cite(release));
+  // A release that has made room may have made too much.
+  if (release == no_fact) hearing_.cite(release_since(first_claim));
+  if (release == no_fact) hearing_.cite(clean_up_since(hearing_, first_claim));
   hearing_.cite(last_request(call));
   hearing_.blame(Obligation::exclusion, release != no_fact ? release : last_request(call), std::move(what));
 }

@@ -5,6 +5,7 @@
 
 #include <algorithm>
 
+#include "sim/analysis/needed_faults.hpp"
 #include "sim/analysis/verdict.hpp"
 #include "sim/program/common/output_file.hpp"
 #include "sim/program/common/run_options.hpp"
@@ -67,10 +68,14 @@ int choose_failure(const FailureArguments& arguments, const CommandContext& cont
                             (parsed.options.seed ? fmt::format(" --seed {}", scenario.seed) : "");
   const Run done = run(scenario);
   const std::vector<Failure> failures = failures_in(done);
-  const auto chosen = std::find_if(failures.begin(), failures.end(), [&](const Failure& one) {
+  auto chosen = std::find_if(failures.begin(), failures.end(), [&](const Failure& one) {
     return arguments.check.empty() || name_of(one.mechanism) == arguments.check ||
            has_check_named(one.checks, arguments.check);
   });
+  if (chosen == failures.end())  // a report names the tested mechanism
+    chosen = std::find_if(failures.begin(), failures.end(), [&](const Failure& one) {
+      return name_of(with_needed_faults(scenario, done, one).mechanism) == arguments.check;
+    });
   int status = expectation_failed;
   if (chosen != failures.end())
     status = work({scenario, *source, *chosen, program_name() + " run " + input, arguments.json, arguments.out});

@@ -60,7 +60,8 @@ class Simplifier {
     finding.is_worst = failures_in(done).front().mechanism == again->failure.mechanism;
     finding.failure = with_needed_faults(finding.scenario, done, again->failure);
     if (!finding.breach && drop_misleading_fault(finding)) return simplify(finding);
-    finding.failure.mechanism = again->failure.mechanism;  // which names the finding
+    if (finding.is_shared()) finding.tested_mechanism = finding.failure.mechanism;
+    finding.failure.mechanism = again->failure.mechanism;  // by which it is reproduced
   }
 
  private:
@@ -68,12 +69,14 @@ class Simplifier {
   /// Needs: the finding has its tested mechanism.
   bool drop_misleading_fault(Finding& finding) const {
     const DefectsThrow defects_throw;
-    for (std::size_t i = scenario_.faults.size(); i < finding.scenario.faults.size(); ++i) try {
+    const std::size_t own = scenario_.faults.size(), all = finding.scenario.faults.size();
+    for (std::size_t i = own; i < all + (own > 0 ? 1 : 0); ++i) try {
         Scenario fewer = finding.scenario;
-        shrinking::remove_faults(fewer, i, 1);
+        const bool drops_all = i == all;  // the scenario's own may excuse a bug that needs none
+        shrinking::remove_faults(fewer, drops_all ? 0 : i, drops_all ? all : 1);
         for (Finding& other : judging_.findings_in(fewer, run(fewer))) {
           if (!other.is_violation || other.only_blocks ||
-              (!other.breach && other.failure.mechanism != finding.failure.mechanism) ||
+              (!other.breach && (drops_all || other.failure.mechanism != finding.failure.mechanism)) ||
               (finding.failure.checks & ~other.failure.checks).any())
             continue;
           other.size = finding.size;
@@ -179,23 +182,36 @@ analysis::ObligationSet only_blocking() {
   return all;
 }
 
-/// If a lock breaks `availability`, a wait that ends with its run may be that breach, before it is due.
+/// What a lock fails to do in time is judged only when the time is up, after the damage.
+bool is_overdue(const analysis::Breach& breach) {
+  return breach.obligation == analysis::Obligation::renewal || breach.obligation == analysis::Obligation::availability;
+}
+
+std::size_t first_fact_of(const analysis::Breach& breach) {
+  return is_overdue(breach) && !breach.evidence.empty() ? breach.evidence.front() : breach.fact;
+}
+
+/// If a lock breaks such an obligation, another failure may be that breach in a run that ends before it is due.
 void drop_unfinished_breaches(Result& result) {
-  const auto is_unavailable = [](const std::optional<analysis::Breach>& breach) {
-    return breach && breach->obligation == analysis::Obligation::availability;
+  const auto is_known = [found = result.findings](const std::optional<analysis::Breach>& breach) {
+    return breach && is_overdue(*breach) && std::any_of(found.begin(), found.end(), [&](const Finding& one) {
+             return one.breach && one.breach->obligation == breach->obligation;
+           });
   };
-  if (std::none_of(result.findings.begin(), result.findings.end(),
-                   [&](auto& one) { return is_unavailable(one.breach); }))
+  if (std::none_of(result.findings.begin(), result.findings.end(), [&](auto& one) { return is_known(one.breach); }))
     return;
   const DefectsThrow defects_throw;
   std::erase_if(result.findings, [&](const Finding& one) {
-    if (!one.is_shared() || !one.is_violation || !is_liveness(one.failure.check)) return false;
+    if (!one.is_shared() || !one.is_violation) return false;
     const analysis::Program* program = result.program_of(one);
     const analysis::Contract& contract = (program != nullptr ? *program : result.programs.front()).contract;
     Scenario longer = one.scenario;
     longer.duration += 2 * contract.patience;
     try {
-      return is_unavailable(analysis::first_breach(contract, longer, run(longer), result.waived));
+      const std::optional<analysis::Breach> breach =
+          analysis::first_breach(contract, longer, run(longer), result.waived);
+      return breach && is_known(breach) &&
+             is_liveness(one.failure.check) == (breach->obligation == analysis::Obligation::availability);
     } catch (const std::exception&) {
       return false;  // a variant without a verdict replaces nothing
     }
@@ -230,11 +246,11 @@ std::vector<Finding> Judging::findings_in(const Scenario& scenario, const Run& r
   std::erase_if(findings, [&](const Finding& one) {
     if (!one.is_violation) return false;
     const std::size_t fact = run.violations[one.failure.violation].fact;
-    if (fact < breach->fact) return false;
+    if (fact < first_fact_of(*breach)) return false;
     if (is_liveness(one.failure.check) || !only_blocking()[static_cast<std::size_t>(breach->obligation)]) return true;
     const std::optional<analysis::Breach> unsafe =
         analysis::first_breach(*contract, scenario, run, waived | only_blocking());
-    return unsafe && unsafe->fact <= fact;
+    return unsafe && first_fact_of(*unsafe) <= fact;
   });
   mistake.blame = Blame::confirmed;
   mistake.breach = std::move(breach);
@@ -331,11 +347,11 @@ void finish(Result& result, const Scenario& scenario, const Options& options) {
     finding.scenario = with_expectations(std::move(finding.scenario));
     if (finding.expectation && metric(run(finding.scenario), finding.scenario, finding.expectation->metric))
       finding.scenario.expect.numbers = {opposite_of(*finding.expectation)};
-    finding.scenario.title = fmt::format("{}{}: {}", analysis::counterexample_title, title_of_lock(scenario.algorithm),
-                                         finding.expectation ? finding.expectation->text
-                                         : finding.breach && !finding.is_violation
-                                             ? name_of(finding.breach->obligation)
-                                             : title_of(finding.failure.check, finding.failure.mechanism));
+    finding.scenario.title =
+        fmt::format("{}{}: {}", analysis::counterexample_title, title_of_lock(scenario.algorithm),
+                    finding.expectation                       ? finding.expectation->text
+                    : finding.breach && !finding.is_violation ? name_of(finding.breach->obligation)
+                                                              : title_of(finding.failure.check, finding.mechanism()));
     finding.scenario.question.clear();
     if (of_suite == nullptr) finding.scenario.source.clear();
   }

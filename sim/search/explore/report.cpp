@@ -28,7 +28,7 @@ namespace {
 std::string titles_of(const Finding& finding) {
   if (finding.breach && !finding.is_violation) return "broken obligation";
   return finding.expectation ? "expectation " + finding.expectation->text
-                             : check_titles(finding.failure.checks, finding.failure.mechanism);
+                             : check_titles(finding.failure.checks, finding.mechanism());
 }
 
 /// Without the faults and timings that the search has added.
@@ -206,9 +206,9 @@ std::string limit_text(const Finding& finding, const Scenario& scenario) {
   std::vector<std::string> faults = injected_text(finding.scenario, scenario);
   for (std::size_t i = scenario.faults.size(); i < finding.scenario.faults.size(); ++i)
     faults[i - scenario.faults.size()] = fault_action_text(finding.scenario.faults[i]);
-  return fmt::format(
-      "{}: {} ({})", titles_of(finding), fmt::join(faults, "; "),
-      finding.failure.mechanism == Mechanism::unknown ? finding.failure.cause : name_of(finding.failure.mechanism));
+  std::string text = fmt::format("{}: {}", titles_of(finding), fmt::join(faults, "; "));
+  if (finding.mechanism() != Mechanism::unknown) return fmt::format("{} ({})", text, name_of(finding.mechanism()));
+  return finding.failure.mechanism == Mechanism::unknown ? fmt::format("{} ({})", text, finding.failure.cause) : text;
 }
 
 /// From the finding with this index on.
@@ -216,13 +216,16 @@ void write_limits(TextPage& page, std::size_t first, const Exploration& search) 
   const Result& result = search.result;
   const std::size_t end = result.violations();
   if (first == end) return;
-  page.part(Shown::if_room);
+  // Until a bug is fixed, it may have a part in any of them.
+  const Shown shown =
+      result.findings.front().breach && search.options.counts_own_only ? Shown::in_details : Shown::if_room;
+  page.part(shown);
   page.heading((result.is_judged && !search.options.against ? "Other failures, not traced to a broken obligation"
                                                             : "Limits that " + result.reference + " shares") +
                fmt::format(" ({} in all)", end - first));
   for (std::size_t i = first; i < end; ++i) {
     page.hanging("- ", limit_text(result.findings[i], base_of(result.findings[i], search)));
-    page.part(Shown::if_room);
+    page.part(shown);
   }
 }
 
@@ -333,6 +336,7 @@ TextPage Report::page_for(const Console& console) const {
   const analysis::Verdict found = verdict();
   const RunCounts counts = console.is_brief ? RunCounts::total : RunCounts::each;
   for (const std::string& line : opening_of(search, found)) page.paragraph(line);
+  if (result.violations() > 0 && result.findings.front().breach) page.part(Shown::in_details);  // no good news to limit
   for (const std::string& line : omissions_of(search, found)) page.paragraph(line);
   if (result.violations() == 0) write_scope(page, search, found, seconds, counts);
   page.part(Shown::always);
@@ -406,7 +410,7 @@ std::string Report::json_lines() const {
     line.update(changes_of(finding.scenario, search.scenario));
     line.update({{"runs", std::max<std::uint64_t>(finding.runs, 1)},
                  {"file", folder.empty() ? Json() : Json(file_of(finding))},
-                 {"mechanism", name_of(finding.failure.mechanism)},
+                 {"mechanism", name_of(finding.mechanism())},
                  {"cause", finding.failure.cause}});
     if (!search.result.reference.empty())
       line.update({{"reference", search.result.reference}, {"shared", finding.is_shared()}});

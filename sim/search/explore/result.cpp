@@ -68,14 +68,17 @@ bool has_same_cause(const Finding& a, const Finding& b) {
   if (a.is_shared() != b.is_shared()) return false;
   if (a.breach || b.breach) return a.breach && b.breach && a.breach->obligation == b.breach->obligation;
   if (a.expectation || b.expectation) return a.name() == b.name();
-  return is_liveness(a.failure.check) == is_liveness(b.failure.check) && a.failure.mechanism == b.failure.mechanism &&
+  return is_liveness(a.failure.check) == is_liveness(b.failure.check) && a.mechanism() == b.mechanism() &&
          a.only_blocks == b.only_blocks;
 }
 
 /// One mistake may break another obligation first in another run. Then it does so on the same line, or the other
-/// obligation only says that something has gone wrong. So does a failure of the suite without a fault.
+/// obligation only says that something has gone wrong. So does a failure of the suite without a fault, and one whose
+/// mechanism did not stand the test.
 bool explains(const Finding& cause, const Finding& effect) {
   if (cause.breach && effect.blame == Blame::scenario) return !analysis::program_of(effect.scenario).empty();
+  if (effect.tested_mechanism == Mechanism::unknown && effect.failure.mechanism != Mechanism::unknown)
+    return cause.is_shared() && !cause.only_blocks && (effect.failure.checks & ~cause.failure.checks).none();
   return cause.breach && effect.breach &&
          ((analysis::is_symptom(effect.breach->obligation) && cause.size.front() <= effect.size.front()) ||
           (cause.breach->line != 0 && cause.breach->line == effect.breach->line));
@@ -88,7 +91,7 @@ std::string Finding::name() const {
   if (breach && (!is_violation || is_named_after_breach))
     return fmt::format("obligation.{}", name_of(breach->obligation));
   if (!expectation)
-    return fmt::format("{}.{}{}", name_of(named_after.value_or(failure.check)), name_of(failure.mechanism), suffix);
+    return fmt::format("{}.{}{}", name_of(named_after.value_or(failure.check)), name_of(mechanism()), suffix);
   std::string metric = expectation->metric;
   std::replace(metric.begin(), metric.end(), '/', '-');
   return "expect." + metric + suffix;

@@ -43,6 +43,10 @@ struct Finding {
   bool is_named_after_breach = false;  ///< although it has damage, since another has the same
   bool is_worst = true;                ///< of the failures in its run
 
+  /// Of a finished finding that is shared: what a run without each fault leaves of `failure.mechanism`.
+  std::optional<Mechanism> tested_mechanism{};
+
+  Mechanism mechanism() const { return tested_mechanism.value_or(failure.mechanism); }
   bool is_shared() const { return blame >= Blame::shared; }
 
   /// "mutual_exclusion.paused_past_expiry", "expect.abandoned", "obligation.release"; unique among a search's finished

@@ -358,7 +358,7 @@ TEST_CASE("a finding is named after the cause that `run` gives for it", "[explor
     CHECK(result.findings.size() > 3);
     for (const Finding& one : result.findings)
       if (one.is_violation && !one.only_blocks)
-        CHECK(name_of(one.failure.mechanism) ==
+        CHECK(name_of(one.mechanism()) ==
               name_of(with_needed_faults(one.scenario, run(one.scenario), one.failure).mechanism));
   }
 }
