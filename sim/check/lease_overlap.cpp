@@ -21,7 +21,7 @@ void check_lease_overlap(const Trace& trace, const History& history, std::vector
     append_text(violations.back(), "{} and {} both held a lease on {}{} that was valid on the owner's own clock, from {} for {}.",
                 trace.name_of(earlier.client), trace.name_of(later.client), quoted(trace, later.resource),
                 words_of_permits(history.acquisitions()[earlier.acquisition], history.acquisitions()[later.acquisition]),
-                later.begin, lasted);
+                later.begin, std::min(lasted, std::min(earlier.end, later.end) - later.begin));
   });
 }
 

@@ -392,6 +392,7 @@ class CauseOracle {
           })}},
         {"release at #", {times({K::release_started})}},
         {"finished at #", {left}},
+        {"left the critical section at #", {left}},
         {"its work at #", {times({K::lease_abandoned})}},
         {"held the lock from # to #", {grant, left}},
         {"succeeded from # to #", {wait, wait}},

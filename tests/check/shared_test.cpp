@@ -54,6 +54,17 @@ TEST_CASE("a semaphore has too many inside when one more comes than it has permi
   CHECK(story.violations(Check::lease_overlap).empty());
 }
 
+TEST_CASE("two holders of a semaphore are said to overlap only until one leaves", "[check][shared]") {
+  Sharing story;
+  const AcquisitionId alice = story.enter(1s, 1);
+  for (const Duration at : {2s, 3s, 4s}) story.enter(at, 1);
+  story.at(5s).release(alice);
+  story.at(7s).end();
+  const Violation last = story.violations(Check::mutual_exclusion).at(1);
+  CHECK(last.lasted == 3s);
+  CHECK(last.text.find("from 4.000 s for 1 s") != std::string::npos);
+}
+
 TEST_CASE("of clients that know different numbers of permits, the smallest number counts", "[check][shared]") {
   Sharing story;
   story.enter(1s, 1);

@@ -21,14 +21,15 @@ class ObservedCause {
 
   std::optional<Cause> of_overlap(Mechanism inferred) {
     using enum Mechanism;
-    find_holders();
+    violation_.check == Check::stale_write ? find_writer_and_rival()
+                                           : add_holders(run_.holders(violation_.resource, {at_, at_}));
     if (holders_.size() < 2) return std::nullopt;
     for (Evidence& one : cause_.evidence)
       if (one.fault > run_.faults().size() && one.length == 0s) measure_drift(one);
     for (const Holder& holder : holders_) add_events(holder);
     if (holders_.size() == 2) add_unfenced_read(run_, *holders_.front().hold, *holders_.back().hold, cause_);
     for (const Mechanism one : {inferred, lost_in_restart, server_clock, client_clock, paused_past_expiry,
-                                expired_when_granted, slowed_past_expiry})
+                                expired_when_granted, slowed_past_expiry, lease_overestimated})
       if (cause_.mechanism == unknown && is_borne_out(one)) cause_.mechanism = one;
     return cause_;
   }
@@ -92,11 +93,19 @@ class ObservedCause {
     if (measured.size() == 1) drift = measured.front();
   }
 
-  void find_holders() {
-    std::vector<const Hold*> holds = run_.holders(violation_.resource, {at_, at_});
+  /// They need not overlap: the writer's acquire may return after the rival has left.
+  void find_writer_and_rival() {
+    const Hold* writer = run_.hold(run_.trace.facts()[violation_.fact].acquisition);
+    const Hold* rival = run_.last_grant(violation_.clients.back(), violation_.resource, at_);
+    if (writer == nullptr || rival == nullptr || !writer->granted || writer->resource != rival->resource) return;
+    at_ = std::max(*writer->granted, *rival->granted);
+    add_holders({writer, rival});
+  }
+
+  void add_holders(std::vector<const Hold*> holds) {
     std::sort(holds.begin(), holds.end(), [](const Hold* a, const Hold* b) { return a->grant_fact < b->grant_fact; });
     for (const Hold* hold : holds) {
-      const std::optional<TrueTime> expired = lapse_before(*hold, at_);
+      const std::optional<TrueTime> expired = hold->believed_until < at_ ? std::nullopt : lapse_before(*hold, at_);
       const auto outer = std::find_if(holders_.begin(), holders_.end(),
                                       [hold](const Holder& one) { return one.hold->client == hold->client; });
       if (outer == holders_.end())
@@ -112,7 +121,8 @@ class ObservedCause {
       cause_.evidence.push_back({.pattern = pattern, .who = hold.client, .at = at});
     };
     add("{who} acquired the lock at {at}", *hold.granted);
-    if (&holder == &holders_.back()) {
+    if (hold.believed_until < at_) return add(" and left the critical section at {at}", hold.believed_until);
+    if (&holder == &holders_.back() && holders_.front().hold->believed_until >= at_) {
       Evidence others{.pattern = ", while {group} {was} still in the critical section"};
       for (const Holder& other : holders_)
         if (&other != &holder) others.group.push_back(other.hold->client);
@@ -123,19 +133,27 @@ class ObservedCause {
       add("{who} counted a renewal at {at}", *std::prev(next));
     if (hold.others_max == 0) add_lost_keys(holder);
     if (!holder.expired) return;
-    if (const Exchange* slowest = longest(run_.delays_of(hold.client, {hold.asked, *holder.expired})).request)
-      cause_.evidence.push_back({.pattern = run_.is_answered(*slowest)
+    if (const Exchange* request = last_disturbed_request(hold.client, {hold.asked, *holder.expired}))
+      cause_.evidence.push_back({.pattern = run_.is_answered(*request)
                                                 ? "{who} waited for {whom} from {at} to {until}"
                                                 : "{who}'s request at {at} got no result from {whom} in time",
                                  .who = hold.client,
-                                 .whom = slowest->server,
-                                 .at = slowest->life.begin,
-                                 .until = slowest->life.end});
+                                 .whom = request->server,
+                                 .at = request->life.begin,
+                                 .until = request->life.end});
     add(*holder.expired <= *hold.granted ? "{who}'s lease had already expired when its acquire returned"
         : std::count(hold.not_extended.begin(), hold.not_extended.end(), *holder.expired) > 0
             ? "{who}'s lease was reported lost at {at}"
             : "{who}'s lease expired at {at}",
         *holder.expired);
+  }
+
+  const Exchange* last_disturbed_request(ProcessId client, TimeSpan window) const {
+    const Exchange* last = nullptr;
+    for (const Exchange* one : run_.requests(client, window))
+      if (run_.has_role(one->server, Role::node) && one->life.begin < window.end && !run_.delays_of(*one).empty())
+        last = one;
+    return last;
   }
 
   /// Those that ended before its lease did.
@@ -145,6 +163,7 @@ class ObservedCause {
       if (key->life.end > holder.expired.value_or(at_) || key->end == End::alive || key->end == End::moved) continue;
       const bool is_by_client = key->end != End::lost && run_.has_role(key->ended_by, Role::client);
       removed_by_client_ = removed_by_client_ || is_by_client;
+      expired_key_ = expired_key_ || key->end == End::expired;
       lost_key_ = lost_key_ || key->end == End::lost;
       cause_.evidence.push_back({.pattern = key->end == End::expired ? "{who}'s key expired on {group} at {at}"
                                             : !is_by_client          ? "{who}'s key was gone from {group} at {at}"
@@ -179,6 +198,7 @@ class ObservedCause {
     using enum Mechanism;
     const bool has_expired = has_holder([](const Holder& one) { return one.expired.has_value(); });
     const bool has_suspension = has_fault([](auto& one) { return one.is(Trouble::suspended) && !one.is_of_servers; });
+    const bool is_excused = has_expired || has_suspension || lost_data_ || server_clock_ || client_clock_;
     switch (mechanism) {
       case lost_in_restart:
         return lost_data_ && (lost_key_ || !has_expired);
@@ -210,9 +230,11 @@ class ObservedCause {
       case foreign_delete:
       case foreign_overwrite:
       case late_release:
-        return removed_by_client_;
+        return removed_by_client_ || !is_excused;
+      case lease_overestimated:
+        return expired_key_ && !is_excused;
       default:  // the rest accuse the lock
-        return !has_expired && !has_suspension && !lost_data_ && !server_clock_ && !client_clock_;
+        return !is_excused;
     }
   }
 
@@ -223,7 +245,7 @@ class ObservedCause {
   std::vector<const InjectedFault*> faults_;
   bool client_clock_ = false, server_clock_ = false, lost_data_ = false;
   std::vector<Holder> holders_;  // in the order of their grants
-  bool removed_by_client_ = false, lost_key_ = false;
+  bool removed_by_client_ = false, lost_key_ = false, expired_key_ = false;
 };
 
 }  // namespace
@@ -232,11 +254,14 @@ std::optional<Cause> observed_cause(const CauseIndex& run, const Violation& viol
                                     Mechanism inferred) {
   using enum Mechanism;
   // These are read from events of the program, the store or the servers.
-  for (const Mechanism direct : {without_lock, delayed_write, slow_store, evicted, failover, key_restored})
+  for (const Mechanism direct :
+       {without_lock, unprotected_access, delayed_write, slow_store, evicted, failover, key_restored})
     if (inferred == direct) return std::nullopt;
   ObservedCause observed(run, violation, std::move(faults));
   if (violation.check == Check::stuck_lock) return observed.of_wait(inferred);
-  if (violation.check != Check::mutual_exclusion && violation.check != Check::lease_overlap) return std::nullopt;
+  if (violation.check != Check::mutual_exclusion && violation.check != Check::lease_overlap &&
+      violation.check != Check::stale_write)
+    return std::nullopt;
   return observed.of_overlap(inferred);
 }
 

@@ -32,52 +32,6 @@ std::size_t last_sent_by(const Hearing& hearing, ProcessId client, std::size_t s
   return no_fact;
 }
 
-/// "; the renewal's request had timed out", or nothing. A script's reply on Redis means whatever its author likes.
-std::string_view failure_of_renewal(const Hearing& hearing, std::size_t request) {
-  if (request == no_fact || hearing.contract.voters > 1) return "";
-  const auto facts = hearing.run.trace.facts().first(hearing.index).subspan(request);
-  for (const Fact& one : facts) {
-    if (one.process != facts.front().process || one.message != facts.front().message) continue;
-    if (one.kind == FactKind::request_timed_out) return "; the renewal's request had timed out";
-    if (one.kind == FactKind::message_delivered && one.outcome == Outcome::no && !hearing.contract.is_on_redis)
-      return "; the renewal's request had been refused";
-  }
-  return "";
-}
-
-/// The last request with which a client followed one that had timed out, if a server executed it since this fact.
-std::size_t clean_up_since(const Hearing& hearing, std::size_t since) {
-  const std::span<const Fact> facts = hearing.run.trace.facts();
-  std::map<ProcessId, TrueTime> timeouts;
-  std::map<MessageId, std::size_t> sent;
-  std::size_t last = no_fact;
-  for (std::size_t i = 0; i < hearing.index; ++i) {
-    const Fact& fact = facts[i];
-    if (fact.kind == FactKind::request_timed_out) timeouts[fact.process] = fact.at;
-    if (fact.kind == FactKind::message_sent && timeouts.contains(fact.process) && timeouts[fact.process] == fact.at)
-      sent[fact.message] = i;
-    if (i > since && fact.kind == FactKind::command_executed && fact.outcome != Outcome::no &&
-        sent.contains(fact.message))
-      last = sent[fact.message];
-  }
-  return last;
-}
-
-/// Of a key, under any name, that a request for the lock has written.
-std::size_t expiry_since(const Hearing& hearing, std::size_t since) {
-  const std::span<const Fact> facts = hearing.run.trace.facts();
-  std::set<Resource> keys = {hearing.lock};
-  for (std::size_t i = 0; i < hearing.index; ++i) {
-    if (!keys.contains(facts[i].resource)) {
-      const std::size_t request = facts[i].kind == FactKind::key_set && i < since ? hearing.command_behind(i) : no_fact;
-      if (request != no_fact && facts[request].resource == hearing.lock) keys.insert(facts[i].resource);
-    } else if (i > since && facts[i].kind == FactKind::key_expired) {
-      return i;
-    }
-  }
-  return no_fact;
-}
-
 }  // namespace
 
 /// A cluster that has lost data may count revisions anew.
@@ -105,6 +59,19 @@ LockJudge::Call* LockJudge::find(AcquisitionId id) {
 std::string LockJudge::cite_claim(const Call& call) {
   return (hearing_.run.trace.facts()[call.claimed].kind == FactKind::granted ? "granted at " : "renewed at ") +
          hearing_.cite(call.claimed);
+}
+
+/// "; the renewal's request had timed out", or nothing. A script's reply on Redis means whatever its author likes.
+std::string_view LockJudge::failure_of_renewal(std::size_t request) const {
+  if (request == no_fact || contract_.voters > 1) return "";
+  const auto facts = hearing_.run.trace.facts().first(hearing_.index).subspan(request);
+  for (const Fact& one : facts) {
+    if (one.process != facts.front().process || one.message != facts.front().message) continue;
+    if (one.kind == FactKind::request_timed_out) return "; the renewal's request had timed out";
+    if (one.kind == FactKind::message_delivered && one.outcome == Outcome::no && !contract_.is_on_redis)
+      return "; the renewal's request had been refused";
+  }
+  return "";
 }
 
 void LockJudge::on_call(const Fact& fact) {
@@ -231,7 +198,7 @@ void LockJudge::judge_grant(const Call& call) {
         fmt::format("an earlier request of {} deleted the key with which it was granted the lock at {}", client,
                     hearing_.cite_present()));
   const std::string lack =
-      contract_.key == Contract::Key::head_of_queue ? "although its key, if it had one, had not been the oldest"
+      contract_.key == Contract::Key::head_of_queue ? "although its key was missing or had not been the oldest"
       : keys.empty()                                ? "without its key on any server"
                      : fmt::format("with its key on too few servers: {} instead of {}", keys.size(), needed);
   hearing_.blame(Obligation::grant, last_request(call),
@@ -260,8 +227,9 @@ void LockJudge::judge_renewal(const Call& call, const Call& before) {
 }
 
 void LockJudge::judge_validity(const Call& call, PooledVector<const LockKey*> keys, std::string_view verb) {
-  // After a fault, a lease on etcd may have been renewed by a member that did not have its key yet.
-  if (contract_.key == Contract::Key::head_of_queue && (!call.is_stated || keys.empty() || !conditions_.is_faultless()))
+  // After a fault of servers or links, a lease on etcd may have been renewed by a member that did not have its key yet.
+  if (contract_.key == Contract::Key::head_of_queue &&
+      (!call.is_stated || keys.empty() || !conditions_.has_only_paused_clients()))
     return;
   // The key's life may be counted on either clock; a later step of the wall clock is judged when it comes.
   const auto left_of = [&](const LockKey* key) {
@@ -296,111 +264,11 @@ void LockJudge::judge_validity(const Call& call, PooledVector<const LockKey*> ke
   // The verdict ignores a fault that ended the key early, but the sentence must not.
   const bool is_gone = key != nullptr && contract_.voters == 1 && keys_.end_of(*key) <= hearing_.now;
   const Duration gap = is_gone ? claimed + (hearing_.now - keys_.end_of(*key)) : claimed - left;
-  const std::string_view failure = verb == "granted" ? "" : failure_of_renewal(hearing_, call.claimed_after);
+  const std::string_view failure = verb == "granted" ? "" : failure_of_renewal(call.claimed_after);
   hearing_.blame(Obligation::validity, request,
                  fmt::format("{}'s lease, {} at {}, ends {} after its key{}{}", client, verb, hearing_.cite_present(),
                              words_of(gap), contract_.voters > 1 ? "s on a majority" : "",
                              is_leftover ? ", which an earlier acquire had left" : failure));
-}
-
-void LockJudge::judge_exclusion(const Call& call) {
-  if (!conditions_.has_true_clocks() || conditions_.has_lost_data()) return;
-  const auto counts = [this](const Call& one) {
-    if (!is_valid(one)) return false;
-    if (one.is_stated) return true;
-    if (contract_.key == Contract::Key::on_each_node) return false;  // its key tells better
-    const bool is_in_time = contract_.renews || hearing_.now - one.since < contract_.ttl - contract_.grace;
-    return (conditions_.has_only_crashed_clients() && is_in_time) ||
-           (one.is_sure && hearing_.now - one.since < contract_.ttl - contract_.grace &&
-            hearing_.read(one.client, one.clock) + contract_.grace < one.until);
-  };
-  if (!counts(call)) return;
-  PooledVector<ProcessId> others;
-  bool is_barred = false;
-  const Call* earlier = nullptr;
-  std::size_t full_since = 0, first_claim = no_fact;
-  for (const Call& other : calls_) {
-    if (other.client == call.client || !counts(other) || std::count(others.begin(), others.end(), other.client) > 0)
-      continue;
-    others.push_back(other.client);
-    earlier = &other;
-    full_since = std::max(full_since, record_of(other).granted.fact);
-    first_claim = std::min(first_claim, other.claimed);
-    is_barred = is_barred || other.others_max == 0;
-  }
-  if (earlier == nullptr || (!is_barred && std::ssize(others) <= call.others_max)) return;
-  const bool is_renewed = hearing_.run.trace.facts()[earlier->claimed].kind == FactKind::extended;
-  const std::string holders = others.size() > 1
-                                  ? fmt::format("{} others", others.size())
-                                  : fmt::format("{}, by its {} at {}", hearing_.name_of(earlier->client),
-                                                is_renewed ? "renewal" : "grant", hearing_.cite(earlier->claimed));
-  for (const Call& other : calls_)
-    if (counts(other)) hearing_.cite(other.claimed);
-  std::string what = fmt::format("{} had a valid lease at {}, and so had {}", hearing_.name_of(call.client),
-                                 hearing_.cite_present(), holders);
-  if (others.size() == 1 && std::max(call.others_max, earlier->others_max) == INT64_MAX)
-    what += fmt::format("; only {} was a reader", hearing_.name_of((call.others_max == 0 ? *earlier : call).client));
-  if (others.size() > 1 && call.others_max == 0 && earlier->others_max == INT64_MAX)
-    what += fmt::format("; {} was a writer", hearing_.name_of(call.client));
-  // If the newcomer has the key, the other's claim is the wrong one. A renewal makes nobody a newcomer.
-  const bool renews = hearing_.run.trace.facts()[call.claimed].kind == FactKind::extended;
-  const std::size_t request = (renews ? call : *earlier).claimed_after;
-  if (renews || (is_renewed && others.size() == 1)) what += failure_of_renewal(hearing_, request);
-  if (follows_key()) return hearing_.blame(Obligation::exclusion, request, std::move(what));
-  // While those holders left no room, a release had none to make.
-  for (const Call& other : calls_)
-    if (const std::size_t deletion = counts(other) ? foreign_deletion_of(other) : no_fact; deletion != no_fact) {
-      const Fact& fact = hearing_.run.trace.facts()[deletion];
-      what += fmt::format("; {} deleted {}'s key on {} at {}", hearing_.name_of(fact.peer),
-                          hearing_.name_of(other.client), hearing_.name_of(fact.process), hearing_.cite(deletion));
-      return hearing_.blame(Obligation::exclusion, hearing_.command_behind(deletion), std::move(what));
-    }
-  const std::size_t expiry = contract_.is_on_redis ? expiry_since(hearing_, first_claim) : no_fact;
-  if (expiry != no_fact)
-    what += fmt::format(
-        "; {} had found the key \"{}\" expired at {}", hearing_.name_of(hearing_.run.trace.facts()[expiry].process),
-        hearing_.run.trace.key_name(hearing_.run.trace.facts()[expiry].resource), hearing_.cite(expiry));
-  const std::size_t release = release_since(full_since);
-  if (release != no_fact)
-    what += fmt::format("; {}'s release, sent at {}, was executed in between",
-                        hearing_.name_of(hearing_.run.trace.facts()[release].process), hearing_.cite(release));
-  // A release that has made room may have made too much.
-  if (release == no_fact) hearing_.cite(release_since(first_claim));
-  if (release == no_fact) hearing_.cite(clean_up_since(hearing_, first_claim));
-  hearing_.cite(last_request(call));
-  hearing_.blame(Obligation::exclusion, release != no_fact ? release : last_request(call), std::move(what));
-}
-
-/// Of a key on Redis, under any name, whose value is the call's owner token.
-std::size_t LockJudge::foreign_deletion_of(const Call& call) const {
-  const Trace& trace = hearing_.run.trace;
-  for (std::size_t i = call.claimed; i < hearing_.index && contract_.is_on_redis; ++i)
-    if (const Fact& fact = trace.facts()[i]; fact.kind == FactKind::key_deleted &&
-                                             fact.token == record_of(call).owner.value && fact.peer &&
-                                             fact.peer != call.client && trace.role_of(fact.peer) == Role::client)
-      return i;
-  return no_fact;
-}
-
-/// Of the requests of releases that a server has executed since this fact, the last that deleted a key, or else the
-/// last that was not refused.
-std::size_t LockJudge::release_since(std::size_t fact) const {
-  const std::span<const Fact> facts = hearing_.run.trace.facts();
-  std::map<MessageId, bool> has_deleted;
-  std::size_t last = no_fact;
-  for (std::size_t i = hearing_.index; i > 0; --i) {
-    const bool deletes = facts[i - 1].kind == FactKind::key_deleted;
-    if (i > fact && facts[i].kind == FactKind::command_executed && (deletes || facts[i].outcome != Outcome::no))
-      has_deleted[facts[i].message] = deletes;
-    if (facts[i].kind != FactKind::message_sent || facts[i].resource != hearing_.lock ||
-        !has_deleted.contains(facts[i].message))
-      continue;
-    const Acquisition* const by = hearing_.run.history.find(facts[i].acquisition);
-    if (by == nullptr || by->client != facts[i].process || by->phase_after(i) != Phase::releasing) continue;
-    if (has_deleted[facts[i].message]) return i;
-    if (last == no_fact) last = i;
-  }
-  return last;
 }
 
 void LockJudge::judge_order(const Call& call) {

@@ -110,7 +110,8 @@ void Conditions::apply(const Fact& fact) {
     case resumed:
       running_since_[who.value] = fact.kind == resumed ? now_ : TrueTime::max();
       set({stopped, who, {}, 0}, fact.kind != resumed, now_);
-      break;
+      (is_client && fact.kind != suspended ? has_paused_client_ : has_other_fault_) = true;
+      return;
     case slow_command_began:
     case slow_command_ended:
       set({slow_command_began, who, {}, 0}, fact.kind == slow_command_began, now_);

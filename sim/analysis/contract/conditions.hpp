@@ -33,10 +33,11 @@ class Conditions {
   /// From when on the process has not been paused; TrueTime::max(): it is.
   TrueTime running_since(ProcessId process) const { return running_since_[process.value]; }
 
+  bool has_only_paused_clients() const { return !has_other_fault_ && !has_crashed_client_ && !has_crashed_server_; }
   /// No fault so far.
-  bool is_faultless() const { return !has_crashed_client_ && !has_crashed_server_ && !has_other_fault_; }
-  bool has_only_crashed_clients() const { return !has_crashed_server_ && !has_other_fault_; }
-  bool has_only_crashed_servers() const { return !has_crashed_client_ && !has_other_fault_; }
+  bool is_faultless() const { return has_only_paused_clients() && !has_paused_client_; }
+  bool has_only_crashed_clients() const { return !has_crashed_server_ && !has_paused_client_ && !has_other_fault_; }
+  bool has_only_crashed_servers() const { return !has_crashed_client_ && !has_paused_client_ && !has_other_fault_; }
   bool has_true_clocks() const { return has_true_clocks_; }
   bool has_lost_data() const { return has_lost_data_; }
 
@@ -64,7 +65,7 @@ class Conditions {
   PooledVector<TimeSpan> service_faults_;  // which only their service knows
   PooledVector<TrueTime> running_since_, in_flight_until_;
   TrueTime now_{}, calm_since_{};
-  bool has_crashed_client_ = false, has_crashed_server_ = false, has_other_fault_ = false;
+  bool has_crashed_client_ = false, has_crashed_server_ = false, has_paused_client_ = false, has_other_fault_ = false;
   bool has_true_clocks_ = true, has_lost_data_ = false;
 };
 

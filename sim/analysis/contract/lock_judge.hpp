@@ -107,14 +107,17 @@ class LockJudge {
   void judge_grant(const Call& call);
   void judge_renewal(const Call& call, const Call& before);
   void judge_validity(const Call& call, PooledVector<const LockKey*> keys, std::string_view verb);
-  void judge_exclusion(const Call& call);
-  std::size_t release_since(std::size_t fact) const;
-  std::size_t foreign_deletion_of(const Call& call) const;
+  std::string_view failure_of_renewal(std::size_t request) const;
   bool is_outdated(const LockKey& key, const Call& call) const;
   void judge_order(const Call& call);
   void judge_failed_renewal(Call& call, const Fact& fact);
   void judge_own_deletion(const LockKey& key, std::size_t request);
   void finish(const Call& call, const Fact& fact);
+
+  // exclusion.cpp
+  void judge_exclusion(const Call& call);
+  std::size_t release_since(std::size_t fact) const;
+  std::size_t foreign_deletion_of(const Call& call) const;
 
   // waits.cpp
   bool has_room_for(const Call& call) const;

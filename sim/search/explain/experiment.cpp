@@ -142,7 +142,8 @@ bool Experimenter::abandons_work(const Scenario& scenario, const Run& run) {
 /// Neither more nodes nor fencing tokens can keep a second client out. If they seem to, the faults have missed.
 bool Experimenter::is_coincidence(const Scenario& scenario, const Experiment& experiment) const {
   if (scenario.nodes.size() > scenario_.nodes.size()) return !is_liveness(failure_.check);
-  return scenario.algorithm.fencing != scenario_.algorithm.fencing && failure_.check == Check::mutual_exclusion &&
+  return scenario.algorithm.name == scenario_.algorithm.name &&
+         scenario.algorithm.fencing != scenario_.algorithm.fencing && failure_.check == Check::mutual_exclusion &&
          experiment.effect != Effect::data_intact;
 }
 

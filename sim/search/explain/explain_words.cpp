@@ -168,8 +168,10 @@ std::vector<std::string> summary_sentences(const Explanation& explanation, bool 
     if (threshold.passing.effect > Effect::others_remain || is_longer_fault(threshold)) continue;
     if (worst && !worst->safe) {
       (worst->is_undecided ? undecided : unbounded)
-          .push_back(fmt::format("for {} (it fails at {})", threshold.subject,
-                                 amount_text(threshold.quantity, std::abs(worst->fails))));
+          .push_back(fmt::format(
+              "for {} (it fails at {}){}", threshold.subject, amount_text(threshold.quantity, std::abs(worst->fails)),
+              threshold.pointer == "/algorithm/ttl" && threshold.passes < threshold.fails ? " among shorter ones"
+                                                                                          : ""));
       continue;
     }
     const bool is_setting = !threshold.pointer.starts_with("/faults/");

@@ -60,7 +60,9 @@ class Simplifier {
     finding.is_worst = failures_in(done).front().mechanism == again->failure.mechanism;
     finding.failure = with_needed_faults(finding.scenario, done, again->failure);
     if (!finding.breach && drop_misleading_fault(finding)) return simplify(finding);
-    if (finding.is_shared()) finding.tested_mechanism = finding.failure.mechanism;
+    finding.tested_mechanism = finding.failure.mechanism;
+    finding.is_named_after_breach =
+        finding.breach && finding.mechanism() == Mechanism::unknown && again->failure.mechanism != Mechanism::unknown;
     finding.failure.mechanism = again->failure.mechanism;  // by which it is reproduced
   }
 

@@ -77,7 +77,8 @@ bool has_same_cause(const Finding& a, const Finding& b) {
 /// mechanism did not stand the test.
 bool explains(const Finding& cause, const Finding& effect) {
   if (cause.breach && effect.blame == Blame::scenario) return !analysis::program_of(effect.scenario).empty();
-  if (effect.tested_mechanism == Mechanism::unknown && effect.failure.mechanism != Mechanism::unknown)
+  if (effect.is_shared() && effect.tested_mechanism == Mechanism::unknown &&
+      effect.failure.mechanism != Mechanism::unknown)
     return cause.is_shared() && !cause.only_blocks && (effect.failure.checks & ~cause.failure.checks).none();
   return cause.breach && effect.breach &&
          ((analysis::is_symptom(effect.breach->obligation) && cause.size.front() <= effect.size.front()) ||

@@ -40,10 +40,10 @@ struct Finding {
   bool has_own_namesake = false;  ///< then its name ends in "-shared"
   /// Then `failure` is its damage, if `is_violation`.
   std::optional<analysis::Breach> breach{};
-  bool is_named_after_breach = false;  ///< although it has damage, since another has the same
+  bool is_named_after_breach = false;  ///< although it has damage, if that gives no name of its own
   bool is_worst = true;                ///< of the failures in its run
 
-  /// Of a finished finding that is shared: what a run without each fault leaves of `failure.mechanism`.
+  /// Of a finished finding: what a run without each fault leaves of `failure.mechanism`.
   std::optional<Mechanism> tested_mechanism{};
 
   Mechanism mechanism() const { return tested_mechanism.value_or(failure.mechanism); }

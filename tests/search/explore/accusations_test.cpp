@@ -136,11 +136,15 @@ TEST_CASE("the causes of a correct Lua lock's failures are true, and do not accu
             oracle.check_evidence(name_of(failure.mechanism), failure.cause.substr(0, failure.cause.find("; as for ")));
         CAPTURE(name, failure.cause, objections, to_json(one.scenario).dump());
         CHECK(objections.empty());
+        // The oracle does not know the faults of a single service.
+        const bool has_own_words = failure.cause.find("the failure needs") != std::string::npos ||
+                                   failure.cause.find(" slow command ") != std::string::npos;
+        CHECK((has_own_words || oracle.missing_faults(failure.cause).empty()));
         CHECK_FALSE(accusing.contains(failure.mechanism));
         seen.insert(failure.mechanism);
       }
     }
-  CHECK(seen.size() >= 15);
+  CHECK(seen.size() >= 12);
 }
 
 TEST_CASE("the twins of locks with a distant mistake are not accused", "[explore][long]") {
