@@ -64,6 +64,7 @@ void Observations::observe_attempts(const Run& run) {
   }
   for (const Acquisition& one : all) {
     note(Observation::unserved_client, holds_until[one.client.value] == 0 && !one.crashed && !has(Observation::job));
+    note(Observation::semaphore, one.others_max > 0 && one.others_max < INT64_MAX);
     note(Observation::hanging_release,
          one.release_started && !one.released && !one.crashed && run.history.end().at - one.release_started.at > 1s);
   }

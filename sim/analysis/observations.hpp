@@ -30,6 +30,7 @@ enum class Observation : std::uint8_t {
   raft,
   unserved_client,  ///< tried and never got a lock, in a run without jobs
   hanging_release,  ///< under way for more than a second at the end
+  semaphore,        ///< a client asked for one of several permits
   count
 };
 

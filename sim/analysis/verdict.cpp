@@ -46,10 +46,12 @@ std::string why_not_exercised(Check check, const Observations& observed, const S
     case Check::oversold:
       return first_missing({{decrement, "no counter was decremented"}});
     case Check::foreign_release:
-      return first_missing({{grant, no_grant},
-                            {lock_key, "the lock's key is unknown"},
-                            {contention, alone},
-                            {late_release, "no client released or renewed during a later exclusive hold"}});
+      return first_missing(
+          {{grant, no_grant},
+           {lock_key, "the lock's key is unknown"},
+           {contention, alone},
+           {late_release, observed.has(semaphore) ? "it is not checked for a semaphore"
+                                                  : "no client released or renewed during a later exclusive hold"}});
     case Check::token_order:
       return first_missing({{token, "no token was issued"}, {second_token, "no lock issued two tokens"}});
     case Check::stuck_lock:

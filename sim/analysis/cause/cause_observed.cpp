@@ -26,10 +26,14 @@ class ObservedCause {
     if (holders_.size() < 2) return std::nullopt;
     for (Evidence& one : cause_.evidence)
       if (one.fault > run_.faults().size() && one.length == 0s) measure_drift(one);
+    const std::ptrdiff_t faults = std::ssize(cause_.evidence);
     for (const Holder& holder : holders_) add_events(holder);
+    std::stable_sort(cause_.evidence.begin() + faults, cause_.evidence.end(),
+                     [](const Evidence& a, const Evidence& b) { return a.at < b.at; });
     if (holders_.size() == 2) add_unfenced_read(run_, *holders_.front().hold, *holders_.back().hold, cause_);
-    for (const Mechanism one : {inferred, lost_in_restart, server_clock, client_clock, paused_past_expiry,
-                                expired_when_granted, slowed_past_expiry, lease_overestimated})
+    for (const Mechanism one :
+         {deleted_permit_ ? foreign_delete : inferred, lost_in_restart, server_clock, client_clock, paused_past_expiry,
+          expired_when_granted, slowed_past_expiry, lease_overestimated})
       if (cause_.mechanism == unknown && is_borne_out(one)) cause_.mechanism = one;
     return cause_;
   }
@@ -121,9 +125,9 @@ class ObservedCause {
       cause_.evidence.push_back({.pattern = pattern, .who = hold.client, .at = at});
     };
     add("{who} acquired the lock at {at}", *hold.granted);
-    if (hold.believed_until < at_) return add(" and left the critical section at {at}", hold.believed_until);
+    if (hold.believed_until < at_) return add("{who} left the critical section at {at}", hold.believed_until);
     if (&holder == &holders_.back() && holders_.front().hold->believed_until >= at_) {
-      Evidence others{.pattern = ", while {group} {was} still in the critical section"};
+      Evidence others{.pattern = ", while {group} {was} still in the critical section", .at = *hold.granted};
       for (const Holder& other : holders_)
         if (&other != &holder) others.group.push_back(other.hold->client);
       cause_.evidence.push_back(std::move(others));
@@ -131,7 +135,7 @@ class ObservedCause {
     if (const auto next = std::upper_bound(hold.extended.begin(), hold.extended.end(), holder.expired.value_or(at_));
         next != hold.extended.begin())
       add("{who} counted a renewal at {at}", *std::prev(next));
-    if (hold.others_max == 0) add_lost_keys(holder);
+    hold.others_max == 0 ? add_lost_keys(holder) : add_foreign_deletion(holder);
     if (!holder.expired) return;
     if (const Exchange* request = last_disturbed_request(hold.client, {hold.asked, *holder.expired}))
       cause_.evidence.push_back({.pattern = run_.is_answered(*request)
@@ -145,7 +149,7 @@ class ObservedCause {
         : std::count(hold.not_extended.begin(), hold.not_extended.end(), *holder.expired) > 0
             ? "{who}'s lease was reported lost at {at}"
             : "{who}'s lease expired at {at}",
-        *holder.expired);
+        std::max(*holder.expired, *hold.granted));
   }
 
   const Exchange* last_disturbed_request(ProcessId client, TimeSpan window) const {
@@ -175,6 +179,26 @@ class ObservedCause {
                                  .group = {key->node},
                                  .at = key->life.end});
       join_last_two();
+    }
+  }
+
+  /// A shared lock has no key for each holder, unless one has the holder's owner token as its value.
+  void add_foreign_deletion(const Holder& holder) {
+    const Hold& hold = *holder.hold;
+    for (const Fact* fact :
+         run_.events(FactKind::key_deleted, {hold.asked, std::max(hold.asked, holder.expired.value_or(at_))})) {
+      if (hold.token == 0 || fact->token != hold.token || fact->peer == hold.client) continue;
+      // A set has its first member's token, and anybody may remove its last one.
+      const Hold* earlier = run_.last_grant(fact->peer, hold.resource, fact->at);
+      if (earlier == nullptr || earlier->acquisition != fact->acquisition || earlier->grant_fact > hold.grant_fact ||
+          earlier->believed_until > fact->at)
+        continue;
+      removed_by_client_ = deleted_permit_ = true;
+      cause_.evidence.push_back({.pattern = "{whom} deleted {who}'s key on {group} at {at}",
+                                 .who = hold.client,
+                                 .whom = fact->peer,
+                                 .group = {fact->process},
+                                 .at = fact->at});
     }
   }
 
@@ -245,7 +269,7 @@ class ObservedCause {
   std::vector<const InjectedFault*> faults_;
   bool client_clock_ = false, server_clock_ = false, lost_data_ = false;
   std::vector<Holder> holders_;  // in the order of their grants
-  bool removed_by_client_ = false, lost_key_ = false, expired_key_ = false;
+  bool removed_by_client_ = false, deleted_permit_ = false, lost_key_ = false, expired_key_ = false;
 };
 
 }  // namespace

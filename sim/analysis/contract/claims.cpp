@@ -21,17 +21,6 @@ bool is_watching(const Scenario& scenario, std::string_view client) {
   });
 }
 
-/// The client's last request to a server. Those that renew a session name no lock.
-std::size_t last_sent_by(const Hearing& hearing, ProcessId client, std::size_t since) {
-  const Trace& trace = hearing.run.trace;
-  for (std::size_t i = hearing.index; i-- > since;)
-    if (const Fact& fact = trace.facts()[i]; fact.kind == FactKind::message_sent && fact.process == client &&
-                                             fact.peer && trace.role_of(fact.peer) == Role::node &&
-                                             (!fact.resource || fact.resource == hearing.lock))
-      return i;
-  return no_fact;
-}
-
 }  // namespace
 
 /// A cluster that has lost data may count revisions anew.
@@ -72,6 +61,17 @@ std::string_view LockJudge::failure_of_renewal(std::size_t request) const {
       return "; the renewal's request had been refused";
   }
   return "";
+}
+
+/// The client's last request to a server. Those that renew a session name no lock.
+std::size_t LockJudge::last_sent_by(ProcessId client, std::size_t since) const {
+  const Trace& trace = hearing_.run.trace;
+  for (std::size_t i = hearing_.index; i-- > since;)
+    if (const Fact& fact = trace.facts()[i]; fact.kind == FactKind::message_sent && fact.process == client &&
+                                             fact.peer && trace.role_of(fact.peer) == Role::node &&
+                                             (!fact.resource || fact.resource == hearing_.lock))
+      return i;
+  return no_fact;
 }
 
 void LockJudge::on_call(const Fact& fact) {
@@ -136,7 +136,7 @@ void LockJudge::claim(Call& call, const Fact& fact) {
   call.since = fact.at;
   call.claimed = hearing_.index;
   call.claimed_after = is_grant || last_request(call) > before.claimed ? last_request(call) : no_fact;
-  if (!is_grant && !contract_.is_on_redis) call.claimed_after = last_sent_by(hearing_, call.client, before.claimed);
+  if (!is_grant && !contract_.is_on_redis) call.claimed_after = last_sent_by(call.client, before.claimed);
   call.clock = fact.clock;
   call.until = Duration(fact.value);
   call.is_stated = ends && (contract_.states_validity || hearing_.run.trace.note_of(hearing_.index) != 0);
@@ -197,10 +197,13 @@ void LockJudge::judge_grant(const Call& call) {
         Obligation::ownership, deleted_late->deleted_by,
         fmt::format("an earlier request of {} deleted the key with which it was granted the lock at {}", client,
                     hearing_.cite_present()));
-  const std::string lack =
+  std::string lack =
       contract_.key == Contract::Key::head_of_queue ? "although its key was missing or had not been the oldest"
       : keys.empty()                                ? "without its key on any server"
                      : fmt::format("with its key on too few servers: {} instead of {}", keys.size(), needed);
+  if (const auto head = keys_.present().find(ProcessId());
+      head != keys_.present().end() && head->second->owner != call.client)
+    lack += fmt::format("; the oldest was {}'s", hearing_.name_of(head->second->owner));
   hearing_.blame(Obligation::grant, last_request(call),
                  fmt::format("{} was granted the lock at {} {}", client, hearing_.cite_present(), lack));
 }

@@ -107,6 +107,7 @@ class LockJudge {
   void judge_grant(const Call& call);
   void judge_renewal(const Call& call, const Call& before);
   void judge_validity(const Call& call, PooledVector<const LockKey*> keys, std::string_view verb);
+  std::size_t last_sent_by(ProcessId client, std::size_t since) const;
   std::string_view failure_of_renewal(std::size_t request) const;
   bool is_outdated(const LockKey& key, const Call& call) const;
   void judge_order(const Call& call);

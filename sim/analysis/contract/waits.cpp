@@ -118,6 +118,9 @@ void LockJudge::judge_holder(const Call& call) {
       contract_.key == Contract::Key::on_each_node ? keys_.backed_until(call.client, call.began) : claim_ends;
   if (lapse >= hearing_.now || lapse < call.since - contract_.patience) return;
   const std::string_view client = hearing_.name_of(call.client);
+  const auto request = [&] {
+    return contract_.is_on_redis ? last_request(call) : last_sent_by(call.client, call.began);
+  };
   if (contract_.renews && conditions_.is_faultless()) {
     // The release of another lock may have stopped the watchdog.
     for (const Acquisition& other : hearing_.run.history.acquisitions())
@@ -125,7 +128,7 @@ void LockJudge::judge_holder(const Call& call) {
           other.released.fact < hearing_.index && other.released.at < lapse)
         hearing_.cite(other.released.fact);
     return hearing_.blame(
-        Obligation::renewal, last_request(call),
+        Obligation::renewal, request(),
         fmt::format("{}'s lease, {}, expired without any fault, although the lock renews", client, cite_claim(call)));
   }
   // A lease that has no end leaves its holder nothing but the signal, so that must also come in a partition.
@@ -134,7 +137,7 @@ void LockJudge::judge_holder(const Call& call) {
   if (!hearing_.breach && contract_.loss_signal && able < hearing_.now &&
       hearing_.now - std::max({lapse, able, call.since}) > contract_.ttl) {
     hearing_.blame(
-        Obligation::renewal, last_request(call),
+        Obligation::renewal, request(),
         fmt::format("{} lost its lease, {}, and had not been told {} after the loss", client, cite_claim(call),
                     words_of(std::max({lapse, able, call.since}) + contract_.ttl - lapse)));
     if (hearing_.breach) hearing_.breach->lacks_loss_signal = true;

@@ -77,6 +77,25 @@ TEST_CASE("a lease on etcd that is counted from the reply breaks validity, and n
   CHECK(first.name() == "mutual_exclusion.lease_overestimated");
 }
 
+TEST_CASE("the deletion of another's permit is stated, although a clock step excuses it", "[explore][long]") {
+  const Result result = search_with(R"(terms = { permits = 2 }
+    function acquire(name)
+      for slot = 1, 2 do
+        local lease = { key = name .. slot, valid_until = now() + ttl }
+        if redis.call("SET", lease.key, random_token(), "NX", "PX", ttl) then return lease end
+      end
+      return false
+    end
+    function release(lease) return redis.call("DEL", lease.key) end)",
+                                    "step_clock");
+  const auto found = std::find_if(result.findings.begin(), result.findings.end(),
+                                  [](const Finding& one) { return one.mechanism() == Mechanism::foreign_delete; });
+  REQUIRE(found != result.findings.end());
+  CHECK_THAT(found->failure.cause, ContainsSubstring("clock jumped") && ContainsSubstring(" deleted "));
+  CHECK_THAT(analysis::verdict_of(found->scenario, run(found->scenario)).not_exercised_text(),
+             ContainsSubstring("not checked for a semaphore"));
+}
+
 TEST_CASE("a scenario's clock step excuses no bug that needs no fault", "[explore]") {
   const Json client = Json::parse(R"({"does": [{"acquire": "job"}, {"work": "2s"}, {"release": "job"}]})");
   const Scenario scenario = contract::parse(
