@@ -7,6 +7,7 @@
 #include "sim/services/redis/errors.hpp"
 #include "sim/services/redis/lock_service.hpp"
 #include "sim/services/redis/node.hpp"
+#include "sim/services/redis/argv/engine.hpp"
 
 namespace lockstep::redis {
 namespace {
