@@ -163,7 +163,11 @@ class ObservedCause {
   /// Those that ended before its lease did.
   void add_lost_keys(const Holder& holder) {
     using End = KeyLease::End;
-    for (const KeyLease* key : run_.keys_of(*holder.hold, at_)) {
+    std::vector<const KeyLease*> keys = run_.keys_of(*holder.hold, at_);
+    if (run_.is_replicated() && run_.nodes_asked(*holder.hold) <= 1 && !lost_data_ &&
+        !keys.empty())  // the other copies only follow
+      keys = {*std::min_element(keys.begin(), keys.end(), [](auto* a, auto* b) { return a->life.end < b->life.end; })};
+    for (const KeyLease* key : keys) {
       if (key->life.end > holder.expired.value_or(at_) || key->end == End::alive || key->end == End::moved) continue;
       const bool is_by_client = key->end != End::lost && run_.has_role(key->ended_by, Role::client);
       removed_by_client_ = removed_by_client_ || is_by_client;
@@ -246,9 +250,9 @@ class ObservedCause {
                  (one.expired && *one.expired - wait.end < wait.end - run_.taken_at(*one.hold));
         });
       case renewal_cut_off:
-        return has_fault([](auto& one) { return !one.links.empty(); });
+        return !lost_key_ && has_fault([](auto& one) { return !one.links.empty(); });
       case renewal_unanswered:
-        return has_fault([](auto& one) { return one.is_of_servers; });
+        return !lost_key_ && has_fault([](auto& one) { return one.is_of_servers; });
       case work_outlasted_lease:  // without the faults it did not
         return false;
       case foreign_delete:

@@ -30,7 +30,9 @@ class RunJudge {
     hearing_.requests.reserve(64);
     find_keys();
     for (const Violation& one : run.violations)
-      if (one.check == Check::token_order || is_client_crash(one.check)) violations_.emplace(one.fact, &one);
+      if (one.check == Check::token_order || is_client_crash(one.check) ||
+          (one.check == Check::foreign_release && contract.shared && contract.is_on_redis))
+        violations_.emplace(one.fact, &one);
   }
 
   std::optional<Breach> judge(std::vector<TrueTime> brief_times = {}) {
@@ -209,10 +211,27 @@ class RunJudge {
                                                         : "earlier grant, whose acquire had not yet returned");
   }
 
+  /// The keys of a read-write lock are not followed, but a writer's is its own. One that has expired may be removed.
+  void judge_writers_key(const Violation& violation) {
+    const Fact& fact = trace_.facts()[violation.fact];
+    hearing_.lock = violation.resource;
+    const std::size_t written = hearing_.last(FactKind::key_set, fact.process);
+    if (fact.kind != FactKind::key_deleted || !hearing_.conditions.is_faultless() || written == no_fact ||
+        fact.at - trace_.facts()[written].at > hearing_.contract.ttl / 2)
+      return;
+    const Acquisition* writer = hearing_.run.history.find(trace_.facts()[written].acquisition);
+    if (writer == nullptr || !writer->granted || writer->belief_ended.fact < violation.fact) return;
+    hearing_.blame(Obligation::ownership, hearing_.command_behind(violation.fact),
+                   fmt::format("{} deleted {}'s key on {} at {}", hearing_.name_of(fact.peer),
+                               hearing_.name_of(violation.clients.back()), hearing_.name_of(fact.process),
+                               hearing_.cite(violation.fact)));
+  }
+
   /// With a wrong clock, a lock cannot know that its key was gone when it drew the token.
   void judge_violation(const Violation& violation) {
     const Conditions& conditions = hearing_.conditions;
     hearing_.lock = Resource();
+    if (violation.check == Check::foreign_release) return judge_writers_key(violation);
     if (violation.check != Check::token_order) {
       hearing_.cite(violation.fact);
       return hearing_.blame(Obligation::no_crash, no_fact,

@@ -51,6 +51,15 @@ bool has_dead_watch(const Hearing& hearing, ProcessId client, std::size_t since)
   return watch != nullptr && is_dead;
 }
 
+/// The owner's next request that does not ask for the lock.
+std::size_t clean_up_after(const Hearing& hearing, const LockKey& key) {
+  for (const auto& [message, request] : hearing.requests)
+    if (const Fact& fact = hearing.run.trace.facts()[request];
+        request > key.created && fact.process == key.owner && words_of(fact.operation).use != Use::locking)
+      return request;
+  return no_fact;
+}
+
 }  // namespace
 
 void LockJudge::let_time_pass() {
@@ -224,6 +233,18 @@ void LockJudge::judge_leftover(const LockKey& key) {
   if (due >= hearing_.now || keys_.end_of(key) <= due + contract_.ttl / 20) return;
   hearing_.cite(key.created);
   hearing_.cite(key.created_by);
+  const PooledVector<const LockKey*> own = keys_.of_client(key.owner, done.began);
+  const auto is_of_later_attempt = [&key](const LockKey* one) {
+    return one->created > key.created && one->token != key.token;
+  };
+  if (contract_.voters > 1 && std::any_of(own.begin(), own.end(), is_of_later_attempt)) {
+    hearing_.cite(clean_up_after(hearing_, key));
+    return hearing_.blame(
+        Obligation::release, key.created_by,
+        fmt::format("a failed attempt of {} wrote a key on {} at {}, which was still there after its {} at {}",
+                    hearing_.name_of(key.owner), hearing_.name_of(key.node), hearing_.cite(key.created),
+                    done.was_refused ? "refusal" : "release", hearing_.cite(done.fact)));
+  }
   // In a queue, the key of an earlier acquire shows only when it has reached the head.
   const Acquisition* const creator = hearing_.run.history.find(hearing_.run.trace.facts()[key.created].acquisition);
   const bool is_earlier = !contract_.is_on_redis && creator != nullptr && creator->client == key.owner &&

@@ -123,6 +123,43 @@ TEST_CASE("a mistake away from the failing request gets its cause and a line nea
   CHECK(lines.contains(line));
 }
 
+TEST_CASE("a key is blamed on the attempt that left it, and a writer's key on the request that deleted it",
+          "[explore][long]") {
+  const auto [script, words, line] = GENERATE(table<std::string, std::string, int>({{R"(majority = true
+    function acquire(name)
+      local lease, votes = { name = name, token = random_token(), valid_until = now() + ttl }, 0
+      for i = 1, nodes do votes = votes + (redis.call_node(i, "SET", name, lease.token, "NX", "PX", ttl) and 1 or 0) end
+      if votes > nodes / 2 and now() < lease.valid_until then return lease end
+      return release(lease) and false
+    end
+    function release(lease)
+      for i = nodes, 1, -1 do if redis.call_node(i, "DELIFEQ", lease.name, lease.token) ~= 1 then break end end
+      return true
+    end)",
+                                                                                     "a failed attempt of", 6},
+                                                                                    {R"(terms = { shared = true }
+    local TAKE = [[local other = redis.call("SRANDMEMBER", KEYS[1])
+      if other and (other:sub(1, 1) == "w" or ARGV[1]:sub(1, 1) == "w") then return false end
+      redis.call("SADD", KEYS[1], ARGV[1]) return redis.call("PEXPIRE", KEYS[1], ARGV[2])]]
+    function acquire(name, shared)
+      local lease = { name = name, id = (shared and "r" or "w") .. random_token() }
+      return redis.call("EVAL", TAKE, 1, name, lease.id, ttl) and lease
+    end
+    function release(lease)
+      redis.call("SREM", lease.name, lease.id)
+      if redis.call("SCARD", lease.name) == 0 then redis.call("DEL", lease.name) end
+      return true
+    end)",
+                                                                                     " deleted ", 11}}));
+  const Finding finding = search_suite(scenario_of_script(script).value(), with_menu("default"), 30'000).findings.at(0);
+  const analysis::Breach& breach = finding.breach.value();
+  CHECK_THAT(breach.what, ContainsSubstring(words));
+  check_evidence(breach, run(finding.scenario).trace);
+  std::set<int> lines;
+  for (const analysis::SourcePlace& place : breach.places) lines.insert(place.lines.begin(), place.lines.end());
+  CHECK(lines.contains(line));
+}
+
 TEST_CASE("the release that resets a counter is blamed for the next fencing token", "[explore]") {
   const std::string script = R"(key_prefix = "lock:"
     function acquire(name)
