@@ -121,6 +121,9 @@ std::string explanation_page(const Console& console, const Explanation& explanat
   }
   if (!explanation.remedies.empty()) page.heading("Remedies");
   for (const Experiment& remedy : explanation.remedies) show(remedy, outcome_text(remedy));
+  if (std::any_of(explanation.remedies.begin(), explanation.remedies.end(),
+                  [](const Experiment& one) { return helps(one.effect) && one.violated_in_search.any(); }))
+    page.paragraph("A remedy that helps is rated by the worst timing found, but its command runs this schedule.");
   if (lacks_commands) page.paragraph("Commands that are longer than a line are left out: add --save DIR.");
   page.part(Shown::always);
   page.heading("Scope");

@@ -15,7 +15,10 @@ class ObservedCause {
       const InjectedFault& fault = *faults_.emplace_back(&run.faults()[one.fault - 1]);
       if (!fault.is_of_servers || !fault.is(Trouble::crashed) || !has_lost_data(fault)) continue;
       lost_data_ = true;
-      if (one.group.size() == 1) one = run.crash_as(*fault.condition, "{who} {detail} at {at} and lost data");
+      if (fault.span.length() >= 1s)
+        one.pattern = "{group} {was} down from {at} to {until} and lost data";
+      else if (one.group.size() == 1)
+        one = run.crash_as(*fault.condition, "{who} {detail} at {at} and lost data");
     }
   }
 

@@ -181,7 +181,11 @@ void LockJudge::judge_waiter(const Call& call) {
       timeout > contract_.ttl && timeout <= limits::duration && !conditions_.is_faultless() && since < hearing_.now)
     since += timeout;
   if (since >= hearing_.now || hearing_.now - since <= contract_.patience) return;
-  if (waits && conditions_.has_lost_data() && watches_lost_revision(hearing_, call.client, call.began)) return;
+  // A cluster that has lost an acknowledged delete has that key again, for as long as its session lives.
+  const bool may_have_restored_key = !contract_.is_on_redis && hearing_.scenario.nodes.size() > 1;
+  if (waits && conditions_.has_lost_data() &&
+      (may_have_restored_key || watches_lost_revision(hearing_, call.client, call.began)))
+    return;
   const std::size_t open = open_request_of(hearing_, call.client, call.began);
   if (has_dead_watch(hearing_, call.client, call.began)) return;
   const char* reach = conditions_.has_fault_in_force() ? "a majority could be reached" : "no fault was in force";

@@ -371,6 +371,8 @@ void TimingSearch::examine(Threshold& threshold, const std::function<std::vector
                      .changes = changes_for(std::move(changes), failing),
                      .violated = found.failures.front().first.checks,
                      .has_other_timing = true};
+    if (is_unbounded && lab_.is_other_original(found.failures.front().first))
+      worst.failing.other_cause = found.failures.front().first.mechanism;
     if (is_unbounded) break;
   }
   if (!lab_.is_stopped()) threshold.any_timing = std::move(worst);

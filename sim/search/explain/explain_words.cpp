@@ -108,6 +108,10 @@ Json to_json(const SearchScope& scope) {
           {"random_runs", scope.random_runs}};
 }
 
+std::string other_cause_text(const WorstCase& worst) {
+  return worst.failing.other_cause ? fmt::format(", for another cause: {}", name_of(*worst.failing.other_cause)) : "";
+}
+
 }  // namespace
 
 std::string_view name_of(Effect effect) { return effect_words[static_cast<std::size_t>(effect)].name; }
@@ -130,7 +134,9 @@ std::string worst_case_text(const Threshold& threshold) {
   const std::string fails = amount_text(threshold.quantity, worst.fails);
   if (worst.is_undecided)
     return fmt::format("No safe value is known ({}); it fails at {}", scope_text(worst.scope), fails);
-  if (!worst.safe) return fmt::format("No safe value was found: at another timing it fails at {} too", fails);
+  if (!worst.safe)
+    return fmt::format("No safe value was found: at another timing it fails at {} too{}", fails,
+                       other_cause_text(worst));
   return fmt::format("This failure was not found while {} ({}); it fails at {}. For headroom, see that {}",
                      limit_text(threshold, *worst.safe), scope_text(worst.scope), fails,
                      limit_text(threshold, advised_value(threshold)));
@@ -168,10 +174,11 @@ std::vector<std::string> summary_sentences(const Explanation& explanation, bool 
     if (threshold.passing.effect > Effect::others_remain || is_longer_fault(threshold)) continue;
     if (worst && !worst->safe) {
       (worst->is_undecided ? undecided : unbounded)
-          .push_back(fmt::format(
-              "for {} (it fails at {}){}", threshold.subject, amount_text(threshold.quantity, std::abs(worst->fails)),
-              threshold.pointer == "/algorithm/ttl" && threshold.passes < threshold.fails ? " among shorter ones"
-                                                                                          : ""));
+          .push_back(fmt::format("for {} (it fails at {}{}){}", threshold.subject,
+                                 amount_text(threshold.quantity, std::abs(worst->fails)), other_cause_text(*worst),
+                                 threshold.pointer == "/algorithm/ttl" && threshold.passes < threshold.fails
+                                     ? " among shorter ones"
+                                     : ""));
       continue;
     }
     const bool is_setting = !threshold.pointer.starts_with("/faults/");

@@ -3,6 +3,7 @@
 
 #include <algorithm>
 
+#include "algorithms/user/user_locks.hpp"
 #include "sim/analysis/metrics.hpp"
 #include "sim/analysis/needed_faults.hpp"
 #include "sim/analysis/waits.hpp"
@@ -57,13 +58,22 @@ class Simplifier {
     }
     if (judging_.contract != nullptr) finding.blame = again->blame;
     if (!finding.is_violation || finding.only_blocks) return;
-    finding.is_worst = failures_in(done).front().mechanism == again->failure.mechanism;
-    finding.failure = with_needed_faults(finding.scenario, done, again->failure);
+    const std::vector<Failure> failures = failures_in(done);
+    // A script's saved counterexample is named after the failure with which `run` begins.
+    if (finding.is_shared() && scenario_.faults.empty() && lua_source_of(scenario_.algorithm) != nullptr)
+      for (const Failure& first : failures)
+        if (first.violation == headline_violation(done.violations) &&
+            corrupts_data(first.checks) >= corrupts_data(finding.failure.checks) &&
+            first.check == finding.failure.check)
+          finding.failure = first;
+    const Mechanism traced = finding.failure.mechanism;
+    finding.is_worst = failures.front().mechanism == traced;
+    finding.failure = with_needed_faults(finding.scenario, done, finding.failure);
     if (!finding.breach && drop_misleading_fault(finding)) return simplify(finding);
     finding.tested_mechanism = finding.failure.mechanism;
     finding.is_named_after_breach =
-        finding.breach && finding.mechanism() == Mechanism::unknown && again->failure.mechanism != Mechanism::unknown;
-    finding.failure.mechanism = again->failure.mechanism;  // by which it is reproduced
+        finding.breach && finding.mechanism() == Mechanism::unknown && traced != Mechanism::unknown;
+    finding.failure.mechanism = traced;  // by which it is reproduced
   }
 
  private:

@@ -113,6 +113,23 @@ TEST_CASE("no correct Lua lock is accused under random schedules of several faul
     }
 }
 
+TEST_CASE("nor is one on a cluster that loses acknowledged writes", "[explore][exhaustive]") {
+  const std::string lock = GENERATE("examples/lua/zookeeper-queue.lua", "examples/lua/etcd-mutex.lua",
+                                    "tests/search/explore/locks/correct-zk-protected.lua");
+  Json json = to_json(scenario_of_script(text_of_lock(lock)).value());
+  json["nodes"]["count"] = 3;
+  Options options = with_menu("crash@servers,data_loss", 3);
+  options.has_suite = true;
+  options.aims = options.finishes = false;
+  options.random_runs = 1500;
+  options.jobs = 2;
+  const Result result = search(contract::parse(json), options);
+  CHECK(result.violations() > 0);
+  for (const Finding& one : result.findings)
+    if (one.breach)
+      FAIL_CHECK(fmt::format("{}: {}; {}", lock, one.breach->what, fmt::join(fault_texts(one.scenario), "; ")));
+}
+
 TEST_CASE("the causes of a correct Lua lock's failures are true, and do not accuse it", "[explore][exhaustive]") {
   using enum Mechanism;
   const std::set<Mechanism> accusing = {granted_while_held, disjoint_quorums, foreign_delete, foreign_overwrite,
