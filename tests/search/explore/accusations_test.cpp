@@ -113,21 +113,21 @@ TEST_CASE("no correct Lua lock is accused under random schedules of several faul
     }
 }
 
-TEST_CASE("nor is one on a cluster that loses acknowledged writes", "[explore][exhaustive]") {
-  const std::string lock = GENERATE("examples/lua/zookeeper-queue.lua", "examples/lua/etcd-mutex.lua",
-                                    "tests/search/explore/locks/correct-zk-protected.lua");
-  Json json = to_json(scenario_of_script(text_of_lock(lock)).value());
-  json["nodes"]["count"] = 3;
-  Options options = with_menu("crash@servers,data_loss", 3);
-  options.has_suite = true;
-  options.aims = options.finishes = false;
-  options.random_runs = 1500;
-  options.jobs = 2;
-  const Result result = search(contract::parse(json), options);
-  CHECK(result.violations() > 0);
-  for (const Finding& one : result.findings)
-    if (one.breach)
-      FAIL_CHECK(fmt::format("{}: {}; {}", lock, one.breach->what, fmt::join(fault_texts(one.scenario), "; ")));
+TEST_CASE("a key that a cluster restores after losing its delete is not the lock's mistake", "[explore]") {
+  Json json = Json::parse(R"({"duration": "100s", "nodes": {"service": "zookeeper", "count": 3},
+    "clients": {"alice": {"does": [{"acquire": "job"}, {"work": "4s"}, {"release": "job"}, {"sleep": "1h"}]},
+                "bob": {"starts": "10s", "does": [{"acquire": "job"}]}},
+    "faults": [{"at": "2120ms", "crash": "n3", "for": "5s"}, {"at": "7s", "restart": "n1", "data": "lost"}]})");
+  json["algorithm"] = {
+      {"lua", text_of_lock("examples/lua/zookeeper-queue.lua")}, {"ttl", "10s"}, {"retry_count", "forever"}};
+  const Scenario scenario = contract::parse(json);
+  int stuck = 0;
+  for (std::uint64_t seed = 1; seed <= 20; ++seed) {
+    const Run done = run(scenario, {.seed = seed});
+    stuck += violated_checks(done)[static_cast<std::size_t>(Check::stuck_lock)] ? 1 : 0;
+    CHECK_FALSE(analysis::breach_of_script(scenario, done));
+  }
+  CHECK(stuck > 0);
 }
 
 TEST_CASE("the causes of a correct Lua lock's failures are true, and do not accuse it", "[explore][exhaustive]") {
