@@ -1,4 +1,6 @@
 // `lockstep list`: what there is, with one line each.
+#include <fmt/format.h>
+
 #include <CLI/CLI.hpp>
 #include <algorithm>
 #include <array>
