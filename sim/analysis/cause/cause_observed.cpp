@@ -65,6 +65,18 @@ class ObservedCause {
     return cause_;
   }
 
+  /// Of several servers, the trace does not say whose counter a token came from.
+  std::optional<Cause> of_token_order() {
+    if (run_.node_count() == 1 || (run_.is_replicated() && !lost_data_)) return std::nullopt;
+    cause_.mechanism = lost_data_ ? Mechanism::lost_in_restart : Mechanism::unordered_tokens;
+    cause_.evidence.push_back({.pattern = "{who} received fencing token {count}, no larger than {whom}'s earlier one",
+                               .who = violation_.clients.front(),
+                               .whom = violation_.clients.back(),
+                               .at = at_,
+                               .count = run_.trace.facts()[violation_.fact].extra});
+    return cause_;
+  }
+
  private:
   using Trouble = Condition::Trouble;
 
@@ -185,8 +197,19 @@ class ObservedCause {
                                  .whom = key->ended_by,
                                  .group = {key->node},
                                  .at = key->life.end});
+      if (key->end == End::expired) date_by_removal(*key, cause_.evidence.back());
       join_last_two();
     }
+  }
+
+  /// On etcd, a key outlives its deadline until the leader looks.
+  void date_by_removal(const KeyLease& key, Evidence& expiry) const {
+    for (const Fact* found : run_.events(FactKind::key_expired, {key.life.end, at_}))
+      if (found->process == key.node && found->resource == key.resource && found->token == key.token) {
+        expiry.pattern = "{group} found {who}'s key expired at {at}";
+        expiry.at = found->at;
+        return;
+      }
   }
 
   /// A shared lock has no key for each holder, unless one has the holder's owner token as its value.
@@ -289,6 +312,7 @@ std::optional<Cause> observed_cause(const CauseIndex& run, const Violation& viol
        {without_lock, unprotected_access, delayed_write, slow_store, evicted, failover, key_restored})
     if (inferred == direct) return std::nullopt;
   ObservedCause observed(run, violation, std::move(faults));
+  if (violation.check == Check::token_order && inferred == unordered_tokens) return observed.of_token_order();
   if (violation.check == Check::stuck_lock) return observed.of_wait(inferred);
   if (violation.check != Check::mutual_exclusion && violation.check != Check::lease_overlap &&
       violation.check != Check::stale_write)

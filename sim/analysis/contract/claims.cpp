@@ -197,13 +197,13 @@ void LockJudge::judge_grant(const Call& call) {
         Obligation::ownership, deleted_late->deleted_by,
         fmt::format("an earlier request of {} deleted the key with which it was granted the lock at {}", client,
                     hearing_.cite_present()));
-  std::string lack =
-      contract_.key == Contract::Key::head_of_queue ? "although its key was missing or had not been the oldest"
-      : keys.empty()                                ? "without its key on any server"
-                     : fmt::format("with its key on too few servers: {} instead of {}", keys.size(), needed);
+  std::string lack = contract_.key == Contract::Key::head_of_queue ? "although it had not been the oldest in the queue"
+                     : keys.empty()
+                         ? "without its key on any server"
+                         : fmt::format("with its key on too few servers: {} instead of {}", keys.size(), needed);
   if (const auto head = keys_.present().find(ProcessId());
       head != keys_.present().end() && head->second->owner != call.client)
-    lack += fmt::format("; the oldest was {}'s", hearing_.name_of(head->second->owner));
+    lack += fmt::format("; the oldest key was {}'s", hearing_.name_of(head->second->owner));
   hearing_.blame(Obligation::grant, last_request(call),
                  fmt::format("{} was granted the lock at {} {}", client, hearing_.cite_present(), lack));
 }

@@ -9,10 +9,11 @@
 namespace lockstep::analysis {
 namespace {
 
-/// Before its first request, a service has nothing to lose.
-bool has_served(const Trace& trace, TrueTime by) {
-  const auto first = std::find_if(trace.facts().begin(), trace.facts().end(), [](const Fact& fact) {
-    return fact.kind == FactKind::message_delivered || fact.kind == FactKind::key_set;
+/// Before its first request, a service has nothing to lose. Nor has `node`, if its nodes are independent.
+bool has_served(const Trace& trace, TrueTime by, ProcessId node) {
+  const auto first = std::find_if(trace.facts().begin(), trace.facts().end(), [node](const Fact& fact) {
+    return (fact.kind == FactKind::message_delivered || fact.kind == FactKind::key_set) &&
+           (!node || fact.process == node);
   });
   return first != trace.facts().end() && first->at <= by;
 }
@@ -133,7 +134,8 @@ void Conditions::apply(const Fact& fact) {
       calm_since_ = std::max(calm_since_, now_);
       break;
     default:
-      has_lost_data_ = has_lost_data_ || ((fact.kind != data_loaded || fact.extra > 0) && has_served(trace_, now_));
+      has_lost_data_ = has_lost_data_ || ((fact.kind != data_loaded || fact.extra > 0) &&
+                                          has_served(trace_, now_, contract_.voters > 1 ? who : ProcessId()));
       calm_since_ = std::max(calm_since_, now_);
       if (fact.kind == memory_lost) return;  // part of a crash
   }

@@ -51,6 +51,22 @@ bool has_dead_watch(const Hearing& hearing, ProcessId client, std::size_t since)
   return watch != nullptr && is_dead;
 }
 
+/// The first request for the lock since this fact that got no result, and so may have left a key.
+std::size_t unanswered_write_of(const Hearing& hearing, ProcessId client, std::size_t since) {
+  const std::span<const Fact> facts = hearing.run.trace.facts().first(hearing.index);
+  std::set<MessageId> answered;
+  for (const Fact& fact : facts.subspan(since)) {
+    if (fact.process != client) continue;
+    if (fact.kind == FactKind::message_delivered && fact.outcome != Outcome::unknown) answered.insert(fact.message);
+    if (fact.kind == FactKind::message_ignored) answered.erase(fact.message);
+  }
+  for (const auto& [message, request] : hearing.requests)
+    if (request > since && request < hearing.last_doubt[client.value] && facts[request].process == client &&
+        words_of(facts[request].operation).use == Use::locking && !answered.contains(message))
+      return request;
+  return no_fact;
+}
+
 /// The owner's next request that does not ask for the lock.
 std::size_t clean_up_after(const Hearing& hearing, const LockKey& key) {
   for (const auto& [message, request] : hearing.requests)
@@ -95,7 +111,11 @@ const LockKey* LockJudge::blocking_key(const Call& call) const {
 /// Needs: has_room_for().
 std::string LockJudge::cite_room_for(const Call& call) {
   hearing_.cite(record_of(call).started.fact);
-  hearing_.cite(hearing_.last(FactKind::released));
+  // If a fault is needed, it is rarely for a release that it has not touched.
+  if (const std::size_t release = hearing_.last(FactKind::released);
+      release != no_fact && (conditions_.has_only_paused_clients() ||
+                             hearing_.last_doubt[hearing_.run.trace.facts()[release].process.value] > 0))
+    hearing_.cite(release);
   const auto holds = [](const Call& other) { return other.state == Call::State::held; };
   const auto is_live = [this](const auto& one) { return keys_.end_of(*one.second) > hearing_.now; };
   const bool is_free = follows_key() && std::none_of(keys_.present().begin(), keys_.present().end(), is_live);
@@ -203,6 +223,7 @@ void LockJudge::judge_waiter(const Call& call) {
     if (const auto head = keys_.present().find(ProcessId());
         follows_key() && head != keys_.present().end() && head->second->owner == call.client)
       what += "; the oldest key was its own";
+    if (!contract_.is_on_redis) hearing_.cite(unanswered_write_of(hearing_, call.client, call.began));
     if (const std::size_t grant = hearing_.last(FactKind::granted); grant != no_fact && !follows_key())
       if (const Acquisition* const last = hearing_.run.history.find(hearing_.run.trace.facts()[grant].acquisition);
           last->crashed && last->crashed.fact < hearing_.index && !last->release_started) {
