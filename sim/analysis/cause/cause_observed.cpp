@@ -26,7 +26,9 @@ class ObservedCause {
     using enum Mechanism;
     violation_.check == Check::stale_write ? find_writer_and_rival()
                                            : add_holders(run_.holders(violation_.resource, {at_, at_}));
-    if (holders_.size() < 2) return std::nullopt;
+    const bool is_by_clock_setting =
+        (inferred == client_clock && !client_clock_) || (inferred == server_clock && !server_clock_);
+    if (holders_.size() < 2 || is_by_clock_setting) return std::nullopt;
     for (Evidence& one : cause_.evidence)
       if (one.fault > run_.faults().size() && one.length == 0s) measure_drift(one);
     const std::ptrdiff_t faults = std::ssize(cause_.evidence);
@@ -179,8 +181,8 @@ class ObservedCause {
   void add_lost_keys(const Holder& holder) {
     using End = KeyLease::End;
     std::vector<const KeyLease*> keys = run_.keys_of(*holder.hold, at_);
-    if (run_.is_replicated() && run_.nodes_asked(*holder.hold) <= 1 && !lost_data_ &&
-        !keys.empty())  // the other copies only follow
+    // The other copies only follow the first.
+    if (run_.is_replicated() && run_.nodes_asked(*holder.hold) <= 1 && !lost_data_ && !keys.empty())
       keys = {*std::min_element(keys.begin(), keys.end(), [](auto* a, auto* b) { return a->life.end < b->life.end; })};
     for (const KeyLease* key : keys) {
       if (key->life.end > holder.expired.value_or(at_) || key->end == End::alive || key->end == End::moved) continue;
@@ -253,6 +255,7 @@ class ObservedCause {
     const bool has_expired = has_holder([](const Holder& one) { return one.expired.has_value(); });
     const bool has_suspension = has_fault([](auto& one) { return one.is(Trouble::suspended) && !one.is_of_servers; });
     const bool is_excused = has_expired || has_suspension || lost_data_ || server_clock_ || client_clock_;
+    const bool missed_renewal = has_expired && !lost_key_;
     switch (mechanism) {
       case lost_in_restart:
         return lost_data_ && (lost_key_ || !has_expired);
@@ -266,7 +269,7 @@ class ObservedCause {
           return (one.expired && is_hit(one, Trouble::stopped, held)) || is_hit(one, Trouble::suspended, held);
         });
       case slowed_past_expiry:
-        return has_holder([this](const Holder& one) {
+        return !is_borne_out(paused_past_expiry) && has_holder([this](const Holder& one) {
           return one.expired && is_hit(one, Trouble::slowed, {*one.hold->granted, at_});
         });
       case expired_when_granted:
@@ -276,9 +279,9 @@ class ObservedCause {
                  (one.expired && *one.expired - wait.end < wait.end - run_.taken_at(*one.hold));
         });
       case renewal_cut_off:
-        return !lost_key_ && has_fault([](auto& one) { return !one.links.empty(); });
+        return missed_renewal && has_fault([](auto& one) { return !one.links.empty(); });
       case renewal_unanswered:
-        return !lost_key_ && has_fault([](auto& one) { return one.is_of_servers; });
+        return missed_renewal && has_fault([](auto& one) { return one.is_of_servers; });
       case work_outlasted_lease:  // without the faults it did not
         return false;
       case foreign_delete:

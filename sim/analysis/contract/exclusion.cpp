@@ -127,7 +127,7 @@ void LockJudge::judge_exclusion(const Call& call) {
 /// Of a key on Redis, under any name, whose value is the call's owner token.
 std::size_t LockJudge::foreign_deletion_of(const Call& call) const {
   const Trace& trace = hearing_.run.trace;
-  for (std::size_t i = call.began; i < hearing_.index && contract_.is_on_redis; ++i)
+  for (std::size_t i = call.claimed; i < hearing_.index && contract_.is_on_redis; ++i)
     if (const Fact& fact = trace.facts()[i]; fact.kind == FactKind::key_deleted &&
                                              fact.token == record_of(call).owner.value && fact.peer &&
                                              fact.peer != call.client && trace.role_of(fact.peer) == Role::client)

@@ -173,12 +173,10 @@ std::vector<std::string> summary_sentences(const Explanation& explanation, bool 
     const std::optional<WorstCase>& worst = threshold.any_timing;
     if (threshold.passing.effect > Effect::others_remain || is_longer_fault(threshold)) continue;
     if (worst && !worst->safe) {
+      const bool is_shorter_ttl = threshold.pointer == "/algorithm/ttl" && threshold.passes < threshold.fails;
       (worst->is_undecided ? undecided : unbounded)
-          .push_back(fmt::format("for {} (it fails at {}{}){}", threshold.subject,
-                                 amount_text(threshold.quantity, std::abs(worst->fails)), other_cause_text(*worst),
-                                 threshold.pointer == "/algorithm/ttl" && threshold.passes < threshold.fails
-                                     ? " among shorter ones"
-                                     : ""));
+          .push_back(fmt::format("for {} (it fails at {}{})", is_shorter_ttl ? "a shorter TTL" : threshold.subject,
+                                 amount_text(threshold.quantity, std::abs(worst->fails)), other_cause_text(*worst)));
       continue;
     }
     const bool is_setting = !threshold.pointer.starts_with("/faults/");

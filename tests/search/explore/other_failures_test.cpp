@@ -4,6 +4,7 @@
 #include <set>
 
 #include "sim/analysis/contract/breach_cause.hpp"
+#include "sim/analysis/needed_faults.hpp"
 #include "tests/search/explore/support.hpp"
 
 namespace lockstep::explore {
@@ -77,8 +78,8 @@ TEST_CASE("a lease on etcd that is counted from the reply breaks validity, and n
   CHECK(first.name() == "mutual_exclusion.lease_overestimated");
 }
 
-TEST_CASE("the deletion of another's permit is stated, although a clock step excuses it", "[explore][long]") {
-  const Result result = search_with(R"(terms = { permits = 2 }
+TEST_CASE("the deletion of another's permit is stated, although a clock step excuses it", "[explore]") {
+  const std::string script = R"(terms = { permits = 2 }
     function acquire(name)
       for slot = 1, 2 do
         local lease = { key = name .. slot, valid_until = now() + ttl }
@@ -86,13 +87,19 @@ TEST_CASE("the deletion of another's permit is stated, although a clock step exc
       end
       return false
     end
-    function release(lease) return redis.call("DEL", lease.key) end)",
-                                    "step_clock");
-  const auto found = std::find_if(result.findings.begin(), result.findings.end(),
-                                  [](const Finding& one) { return one.mechanism() == Mechanism::foreign_delete; });
-  REQUIRE(found != result.findings.end());
-  CHECK_THAT(found->failure.cause, ContainsSubstring("clock jumped") && ContainsSubstring(" deleted "));
-  CHECK_THAT(analysis::verdict_of(found->scenario, run(found->scenario)).not_exercised_text(),
+    function release(lease) return redis.call("DEL", lease.key) end)";
+  Json json = Json::parse(R"({"duration": "30s", "nodes": {"count": 1},
+    "faults": [{"at": "1s", "step_clock": "n1", "by": "10s"}]})");
+  json["algorithm"] = {{"lua", script}, {"ttl", "10s"}};
+  for (const auto& [name, start] : {std::pair("a", "0s"), {"b", "4s"}, {"c", "6s"}, {"d", "7s"}})
+    json["clients"][name] = {{"starts", start},
+                             {"does", Json::parse(R"([{"acquire": "job"}, {"work": "5s"}, {"release": "job"}])")}};
+  const Scenario scenario = contract::parse(json);
+  const Run done = run(scenario);
+  const Failure failure = with_needed_faults(scenario, done, failures_in(done).at(0));
+  CHECK(name_of(failure.mechanism) == "foreign_delete");
+  CHECK_THAT(failure.cause, ContainsSubstring("clock jumped") && ContainsSubstring("a deleted b's key on n1 at 5.00"));
+  CHECK_THAT(analysis::verdict_of(scenario, done).not_exercised_text(),
              ContainsSubstring("not checked for a semaphore"));
 }
 
