@@ -37,8 +37,9 @@ class FaultTest {
   }
 
   std::optional<Cause> of_script(Mechanism inferred) const {
-    if (lua_source_of(scenario_.algorithm) == nullptr || !is_testable() || needless_.count() == fired_.size())
-      return std::nullopt;
+    if (lua_source_of(scenario_.algorithm) == nullptr) return std::nullopt;
+    const bool needs_no_fault = needless_.count() == fired_.size();
+    if (needs_no_fault ? violation_.check != Check::token_order : !is_testable()) return std::nullopt;
     // Of a recurring fault, the test does not tell which occurrence matters.
     for (std::size_t i = 0; i < fired_.size(); ++i)
       if (!needless_[i] && (spec(i).every || spec(i).rate)) return std::nullopt;
