@@ -259,8 +259,10 @@ void LockJudge::judge_leftover(const LockKey& key) {
   hearing_.cite(key.created);
   hearing_.cite(key.created_by);
   const PooledVector<const LockKey*> own = keys_.of_client(key.owner, done.began);
-  const auto is_of_later_attempt = [&key](const LockKey* one) {
-    return one->created > key.created && one->token != key.token;
+  // A lock may also write another value to each node.
+  const auto is_of_later_attempt = [&](const LockKey* one) {
+    const auto is_alike = [one](const LockKey* other) { return other->token == one->token; };
+    return one->created > key.created && one->token != key.token && std::count_if(own.begin(), own.end(), is_alike) > 1;
   };
   if (contract_.voters > 1 && std::any_of(own.begin(), own.end(), is_of_later_attempt)) {
     hearing_.cite(clean_up_after(hearing_, key));
