@@ -168,7 +168,7 @@ Action add_compare(CLI::App& app, const CommandContext& context) {
                                                     "the same seeds");
   command->footer(compare_examples);
   auto options = std::make_shared<CompareOptions>();
-  command->add_option("A B", options->paths, "One or two scenario files, or names from the catalogue")
+  command->add_option("SCENARIO", options->paths, "A, or A and B: scenario files, or names from the catalogue")
       ->required()
       ->type_name("");
   command

@@ -15,11 +15,6 @@ bool lacks_fmt_ranges(std::string_view text) {
   return uses(code, "fmt::join") && code.find("#include <fmt/ranges.h>") == std::string::npos;
 }
 
-/// The search's sources do not have the header yet.
-bool is_excused(const std::string& file) {
-  return file.starts_with("sim/search/explore/") || file == "sim/program/explore.cpp";
-}
-
 }  // namespace
 
 TEST_CASE("a source that uses fmt::join includes its header", "[tidy]") {
@@ -30,7 +25,7 @@ TEST_CASE("a source that uses fmt::join includes its header", "[tidy]") {
   for (const char* folder : {"sim", "algorithms", "viz", "api", "include", "compat", "tests", "examples/cpp"})
     for (const auto& entry : std::filesystem::recursive_directory_iterator(root / folder)) {
       const std::string file = entry.path().lexically_relative(root).generic_string();
-      if ((!file.ends_with(".cpp") && !file.ends_with(".hpp")) || is_excused(file)) continue;
+      if (!file.ends_with(".cpp") && !file.ends_with(".hpp")) continue;
       std::ifstream input(entry.path());
       if (lacks_fmt_ranges(std::string(std::istreambuf_iterator<char>(input), {})))
         FAIL_CHECK(file << " uses fmt::join; add #include <fmt/ranges.h>");

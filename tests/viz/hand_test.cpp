@@ -203,8 +203,8 @@ TEST_CASE("what is pointed at explains itself in lines of a readable width", "[v
   Viewer viewer;
   for (const char* place : {"timeline/plot", "headline", "lane/alice"}) {
     REQUIRE(viewer.hover(place, 0.5F, 0.35F));
-    for (const ImDrawList* list : std::vector<ImDrawList*>(
-             ImGui::GetDrawData()->CmdLists, ImGui::GetDrawData()->CmdLists + ImGui::GetDrawData()->CmdListsCount)) {
+    for (int i = 0; i < ImGui::GetDrawData()->CmdListsCount; ++i) {
+      const ImDrawList* list = ImGui::GetDrawData()->CmdLists[i];
       const ImDrawCmd& first = list->CmdBuffer[0];
       CAPTURE(place, list->_OwnerName);
       CHECK(first.ClipRect.z - first.ClipRect.x > 60);  // none is a column of single letters

@@ -1,5 +1,6 @@
 // What a search looks for, and whether the lock has passed it.
 #include <fmt/format.h>
+#include <fmt/ranges.h>
 
 #include <algorithm>
 
