@@ -29,10 +29,21 @@ constexpr int lifeline_descriptor = 3;
 constexpr const char* guarded_command =
     R"((read -r _ <&3; kill -9 0) </dev/null >/dev/null 2>&1 & exec /bin/sh -c "$1" 3<&-)";
 
+// A child must not inherit another's pipes. macOS has no pipe2, but can close all other descriptors when it spawns.
+#ifdef POSIX_SPAWN_CLOEXEC_DEFAULT
+constexpr short spawn_flags = POSIX_SPAWN_SETPGROUP | POSIX_SPAWN_CLOEXEC_DEFAULT;
+bool open_pipe(int* ends) {
+  return pipe(ends) == 0 && fcntl(ends[0], F_SETFD, FD_CLOEXEC) == 0 && fcntl(ends[1], F_SETFD, FD_CLOEXEC) == 0;
+}
+#else
+[[maybe_unused]] constexpr short spawn_flags = POSIX_SPAWN_SETPGROUP;
+bool open_pipe(int* ends) { return pipe2(ends, O_CLOEXEC) == 0; }
+#endif
+
 }  // namespace
 
 ChildProcess::Pipe::Pipe() {
-  if (pipe2(ends_.data(), O_CLOEXEC) != 0) fail_lock(fmt::format("cannot create a pipe: {}", std::strerror(errno)));
+  if (!open_pipe(ends_.data())) fail_lock(fmt::format("cannot create a pipe: {}", std::strerror(errno)));
 }
 
 ChildProcess::Pipe::~Pipe() {
@@ -57,7 +68,7 @@ ChildProcess::ChildProcess(const std::string& command) {
   posix_spawn_file_actions_adddup2(&files, lifeline_.reading_end(), lifeline_descriptor);
   posix_spawnattr_t attributes;
   posix_spawnattr_init(&attributes);
-  posix_spawnattr_setflags(&attributes, POSIX_SPAWN_SETPGROUP);
+  posix_spawnattr_setflags(&attributes, spawn_flags);
   std::array<std::string, 5> words = {"/bin/sh", "-c", guarded_command, "lockstep", command};
   std::array<char*, words.size() + 1> argv{};
   std::transform(words.begin(), words.end(), argv.begin(), [](std::string& word) { return word.data(); });
