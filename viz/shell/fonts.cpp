@@ -1,56 +1,9 @@
 #include "viz/shell/fonts.hpp"
 
 #include <cmath>
-#include <cstdlib>
-#include <filesystem>
 #include <utility>
 
 namespace lockstep::viz {
-namespace {
-
-namespace fs = std::filesystem;
-
-std::vector<std::string> font_folders() {
-  std::vector<std::string> folders = {"/usr/share/fonts", "/usr/local/share/fonts"};
-  if (const char* home = std::getenv("HOME")) {
-    folders.push_back(std::string(home) + "/.local/share/fonts");
-    folders.push_back(std::string(home) + "/.fonts");
-  }
-  return folders;
-}
-
-std::string first_existing(const std::vector<std::string>& folders, const std::vector<std::string>& names) {
-  std::error_code error;
-  for (const std::string& name : names)
-    for (const std::string& folder : folders) {
-      const std::string path = folder + "/" + name;
-      if (fs::is_regular_file(path, error)) return path;
-    }
-  return "";
-}
-
-}  // namespace
-
-FontFiles find_fonts(const std::string& preferred) {
-  const std::vector<std::string> folders = font_folders();
-  FontFiles files;
-  std::error_code error;
-  if (!preferred.empty() && fs::is_regular_file(preferred, error)) files.text = preferred;
-  if (files.text.empty())
-    files.text = first_existing(
-        folders, {"opentype/inter/Inter-Regular.otf", "truetype/roboto/unhinted/RobotoTTF/Roboto-Regular.ttf",
-                  "truetype/noto/NotoSans-Regular.ttf", "truetype/dejavu/DejaVuSans.ttf"});
-  files.strong =
-      preferred.empty()
-          ? first_existing(folders,
-                           {"opentype/inter/Inter-SemiBold.otf", "truetype/roboto/unhinted/RobotoTTF/Roboto-Medium.ttf",
-                            "truetype/noto/NotoSans-Bold.ttf", "truetype/dejavu/DejaVuSans-Bold.ttf"})
-          : files.text;
-  files.mono = first_existing(
-      folders, {"truetype/jetbrains-mono/JetBrainsMono-Regular.ttf", "truetype/dejavu/DejaVuSansMono.ttf"});
-  files.signs = first_existing(folders, {"truetype/dejavu/DejaVuSans.ttf"});
-  return files;
-}
 
 FontMetrics letters_for(float scale) { return FontMetrics(std::floor(16 * scale)); }
 

@@ -7,19 +7,11 @@
 #include <vector>
 
 #include "sim/report/picture/font_metrics.hpp"
+#include "viz/shell/font_files.hpp"
 #include "viz/shell/imgui_compat.hpp"
 #include "viz/story/picture_names.hpp"
 
 namespace lockstep::viz {
-
-/// Files that exist; empty: none found.
-struct FontFiles {
-  std::string text, strong, mono;
-  std::string signs;  ///< merged into the others
-};
-
-/// Looks into the usual folders. `preferred`: a file that the user named; empty: none.
-FontFiles find_fonts(const std::string& preferred = "");
 
 /// The letters of a window: whole pixels, on a screen that wants everything `scale` times as large.
 FontMetrics letters_for(float scale);
