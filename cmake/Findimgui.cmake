@@ -1,21 +1,28 @@
-# Dear ImGui as Debian packages it: a static library without GLFW or OpenGL, and libstb, which it needs.
-# Defines imgui::imgui.
+# Dear ImGui with its backends for GLFW and OpenGL, as Debian and conda-forge package it. Defines imgui::imgui.
+# Debian's also needs libstb; where that is installed, imgui_HAS_STB is true and the target links it.
 find_package(PkgConfig QUIET)
 if(PkgConfig_FOUND)
   pkg_check_modules(PC_IMGUI QUIET imgui)
 endif()
 find_path(imgui_INCLUDE_DIR imgui.h HINTS ${PC_IMGUI_INCLUDE_DIRS} PATH_SUFFIXES imgui)
+find_path(imgui_BACKENDS_DIR imgui_impl_opengl3.h HINTS ${imgui_INCLUDE_DIR} PATH_SUFFIXES backends)
 find_library(imgui_LIBRARY imgui HINTS ${PC_IMGUI_LIBRARY_DIRS})
 find_path(stb_INCLUDE_DIR stb_image_write.h PATH_SUFFIXES stb)
 find_library(stb_LIBRARY stb)
 set(imgui_VERSION ${PC_IMGUI_VERSION})
 include(FindPackageHandleStandardArgs)
-find_package_handle_standard_args(imgui REQUIRED_VARS imgui_LIBRARY imgui_INCLUDE_DIR stb_LIBRARY stb_INCLUDE_DIR
+find_package_handle_standard_args(imgui REQUIRED_VARS imgui_LIBRARY imgui_INCLUDE_DIR imgui_BACKENDS_DIR
                                   VERSION_VAR imgui_VERSION)
+if(stb_INCLUDE_DIR AND stb_LIBRARY)
+  set(imgui_HAS_STB TRUE)
+endif()
 if(imgui_FOUND AND NOT TARGET imgui::imgui)
-  add_library(imgui::imgui STATIC IMPORTED)
-  set_target_properties(imgui::imgui PROPERTIES
-    IMPORTED_LOCATION ${imgui_LIBRARY}
-    INTERFACE_INCLUDE_DIRECTORIES "${imgui_INCLUDE_DIR};${stb_INCLUDE_DIR}")
-  set_property(TARGET imgui::imgui APPEND PROPERTY INTERFACE_LINK_LIBRARIES ${stb_LIBRARY} ${CMAKE_DL_LIBS})
+  add_library(imgui::imgui UNKNOWN IMPORTED)
+  set_target_properties(imgui::imgui PROPERTIES IMPORTED_LOCATION ${imgui_LIBRARY})
+  target_include_directories(imgui::imgui INTERFACE ${imgui_INCLUDE_DIR} ${imgui_BACKENDS_DIR})
+  if(imgui_HAS_STB)
+    target_include_directories(imgui::imgui INTERFACE ${stb_INCLUDE_DIR})
+    target_link_libraries(imgui::imgui INTERFACE ${stb_LIBRARY})
+  endif()
+  target_link_libraries(imgui::imgui INTERFACE ${CMAKE_DL_LIBS})
 endif()

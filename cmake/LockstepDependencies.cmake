@@ -1,8 +1,21 @@
 # Finds what we build on, and names the Debian package when something is missing.
+include(LockstepSources)
+
+# conda-forge's compiler has a C library of its own, with which the system's headers do not compile.
+get_filename_component(compiler_prefix ${CMAKE_CXX_COMPILER}/../.. ABSOLUTE)
+if(PROJECT_IS_TOP_LEVEL AND EXISTS ${compiler_prefix}/conda-meta)
+  list(PREPEND CMAKE_PREFIX_PATH ${compiler_prefix})
+  list(APPEND CMAKE_FIND_ROOT_PATH ${CMAKE_PREFIX_PATH})
+  foreach(kind INCLUDE LIBRARY PACKAGE)
+    set(CMAKE_FIND_ROOT_PATH_MODE_${kind} ONLY)
+  endforeach()
+endif()
+
+set(without_apt "Elsewhere, or without root, use environment.yml: see docs/installing.md")
 function(lockstep_require package debian)
   find_package(${package} ${ARGN} QUIET)
   if(NOT ${package}_FOUND)
-    message(FATAL_ERROR "${package} was not found. On Debian or Ubuntu: apt-get install ${debian}")
+    message(FATAL_ERROR "${package} was not found. On Debian or Ubuntu: apt-get install ${debian}\n${without_apt}")
   endif()
   set(${package}_FOUND ${${package}_FOUND} PARENT_SCOPE)
 endfunction()
@@ -11,21 +24,25 @@ lockstep_require(Boost libboost-graph-dev 1.74)
 lockstep_require(nlohmann_json nlohmann-json3-dev 3.11)
 lockstep_require(CLI11 libcli11-dev)
 lockstep_require(fmt libfmt-dev)
-lockstep_require(Libcsv libcsv-dev)
 lockstep_require(ZLIB zlib1g-dev)
+lockstep_require(PkgConfig pkg-config)
+find_package(PkgConfig QUIET)  # its variables, outside the function
 find_package(Threads REQUIRED)
 
-# Lua 5.1 built as C++: an error that leaves one of our functions unwinds it. The other builds of Lua jump over it.
-find_package(PkgConfig QUIET)
-if(PkgConfig_FOUND)
-  pkg_check_modules(LUA QUIET IMPORTED_TARGET lua5.1-c++)
+find_package(Libcsv QUIET)
+if(NOT Libcsv_FOUND)
+  enable_language(C)
+  lockstep_libcsv_from_source()
 endif()
+
+# Lua 5.1 built as C++: an error that leaves one of our functions unwinds it. The other builds of Lua jump over it.
+pkg_check_modules(LUA QUIET IMPORTED_TARGET lua5.1-c++)
 if(NOT LUA_FOUND)
-  message(FATAL_ERROR "Lua 5.1 for C++ was not found. On Debian or Ubuntu: apt-get install pkg-config liblua5.1-0-dev")
+  lockstep_lua_from_source()
 endif()
 
 # Through pkg-config, since Debian's CMake package of libzip also requires its command-line tools.
 pkg_check_modules(LIBZIP QUIET IMPORTED_TARGET libzip)
 if(NOT LIBZIP_FOUND)
-  message(FATAL_ERROR "libzip was not found. On Debian or Ubuntu: apt-get install libzip-dev")
+  message(FATAL_ERROR "libzip was not found. On Debian or Ubuntu: apt-get install libzip-dev\n${without_apt}")
 endif()

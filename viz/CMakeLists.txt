@@ -8,12 +8,14 @@ lockstep_library(viz_lab OPTIMISE -Og PARTS lab editor LINKS lockstep::teach loc
 if(LOCKSTEP_HAS_IMGUI)
   lockstep_library(viz OPTIMISE -O1 PARTS shell panels headless LINKS lockstep::viz_lab lockstep::teach
                    imgui::imgui)
+  if(TARGET stb::image_write)
+    target_link_libraries(lockstep_viz PUBLIC stb::image_write)
+  endif()
 
   # Its command line and its window.
-  lockstep_library(viewer OPTIMISE -Og LINKS lockstep::viz lockstep::other_commands)
-  target_sources(lockstep_viewer PRIVATE viz_main.cpp)
+  lockstep_library(viewer OPTIMISE -Og PARTS viz_main.cpp LINKS lockstep::viz lockstep::other_commands)
   if(LOCKSTEP_HAS_WINDOW)
-    target_sources(lockstep_viewer PRIVATE window/window.cpp)
+    target_sources(lockstep_viewer PRIVATE ${CMAKE_CURRENT_SOURCE_DIR}/window/window.cpp)
     target_link_libraries(lockstep_viewer PRIVATE glfw OpenGL::GL)
     target_compile_definitions(lockstep_viewer PRIVATE LOCKSTEP_HAS_WINDOW)
   endif()

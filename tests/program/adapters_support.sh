@@ -2,7 +2,7 @@
 # shellcheck disable=SC2034
 node_examples=$source_folder/examples/node
 python_examples=$source_folder/examples/python
-python=/usr/bin/python3
+python=${LOCKSTEP_TEST_PYTHON:-/usr/bin/python3}
 export PYTHONPATH="$source_folder/adapters/python" PYTHONDONTWRITEBYTECODE=1
 
 needs_node() { command -v node >/dev/null && [ -d "$node_examples/node_modules/ioredis" ] || exit 77; }

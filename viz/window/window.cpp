@@ -1,8 +1,8 @@
 #include "viz/window/window.hpp"
 
 #include <GLFW/glfw3.h>
-#include <backends/imgui_impl_glfw.h>
-#include <backends/imgui_impl_opengl3.h>
+#include <imgui_impl_glfw.h>
+#include <imgui_impl_opengl3.h>
 
 #include <algorithm>
 #include <array>
@@ -22,6 +22,12 @@
 
 namespace lockstep::viz {
 namespace {
+
+#ifdef LOCKSTEP_UNOPTIMISED
+constexpr const char* window_title = "Lockstep (unoptimised; for faster searches, run ./lockstep view --optimised)";
+#else
+constexpr const char* window_title = "Lockstep";
+#endif
 
 Image read_back(int width, int height) {
   Image image;
@@ -64,9 +70,12 @@ class Window {
   int run() {
     glfwSetErrorCallback([](int, const char* words) { std::cerr << "lockstep-viz: " << words << "\n"; });
     if (glfwInit() == 0) return no_window();
-    glfwWindowHint(GLFW_CONTEXT_VERSION_MAJOR, 3);
-    glfwWindowHint(GLFW_CONTEXT_VERSION_MINOR, 0);
-    open_on_screen();
+    const bool has_core_profile = open_with_core_profile();
+    if (!has_core_profile) {
+      glfwDefaultWindowHints();
+      glfwWindowHint(GLFW_CONTEXT_VERSION_MAJOR, 3);
+      open_on_screen();
+    }
     if (window_ == nullptr) {
       glfwTerminate();
       return no_window();
@@ -75,11 +84,9 @@ class Window {
     glfwSwapInterval(1);
     ImGui::CreateContext();
     ImGui::GetIO().IniFilename = nullptr;
-    float scale = 1, other = 1;
-    glfwGetWindowContentScale(window_, &scale, &other);
     {
       const Fonts fonts(ImGui::GetIO(), find_fonts(options_.font),
-                        letters_for(std::clamp(options_.scale.value_or(scale), 0.5F, 4.0F)));
+                        letters_for(std::clamp(options_.scale.value_or(screen_scale()), 0.5F, 4.0F)));
       glfwSetWindowUserPointer(window_, this);
       glfwSetDropCallback(window_, [](GLFWwindow* w, int count, const char** paths) {
         static_cast<Window*>(glfwGetWindowUserPointer(w))->session_->open_dropped({paths, paths + count});
@@ -96,7 +103,7 @@ class Window {
         static_cast<Window*>(glfwGetWindowUserPointer(w))->app_->tell_key({static_cast<Key>(key), held});
       });
       ImGui_ImplGlfw_InitForOpenGL(window_, true);
-      ImGui_ImplOpenGL3_Init("#version 130");
+      ImGui_ImplOpenGL3_Init(has_core_profile ? "#version 150" : "#version 130");
       App app(fonts);
       app_ = &app;
       Errands session(app, [this](const std::string& path) {
@@ -132,6 +139,28 @@ class Window {
   }
 
  private:
+  /// macOS has no other kind of OpenGL 3. Failure is silent, since old drivers get a second try with 3.0.
+  bool open_with_core_profile() {
+    glfwWindowHint(GLFW_CONTEXT_VERSION_MAJOR, 3);
+    glfwWindowHint(GLFW_CONTEXT_VERSION_MINOR, 2);
+    glfwWindowHint(GLFW_OPENGL_PROFILE, GLFW_OPENGL_CORE_PROFILE);
+    glfwWindowHint(GLFW_OPENGL_FORWARD_COMPAT, GLFW_TRUE);
+    const GLFWerrorfun report = glfwSetErrorCallback(nullptr);
+    open_on_screen();
+    glfwSetErrorCallback(report);
+    return window_ != nullptr;
+  }
+
+  /// What is left of the screen's scale: on macOS and Wayland, a window's coordinates are scaled already.
+  float screen_scale() const {
+    float scale = 1;
+    int width = 0, pixels_wide = 0;
+    glfwGetWindowContentScale(window_, &scale, nullptr);
+    glfwGetWindowSize(window_, &width, nullptr);
+    glfwGetFramebufferSize(window_, &pixels_wide, nullptr);
+    return pixels_wide > width ? scale * static_cast<float>(width) / static_cast<float>(pixels_wide) : scale;
+  }
+
   /// As large as is comfortable, and no larger than the part of the screen that is free; in its middle.
   void open_on_screen() {
     int width = 1600, height = 1000, left = 0, top = 0, free_width = 0, free_height = 0;
@@ -143,7 +172,7 @@ class Window {
       height = std::min(height, free_height - frame);
     }
     glfwWindowHint(GLFW_VISIBLE, GLFW_FALSE);  // until it is in its place
-    window_ = glfwCreateWindow(width, height, "Lockstep", nullptr, nullptr);
+    window_ = glfwCreateWindow(width, height, window_title, nullptr, nullptr);
     if (window_ == nullptr) return;
     if (free_width > 0)
       glfwSetWindowPos(window_, left + (free_width - width) / 2, top + frame + (free_height - frame - height) / 2);
