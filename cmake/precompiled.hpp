@@ -19,9 +19,10 @@
 #include <thread>
 #include <variant>
 
+#ifdef __clang__
 namespace lockstep::precompiled {
 
-// Never called. Clang stores the templates that it instantiates with the headers.
+// Never called. Clang stores the templates that it instantiates with the headers; g++ would redo them in each unit.
 inline void instantiate(nlohmann::ordered_json& json, std::vector<std::string>& list, std::set<std::string>& set) {
   json["key"] = nlohmann::ordered_json::parse(json.dump());
   json.push_back({{"key", 1}, {"key", list[0]}, {"key", json == json[0]}, {"key", json.get<double>()}});
@@ -32,3 +33,4 @@ inline void instantiate(nlohmann::ordered_json& json, std::vector<std::string>& 
 }
 
 }  // namespace lockstep::precompiled
+#endif

@@ -30,7 +30,7 @@ Scenario scenario_in(const std::string& file) {
   return std::move(*read.scenario);
 }
 
-Scenario story(const std::string& name) { return scenario_in(story_named(name, stories).value_or(name)); }
+Scenario shipped(const std::string& name) { return scenario_in(story_named(name, stories).value_or(name)); }
 
 real::ReadRun read_back(const std::string& text, const Scenario& scenario) {
   const std::filesystem::path file = std::filesystem::temp_directory_path() / ("real-" + std::to_string(getpid()));
@@ -52,7 +52,7 @@ Run edited(Run run, Edit edit) {
 }
 
 TEST_CASE("every export of a real run says that it is one, and gives no cause") {
-  const Scenario scenario = story("gc-pause");
+  const Scenario scenario = shipped("gc-pause");
   const Run simulated = run(scenario);
   const Run real = real_looking(simulated, false, false);
   REQUIRE_THAT(export_run(scenario, simulated, ExportFormat::html), ContainsSubstring("How: "));
@@ -75,7 +75,7 @@ TEST_CASE("every export of a real run says that it is one, and gives no cause") 
 }
 
 TEST_CASE("a real library's loss signal is not told as the moment at which the lease expired") {
-  const Scenario scenario = story("gc-pause");
+  const Scenario scenario = shipped("gc-pause");
   Run real = edited(real_looking(run(scenario), false, false), [acquisition = AcquisitionId()](Fact& fact) mutable {
     if (fact.kind == FactKind::granted && !acquisition) acquisition = fact.acquisition;
     if (fact.kind != FactKind::resumed) return;
@@ -90,7 +90,7 @@ TEST_CASE("a real library's loss signal is not told as the moment at which the l
 }
 
 TEST_CASE("a check that a real run cannot observe has not held") {
-  const Scenario scenario = story("gc-pause");
+  const Scenario scenario = shipped("gc-pause");
   const auto status = [&](const Run& of, Check check) {
     return analysis::verdict_of(scenario, of).checks.at(static_cast<std::size_t>(check)).status;
   };
@@ -123,7 +123,7 @@ TEST_CASE("the real runs of the catalogue are drawn without the servers' state, 
 }
 
 TEST_CASE("a real run's file may be saved in any way, and has the violations that were stored") {
-  Scenario scenario = story("gc-pause");
+  Scenario scenario = shipped("gc-pause");
   const Run real = real_looking(run(scenario), true, false);
   const std::string text = export_run(scenario, real, ExportFormat::jsonl);
   REQUIRE(check_all(real.trace, real.bounds).size() > real.violations.size());
@@ -142,7 +142,7 @@ TEST_CASE("a real run's file may be saved in any way, and has the violations tha
 }
 
 TEST_CASE("a damaged file of a real run is refused with place and cause") {
-  const Scenario scenario = story("gc-pause");
+  const Scenario scenario = shipped("gc-pause");
   const Run simulated = run(scenario), real = real_looking(simulated, true);
   const std::string text = export_run(scenario, real, ExportFormat::jsonl);
   const auto with_kind = [&](FactKind from, FactKind to) {
@@ -182,7 +182,7 @@ TEST_CASE("a damaged file of a real run is refused with place and cause") {
 }
 
 TEST_CASE("runs part where their programs do, not where their times or messages do") {
-  const Scenario scenario = story("gc-pause");
+  const Scenario scenario = shipped("gc-pause");
   const Run simulated = run(scenario), real = real_looking(simulated, false);
   const Run later = edited(real, [](Fact& fact) { fact.at = fact.at + 3ms; });
   CHECK(real::parting_of(simulated.trace, later.trace) ==
