@@ -32,6 +32,9 @@ target_link_libraries(lockstep_scenarios INTERFACE lockstep::scenario)
 set_target_properties(lockstep_scenarios PROPERTIES DEPRECATION "Link lockstep::scenario or lockstep::lockstep instead.")
 lockstep_publish(scenarios)
 
+add_custom_target(lockstep-search ${CMAKE_COMMAND} -E create_symlink lockstep $<TARGET_FILE_DIR:lockstep>/lockstep-search)
+add_dependencies(lockstep-search lockstep)
+
 # A library, and the released targets that it has taken in.
 foreach(row
     "core kernel trace model service lock check"
@@ -43,7 +46,7 @@ foreach(row
     "exports real_runs"
     "teach studies study exercise explore counterexample link grade course choose_form"
     "sweep sweeps matrix ranks"
-    "other_commands later_commands classroom")
+    "other_commands later_commands search_commands classroom")
   string(REPLACE " " ";" row ${row})
   list(POP_FRONT row library)
   foreach(name ${row})

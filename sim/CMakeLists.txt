@@ -64,23 +64,17 @@ lockstep_library(scenario OPTIMISE -O2 PARTS scenario ${per_run} EXCEPT ${per_st
 target_compile_definitions(lockstep_scenario PRIVATE LOCKSTEP_INSTALLED_CATALOGUE="${installed_catalogue}")
 
 set(run_commands program/check.cpp program/list.cpp program/run.cpp program/schema.cpp)
-set(search_commands program/choose.cpp program/explore.cpp program/common/lock_alone.cpp)
-set(other_helpers completions export_run failure_command manual_page sweep_output)
+set(other_helpers completions export_run failure_command lock_alone manual_page sweep_output)
 list(TRANSFORM other_helpers REPLACE ".+" "program/common/\\0.cpp")
-lockstep_library(commands OPTIMISE -Og PARTS program/common ${run_commands} EXCEPT ${search_commands} ${other_helpers}
+lockstep_library(commands OPTIMISE -Og PARTS program/common ${run_commands} EXCEPT ${other_helpers}
                  LINKS lockstep::report $<BUILD_INTERFACE:CLI11::CLI11>)
 target_compile_definitions(lockstep_commands
   PRIVATE LOCKSTEP_SOURCE_CATALOGUE="${PROJECT_SOURCE_DIR}/scenarios" LOCKSTEP_INSTALLED_CATALOGUE="${installed_catalogue}")
 
-# --- What `choose` and `explore` add ---
+# --- The rest ---
 
 lockstep_library(search OPTIMISE -O1 PARTS search/explore search/shrink LINKS lockstep::report)
 lockstep_library(choose OPTIMISE -Og PARTS choose choose/diagnosis LINKS lockstep::search)
-lockstep_library(search_commands OPTIMISE -Og PARTS ${search_commands} LINKS lockstep::commands lockstep::choose)
-add_executable(lockstep-search EXCLUDE_FROM_ALL program/main/search_main.cpp sweep/report/program_version.cpp)
-target_link_libraries(lockstep-search PRIVATE lockstep::search_commands)
-
-# --- The rest ---
 
 lockstep_library(picture OPTIMISE -O2
                  PARTS report/picture report/state report/telling analysis/index/causality.cpp service/state services/list/state
@@ -101,16 +95,15 @@ lockstep_library(teach OPTIMISE -Og PARTS search/explain scenario/link choose/fo
 lockstep_library(sweep OPTIMISE -Og PARTS sweep/report sweep/ranks search/matrix LINKS lockstep::teach)
 
 lockstep_library(other_commands OPTIMISE -Og PARTS program ${other_helpers} program/main/all_commands.cpp teach/classroom
-                 EXCEPT ${run_commands} ${search_commands} program/confirm.cpp program/application.cpp
-                 LINKS lockstep::search_commands lockstep::sweep $<TARGET_NAME_IF_EXISTS:PkgConfig::LIBZIP>)
+                 EXCEPT ${run_commands} program/confirm.cpp program/application.cpp
+                 LINKS lockstep::commands lockstep::sweep $<TARGET_NAME_IF_EXISTS:PkgConfig::LIBZIP>)
 add_executable(lockstep program/main/lockstep_main.cpp)
 target_link_libraries(lockstep PRIVATE lockstep::other_commands)
-lockstep_optimise(-Og lockstep lockstep-search)
+lockstep_optimise(-Og lockstep)
 if(CMAKE_SYSTEM_NAME STREQUAL "Linux" AND NOT LOCKSTEP_SANITIZE AND NOT CMAKE_CXX_FLAGS MATCHES "-fsanitize")
   add_library(lockstep_small_blocks OBJECT program/main/small_blocks.cpp)
   target_compile_features(lockstep_small_blocks PRIVATE cxx_std_20)
   target_link_libraries(lockstep PRIVATE lockstep_small_blocks)
-  target_link_libraries(lockstep-search PRIVATE lockstep_small_blocks)
 endif()
 
 # Application tests, and runs on real servers. The program `lockstep` alone has them, and only on Linux.
@@ -149,10 +142,8 @@ add_custom_command(OUTPUT ${header}
                    DEPENDS ${deciding} ${script}
                    COMMENT "Fingerprint of the sources")
 add_custom_target(source_fingerprint DEPENDS ${header})
-foreach(target lockstep_sweep lockstep-search)
-  add_dependencies(${target} source_fingerprint)
-  target_include_directories(${target} PRIVATE ${PROJECT_BINARY_DIR})  # as in the sources, from the root
-endforeach()
+add_dependencies(lockstep_sweep source_fingerprint)
+target_include_directories(lockstep_sweep PRIVATE ${PROJECT_BINARY_DIR})  # as in the sources, from the root
 # Compiled alone, since it changes with every source.
 set_source_files_properties(sweep/report/program_version.cpp PROPERTIES SKIP_UNITY_BUILD_INCLUSION ON)
 

@@ -53,7 +53,7 @@ int run_export(const std::vector<std::string>& arguments, const char* called_as)
   const lockstep::Console console = lockstep::standard_console();
   return lockstep::run_command_line(arguments, {.console = console,
                                                 .program_folder = lockstep::folder_of_this_program(called_as),
-                                                .commands = lockstep::all_commands(),
+                                                .commands = {lockstep::add_export},
                                                 .export_run = lockstep::export_run,
                                                 .draw_png = lockstep::viz::still_png});
 }
@@ -101,6 +101,8 @@ int run_viewer(Options& options, const char* called_as) {
   std::error_code error;
   if (!shot.font.empty() && !std::filesystem::is_regular_file(shot.font, error))
     return refuse("--font: there is no file " + shot.font);
+  if (!shot.font.empty() && !is_font_file(shot.font))
+    return refuse("--font: cannot read " + shot.font + " as a TrueType or OpenType font");
   const std::optional<Theme> theme = theme_named(options.theme);
   if (!theme) return refuse("--theme: expected dark or light, found \"" + options.theme + "\"");
   shot.theme = *theme;

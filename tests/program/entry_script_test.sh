@@ -1,8 +1,9 @@
 # The script ./lockstep, in a copy of the tree's outline, with every tool it calls replaced by one that only notes
 # how it was called. So nothing is installed, built or asked of the network.
 . "$(dirname "$0")/support.sh"
-rm -rf tree tools calls installed catch2 pytest
-unset LOCKSTEP_QUICK
+rm -rf tree tools calls installed catch2 pytest environment
+unset LOCKSTEP_QUICK CONDA_PREFIX
+export STATE="$PWD"
 mkdir -p tree/sim tree/cmake tools
 cp "$source_folder/lockstep" tree/lockstep
 cp "$source_folder/cmake/bookworm-backports.awk" tree/cmake/
@@ -27,14 +28,16 @@ build_works() {
   tool cmake <<'TOOL'
 case $1 in
   --preset)
-    mkdir -p build/release/bin
+    mkdir -p build/release/bin/plain
     : >build/release/build.ninja
-    for option; do case $option in -D*=*) option=${option#-D}; echo "${option%%=*}:BOOL=${option#*=}" ;; esac; done >build/release/CMakeCache.txt
+    for option; do case $option in -D*=*) option=${option#-D}; echo "${option%%=*}:BOOL=${option#*=}" ;; esac; done >>build/release/CMakeCache.txt
+    grep -q CMAKE_COMMAND build/release/CMakeCache.txt || echo "CMAKE_COMMAND:INTERNAL=$0" >>build/release/CMakeCache.txt
+    [ ! -e "$STATE/tree/no-imgui" ] || ! grep -q GUI:BOOL=ON build/release/CMakeCache.txt
     ;;
   --build)
     echo "[1/2] Building CXX object one.o"
     for target; do
-      case $target in lockstep*) ;; *) continue ;; esac
+      case $target in *-viz-plain) target=plain/lockstep-viz ;; lockstep*) ;; *) continue ;; esac
       { echo '#!/bin/sh'; echo "echo \"$target: \$*\"; exit 5"; } >"$2/bin/$target"
       chmod +x "$2/bin/$target"
     done
@@ -54,19 +57,23 @@ TOOL
 mv tools/ninja ninja-hidden
 status 2 entry run
 says err "libboost-graph-dev"
+says err "environment.yml"
 mv ninja-hidden tools/ninja
 build_works
 
 # With apt-get: it names what is missing, installs it, builds, and runs the program with the same arguments.
 tool dpkg-query <<'TOOL'
+cd "$STATE"
 case $* in
   *libfmt-dev*) [ -e installed ] && echo installed || { echo "not here" >&2; exit 1; } ;;
   *python3-pytest*) [ -e pytest ] && echo installed ;;
   *libcatch2-dev*) cat catch2 2>/dev/null ;;
+  *xdotool*) [ -e pytest ] && echo installed ;;
   *) echo installed ;;
 esac
 TOOL
 tool apt-get <<'TOOL'
+cd "$STATE"
 case $* in *install*libfmt-dev*) : >installed ;; *install*python3-pytest*) : >pytest ;; esac
 TOOL
 forget
@@ -86,13 +93,36 @@ says out "lockstep-plain: list"
 is_empty err
 is_empty calls
 
-# A search needs the optimised simulator, which then does single runs too.
-status 5 entry explore one.json
-says out "lockstep-search: explore"
-status 5 entry run one.json
-says out "lockstep-search: run"
+# A viewer that cannot be configured does not spoil the tree.
+touch tree/no-imgui
+status 2 entry view
+rm tree/build/release/bin/lockstep-plain
+status 5 entry list
+rm tree/no-imgui
 
-# What draws needs the whole program, which from then on does everything.
+# The first viewer is not optimised either, and says so.
+forget
+status 5 entry view one.json
+says out "plain/lockstep-viz: view one.json"
+says err "./lockstep view --optimised"
+called "-DLOCKSTEP_GUI=ON"
+[ ! -e tree/build/release/bin/lockstep ] || fail "the viewer waited for the optimised program"
+status 5 entry export one.json --out slide.png
+says out "plain/lockstep-viz: export"
+is_empty err
+status 5 entry view --optimised one.json
+says out "lockstep: view one.json"
+status 5 entry view
+says out "lockstep: view"
+is_empty err
+rm -r tree/build
+
+# A search needs the optimised program.
+status 5 entry explore one.json
+says out "lockstep: explore"
+rm tree/build/release/bin/lockstep
+
+# So does an export. From then on, that program does everything.
 forget
 status 5 entry export one.json
 says out "lockstep: export one.json"
@@ -152,7 +182,8 @@ printf 'lockstep: building %s/3 after %s min\n' 1 1 2 2 3 3 | diff - progress ||
 ln -sf "$(command -v timeout)" tools/timeout
 build_works
 
-# The tests need pytest, and Catch2 3: here the release has it.
+# The tests need pytest, and Catch2 3: here the release has it. They include the viewer.
+rm -r tree/build
 forget
 tool dpkg <<'TOOL'
 [ "${2%%.*}" -ge 3 ]
@@ -164,7 +195,8 @@ status 0 entry test -R redlock
 called "apt-get -q install -y --no-install-recommends python3-pytest"
 says err "Catch2 3"
 called "apt-get -q install -y --no-install-recommends libcatch2-dev"
-called "cmake --preset release -DLOCKSTEP_TESTS=ON"
+called "cmake --preset release -DLOCKSTEP_TESTS=ON -DLOCKSTEP_GUI=ON"
+says err xdotool
 called "ctest --test-dir"
 called "--target quick-tests lockstep"
 called '--no-tests=error --output-on-failure -LE ^long$ -R redlock'
@@ -196,3 +228,24 @@ ln -sf "$PWD/tree/lockstep" link-to-lockstep
 found=0
 (cd / && PATH="$OLDPWD/tools" /bin/sh "$OLDPWD/link-to-lockstep" list) >out 2>err || found=$?
 [ "$found" -eq 5 ] || fail "expected exit status 5 through a link, found $found"
+
+# A conda environment without the build tools changes nothing.
+mkdir -p environment/conda-meta environment/bin environment/include/CLI
+export CONDA_PREFIX="$PWD/environment"
+forget
+status 5 entry list
+called dpkg-query
+
+# That of environment.yml replaces the system's tools, and stays in use in another shell.
+cp tools/cmake environment/bin/cmake
+cp tools/ninja environment/bin/c++
+echo "CMAKE_COMMAND:INTERNAL=/usr/bin/cmake" >tree/build/release/CMakeCache.txt
+forget
+status 5 entry list
+says err "the build starts again"
+says tree/build/release/CMakeCache.txt environment/bin/cmake
+unset CONDA_PREFIX
+rm tools/cmake
+status 0 entry test
+not_called dpkg-query
+not_called apt-get
