@@ -47,7 +47,7 @@ postgres_connections() { grep -c 'connection received' "$counted/postgres.log" |
 redis_connections() { grep -c ' Accepted ' "$counted/redis.log" || true; }
 
 # What the servers were asked, a line each. This also shows the use of a connection that was open already.
-postgres_statements() { grep -E 'LOG:  (statement|execute)' "$counted/postgres.log" || true; }
+postgres_statements() { grep -E 'LOG:  (statement|execute)|DETAIL:  [Pp]arameters' "$counted/postgres.log" || true; }
 redis_commands() { cat "$counted/monitor.log"; }
 
 # counts_connections POSTGRES REDIS WHAT: exactly so many.

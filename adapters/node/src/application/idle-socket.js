@@ -2,23 +2,19 @@
 "use strict";
 const { Duplex } = require("node:stream");
 const { setImmediate } = require("node:timers");
-const { MessageSplitter, endsStatement } = require("./postgres/messages");
-const { CommandSplitter, connectionCommands } = require("./resp");
-
-/** @type {Record<string, string>} */
-const replies = { HELLO: "%1\r\n+proto\r\n:3\r\n", INFO: "$19\r\nredis_version:7.4.0\r\n", PING: "+PONG\r\n" };
-const [authenticationOk, emptyQuery, readyForQuery] = ["R\0\0\0\x08\0\0\0\0", "I\0\0\0\x04", "Z\0\0\0\x05I"];
+const { MessageSplitter, authenticationOk, emptyQuery, endsStatement, readyForQuery } = require("./postgres/messages");
+const { CommandSplitter, connectionCommands, connectionReplies } = require("./resp");
 
 class IdleSocket extends Duplex {
   connecting = true;
 
   /**
-   * @param {() => boolean} isLoading whether a top-level await may need a reply, which is then empty
+   * @param {() => boolean} isAwaited whether a top-level await or a hook may need a reply, which is then empty
    * @param {(what: string) => void} onRequest may refuse it, by throwing
    */
-  constructor(isLoading, onRequest) {
+  constructor(isAwaited, onRequest) {
     super({ allowHalfOpen: false });
-    this.isLoading = isLoading;
+    this.isAwaited = isAwaited;
     this.onRequest = onRequest;
     for (const name of ["setTimeout", "setNoDelay", "setKeepAlive", "ref", "unref"]) Object.assign(this, { [name]: () => this });
     setImmediate(() => {
@@ -64,9 +60,9 @@ class IdleRedis extends IdleSocket {
 
   #answer() {
     const names = this.#unanswered;
-    while (this.writable && names.length > 0 && (connectionCommands.has(names[0]) || this.isLoading() || names.includes("QUIT"))) {
+    while (this.writable && names.length > 0 && (connectionCommands.has(names[0]) || this.isAwaited() || names.includes("QUIT"))) {
       const [name] = names.splice(0, 1);
-      this.push(replies[name] ?? (connectionCommands.has(name) ? "+OK\r\n" : "$-1\r\n"));
+      this.push(connectionReplies[name] ?? (connectionCommands.has(name) ? "+OK\r\n" : "$-1\r\n"));
     }
   }
 }
@@ -80,7 +76,7 @@ class IdlePostgres extends IdleSocket {
     for (const type of this.#splitter.push(chunk)) {
       if (type === "encryption") reply("N");
       else if (type === "startup") reply(authenticationOk + readyForQuery);
-      else if (!this.isLoading() && type !== "X") this.onRequest("SQL");
+      else if (type !== "X" && !this.isAwaited()) this.onRequest("SQL");
       else if (endsStatement(type)) reply(emptyQuery + readyForQuery);
     }
   }

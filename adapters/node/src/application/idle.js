@@ -12,10 +12,13 @@ const { bridge } = require("./bridge");
 const { observeClients } = require("./clients");
 const { callSites, ownFrames } = require("./frames");
 const { IdlePostgres, IdleRedis } = require("./idle-socket");
+const { isIsolated, refusal, withhold } = require("./isolation/hooks");
+const { guardProcesses } = require("./isolation/processes");
+const { guardSockets } = require("./isolation/sockets");
 const { guardNativeDrivers } = require("./postgres/native");
 const { connectionCommands } = require("./resp");
 const { runnerName } = require("./runners/detect");
-const { currentBody } = require("./test-context");
+const { currentBody, currentHook } = require("./test-context");
 
 /** @type {Set<string>} */
 const testFiles = new Set();
@@ -37,16 +40,17 @@ function isCalledByTest() {
  * @param {string} name
  * @param {(this: any, original: () => any, ...args: any[]) => unknown} replacement
  */
-function replace(owner, name, replacement) {
+function replace(owner, name, replacement, isReal = () => isInOrdinaryTest()) {
   const original = owner[name];
   owner[name] = function (/** @type {unknown[]} */ ...args) {
     const call = () => original.apply(this, args);
-    return isInOrdinaryTest() ? call() : replacement.call(this, call, ...args);
+    return isReal() ? call() : replacement.call(this, call, ...args);
   };
 }
 
 function idleTimers() {
-  replace(timersPromises, "setTimeout", (_, delay, value) => new Promise((resolve) => setTimeout(resolve, delay, value)));
+  const isReal = () => isInOrdinaryTest() && !currentHook()?.isAbandoned;
+  replace(timersPromises, "setTimeout", (_, delay, value) => new Promise((resolve) => setTimeout(resolve, delay, value)), isReal);
   replace(timersPromises, "setInterval", async function* () {
     yield await new Promise(() => {});
   });
@@ -55,9 +59,9 @@ function idleTimers() {
     replace(owner, "setTimeout", (start) => {
       const timer = start();
       if (isLoading()) importTimers.push(timer);
-      else if (!isCalledByTest()) timer.close();
+      else if (currentHook() || !isCalledByTest()) timer.close();
       return timer;
-    });
+    }, isReal);
     Object.defineProperty(owner.setTimeout, promisify.custom, { value: timersPromises.setTimeout });
   }
 }
@@ -74,39 +78,28 @@ function isUsersPostgres({ port }) {
   return isPostgresUrl(url) && /:(\d+)(?:[/?]|$)/.exec(url)?.[1] === String(port);
 }
 
+/** @param {string} request */
+const isAwaited = (request) => () => {
+  if (isIsolated()) withhold(request);
+  return isIsolated() || isLoading();
+};
+
 /** @param {import("./addresses").Address} address */
 function idleSocketTo(address) {
   const database = databaseAt(address);
   // Jest loads modules itself, out of sight of observeClients.
-  if (database === "redis") return new IdleRedis(isLoading, runnerName === "Jest" ? refuseInBody : () => {});
-  if (database === "postgres" || isUsersPostgres(address)) return new IdlePostgres(isLoading, refuseInBody);
+  if (database === "redis") return new IdleRedis(isAwaited("a Redis command"), runnerName === "Jest" ? refuseInBody : () => {});
+  if (database === "postgres" || isUsersPostgres(address)) return new IdlePostgres(isAwaited("SQL"), refuseInBody);
   const target = address.path || `port ${address.port}`;
   if (!address.path && [80, 443].includes(Number(address.port))) refuseInBody("HTTP");
   throw new Error(`a real socket to ${target} is not allowed: ${otherServices}`);
 }
 
-/** A hook or an ordinary test may have left a real connection in a pool. */
-function guardRealSockets() {
-  const { prototype } = net.Socket;
-  const { connect, write } = prototype;
-  const connected = new WeakSet();
-  prototype.connect = function (/** @type {unknown[]} */ ...args) {
-    connected.add(this);
-    return Reflect.apply(connect, this, args);
-  };
-  prototype.write = function (/** @type {unknown[]} */ ...args) {
-    try {
-      if (currentBody() && (connected.has(this) || this.remotePort)) refuseInBody("a real connection");
-    } catch {
-      this.unref();
-      return false; // The test has failed with that error.
-    }
-    return Reflect.apply(write, this, args);
-  };
-  guardNativeDrivers((advice) => {
-    currentBody()?.refuse(advice);
-    if (!isInOrdinaryTest()) throw new Error(advice);
-  });
+/** @param {string} advice */
+function onNativeDriver(advice) {
+  currentBody()?.refuse(advice);
+  if (isIsolated()) throw refusal("a native driver");
+  if (!isInOrdinaryTest()) throw new Error(advice);
 }
 
 function idleSockets() {
@@ -122,7 +115,7 @@ function idleSockets() {
   });
   // node-redis resolves the host in its handshake.
   const found = { address: "127.0.0.1", family: 4 };
-  replace(dns.promises, "lookup", async (_, host, options) => (options?.all ? [found] : found));
+  replace(dns.promises, "lookup", async (_, host, options) => (options?.all ? [found] : found), () => isInOrdinaryTest() && !currentHook()?.isIsolated);
   replace(net.Server.prototype, "listen", (listen) => listen().unref());
   observeClients({
     issued([command]) {
@@ -136,7 +129,9 @@ function idleSockets() {
 function idleApplication(isOrdinary) {
   isInOrdinaryTest = isOrdinary;
   idleTimers();
-  guardRealSockets();
+  guardSockets();
+  guardProcesses();
+  guardNativeDrivers(onNativeDriver);
   idleSockets();
   syncBuiltinESMExports();
 }

@@ -20,7 +20,7 @@ const { plainError } = require("./results");
  * @property {string[]} shared
  * @property {ReturnType<typeof import("./sim").outline>} outline
  * @property {object} explore the other fields of that action
- * @property {{name: string, compiler: string, globals: boolean}} [runner] Vitest or Jest, with the socket of its compiler
+ * @property {{name: string, compiler: import("./runners/compiler-server").Address, globals: boolean}} [runner] Vitest or Jest
  * @property {number} [inspectorPort]
  */
 
@@ -72,6 +72,7 @@ async function launch(selection, replay, signal) {
     ...Object.fromEntries(Object.entries(process.env).filter(([name]) => !/^(npm_config_(https?_)?|https?_|all_)proxy$/i.test(name))),
     DATABASE_URL: database && !isPostgresUrl(database) ? database : postgresUrl,
     REDIS_URL: redisUrl,
+    NODE_V8_COVERAGE: "", // Their code is rewritten, so its positions would garble the coverage of other tests.
     UV_THREADPOOL_SIZE: "1", // The work of native addons then ends in the order in which it began.
     LOCKSTEP_TEST: JSON.stringify({ ...selection, inspectorPort: replay ? releaseInspector() : undefined }),
   };

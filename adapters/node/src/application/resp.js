@@ -3,6 +3,9 @@
 /** What clients send by themselves when they connect or disconnect. */
 const connectionCommands = new Set(["AUTH", "CLIENT", "HELLO", "INFO", "PING", "QUIT", "SELECT"]);
 
+/** @type {Record<string, string>} what lets a client connect without a server. The other commands above get OK */
+const connectionReplies = { HELLO: "%1\r\n+proto\r\n:3\r\n", INFO: "$19\r\nredis_version:7.4.0\r\n", PING: "+PONG\r\n" };
+
 /** Splits what a client writes into commands. Each character stands for one byte. */
 class CommandSplitter {
   #unread = "";
@@ -36,4 +39,4 @@ class CommandSplitter {
   }
 }
 
-module.exports = { CommandSplitter, connectionCommands };
+module.exports = { CommandSplitter, connectionCommands, connectionReplies };

@@ -3,6 +3,7 @@
 const { redisUrl } = require("./addresses");
 const { shorten } = require("./frames");
 const { importsEnded } = require("./idle");
+const { showWarnings } = require("./isolation/warnings");
 const { readReplay } = require("./replay");
 const { refuseOtherRunners, runnerName } = require("./runners/detect");
 const { currentBody } = require("./test-context");
@@ -46,6 +47,7 @@ function declarer(defaults) {
     const test = { id: [shorten(file), ...names].join(" > ") + (occurrence > 1 ? ` #${occurrence}` : ""), file, names, occurrence };
     declared.push(test);
     importsEnded(file);
+    showWarnings(file);
     const options = { ...rest[0], ...timeout, ...defaults, ...(replay && replay.test !== test.id && { skip: "not the replayed test" }) };
     return runner.declare(test, options, (context) => new TestRun(test, context, runner, replay).run(body));
   };

@@ -17,6 +17,20 @@ class BodyContext extends AsyncResource {
   }
 }
 
+/** The context of a hook that runs for an application test. */
+class HookContext extends AsyncResource {
+  /** Whether the runner has gone on without it. */
+  isAbandoned = false;
+
+  /** @param {boolean} isIsolated false if it runs for an ordinary test too */
+  constructor(isIsolated) {
+    super("ApplicationHook");
+    this.isIsolated = isIsolated;
+  }
+}
+
+const contextTypes = new Set(["Test", "ApplicationTest", "ApplicationHook", "Runner"]);
+
 /** In Vitest and Jest, the context of what the test file and its imports have started. */
 const imports = {};
 
@@ -27,8 +41,7 @@ const imports = {};
 function trackContexts(isImporting) {
   return createHook({
     init(id, type, trigger, resource) {
-      const isContext = type === "Test" || type === "ApplicationTest" || type === "Search";
-      contexts.set(resource, isContext ? resource : (current() ?? (isImporting?.() ? imports : undefined)));
+      contexts.set(resource, contextTypes.has(type) ? resource : (current() ?? (isImporting?.() ? imports : undefined)));
     },
   }).enable();
 }
@@ -36,14 +49,19 @@ function trackContexts(isImporting) {
 const stemsFromImports = () => current() === imports;
 
 /**
- * Runs the adapter's own work, which has real sockets and timers as an ordinary test does.
+ * Runs the adapter's or the runner's own work, which has real sockets and timers as an ordinary test does.
  * @type {<T>(action: () => T) => T}
  */
-const outsideBody = (action) => new AsyncResource("Search").runInAsyncScope(action);
+const asRunner = (action) => new AsyncResource("Runner").runInAsyncScope(action);
 
 function currentBody() {
   const context = current();
   return context instanceof BodyContext ? context : undefined;
+}
+
+function currentHook() {
+  const context = current();
+  return context instanceof HookContext ? context : undefined;
 }
 
 const isInOrdinaryTest = () => Boolean(current()) && !currentBody() && current()?.constructor.name !== "Suite";
@@ -58,4 +76,4 @@ function currentSuites() {
 /** @type {(context?: Context) => boolean} */
 const mayFail = (context = current()) => Boolean(context?.isTodo || context?.expectFailure || (context?.parent && mayFail(context.parent)));
 
-module.exports = { BodyContext, currentBody, currentSuites, isInOrdinaryTest, mayFail, outsideBody, stemsFromImports, trackContexts };
+module.exports = { BodyContext, HookContext, asRunner, currentBody, currentHook, currentSuites, isInOrdinaryTest, mayFail, stemsFromImports, trackContexts };

@@ -1,10 +1,11 @@
 "use strict";
 const { setInterval } = require("node:timers");
 const { outsideProcess } = require("./advice");
+const { warnOfAddons } = require("./isolation/addons");
 const { identify, launch } = require("./launch");
 const { mistake, plainError, unwrap } = require("./results");
 const { Sim, outline } = require("./sim");
-const { BodyContext, outsideBody } = require("./test-context");
+const { BodyContext, asRunner } = require("./test-context");
 
 /** @typedef {import("../../test").Body} Body */
 /** @typedef {import("./runner").Declared} Declared */
@@ -56,6 +57,7 @@ class TestRun {
     } finally {
       watchdog?.close();
       this.#abort.abort();
+      warnOfAddons();
     }
     if (this.#mistake) throw this.#mistake;
     if (this.#isExploring) throw plainError("the test ended before its search: write await sim.explore()");
@@ -101,7 +103,7 @@ class TestRun {
     if (replay) replay.hasRun = true;
     let result;
     try {
-      result = await outsideBody(() => this.#runner.serving((runner) => launch({ ...selection, runner }, replay?.file, this.#abort.signal)));
+      result = await asRunner(() => this.#runner.serving((runner) => launch({ ...selection, runner }, replay?.file, this.#abort.signal)));
     } catch (error) {
       if (this.#abort.signal.aborted) return new Promise(() => {}); // The test has failed already.
       throw (this.#mistake ??= /** @type {Error} */ (error));

@@ -2,6 +2,7 @@
 
 /** What a client may ask for in the place of a protocol version. The answer is a single byte. */
 const encryptionCodes = [80877103, 80877104];
+const [authenticationOk, emptyQuery, readyForQuery] = ["R\0\0\0\x08\0\0\0\0", "I\0\0\0\x04", "Z\0\0\0\x05I"];
 
 /** Splits one direction of PostgreSQL's wire protocol into messages. */
 class MessageSplitter {
@@ -9,8 +10,8 @@ class MessageSplitter {
   #hasTypes;
 
   /** @param {"client" | "server"} sender */
-  constructor(sender) {
-    this.#hasTypes = sender === "server";
+  constructor(sender, isPastStartup = false) {
+    this.#hasTypes = sender === "server" || isPastStartup;
   }
 
   /**
@@ -18,6 +19,11 @@ class MessageSplitter {
    * @param {Buffer} bytes
    */
   *push(bytes) {
+    for (const { type } of this.messages(bytes)) yield type;
+  }
+
+  /** @param {Buffer} bytes */
+  *messages(bytes) {
     this.#unread = Buffer.concat([this.#unread, bytes]);
     while (this.#unread.length >= 5) {
       const message = this.#unread;
@@ -25,10 +31,10 @@ class MessageSplitter {
       if (message.length < size) return;
       this.#unread = message.subarray(size);
       if (this.#hasTypes) {
-        yield String.fromCharCode(message[0]);
+        yield { type: String.fromCharCode(message[0]), message: message.subarray(0, size) };
       } else {
         this.#hasTypes = !encryptionCodes.includes(message.readUInt32BE(4));
-        yield this.#hasTypes ? "startup" : "encryption";
+        yield { type: this.#hasTypes ? "startup" : "encryption", message: message.subarray(0, size) };
       }
     }
   }
@@ -40,4 +46,4 @@ class MessageSplitter {
  */
 const endsStatement = (type) => type === "Q" || type === "S";
 
-module.exports = { MessageSplitter, endsStatement };
+module.exports = { MessageSplitter, authenticationOk, emptyQuery, endsStatement, readyForQuery };

@@ -7,7 +7,7 @@ const { runInThisContext } = require("node:vm");
 const statements = ["$exec", "$execParams", "$execPrepared", "$sendQuery", "$sendQueryParams", "$sendQueryPrepared"];
 const drivers = [
   { name: "PQ", methods: ["$connect", "$connectSync", ...statements], advice: "pg-native is not simulated: use pg" },
-  { name: "QueryEngine", methods: ["connect"], advice: 'Prisma\'s native engine is not simulated: use @prisma/adapter-pg with engineType = "client"' },
+  { name: "QueryEngine", methods: ["connect", "query", "startTransaction"], advice: 'Prisma\'s native engine is not simulated: use @prisma/adapter-pg with engineType = "client"' },
 ];
 
 /** @type {(addon: any, onUse: (advice: string) => void) => void} */
@@ -39,4 +39,7 @@ function guardNativeDrivers(onUse) {
   for (const [file, addon] of Object.entries(Reflect.get(Module, "_cache"))) if (file.endsWith(".node")) guard(addon, onUse);
 }
 
-module.exports = { guardNativeDrivers };
+/** @param {any} addon */
+const isGuarded = ({ exports }) => drivers.some(({ name }) => exports?.[name]?.prototype);
+
+module.exports = { guardNativeDrivers, isGuarded };

@@ -6,14 +6,14 @@ const { fail } = require("../../errors");
 const { shorten, sourceMaps } = require("../frames");
 
 /**
- * @param {string} path of the server's socket
+ * @param {import("./compiler-server").Address} address
  * @param {string[]} substituted modules that are no files here
  * @returns {import("../../sources").Toolchain}
  */
-function connectToCompiler(path, substituted) {
+function connectToCompiler(address, substituted) {
   const { port1, port2: port } = new MessageChannel();
   const answers = new Int32Array(new SharedArrayBuffer(4));
-  new Worker(require.resolve("./compiler-thread"), { workerData: { path, port, answers }, transferList: [port], execArgv: [], env: {} }).unref();
+  new Worker(require.resolve("./compiler-thread"), { workerData: { ...address, port, answers }, transferList: [port], execArgv: [], env: {} }).unref();
   let questions = 0;
 
   /** @type {(file: string, reason: string) => never} */

@@ -4,8 +4,8 @@ const net = require("node:net");
 const { createInterface } = require("node:readline");
 const { workerData } = require("node:worker_threads");
 
-/** @type {{path: string, port: import("node:worker_threads").MessagePort, answers: Int32Array}} */
-const { path, port, answers } = workerData;
+/** @type {{path: string, token: string, port: import("node:worker_threads").MessagePort, answers: Int32Array}} */
+const { path, token, port, answers } = workerData;
 
 /** @param {string} line */
 function answer(line) {
@@ -16,5 +16,6 @@ function answer(line) {
 
 const onEnded = () => answer(JSON.stringify({ error: "the test runner has ended" }));
 const socket = net.connect(path).on("error", onEnded).on("close", onEnded);
+socket.write(`${token}\n`);
 createInterface(socket).on("line", answer).on("error", onEnded);
 port.on("message", (question) => (socket.writable ? socket.write(`${question}\n`) : onEnded()));

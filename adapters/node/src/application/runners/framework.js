@@ -23,6 +23,7 @@ const { warningsAbout } = require("./setup-files");
 
 /** A search has its own budget. */
 const longestTimeout = 2 ** 31 - 1;
+const replayTest = "LOCKSTEP_REPLAY is read";
 
 /**
  * Those flags of the runner's command line that a replay needs too. In a worker, that line is the parent's.
@@ -55,7 +56,7 @@ function runnerOf({ api, file, setupFiles, globals, declare, command, compiler, 
       });
       idleApplication(() => !currentBody() && !stemsFromImports() && !isImporting());
       // No hook runs in a file whose tests are all skipped.
-      if (process.env.LOCKSTEP_REPLAY) api.test("LOCKSTEP_REPLAY is read", () => {});
+      if (process.env.LOCKSTEP_REPLAY) api.test(replayTest, () => {});
       api.beforeAll(() => void (isCollecting = false));
       api.afterAll(() => {
         ended.abort();
@@ -76,8 +77,8 @@ function runnerOf({ api, file, setupFiles, globals, declare, command, compiler, 
       declare(test, name, Math.min(timeout || Infinity, longestTimeout), (signal = ended.signal) => run({ signal, show }));
     },
     command,
-    serving: (search) => server.during((socket) => search({ name: runnerName, compiler: socket, globals })),
+    serving: (search) => server.during((address) => search({ name: runnerName, compiler: address, globals })),
   };
 }
 
-module.exports = { flagsOf, runnerOf };
+module.exports = { flagsOf, longestTimeout, replayTest, runnerOf };

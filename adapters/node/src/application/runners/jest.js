@@ -4,6 +4,7 @@ const { createRequire } = require("node:module");
 const { shorten } = require("../frames");
 const { jestObject } = require("./detect");
 const { flagsOf, runnerOf } = require("./framework");
+const { guardHooks, noteApplicationTest } = require("./jest-hooks");
 const { requirePackage } = require("./project");
 const { compileTypeScript } = require("./typescript");
 
@@ -35,13 +36,15 @@ const compiler = {
   },
 };
 
+guardHooks(api, () => requirePackage(testPath, "jest", "@jest/core/package.json").version);
+
 module.exports = runnerOf({
   api,
   file: testPath,
   // Jest does not tell its configuration, but they are what it has loaded so far.
   setupFiles: Object.keys(require.cache).filter((file) => file !== testPath),
   globals: true,
-  declare: (test, name, timeout, run) => test(name, () => run(), timeout),
+  declare: (test, name, timeout, run) => noteApplicationTest(() => test(name, () => run(), timeout)),
   command(file) {
     const flags = flagsOf(/(^|\/)jest(\.js)?$/, ["-c", "--config", "--rootDir", "--preset", "--testMatch", "--testRegex", "--selectProjects"]);
     return [...(hasModules ? ["NODE_OPTIONS=--experimental-vm-modules"] : []), "npx", "jest", "--runTestsByPath", shorten(file), ...flags];

@@ -8,13 +8,16 @@ const { idleApplication } = require("../idle");
 const { nodeFlags } = require("../launch");
 const { mayRunElsewhere } = require("../replay");
 const { currentSuites, isInOrdinaryTest, mayFail, trackContexts } = require("../test-context");
+const { guardHooks, noteApplicationTest } = require("./node-test-hooks");
 
 /** Since version 24, Node.js passes a test file the defaults of many other flags, which would clutter a suggested command. */
 const loaderFlags = /^(-r|-C|--(require|import|conditions|env-file|preserve-symlinks|(experimental-)?(loader|sqlite|\w+-types|(detect|require)-module)))/;
 
 /** @type {Map<object, string>} what keeps each test from passing, whatever becomes of its result in node:test */
 const unpassed = new Map();
-const declareAtRoot = AsyncResource.bind((/** @type {string} */ name, /** @type {() => Promise<void>} */ body) => nodeTest.test(name, body));
+const declareAtRoot = AsyncResource.bind((/** @type {string} */ name, /** @type {() => Promise<void>} */ body) =>
+  noteApplicationTest(() => nodeTest.test(name, body)),
+);
 
 /**
  * node:test reports its caller as the place of a test.
@@ -62,6 +65,7 @@ module.exports = {
     });
     process.on("exit", failIfUnpassed);
     trackContexts();
+    guardHooks();
     idleApplication(isInOrdinaryTest);
   },
   isInTest: isInOrdinaryTest,
@@ -69,7 +73,9 @@ module.exports = {
   file: () => (process.execArgv.includes("--test") ? ownFrames().slice(-1)[0].file : require.resolve(process.argv[1])),
   suites: currentSuites,
   declare: (test, options, run) =>
-    callFrom(ownFrames()[0], nodeTest.test, test.names.at(-1), options, (/** @type {any} */ context) => runUnexcused(test, run, context)),
+    noteApplicationTest(() =>
+      callFrom(ownFrames()[0], nodeTest.test, test.names.at(-1), options, (/** @type {any} */ context) => runUnexcused(test, run, context)),
+    ),
   command: (file) => ["node", ...nodeFlags(loaderFlags), "--test", shorten(file)],
   serving: (search) => search(undefined),
 };

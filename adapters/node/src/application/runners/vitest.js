@@ -6,6 +6,7 @@ const { shorten } = require("../frames");
 const { flagsOf, runnerOf } = require("./framework");
 const { importPackage } = require("./project");
 const { compileTypeScript } = require("./typescript");
+const { guardHooks, noteApplicationTest } = require("./vitest-hooks");
 
 const { __vitest_index__: api, __vitest_worker__: worker } = /** @type {any} */ (globalThis);
 if (!api || !worker.rpc) throw new Error("application tests cannot run in this version of Vitest: use version 3 to 5, or node --test");
@@ -35,12 +36,15 @@ const compiler = {
   },
 };
 
+guardHooks(api, worker.current);
+
 module.exports = runnerOf({
   api,
   file: worker.filepath,
   setupFiles: worker.config.setupFiles ?? [],
   globals: Boolean(worker.config.globals),
-  declare: (test, name, timeout, run) => test(name, { timeout, retry: 0, fails: false }, (/** @type {any} */ { signal }) => run(signal)),
+  declare: (test, name, timeout, run) =>
+    noteApplicationTest(() => test(name, { timeout, retry: 0, fails: false }, (/** @type {any} */ { signal }) => run(signal))),
   command(file) {
     const flags = flagsOf(/(^|\/)vitest(\.mjs)?$/, ["-c", "--config", "-r", "--root", "--dir", "--mode", "--project"]);
     return ["npx", "vitest", "run", shorten(file), ...flags, ...(worker.config.globals ? ["--globals"] : [])];

@@ -1,0 +1,106 @@
+// In the test runner, a real server is reached only on behalf of an ordinary test. A hook that runs for none is isolated.
+//
+// A client may queue a request, and send it from any async context. So requests are withheld both in the hook's context and for as
+// long as it runs, and each runner keeps ordinary tests from running at that time.
+"use strict";
+const { setImmediate, setTimeout } = require("node:timers");
+const { HookContext, currentHook } = require("../test-context");
+const { warnOfAddons } = require("./addons");
+const { warn } = require("./warnings");
+
+/** @typedef {"ordinary" | "application" | "both"} Audience the tests that a hook runs for */
+
+/** How long a hook may wait for what only a real server would do. */
+const patienceMs = 3000;
+const [quietStepMs, quietSteps] = [10, 100];
+/** A client takes a few turns of the event loop from a reply to its next request. */
+const [silentTurns, maxTurns] = [4, 1000];
+
+/** @type {Set<{isBusy: () => boolean}>} */
+const openConnections = new Set();
+let runningHooks = 0;
+let withheld = 0;
+let hasExcused = false;
+
+/** @type {(application: boolean, ordinary: boolean) => Audience} */
+const audienceOf = (application, ordinary) => (!application ? "ordinary" : ordinary ? "both" : "application");
+
+const isInIsolatedHook = () => Boolean(currentHook()?.isIsolated);
+const isIsolated = () => isInIsolatedHook() || runningHooks > 0;
+
+/** @param {string} what a hook has asked for in vain */
+function withhold(what) {
+  withheld++;
+  warn(`the hooks of an application test reach no server, so ${what} had no effect. Move such hooks into a describe() of ordinary tests`);
+}
+
+/** @param {string} what */
+function refusal(what) {
+  withhold(what);
+  return new Error(`${what} is not allowed in a hook of an application test`);
+}
+
+/** @param {string} outcome */
+function excuse(outcome) {
+  hasExcused = true;
+  warn(`the application test goes on, although without its server a hook ${outcome}`);
+}
+
+/** Lets the handshakes and requests of earlier code end. */
+async function awaitQuiet() {
+  for (let step = 0; step < quietSteps && [...openConnections].some((connection) => connection.isBusy()); step++) {
+    await new Promise((resolve) => setTimeout(resolve, quietStepMs));
+  }
+}
+
+/** Lets the requests end that a hook has not awaited. */
+async function drain() {
+  for (let turn = 0, silent = 0; silent < silentTurns && turn < maxTurns; turn++) {
+    const before = withheld;
+    await new Promise((resolve) => setImmediate(resolve));
+    silent = withheld === before ? silent + 1 : 0;
+  }
+}
+
+/**
+ * A hook may depend on a real reply. That is no fault of the application test, whose processes run no hooks.
+ * @param {() => unknown} hook
+ * @returns {Promise<unknown>}
+ */
+async function runIsolated(hook, context = new HookContext(true)) {
+  await awaitQuiet();
+  const before = withheld;
+  /** @type {NodeJS.Timeout | undefined} */
+  let timer;
+  const abandoned = new Promise((resolve) => {
+    timer = setTimeout(() => {
+      if (withheld === before && !hasExcused) return void timer?.refresh().unref();
+      context.isAbandoned = true;
+      resolve(excuse(`has not ended within ${patienceMs / 1000} s`));
+    }, patienceMs);
+  });
+  runningHooks++;
+  try {
+    return await Promise.race([context.runInAsyncScope(hook), abandoned]);
+  } catch (error) {
+    const isSkip = Object(error).code === "VITEST_PENDING";
+    if (withheld === 0 || isSkip) throw error;
+    return excuse(`has failed: ${String(error).split("\n")[0]}`);
+  } finally {
+    timer?.close();
+    await drain();
+    runningHooks--;
+    warnOfAddons();
+  }
+}
+
+/** @type {(audience: Audience, hook: () => unknown) => unknown} */
+function runHook(audience, hook) {
+  if (audience === "ordinary") return hook();
+  return audience === "both" ? new HookContext(false).runInAsyncScope(hook) : runIsolated(hook);
+}
+
+/** @type {(hook: (done: (error?: unknown) => void) => unknown) => Promise<void>} */
+const untilDone = (hook) => new Promise((resolve, reject) => void hook((error) => (error ? reject(error) : resolve())));
+
+module.exports = { audienceOf, isInIsolatedHook, isIsolated, openConnections, patienceMs, refusal, runHook, runIsolated, untilDone, withhold };

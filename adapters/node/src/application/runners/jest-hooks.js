@@ -1,0 +1,87 @@
+// Finds which tests each hook of Jest runs for, in the state of jest-circus.
+"use strict";
+const { isGeneratorFunction } = require("node:util/types");
+const { audienceOf, patienceMs, runHook, untilDone } = require("../isolation/hooks");
+const { warn } = require("../isolation/warnings");
+const { longestTimeout, replayTest } = require("./framework");
+
+/** @typedef {{type: string, fn: Function, timeout?: number, asyncError: Error}} Hook */
+/** @typedef {{name: string, mode?: string, concurrent?: boolean, parent?: Entry, children?: Entry[], hooks?: Hook[]}} Entry a test or a block */
+
+const stateKey = Object.getOwnPropertySymbols(globalThis).find(({ description }) => description === "JEST_STATE_SYMBOL");
+/** @type {any} */
+const state = stateKey && Reflect.get(globalThis, stateKey);
+/** @type {WeakSet<Entry>} */
+const applicationTests = new WeakSet();
+
+/** @type {(entry: Entry) => Entry[]} */
+const entriesOf = (entry) => [entry, ...(entry.children?.flatMap(entriesOf) ?? [])];
+/** @type {(entry: Entry) => string[]} */
+const namesOf = ({ name, parent }) => (parent ? [...namesOf(parent), name] : []);
+/** @param {Entry | null} test */
+const isOfLockstep = (test) => Boolean(test && (applicationTests.has(test) || test.name === replayTest));
+
+/** @type {(entry: Entry) => boolean} */
+function runsOrdinaryTest(entry) {
+  if (entry.mode === "skip" || entry.mode === "todo") return false;
+  if (entry.children) return entry.children.some(runsOrdinaryTest);
+  if (isOfLockstep(entry) || (state.hasFocusedTests && entry.mode !== "only")) return false;
+  return state.testNamePattern?.test(namesOf(entry).join(" ")) ?? true;
+}
+
+/**
+ * Jest takes a function with a callback, a generator of promises, or any other.
+ * @type {(hook: Function, self: unknown) => Promise<unknown>}
+ */
+async function call(hook, self) {
+  if (hook.length > 0) return untilDone((done) => hook.call(self, done));
+  const result = hook.call(self);
+  if (!isGeneratorFunction(hook)) return result;
+  let step = result.next();
+  while (!step.done) {
+    const awaited = Array.isArray(step.value) ? Promise.all(step.value) : Promise.resolve(step.value);
+    step = await awaited.then((value) => result.next(value), (error) => result.throw(error));
+  }
+  return step.value;
+}
+
+/** @type {(hook: Hook, block: Entry) => void} */
+function guard(hook, block) {
+  const { fn, timeout, type } = hook;
+  const audience = () => (type.endsWith("All") ? audienceOf(true, runsOrdinaryTest(block)) : audienceOf(isOfLockstep(state.currentlyRunningTest), false));
+  /** @this {unknown} */
+  function guarded() {
+    return runHook(audience(), () => call(fn, this));
+  }
+  Object.defineProperties(hook, {
+    fn: { get: () => (audience() === "ordinary" ? fn : guarded) },
+    timeout: { get: () => (audience() === "application" ? Math.min((timeout || state.testTimeout) + 2 * patienceMs, longestTimeout) : timeout) },
+  });
+}
+
+/** @param {Hook} hook */
+function isUsers({ asyncError }) {
+  const caller = String(asyncError.stack).split("\n")[1] ?? "";
+  return !caller.includes(__dirname) && !/\bjestAdapter \(/.test(caller);
+}
+
+/** @type {(api: any, version: () => string) => void} */
+function guardHooks(api, version) {
+  if (!state) return warn("hooks reach real servers, since Jest does not use its default testRunner");
+  api.beforeAll(() => {
+    const entries = entriesOf(state.rootDescribeBlock);
+    const blocks = entries.filter((entry) => entry.hooks?.some(isUsers) && entriesOf(entry).some(isOfLockstep));
+    for (const block of blocks) for (const hook of block.hooks?.filter(isUsers) ?? []) guard(hook, block);
+    // Earlier versions may run a concurrent test beside any other of the file.
+    for (const test of blocks.length > 0 ? entries : []) test.concurrent &&= version().localeCompare("30.5", "en", { numeric: true }) >= 0;
+  });
+  state.rootDescribeBlock.hooks.unshift(state.currentDescribeBlock.hooks.pop()); // before those of the setup files
+}
+
+/** @param {() => void} declare an application test */
+function noteApplicationTest(declare) {
+  declare();
+  if (state) applicationTests.add(state.currentDescribeBlock.children.at(-1));
+}
+
+module.exports = { guardHooks, noteApplicationTest };

@@ -1,0 +1,76 @@
+# In each runner of Node.js, no hook of an application test reaches a real server, and ordinary tests keep their connections.
+# shellcheck disable=SC2086 # $run is a command
+. "$(dirname "$0")/support.sh"
+. "$here/adapters_support.sh"
+. "$here/counting_servers.sh"
+needs_node
+not_under_sanitizers
+export LOCKSTEP_PROGRAM="$lockstep" LOCKSTEP_JOBS=1 NO_COLOR=1
+runtimes=$source_folder/build/runtimes
+# Vitest needs Node.js 20.19.
+node -e 'assert(process.features.require_module)' 2>/dev/null || PATH=$runtimes/node-newest/bin:$PATH
+rm -rf project
+ln -sfn "$node_examples/node_modules" node_modules
+cp -R "$source_folder/adapters/node/test/isolation" project
+cd project || exit
+echo '{}' >package.json
+# A copy, as npm installs it: the runners would compile a link.
+mkdir -p node_modules/lockstep-adapter
+for name in package.json src test.js; do cp -R "$source_folder/adapters/node/$name" node_modules/lockstep-adapter; done
+PATH=$node_examples/node_modules/.bin:$PATH
+
+start_counting_servers
+export DATABASE_URL="$COUNTED_POSTGRES_URL" PGHOST=127.0.0.1 PGPORT="$COUNTED_POSTGRES_PORT" PGUSER=postgres PGDATABASE=postgres
+sed -i '1i host all ada all scram-sha-256' "$(counted_sql 'SHOW hba_file')"
+step counted_sql "CREATE USER ada PASSWORD 'secret'; SELECT pg_reload_conf()"
+
+merged() { timeout 120 "$@" 2>&1; }
+
+# passes COMMAND...: and no server hears of an application test.
+passes() {
+  reset_counts
+  : >uses.txt
+  status 0 merged "$@"
+  { postgres_statements && redis_commands; } >heard
+  if grep -m 5 application: heard; then fail "a hook has reached a server: $*"; fi
+  if grep -Ev '^(application:.* 0|(ordinary|both):.* all)$' uses.txt; then fail "so many ways reached a server: $*"; fi
+}
+
+# isolates COMMAND FILTER KIND...: FILTER selects tests by name, and the kinds of hooks are those beyond the usual four.
+isolates() {
+  run=$1 filter=$2
+  shift 2
+  passes env FILE_HOOKS=application $run "$filter=second application" hooks.test.js
+  counts_connections 0 0 "$run"
+  for kind in beforeAll afterAll beforeEach afterEach "$@"; do says uses.txt "application:$kind 0"; done
+  says out "Warning: hooks.test.js: the hooks of an application test reach no server, so SQL had no effect"
+
+  passes env FILE_HOOKS=both $run hooks.test.js
+  for kind in test beforeAll afterAll beforeEach afterEach "$@"; do
+    for way in url redisUrl; do grep -Eq "(ordinary|both):$kind:$way" heard || fail "$run: the $kind of an ordinary test is cut off"; done
+  done
+  if grep :transaction heard | grep -v '\[3 '; then fail "$run: a client has lost its database"; fi
+  says uses.txt "application:nested:afterAll 0"
+  says out "a hook around both application tests and ordinary tests has used a real server"
+
+  passes $run needs.test.js
+  for text in "a hook has failed: TypeError" "a hook has not ended" "a real connection was opened before" "PostgreSQL 15.0"; do
+    says out "$text"
+  done
+}
+
+isolates "node --test" --test-name-pattern t.after
+isolates "vitest run --no-cache" -t cleanupAll cleanupEach onTestFinished aroundEach aroundAll fixture
+isolates "jest --runInBand" -t
+for runtime in ${LOCKSTEP_EXHAUSTIVE:+oldest newest}; do
+  (PATH=$runtimes/node-$runtime/bin:$PATH && isolates "node --test" --test-name-pattern t.after)
+done
+
+# The simulated processes run rewritten code, whose positions would garble the coverage of the other tests.
+passes env NODE_V8_COVERAGE=coverage NODE_OPTIONS="--test-reporter=tap --test-reporter-destination=report.txt" node coverage.test.js
+[ "$(grep -l support.js coverage/* | wc -l)" -eq 1 ] || fail "expected only the runner's coverage"
+[ "$(grep -c '^ok ' report.txt)" -eq 3 ] || fail "expected three tests in the report"
+
+mkdir "$COUNTED_POSTGRES_FOLDER/tmp"
+status 137 env TMPDIR="$COUNTED_POSTGRES_FOLDER/tmp" jest --runInBand killed.test.js
+if ls -d "$COUNTED_POSTGRES_FOLDER"/tmp/lockstep* 2>/dev/null; then fail "a killed runner has left a folder"; fi
