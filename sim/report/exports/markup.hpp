@@ -2,23 +2,33 @@
 // Inline, because the pictures and `choose` have no report library in common.
 #pragma once
 
+#include <boost/locale/utf.hpp>
 #include <string>
 #include <string_view>
 
 namespace lockstep::markup {
 
 /// With the five reserved characters as entities, a line break as `newline`, and other control characters as spaces.
+/// What else XML cannot hold becomes U+FFFD: bytes that are not UTF-8, U+FFFE and U+FFFF.
 inline std::string xml_escaped(std::string_view text, char newline = '\n') {
   constexpr std::string_view reserved = "&<>\"'";
   constexpr std::string_view entities[] = {"&amp;", "&lt;", "&gt;", "&quot;", "&#39;"};
   std::string out;
-  for (const char c : text) {
+  namespace utf = boost::locale::utf;
+  for (auto next = text.begin(); next != text.end();) {
+    const auto start = next;
+    const char c = *start;
+    const utf::code_point code = utf::utf_traits<char>::decode(next, text.end());
+    const bool is_malformed = code == utf::illegal || code == utf::incomplete;
+    if (is_malformed) next = start + 1;
     if (const std::size_t index = reserved.find(c); index != std::string_view::npos)
       out += entities[index];
     else if (static_cast<unsigned char>(c) < 0x20)
       out += c == '\n' ? newline : ' ';
+    else if (is_malformed || code == 0xFFFE || code == 0xFFFF)
+      out += "\uFFFD";
     else
-      out += c;
+      out.append(start, next);
   }
   return out;
 }
