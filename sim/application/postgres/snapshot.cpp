@@ -4,11 +4,21 @@
 #include <fmt/format.h>
 #include <sys/stat.h>
 
+#include <algorithm>
+
 #include "sim/kernel/lock_error.hpp"
 
 namespace lockstep::application::postgres {
 
 namespace fs = std::filesystem;
+
+namespace {
+
+std::string database_folder(std::uint32_t database) {
+  return database == 0 ? "global" : fmt::format("base/{}", database);
+}
+
+}  // namespace
 
 Replica::Replica(Installation& installation, const fs::path& source)
     : source_(source), server_(installation, source), own_(server_, "template1") {}
@@ -28,7 +38,7 @@ Replica::Files Replica::files_in(const fs::path& folder) {
 
 void Replica::reset(std::uint32_t database) {
   own_.take_turn({Turn::Task::drop_buffers, database});
-  const std::string folder = database == 0 ? "global" : fmt::format("base/{}", database);
+  const std::string folder = database_folder(database);
   const fs::path from = source_ / folder, to = server_.data() / folder;
   if (!initial_.contains(database)) initial_[database] = files_in(from);
   Files present = files_in(to);
@@ -39,7 +49,16 @@ void Replica::reset(std::uint32_t database) {
     fs::permissions(to / name, fs::perms::all);  // the server may run as another user
     fs::last_write_time(to / name, fs::last_write_time(from / name));
   }
-  for (const auto& created : present) fs::remove(to / created.first);
+  for (const auto& created : present) {
+    fs::remove(to / created.first);
+    // The cache of the catalogs' descriptions may name a relation's main file. The next backend rebuilds it.
+    if (created.first.find('_') == std::string::npos) fs::remove(to / "pg_internal.init");
+  }
+}
+
+bool Replica::has_moved_catalog(std::uint32_t database) const {
+  const std::string map = database_folder(database) + "/pg_filenode.map";
+  return content_of(source_ / map) != content_of(server_.data() / map);
 }
 
 Snapshot::Snapshot(Installation& installation, GatedServer* setup) : installation_(installation) {
@@ -71,6 +90,8 @@ std::unique_ptr<Replica> Snapshot::take() {
 void Snapshot::give_back(std::unique_ptr<Replica> replica, const std::set<std::uint32_t>& databases) {
   constexpr std::ptrdiff_t log_segments_max = 20;  // without checkpoints, the write-ahead log only grows
   if (std::distance(fs::directory_iterator(replica->server().data() / "pg_wal"), {}) > log_segments_max) return;
+  const auto has_moved = [&replica](std::uint32_t database) { return replica->has_moved_catalog(database); };
+  if (has_moved(0) || std::any_of(databases.begin(), databases.end(), has_moved)) return;
   replica->reset(0);
   for (const std::uint32_t database : databases) replica->reset(database);
   const std::lock_guard guard(mutex_);

@@ -18,6 +18,8 @@ class Replica {
   GatedServer& server() { return server_; }
   /// Zero means the catalogs that all databases share. Needs: no client is connected.
   void reset(std::uint32_t database);
+  /// Whether a core catalog such as pg_class has moved to another file, as by VACUUM FULL. No reset undoes that.
+  bool has_moved_catalog(std::uint32_t database) const;
 
  private:
   using Files = std::map<std::string, std::pair<std::int64_t, std::int64_t>>;  // with size and time of change

@@ -25,6 +25,20 @@ def test_each_run_has_the_initial_data(sim, connect, sql):
     assert sim.explore("crash", max_runs=10).runs == 10
 
 
+def test_rewritten_catalogs_come_back(another, connect, sql):
+    sql("CREATE TABLE t AS SELECT 1 AS n")
+
+    def worker(statement: str) -> None:
+        assert connect()("UPDATE t SET n = n + 1 RETURNING n") == [2]
+        connect()(statement)
+        assert connect()("TABLE t") == [2]
+
+    for statement in ("VACUUM FULL pg_class", "REINDEX TABLE pg_database", "VACUUM FULL pg_index"):
+        sim = another()
+        sim.processes(worker, statement)
+        sim.explore("", max_runs=2, budget="10min")
+
+
 def test_time_is_virtual(sim, connect, sql):
     sql("CREATE TABLE t AS SELECT 1 AS n")
 
