@@ -31,6 +31,17 @@ namespace fs = std::filesystem;
 
 constexpr uid_t nobody = 65534;
 
+/// Other services run as nobody too. With a group that none of them has, they can neither enter a TemporaryFolder, nor
+/// reach into its processes through /proc or ptrace. The first call must come before a fork.
+gid_t private_group() {
+  static const gid_t unassigned = [] {
+    gid_t id = nobody - 1;
+    while (getgrgid(id) != nullptr) --id;
+    return id;
+  }();
+  return unassigned;
+}
+
 [[noreturn]] void fail_call(std::string_view what) {
   throw RunError(fmt::format("cannot {}: {}", what, std::strerror(errno)));
 }
@@ -98,7 +109,7 @@ std::vector<char*> pointers_to(std::vector<std::string>& words) {
   close_all_but({0, 1, 2});
   if (!launch.folder.empty() && chdir(launch.folder.c_str()) != 0) _exit(126);
   if (launch.is_unprivileged && geteuid() == 0 &&
-      (setgroups(0, nullptr) != 0 || setgid(nobody) != 0 || setuid(nobody) != 0))
+      (setgroups(1, &nobody) != 0 || setgid(private_group()) != 0 || setuid(nobody) != 0))
     _exit(126);
   prctl(PR_SET_PDEATHSIG, SIGKILL);
   launch.arguments.insert(launch.arguments.begin(), {"/bin/sh", "-c", launch.script, "sh"});
@@ -180,7 +191,8 @@ TemporaryFolder::TemporaryFolder() {
   std::string name = parent / "lockstep-XXXXXX";
   if (mkdtemp(name.data()) == nullptr) fail_call("create a folder in " + parent.string());
   path_ = name;
-  if (geteuid() == 0) fs::permissions(path_, fs::perms::others_exec | fs::perms::group_exec, fs::perm_options::add);
+  if (geteuid() == 0 && chown(name.c_str(), 0, private_group()) == 0)
+    fs::permissions(path_, fs::perms::group_exec, fs::perm_options::add);
   remover_ = fork_with_lifeline(lifeline_, [this](int pipe) {
     detach_as("confirm-cleanup");
     close_all_but({pipe});

@@ -29,17 +29,17 @@ says out "apt-get install postgresql"
 TMPDIR=$(mktemp -d)
 export TMPDIR
 chmod 755 "$TMPDIR"
-within_a_minute() {
-  for _ in $(seq 600); do
-    if "$@"; then return; fi
-    sleep 0.1
-  done
-  fail "this did not come true: $*"
-}
 is_searching() { cat "$TMPDIR"/lockstep-*/2/data/postmaster.pid >server.txt 2>/dev/null && [ -s server.txt ]; }
 is_clean() { ! kill -0 "$(head -n 1 server.txt)" 2>/dev/null && [ -z "$(ls "$TMPDIR")" ]; }
 $pytest "$services/test_server.py::test_digest" >out 2>&1 &
 within_a_minute is_searching
+if [ "$(id -u)" -eq 0 ]; then
+  as_nobody() { setpriv --reuid 65534 --regid 65534 --clear-groups "$@"; }
+  step as_nobody test -e "$TMPDIR"
+  for path in "$TMPDIR"/lockstep-*/2/shim.so "/proc/$(head -n 1 server.txt)/cwd/PG_VERSION"; do
+    ! as_nobody test -e "$path" || fail "another process of nobody reaches $path"
+  done
+fi
 pkill -KILL -P $!
 within_a_minute is_clean
 rmdir "$TMPDIR"

@@ -44,6 +44,15 @@ is_empty() {
   }
 }
 
+# within_a_minute COMMAND...: repeats it until it succeeds.
+within_a_minute() {
+  for _ in $(seq 600); do
+    if "$@"; then return; fi
+    sleep 0.1
+  done
+  fail "this did not come true: $*"
+}
+
 # ./lockstep test without --all asks for smaller inputs.
 is_quick() { [ "${LOCKSTEP_QUICK:-}" = 1 ]; }
 quick_or_full() { if is_quick; then echo "$1"; else echo "$2"; fi; }

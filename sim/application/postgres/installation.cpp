@@ -81,7 +81,7 @@ fs::path Installation::new_folder() {
   fs::path folder = root_->make(std::to_string(folders_++), true);
   fs::permissions(folder, fs::perms::owner_all);
   fs::copy_file(*shim, folder / "shim.so");
-  fs::permissions(folder / "shim.so", fs::perms::all);
+  fs::permissions(folder / "shim.so", fs::perms::owner_read | fs::perms::group_read | fs::perms::others_read);
   return folder;
 }
 
