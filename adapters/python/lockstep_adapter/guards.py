@@ -40,6 +40,11 @@ def _audit(event: str, arguments: object) -> None:
         refuse(f"{_AUDIT_EVENTS[event]} ({event})")
 
 
+def refuse_child(call: str) -> None:
+    if _AUDIT_EVENTS:
+        refuse(f"{_CHILD} ({call})")
+
+
 @contextmanager
 def lifted() -> Iterator[None]:
     events = _AUDIT_EVENTS.copy()
@@ -58,6 +63,9 @@ def guard_module(name: str, module: Any) -> None:
         replace(module, patch_all=loop)
     if name == "ctypes.util":  # it asks ldconfig, which has the same answer for all
         replace(module, find_library=lifted()(module.find_library))
+    if name == "psycopg" and name in NATIVE_CLIENTS:
+        for kind in (module.Connection, module.AsyncConnection):
+            replace(kind, connect=refusing(f"{name} is the client of another service. {REDIS_ONLY}"))
     for function in NATIVE_CLIENTS.get(name, []):
         replace(module, **{function: refusing(f"{name} is the client of another service. {REDIS_ONLY}")})
 

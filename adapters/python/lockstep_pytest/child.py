@@ -28,18 +28,21 @@ from .assertions import assertions_after
 from .databases import Databases
 from .forks import Forks
 from .imports import Imports
-from .places import is_own
+from .overlay import Overlay
+from .places import is_own, own_place
 from .process import ApplicationProcess
 from .sharing import Sharing
 from .simulation import NoVerdict
 
 # What the user's pytest does for the whole session.
 _SWITCHED_OFF = {"numprocesses": 0, "dist": "no", "tx": [], "xmlpath": None, "usepdb": False, "trace": False,
-                 "lf": False, "stepwise": False, "collectonly": False, "cacheclear": False, "log_file": None,
+                 "lf": False, "stepwise": False, "collectonly": False, "cacheclear": False, "log_file": os.devnull,
                  "lockstep_replay": None}
 
 _AFTER_EXPLORE = ("This assertion follows sim.explore(), so no process can change its outcome. "
                   "Move it into a function under @sim.at_end, or add the comment `lockstep: ignore`.")
+_BEFORE_TEST = ("This line connects to {} while pytest starts or imports the tests. pytest also runs it outside the "
+                "simulation, where it reaches your real server. Move it into a fixture, the test or a process.")
 
 
 class Child:
@@ -49,15 +52,17 @@ class Child:
         self.process = Running.process = ApplicationProcess()
         self._imports = Imports(self.process)
         self._databases = Databases()
-        self._imports.listeners += [self._databases.on_import, postgres.on_import]
-        for name, module in list(sys.modules.items()):
-            self._databases.on_import(name, module)
         self._order = order
         self._own = os.path.join(order["folder"], f"{zlib.crc32(IMPORT_AS.encode()):x}")
+        self._overlay = Overlay(f"{self._own}-{os.readlink('/proc/self')}.files", order["session_start"])
+        self._imports.listeners += [self._databases.on_import, self._overlay.on_import, postgres.on_import]
+        for name, module in list(sys.modules.items()):
+            self._databases.on_import(name, module)
+            self._overlay.on_import(name, module)
+        self.process.on_connect = self._warn_of_connection
         self._items: dict[str, pytest.Item] = {}
         self._errors: list[str] = []
         self._reports: list[pytest.TestReport] = []
-        self._warnings: list[dict[str, str]] = []
         self._explorations = 0
         self._has_replayed = False
         self._requests_when_explored: int | None = None
@@ -65,8 +70,19 @@ class Child:
     def run(self) -> None:
         arguments = self._order["arguments"]
         end = arguments.index("--") if "--" in arguments else len(arguments)
-        status = pytest.main([*arguments[:end], "--capture=sys", *arguments[end:]], plugins=[self])
+        own = ["--capture=sys", *(["--no-cov"] if self._order["has_coverage"] else [])]
+        self._overlay.install()
+        status = pytest.main([*arguments[:end], *own, *arguments[end:]], plugins=[self, self._overlay])
         errors.fail(f"pytest has ended with status {status} before the test. LOCKSTEP_LOCK_OUTPUT=1 shows why")
+
+    def _warn(self, place: str, message: str) -> None:
+        """At once, since a refusal may end this process."""
+        with open(self._own + ".warnings", "a") as file:
+            print(json.dumps({"at": place, "message": message}), file=file)
+
+    def _warn_of_connection(self, server: str) -> None:
+        """Until the test begins, this pytest repeats what the user's has done on the real network."""
+        self._warn(own_place(sys._getframe()) or f"{self._order['file']}:1", _BEFORE_TEST.format(server))
 
     def declare(self) -> None:
         if not self.process.is_setup:
@@ -87,8 +103,9 @@ class Child:
                 prepare = partial(debugger.attach, self.process, order["terminal"], order["pdb"])
                 self._has_replayed = True
             test_files = {str(self._items[order["test"]].path), caller.f_code.co_filename}
-            self._warnings += [{"at": f"{frame.f_code.co_filename}:{line}", "message": _AFTER_EXPLORE}
-                               for frame in self._frames_that_go_on(caller) for line in assertions_after(frame)]
+            for frame in self._frames_that_go_on(caller):
+                for line in assertions_after(frame):
+                    self._warn(f"{frame.f_code.co_filename}:{line}", _AFTER_EXPLORE)
             forks = Forks(self.process, self._imports, self._databases, functions, checks,
                           Sharing(caller, functions, [*checks, *handlers]), test_files, bool(order["replayed"]),
                           prepare, self._raise_soft_failure)
@@ -164,13 +181,15 @@ class Child:
         test, config = self._order["test"], session.config
         if self._errors or test and test not in self._items:
             errors.fail("\n".join(self._errors) or f"{test} has another name each time that it is collected")
+        self.process.on_connect = lambda server: None
+        self._overlay.begin_test()
         if test:
             postgres.let_django_commit(self._items[test])
             setup, *others = runtestprotocol(self._items[test], log=False)
             self._reports = [setup, *self._reports, *others]  # with those of subtests
         reports = [config.hook.pytest_report_to_serializable(config=config, report=report) for report in self._reports]
         with open(self._own + ".json", "w") as file:
-            json.dump({"answer": reports if test else [*self._items], "warnings": self._warnings}, file, default=repr)
+            json.dump(reports if test else [*self._items], file, default=repr)
         self.process.end({"do": "exit"})
         self.process.halt()
 

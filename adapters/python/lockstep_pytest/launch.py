@@ -9,6 +9,7 @@ import shlex
 import subprocess
 import sys
 import tempfile
+import time
 from contextlib import ExitStack
 from pathlib import Path
 from typing import Any, NamedTuple
@@ -21,6 +22,7 @@ from .simulation import REDIS_URL
 # For native_sockets.py. By a descriptor, since LD_PRELOAD cannot hold a path with a space.
 _PRELOAD = ('if [ "$LOCKSTEP_SOCKETS" ]; then '
             'exec 9<"$LOCKSTEP_SOCKETS"; export LD_PRELOAD="$LD_PRELOAD /proc/self/fd/9"; fi; ')
+_SESSION_START = time.time()
 
 
 class Launched(NamedTuple):
@@ -37,6 +39,18 @@ def saved_test(path: str) -> str:
         raise pytest.UsageError(f"{path} is no saved failure of Lockstep: {error}") from None
 
 
+def _temporary_folder(stack: ExitStack) -> tuple[Path, int]:
+    """If pytest is killed, a shell removes the folder, once no process has the returned descriptor any more."""
+    lifeline = stack.enter_context(ExitStack())
+    folder = stack.enter_context(tempfile.TemporaryDirectory(prefix="lockstep-"))
+    remover = lifeline.enter_context(subprocess.Popen(
+        ["/bin/sh", "-c", 'read -r _; command -p rm -rf -- "$0"', folder], stdin=subprocess.PIPE,
+        stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, start_new_session=True))
+    lifeline.callback(remover.kill)
+    assert remover.stdin
+    return Path(folder), remover.stdin.fileno()
+
+
 def launch(config: pytest.Config, file: Path, test: str, replay: str | None) -> Launched:
     try:
         command = [find_program(), "application"]
@@ -49,7 +63,7 @@ def launch(config: pytest.Config, file: Path, test: str, replay: str | None) -> 
     command.append(_PRELOAD + shlex.join(["exec", sys.executable, "-c", start + "; main()"]))
     here = config.invocation_params.dir
     with ExitStack() as stack:
-        folder = Path(stack.enter_context(tempfile.TemporaryDirectory(prefix="lockstep-")))
+        folder, lifeline = _temporary_folder(stack)
         terminal = []
         if replay:
             if capture := config.pluginmanager.get_plugin("capturemanager"):
@@ -60,17 +74,19 @@ def launch(config: pytest.Config, file: Path, test: str, replay: str | None) -> 
                 stack.callback(os.close, descriptor)
         order = {"arguments": list(map(str, config.invocation_params.args)), "path": list(map(str, sys.path)),
                  "file": os.path.relpath(file, here), "test": test, "folder": str(folder), "terminal": terminal,
-                 "replayed": replay and saved_test(replay), "pdb": config.getoption("usepdb", False)}
+                 "replayed": replay and saved_test(replay), "pdb": config.getoption("usepdb", False),
+                 "session_start": _SESSION_START, "has_coverage": bool(config.getoption("cov_source", None))}
         environment = {name: value for name, value in os.environ.items() if not name.startswith("PYTEST_XDIST")}
         environment.update(LOCKSTEP_PYTEST=json.dumps(order), PYTHONHASHSEED="0", REDIS_URL=REDIS_URL)
         # Outside the terminal's session, a debugger in any process may read from it.
         done = subprocess.run(command, cwd=here, env=environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
-                              pass_fds=terminal, start_new_session=bool(replay))
+                              pass_fds=[lifeline, *terminal], start_new_session=bool(replay))
         results = [json.loads(line) for line in done.stdout.splitlines()]
+        warnings = [warning for result in results for warning in result.get("warnings", ())]
+        if (warned := folder / "0.warnings").exists():
+            warnings += map(json.loads, warned.read_text().splitlines())
         if (saved := folder / "0.json").exists():
-            child = json.loads(saved.read_text())
-            warnings = [warning for source in [*results, child] for warning in source.get("warnings", ())]
-            return Launched(child["answer"], results, "", warnings)
+            return Launched(json.loads(saved.read_text()), results, "", warnings)
     if results and results[-1]["outcome"] == "error":
-        return Launched([], results, results[-1]["report"])
-    return Launched([], results, f"{command[0]} application has ended with status {done.returncode}")
+        return Launched([], results, results[-1]["report"], warnings)
+    return Launched([], results, f"{command[0]} application has ended with status {done.returncode}", warnings)

@@ -6,13 +6,18 @@ import os
 import socket
 import sys
 from select import POLLIN, POLLOUT
-from typing import Any
+from typing import Any, cast
 
-from lockstep_adapter import errors
+from lockstep_adapter import errors, guards
 from lockstep_adapter.process import Process, Running
-from lockstep_adapter.sockets import VirtualSocket, is_postgres, lent_descriptors
+from lockstep_adapter.sockets import VirtualSocket, lent_descriptors
+
+from .process import ApplicationProcess
 
 _STAYS_REAL = 1
+# The system's log, and where the C library looks up users and groups.
+_SYSTEM_SOCKETS = ("/dev/log", "/run/systemd/journal", "/run/systemd/userdb", "/run/nscd", "/run/nslcd",
+                   "/run/samba/winbindd", "/run/authd.sock", "/var/lib/sss/pipes")
 
 
 def _wait(descriptor: int, events: int, blocks: bool) -> int:
@@ -22,21 +27,46 @@ def _wait(descriptor: int, events: int, blocks: bool) -> int:
     return simulated.readiness() & events
 
 
-def _connect(descriptor: int, data: int, size: int) -> int:
+def _destination(data: int, size: int) -> str | None:
+    """As "port 80", a path, or an abstract name after "@". None is the operating system itself."""
     raw = ctypes.string_at(data, size)
-    family, port = int.from_bytes(raw[:2], sys.byteorder), int.from_bytes(raw[2:4], "big")
-    if family not in (socket.AF_INET, socket.AF_INET6):
-        if b".s.PGSQL." not in raw:
-            return _STAYS_REAL
-        port = int(raw.rpartition(b".s.PGSQL.")[2].partition(b"\0")[0])
-    if not is_postgres(("", port)):
-        errors.refuse(f"native code connects to port {port}, but only PostgreSQL's 5432 is simulated for it. "
+    family = int.from_bytes(raw[:2], sys.byteorder)
+    if family in (socket.AF_INET, socket.AF_INET6):
+        return f"port {int.from_bytes(raw[2:4], 'big')}"
+    if family != socket.AF_UNIX:
+        return None if family in (socket.AF_UNSPEC, socket.AF_NETLINK) else f"an address of family {family}"
+    if raw[2:3] == b"\0":
+        return "@" + raw[3:].rstrip(b"\0").decode(errors="replace")
+    path = os.path.normpath(raw[2:].partition(b"\0")[0].decode(errors="replace"))
+    if ".s.PGSQL." in os.path.basename(path):
+        return f"port {path.rpartition('.')[2]}"
+    is_system = any(f"{path}/".startswith((f"{place}/", f"/var{place}/")) for place in _SYSTEM_SOCKETS)
+    return None if is_system else path
+
+
+def _sendto(descriptor: int, data: int, size: int) -> int:
+    if destination := _destination(data, size):
+        errors.refuse(f"native code sends a datagram to {destination}, which cannot be simulated. {errors.REDIS_ONLY}")
+    return _STAYS_REAL
+
+
+def _spawn(descriptor: int, data: int, size: int) -> int:
+    guards.refuse_child(f"{ctypes.string_at(data).decode()} in native code")
+    return _STAYS_REAL
+
+
+def _connect(descriptor: int, data: int, size: int) -> int:
+    if not (destination := _destination(data, size)):
+        return _STAYS_REAL
+    if destination != "port 5432":
+        cast(ApplicationProcess, Running.process).on_connect(destination)
+        errors.refuse(f"native code connects to {destination}, but only PostgreSQL's 5432 is simulated for it. "
                       "Use sim.postgres_url, or sim.recorder() in the place of another service")
     if os.readlink("/proc/thread-self").split("/")[2] != os.readlink("/proc/self"):
         errors.refuse("a driver with native threads cannot be simulated: use psycopg or asyncpg")
     simulated = lent_descriptors[descriptor] = VirtualSocket()
     simulated.setblocking(False)
-    simulated.connect_ex(("localhost", port))
+    simulated.connect_ex(("localhost", 5432))
     return 0 if _wait(descriptor, POLLOUT, os.get_blocking(descriptor)) else -errno.EINPROGRESS
 
 
@@ -64,7 +94,8 @@ def _close(descriptor: int, data: int, size: int) -> int:
     return 0
 
 
-_CALLS = {b"connect": _connect, b"send": _send, b"recv": _recv, b"poll": _poll, b"close": _close}
+_CALLS = {b"connect": _connect, b"send": _send, b"recv": _recv, b"poll": _poll, b"close": _close, b"sendto": _sendto,
+          b"spawn": _spawn}
 
 
 def _handle(call: bytes, descriptor: int, data: int, size: int) -> int:
@@ -89,4 +120,6 @@ def install() -> bool:
     except ValueError:
         return False
     slot.value = ctypes.cast(_handler, ctypes.c_void_p).value
+    if confine := getattr(ctypes.CDLL(None), "lockstep_confine", None):  # since version 0.7.0
+        confine()
     return True

@@ -4,13 +4,14 @@ from __future__ import annotations  # it is also loaded by a pytest that is too 
 
 import os
 import re
-import warnings
 from typing import Any, Generator, Literal
 
 import pytest
 
 from .launch import launch, saved_test
+from .project_hooks import ProjectHooks
 from .simulation import Simulation
+from .warning import warn
 
 
 def pytest_addoption(parser: pytest.Parser) -> None:
@@ -47,7 +48,7 @@ def sim(pytestconfig: pytest.Config) -> Simulation:
 
 class _CollectedInSimulation(pytest.Item):
     def runtest(self) -> None:
-        pytest.fail("another plugin keeps Lockstep from running this test", pytrace=False)
+        """pytest_runtest_protocol runs it."""
 
     def reportinfo(self) -> tuple[Any, int, str]:
         return self.path, 0, self.name
@@ -79,13 +80,30 @@ def _report(item: pytest.Item, when: Literal["setup", "call", "teardown"], call:
     return pytest.TestReport.from_item_and_call(item, pytest.CallInfo.from_call(call, when))
 
 
-def _warn(item: pytest.Item, place: str, message: str) -> None:
-    """Past the filters, since `-W error` must not fail the test."""
-    file, _, line = place.rpartition(":")
-    warning = warnings.WarningMessage(pytest.PytestWarning(message), pytest.PytestWarning,
-                                      str(item.config.invocation_params.dir / file), int(line))
-    item.ihook.pytest_warning_recorded.call_historic(
-        kwargs={"warning_message": warning, "when": "runtest", "nodeid": item.nodeid, "location": None})
+def _project_hooks(config: pytest.Config) -> Any:
+    if not config.pluginmanager.has_plugin("lockstep_hooks"):
+        config.pluginmanager.register(ProjectHooks(config), "lockstep_hooks")
+    return config.pluginmanager.get_plugin("lockstep_hooks")
+
+
+@pytest.hookimpl(optionalhook=True)
+def pytest_configure_node(node: Any) -> None:
+    """The controller of xdist calls hooks for each test too, but only its workers know which use `sim`."""
+    channel = node.workerinput["lockstep"] = node.gateway.newchannel()
+    channel.setcallback(_project_hooks(node.config).application_tests.update)
+
+
+def pytest_collection_finish(session: pytest.Session) -> None:
+    if not _child(session.config) and (tests := [item.nodeid for item in session.items if _is_simulated(item)]):
+        _project_hooks(session.config).application_tests.update(tests)
+        if controller := getattr(session.config, "workerinput", {}).get("lockstep"):
+            controller.send(tests)
+
+
+def pytest_runtest_setup(item: pytest.Item) -> None:
+    """Comes before pytest's own, which would run the fixtures on real servers."""
+    if not _child(item.config) and _is_simulated(item):
+        pytest.fail("another plugin keeps Lockstep from running this test", pytrace=False)
 
 
 @pytest.hookimpl(tryfirst=True)
@@ -93,6 +111,8 @@ def pytest_runtest_protocol(item: pytest.Item, nextitem: pytest.Item | None) -> 
     if not _is_simulated(item):
         return None
     config, name = item.config, item.nodeid.partition("::")[2]
+    if getattr(config.option, "loadgroup", False) and item.get_closest_marker("xdist_group"):
+        name = name.rpartition("@")[0] or name
     item.ihook.pytest_runtest_logstart(nodeid=item.nodeid, location=item.location)
     try:
         answer, results, error, doubts = launch(config, item.path, name, config.option.lockstep_replay)
@@ -112,7 +132,7 @@ def pytest_runtest_protocol(item: pytest.Item, nextitem: pytest.Item | None) -> 
             print(report.capstdout, end="")
         item.ihook.pytest_runtest_logreport(report=report)
     for place, message in dict.fromkeys((doubt["at"], doubt["message"]) for doubt in doubts):
-        _warn(item, place, message)
+        warn(config, item.nodeid, place, message)
     if config.getoption("usepdb", False) and not config.option.lockstep_replay and results and "saved" in results[-1]:
         launch(config, item.path, name, results[-1]["saved"])
     item.ihook.pytest_runtest_logfinish(nodeid=item.nodeid, location=item.location)

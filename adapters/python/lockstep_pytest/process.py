@@ -38,6 +38,7 @@ class ApplicationProcess(Process):
         self.on_check: Callable[[], object] = lambda: None
         self.after_event: Callable[[], object] = lambda: None
         self.on_error: Callable[[BaseException], object] = lambda error: None
+        self.on_connect: Callable[[str], object] = lambda server: None  # also if that is then refused
         self.http_servers: dict[tuple[str, int | None], Callable[[VirtualSocket], Callable[[bytes], None]]] = {}
         self.inherited_loops: list[Any] = []  # of its inherited connections to PostgreSQL
         self._handlings: dict[greenlet, Handling] = {}
@@ -215,6 +216,8 @@ class ApplicationProcess(Process):
         return super().wait(is_over, seconds)
 
     def check_address(self, host: object, port: object, address: str) -> None:
+        self.on_connect("PostgreSQL" if str(port) == "5432" or is_postgres(address) else
+                        "Redis" if str(port) == "6379" else address)
         if str(port) not in ("6379", "5432") and not is_postgres(address) and not self._http_server(host, port):
             advice = f'. If it is HTTP, add sim.http("{host}")' if host else ""
             self.refuse(f"a connection to {address} cannot be simulated. {errors.REDIS_ONLY}{advice}")

@@ -72,7 +72,8 @@ class Recorder:
         text = ", ".join([*map(repr, args), *(f"{name}={value!r}" for name, value in kwargs.items())])
         key = kwargs.get("idempotency_key")
         return {"do": "record", "recorder": self.name, "value": base64.b64encode(value.getvalue()).decode(),
-                "text": without_addresses(text)[:200], "key": None if key is None else repr(key)}
+                "text": without_addresses(text)[:200], "details": without_addresses(text)[:20_000],
+                "key": None if key is None else repr(key)}
 
     def _number(self, reply: dict[str, Any]) -> int:
         if reply.get("failed"):
