@@ -4,6 +4,7 @@
 #include <algorithm>
 
 #include "sim/application/observed_redis.hpp"
+#include "sim/application/secrets.hpp"
 
 namespace lockstep::application {
 
@@ -47,6 +48,7 @@ struct Step {
   std::int64_t thread = 0;
   Duration answered{0};        ///< later than `at`, if Redis has blocked it
   std::string sql{};           ///< of a statement, in full
+  std::string details{};       ///< of an effect: all its arguments, in which masking.hpp looks for secrets
   std::size_t request = none;  ///< with `side`: where a delay puts off a continuation
   Point::Side side = Point::Side::before;
 
@@ -100,6 +102,7 @@ struct RunRecord {
   bool reads_timestamp = false;                     ///< a process, from PostgreSQL
   std::uint64_t digest = 0;
   std::string difference;  ///< between a real Redis and the model
+  Secrets secrets;         ///< those whose names the texts of the steps may lack
 
   /// Of the test's processes, without the final check.
   std::ptrdiff_t count(Step::Kind kind) const {

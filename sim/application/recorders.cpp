@@ -27,6 +27,7 @@ void Recorders::describe(const ProcessAction& request, Step& step) {
                                                        : Step::Kind::read;
   step.name = request.fields.at("recorder");
   step.text = step.name + (reads ? ".calls" : "(" + request.fields.value("text", "") + ")");
+  step.details = request.fields.value(request.fields.contains("details") ? "details" : "value", "");
 }
 
 bool Recorders::call(ProcessState& process, const ProcessAction& request) {

@@ -39,7 +39,10 @@ void RedisService::describe(std::size_t, const ProcessAction& request, Step& ste
   step.kind = is_handshake(first) ? Step::Kind::handshake : Step::Kind::command;
   step.name = redis::upper_case(first[0]);
   step.can_block = can_block(first);
-  for (const Command& command : request.commands) step.text += (step.text.empty() ? "" : "; ") + text_of(command);
+  for (const Command& command : request.commands) {
+    step.text += (step.text.empty() ? "" : "; ") + text_of(command);
+    run_.record.secrets.add_from_command(redis::upper_case(command[0]), std::span(command).subspan(1));
+  }
 }
 
 void RedisService::receive(std::size_t connection, const ProcessAction& request) {

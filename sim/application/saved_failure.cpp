@@ -5,6 +5,7 @@
 #include <boost/algorithm/hex.hpp>
 #include <filesystem>
 
+#include "sim/application/masking.hpp"
 #include "sim/input/units.hpp"
 #include "sim/kernel/lock_error.hpp"
 #include "sim/scenario/format/reader.hpp"
@@ -61,6 +62,8 @@ class FailureReader {
       } catch (const boost::algorithm::hex_decode_error&) {
         problems_.push_back({at, "a key in hexadecimal digits", quote(key)});
       }
+      // Version 0.5.0 wrote U+FFFD for a key's bytes that are not UTF-8.
+      for (const char* mark : {"[secret ", "\uFFFD"}) saved_.lacks_keys |= key.find(mark) != std::string::npos;
       saved_.locks[key] = {duration(at + "/ttl"), get(at + "/released", false, "true or false")};
     }
   }
@@ -111,7 +114,10 @@ class FailureReader {
 
 }  // namespace
 
-std::string saved_failure_text(const Test& test, const SeenLocks& locks, const Schedule& schedule, const Json& steps) {
+std::string saved_failure_text(const Test& test, const SeenLocks& locks, const Schedule& schedule, Json steps,
+                               Secrets secrets) {
+  Mask mask(std::move(secrets));
+  mask_steps(steps, mask);
   Json file = {{version_key, 1},           {"test", test.name},       {"seed", schedule.seed},
                {"starts", Json::object()}, {"faults", Json::array()}, {"locks", Json::object()}};
   for (std::size_t i = 0; i < test.processes.size(); ++i)
@@ -123,7 +129,8 @@ std::string saved_failure_text(const Test& test, const SeenLocks& locks, const S
                               {"step", point.step},
                               {"nth", point.nth},
                               {"for", format_duration(length)}});
-  for (const auto& [key, lock] : locks) {
+  for (const auto& [true_key, lock] : locks) {
+    const std::string key = mask(true_key);
     const Json fields = {{"ttl", format_duration(lock.ttl)}, {"released", lock.is_released}};
     if (is_text(key))
       file["locks"][key] = fields;
@@ -131,7 +138,7 @@ std::string saved_failure_text(const Test& test, const SeenLocks& locks, const S
       file["binary_locks"][boost::algorithm::hex_lower(key)] = fields;
   }
   if (test.lease > 0ns) file["lease"] = format_duration(test.lease);
-  if (!steps.is_null()) file["run"] = steps;
+  if (!steps.is_null()) file["run"] = std::move(steps);
   return file.dump(2, ' ', false, Json::error_handler_t::replace) + '\n';
 }
 

@@ -8,6 +8,7 @@
 
 #include "sim/application/inspection.hpp"
 #include "sim/application/leases.hpp"
+#include "sim/application/masking.hpp"
 #include "sim/application/narration.hpp"
 #include "sim/application/report.hpp"
 #include "sim/application/saved_failure.hpp"
@@ -113,13 +114,9 @@ class Exploration {
   Json replay() {
     const SavedFailure saved = read_saved_failure(session_.replay, test_);
     if (!saved.misfit.empty()) throw RunError(session_.replay + ": " + saved.misfit);
-    // Version 0.5.0 wrote U+FFFD for a key's bytes that are not UTF-8.
-    const bool has_lost_bytes = std::any_of(saved.locks.begin(), saved.locks.end(), [](const auto& entry) {
-      return entry.first.find("\uFFFD") != std::string::npos;
-    });
     test_.lease = saved.lease;
-    set_locks(has_lost_bytes ? locks_in(test_, subject_.run(test_.plain_schedule(), unlimited(Cache::unused)))
-                             : saved.locks);
+    set_locks(saved.lacks_keys ? locks_in(test_, subject_.run(test_.plain_schedule(), unlimited(Cache::unused)))
+                               : saved.locks);
     const RunRecord run = subject_.run(saved.schedule, unlimited(Cache::unused));
     coverage_.runs[Coverage::single] = 1;
     coverage_.digest = run.digest;
@@ -238,7 +235,8 @@ class Exploration {
   /// Why the failure does not repeat with new processes, from what `file` holds; empty if it does.
   std::string replay_problem(const RunRecord& run, const std::optional<std::string>& file) try {
     const SavedFailure saved = file ? read_saved_failure(*file, test_) : SavedFailure{run.schedule, subject_.locks, ""};
-    const RunRecord again = Subject{test_, adapter_, saved.locks}.run(saved.schedule, unlimited(Cache::compared));
+    const RunRecord again = Subject{test_, adapter_, saved.lacks_keys ? subject_.locks : saved.locks}.run(
+        saved.schedule, unlimited(Cache::compared));
     if (!again.failure) return "It does not fail.";
     return again.failure->is_like(*run.failure) ? "" : "It fails in another way: " + headline_of(test_, again);
   } catch (const RunError& error) {
@@ -273,9 +271,12 @@ class Exploration {
     const std::string saved = session_.replay.empty() ? test_.file + ".json" : session_.replay,
                       timeline = test_.file + ".html";
     std::error_code error;
-    std::filesystem::create_directories(std::filesystem::path(timeline).parent_path(), error);
-    const std::string file =
-        saved_failure_text(test_, subject_.locks, run.schedule, saved_steps(test_, subject_.locks, run));
+    if (const auto folder = std::filesystem::path(timeline).parent_path();
+        std::filesystem::create_directories(folder, error))
+      session_.write_file(folder / ".gitignore",
+                          "# Saved failures hold the data of tests. To commit one: git add --force\n*\n");
+    const std::string file = saved_failure_text(test_, subject_.locks, run.schedule,
+                                                saved_steps(test_, subject_.locks, run), secrets_of(run));
     std::optional<std::string> unsaved = session_.write_file(timeline, session_.page_of(file, saved));
     if (!unsaved && session_.replay.empty()) unsaved = session_.write_file(saved, file);
     if (session_.replay.empty())

@@ -230,7 +230,7 @@ std::string Relay::read_replies(Client& client, Request& request) {
   std::string reply;
   std::string_view rest = client.unparsed;
   while (const std::optional<WireMessage> message = next_message(rest)) {
-    client.session.read_reply(*message, request.sql);
+    client.session.read_reply(*message, request.sql, run_.record.secrets);
     reply += masked(*message, snapshot_ != nullptr ? snapshot_->catalog().last_table_oid : INT64_MAX);
   }
   client.unparsed.erase(0, client.unparsed.size() - rest.size());

@@ -20,17 +20,6 @@ std::vector<std::optional<std::string>> value_texts(WireMessage& message, std::v
   return texts;
 }
 
-std::vector<std::int64_t> column_types_in(WireMessage description) {
-  std::vector<std::int64_t> types(static_cast<std::uint16_t>(description.integer(2)));
-  for (std::int64_t& type : types) {
-    description.text();
-    description.bytes(6);
-    type = description.integer(4);
-    description.bytes(8);
-  }
-  return types;
-}
-
 std::string result_text(std::string_view tag, const SqlRequest& request) {
   if (request.rows > 1) return fmt::format("{} and {} more", request.first_row, request.rows - 1);
   if (request.rows == 1) return request.first_row == "''" ? "done" : request.first_row;
@@ -49,6 +38,17 @@ bool is_setting(const SqlStatement& statement) {
 }
 
 }  // namespace
+
+void SqlSession::read_columns(WireMessage description, Prepared& prepared) {
+  prepared.column_types.resize(static_cast<std::uint16_t>(description.integer(2)));
+  prepared.column_names.clear();
+  for (std::int64_t& type : prepared.column_types) {
+    prepared.column_names.emplace_back(description.text());
+    description.bytes(6);
+    type = description.integer(4);
+    description.bytes(8);
+  }
+}
 
 void SqlSession::bind(WireMessage message) {
   Portal& portal = portals_[std::string(message.text())];
@@ -109,7 +109,7 @@ SqlRequest SqlSession::read_request(std::string bytes) {
   return request;
 }
 
-void SqlSession::read_reply(WireMessage message, SqlRequest& request) {
+void SqlSession::read_reply(WireMessage message, SqlRequest& request, Secrets& secrets) {
   Prepared& prepared = prepared_[request.prepared_name];
   if (message.type == 'Z') {
     is_ready = true;
@@ -121,12 +121,15 @@ void SqlSession::read_reply(WireMessage message, SqlRequest& request) {
   } else if (message.type == 't') {
     prepared.parameter_types = message.integers(4);
   } else if (message.type == 'T') {
-    prepared.column_types = column_types_in(message);
+    read_columns(message, prepared);
   } else if (message.type == 'D' && request.rows++ == 0) {
     request.has_timestamp = std::any_of(prepared.column_types.begin(), prepared.column_types.end(), is_timestamp);
     std::vector<std::string> texts;
     for (const auto& text : value_texts(message, prepared.column_types, request.result_formats))
       texts.push_back(text.value_or("?"));
+    for (std::size_t i = 0; i < std::min(texts.size(), prepared.column_names.size()); ++i)
+      if (const std::string_view text = texts[i]; text.starts_with('\''))
+        secrets.add_named(prepared.column_names[i], text.substr(1, text.size() - 2));
     request.first_row = texts.size() == 1 ? texts[0] : fmt::format("({})", fmt::join(texts, ", "));
   } else if (message.type == 'C' || message.type == 's') {
     request.result = result_text(message.text(), request);

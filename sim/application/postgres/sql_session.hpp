@@ -5,6 +5,7 @@
 
 #include "sim/application/postgres/sql_text.hpp"
 #include "sim/application/postgres/wire.hpp"
+#include "sim/application/secrets.hpp"
 
 namespace lockstep::application::postgres {
 
@@ -27,7 +28,7 @@ class SqlSession {
  public:
   /// In the order of sending.
   SqlRequest read_request(std::string bytes);
-  void read_reply(WireMessage message, SqlRequest& request);
+  void read_reply(WireMessage message, SqlRequest& request, Secrets& secrets);
   void complete(const SqlRequest& request);
 
   /// The requests that give a new backend this state: startup, settings, prepared statements and channels.
@@ -41,12 +42,14 @@ class SqlSession {
   struct Prepared {
     std::string sql;
     std::vector<std::int64_t> parameter_types{}, column_types{};
+    std::vector<std::string> column_names{};
   };
   struct Portal {
     std::string prepared_name, sql;
     std::vector<std::int64_t> result_formats;
   };
 
+  static void read_columns(WireMessage description, Prepared& prepared);
   void bind(WireMessage message);
 
   std::map<std::string, Prepared> prepared_;

@@ -101,6 +101,32 @@ std::vector<SqlStatement> statements_in(std::string_view sql) {
   return statements;
 }
 
+std::vector<std::pair<std::string, std::string>> inserted_strings(std::string_view sql) {
+  std::vector<std::pair<std::string, std::string>> strings;
+  std::vector<std::string> columns;
+  std::size_t column = 0;
+  int depth = 0, rows_depth = -1;
+  for (const SqlToken& token : tokens_in(sql)) {
+    const bool opens = token.text == "(" || token.text == "[";
+    depth += opens ? 1 : token.text == ")" || token.text == "]" ? -1 : 0;
+    if (equal_ignoring_case(token.text, "values")) {
+      rows_depth = depth;
+    } else if (rows_depth < 0) {
+      if (opens) columns.clear();
+      if (token.is_name()) columns.push_back(token.name());
+    } else if (depth <= rows_depth) {
+      column = 0;
+      if (token.is_name()) rows_depth = -1;
+    } else if (token.text == "," && depth == rows_depth + 1) {
+      ++column;
+    } else if (token.text.ends_with('\'') && column < columns.size()) {
+      const std::size_t start = token.text.find('\'') + 1;
+      strings.emplace_back(columns[column], token.text.substr(start, token.text.size() - start - 1));
+    }
+  }
+  return strings;
+}
+
 std::string with_parameters(std::string_view sql, const std::vector<std::optional<std::string>>& values) {
   std::string line;
   for (const SqlToken& token : tokens_in(sql)) {

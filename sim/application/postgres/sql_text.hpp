@@ -4,6 +4,7 @@
 #include <optional>
 #include <string>
 #include <string_view>
+#include <utility>
 #include <vector>
 
 namespace lockstep::application::postgres {
@@ -20,6 +21,8 @@ struct SqlStatement {
 
 bool is_listed(std::string_view word, std::string_view list);
 std::vector<SqlStatement> statements_in(std::string_view sql);
+/// Each string literal in `(columns) VALUES (...), (...)`, without its quotes, after the name of its column.
+std::vector<std::pair<std::string, std::string>> inserted_strings(std::string_view sql);
 
 /// On one line, with the known values in the place of $1, $2, ...
 std::string with_parameters(std::string_view sql, const std::vector<std::optional<std::string>>& values);

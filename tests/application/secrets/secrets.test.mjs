@@ -1,0 +1,17 @@
+// This fails on purpose, like test_secrets.py.
+import assert from "node:assert";
+import { test } from "lockstep-adapter/test";
+
+const hidden = (name) => `QZQZ-${name}-0123456789-QZQZ`;
+
+test("node", async (sim) => {
+  const bank = sim.http("bank.example", () => ({ accessToken: hidden("response") }));
+  const headers = { authorization: `Bearer ${hidden("header")}`, cookie: `id=${hidden("cookie")}`, "x-api-key": hidden("key") };
+  const body = JSON.stringify({ clientSecret: hidden("body") });
+  sim.processes(() => fetch(`https://bank.example/charges?key=${hidden("query")}`, { method: "POST", headers, body }));
+  sim.atEnd(async () => {
+    const [call] = await bank.calls();
+    assert.deepStrictEqual([call.headers["x-api-key"], call], []);
+  });
+  await sim.explore({ faults: "" });
+});
