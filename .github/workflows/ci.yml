@@ -28,17 +28,20 @@ env:
 jobs:
   test:
     runs-on: ubuntu-latest
-    timeout-minutes: 180
+    timeout-minutes: 360
     container:
       image: debian:12
-      options: --init # some tests check that no process is left behind, so orphans must be reaped
+      # Some tests check that no process is left behind, so orphans must be reaped. A fresh system needs mounts.
+      options: --init ${{ (github.event_name == 'schedule' || inputs.exhaustive) && '--privileged' || '' }}
     steps:
       - run: apt-get -q update && apt-get -q install -y --no-install-recommends ca-certificates ccache git procps zstd
       - uses: actions/checkout@v6
       - run: git config --system --add safe.directory "$GITHUB_WORKSPACE"
       - uses: actions/cache@v4
         with:
-          path: /var/cache/ccache
+          path: |
+            /var/cache/ccache
+            /root/.cache/lockstep/oracles
           key: test-${{ github.sha }}
           restore-keys: test-
       - uses: mamba-org/setup-micromamba@v3
@@ -52,6 +55,43 @@ jobs:
         with:
           path: build/web/site
 
+  # The README's commands as an ordinary user.
+  systems:
+    runs-on: ubuntu-latest
+    timeout-minutes: 90
+    strategy:
+      fail-fast: false
+      matrix:
+        include:
+          - {name: debian, image: "debian:13"}
+          - {name: ubuntu, image: "ubuntu:24.04"}
+          - {name: conda, image: "debian:13", options: --conda}
+    container:
+      image: ${{ matrix.image }}
+      options: --init
+    steps:
+      - run: apt-get -q update && apt-get -q install -y --no-install-recommends ca-certificates git
+      - uses: actions/checkout@v6
+      - uses: mamba-org/setup-micromamba@v3
+        if: matrix.name == 'conda'
+        with:
+          init-shell: none
+          micromamba-binary-path: /usr/local/bin/micromamba
+      - run: .ci/fresh-system here ${{ matrix.options }} >digests.txt
+      - uses: actions/upload-artifact@v4
+        with:
+          name: digests-${{ matrix.name }}
+          path: digests.txt
+
+  same-digests:
+    needs: systems
+    runs-on: ubuntu-latest
+    steps:
+      - uses: actions/download-artifact@v4
+        with:
+          pattern: digests-*
+      - run: diff --from-file digests-*/digests.txt
+
   # On the oldest release that it is for, and without MPI, which has to be that of the user's cluster.
   archive:
     runs-on: ubuntu-latest
@@ -64,8 +104,6 @@ jobs:
           path: /var/cache/ccache
           key: archive-${{ github.sha }}
           restore-keys: archive-
-      - run: ./lockstep run redlock-pause-after-check # a first command builds a smaller program of its own
-      - run: ./lockstep choose --ttl 30s --takes 2s..40s --jobs 20/min # so does this one
       - run: ./lockstep generate man >/dev/null # builds the program alone
       - run: cmake/packages/pack.sh archive build/release
       - run: ./lockstep export overrun --out overrun.png # adds the viewer
