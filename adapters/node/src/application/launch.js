@@ -64,7 +64,8 @@ function identify(test, title, runsFile) {
  */
 async function launch(selection, replay, signal) {
   const { LOCKSTEP_CONFIRM: confirm, LOCKSTEP_JOBS: jobs, DATABASE_URL: database } = process.env;
-  const command = ["exec", process.execPath, ...nodeFlags(), path.join(__dirname, "child.js")].map(quote).join(" ");
+  const child = [process.execPath, ...nodeFlags(), path.join(__dirname, "child.js")].map(quote).join(" ");
+  const command = `export LOCKSTEP_SOCKETS; exec ${child}`; // Lockstep sets that variable, for native-sockets.js.
   const flags = [replay ? ["--replay", replay] : [], confirm && confirm !== "0" ? ["--confirm"] : [], jobs ? ["--jobs", jobs] : []];
   const env = {
     ...(replay && { LOCKSTEP_LOCK_OUTPUT: "1" }),

@@ -18,6 +18,7 @@ const { installExit, onUncaught, watchAssertions } = require("./findings");
 const { lineOf, trackErrors } = require("./frames");
 const { exposeLateUses } = require("./instrument");
 const { idleProbe } = require("./inspection");
+const { confineAddons } = require("./native-sockets");
 const { installNetwork, resetNetwork } = require("./network");
 const { ApplicationModules } = require("./packages");
 const { guardNativeDrivers } = require("./postgres/native");
@@ -65,6 +66,7 @@ class ApplicationSession {
     Object.assign(wording, applicationWording);
     reserveStandardStreams();
     if (runner) this.#resetMocks = await require("./runners/stand-in").installStandIn(runner, file, () => this.#role.collector);
+    confineAddons();
     simulation.install(onUncaught, installNetwork);
     guardNativeDrivers(refuse);
     installFileGuards();

@@ -14,7 +14,9 @@ function connectToCompiler(address, substituted) {
   const { port1, port2: port } = new MessageChannel();
   const answers = new Int32Array(new SharedArrayBuffer(4));
   new Worker(require.resolve("./compiler-thread"), { workerData: { ...address, port, answers }, transferList: [port], execArgv: [], env: {} }).unref();
-  let questions = 0;
+  let questions = 1;
+  Atomics.wait(answers, 0, 0); // for the answer to the token: once an addon is loaded, no thread can connect
+  receiveMessageOnPort(port1);
 
   /** @type {(file: string, reason: string) => never} */
   const refuseFile = (file, reason) => fail(`${shorten(file)} cannot be compiled for the simulated processes: ${reason}`);

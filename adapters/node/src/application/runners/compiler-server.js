@@ -42,7 +42,7 @@ class CompilerServer {
     let firstLine;
     createInterface(socket.on("error", ignore)).on("error", ignore).on("line", async (question) => {
       if ((firstLine ??= question) !== token) return void socket.destroy();
-      if (question === token) return;
+      if (question === token) return void socket.write("{}\n");
       if (!this.#answers.has(question)) this.#answers.set(question, this.#compute(question));
       socket.write(`${JSON.stringify(await this.#answers.get(question))}\n`);
     });
