@@ -111,8 +111,6 @@ def pytest_runtest_protocol(item: pytest.Item, nextitem: pytest.Item | None) -> 
     if not _is_simulated(item):
         return None
     config, name = item.config, item.nodeid.partition("::")[2]
-    if getattr(config.option, "loadgroup", False) and item.get_closest_marker("xdist_group"):
-        name = name.rpartition("@")[0] or name
     item.ihook.pytest_runtest_logstart(nodeid=item.nodeid, location=item.location)
     try:
         answer, results, error, doubts = launch(config, item.path, name, config.option.lockstep_replay)
