@@ -107,4 +107,5 @@ while kill -0 "$viewer_pid" 2>/dev/null; do
 done
 wait "$viewer_pid" || fail "it ended with status $?"
 viewer_pid=
+if grep -q imgui-error log; then fail "Dear ImGui reports an error"; fi
 echo "the window opened, took keys, saved a picture and closed"

@@ -44,7 +44,7 @@ class EventPanel final : public Panel {
       ui.ask("select.fact", std::to_string(index));
     ui.mark(
         fmt::format("events/{}", static_cast<std::ptrdiff_t>(index) - static_cast<std::ptrdiff_t>(model.cursor.fact)));
-    ImGui::SetCursorScreenPos(end);
+    compat::extend_content_to(end);
     ImGui::PopID();
   }
 };

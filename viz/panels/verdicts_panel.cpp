@@ -52,7 +52,7 @@ class VerdictsPanel final : public Panel {
     if (ImGui::IsItemHovered())
       ImGui::GetWindowDrawList()->AddRectFilled({start.x - ui.em(0.4F), start.y}, {start.x + wide, end.y - ui.em(0.2F)},
                                                 packed(ui.look.ink.faded(0.06)), ui.em(0.25F));
-    ImGui::SetCursorScreenPos({end.x, end.y + ui.em(0.3F)});
+    compat::extend_content_to({end.x, end.y + ui.em(0.3F)});
     ImGui::PopID();
   }
 };

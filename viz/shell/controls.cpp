@@ -79,7 +79,7 @@ bool row(Ui& ui, std::string_view name, const std::string& text, const RowLook& 
     list.AddRectFilled({start.x + ui.em(0.1F), start.y + ui.em(0.1F)}, {start.x + ui.em(0.32F), bottom - ui.em(0.1F)},
                        packed(look.edge), ui.em(0.1F));
   list.ChannelsMerge();
-  ImGui::SetCursorScreenPos({start.x, end.y + ui.em(0.12F)});
+  compat::extend_content_to({start.x, end.y + ui.em(0.12F)});
   ImGui::PopID();
   return clicked;
 }

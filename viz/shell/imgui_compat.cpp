@@ -1,5 +1,7 @@
 #include "viz/shell/imgui_compat.hpp"
 
+#include <imgui_internal.h>
+
 #include <utility>
 
 namespace lockstep::viz::compat {
@@ -133,6 +135,12 @@ void set_modifiers(ImGuiIO& io, Modifiers m) {
   io.KeyAlt = m.alt;
 }
 #endif
+
+void extend_content_to(ImVec2 place) {
+  ImGui::SetCursorScreenPos(place);
+  ImVec2& corner = ImGui::GetCurrentWindow()->DC.CursorMaxPos;
+  corner = ImMax(corner, place);
+}
 
 Modifiers modifiers(const ImGuiIO& io) { return {io.KeyCtrl, io.KeyShift, io.KeyAlt}; }
 

@@ -63,6 +63,9 @@ void turn_wheel(ImGuiIO& io, float x, float y);
 void set_key(ImGuiIO& io, Key key, bool is_down);
 void set_modifiers(ImGuiIO& io, Modifiers modifiers);
 
+/// Moves the cursor to this place on the screen, also if no item follows. 1.92 takes that for an error in SetCursorPos.
+void extend_content_to(ImVec2 place);
+
 /// A framed text or number field, list or the like that has the keyboard.
 inline bool wants_letters(const ImGuiIO& io) { return io.WantTextInput; }
 
