@@ -38,8 +38,8 @@ for shard in 1 2; do
 done
 set +f
 
-# b6396052 changed no format of the viewer, of courses or of real runs.
-has_viewer() { [ "$release" != b6396052 ]; }
+# b6396052 and 2049ddb3 changed no format of the viewer, of courses or of real runs.
+has_viewer() { [ "$release" != b6396052 ] && [ "$release" != 2049ddb3 ]; }
 
 case $release in
   2f03d8b)
@@ -104,6 +104,17 @@ if [ -d adapters/python/lockstep_pytest ]; then
     cp "examples/$language/application"/.lockstep/*.json "failures/$language"
   done
   pack failures
+fi
+
+# Failures with SQL and HTTP.
+if [ -d adapters/node/src/application/postgres ]; then
+  mkdir services
+  PYTEST_DISABLE_PLUGIN_AUTOLOAD=1 "$here/../../build/runtimes/python-oldest/bin/python" -m pytest \
+    -p lockstep_pytest.plugin test_charge.py || [ $? -eq 1 ]
+  mv .lockstep/*.json services/python.json
+  node --test charge.test.js || [ $? -eq 1 ]
+  mv .lockstep/*.json services/node.json
+  pack services
 fi
 has_viewer || exit 0
 

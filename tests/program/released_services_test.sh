@@ -1,0 +1,34 @@
+# A release's saved failures with SQL and HTTP open and replay: with today's adapters, and with the release's own.
+# shellcheck disable=SC2086 # $pytest is a command
+. "$(dirname "$0")/released_support.sh"
+. "$here/adapters_support.sh"
+needs_runtime oldest
+needs_node
+needs_postgres
+not_under_sanitizers
+export LOCKSTEP_JOBS=1
+
+shows_both_services() { for text in "SELECT" "POST"; do says out "$text"; done; }
+
+# replays COMMAND...
+replays() {
+  status 1 "$@"
+  says out "The final check fails after a crash"
+  shows_both_services
+}
+
+for release in $(releases_with services); do
+  enter "$release"
+  for saved in services/*.json; do
+    status 0 "$lockstep" export "$saved" --format svg
+    shows_both_services
+  done
+  mkdir node_modules
+  ln -s "$node_examples"/node_modules/* node_modules/
+  for adapters in "$source_folder/adapters" "$PWD/adapters"; do
+    export PYTHONPATH="$adapters/python"
+    ln -sfn "$adapters/node" node_modules/lockstep-adapter
+    replays $pytest --rootdir . --lockstep-replay=services/python.json test_charge.py
+    replays env LOCKSTEP_REPLAY=services/node.json node --test charge.test.js
+  done
+done
