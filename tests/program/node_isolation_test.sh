@@ -66,6 +66,14 @@ for runtime in ${LOCKSTEP_EXHAUSTIVE:+oldest newest}; do
   (PATH=$runtimes/node-$runtime/bin:$PATH && isolates "node --test" --test-name-pattern t.after)
 done
 
+# Only the runner's own import of a native driver connects, and that gets a warning.
+step "${CXX:-c++}" -shared -fPIC -o addon.node addon.cpp
+for run in "node --test" "vitest run --no-cache" "jest --runInBand"; do
+  passes $run addon.test.js
+  counts_connections 0 2 "a native addon in $run"
+  says out "the native addon addon.node can open its own connections"
+done
+
 # The simulated processes run rewritten code, whose positions would garble the coverage of the other tests.
 passes env NODE_V8_COVERAGE=coverage NODE_OPTIONS="--test-reporter=tap --test-reporter-destination=report.txt" node coverage.test.js
 [ "$(grep -l support.js coverage/* | wc -l)" -eq 1 ] || fail "expected only the runner's coverage"

@@ -68,13 +68,7 @@ bool may_send_to(const void* address, socklen_t length) {
 
 bool may_spawn(const char* function) { return !is_confined || handle("spawn", -1, function, 0) == 1; }
 
-}  // namespace
-
-extern "C" {
-
-/// Needs: the handler is set. On a kernel without seccomp, only the functions below guard the process.
-void lockstep_confine() {
-  is_confined = true;
+void filter_connections(unsigned long flags) {
   sock_filter rules[] = {
       BPF_STMT(BPF_LD | BPF_W | BPF_ABS, offsetof(seccomp_data, nr)),
       BPF_JUMP(BPF_JMP | BPF_JEQ | BPF_K, SYS_io_uring_setup, 3, 0),  // a ring can connect without a system call
@@ -85,7 +79,23 @@ void lockstep_confine() {
       BPF_STMT(BPF_RET | BPF_K, SECCOMP_RET_ALLOW)};
   const sock_fprog filter{std::size(rules), rules};
   if (prctl(PR_SET_NO_NEW_PRIVS, 1L, 0L, 0L, 0L) == 0)
-    syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_SPEC_ALLOW, &filter);
+    syscall(SYS_seccomp, SECCOMP_SET_MODE_FILTER, SECCOMP_FILTER_FLAG_SPEC_ALLOW | flags, &filter);
+}
+
+}  // namespace
+
+extern "C" {
+
+/// Needs: the handler is set. On a kernel without seccomp, only the functions below guard the process.
+void lockstep_confine() {
+  is_confined = true;
+  filter_connections(0);
+}
+
+/// Node.js loads this library as an addon, before any of the user's. That replaces no function, so no `connect` passes.
+void* napi_register_module_v1(void*, void* exports) {
+  filter_connections(SECCOMP_FILTER_FLAG_TSYNC);
+  return exports;
 }
 
 ssize_t sendto(int descriptor, const void* data, std::size_t size, int flags, const sockaddr* to, socklen_t length) {
