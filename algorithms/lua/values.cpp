@@ -61,8 +61,10 @@ Fields::Fields(lua_State* lua, int table, std::initializer_list<std::string_view
   for (lua_pushnil(lua); lua_next(lua, table) != 0; lua_pop(lua, 1)) {
     const char* name = lua_type(lua, -2) == LUA_TSTRING ? lua_tostring(lua, -2) : "a value without a name";
     if (std::find(known.begin(), known.end(), name) == known.end())
-      luaL_error(lua, "%s",
-                 fmt::format("expected one of the fields {}; found {}", fmt::join(known, ", "), name).c_str());
+      luaL_error(
+          lua, "%s",
+          fmt::format("expected one of the fields {}; found {}", fmt::join(known.begin(), known.end(), ", "), name)
+              .c_str());
   }
 }
 
@@ -117,8 +119,10 @@ std::size_t Fields::word(const char* name, std::initializer_list<std::string_vie
   const std::string value = string(name);
   const auto* found = std::find(words.begin(), words.end(), value);
   if (found == words.end())
-    luaL_error(lua_, "%s",
-               fmt::format("expected one of {} for {}; found {}", fmt::join(words, ", "), name, value).c_str());
+    luaL_error(
+        lua_, "%s",
+        fmt::format("expected one of {} for {}; found {}", fmt::join(words.begin(), words.end(), ", "), name, value)
+            .c_str());
   return static_cast<std::size_t>(found - words.begin());
 }
 

@@ -48,6 +48,9 @@ class Branch {
   ~Branch() {
     if (handle_) handle_.destroy();
   }
+  void cancel() {
+    if (handle_) std::exchange(handle_, {}).destroy();
+  }
   void start(Join& join) {
     handle_.promise().join = &join;
     handle_.resume();
@@ -132,7 +135,7 @@ class [[nodiscard]] WithTimeout : public Waiter {
   bool await_suspend(std::coroutine_handle<> parent) {
     frame = parent;
     join_.parent = parent;
-    branch_->start(join_);
+    branch_.start(join_);
     join_.starting = false;
     if (join_.needed == 0) return false;
     strand().simulator().arm(*this, length_);
@@ -140,20 +143,20 @@ class [[nodiscard]] WithTimeout : public Waiter {
   }
   detail::Slot<T> await_resume() {
     if (waiting()) strand().simulator().disarm(*this);
-    branch_.reset();
+    branch_.cancel();
     return std::move(result_);
   }
 
  private:
   static void due(Waiter& waiter) {
     waiter.strand().simulator().disarm(waiter);
-    static_cast<WithTimeout&>(waiter).branch_.reset();
+    static_cast<WithTimeout&>(waiter).branch_.cancel();
     waiter.frame.resume();
   }
   Duration length_;
   detail::Join join_;
   detail::Slot<T> result_;
-  std::optional<detail::Branch> branch_;
+  detail::Branch branch_;
 };
 
 template <class T>
