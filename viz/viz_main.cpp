@@ -12,6 +12,7 @@
 #include "sim/child/lock_command.hpp"
 #include "sim/program/common/command_line.hpp"
 #include "sim/program/common/commands.hpp"
+#include "sim/program/common/help_formatter.hpp"
 #include "sim/program/common/run_program.hpp"
 #include "sim/program/common/scenario_files.hpp"
 #include "sim/confirm/record/parting.hpp"
@@ -169,6 +170,7 @@ int run_viewer(Options& options, const char* called_as) {
 int lockstep::viz::viewer_main(int argc, char** argv) {
   if (argc > 1 && std::string(argv[1]) == "export") return run_export({argv + 1, argv + argc}, argv[0]);
   CLI::App app{"View a scenario's run as an interactive timeline"};
+  app.formatter(std::make_shared<HelpFormatter>());
   app.footer(
       "Examples:\n  lockstep-viz redlock-pause-after-check\n"
       "  lockstep-viz --screenshot pause.png --theme light --scale 2 redlock-pause-after-check");

@@ -16,6 +16,7 @@
 #include <string>
 #include <thread>
 
+#include "sim/scenario/program_name.hpp"
 #include "viz/headless/image.hpp"
 #include "viz/shell/errands.hpp"
 #include "viz/shell/redraw.hpp"
@@ -23,11 +24,13 @@
 namespace lockstep::viz {
 namespace {
 
+std::string window_title() {
 #ifdef LOCKSTEP_UNOPTIMISED
-constexpr const char* window_title = "Lockstep (unoptimised; for faster searches, run ./lockstep view --optimised)";
+  return "Lockstep (unoptimised; for faster searches, run " + program_name() + " view --optimised)";
 #else
-constexpr const char* window_title = "Lockstep";
+  return "Lockstep";
 #endif
+}
 
 Image read_back(int width, int height) {
   Image image;
@@ -172,7 +175,7 @@ class Window {
       height = std::min(height, free_height - frame);
     }
     glfwWindowHint(GLFW_VISIBLE, GLFW_FALSE);  // until it is in its place
-    window_ = glfwCreateWindow(width, height, window_title, nullptr, nullptr);
+    window_ = glfwCreateWindow(width, height, window_title().c_str(), nullptr, nullptr);
     if (window_ == nullptr) return;
     if (free_width > 0)
       glfwSetWindowPos(window_, left + (free_width - width) / 2, top + frame + (free_height - frame - height) / 2);

@@ -6,6 +6,7 @@
 
 #include "sim/child/lock_command.hpp"
 #include "sim/program/common/commands.hpp"
+#include "sim/program/common/help_formatter.hpp"
 #include "sim/input/problem.hpp"
 #include "sim/input/suggestion.hpp"
 #include "sim/scenario/program_name.hpp"
@@ -49,6 +50,7 @@ struct Commands {
   std::vector<std::pair<CLI::App*, Action>> actions;
 
   explicit Commands(const CommandContext& context) {
+    app.formatter(std::make_shared<HelpFormatter>());
     app.footer(std::string(program_examples) + (is_installed() ? "" : about_tests));
     app.set_version_flag("--version", std::string("lockstep ") + LOCKSTEP_VERSION);
     app.require_subcommand(1);
