@@ -28,6 +28,7 @@ lockstep_require(ZLIB zlib1g-dev)
 lockstep_require(PkgConfig pkg-config)
 find_package(PkgConfig QUIET)  # its variables, outside the function
 find_package(Threads REQUIRED)
+find_package(Iconv REQUIRED)  # part of glibc, but a library in conda-forge and on macOS
 
 find_package(Libcsv QUIET)
 if(NOT Libcsv_FOUND)

@@ -96,7 +96,8 @@ lockstep_library(sweep OPTIMISE -Og PARTS sweep/report sweep/ranks search/matrix
 
 lockstep_library(other_commands OPTIMISE -Og PARTS program ${other_helpers} program/main/all_commands.cpp teach/classroom
                  EXCEPT ${run_commands} program/confirm.cpp program/application.cpp
-                 LINKS lockstep::commands lockstep::sweep $<TARGET_NAME_IF_EXISTS:PkgConfig::LIBZIP>)
+                 LINKS lockstep::commands lockstep::sweep $<TARGET_NAME_IF_EXISTS:PkgConfig::LIBZIP>
+                       $<TARGET_NAME_IF_EXISTS:Iconv::Iconv>)
 add_executable(lockstep program/main/lockstep_main.cpp)
 target_link_libraries(lockstep PRIVATE lockstep::other_commands)
 lockstep_optimise(-Og lockstep)

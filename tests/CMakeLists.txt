@@ -108,7 +108,7 @@ if(LOCKSTEP_SANITIZE)
                  algorithms/user/lua_file_test.cpp algorithms/user/lua_sandbox_test.cpp algorithms/user/parsers_test.cpp
                  teach/grade/link_test.cpp ../sim/teach/classroom/archive.cpp ../sim/teach/classroom/entry_name.cpp
                  ../sim/teach/classroom/handed_file.cpp)
-  target_link_libraries(test-inputs PRIVATE lockstep::scenario PkgConfig::LIBZIP ZLIB::ZLIB Catch2::Catch2WithMain)
+  target_link_libraries(test-inputs PRIVATE lockstep::scenario PkgConfig::LIBZIP Iconv::Iconv ZLIB::ZLIB Catch2::Catch2WithMain)
   target_precompile_headers(test-inputs REUSE_FROM test_headers)
   target_compile_definitions(test-inputs PRIVATE LOCKSTEP_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
 endif()
