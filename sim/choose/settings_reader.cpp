@@ -239,7 +239,8 @@ void read_library_settings(Json& values, JobSystem& system, std::vector<Problem>
   values.erase("settings");
   const Json lock = values.value("lock", Json(system.lock));
   if (!lock.is_string() || find_algorithm(lock.get<std::string>()) == nullptr) return;
-  const LibraryTerms& terms = terms_of(Option{.lock = lock.get<std::string>(), .library = system.library});
+  const Option option{.lock = lock.get<std::string>(), .library = system.library};
+  const LibraryTerms& terms = terms_of(option);
   SettingsReader(values, system, terms, problems).read(text);
   const Json ttl = values.value("ttl", Json("never"));
   if (terms.with_ttl.empty() || (ttl.is_string() && says_forever(ttl.get<std::string>()))) return;

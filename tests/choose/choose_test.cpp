@@ -16,7 +16,7 @@ std::vector<Findings> tried(const JobSystem& system, std::uint64_t effort = 120)
   return try_all(system, {.jobs = 2, .effort = effort}).value();
 }
 
-const Findings& of(const std::vector<Findings>& findings, const std::string& name) {
+const Findings& of(const std::vector<Findings>& findings, std::string_view name) {
   for (const Findings& found : findings)
     if (found.option.name == name) return found;
   FAIL("no such lock: " << name);

@@ -108,7 +108,7 @@ TEST_CASE("numbers in JSON stay integers, and a run without violations says null
 TEST_CASE("a name that is no UTF-8 does not break the line of JSON", "[report]") {
   Scenario scenario = paused_client();
   scenario.title = "caf\xE9";
-  CHECK_NOTHROW(nlohmann::json::parse(json_line(summarise(scenario, overlap()), {})));
+  CHECK(nlohmann::json::accept(json_line(summarise(scenario, overlap()), {})));
 }
 
 TEST_CASE("what broke is said in plain words, the worst of it", "[report]") {

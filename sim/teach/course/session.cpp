@@ -6,7 +6,7 @@
 namespace lockstep::course {
 namespace {
 
-const Json& member_of(const Json& object, const std::string& key) {
+const Json& member_of(const Json& object, std::string_view key) {
   static const Json absent;
   return object.is_object() && object.contains(key) ? object.at(key) : absent;
 }

@@ -30,7 +30,8 @@ std::map<std::string, RecordingPtr> catalogue() {
   return all;
 }
 
-const Recording& recorded(const std::string& name) {
+const Recording& recorded(std::string_view scenario) {
+  const std::string name(scenario);
   static std::map<std::string, RecordingPtr> kept;
   RecordingPtr& recording = kept[name];
   if (!recording) recording = record_file(story_named(name, stories).value());
