@@ -50,6 +50,10 @@ jobs:
       - run: .ci/run ${{ (github.event_name == 'schedule' || inputs.exhaustive) && '--exhaustive' || '' }}
         env:
           HOME: /root # Firefox refuses to run as root in the runner's home folder, which is another user's
+      - run: .ci/oracles
+        if: github.event_name != 'schedule' && !inputs.exhaustive
+        env:
+          HOME: /root
       - uses: actions/upload-pages-artifact@v5
         if: github.ref == 'refs/heads/main'
         with:
