@@ -48,7 +48,7 @@ TEST_CASE("lesson mode: the whole course by mouse, from one lesson to the next")
     INFO(lesson->name);
     while (!student.lesson().is_at_task())
       REQUIRE(student.click(student.lesson().player().waits_for_answer() ? "course/answer/1" : "course/next"));
-    CHECK(student.app().marks().find("course/onward") == nullptr);
+    REQUIRE(student.app().marks().find("course/onward") == nullptr);
     student.test_settings(lesson->right.front());
     REQUIRE(student.lesson().test() == CourseTest::passed);
     REQUIRE(student.click("course/onward"));

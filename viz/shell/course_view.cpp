@@ -210,7 +210,10 @@ void CourseView::draw_task(Ui& ui) {
                               is_last ? "That was the last lesson. Back to the course \u2192"
                                       : fmt::format("Next lesson: {} \u2192", course_->lessons[lesson_ + 1]->title),
                               Style::primary);
-  if (std::exchange(scrolls_to_end_, false)) ImGui::SetScrollHereY(1);
+  if (frames_to_scroll_to_end_ > 0) {
+    --frames_to_scroll_to_end_;
+    ImGui::SetScrollHereY(1);
+  }
   if (goes_on) is_last ? session_.reset() : open_lesson(lesson_ + 1);
 }
 
@@ -279,7 +282,7 @@ void CourseView::draw(Model& model, Ui& ui, float width, float height, double se
   seconds_on_slide_ += seconds;
   if (const std::optional<grading::Grade> grade = grader_.take(); grade && session_) {
     session_->finish_test(*grade);
-    scrolls_to_end_ = true;
+    frames_to_scroll_to_end_ = 2;  // in the second, a new scroll bar may wrap more lines
   }
   use_keys();
   buttons_.clear();

@@ -57,7 +57,8 @@ class CourseView {
   std::vector<Chord> keys_;
   std::vector<std::string> buttons_;  // in the order in which Tab reaches them
   std::string focus_, pressed_;
-  bool scrolls_to_focus_ = false, scrolls_to_end_ = false;
+  bool scrolls_to_focus_ = false;
+  int frames_to_scroll_to_end_ = 0;
   bool follows_button_ = false;
 
   Latest<grading::Grade> grader_;

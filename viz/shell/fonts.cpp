@@ -35,13 +35,21 @@ Fonts::Fonts(ImGuiIO& io, const FontFiles& files, const FontMetrics& sizes) : as
   static constexpr std::array<ImWchar, 7> latin = {0x0020, 0x00FF, 0x2026, 0x2026, 0x2192, 0x2192, 0};
   ImFontConfig plain;
   plain.OversampleH = 1;
+  const auto add_large = [&](const std::string& file, float size, const ImWchar* ranges) {
+    static constexpr std::array<ImWchar, 7> signs = {0x2190, 0x2193, 0x25CB, 0x25CF, 0x2713, 0x2718, 0};  // Roboto lacks some
+    ImFont* const font = io.Fonts->AddFontFromFileTTF(file.c_str(), size, &plain, ranges);
+    ImFontConfig merged = plain;
+    merged.MergeMode = true;
+    if (!files.signs.empty()) io.Fonts->AddFontFromFileTTF(files.signs.c_str(), size, &merged, signs.data());
+    return font;
+  };
   for (const float size : {26.0F, 42.0F, 72.0F})
     for (const std::size_t weight : {0U, 1U})
       if (const std::string& file = weight == 0 ? files.text : files.strong; !file.empty() && size > em() * 1.2F)
-        large_[weight].emplace_back(io.Fonts->AddFontFromFileTTF(file.c_str(), size, &plain, latin.data()), size);
+        large_[weight].emplace_back(add_large(file, size, latin.data()), size);
   for (const std::size_t weight : {0U, 1U})
     if (const std::string& file = weight == 0 ? files.text : files.strong; !file.empty())
-      for_lessons_[weight] = io.Fonts->AddFontFromFileTTF(file.c_str(), std::min(36 * scale_, 64.0F), &plain, ranges_.data());
+      for_lessons_[weight] = add_large(file, std::min(36 * scale_, 64.0F), ranges_.data());
 }
 
 Fonts Fonts::enlarged(float height) const {
