@@ -1,5 +1,5 @@
-// The parts of --help that newer versions of CLI11 change: they drop "Usage:", capitalise the headings, and refill the
-// footer, which runs the examples and their explanations together.
+// One layout of --help for all versions of CLI11. Newer ones drop "Usage:", split an option's names into columns, and
+// refill the footer, which runs the examples and their explanations together.
 #pragma once
 
 #include <CLI/CLI.hpp>
@@ -25,6 +25,14 @@ class HelpFormatter final : public CLI::Formatter {
 
     const std::string footer = app->get_footer();
     return app->get_description() + '\n' + usage + '\n' + lists + '\n' + footer + (footer.empty() ? "" : "\n");
+  }
+
+  std::string make_option(const CLI::Option* option, bool is_positional) const override {
+    const std::string indent(get_column_width(), ' '), description = make_option_desc(option);
+    std::string row = "  " + make_option_name(option, is_positional) + make_option_opts(option);
+    if (!description.empty()) row += row.size() < indent.size() ? indent.substr(row.size()) : '\n' + indent;
+    for (const char c : description) row += c == '\n' ? c + indent : std::string(1, c);
+    return row + '\n';
   }
 };
 
