@@ -1,5 +1,6 @@
 // The form of `choose`: its fields, its answer, the timelines of its causes, and its links.
 #include <fmt/format.h>
+#include <unistd.h>
 
 #include <algorithm>
 #include <catch2/catch_test_macros.hpp>
@@ -22,7 +23,8 @@ using Catch::Matchers::ContainsSubstring;
 std::string example(const std::string& name) { return std::string(LOCKSTEP_SOURCE_DIR) + "/docs/examples/" + name; }
 
 std::string written(const std::string& name, const std::string& text) {
-  const std::filesystem::path folder = std::filesystem::temp_directory_path() / "lockstep-form-test";
+  const std::filesystem::path folder =
+      std::filesystem::temp_directory_path() / ("lockstep-form-test-" + std::to_string(getuid()));
   std::filesystem::create_directories(folder);
   std::ofstream(folder / name) << text;
   return (folder / name).string();
