@@ -23,6 +23,7 @@ start_counting_servers
 export DATABASE_URL="$COUNTED_POSTGRES_URL" PGHOST=127.0.0.1 PGPORT="$COUNTED_POSTGRES_PORT" PGUSER=postgres PGDATABASE=postgres
 sed -i '1i host all ada all scram-sha-256' "$(counted_sql 'SHOW hba_file')"
 step counted_sql "CREATE USER ada PASSWORD 'secret'; SELECT pg_reload_conf()"
+step counted_redis set stock 7
 
 merged() { timeout 120 "$@" 2>&1; }
 
@@ -36,10 +37,33 @@ passes() {
   if grep -Ev '^(application:.* 0|(ordinary|both):.* all)$' uses.txt; then fail "so many ways reached a server: $*"; fi
 }
 
+# shares_imports COMMAND FILTER: ordinary tests find the environment, the clients and the timers as they do without Lockstep.
+shares_imports() {
+  with_url="env REDIS_URL=$COUNTED_REDIS_URL"
+  rm -f seen.txt
+  case $1 in jest*) ending=--forceExit ;; *) ending= ;; esac
+  passes $with_url ORACLE=1 $1 $ending imports.test.js
+  mv seen.txt oracle.txt
+  says oracle.txt "second $COUNTED_REDIS_URL 7,7,7,7,7,postgres,ada"
+  passes $with_url $1 imports.test.js
+  diff oracle.txt seen.txt || fail "$1: ordinary tests see something else with Lockstep"
+
+  passes $with_url $1 "$2=application" imports.test.js
+  counts_connections 0 0 "the imports in $1"
+  passes env -u REDIS_URL NO_SERVERS=1 $1 "$2=timers" imports.test.js
+  counts_connections 0 0 "unused clients in $1"
+  says out "REDIS_URL was not set"
+
+  case $1 in jest*) return ;; esac # It has no top-level await.
+  passes $with_url $1 withheld.test.mjs
+  for what in SQL "a Redis command"; do says out "imports reach no server outside ordinary tests, so $what had no effect"; done
+}
+
 # isolates COMMAND FILTER KIND...: FILTER selects tests by name, and the kinds of hooks are those beyond the usual four.
 isolates() {
   run=$1 filter=$2
   shift 2
+  shares_imports "$run" "$filter"
   passes env FILE_HOOKS=application $run "$filter=second application" hooks.test.js
   counts_connections 0 0 "$run"
   for kind in beforeAll afterAll beforeEach afterEach "$@"; do says uses.txt "application:$kind 0"; done

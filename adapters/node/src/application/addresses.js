@@ -25,7 +25,10 @@ function databaseAt({ port = 6379, path }) {
   return Number(port) === 5432 ? "postgres" : Number(port) === 6379 ? "redis" : undefined;
 }
 
+/** @param {Address} address */
+const isPlaceholder = ({ host, port }) => `${host}:${port}` === new URL(redisUrl).host;
+
 /** @param {string} url */
 const isPostgresUrl = (url) => /^(\w+\+)?(postgres(ql)?|postgis|pg)(\+\w+)?:/i.test(url);
 
-module.exports = { addressOf, databaseAt, isPostgresUrl, postgresUrl, redisUrl };
+module.exports = { addressOf, databaseAt, isPlaceholder, isPostgresUrl, postgresUrl, redisUrl };

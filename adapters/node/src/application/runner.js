@@ -2,7 +2,8 @@
 "use strict";
 const { redisUrl } = require("./addresses");
 const { shorten } = require("./frames");
-const { importsEnded } = require("./idle");
+const { importsEnded } = require("./isolation/background");
+const { runApplicationTest } = require("./isolation/hooks");
 const { showWarnings } = require("./isolation/warnings");
 const { readReplay } = require("./replay");
 const { refuseOtherRunners, runnerName } = require("./runners/detect");
@@ -49,7 +50,7 @@ function declarer(defaults) {
     importsEnded(file);
     showWarnings(file);
     const options = { ...rest[0], ...timeout, ...defaults, ...(replay && replay.test !== test.id && { skip: "not the replayed test" }) };
-    return runner.declare(test, options, (context) => new TestRun(test, context, runner, replay).run(body));
+    return runner.declare(test, options, (context) => runApplicationTest(() => new TestRun(test, context, runner, replay).run(body)));
   };
 }
 
@@ -71,7 +72,7 @@ function each() {
   throw new Error("an application test has no test.each(): use a loop, or describe.each()");
 }
 
-process.env.REDIS_URL = redisUrl;
+process.env.REDIS_URL ||= redisUrl; // The imports may require a value.
 runner.start(whyNotReplayed);
 
 const test = Object.assign(declarer({}), { only: declarer({ only: true }), skip: declarer({ skip: true }), todo: declarer({ todo: true }), each });

@@ -6,6 +6,7 @@
 const { setImmediate, setTimeout } = require("node:timers");
 const { HookContext, currentHook } = require("../test-context");
 const { warnOfAddons } = require("./addons");
+const { rest, wake } = require("./background");
 const { warn } = require("./warnings");
 
 /** @typedef {"ordinary" | "application" | "both"} Audience the tests that a hook runs for */
@@ -20,6 +21,7 @@ const [silentTurns, maxTurns] = [4, 1000];
 const openConnections = new Set();
 let runningHooks = 0;
 let withheld = 0;
+let answered = 0;
 let hasExcused = false;
 
 /** @type {(application: boolean, ordinary: boolean) => Audience} */
@@ -27,6 +29,9 @@ const audienceOf = (application, ordinary) => (!application ? "ordinary" : ordin
 
 const isInIsolatedHook = () => Boolean(currentHook()?.isIsolated);
 const isIsolated = () => isInIsolatedHook() || runningHooks > 0;
+
+/** To be called for each request that is answered in a server's place. */
+const noteAnswer = () => void answered++;
 
 /** @param {string} what a hook has asked for in vain */
 function withhold(what) {
@@ -53,12 +58,12 @@ async function awaitQuiet() {
   }
 }
 
-/** Lets the requests end that a hook has not awaited. */
+/** Lets the requests end that a hook or a body has not awaited. */
 async function drain() {
   for (let turn = 0, silent = 0; silent < silentTurns && turn < maxTurns; turn++) {
-    const before = withheld;
+    const before = withheld + answered;
     await new Promise((resolve) => setImmediate(resolve));
-    silent = withheld === before ? silent + 1 : 0;
+    silent = withheld + answered === before ? silent + 1 : 0;
   }
 }
 
@@ -69,6 +74,7 @@ async function drain() {
  */
 async function runIsolated(hook, context = new HookContext(true)) {
   await awaitQuiet();
+  rest();
   const before = withheld;
   /** @type {NodeJS.Timeout | undefined} */
   let timer;
@@ -94,13 +100,39 @@ async function runIsolated(hook, context = new HookContext(true)) {
   }
 }
 
+/** @param {() => Promise<void>} test */
+async function runApplicationTest(test) {
+  await awaitQuiet();
+  rest();
+  try {
+    await test();
+  } finally {
+    await drain();
+  }
+}
+
 /** @type {(audience: Audience, hook: () => unknown) => unknown} */
 function runHook(audience, hook) {
   if (audience === "ordinary") return hook();
-  return audience === "both" ? new HookContext(false).runInAsyncScope(hook) : runIsolated(hook);
+  if (audience === "application") return runIsolated(hook);
+  wake();
+  return new HookContext(false).runInAsyncScope(hook);
 }
 
 /** @type {(hook: (done: (error?: unknown) => void) => unknown) => Promise<void>} */
 const untilDone = (hook) => new Promise((resolve, reject) => void hook((error) => (error ? reject(error) : resolve())));
 
-module.exports = { audienceOf, isInIsolatedHook, isIsolated, openConnections, patienceMs, refusal, runHook, runIsolated, untilDone, withhold };
+module.exports = {
+  audienceOf,
+  isInIsolatedHook,
+  isIsolated,
+  noteAnswer,
+  openConnections,
+  patienceMs,
+  refusal,
+  runApplicationTest,
+  runHook,
+  runIsolated,
+  untilDone,
+  withhold,
+};

@@ -1,4 +1,4 @@
-// A connection that an isolated hook has asked for. It may stay in a pool, and is really opened when an ordinary test writes to it.
+// A connection that an import, an isolated hook or a test's body has asked for. It is really opened when an ordinary test needs it.
 "use strict";
 const { Duplex } = require("node:stream");
 const { setImmediate } = require("node:timers");
@@ -15,9 +15,13 @@ class LazySocket extends Duplex {
   #isReferenced = true;
   #connect;
 
-  /** @param {() => import("node:net").Socket} connect */
-  constructor(connect) {
+  /**
+   * @param {import("../addresses").Address} address
+   * @param {() => import("node:net").Socket} connect
+   */
+  constructor(address, connect) {
     super({ allowHalfOpen: false });
+    this.address = address;
     this.#connect = connect;
     setImmediate(() => this.destroyed || this.emit("connect"));
   }

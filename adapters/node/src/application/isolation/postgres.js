@@ -1,4 +1,4 @@
-// Answers each statement of an isolated hook as PostgreSQL answers an empty one.
+// Answers each statement of an import or an isolated hook as PostgreSQL answers an empty one.
 "use strict";
 const { MessageSplitter, authenticationOk, emptyQuery, endsStatement, readyForQuery } = require("../postgres/messages");
 
@@ -7,13 +7,14 @@ const { MessageSplitter, authenticationOk, emptyQuery, endsStatement, readyForQu
 /** @type {(type: string, content: string) => string} of at most 251 bytes */
 const shortMessage = (type, content) => `${type}\0\0\0${String.fromCharCode(4 + content.length)}${content}`;
 
-const errorResponse = shortMessage("E", "SERROR\0C0A000\0Mthe hooks of an application test reach no server\0\0");
+const errorResponse = shortMessage("E", "SERROR\0C0A000\0Monly ordinary tests and their hooks reach a server\0\0");
 /** Knex does not finish connecting without this one row of text. */
 const versionResult = [
   shortMessage("T", "\0\x01version\0\0\0\0\0\0\0\0\0\0\x19\xff\xff\xff\xff\xff\xff\0\0"),
   shortMessage("D", "\0\x01\0\0\0\x0fPostgreSQL 15.0"),
   shortMessage("C", "SELECT 1\0"),
 ].join("");
+const transactionBounds = /(?:^|;)\s*(?:(BEGIN|START)|COMMIT|ABORT|END(?=\s*;?\s*$)|ROLLBACK(?!\s+TO))\b/gi;
 const settings = /^\s*((SET\s+(?!LOCAL|TRANSACTION|CONSTRAINTS)[^;]*|SELECT\s+set_config\([^;()]*\)\s*)(;\s*|$))+$/i;
 
 /** @param {string} bytes */
@@ -22,6 +23,7 @@ const isStartup = (bytes) => bytes.startsWith("\0\0") && ["\0\x03", "\x04\xd2"].
 /** @implements {Protocol} */
 class Postgres {
   name = "SQL";
+  isInTransaction = false;
   #splitter;
   /** After an error, a server is silent until the next Sync. */
   #hasFailed = false;
@@ -35,15 +37,18 @@ class Postgres {
   }
 
   /** @param {string} bytes */
-  split(bytes) {
-    return Array.from(this.#splitter.messages(Buffer.from(bytes, "latin1")), ({ type, message }) => this.#request(type, message.toString("latin1")));
+  split(bytes, mayFail = true) {
+    return Array.from(this.#splitter.messages(Buffer.from(bytes, "latin1")), ({ type, message }) => this.#request(type, message.toString("latin1"), mayFail));
   }
 
-  /** @type {(type: string, bytes: string) => import("./protocol").Request} */
-  #request(type, bytes) {
+  /** @type {(type: string, bytes: string, mayFail: boolean) => import("./protocol").Request} */
+  #request(type, bytes, mayFail) {
     if (type === "encryption") return { bytes, kind: "data", reply: "N" };
     if (type === "startup") return { bytes, kind: "handshake", reply: authenticationOk + readyForQuery };
     if (type === "X") return { bytes, kind: "goodbye", reply: "" };
+    if (type === "Q" || type === "P") {
+      for (const [, begin] of bytes.slice(5).split("\0")[type === "P" ? 1 : 0].matchAll(transactionBounds)) this.isInTransaction = Boolean(begin);
+    }
     const hadFailed = this.#hasFailed;
     if (endsStatement(type)) {
       this.#hasFailed = false;
@@ -52,7 +57,7 @@ class Postgres {
       return { bytes, kind: settings.test(text) ? "setting" : "data", reply: (hadFailed ? "" : result) + readyForQuery };
     }
     // The client would keep a named statement, or the description that it awaits after a Flush, for use with the real server.
-    this.#hasFailed ||= type === "H" || (type === "P" && bytes[5] !== "\0");
+    this.#hasFailed ||= type === "H" || (mayFail && type === "P" && bytes[5] !== "\0");
     return { bytes, kind: "data", reply: this.#hasFailed && !hadFailed ? errorResponse : "" };
   }
 

@@ -2,6 +2,8 @@
 
 export interface Request {
   bytes: string;
+  /** The name of a Redis command, in capitals. */
+  command?: string;
   /** What is answered in the server's place. */
   reply: string;
   /** A handshake and a goodbye touch no data. A setting is one that the client expects of the connection from then on. */
@@ -11,8 +13,10 @@ export interface Request {
 export interface Protocol {
   /** Its requests, as a warning names them. */
   name: string;
-  /** The requests that are now complete. */
-  split(bytes: string): Request[];
+  /** Whether the requests so far have begun a transaction and not ended it. */
+  readonly isInTransaction: boolean;
+  /** The requests that are now complete. Unless `mayFail`, no reply is an error that can be avoided. */
+  split(bytes: string, mayFail?: boolean): Request[];
   /** Whether the bytes answer the server's demand for a password. */
   isPassword(bytes: string): boolean;
   /** Sends requests that the client has had replies to. It is given what the server says, and returns what follows their replies. */

@@ -1,4 +1,4 @@
-// Answers an isolated hook roughly as a Redis without keys would.
+// Answers an import or an isolated hook roughly as a Redis without keys would.
 "use strict";
 const { CommandSplitter, connectionReplies } = require("../resp");
 
@@ -17,7 +17,7 @@ const bulk = (text) => `$${text.length}\r\n${text}\r\n`;
 
 /** @type {(command: string) => import("./protocol").Request["kind"]} */
 function kindOf(command) {
-  if (/^(AUTH|HELLO|SELECT|CLIENT SET(INFO|NAME))\b/i.test(command)) return "handshake";
+  if (/^(AUTH|HELLO|SELECT|CLIENT (SETINFO|SETNAME|MAINT_NOTIFICATIONS))\b/i.test(command)) return "handshake";
   return /^QUIT$/i.test(command) ? "goodbye" : "data";
 }
 
@@ -31,9 +31,18 @@ class Redis {
   /** @param {string} bytes */
   static begins = (bytes) => /^\*\d+\r\n/.test(bytes);
 
+  get isInTransaction() {
+    return Boolean(this.#transaction);
+  }
+
   /** @param {string} bytes */
   split(bytes) {
-    return Array.from(this.#splitter.push(bytes), ({ args, bytes }) => ({ bytes, reply: this.#replyTo(args), kind: kindOf(args.slice(0, 2).join(" ")) }));
+    return Array.from(this.#splitter.push(bytes), ({ args, bytes }) => ({
+      bytes,
+      command: String(args[0]).toUpperCase(),
+      reply: this.#replyTo(args),
+      kind: kindOf(args.slice(0, 2).join(" ")),
+    }));
   }
 
   /** @param {string[]} args */

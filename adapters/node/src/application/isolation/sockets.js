@@ -2,14 +2,15 @@
 "use strict";
 const net = require("node:net");
 const tls = require("node:tls");
-const { addressOf } = require("../addresses");
+const { addressOf, databaseAt, isPlaceholder } = require("../addresses");
 const { outsideProcess } = require("../advice");
 const { bridge } = require("../bridge");
-const { currentBody } = require("../test-context");
-const { Connection, protocolOf } = require("./connection");
+const { asRunner, currentBody } = require("../test-context");
+const { isAwake, isBackground, isOrdinary, loosen, soonWhenAwake } = require("./background");
+const { Connection, protocolOf, socketRefusal } = require("./connection");
 const { isInIsolatedHook, isIsolated, refusal } = require("./hooks");
 const { LazySocket } = require("./lazy-socket");
-const { warn } = require("./warnings");
+const { warn, warnOfPlaceholder } = require("./warnings");
 
 const { prototype } = net.Socket;
 const { connect, end, push, write } = prototype;
@@ -20,25 +21,30 @@ const connections = new WeakMap();
 /** @type {(socket: net.Socket, lazy?: LazySocket) => unknown} */
 const track = (socket, lazy) => connections.set(socket, new Connection(socket, write, lazy));
 
+const mayConnect = () => isOrdinary() && !isInIsolatedHook();
+
 /** @param {any} socket */
 const isOfClient = (socket) => socket instanceof net.Socket && !Reflect.get(socket, "server") && !("fd" in socket);
 
 /** @type {(socket: net.Socket, args: unknown[], open: (address: any) => net.Socket, event: string) => net.Socket} */
 function connectLazily(socket, args, open, event) {
   const { listener, ...address } = addressOf(args);
-  const lazy = new LazySocket(() => {
-    const real = open({ ...address, signal: undefined, timeout: undefined });
+  if (!address.path && [80, 443].includes(Number(address.port))) currentBody()?.refuse(outsideProcess("HTTP"));
+  const lazy = new LazySocket(address, () => {
+    const real = asRunner(() => open({ ...address, signal: undefined, timeout: undefined }));
     connections.set(real, undefined);
     return real;
   });
   track(bridge(socket, lazy), lazy);
   if (listener) socket.once(event, listener);
   if (event !== "connect") lazy.on("connect", () => socket.emit(event));
+  if (isBackground() && !databaseAt(address)) lazy.on("connect", () => soonWhenAwake(() => connections.get(socket)?.openIfSilent()));
   const referencer = (/** @type {boolean} */ isReferenced) => () => {
     lazy.setReferenced(isReferenced);
     return socket;
   };
-  return Object.assign(socket, { ref: referencer(true), unref: referencer(false) });
+  Object.assign(socket, { ref: referencer(true), unref: referencer(false) });
+  return isInIsolatedHook() ? socket : loosen(socket);
 }
 
 /** Those of a setup file, or of an import above the adapter's. */
@@ -66,27 +72,22 @@ function connectionOf(socket, written) {
 function guardSockets() {
   trackEarlierSockets();
   prototype.connect = function (/** @type {unknown[]} */ ...args) {
-    if (!isInIsolatedHook()) {
+    if (mayConnect() || (this instanceof tls.TLSSocket && isBackground() && isAwake())) {
+      if (isPlaceholder(addressOf(args))) warnOfPlaceholder();
       track(this);
       return Reflect.apply(connect, this, args);
     }
     if (!(this instanceof tls.TLSSocket)) return connectLazily(this, args, (address) => Reflect.apply(connect, new net.Socket(), [address]), "connect");
-    process.nextTick(() => this.destroy(refusal("a request to a server")));
+    process.nextTick(() => this.destroy(isInIsolatedHook() ? refusal("a request to a server") : socketRefusal(addressOf(args))));
     return Object.assign(this, { connecting: true });
   };
   tls.connect = (/** @type {any[]} */ ...args) => {
-    if (!isInIsolatedHook() || args.some((options) => options?.socket)) return Reflect.apply(connectTls, tls, args);
+    if (mayConnect() || args.some((options) => options?.socket)) return Reflect.apply(connectTls, tls, args);
     return connectLazily(new net.Socket(), args, connectTls, "secureConnect");
   };
   prototype.write = function (/** @type {unknown[]} */ ...args) {
     const connection = connectionOf(this, args[0]);
     if (!connection || !this.writable) return Reflect.apply(write, this, args);
-    try {
-      currentBody()?.refuse(outsideProcess("a real connection"));
-    } catch {
-      this.unref();
-      return false; // The test has failed with that error.
-    }
     return connection.write(args);
   };
   prototype.end = function (/** @type {any[]} */ ...args) {

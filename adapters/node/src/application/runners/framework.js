@@ -2,7 +2,8 @@
 "use strict";
 const { existsSync, readFileSync } = require("node:fs");
 const { ownFrames } = require("../frames");
-const { idleApplication, isLoading } = require("../idle");
+const { idleApplication } = require("../idle");
+const { isLoading } = require("../isolation/background");
 const { plainError } = require("../results");
 const { currentBody, stemsFromImports, trackContexts } = require("../test-context");
 const { CompilerServer } = require("./compiler-server");
@@ -54,7 +55,7 @@ function runnerOf({ api, file, setupFiles, globals, declare, command, compiler, 
         if (hasEnded?.()) hook.disable();
         return isImporting();
       });
-      idleApplication(() => !currentBody() && !stemsFromImports() && !isImporting());
+      idleApplication({ isOrdinary: () => !currentBody() && !stemsFromImports() && !isImporting(), hasEnded });
       // No hook runs in a file whose tests are all skipped.
       if (process.env.LOCKSTEP_REPLAY) api.test(replayTest, () => {});
       api.beforeAll(() => void (isCollecting = false));

@@ -1,12 +1,13 @@
 // Finds which tests each hook of Jest runs for, in the state of jest-circus.
 "use strict";
 const { isGeneratorFunction } = require("node:util/types");
+const { wake } = require("../isolation/background");
 const { audienceOf, patienceMs, runHook, untilDone } = require("../isolation/hooks");
 const { warn } = require("../isolation/warnings");
 const { longestTimeout, replayTest } = require("./framework");
 
 /** @typedef {{type: string, fn: Function, timeout?: number, asyncError: Error}} Hook */
-/** @typedef {{name: string, mode?: string, concurrent?: boolean, parent?: Entry, children?: Entry[], hooks?: Hook[]}} Entry a test or a block */
+/** @typedef {{name: string, fn?: Function, mode?: string, concurrent?: boolean, parent?: Entry, children?: Entry[], hooks?: Hook[]}} Entry a test or a block */
 
 const stateKey = Object.getOwnPropertySymbols(globalThis).find(({ description }) => description === "JEST_STATE_SYMBOL");
 /** @type {any} */
@@ -59,6 +60,16 @@ function guard(hook, block) {
   });
 }
 
+/** @type {(owner: {fn?: Function}, isDue?: () => boolean) => void} */
+function wakeFor(owner, isDue = () => true) {
+  owner.fn &&= new Proxy(owner.fn, {
+    apply(fn, self, args) {
+      if (isDue()) wake();
+      return Reflect.apply(fn, self, args);
+    },
+  });
+}
+
 /** @param {Hook} hook */
 function isUsers({ asyncError }) {
   const caller = String(asyncError.stack).split("\n")[1] ?? "";
@@ -70,6 +81,10 @@ function guardHooks(api, version) {
   if (!state) return warn("hooks reach real servers, since Jest does not use its default testRunner");
   api.beforeAll(() => {
     const entries = entriesOf(state.rootDescribeBlock);
+    for (const entry of entries.filter(runsOrdinaryTest)) {
+      wakeFor(entry);
+      for (const hook of entry.hooks?.filter(isUsers) ?? []) wakeFor(hook, () => !isOfLockstep(state.currentlyRunningTest));
+    }
     const blocks = entries.filter((entry) => entry.hooks?.some(isUsers) && entriesOf(entry).some(isOfLockstep));
     for (const block of blocks) for (const hook of block.hooks?.filter(isUsers) ?? []) guard(hook, block);
     // Earlier versions may run a concurrent test beside any other of the file.

@@ -2,6 +2,7 @@
 "use strict";
 const { AsyncResource, createHook } = require("node:async_hooks");
 const { setImmediate, setTimeout } = require("node:timers");
+const { serve } = require("../isolation/background");
 const { audienceOf, patienceMs, runHook, untilDone } = require("../isolation/hooks");
 const { warn } = require("../isolation/warnings");
 
@@ -43,7 +44,9 @@ function audienceIn(owner) {
   if (isTest(owner)) return audienceOf(applicationTests.has(owner) || (owner.skipped && audienceIn(lineageOf(owner).at(-1)) === "application"), false);
   const ordinary = created.filter((test) => isTest(test) && !applicationTests.has(test)).map(lineageOf);
   if (ordinary.some((lineage) => lineage.includes(owner) && !lineage.some(isLeftOut))) servingOrdinary.add(owner);
-  return audienceOf(hasApplicationTest(owner) || (!owner.parent && !servingOrdinary.has(owner)), servingOrdinary.has(owner));
+  // Node.js 20 also runs the hooks of a suite whose tests are all filtered out.
+  const isNeedless = !servingOrdinary.has(owner) && (!owner.parent || audienceIn(lineageOf(owner).at(-1)) === "application");
+  return audienceOf(hasApplicationTest(owner) || isNeedless, servingOrdinary.has(owner));
 }
 
 /** A `before` at the top of a file starts at once, when nobody knows yet which tests follow. */
@@ -66,9 +69,20 @@ function patchHooks(prototype) {
     const [first, done] = args;
     const ended = runInAsyncScope.call(this, async () => {
       if (this.hookType === "before") await awaitDeclarations();
-      await runHook(audienceIn(owner), () => (done ? untilDone((callback) => hook.call(context, first, callback)) : hook.apply(context, args)));
+      const audience = audienceIn(owner);
+      const run = () => runHook(audience, () => (done ? untilDone((callback) => hook.call(context, first, callback)) : hook.apply(context, args)));
+      await (audience === "application" ? run() : serve(run));
     });
     return done ? void ended.then(done, done) : ended;
+  };
+}
+
+/** @param {any} prototype of Test */
+function patchRun(prototype) {
+  const { run } = prototype;
+  prototype.run = function (/** @type {unknown[]} */ ...args) {
+    const isOrdinary = isTest(this) && !applicationTests.has(this) && !isLeftOut(this);
+    return isOrdinary ? serve(() => run.apply(this, args)) : run.apply(this, args);
   };
 }
 
@@ -104,6 +118,7 @@ function patch(prototype) {
   };
   if (Object.getPrototypeOf(prototype) !== AsyncResource.prototype) return patch(Object.getPrototypeOf(prototype));
   patchHooks(prototype);
+  patchRun(prototype);
   patchStart(prototype);
 }
 

@@ -66,7 +66,7 @@ module.exports = {
     process.on("exit", failIfUnpassed);
     trackContexts();
     guardHooks();
-    idleApplication(isInOrdinaryTest);
+    idleApplication({ isOrdinary: isInOrdinaryTest });
   },
   isInTest: isInOrdinaryTest,
   // Without isolation, the process of `node --test` loads all test files itself.

@@ -1,11 +1,12 @@
 // Finds which tests each hook of Vitest runs for. A fixture runs within the hook that asks for it.
 "use strict";
 const { AsyncResource } = require("node:async_hooks");
+const { wake } = require("../isolation/background");
 const { audienceOf, runHook, runIsolated } = require("../isolation/hooks");
 const { HookContext, asRunner } = require("../test-context");
 const { replayTest } = require("./framework");
 
-/** @typedef {{name: string, mode: string, concurrent?: boolean, tasks?: Task[]}} Task a test, a suite or a file */
+/** @typedef {{name: string, mode: string, concurrent?: boolean, tasks?: Task[], result?: {state: string}}} Task a test, a suite or a file */
 /** @typedef {import("../isolation/hooks").Audience} Audience */
 
 /** @type {WeakSet<Task>} */
@@ -98,9 +99,16 @@ function guarded(hook, kind, ofSuite) {
   return Object.assign(wrapper, hook); // with its timeouts
 }
 
+/** @param {Task} task without application tests. It gets a result before its first hook */
+function wakeFor(task) {
+  const onResult = () => void (task.result?.state === "run" && runsOrdinaryTest(task) && wake());
+  if (task.result?.state === "run") onResult();
+  else onAssigned(task, "result", onResult);
+}
+
 /** @type {(task: Task, hooks: WeakMap<Task, Record<string, Function[]>>) => void} */
 function guardTask(task, hooks) {
-  if (!testsOf(task).some((test) => applicationTests.has(test) || test.name === replayTest)) return;
+  if (!testsOf(task).some((test) => applicationTests.has(test) || test.name === replayTest)) return wakeFor(task);
   task.concurrent = false;
   if (task.tasks) {
     const audience = audienceOf(true, runsOrdinaryTest(task));
