@@ -27,18 +27,11 @@ states() {
 }
 three_are_paused() { [ "$(states | grep -c T)" -eq 3 ]; }
 nothing_is_left() { [ -z "$(states)" ] && [ -z "$(ls -A "$TMPDIR")" ]; }
-soon() {
-  for _ in $(seq 300); do
-    if "$1"; then return; fi
-    sleep 0.1
-  done
-  fail "expected: $1"
-}
 
 for signal in INT KILL; do
   "$lockstep" confirm paused.json --lock-command "$worker" >out 2>err &
   running=$!
-  soon three_are_paused
+  within_a_minute three_are_paused
   kill -s "$signal" "$running"
   found=0
   wait "$running" || found=$?
@@ -46,5 +39,5 @@ for signal in INT KILL; do
     [ "$found" -eq 130 ] || fail "expected status 130, found $found"
     nothing_is_left || fail "something is left after Ctrl-C"
   fi
-  soon nothing_is_left
+  within_a_minute nothing_is_left
 done
