@@ -6,7 +6,6 @@
 #include <sstream>
 
 #include "sim/application/narration.hpp"
-#include "sim/application/postgres/sql_text.hpp"
 
 namespace lockstep::application {
 namespace {
@@ -82,7 +81,6 @@ Secrets secrets_of(const RunRecord& run) {
   for (const Step& step : run.steps) {
     for (const std::string* text : {&step.text, &step.reply, &step.sql, &step.details}) secrets.add_from_text(*text);
     for (const Access& access : step.accesses) secrets.add_from_text(access.key);
-    for (const auto& [column, value] : postgres::inserted_strings(step.sql)) secrets.add_named(column, value);
     if (step.kind == Step::Kind::command) add_from_reply(step, secrets);
     if (places.insert(step.place).second) secrets.add_from_code(source_line(step.place, SIZE_MAX));
   }

@@ -195,6 +195,7 @@ void ObservedRedis::note(const redis::Call& call) {
   const std::string_view name = call.spec.name;
   if (call.spec.run == redis::commands::not_modelled) missing_command_ = name;
   if (name.starts_with("eval")) return;  // its commands follow
+  secrets_.add_from_command(call.argv);
   if (is_among(name, {"keys", "scan", "dbsize", "randomkey", "psubscribe"})) access_to(every_key);
   if (name.ends_with("publish")) {
     Access& channel = access_to('\0' + std::string(call.argv[1]));

@@ -56,6 +56,9 @@ class ObservedRedis final : private redis::Data::Observer {
   /// Time zero is the end of the setup. `real` may be null.
   ObservedRedis(const Simulator& simulator, const InitialData& initial, RealRedis* real);
 
+  /// In the commands that it has executed, also those of the setup and of scripts.
+  const Secrets& secrets() const { return secrets_; }
+
   Duration wall_at(Duration time) const { return wall_at_zero_ + time; }
   std::uint64_t open();
   /// Needs: there is no real server.
@@ -96,6 +99,7 @@ class ObservedRedis final : private redis::Data::Observer {
 
   const InitialData& initial_;
   RealRedis* real_;
+  Secrets secrets_;
   Duration wall_at_zero_, now_{0};
   Trace names_;
   Recorder recorder_;

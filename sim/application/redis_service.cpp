@@ -41,7 +41,7 @@ void RedisService::describe(std::size_t, const ProcessAction& request, Step& ste
   step.can_block = can_block(first);
   for (const Command& command : request.commands) {
     step.text += (step.text.empty() ? "" : "; ") + text_of(command);
-    run_.record.secrets.add_from_command(redis::upper_case(command[0]), std::span(command).subspan(1));
+    run_.record.secrets.add_from_command(std::vector<std::string_view>(command.begin(), command.end()));
   }
 }
 
@@ -90,6 +90,7 @@ void RedisService::vary_statistics() {
 void RedisService::finish() {
   for (const auto& [deadline, key] : redis_.deadlines())
     run_.note({.kind = Step::Kind::expiry, .accesses = {{key, true, true, false, true}}}).at = deadline;
+  run_.record.secrets.add_all(redis_.secrets());
   run_.record.difference = redis_.difference();
 }
 

@@ -13,9 +13,12 @@ namespace {
 
 /// How the name of a secret ends, in lower case and without separators.
 constexpr std::string_view secret_endings[] = {
-    "password",      "passwd",    "passphrase", "secret",      "token",         "apikey",
-    "accesskey",     "secretkey", "privatekey", "signingkey",  "encryptionkey", "subscriptionkey",
-    "authorization", "cookie",    "credential", "credentials", "signature",     "jwt"};
+    "password",   "passwd",     "passphrase", "secret",        "token",           "apikey",        "accesskey",
+    "secretkey",  "privatekey", "signingkey", "encryptionkey", "subscriptionkey", "authorization", "cookie",
+    "credential", "signature",  "jwt"};
+/// The same, but only after another word and a separator: "DB_PASS", and neither "bypass" nor "PWD".
+constexpr std::string_view short_endings[] = {"pass", "pwd", "pw", "auth"};
+constexpr std::string_view member_commands[] = {"lpush", "rpush", "sadd", "srem", "sismember", "append"};
 constexpr std::string_view lock_words[] = {"lock", "fenc", "lease", "mutex", "owner", "holder", "idempoten"};
 constexpr std::string_view secret_parameters[] = {"key", "sig", "auth", "pass", "pwd"};
 /// Stripe, GitHub, GitLab, Slack, OpenAI, AWS, Google, and a JSON Web Token.
@@ -33,6 +36,7 @@ constexpr bool is_of_name(char c) {
 bool is_among(std::string_view word, std::span<const std::string_view> list) {
   return std::find(list.begin(), list.end(), lower(word)) != list.end();
 }
+bool is_number(std::string_view text) { return text.find_first_not_of("0123456789.-n") == std::string_view::npos; }
 bool begins_with_any(std::string_view text, std::string_view characters) {
   return !text.empty() && characters.find(text[0]) != std::string_view::npos;
 }
@@ -108,14 +112,20 @@ std::string_view value_after(std::string_view name, std::string_view rest, bool 
 
 bool Secrets::is_name(std::string_view name) {
   if (name.size() > 200) return false;
+  if (const std::size_t last = name.find_last_of("_-");
+      last != std::string_view::npos && is_among(name.substr(last + 1), short_endings))
+    return true;
   std::string letters;
   for (std::size_t i = 0; i <= name.size(); ++i) {
     if (i < name.size() && name[i] != ':') {
       if (is_small_letter(lower(name[i]))) letters += lower(name[i]);
       continue;
     }
+    std::string_view stem = letters;
+    for (const std::string_view suffix : {"s", "hash", "digest"})
+      if (stem.ends_with(suffix)) stem.remove_suffix(suffix.size());
     for (const std::string_view ending : secret_endings)
-      if (letters.ends_with(ending) && (ending != "token" || !names_lock(name))) return true;
+      if (stem.ends_with(ending) && (ending != "token" || !names_lock(name))) return true;
   }
   return false;
 }
@@ -132,8 +142,7 @@ void Secrets::add(std::string_view value) {
 void Secrets::add_named(std::string_view name, std::string_view value) {
   if (!is_name(name)) return;
   const std::string lowered = lower(name);
-  if (lowered.find("token") != std::string::npos && value.find_first_not_of("0123456789.-n") == std::string_view::npos)
-    return;
+  if (lowered.find("token") != std::string::npos && is_number(value)) return;
   if (lowered == "token" && value.size() < 8) return;                                // "invalid token: expired"
   if (lowered.ends_with("authorization")) value.remove_prefix(value.find(' ') + 1);  // the scheme stays
   if (lowered.ends_with("cookie")) add(bare_value(value.substr(value.find('=') + 1)));
@@ -175,13 +184,28 @@ void Secrets::scan(std::string_view text, bool is_code) {
   }
 }
 
-void Secrets::add_from_command(std::string_view name, std::span<const std::string> arguments) {
-  if (arguments.empty()) return;
-  if (name == "AUTH") add(arguments.back());
-  if (name.ends_with("SETEX")) return add_named(arguments[0], arguments.back());
-  if (name.find("SET") == std::string_view::npos && name != "XADD") return;
-  for (std::size_t i = begins_with_any(name, "HX") ? 2 : 1; i < arguments.size(); i += name == "XADD" ? 1 : 2)
+void Secrets::add_from_command(std::span<const std::string_view> command) {
+  if (command.size() < 2) return;
+  const std::string name = lower(command[0]);
+  const std::span<const std::string_view> arguments = command.subspan(1);
+  if (name == "auth") add(arguments.back());
+  if (name.ends_with("setex")) return add_named(arguments[0], arguments.back());
+  if ((name.starts_with("eval") || name.starts_with("fcall")) && arguments.size() > 2) {
+    std::size_t keys = 0;
+    std::from_chars(arguments[1].data(), arguments[1].data() + arguments[1].size(), keys);
+    keys = std::min(keys, arguments.size() - 2);
+    for (const std::string_view key : arguments.subspan(2, keys))
+      if (is_name(key))
+        for (const std::string_view value : arguments.subspan(2 + keys))
+          if (!is_number(value)) add_named(key, value);
+  }
+  if (is_among(name, member_commands) && is_name(arguments[0]))
+    for (const std::string_view member : arguments.subspan(1)) add_named(arguments[0], member);
+  if (name.find("set") == std::string::npos && name != "xadd") return;
+  for (std::size_t i = begins_with_any(name, "hx") ? 2 : 1; i < arguments.size(); i += name == "xadd" ? 1 : 2) {
     add_named(arguments[i - 1], arguments[i]);
+    if (name[0] == 'h' && !is_number(arguments[i])) add_named(arguments[0], arguments[i]);
+  }
 }
 
 void Secrets::add_from_environment() {

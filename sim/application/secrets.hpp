@@ -19,8 +19,9 @@ class Secrets {
   void add_from_text(std::string_view text) { scan(text, false); }
   /// Only from string literals.
   void add_from_code(std::string_view line) { scan(line, true); }
-  /// The arguments of a Redis command, after its name in upper case.
-  void add_from_command(std::string_view name, std::span<const std::string> arguments);
+  /// A Redis command with its arguments.
+  void add_from_command(std::span<const std::string_view> command);
+  void add_all(const Secrets& others) { values_.insert(others.values_.begin(), others.values_.end()); }
   void add_from_environment();
 
   /// Each has at least `shortest` bytes.

@@ -4,6 +4,7 @@
 
 #include <catch2/catch_test_macros.hpp>
 
+#include "sim/application/postgres/sql_text.hpp"
 #include "sim/kernel/random.hpp"
 
 namespace lockstep::application {
@@ -26,7 +27,8 @@ std::string generated_secret(std::uint64_t seed) {
 
 TEST_CASE("a named secret is masked in each notation, and nothing else is", "[application]") {
   std::uint64_t seed = 0;
-  for (const char* name : {"password", "DB_PASSWORD", "api_key", "X-Api-Key", "clientSecret", "token", "RELEASE_TOKEN"})
+  for (const char* name : {"password", "DB_PASSWORD", "api_key", "X-Api-Key", "clientSecret", "token", "RELEASE_TOKEN",
+                           "DB_PASS", "password_hash"})
     for (const char* notation :
          {"GET /a?{}={}&page=2", R"({{"{}":"{}","n":1}})", "{{'{}': b'{}'}}", "{{ {}: '{}' }}", "f({}='{}', n=1)",
           R"("{{\"{}\": \"{}\"}}")", "{}: {}\nHost: a", "[('{}', '{}')]", "h['{}'] == '{}'", "Map {{ '{}' => '{}' }}",
@@ -34,6 +36,22 @@ TEST_CASE("a named secret is masked in each notation, and nothing else is", "[ap
           "redis://{}:{}@host:6379/0"}) {
       const auto with = [&](const std::string& value) { return fmt::format(fmt::runtime(notation), name, value); };
       CHECK(masked_alone(with(fmt::format("z{:x}", random::mix(++seed + 1)))) == with("[secret 1]"));
+    }
+}
+
+TEST_CASE("a string is masked in each expression that relates it to a secret column", "[application]") {
+  for (const char* expression : {"'{}'", "md5('{}')", "crypt('{}', gen_salt('bf'))", "E'{}'::text", "ARRAY['a', '{}']"})
+    for (const char* statement : {"UPDATE users SET password = {}, name = 'public'",
+                                  "SELECT 1 WHERE lower(u.api_key) IN ('a', {}) OR n = 'public'",
+                                  "INSERT INTO users VALUES ('public', 'a'), ('public', {}) RETURNING 1, 'public'",
+                                  "INSERT INTO users (password, name) SELECT {}, 'public'",
+                                  "DELETE FROM tokens WHERE n = 'public' AND token = {}"}) {
+      const auto with = [&](const char* value) {
+        return fmt::format(fmt::runtime(statement), fmt::format(fmt::runtime(expression), value));
+      };
+      Secrets secrets;
+      postgres::add_secrets(with("hunter-2222"), {{"users", {"name", "password"}}}, secrets);
+      CHECK(Mask(secrets)(with("hunter-2222")) == with("[secret 1]"));
     }
 }
 
@@ -78,6 +96,7 @@ TEST_CASE("any text can be searched for secrets", "[application]") {
     for (std::uint64_t i = 0; i < seed % 12; ++i) text += pieces[random::mix(seed * 12 + i) % pieces.size()];
     RunRecord run;
     run.steps.push_back({.sql = text});
+    postgres::add_secrets("insert " + text, {{"abcd", {"password"}}}, run.secrets);
     const std::string masked = Mask(secrets_of(run))(text);
     CHECK((masked == text || masked.find("[secret 1]") != std::string::npos));
   }

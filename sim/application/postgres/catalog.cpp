@@ -22,6 +22,8 @@ UNION ALL SELECT 'opaque', relname, '' FROM relations WHERE relkind <> 'r' OR re
     UNION SELECT tgrelid FROM pg_trigger WHERE NOT tgisinternal
     UNION SELECT owner FROM uses WHERE used IN (SELECT oid FROM functions
       UNION SELECT used FROM uses JOIN pg_sequence ON seqrelid = used GROUP BY used HAVING count(*) > 1))
+UNION ALL (SELECT 'column', relname, attname FROM relations JOIN pg_attribute ON attrelid = oid
+           WHERE attnum > 0 AND NOT attisdropped ORDER BY oid, attnum)
 UNION ALL SELECT 'opaque', proname, '' FROM functions
 UNION ALL SELECT 'stateful', name, '' FROM code
   WHERE EXISTS (SELECT FROM code WHERE source ~* 'advisory|nextval|setval|lock\s+table|(share|exclusive)\s+mode|listen\s|_backend\M')
@@ -65,6 +67,7 @@ Catalog read_catalog(GatedServer& server) {
     for (const auto& row : rows_of(server, database.first, catalog_query)) {
       const std::string &kind = row[0], name = lower(row[1]), other = lower(row[2]);
       catalog.sets_isolation |= kind == "isolation";
+      if (kind == "column") catalog.columns[name].push_back(other);
       if (kind == "opaque") catalog.opaque.insert(name);
       if (kind == "stateful") catalog.stateful.insert(name);
       if (kind == "cascade") catalog.tables[name].cascades.insert(other);

@@ -5,6 +5,7 @@
 #include <set>
 
 #include "sim/application/postgres/server.hpp"
+#include "sim/application/postgres/sql_text.hpp"
 
 namespace lockstep::application::postgres {
 
@@ -25,6 +26,7 @@ struct Catalog {
 
   Logins logins;
   std::map<std::string, Table> tables;
+  ColumnNames columns;
   /// With which a statement may use tables that it does not name: views, functions, tables with triggers and the like.
   std::set<std::string> opaque;
   /// Those that may also change something without a transaction id, as an advisory lock does.

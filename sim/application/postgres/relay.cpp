@@ -106,6 +106,7 @@ void Relay::describe(std::size_t connection, const ProcessAction& action, Step& 
   step.kind = Step::Kind::statement;
   step.name = request.sql.executes ? redis::upper_case(statements[0].words[0]) : "PREPARE";
   step.sql = request.sql.sql;
+  add_secrets(step.sql, snapshot_->catalog().columns, run_.record.secrets);
   step.text = shortened(brief_sql(step.sql), 2000);
   if (queries > 1 && !run_.is_check(step.process)) run_.record.batches.insert(step.place);
 }

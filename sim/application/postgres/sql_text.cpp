@@ -71,6 +71,72 @@ std::vector<SqlToken> tokens_in(std::string_view sql) {
   return tokens;
 }
 
+int depth_change(const SqlToken& token) { return is_listed(token.text, "( [") - is_listed(token.text, ") ]"); }
+
+/// Of an array such as '{a,"b c"}', each element too.
+void add_literal(std::string_view name, const SqlToken& token, Secrets& secrets) {
+  if (!token.text.ends_with('\'')) return;
+  const std::size_t start = token.text.find('\'') + 1;
+  std::string_view text = token.text.substr(start, token.text.size() - start - 1);
+  secrets.add_named(name, text);
+  if (!text.starts_with('{') || text.find("\":") != std::string_view::npos) return;
+  for (std::size_t end = 0; (end = text.find_first_of("{},\"")) != std::string_view::npos; text.remove_prefix(end + 1))
+    secrets.add_named(name, text.substr(0, end));
+}
+
+/// In `table (columns) VALUES (...), (...)` and `table (columns) SELECT ...`, with or without the columns.
+void add_inserted_secrets(const std::vector<SqlToken>& tokens, const ColumnNames& tables, Secrets& secrets) {
+  std::vector<std::string> columns;
+  std::size_t column = 0;
+  int depth = 0, insert_depth = -1, row_depth = -1;
+  for (const SqlToken& token : tokens) {
+    depth += depth_change(token);
+    const std::string word = token.kind == SqlToken::Kind::word ? lower(token.text) : "";
+    if (word == "insert") {
+      columns.clear();
+      column = 0;
+      insert_depth = depth;
+      row_depth = -1;
+    } else if (insert_depth < 0) {
+      continue;
+    } else if (depth < insert_depth || token.text == ";" ||
+               (depth == insert_depth && is_listed(word, "from where on returning"))) {
+      insert_depth = -1;
+    } else if (row_depth >= 0) {
+      if (depth < row_depth) column = 0;
+      if (depth == row_depth && token.text == ",") ++column;
+      if (column < columns.size()) add_literal(columns[column], token, secrets);
+    } else if (word == "values" || word == "select") {
+      row_depth = depth + (word == "values" ? 1 : 0);
+    } else if (token.text == "(") {
+      columns.clear();
+    } else if (token.is_name() && depth > insert_depth) {
+      columns.push_back(token.name());
+    } else if (token.is_name() && tables.contains(lower(token.name()))) {
+      columns = tables.at(lower(token.name()));
+    }
+  }
+}
+
+/// In `password = md5('...')`, `lower(api_key) IN ('...', '...')` and the like.
+void add_compared_secrets(const std::vector<SqlToken>& tokens, Secrets& secrets) {
+  std::string name;
+  int depth = 0;  // below the expression that has the name
+  for (const SqlToken& token : tokens) {
+    depth = std::max(0, depth + depth_change(token));
+    if (token.is_name() && Secrets::is_name(token.name())) {
+      name = token.name();
+      depth = 0;
+    } else if (name.empty()) {
+      continue;
+    } else if (depth == 0 && is_listed(lower(token.text), ", ; and or where set from on select values returning")) {
+      name.clear();
+    } else {
+      add_literal(name, token, secrets);
+    }
+  }
+}
+
 }  // namespace
 
 bool is_listed(std::string_view word, std::string_view list) {
@@ -101,30 +167,11 @@ std::vector<SqlStatement> statements_in(std::string_view sql) {
   return statements;
 }
 
-std::vector<std::pair<std::string, std::string>> inserted_strings(std::string_view sql) {
-  std::vector<std::pair<std::string, std::string>> strings;
-  std::vector<std::string> columns;
-  std::size_t column = 0;
-  int depth = 0, rows_depth = -1;
-  for (const SqlToken& token : tokens_in(sql)) {
-    const bool opens = token.text == "(" || token.text == "[";
-    depth += opens ? 1 : token.text == ")" || token.text == "]" ? -1 : 0;
-    if (equal_ignoring_case(token.text, "values")) {
-      rows_depth = depth;
-    } else if (rows_depth < 0) {
-      if (opens) columns.clear();
-      if (token.is_name()) columns.push_back(token.name());
-    } else if (depth <= rows_depth) {
-      column = 0;
-      if (token.is_name()) rows_depth = -1;
-    } else if (token.text == "," && depth == rows_depth + 1) {
-      ++column;
-    } else if (token.text.ends_with('\'') && column < columns.size()) {
-      const std::size_t start = token.text.find('\'') + 1;
-      strings.emplace_back(columns[column], token.text.substr(start, token.text.size() - start - 1));
-    }
-  }
-  return strings;
+void add_secrets(std::string_view sql, const ColumnNames& tables, Secrets& secrets) {
+  std::vector<SqlToken> tokens = tokens_in(sql);
+  std::erase_if(tokens, [](const SqlToken& token) { return token.kind == SqlToken::Kind::space; });
+  add_inserted_secrets(tokens, tables, secrets);
+  add_compared_secrets(tokens, secrets);
 }
 
 std::string with_parameters(std::string_view sql, const std::vector<std::optional<std::string>>& values) {

@@ -1,11 +1,13 @@
 // The words of SQL statements. Nothing here knows the grammar: only the server parses SQL.
 #pragma once
 
+#include <map>
 #include <optional>
 #include <string>
 #include <string_view>
-#include <utility>
 #include <vector>
+
+#include "sim/application/secrets.hpp"
 
 namespace lockstep::application::postgres {
 
@@ -21,8 +23,11 @@ struct SqlStatement {
 
 bool is_listed(std::string_view word, std::string_view list);
 std::vector<SqlStatement> statements_in(std::string_view sql);
-/// Each string literal in `(columns) VALUES (...), (...)`, without its quotes, after the name of its column.
-std::vector<std::pair<std::string, std::string>> inserted_strings(std::string_view sql);
+
+/// By table, in their order.
+using ColumnNames = std::map<std::string, std::vector<std::string>>;
+/// The strings that are inserted into a column with a secret's name, or follow that name in one expression.
+void add_secrets(std::string_view sql, const ColumnNames& tables, Secrets& secrets);
 
 /// On one line, with the known values in the place of $1, $2, ...
 std::string with_parameters(std::string_view sql, const std::vector<std::optional<std::string>>& values);

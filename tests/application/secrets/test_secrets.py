@@ -26,6 +26,10 @@ def test_services(sim: Simulation) -> None:
         db.execute("SELECT * FROM users")
         db.execute("INSERT INTO users (name, password) VALUES (concat('b', 'ob'), %s)", [hidden("insert")])
         db.execute("UPDATE users SET password = %s", [hidden("update")])
+        db.execute("INSERT INTO users VALUES ('cy', %s)", [hidden("positional")])
+        sim.redis.eval("redis.call('hset', KEYS[1], 'password', ARGV[1])", 1, "user:2", hidden("script"))
+        sim.redis.eval("return redis.call('get', KEYS[1]) == ARGV[1]", 1, "stripe:api_key", hidden("compared"))
+        sim.redis.sadd("api_keys", hidden("member"))
         mail.record(os.environ["MAIL_API_KEY"], password="QZQZ-literal", token=1234567890, lock_token="holder-a1b2c3")
         requests.post("https://bank.example/token", params={"api_key": hidden("query")},
                       data={"client_secret": hidden("body")}, headers={"Authorization": "Bearer " + hidden("header")})
