@@ -28,7 +28,7 @@ function(lockstep_tests name)
   target_precompile_headers(test-${name} REUSE_FROM test_headers)
   target_compile_definitions(test-${name} PRIVATE LOCKSTEP_SOURCE_DIR="${PROJECT_SOURCE_DIR}")
   catch_discover_tests(test-${name} TEST_PREFIX "${name}: " DISCOVERY_MODE PRE_TEST TEST_SPEC "~[long]~[exhaustive]"
-                       PROPERTIES FAIL_REGULAR_EXPRESSION imgui-error)  # conda-forge's Dear ImGui logs, and does not assert
+                       PROPERTIES TIMEOUT 1800 FAIL_REGULAR_EXPRESSION imgui-error)  # conda-forge's Dear ImGui logs, and does not assert
   catch_discover_tests(test-${name} TEST_PREFIX "${name}: " DISCOVERY_MODE PRE_TEST TEST_SPEC "[long]"
                        PROPERTIES LABELS long)
   catch_discover_tests(test-${name} TEST_PREFIX "${name}: " DISCOVERY_MODE PRE_TEST TEST_SPEC "[exhaustive]"

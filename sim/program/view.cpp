@@ -63,6 +63,8 @@ Action add_view(CLI::App& app, const CommandContext& context) {
           ->expected(0, 1)
           ->type_name("[FOLDER]");
   const CLI::Option* const present = command->add_flag("--present")->description("The stage fills the window, and a click injects a fault");
+  // The checkout's script acts on it. An installed viewer is optimised anyway.
+  command->add_flag("--optimised,--optimized")->description("In a checkout: build and open the viewer that searches faster");
   auto real = std::make_shared<std::string>();
   command->add_option("--real", *real, "Compare with this real run of the scenario, from confirm --out")->type_name("FILE");
   return [path, folder, course, present, real, context] {
