@@ -146,8 +146,8 @@ ReadExercise read_exercise(Json values, const std::string& path) {
   exercise.may_change = allowed_pointers(exercise, answer);
   for (std::size_t i = 0; i < exercise.scenario.faults.size(); ++i)
     if (may_be_removed(exercise, i) && exercise.faults_min > 0) --exercise.faults_min;
-  if (!exercise.fault_model.empty() && (!exercise.is_fix || exercise.goal.never.empty()))
-    return {std::nullopt, {{"/fault_model", "", R"(needs a "goal" with "never" and without "sometimes")", ""}}};
+  if (!exercise.fault_model.empty() && (exercise.is_fix ? exercise.goal.never : exercise.goal.sometimes).empty())
+    return {std::nullopt, {{"/fault_model", "", R"(needs a "goal" with "never" or "sometimes")", ""}}};
   return {std::move(exercise), {}};
 }
 
@@ -183,7 +183,9 @@ std::string rules_text(const Exercise& exercise) {
   for (const NumberExpectation& number : exercise.goal.numbers) goal.push_back(number.text);
   std::string text =
       fmt::format("Goal: {}. May change: {}.", fmt::join(goal, "; "), fmt::join(exercise.may_change, ", "));
-  if (!exercise.fault_model.empty())
+  if (!exercise.fault_model.empty() && !exercise.is_fix)
+    text += fmt::format(" Allowed faults: {}.", exercise.fault_model);
+  else if (!exercise.fault_model.empty())
     text +=
         fmt::format(" Fault model: {} of {}.", exercise.max_faults == 1 ? "any one" : "any two", exercise.fault_model);
   else if (exercise.is_fix)
