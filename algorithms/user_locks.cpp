@@ -7,6 +7,7 @@
 #include "algorithms/lua/lua_lock.hpp"
 #include "algorithms/redis/fencing.hpp"
 #include "algorithms/user/lock_call.hpp"
+#include "sim/services/redis/argv/command_table.hpp"
 #include "sim/services/redis/command_payloads.hpp"
 
 namespace lockstep {
@@ -69,6 +70,11 @@ std::string add_terms_of_scenario(const LockOptions& options, Terms& terms) {
     return fmt::format("declares {} permits, but the scenario's \"permits\" is {}", terms.permits, *permits);
   terms.permits = permits.value_or(terms.permits);
   return "";
+}
+
+bool is_redis_command(std::string_view name) {
+  const redis::CommandSpec* container = nullptr;
+  return redis::find_command({&name, 1}, container) != nullptr || container != nullptr;
 }
 
 KeyHint key_hint_of(const Payload& payload, std::string_view lock) {

@@ -102,6 +102,7 @@ Call LuaLock::make_call(const Thread& thread, Resource resource) {
   call.last_sent = client_->now(ClockKind::monotonic);
   call.client = client_;
   call.lua = thread.get();
+  call.position = CodePosition::Kind::lua;
   return call;
 }
 
@@ -118,6 +119,7 @@ Task<void> LuaLock::run(Call& call, int arguments) {
     const Interpreter::Status status = interpreter_->resume(call.lua, values);
     current_ = nullptr;
     if (status == Interpreter::Status::failed) fail_lock(interpreter_->error());
+    if (call.position) client_->note_position(*call.position, status == Interpreter::Status::waits ? call.line : 0);
     if (status == Interpreter::Status::returned) break;
     Task<int> wait = std::move(call.wait);
     values = co_await std::move(wait);
@@ -218,6 +220,7 @@ Task<AcquireResult> LuaLock::extend(Client&, Lease lease) {
   const Thread thread(interpreter_);
   Call call = make_call(thread, lease.resource);
   call.owner = lease.owner.value;
+  call.position = CodePosition::Kind::lua_extend;
   push_call(call, "extend", leases_.handle_of(lease));
   co_await run(call, 1);
   call.mark(outcome_of(call.lua) == Outcome::yes ? LuaMark::Kind::renews : LuaMark::Kind::fails_to_renew);

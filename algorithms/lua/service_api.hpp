@@ -24,6 +24,7 @@ struct Call : LockCall {
   std::uint64_t session = 0;                        ///< to which the last key that it has asked for belongs
   int entry_line = 0;                               ///< where its function begins
   bool has_result = false;
+  std::optional<CodePosition::Kind> position{};  ///< nothing: it is spawned, and its line is not recorded
 
   /// Sets `line` and `callers`. `running`: its own thread, or that of a pcall.
   void note_lines(lua_State* running);

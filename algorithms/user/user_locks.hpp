@@ -40,6 +40,9 @@ struct KeyHint {
 };
 KeyHint key_hint_of(const Payload& payload, std::string_view lock);
 
+/// Whether a user's lock can send a Redis command of this name.
+bool is_redis_command(std::string_view name);
+
 /// The row of the lock of --lock-command.
 inline constexpr std::string_view command_algorithm = "command";
 

@@ -8,6 +8,7 @@
 
 #include "sim/check/words.hpp"
 #include "sim/confirm/program_events.hpp"
+#include "sim/scenario/triggers.hpp"
 #include "sim/trace/wire_operations.hpp"
 
 namespace lockstep::confirm {
@@ -40,7 +41,7 @@ class PointFinder {
         burst_gap_(60ms + 2 * scenario.network.one_way_delay.expected()) {}
 
   std::optional<FaultPoint> find(const FaultSpec& fault) const {
-    const std::optional<std::size_t> index = trigger_of(*fault.when);
+    const std::optional<std::size_t> index = find_trigger(trace_, *fault.when);
     if (!index) return std::nullopt;
     const Fact& trigger = facts_[*index];
     const bool is_clients = trigger.process && trace_.role_of(trigger.process) == Role::client;
@@ -94,21 +95,6 @@ class PointFinder {
            trace_.role_of(fact.peer) == Role::node;
   }
   bool names_lock(const Fact& request) const { return request.resource && run_.history.is_lock(request.resource); }
-
-  std::optional<std::size_t> trigger_of(const TriggerSpec& when) const {
-    const auto fits = [this](const std::string& name, auto id) {
-      return name.empty() || (id && trace_.name_of(id) == name);
-    };
-    std::uint64_t matched = 0;
-    for (std::size_t i = 0; i < facts_.size(); ++i) {
-      const Fact& fact = facts_[i];
-      if (fact.kind == when.fact && fits(when.process, fact.process) && fits(when.peer, fact.peer) &&
-          fits(when.resource, fact.resource) && (when.operation == no_operation || when.operation == fact.operation) &&
-          ++matched == when.nth)
-        return i;
-    }
-    return std::nullopt;
-  }
 
   /// The last one that names a lock, or else the last one.
   std::optional<std::size_t> last_request_of_instant(std::size_t from) const {

@@ -15,6 +15,7 @@
 #include "sim/model/lease.hpp"
 #include "sim/model/pending_replies.hpp"
 #include "sim/model/request.hpp"
+#include "sim/trace/code_position.hpp"
 #include "sim/trace/ids.hpp"
 #include "sim/trace/lua_mark.hpp"
 #include "sim/trace/payload.hpp"
@@ -50,6 +51,7 @@ class Client {
   /// Stores the payload of a request.
   PayloadId add_payload(std::shared_ptr<const Payload> payload);
   void add_lua_mark(LuaMark mark);
+  void note_position(CodePosition::Kind kind, int line);
   /// The payload of a reply. Valid until the run ends.
   const Payload& payload(PayloadId id) const;
 

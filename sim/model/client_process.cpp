@@ -255,6 +255,9 @@ void Client::add_lua_mark(LuaMark mark) {
   mark.client = process_->id();
   if (process_->recorder().on()) process_->recorder().trace().add_lua_mark(mark);
 }
+void Client::note_position(CodePosition::Kind kind, int line) {
+  process_->recorder().record_position(process_->id(), kind, line);
+}
 const Payload& Client::payload(PayloadId id) const { return process_->recorder().trace().payload(id); }
 
 void Client::close_connection(NodeId node) { process_->close_connection(node); }

@@ -55,6 +55,9 @@ struct Trigger {
   Operation operation = no_operation;
   std::uint64_t nth = 1;  ///< the n-th fact that matches
   Operation alias = no_operation;  ///< matches as `operation` does: the same request, from a user's lock
+  std::string command{};           ///< matches too, in the payload of one of the `carriers`
+  OperationSet carriers{};
+  OperationSet operations{};       ///< these match too
 };
 
 struct Fault {

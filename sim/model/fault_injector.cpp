@@ -58,18 +58,10 @@ std::string FaultInjector::name_of(std::size_t index) const {
   return "fault/" + (name.empty() ? std::to_string(index) : name);
 }
 
-bool FaultInjector::matches(const Trigger& trigger, const Fact& fact) const {
-  return fact.kind == trigger.fact && (!trigger.process || fact.process == trigger.process) &&
-         (!trigger.peer || fact.peer == trigger.peer) && (!trigger.resource || fact.resource == trigger.resource) &&
-         (trigger.operation == no_operation || fact.operation == trigger.operation ||
-          (trigger.alias != no_operation && fact.operation == trigger.alias));
-}
-
 void FaultInjector::saw(const Fact& fact) {
   for (const std::size_t index : watching_) {
     Armed& armed = faults_[index];
-    if (!matches(*armed.fault.when, fact)) continue;
-    if (++armed.matched == armed.fault.when->nth) trigger(index);
+    if (armed.count.add(*armed.fault.when, fact, network_->trace())) trigger(index);
   }
 }
 

@@ -12,6 +12,7 @@
 #include "sim/model/fault.hpp"
 #include "sim/model/network.hpp"
 #include "sim/model/recorder.hpp"
+#include "sim/model/trigger_count.hpp"
 
 namespace lockstep {
 
@@ -41,7 +42,7 @@ class FaultInjector : public Recorder::Watcher {
   struct Armed {  // a fault and what it draws from
     Fault fault;
     Stream intervals, delays, lengths, chances, picks;
-    std::uint64_t matched = 0;
+    TriggerCount count{};
     std::size_t links_in_force = 0;  // begun and not ended
     TrueTime first_begin = TrueTime::max();
   };
@@ -76,7 +77,6 @@ class FaultInjector : public Recorder::Watcher {
   /// Sets what the faults of this kind that are in force on `process` amount to together.
   void apply_together(FaultKind kind, ProcessId process);
   static constexpr std::uint32_t no_life = ~std::uint32_t{0};
-  bool matches(const Trigger& trigger, const Fact& fact) const;
 
   Simulator* simulator_;
   Network* network_;

@@ -182,6 +182,7 @@ class Network {
   void add_loss(ProcessId from, ProcessId to, double loss);
 
   std::uint64_t delivered() const { return delivered_; }
+  const Trace& trace() const { return recorder_->trace(); }
 
  private:
   struct alignas(64) Wire {  // one direction of a connection: one cache line

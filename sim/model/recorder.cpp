@@ -21,6 +21,10 @@ void Recorder::record_detail(Detail detail) {
   trace_->add_detail(std::move(detail));
 }
 
+void Recorder::keep_position(ProcessId client, CodePosition::Kind kind, int line) {
+  trace_->add_position({kind, line, client, simulator_->now(), trace_->facts().size()});
+}
+
 void Recorder::keep(Fact fact, std::int64_t note) {
   if (fact.resource.value < lock_of_key_.size() && lock_of_key_[fact.resource.value]) [[unlikely]]
     fact.resource = lock_of_key_[fact.resource.value];

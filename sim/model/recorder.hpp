@@ -45,9 +45,13 @@ class Recorder {
   /// Of the present instant. A queue that has not changed is left out, and an entry without a client keeps the one it had.
   /// Needs: wants_details().
   void record_detail(Detail detail);
+  void record_position(ProcessId client, CodePosition::Kind kind, int line) {
+    if (wants_details_) [[unlikely]] keep_position(client, kind, line);
+  }
 
  private:
   void keep(Fact fact, std::int64_t note = 0);
+  void keep_position(ProcessId client, CodePosition::Kind kind, int line);
 
   const Simulator* simulator_;
   Trace* trace_;

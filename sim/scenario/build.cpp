@@ -14,6 +14,7 @@
 #include "sim/scenario/format/client_defaults.hpp"
 #include "sim/scenario/format/vocabulary.hpp"
 #include "sim/scenario/program.hpp"
+#include "sim/scenario/triggers.hpp"
 
 namespace lockstep {
 namespace {
@@ -96,7 +97,7 @@ struct BuiltWorld::Parts {
   const LockPlace& place_of(const ClientSpec& client);
   void add_clients();
   void add_faults();
-  std::vector<BoundStep> bind(const std::vector<Step>& steps);
+  std::vector<BoundStep> bind(const std::vector<Step>& steps, int& lines);
   void collect_locks(const std::vector<Step>& steps, std::vector<std::string>& names, std::set<std::string>& seen);
   std::vector<std::pair<ProcessId, ProcessId>> directions(const FaultSpec& spec);
   Fault resolve(const FaultSpec& spec);
@@ -234,12 +235,13 @@ void BuiltWorld::Parts::name_locks() {
   place.has_failover = std::any_of(place.nodes.begin(), place.nodes.end(), is_place);
 }
 
-std::vector<BoundStep> BuiltWorld::Parts::bind(const std::vector<Step>& from) {
+std::vector<BoundStep> BuiltWorld::Parts::bind(const std::vector<Step>& from, int& lines) {
   std::vector<BoundStep> bound;
   bound.reserve(from.size());
   for (const Step& step : from) {
     BoundStep& one = bound.emplace_back();
     one.step = &step;
+    one.line = ++lines;
     switch (step.kind) {
       case StepKind::acquire:
       case StepKind::release:
@@ -254,7 +256,7 @@ std::vector<BoundStep> BuiltWorld::Parts::bind(const std::vector<Step>& from) {
         one.store = NodeId(processes.at(step.name.substr(0, step.name.find('/'))).value);
         break;
       case StepKind::loop:
-        one.body = bind(step.body);
+        one.body = bind(step.body, lines);
         break;
       default:
         break;
@@ -284,7 +286,8 @@ void BuiltWorld::Parts::add_clients() {
     ClientProcess& client = world.add_client(spec.name, hosts.at(spec.name), clocks);
     processes[spec.name] = client.id();
     if (auto router = installation->router(spec.name)) client.set_router(std::move(router));
-    steps.push_back(bind(spec.does));
+    int lines = 0;
+    steps.push_back(bind(spec.does, lines));
     const LockOptions& lock = scenario.algorithm_of(spec);
     const Algorithm* algorithm = substitutes.lock ? substitutes.lock(lock.name) : find_algorithm(lock.name);
     if (algorithm == nullptr) throw RunError("there is no lock \"" + lock.name + "\"");
@@ -362,15 +365,10 @@ Fault BuiltWorld::Parts::resolve(const FaultSpec& spec) {
   }
   if (spec.when) {
     const auto process = [this](const std::string& name) { return name.empty() ? ProcessId() : processes.at(name); };
-    fault.when = Trigger{.fact = spec.when->fact,
-                         .process = process(spec.when->process),
-                         .peer = process(spec.when->peer),
-                         .resource = spec.when->resource.empty() ? Resource() : resource(spec.when->resource),
-                         .operation = spec.when->operation,
-                         .nth = spec.when->nth};
-    for (const OperationWords& own : service_of(scenario).words->operations)
-      if (own.has_payload && spec.when->operation != no_operation && own.also == name_of(spec.when->operation))
-        fault.when->alias = own.operation;
+    fault.when = unbound_trigger(*spec.when, service_of(scenario).words);
+    fault.when->process = process(spec.when->process);
+    fault.when->peer = process(spec.when->peer);
+    if (!spec.when->resource.empty()) fault.when->resource = resource(spec.when->resource);
   }
   return fault;
 }

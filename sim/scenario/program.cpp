@@ -62,6 +62,7 @@ Task<void> ClientProgram::do_all(Client& client) {
   if (jobs_ != nullptr && jobs_->every) co_await do_planned_jobs(client);
   if (jobs_ != nullptr && jobs_->between) co_await do_jobs(client);
   co_await run_steps(client, *steps_);
+  client.note_position(CodePosition::Kind::step, 0);
   co_await memory_->lock->end(client);
 }
 
@@ -97,6 +98,7 @@ Task<ClientProgram::Flow> ClientProgram::run_steps(Client& client, const std::ve
     co_await client.strand().checkpoint();
     const std::span<const BoundStep> rest = std::span(steps).subspan(i);
     if (skips(rest)) continue;
+    world_->recorder().record_position(client.process().id(), CodePosition::Kind::step, bound.line);
     switch (step.kind) {
       case StepKind::acquire: {
         const Flow flow = co_await acquire(client, bound);

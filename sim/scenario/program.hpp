@@ -24,6 +24,7 @@ struct BoundStep {
   Resource resource{};  ///< the lock or the register
   NodeId store{};       ///< for steps that ask a store
   std::vector<BoundStep> body;
+  int line = 0;         ///< see CodePosition; zero: a step of a job
 };
 
 /// The steps of a worker's job: the same for all, with the lock, the register and the length of the one that it is at.

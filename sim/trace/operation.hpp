@@ -41,6 +41,7 @@ class OperationSet {
   constexpr OperationSet(std::initializer_list<Operation> list) {
     for (const Operation operation : list) words_[word(operation)] |= bit(operation);
   }
+  constexpr void add(Operation operation) { words_[word(operation)] |= bit(operation); }
   constexpr bool has(Operation operation) const { return (words_[word(operation)] & bit(operation)) != 0; }
 
  private:

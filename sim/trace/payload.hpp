@@ -7,6 +7,7 @@
 #include <array>
 #include <cstdint>
 #include <string>
+#include <string_view>
 #include <vector>
 
 namespace lockstep {
@@ -23,6 +24,8 @@ class Payload {
   virtual std::string source() const { return ""; }
   /// Of a request to etcd or ZooKeeper: the key that it seems to use for its lock, if any.
   virtual std::string guessed_key() const { return ""; }
+  /// Whether it is this Redis command, in any case. Further words, as in "SET NX PX", are options that it must have.
+  virtual bool is_command(std::string_view /*words*/) const { return false; }
 
   int lua_line = 0;  ///< of the Lua lock that sends the request
   LuaCallers lua_callers{};

@@ -17,6 +17,7 @@ inline constexpr Operation raise_fence{17};   ///< tell the store our fencing to
 
 /// What the store itself tests, in the same step: right with a lock or without one.
 inline constexpr OperationSet tested{write_if, decrement};
+inline constexpr OperationSet writes{write, write_fenced, write_if, add, decrement};
 
 }  // namespace lockstep::store::op
 // clang-format on

@@ -11,6 +11,7 @@
 #include <string_view>
 #include <vector>
 
+#include "sim/trace/code_position.hpp"
 #include "sim/trace/detail.hpp"
 #include "sim/trace/fact.hpp"
 #include "sim/trace/lua_mark.hpp"
@@ -110,6 +111,8 @@ class Trace {
   /// In order; only with RunOptions::records_details.
   std::span<const Detail> details() const { return details_; }
   void add_detail(Detail detail) { details_.push_back(std::move(detail)); }
+  std::span<const CodePosition> positions() const { return positions_; }
+  void add_position(const CodePosition& position) { positions_.push_back(position); }
 
   std::span<const Fact> facts() const { return facts_; }
   std::uint64_t digest() const;
@@ -135,6 +138,7 @@ class Trace {
   std::vector<std::pair<std::size_t, std::int64_t>> notes_;
   std::vector<std::pair<Resource, Resource>> keys_;
   std::vector<Detail> details_;
+  std::vector<CodePosition> positions_;
   std::vector<Resource> rival_keys_;
   std::vector<LuaMark> lua_marks_;
   Terms terms_;

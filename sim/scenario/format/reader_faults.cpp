@@ -2,6 +2,7 @@
 #include <algorithm>
 #include <set>
 
+#include "algorithms/user/user_locks.hpp"
 #include "sim/kernel/ascii.hpp"
 #include "sim/kernel/phrases.hpp"
 #include "sim/services/list/services.hpp"
@@ -16,15 +17,29 @@ namespace lockstep::reading {
 namespace {
 
 /// Of a name that several services have, the scenario's own service is meant.
-std::optional<Operation> read_operation(const JsonCursor& at, const Reading& reading) {
-  if (at.is_text()) {
-    for (const OperationWords& own : service_of(reading.scenario).words->operations)
-      if (equal_ignoring_case(own.name, at.value().get_ref<const std::string&>())) return own.operation;
-    for (const Operation operation : all_operations())
-      if (equal_ignoring_case(name_of(operation), at.value().get_ref<const std::string&>())) return operation;
-  }
-  one_of(at, "an operation", operation_names());
+std::optional<Operation> operation_named(const std::string& name, const Scenario& scenario) {
+  for (const OperationWords& own : service_of(scenario).words->operations)
+    if (equal_ignoring_case(own.name, name)) return own.operation;
+  for (const Operation operation : all_operations())
+    if (equal_ignoring_case(name_of(operation), name)) return operation;
   return std::nullopt;
+}
+
+void read_operation(const JsonCursor& at, const Reading& reading, TriggerSpec& trigger) {
+  const Scenario& scenario = reading.scenario;
+  const auto has_users_lock = [&scenario](const ClientSpec& client) {
+    const LockOptions& lock = scenario.algorithm_of(client);
+    return lua_source_of(lock) != nullptr || lock.name == command_algorithm;
+  };
+  const std::string name = at.is_text() ? at.value().get<std::string>() : "";
+  if (const std::optional<Operation> operation = operation_named(name, scenario))
+    trigger.operation = *operation;
+  else if (equal_ignoring_case(name, any_write))
+    trigger.command = any_write;
+  else if (is_redis_command(name) && std::any_of(scenario.clients.begin(), scenario.clients.end(), has_users_lock))
+    trigger.command = name;
+  else
+    one_of(at, "an operation", operation_names());
 }
 
 /// A lock or a register, whichever the name is.
@@ -78,7 +93,7 @@ TriggerSpec read_trigger(const JsonCursor& at, Reading& reading) {
     by_fact = false;
     trigger.fact = word.fact;
     if (word.names_operation) {
-      trigger.operation = read_operation(value, reading).value_or(no_operation);
+      read_operation(value, reading, trigger);
       if (word.fact == FactKind::command_executed && is_client) {
         value.complain("never happens: " + quote(trigger.process) +
                        " is a client, and only nodes and stores execute commands");
@@ -100,8 +115,7 @@ TriggerSpec read_trigger(const JsonCursor& at, Reading& reading) {
       for (const FactWords& own : service_of(reading.scenario).words->facts)
         if (own.name == *fact) trigger.fact = own.kind;
     }
-    if (const auto operation = object.take("operation"))
-      trigger.operation = read_operation(*operation, reading).value_or(no_operation);
+    if (const auto operation = object.take("operation")) read_operation(*operation, reading, trigger);
   }
   if (!has_lock) {
     if (const auto peer = object.take("peer")) trigger.peer = resolve_one(*peer, Roles::any, reading).value_or("");

@@ -177,6 +177,8 @@ struct JobsSpec {
   friend bool operator==(const JobsSpec&, const JobsSpec&) = default;
 };
 
+inline constexpr std::string_view any_write = "any write";
+
 /// {"when": {...}}: a fact of the trace. Empty strings and absent values match anything.
 struct TriggerSpec {
   FactKind fact{};
@@ -185,6 +187,7 @@ struct TriggerSpec {
   std::string resource;
   Operation operation = no_operation;  ///< none: any
   std::uint64_t nth = 1;                  ///< the n-th fact that matches
+  std::string command{};  ///< instead of `operation`: a Redis command of a user's lock, or any_write
 
   friend bool operator==(const TriggerSpec&, const TriggerSpec&) = default;
 };

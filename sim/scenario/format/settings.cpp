@@ -82,6 +82,7 @@ std::string words_of(const TriggerSpec& trigger) {
     if (word.fact == trigger.fact && !trigger.process.empty()) event = word.name;
   text.append(" ").append(event);
   if (trigger.operation != no_operation) text += " " + std::string(name_of(trigger.operation));
+  if (!trigger.command.empty()) text += " " + trigger.command;
   if (!trigger.peer.empty()) text += " with " + trigger.peer;
   if (!trigger.resource.empty()) text += " " + trigger.resource;
   return trigger.nth == 1 ? text : fmt::format("{} (occurrence {})", text, trigger.nth);

@@ -16,22 +16,23 @@ using writing::word;
 Json trigger_of(const TriggerSpec& trigger) {
   Json object = Json::object();
   if (!trigger.process.empty()) object["process"] = trigger.process;
+  const std::string operation = trigger.operation == no_operation ? trigger.command : std::string(name_of(trigger.operation));
   const TriggerWord* found = nullptr;
   for (const TriggerWord& candidate : trigger_words()) {
     if (candidate.fact != trigger.fact) continue;
     const bool fits = candidate.names_operation
-                          ? trigger.operation != no_operation
-                          : !trigger.resource.empty() && trigger.operation == no_operation && trigger.peer.empty();
+                          ? !operation.empty()
+                          : !trigger.resource.empty() && operation.empty() && trigger.peer.empty();
     if (fits) found = &candidate;
   }
   if (found != nullptr && !found->names_operation) {
     object[std::string(found->name)] = trigger.resource;
   } else {
     if (found != nullptr) {
-      object[std::string(found->name)] = std::string(name_of(trigger.operation));
+      object[std::string(found->name)] = operation;
     } else {
       object["fact"] = std::string(name_of(trigger.fact));
-      if (trigger.operation != no_operation) object["operation"] = std::string(name_of(trigger.operation));
+      if (!operation.empty()) object["operation"] = operation;
     }
     if (!trigger.peer.empty()) object["peer"] = trigger.peer;
     if (!trigger.resource.empty()) object["resource"] = trigger.resource;

@@ -15,6 +15,7 @@
 #include "sim/input/units.hpp"
 #include "sim/kernel/phrases.hpp"
 #include "sim/scenario/format/vocabulary.hpp"
+#include "sim/scenario/triggers.hpp"
 #include "sim/search/shrink/edits.hpp"
 #include "sim/services/list/words.hpp"
 #include "sim/trace/store_operations.hpp"
@@ -40,15 +41,8 @@ std::string roughly(const Distribution& length) {
 
 /// The event that set the fault off.
 const Fact* trigger_in(const Run& run, const TriggerSpec& when) {
-  const Trace& trace = run.trace;
-  std::uint64_t left = when.nth;
-  for (const Fact& fact : trace.facts())
-    if (fact.kind == when.fact && (when.process.empty() || trace.name_of(fact.process) == when.process) &&
-        (when.peer.empty() || trace.name_of(fact.peer) == when.peer) &&
-        (when.resource.empty() || trace.name_of(fact.resource) == when.resource) &&
-        (when.operation == no_operation || fact.operation == when.operation) && --left == 0)
-      return &fact;
-  return nullptr;
+  const std::optional<std::size_t> event = find_trigger(run.trace, when);
+  return event ? &run.trace.facts()[*event] : nullptr;
 }
 
 /// "GET", "the read": what was asked in the exchange that this event belongs to.

@@ -70,7 +70,7 @@ class StagePainter {
     room.left =
         write(pen_, room, {fmt::format("{:.3f} s", seconds)}, Face::strong, look_.quiet, Align::left).right + em_;
     std::vector<std::string> pills = snapshot.violations;
-    if (snapshot.further_flights > 0 && shows_flights())
+    if (snapshot.further_flights > 0 && in_.has_flights && shows_flights())
       pills.push_back('+' + counted(snapshot.further_flights, "message"));
     float wanted = 0;
     for (std::size_t i = 0; i < pills.size(); ++i) {
@@ -170,6 +170,7 @@ class StagePainter {
 
   std::vector<Arrow> arrows_now() const {
     std::vector<Arrow> arrows;
+    if (!in_.has_flights) return arrows;
     if (shows_flights()) {
       for (const Flight& flight : stage_.snapshot.flights)
         arrows.push_back({stage_.layout.curve(flight.from, flight.to, 0.4F * em_), flight.reach, false,

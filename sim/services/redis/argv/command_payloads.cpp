@@ -1,5 +1,8 @@
 #include "sim/services/redis/command_payloads.hpp"
 
+#include <algorithm>
+
+#include "sim/kernel/ascii.hpp"
 #include "sim/services/redis/data.hpp"
 #include "sim/services/redis/errors.hpp"
 #include "sim/services/redis/lock_service.hpp"
@@ -12,6 +15,17 @@ std::string CommandPayload::text() const {
   std::string line;
   for (const std::string& argument : argv) line += (line.empty() ? "" : " ") + abbreviated(argument, 24);
   return abbreviated(line, 120);
+}
+
+bool CommandPayload::is_command(std::string_view words) const {
+  if (argv.empty() || !equal_ignoring_case(argv[0], words.substr(0, words.find(' ')))) return false;
+  while (words.find(' ') != std::string_view::npos) {
+    words.remove_prefix(words.find(' ') + 1);
+    const std::string_view option = words.substr(0, words.find(' '));
+    if (std::none_of(argv.begin() + 1, argv.end(), [&](auto& word) { return equal_ignoring_case(word, option); }))
+      return false;
+  }
+  return true;
 }
 
 std::string OutputPayload::text() const {
