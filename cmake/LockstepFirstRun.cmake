@@ -42,9 +42,11 @@ if(LOCKSTEP_HAS_WINDOW)
   set_source_files_properties(${commands} PROPERTIES UNITY_GROUP viz)
   add_executable(lockstep-viz-plain EXCLUDE_FROM_ALL ${commands})
   lockstep_unoptimised(lockstep-viz-plain picture,stage,viz_story search viz,viewer)
-  # The command `view` starts the lockstep-viz of its own folder.
-  set_target_properties(lockstep-viz-plain PROPERTIES OUTPUT_NAME lockstep-viz
-                                                      RUNTIME_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/plain)
+  # The command `view` starts the lockstep-viz of its own folder. That is a link: with this OUTPUT_NAME, Ninja would build
+  # this program for the target lockstep-viz.
+  set_target_properties(lockstep-viz-plain PROPERTIES RUNTIME_OUTPUT_DIRECTORY ${CMAKE_RUNTIME_OUTPUT_DIRECTORY}/plain)
+  add_custom_command(TARGET lockstep-viz-plain POST_BUILD
+    COMMAND ${CMAKE_COMMAND} -E create_symlink lockstep-viz-plain $<TARGET_FILE_DIR:lockstep-viz-plain>/lockstep-viz)
   target_compile_definitions(lockstep-viz-plain
     PRIVATE LOCKSTEP_UNOPTIMISED $<TARGET_PROPERTY:lockstep_viewer,COMPILE_DEFINITIONS>)
   lockstep_link_files(lockstep-viz-plain viz_lab teach choose exports commands report analysis format)
