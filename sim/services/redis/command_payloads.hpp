@@ -19,7 +19,7 @@ struct CommandPayload : Payload {
   std::vector<std::string> argv;
 
   std::string text() const override;
-  bool is_command(std::string_view words) const override;
+  bool is_command(std::string_view name) const override;
 };
 
 /// Of a reply without an error: what the server has written to the connection. The reply's `token` stands for the value

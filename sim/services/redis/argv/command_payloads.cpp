@@ -17,11 +17,11 @@ std::string CommandPayload::text() const {
   return abbreviated(line, 120);
 }
 
-bool CommandPayload::is_command(std::string_view words) const {
-  if (argv.empty() || !equal_ignoring_case(argv[0], words.substr(0, words.find(' ')))) return false;
-  while (words.find(' ') != std::string_view::npos) {
-    words.remove_prefix(words.find(' ') + 1);
-    const std::string_view option = words.substr(0, words.find(' '));
+bool CommandPayload::is_command(std::string_view name) const {
+  if (argv.empty() || !equal_ignoring_case(argv[0], name.substr(0, name.find(' ')))) return false;
+  while (name.find(' ') != std::string_view::npos) {
+    name.remove_prefix(name.find(' ') + 1);
+    const std::string_view option = name.substr(0, name.find(' '));
     if (std::none_of(argv.begin() + 1, argv.end(), [&](auto& word) { return equal_ignoring_case(word, option); }))
       return false;
   }
