@@ -34,12 +34,36 @@ void wrap_notes(std::vector<Note>& notes, std::size_t rows, float width, float h
   }
 }
 
+/// Without the one that the clock shows.
+std::vector<Note> notes_in_box(const BoxState& state, std::size_t badges) {
+  std::vector<Note> notes = state.notes;
+  std::erase_if(notes, [&](const Note& note) { return !state.offset.empty() && note.text.back() == state.offset; });
+  if (state.badges.size() > badges) notes.push_back({{fmt::format("+{} more locks", state.badges.size() - badges)}});
+  return notes;
+}
+
+/// A wait takes the place of a badge, and so does the cross of a crash.
+std::size_t badges_in_box(const Box& box, const BoxState& state, std::size_t badges) {
+  if (box.role == Role::monitor) return 0;
+  const bool has_cross = state.halt == Halt::crashed && state.badges.empty() && state.notes.empty();
+  return std::min(badges, state.badges.size() + (state.waited || has_cross ? 1U : 0U));
+}
+
 }  // namespace
 
 using picture::Look;
 using picture::Tone;
 
 const Colour candidate_colour(0xFFC857);
+
+float BoxPainter::height_for(float width, const Box& box, const BoxState& state, std::size_t badges) const {
+  if (box.is_group()) return heading_height + badge_height + 3 * note_height + 0.25F;
+  std::vector<Note> notes = notes_in_box(state, badges);
+  wrap_notes(notes, SIZE_MAX, width - 0.8F * em, pen.smallest);
+  const float content = static_cast<float>(badges_in_box(box, state, badges)) * badge_height +
+                        static_cast<float>(notes.size()) * note_height;
+  return heading_height + std::max(content, box.role == Role::monitor ? 0 : badge_height) + 0.25F;
+}
 
 void BoxPainter::paint(const Area& area, const Box& box, const BoxState& state, std::size_t badges) const {
   const Colour own = box.role == Role::client ? look.client(box.colour) : look.faint;
@@ -56,20 +80,17 @@ void BoxPainter::paint(const Area& area, const Box& box, const BoxState& state, 
     rest.top += height * em;
     return row;
   };
-  std::vector<Note> notes = state.notes;
+  std::vector<Note> notes = notes_in_box(state, badges);
   if (box.is_group()) {
     paint_dots(take(rest.height() / em - 2 * note_height), state, box.role == Role::client ? own : look.ink);
-  } else if (box.role != Role::monitor) {
-    for (std::size_t i = 0; i < badges; ++i)
+  } else {
+    for (std::size_t i = 0; i < badges_in_box(box, state, badges); ++i)
       if (i < state.badges.size())
         paint_badge(take(badge_height), state.badges[i]);
-      else if (i == state.badges.size() && state.waited)
+      else if (state.waited)
         paint_wait(take(badge_height), *state.waited, own);
-      else if (i == 0 && state.halt == Halt::crashed)
+      else
         draw_cross(sheet, middle_of(take(badge_height)), 0.8F * em, look.fault);
-      else if (notes.size() <= 3)
-        take(badge_height);
-    if (state.badges.size() > badges) notes.push_back({{fmt::format("+{} more locks", state.badges.size() - badges)}});
   }
   const auto room = std::max<std::size_t>(1, static_cast<std::size_t>(rest.height() / (note_height * em) + 0.1F));
   wrap_notes(notes, room, rest.width() - 0.2F * em, pen.smallest);
@@ -116,18 +137,20 @@ void BoxPainter::paint_badge(const Area& area, const Badge& badge) const {
   const Colour own = badge.colour ? look.client(*badge.colour) : look.raised;
   const bool is_over = badge.left == 0.0;
   const Colour ground = is_over ? look.panel : own, ink = is_over ? look.ink : Look::ink_on(own);
-  sheet.fill(area, ground, 0.3F * em);
+  const bool has_bar = badge.left && !is_over;
+  sheet.fill({area.left, area.top, area.right, area.bottom - (has_bar ? 0.55F * em : 0)}, ground, 0.3F * em);
   if (is_over) sheet.frame(area, own, 0.1F * em, 0.3F * em);
   const float left = area.left + 0.2F * em, right = area.right - 0.2F * em;
-  const float top = badge.detail.empty() ? middle_of(area).y - 0.5F * em : area.top + 0.08F * em;
+  const float top = badge.detail.empty() ? middle_of(area).y - 0.5F * em : area.top + (has_bar ? 0.06F : 0.3F) * em;
   write(pen, {left, top, right, top + em}, badge.colour ? with_short_name(badge.title) : badge.title, Face::strong,
         ink);
   write(pen, {left, top + em, right, top + 1.82F * em}, badge.detail, is_over ? Face::strong : Face::text,
         is_over ? look.danger_text : ink);
-  if (!badge.left || is_over) return;
-  const Area track{left, area.bottom - 0.55F * em, right, area.bottom - 0.12F * em};
-  sheet.fill(track, ink.faded(0.22), 0.09F * em);
-  sheet.fill({left, track.top, left + track.width() * static_cast<float>(*badge.left), track.bottom}, ink, 0.09F * em);
+  if (!has_bar) return;
+  Area bar{area.left, area.bottom - 0.42F * em, area.right, area.bottom};
+  sheet.fill(bar, look.faint.faded(0.35), 0.15F * em);
+  bar.right = bar.left + bar.width() * static_cast<float>(*badge.left);
+  sheet.fill(bar, look.good, 0.15F * em);
 }
 
 void BoxPainter::paint_wait(const Area& area, Duration waited, Colour own) const {
@@ -190,16 +213,28 @@ void BoxPainter::paint_dots(const Area& area, const BoxState& state, Colour own)
   }
 }
 
-void BoxPainter::paint_clock(Point at, const BoxState& state, bool is_pointed_at) const {
-  const float radius = (state.has_wrong_clock ? 0.75F : 0.55F) * em;
+Area BoxPainter::paint_clock(Point at, const Area& box, const BoxState& state, bool is_pointed_at) const {
   const Colour ground = state.has_wrong_clock ? look.fault : look.ground;
   const Colour ink = state.has_wrong_clock ? Look::ink_on(ground) : is_pointed_at ? look.accent : look.faint;
+  float radius = 0.55F * em;
+  Area taken = Area{at.x, at.y, at.x, at.y}.grown(radius);
+  if (!state.offset.empty()) {
+    const float words = width_of(state.offset, Face::strong, 0.9F * em) + 0.5F * em;
+    const float dial = words + em <= box.width() ? em : 0;
+    taken = {std::max(box.left, taken.right - dial - words), box.top - 0.9F * em, taken.right, box.top + 0.2F * em};
+    sheet.fill(taken, ground, radius);
+    if (is_pointed_at) sheet.frame(taken, look.accent, 0.08F * em, radius);
+    at.y = middle_of(taken).y;
+    write(pen, {taken.left, at.y - 0.45F * em, taken.right - dial, at.y + 0.45F * em}, {state.offset}, Face::strong,
+          ink);
+    if (dial == 0) return taken;
+    radius = 0.4F * em;
+  }
   sheet.disc(at, radius, ground);
-  sheet.ring(at, radius, is_pointed_at ? look.accent : state.has_wrong_clock ? ground : ink, 0.08F * em);
-  const float seconds = std::chrono::duration<float>(state.skew).count(),
-              angle = 1.2F * seconds / (std::fabs(seconds) + 5);
-  sheet.line(at, {at.x + 0.75F * radius * std::sin(angle), at.y - 0.75F * radius * std::cos(angle)}, ink, 0.09F * em);
-  sheet.line(at, {at.x - 0.5F * radius, at.y}, ink, 0.09F * em);
+  sheet.ring(at, radius, is_pointed_at ? look.accent : ink, 0.08F * em);
+  sheet.line(at, {at.x, at.y - 0.75F * radius}, ink, 0.09F * em);
+  sheet.line(at, {at.x + 0.55F * radius, at.y}, ink, 0.09F * em);
+  return taken;
 }
 
 void BoxPainter::paint_plot(const Area& area, const picture::Recording& recording, Resource plotted,

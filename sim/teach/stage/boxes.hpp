@@ -13,8 +13,10 @@ struct BoxPainter {
 
   /// `badges`: how many it has room for.
   void paint(const Area& area, const Box& box, const BoxState& state, std::size_t badges) const;
-  /// Its hand leaves the upright as the clock leaves the true time.
-  void paint_clock(Point at, const BoxState& state, bool is_pointed_at) const;
+  /// In em, with all its notes.
+  float height_for(float width, const Box& box, const BoxState& state, std::size_t badges) const;
+  /// A wrong one has its offset beside it, on the upper edge of the box. Returns the area that it took.
+  Area paint_clock(Point at, const Area& box, const BoxState& state, bool is_pointed_at) const;
   /// The register's values up to this fact.
   void paint_plot(const Area& area, const picture::Recording& recording, Resource plotted, std::size_t fact) const;
 

@@ -67,6 +67,8 @@ Effect effect_of(const Scope& scope, const exports::Exchange& exchange);
 
 /// What follows the request's name: "creates the key". Of the store, a whole clause.
 std::string effect_words(const Scope& scope, const exports::Exchange& exchange, const Effect& effect);
+/// "write, token 2" for a request that carries a fencing token, and else `label`.
+std::string label_with_token(const exports::Trip& trip, const std::string& label);
 /// On the arrow of the reply.
 std::string reply_label(const Scope& scope, const exports::Exchange& exchange, const Effect& effect);
 

@@ -110,6 +110,12 @@ std::string effect_words(const Scope& scope, const exports::Exchange& exchange, 
   return rejected(fmt::format("another holder has already used token {}", effect.token));
 }
 
+std::string label_with_token(const exports::Trip& trip, const std::string& label) {
+  if (trip.is_reply || trip.token == 0) return label;
+  if (trip.operation == store::op::write_fenced) return fmt::format("write, token {}", trip.token);
+  return trip.operation == store::op::raise_fence ? fmt::format("token {}", trip.token) : label;
+}
+
 std::string reply_label(const Scope& scope, const exports::Exchange& exchange, const Effect& effect) {
   using enum Effect::Kind;
   switch (effect.kind) {

@@ -34,12 +34,12 @@ std::vector<Row> rows_of(const Cast& cast, std::size_t badges, bool has_store_ro
   const bool has_arches = std::any_of(cast.links.begin(), cast.links.end(), [&](const auto& link) {
     return cast.boxes[link.first].role == cast.boxes[link.second].role;
   });
-  if (!rows.empty()) rows.front().above = has_arches ? arches_height : 0.5F;
+  if (!rows.empty()) rows.front().above = has_arches ? arches_height : 0.7F;
   return rows;
 }
 
 float height_of(const std::vector<Row>& rows) {
-  float height = header_height + 0.3F;
+  float height = header_height + 0.4F;
   for (const Row& row : rows) height += row.above + row.height;
   return height;
 }
@@ -58,27 +58,30 @@ float em_for(const std::vector<Row>& rows, const Area& area, float readable) {
 StageLayout::StageLayout(const Cast& cast, std::size_t badges, const Area& area, float smallest)
     : boxes(cast.boxes.size()) {
   const float readable = std::max(16.0F, smallest / 0.82F);
-  std::vector<Row> rows;
+  std::vector<Row> plan;
   // Gaps and notes give way before letters do.
-  for (const auto& [notes, gaps] : {std::pair(3.0F, 1.0F), {3.0F, 0.65F}, {2.0F, 0.65F}, {1.0F, 0.5F}}) {
-    rows = rows_of(cast, badges, false, notes, gaps);
-    em = em_for(rows, area, readable);
+  for (const auto& [notes, gaps] :
+       {std::pair(3.0F, 1.6F), {3.0F, 1.3F}, {3.0F, 1.0F}, {3.0F, 0.6F}, {2.0F, 0.6F}, {1.0F, 0.45F}}) {
+    plan = rows_of(cast, badges, false, notes, gaps);
+    em = em_for(plan, area, readable);
     std::vector<Row> tall = rows_of(cast, badges, true, notes, gaps);
     if (const float other = em_for(tall, area, readable);
         other > em * 1.05F || (other >= em && area.width() < 30 * em)) {
-      rows = std::move(tall);
+      plan = std::move(tall);
       em = other;
     }
     if (em >= readable) break;
   }
-  for (Row& row : rows)
+  for (Row& row : plan)
     if (area.width() < plot_width_min * em * static_cast<float>(row.boxes.size())) std::erase(row.boxes, no_box);
   header = {area.left + 0.3F * em, area.top + 0.15F * em, area.right - 0.3F * em,
             area.top + (header_height - 0.25F) * em};
-  const float spare = std::max(0.0F, area.height() - height_of(rows) * em) / static_cast<float>(rows.size() + 1);
-  float top = area.top + header_height * em;
-  for (const Row& row : rows) {
-    top += row.above * em + spare;
+  const float spare = std::max(0.0F, area.height() - height_of(plan) * em);
+  const float between = std::max(1.0F, static_cast<float>(plan.size()) - 1), wider = std::min(spare / between, 6 * em);
+  float top = area.top + header_height * em + (spare - wider * between) / 2;
+  for (const Row& row : plan) {
+    top += row.above * em;
+    std::erase(rows.emplace_back(row.boxes), no_box);
     const float slot = std::min(area.width() / static_cast<float>(row.boxes.size()), 21 * em);
     const float half = std::min(slot - std::min(0.9F * em, slot * 0.08F), 13 * em) / 2;
     float middle = middle_of(area).x - slot * static_cast<float>(row.boxes.size() - 1) / 2;
@@ -86,7 +89,19 @@ StageLayout::StageLayout(const Cast& cast, std::size_t badges, const Area& area,
       (box == no_box ? plot : boxes[box]) = {middle - half, top, middle + half, top + row.height * em};
       middle += slot;
     }
-    top += row.height * em;
+    top += row.height * em + wider;
+  }
+}
+
+void StageLayout::shrink_to(const std::vector<float>& heights) {
+  for (const std::vector<std::size_t>& row : rows) {
+    if (row.empty() || (plot.width() > 0 && plot.top == boxes[row.front()].top)) continue;
+    const Area room = boxes[row.front()];
+    float height = 0;
+    for (const std::size_t box : row) height = std::max(height, std::min(heights[box] * em, room.height()));
+    // The last row moves up only for the last note that it has room for.
+    const float top = room.top + (&row == &rows.back() ? std::min(room.height() - height, note_height * em) : 0);
+    for (const std::size_t box : row) boxes[box] = {boxes[box].left, top, boxes[box].right, top + height};
   }
 }
 

@@ -28,7 +28,11 @@ struct StageLayout {
   float em = 0;  ///< the height of ordinary letters
   Area header;   ///< for the time and the violations
   std::vector<Area> boxes;
-  Area plot;  ///< empty: there is none
+  Area plot;                                   ///< empty: there is none
+  std::vector<std::vector<std::size_t>> rows;  ///< of boxes, from the top
+
+  /// Makes each row as low as its boxes allow, which leaves the rest to the messages. `heights`: by box, in em.
+  void shrink_to(const std::vector<float>& heights);
 
   /// A request and its reply lie side by side, `apart` from the middle. Within a row they arch over it.
   Curve curve(std::size_t from, std::size_t to, float apart = 0) const;

@@ -289,7 +289,7 @@ class RequestTeller {
       step.replied = std::max(step.replied, is_cut_short ? facts_[effect.fact].at : exchange->life.end);
       step.tone = std::max(step.tone, effect.tone());
       step.is_news = step.is_news || is_to_store || deletes;
-      step.messages.push_back(message_of(trip, step.command));
+      step.messages.push_back(message_of(trip, label_with_token(trip, step.command)));
       const std::size_t hop = is_to_store || is_quorum ? 1 : add_hops_between_servers(*exchange, step);
       if (exchange->reply)
         step.messages.push_back(

@@ -40,7 +40,8 @@ struct BoxState {
   std::vector<Badge> badges;
   std::vector<Note> notes;  ///< the most important first
   std::vector<Dot> dots;
-  Duration skew{0};  ///< of its wall clock
+  Duration skew{0};    ///< of its wall clock
+  std::string offset;  ///< the same in words, if it is noticeable: "+10 s"
   bool has_wrong_clock = false;
   bool is_violating = false;
 };
@@ -49,6 +50,11 @@ struct LinkFault {
   std::size_t from = 0, to = 0;  ///< boxes
   bool is_cut = false;           ///< else slow, lossy or stalled
   std::string label;
+};
+
+/// Each box of one side is cut from each of the other.
+struct Partition {
+  std::vector<std::size_t> one, other;
 };
 
 /// A message in flight.
@@ -62,6 +68,7 @@ struct Snapshot {
   TrueTime at{};
   std::vector<BoxState> boxes;  ///< as in the cast
   std::vector<LinkFault> link_faults;
+  std::vector<Partition> partitions;
   std::vector<Flight> flights;
   std::size_t further_flights = 0;
   std::vector<std::string> violations;  ///< "lost update", "two holders (3)"

@@ -11,9 +11,9 @@
 #include "sim/check/lost_update.hpp"
 #include "sim/check/words.hpp"
 #include "sim/services/list/words.hpp"
+#include "sim/teach/stage/effect.hpp"
 #include "sim/trace/abbreviated.hpp"
 #include "sim/trace/application_facts.hpp"
-#include "sim/trace/store_operations.hpp"
 
 namespace lockstep::stage {
 namespace {
@@ -164,8 +164,6 @@ class Snapshots::Writer {
                                                   {"release not confirmed", "unconfirmed"},
                                                   {}}};
     if (state.claims.empty()) out.status = ends.at(static_cast<std::size_t>(state.claim_end));
-    std::vector<std::string> details;
-    if (state.read) details.push_back(fmt::format("has read {}", *state.read));
     for (const ProcessState::Claim& claim : state.claims) {
       if (claim.phase == Phase::releasing) {
         if (!out.waited) out.status = {"releasing"};
@@ -178,12 +176,15 @@ class Snapshots::Writer {
         if (claim.lacks_lock) badge = {{"critical section", "inside"}, {"without the lock", "no lock"}, colour, 0.0};
         if (claim.lease) set_timer(badge, state, *claim.lease, true);
         if (claim.is_lost) std::tie(badge.detail, badge.left) = std::pair(Wordings{"lock lost", "lost"}, 0.0);
-        if (claim.token != 0 && recording_.scene.shows_tokens) details.push_back(fmt::format("token {}", claim.token));
+        if (claim.token == 0) continue;
+        const std::string token = fmt::format("token {}", claim.token);
+        badge.title = {badge.title.front() + ", " + token, badge.title.back() + ", " + token, token,
+                       badge.title.back()};
       }
     }
     if (state.job != 0) out.notes.push_back({{fmt::format("{} job {}", state.runs_job ? "runs" : "ran", state.job)}});
-    if (!details.empty()) out.notes.push_back({{fmt::format("{}", fmt::join(details, ", ")), details.back()}});
-    if (state.read && details.size() == 1) out.notes.back().text.push_back(fmt::format("read {}", *state.read));
+    if (state.read)
+      out.notes.push_back({{fmt::format("has read {}", *state.read), fmt::format("read {}", *state.read)}});
   }
 
   void add_role(BoxState& out, ProcessId server) {
@@ -385,8 +386,9 @@ class Snapshots::Writer {
         else
           out.notes.push_back({badge.title});
       }
-      if (store.checks_fencing_token && highest != 0)
-        out.notes.push_back({{fmt::format("highest token {}", highest), fmt::format("token {}", highest)}});
+      if (highest != 0)
+        out.notes.push_back({{fmt::format("{} token {}", store.checks_fencing_token ? "highest" : "has seen", highest),
+                              fmt::format("token {}", highest)}});
     }
     if (state.rejected && state.rejected != process)
       out.notes.push_back({{fmt::format("rejected {}'s write", name(state.rejected)), "write rejected"},
@@ -412,6 +414,7 @@ class Snapshots::Writer {
     if (std::chrono::abs(state.last_jump) >= 50ms && std::chrono::abs(state.last_jump - out.skew) >= 50ms)
       out.notes.push_back(
           {{"clock jumped " + signed_text(state.last_jump), "jumped " + signed_text(state.last_jump)}, Tone::world});
+    if (is_off) out.offset = skew;
     out.has_wrong_clock = is_off || std::abs(rate) >= noticeable;
   }
 
@@ -555,6 +558,28 @@ class Snapshots::Writer {
     return span.begin < moment_.at && (moment_.at < span.end || lasts);
   }
 
+  /// Boxes that are cut from the same others form a side.
+  void add_partitions(const std::vector<exports::Cut::Link>& links) {
+    std::vector<std::set<std::size_t>> cut_from(cast_.boxes.size());
+    for (const exports::Cut::Link& link : links)
+      if (const std::size_t from = cast_.box_of(link.from), to = cast_.box_of(link.to);
+          from != to && from != no_box && to != no_box) {
+        cut_from[from].insert(to);
+        cut_from[to].insert(from);
+      }
+    for (std::size_t first = 0; first < cut_from.size(); ++first) {
+      const std::set<std::size_t> others = cut_from[first];
+      if (others.empty()) continue;
+      Partition& partition = out_.partitions.emplace_back(Partition{{}, {others.begin(), others.end()}});
+      for (std::size_t box = first; box < cut_from.size(); ++box) {
+        if (cut_from[box] != others) continue;
+        partition.one.push_back(box);
+        cut_from[box].clear();
+        for (const std::size_t other : others) cut_from[other].erase(box);
+      }
+    }
+  }
+
   void add_link_faults() {
     std::map<std::size_t, std::set<std::size_t>> cut_from;
     const auto add = [&](const std::vector<exports::Cut::Link>& links, bool is_cut, const std::string& label) {
@@ -570,9 +595,13 @@ class Snapshots::Writer {
           out_.link_faults.push_back({from, to, is_cut, label});
       }
     };
-    for (const exports::Cut& cut : story_.cuts)
-      if (is_active(cut.span, cut.lasts, cut.links.front(), FactKind::link_cut))
-        add(cut.links, !cut.is_held, cut.is_held ? "stalled" : "");
+    std::vector<exports::Cut::Link> cut_links;
+    for (const exports::Cut& cut : story_.cuts) {
+      if (!is_active(cut.span, cut.lasts, cut.links.front(), FactKind::link_cut)) continue;
+      add(cut.links, !cut.is_held, cut.is_held ? "stalled" : "");
+      if (!cut.is_held) cut_links.insert(cut_links.end(), cut.links.begin(), cut.links.end());
+    }
+    add_partitions(cut_links);
     for (const exports::LinkChange& change : story_.link_changes)
       if (is_active(change.span, change.lasts, change.links.front(), FactKind::link_changed))
         add(change.links, false, exports::describe_change(change));
@@ -621,7 +650,7 @@ class Snapshots::Writer {
       const double part =
           std::min(1.0, static_cast<double>(now - arrow.sent) / static_cast<double>(arrow.arrived - arrow.sent + 1));
       std::string label = trip.is_reply ? "reply" : std::string(lockstep::name_of(trip.operation));
-      if (!trip.is_reply && trip.operation == store::op::write_fenced) label = "write";
+      label = label_with_token(trip, label);
       if (!trip.is_reply && words_of(trip.operation).has_payload) {
         label = recording_.narrator.request(recording_.fact(trip.sent_fact));
         label.erase(std::min(label.find(' '), label.size()));

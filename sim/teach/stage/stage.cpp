@@ -7,6 +7,7 @@
 #include <cmath>
 
 #include "sim/kernel/phrases.hpp"
+#include "sim/teach/stage/boundary.hpp"
 #include "sim/teach/stage/boxes.hpp"
 
 namespace lockstep::stage {
@@ -28,6 +29,10 @@ class StagePainter {
     taken_ = layout.boxes;
     taken_.insert(taken_.end(), {layout.header, layout.plot});
     paint_links();
+    std::vector<Boundary> boundaries;
+    boundaries.reserve(stage_.snapshot.partitions.size());
+    for (const Partition& partition : stage_.snapshot.partitions)
+      paint_boundary(boundaries.emplace_back(boundary_of(partition, layout)));
     const std::vector<Arrow> arrows = arrows_now();
     for (const Arrow& arrow : arrows) paint_arrow(arrow);
     const BoxPainter painter{sheet_, look_, em_, pen_};
@@ -36,10 +41,12 @@ class StagePainter {
       if (is_pointed_at(Target::Part::process, i))
         sheet_.frame(layout.boxes[i].grown(0.12F * em_), look_.accent, 0.12F * em_, 0.6F * em_);
       if (!cast_.boxes[i].is_group() && (in_.is_live || stage_.snapshot.boxes[i].has_wrong_clock))
-        painter.paint_clock(layout.clock_of(i), stage_.snapshot.boxes[i], is_pointed_at(Target::Part::clock, i));
+        taken_.push_back(painter.paint_clock(layout.clock_of(i), layout.boxes[i], stage_.snapshot.boxes[i],
+                                             is_pointed_at(Target::Part::clock, i)));
     }
     if (layout.plot.width() > 0)
       painter.paint_plot(layout.plot, *in_.transition.run->recording, cast_.plotted, moment.fact);
+    for (const Boundary& boundary : boundaries) label_boundary(boundary);
     for (const Arrow& arrow : arrows) paint_label(arrow.curve, arrow.label, arrow.colour, arrow.reach > 0);
     for (const LinkFault& fault : stage_.snapshot.link_faults)
       paint_label(layout.curve(fault.from, fault.to), fault.label, look_.fault, true);
@@ -106,19 +113,38 @@ class StagePainter {
     for (int i = 0; i < pieces; i += is_dashed ? 2 : 1) sheet_.line(at(i), at(i + 1), colour, thickness * em_);
   }
 
-  /// A free place near its middle, and clear of the links that work.
-  Point place_of_cut(const Curve& cut, const std::vector<Point>& healthy) const {
-    Point best = cut.at(0.5F);
-    float best_gap = -1;
-    for (const float place : {0.5F, 0.4F, 0.6F, 0.3F, 0.7F, 0.2F, 0.8F, 0.12F, 0.88F}) {
-      const Point at = cut.at(place);
-      if (best_gap >= em_ * em_ || !is_free(Area{at.x, at.y, at.x, at.y}.grown(0.55F * em_))) continue;
-      float gap = em_ * em_;  // squared
-      for (const Point on : healthy) gap = std::min(gap, (on.x - at.x) * (on.x - at.x) + (on.y - at.y) * (on.y - at.y));
-      if (gap > best_gap) best = at;
-      best_gap = std::max(gap, best_gap);
+  void paint_boundary(const Boundary& boundary) {
+    for (const std::vector<Point>& outline : boundary.outlines)
+      for (std::size_t i = 0; i < outline.size(); ++i) {
+        sheet_.line(outline[i], outline[(i + 1) % outline.size()], look_.fault, 0.16F * em_);
+        sheet_.disc(outline[i], 0.08F * em_, look_.fault);
+      }
+  }
+
+  /// On the free edge that is nearest to the middle of the stage. It names the other side, if that is small.
+  void label_boundary(const Boundary& boundary) {
+    std::string label;
+    for (const std::size_t box : boundary.beyond)
+      label += (label.empty() ? "cut from " : ", ") + stage_.snapshot.boxes[box].name;
+    const auto half_of = [this](const std::string& text) {
+      return width_of(text, Face::strong, 0.85F * em_) / 2 + 0.3F * em_;
+    };
+    if (boundary.beyond.size() > 3 || half_of(label) > in_.area.width() / 4) label = "partition";
+    const float half = half_of(label);
+    const auto distance = [this](const Area& area) { return std::fabs(middle_of(area).y - middle_of(in_.area).y); };
+    const std::vector<Point>& outline = boundary.outlines.front();
+    std::optional<Area> best;
+    for (std::size_t i = 0; i < outline.size(); ++i) {
+      const Point a = outline[i], b = outline[(i + 1) % outline.size()];
+      const float x = std::max(in_.area.left + half, std::min((a.x + b.x) / 2, in_.area.right - half)),
+                  y = (a.y + b.y) / 2;
+      const Area area{x - half, y - 0.5F * em_, x + half, y + 0.5F * em_};
+      if (is_free(area) && area.bottom <= in_.area.bottom && (!best || distance(area) < distance(*best))) best = area;
     }
-    return best;
+    if (!best) return;
+    taken_.push_back(*best);
+    sheet_.fill(*best, look_.fault, 0.3F * em_);
+    write(pen_, best->grown(-0.075F * em_), {label}, Face::strong, picture::Look::ink_on(look_.fault));
   }
 
   bool is_cut(std::size_t a, std::size_t b) const {
@@ -128,37 +154,20 @@ class StagePainter {
     });
   }
 
-  std::vector<Point> points_on_healthy_links() const {
-    std::vector<Point> points;
-    for (const auto& link : cast_.links) {
-      if (stage_.snapshot.link_faults.empty() || is_cut(link.first, link.second)) continue;
-      const Curve curve = stage_.layout.curve(link.first, link.second);
-      for (int i = 0; i <= 40; ++i) points.push_back(curve.at(static_cast<float>(i) / 40));
-    }
-    return points;
-  }
-
   /// Of many, only those of one box stand out: the one under the pointer, or the step's.
   void paint_links() {
     constexpr std::size_t few = 16;
     std::size_t focus = in_.transition.step != nullptr ? cast_.box_of(in_.transition.step->subject) : no_box;
     if (stage_.pointed_at && stage_.pointed_at->part == Target::Part::process) focus = stage_.pointed_at->box;
     for (const auto& [a, b] : cast_.links)
-      if (const bool is_hot = is_pointed_at(Target::Part::link, a, b); in_.is_live)
+      if (const bool is_hot = is_pointed_at(Target::Part::link, a, b); in_.is_live && (is_hot || !is_cut(a, b)))
         stroke(
             stage_.layout.curve(a, b), 0, 1,
             is_hot ? look_.accent : look_.faint.faded(cast_.links.size() <= few || a == focus || b == focus ? 1 : 0.25),
             is_hot ? 0.16F : 0.05F);
-    const std::vector<Point> healthy = points_on_healthy_links();
-    for (const LinkFault& fault : stage_.snapshot.link_faults) {
-      const Curve curve = stage_.layout.curve(fault.from, fault.to);
-      stroke(curve, 0, 1, look_.fault, fault.is_cut ? 0.09F : 0.14F, true);
-      if (!fault.is_cut) continue;
-      const Point at = place_of_cut(curve, healthy);
-      sheet_.disc(at, 0.55F * em_, look_.fault);
-      draw_cross(sheet_, at, 0.25F * em_, picture::Look::ink_on(look_.fault));
-      taken_.push_back(Area{at.x, at.y, at.x, at.y}.grown(0.55F * em_));
-    }
+    for (const LinkFault& fault : stage_.snapshot.link_faults)
+      stroke(stage_.layout.curve(fault.from, fault.to), 0, 1, look_.fault.faded(fault.is_cut ? 0.6 : 1),
+             fault.is_cut ? 0.05F : 0.14F, true);
   }
 
   Colour colour_of(std::size_t sender) const {
@@ -278,6 +287,12 @@ Stage draw_stage(picture::Sheet& sheet, const StageInput& input) {
   const Walkthrough& run = *input.transition.run;
   const Moment moment = input.transition.moment_at(input.progress);
   Stage stage{{run.cast, run.snapshots.badges(), input.area, input.smallest}, run.snapshots.at(moment)};
+  const BoxPainter painter{sheet, input.look, stage.layout.em, {sheet, input.smallest}};
+  std::vector<float> heights(run.cast.boxes.size());
+  for (std::size_t i = 0; i < heights.size(); ++i)
+    heights[i] = painter.height_for(stage.layout.boxes[i].width(), run.cast.boxes[i], stage.snapshot.boxes[i],
+                                    run.snapshots.badges());
+  stage.layout.shrink_to(heights);
   if (input.pointer) stage.pointed_at = target_at(*input.pointer, run.cast, stage.layout);
   StagePainter(sheet, input, stage).paint(moment);
   return stage;

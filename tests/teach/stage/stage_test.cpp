@@ -8,6 +8,7 @@
 #include "sim/scenario/format/catalogue.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/format/write.hpp"
+#include "sim/teach/stage/boundary.hpp"
 #include "tests/support/quick.hpp"
 
 namespace lockstep::stage {
@@ -67,6 +68,60 @@ TEST_CASE("on the stage of every scenario, no label is clipped, too small, or ov
     INFO(flaws);
     CHECK(flaws.empty());
   }
+}
+
+bool encloses(const Boundary& boundary, Point at) {
+  bool is_inside = false;
+  for (const std::vector<Point>& line : boundary.outlines)
+    for (std::size_t i = 0; i < line.size(); ++i)
+      if (const Point a = line[i], b = line[(i + 1) % line.size()];
+          (a.y > at.y) != (b.y > at.y) && at.x < a.x + (b.x - a.x) * (at.y - a.y) / (b.y - a.y))
+        is_inside = !is_inside;
+  return is_inside;
+}
+
+TEST_CASE("the boundary of any partition has one side within it, and the other outside") {
+  for (const char* const name : {"redlock-clock-jump", "failover-loses-the-lock"}) {
+    const Cast cast(*run_of(story_named(name, catalogue).value()));
+    for (const Area& area : {Area{0, 0, 900, 400}, Area{0, 0, 390, 700}}) {
+      const StageLayout layout(cast, 1, area, 13);
+      for (std::size_t set = 1; set < std::size_t{1} << (cast.boxes.size() - 1); ++set) {
+        Partition partition;
+        for (std::size_t i = 0; i < cast.boxes.size(); ++i)
+          ((set >> i) % 2 == 1 ? partition.one : partition.other).push_back(i);
+        const Boundary boundary = boundary_of(partition, layout);
+        std::vector<std::size_t> outside;
+        for (std::size_t i = 0; i < cast.boxes.size(); ++i)
+          if (!encloses(boundary, middle_of(layout.boxes[i]))) outside.push_back(i);
+        CAPTURE(name, set);
+        REQUIRE(outside == boundary.beyond);
+        REQUIRE((layout.rows.size() > 2 || boundary.outlines.size() == 1));
+      }
+    }
+  }
+}
+
+TEST_CASE("messages have more room than a box") {
+  const Walkthrough run(run_of(story_named("redlock-pause-after-check", catalogue).value()), Telling::story);
+  const picture::Look look(picture::Theme::dark);
+  for (const Area& area : {Area{0, 0, 1350, 500}, Area{0, 0, 900, 400}, Area{0, 0, 390, 330}}) {
+    picture::Sheet sheet;
+    const StageLayout layout = draw_stage(sheet, {run.step_to(1), 1, area, look}).layout;
+    const Area server = layout.boxes[layout.rows[0][0]], client = layout.boxes[layout.rows[1][0]];
+    CHECK(client.top - server.bottom > std::max(server.height(), 0.3F * area.height()));
+  }
+}
+
+TEST_CASE("a fencing token is on its holder and its write, also where the store ignores it") {
+  Scenario scenario = read_scenario_file(story_named("gc-pause-fenced", catalogue).value()).scenario.value();
+  scenario.stores.front().checks_fencing_token = false;
+  const Walkthrough run(picture::record(scenario), Telling::full);
+  const exports::Hold& hold = run.recording->story.holds.front();
+  const std::string token = "token " + std::to_string(hold.fencing_token);
+  CHECK_THAT(description_of(run.snapshots.at({hold.granted.value(), hold.grant_fact})), ContainsSubstring(token));
+  CHECK(std::ranges::any_of(run.steps, [&](const Step& step) {
+    return !step.messages.empty() && step.messages.front().label == "write, " + token;
+  }));
 }
 
 TEST_CASE("every scenario reaches its failure, or else its answer, within 15 presses") {
