@@ -302,9 +302,9 @@ class Sample {
         cross(x, look_.danger, 0.3F);
         break;
       case Sign::resent_message:
-        sheet_.dashed({left_, middle_ - em(0.45F)}, {x, middle_ - em(0.2F)}, one, em(0.09F));
-        cross(x, look_.fault, 0.2F);
-        arrow({x, middle_ - em(0.2F)}, {x + em(0.6F), middle_ + em(0.5F)}, one, false);
+        sheet_.dashed({x - em(0.6F), middle_ - em(0.45F)}, {x + em(0.3F), middle_ - em(0.45F)}, one, em(0.14F));
+        cross(x - em(0.6F), look_.fault, 0.2F);
+        arrow({x + em(0.3F), middle_ - em(0.45F)}, {x + em(0.6F), middle_ + em(0.5F)}, one, false);
         break;
       case Sign::doubled_message:
         arrow({x - em(0.6F), middle_ - em(0.5F)}, {x, middle_ + em(0.5F)}, one, false);

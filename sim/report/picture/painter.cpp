@@ -106,7 +106,6 @@ void Painter::paint() {
   write_all(later_);
   sheet_.unclip();
   paint_names();
-  if (in_.overview) paint_undrawn();
   if (in_.overview) paint_overview();
   paint_range();
   paint_cursor();

@@ -35,6 +35,7 @@ class Painter {
   // strips.cpp
   void paint_strips();
   void paint_strip(const Strip& strip, const Area& area);
+  Area paint_expired(const Item& item, const Area& bar, Colour colour);
   void paint_overlaps(const Strip& strip, float top, float bottom);
   // lanes.cpp
   void paint_lanes();
@@ -70,8 +71,10 @@ class Painter {
   bool is_between_shown_lanes(const Arrow& arrow) const;
   void paint_arrow(const Arrow& arrow, double strength, bool has_label);
   std::string arrow_words(const Arrow& arrow) const;
-  void paint_undrawn();
+  Point paint_retries(const Arrow& arrow, Point start, float towards, Colour colour);
   void paint_rounds();
+  // fitting.cpp
+  void paint_fitting_messages(std::size_t first, std::size_t last, std::int64_t from);
   // callouts.cpp
   void paint_callouts();
   /// Nothing if its lane is not on the screen.

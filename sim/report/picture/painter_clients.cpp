@@ -152,10 +152,10 @@ void Painter::paint_hold(const Item& item, float x0, float x1, const Area& row) 
       sheet_.frame(allowance, colour.faded(0.5), em(0.05F));
     }
   }
-  std::vector<std::string> wordings = {"believes it holds " + lock, "holds " + lock, lock};
-  if (scene_.shows_tokens && hold.fencing_token != 0) {
+  std::vector<std::string> wordings = {"believes it holds " + lock, "believes it holds", lock};
+  if ((scene_.shows_tokens || !in_.from_afar) && hold.fencing_token != 0) {
     const std::string token = fmt::format("token {}", hold.fencing_token);
-    wordings = {wordings[0] + ", " + token, wordings[1] + ", " + token, token, std::to_string(hold.fencing_token)};
+    wordings = {wordings[0] + ", " + token, lock + ", " + token, token, std::to_string(hold.fencing_token)};
   }
   label_bar({bar.left, row.top, wrong ? wrong->left : bar.right, row.bottom}, wordings, Face::small,
             look_.ink.faded(seen),

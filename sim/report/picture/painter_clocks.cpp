@@ -28,7 +28,7 @@ void Painter::paint_own_ruler(const Lane& lane, const LaneBox& box) {
     sheet_.line({straight, y - 1}, {at, y - em(0.35F)}, look_.fault.faded(0.45), em(0.06F));
     const std::string words = "true " + tick_words(n * step, step);
     if (at + em(0.2F) < free_from) continue;
-    sheet_.text({at + em(0.2F), y - em(0.95F)}, words, Face::small, look_.fault);
+    label_free({at + em(0.2F), y - em(0.95F)}, words, Face::small, look_.fault);
     free_from = at + width(Face::small, words) + em(0.8F);
   }
 }

@@ -86,7 +86,7 @@ std::string Painter::mark_words(const Lane& lane, const Item& item) const {
       if (fact.kind == FactKind::key_evicted) return fmt::format("evicts {}", name(fact.resource));
       return lane.role == Role::node ? "restarted empty" : "";
     case MarkLook::written:
-      if (scene_.shows_tokens && fact.token != 0)
+      if ((scene_.shows_tokens || !in_.from_afar) && fact.token != 0)
         return fmt::format("{} writes {}, token {}{}", peer, fact.value, fact.token,
                            item.weight == Weight::danger ? harm_words(item.fact) : "");
       return fmt::format("{} writes {}{}", peer, fact.value, item.weight == Weight::danger ? harm_words(item.fact) : "");

@@ -30,38 +30,48 @@ constexpr std::size_t labelled_max = 60;
 
 }  // namespace
 
+/// The lost transmissions, along the sender's own lane. Returns where the last one leaves.
+Point Painter::paint_retries(const Arrow& arrow, Point start, float towards, Colour colour) {
+  use(Sign::resent_message);
+  const LaneClock& clock = clock_of(scene_.lanes[arrow.from]);
+  const Point last{x(clock, arrow.resent.value_or(arrow.sent)), start.y};
+  sheet_.dashed({std::max(start.x, std::min(last.x, layout_.plot.left)), start.y},
+                {std::min(last.x, layout_.plot.right), start.y}, colour, em(0.16F));
+  const float r = em(0.2F), y = start.y + std::copysign(em(0.55F), towards - start.y);
+  float free_from = layout_.plot.left;
+  for (const TrueTime lost : in_.recording.story.trips[arrow.trip].losses) {
+    const float at = x(clock, lost.ns());
+    if (at < free_from) continue;
+    free_from = at + 3 * r;
+    sheet_.line({at, start.y}, {at, y}, colour, em(0.085F));
+    sheet_.line({at - r, y - r}, {at + r, y + r}, look_.fault, em(0.11F));
+    sheet_.line({at - r, y + r}, {at + r, y - r}, look_.fault, em(0.11F));
+  }
+  return last;
+}
+
 void Painter::paint_arrow(const Arrow& arrow, double seen, bool has_label) {
   const exports::Trip& trip = in_.recording.story.trips[arrow.trip];
   const Lane &from = scene_.lanes[arrow.from], &to = scene_.lanes[arrow.to];
   const Colour colour = tinted(colour_of(trip.is_reply ? trip.to : trip.from), trip.sent_fact).faded(seen);
-  const auto y_of = [this](std::size_t lane) {
-    const LaneBox& box = layout_.boxes[lane];
-    return scene_.lanes[lane].role == Role::store ? (box.top + box.bottom) / 2 : box.life;
-  };
-  const Point start{x(clock_of(from), arrow.sent), y_of(arrow.from)};
-  Point end{x(clock_of(to), arrow.arrived), y_of(arrow.to)};
+  Point start{x(clock_of(from), arrow.sent), arrow_end_on(from, layout_.boxes[arrow.from])};
+  Point end{x(clock_of(to), arrow.arrived), arrow_end_on(to, layout_.boxes[arrow.to])};
   const bool is_pair = in_.pointed_at && trip.message == in_.pointed_at;
   const bool is_chosen = is_selected(trip.sent_fact) || is_pair;
-  const bool is_lost = arrow.is_lost || (arrow.is_in_vain && !in_.details);
+  const bool is_lost = arrow.is_lost || (arrow.is_in_vain && !in_.every_message && !in_.details);
   use(is_lost ? Sign::lost_message : Sign::message);
   const float thick = is_chosen ? em(0.16F) : em(0.085F);
   // Nobody knows when it would have arrived: as soon as most do.
   if (is_lost && !in_.details) end.x = std::min(end.x, x(clock_of(from), arrow.sent + scene_.typical_flight));
   if (is_lost || arrow.is_under_way) end.x = std::max(end.x, start.x + em(0.5F));
   out_.drawn.push_back(static_cast<std::uint32_t>(&arrow - scene_.arrows.data()));
+  if (arrow.resent && !is_lost) start = paint_retries(arrow, start, end.y, colour);
+  // It passes other lanes, and behind their labels.
+  if (!trip.is_reply || end.x - start.x > em(2)) sheet_.fill(Area{start.x, start.y, start.x, start.y}.grown(em(0.13F)), colour);
   const float dx = end.x - start.x, dy = end.y - start.y;
   const float length = std::max(1.0F, std::sqrt(dx * dx + dy * dy));
 
-  if (!trip.losses.empty() && !is_lost) {  // it was sent again: kinked where the last try left
-    use(Sign::resent_message);
-    const float bend = x(clock_of(from), trip.losses.back().ns());
-    const Point knee{std::clamp(bend, std::min(start.x, end.x), std::max(start.x, end.x)), start.y + dy * 0.15F};
-    sheet_.dashed(start, knee, colour, thick);
-    sheet_.line(knee, end, colour, thick);
-    const float r = em(0.2F);
-    sheet_.line({knee.x - r, knee.y - r}, {knee.x + r, knee.y + r}, look_.fault.faded(seen), thick);
-    sheet_.line({knee.x - r, knee.y + r}, {knee.x + r, knee.y - r}, look_.fault.faded(seen), thick);
-  } else if (is_lost || arrow.is_under_way) {  // pale where it never was
+  if (is_lost || arrow.is_under_way) {  // pale where it never was
     const Point reached{start.x + dx * 0.55F, start.y + dy * 0.55F};
     sheet_.line(start, reached, colour, thick);
     sheet_.line(reached, end, colour.faded(0.35), thick);
@@ -104,15 +114,21 @@ void Painter::paint_arrow(const Arrow& arrow, double seen, bool has_label) {
           static_cast<std::uint32_t>(trip.sent_fact));
   }
   // What a round asks is told at its brace.
-  if (!has_label || (std::fabs(dx) < em(1.5F) && !is_lost)) return;
+  if (!has_label || (std::fabs(dx) < em(1.5F) && !is_lost && !arrow.resent)) return;
   const std::string words = arrow_words(arrow);
-  if (words.empty()) return;
+  const auto says_it = [&](const Written& label) {
+    return label.words == words && std::fabs(label.at.x - start.x - dx / 2) < em(8);
+  };
+  if (words.empty() || (trip.round != 0 && std::any_of(later_.begin(), later_.end(), says_it))) return;
   const float wide = width(Face::small, words);
-  label_free({start.x + dx * 0.5F - (dx > 0 ? -em(0.2F) : wide + em(0.2F)), start.y + dy * 0.5F - em(0.4F)}, words,
-             Face::small, look_.quiet.faded(seen));
+  for (const float part : {0.5F, 0.7F, 0.3F})
+    for (const float side : {em(0.4F), -wide - em(0.4F)})
+      if (label_free({start.x + dx * part + side, start.y + dy * part - em(0.4F)}, words, Face::small,
+                     look_.quiet.faded(strength(trip.sent_fact))))
+        return;
 }
 
-/// What is said of it beside it: in detail what it asks or answers, else only what is unusual.
+/// What is said of it beside it: in detail what it asks or answers, else its name and what is unusual.
 std::string Painter::arrow_words(const Arrow& arrow) const {
   const exports::Trip& trip = in_.recording.story.trips[arrow.trip];
   const std::int64_t flight = arrow.arrived - arrow.sent;
@@ -121,10 +137,14 @@ std::string Painter::arrow_words(const Arrow& arrow) const {
     if ((trip.round != 0 && !trip.is_reply) || (trip.is_reply && trip.outcome == Outcome::yes && !trip.ignored)) return "";
     words = trip.is_reply ? trip.outcome == Outcome::yes ? "yes" : trip.outcome == Outcome::no ? "no" : ""
                           : std::string(lockstep::name_of(trip.operation));
-  } else if (arrow.is_lost || arrow.is_in_vain) {
+  } else if (arrow.is_lost || (arrow.is_in_vain && !in_.every_message)) {
     return "";  // the cross tells it
-  } else if (flight > slow_flights * scene_.typical_flight) {
-    words = "in flight for " + exports::short_length(Duration(flight));
+  } else {
+    if (arrow.resent)
+      words = "sent again";
+    else if (flight > slow_flights * scene_.typical_flight)
+      words = "in flight for " + exports::short_length(Duration(flight));
+    if (in_.every_message && !trip.is_reply) words = message_name(in_.recording, trip) + (words.empty() ? "" : " ") + words;
   }
   if (arrow.is_lost) words += words.empty() ? "lost" : " lost";
   if (trip.ignored) words += words.empty() ? "too late" : " (too late)";
@@ -178,7 +198,9 @@ void Painter::paint_messages() {
       paint_arrow(arrow, strength(in_.recording.story.trips[arrow.trip].sent_fact), !is_crowd);
       ++drawn;
     }
-    return paint_selected_messages(first, last);
+    paint_selected_messages(first, last);
+    if (in_.every_message && !in_.from_afar) paint_fitting_messages(first, last, from);
+    return;
   }
   // Dashes are many primitives.
   dashes_ = last - first <= dashed_max;
@@ -244,40 +266,6 @@ void Painter::paint_selected_messages(std::size_t first, std::size_t last) {
     paint_arrow(arrow, 1, false);
     ++drawn;
   }
-}
-
-/// How many messages have no arrow, under the time at which they were sent.
-void Painter::paint_undrawn() {
-  const Area& row = layout_.undrawn;
-  std::vector<std::uint32_t>& drawn = out_.drawn;
-  std::sort(drawn.begin(), drawn.end());
-  drawn.erase(std::unique(drawn.begin(), drawn.end()), drawn.end());
-  const auto first_from = [this](float px) {
-    const double time = in_.axis.time(position_at(px));
-    const auto found = std::partition_point(scene_.arrows.begin(), scene_.arrows.end(),
-                                            [time](const Arrow& arrow) { return static_cast<double>(arrow.sent) < time; });
-    return static_cast<std::uint32_t>(found - scene_.arrows.begin());
-  };
-  const auto is_drawn = [&drawn](std::uint32_t arrow) { return std::binary_search(drawn.begin(), drawn.end(), arrow); };
-  const int columns = std::max(1, static_cast<int>(row.width() / em(4)));
-  const float wide = row.width() / static_cast<float>(columns);
-  sheet_.text({em(0.7F), row.top + em(0.2F)}, "not drawn", Face::small, look_.quiet);
-  for (int column = 0; column < columns; ++column) {
-    const float left = row.left + wide * static_cast<float>(column);
-    std::uint32_t first = first_from(left), last = first_from(row.left + wide * static_cast<float>(column + 1));
-    const auto count = last - first - (std::lower_bound(drawn.begin(), drawn.end(), last) -
-                                       std::lower_bound(drawn.begin(), drawn.end(), first));
-    if (count == 0) continue;
-    while (is_drawn(first)) ++first;
-    while (is_drawn(last - 1)) --last;
-    const float from = x(scene_.arrows[first].sent), to = std::max(from + 2, x(scene_.arrows[last - 1].sent));
-    const std::string words = fmt::format("+{}", count);
-    const float text = width(Face::small, words);
-    sheet_.fill({from, row.top, to, row.top + em(0.18F)}, look_.faint);
-    sheet_.text({std::max(left, std::min((from + to - text) / 2, left + wide - text - em(0.4F))), row.top + em(0.25F)}, words,
-                Face::small, look_.quiet);
-  }
-  hit({0, row.top, row.right, row.bottom}, Hit::Target::undrawn, 0);
 }
 
 void Painter::paint_rounds() {

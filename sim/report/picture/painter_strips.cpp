@@ -17,6 +17,29 @@ void Painter::paint_strips() {
     paint_strip(scene_.strips[layout_.strips_shown[i]], layout_.strip_areas[i]);
 }
 
+/// Hollows the parts of a holder's bar in which its lease is over or its key is gone. Returns the part before them.
+Area Painter::paint_expired(const Item& item, const Area& bar, Colour colour) {
+  const exports::Hold& hold = in_.recording.story.holds[item.ref];
+  Area valid = bar;
+  const auto hollow = [&](std::int64_t from, std::int64_t to, const char* what) {
+    const Area part{x(std::max(from, item.begin)), bar.top, x(std::min(to, item.end)), bar.bottom};
+    if (part.width() < 1) return;
+    const std::string who(name(hold.client));
+    sheet_.fill(part, look_.ground);
+    sheet_.hatch(part, colour.faded(0.5), em(0.5F), em(0.07F));
+    sheet_.frame(part, colour, em(0.08F), em(0.1F));
+    label_bar(part, {who + ", " + what, what}, Face::small, look_.ink, look_.ground);
+    valid.right = std::min(valid.right, part.left);
+  };
+  for (const TimeSpan& lapse : hold.lapses) hollow(lapse.begin.ns(), lapse.end.ns(), scene_.is_real ? "lost" : "expired");
+  const Track& doubts = scene_.lane(hold.client)->doubts;
+  const std::int64_t until = hold.lapses.empty() ? item.end : std::min(item.end, hold.lapses.front().begin.ns());
+  for (std::size_t d = doubts.first_after(item.begin); d < doubts.items().size() && doubts.items()[d].begin < until; ++d)
+    if (const Item& doubt = doubts.items()[d]; doubt.ref == item.ref && doubt.end >= hold.believed_until.ns())
+      hollow(doubt.begin, until, "key lost");
+  return valid;
+}
+
 void Painter::paint_strip(const Strip& strip, const Area& area) {
   const exports::Story& story = in_.recording.story;
   const float top = area.top + em(0.25F), bottom = top + layout_.strip_row, middle = (top + bottom) / 2;
@@ -31,11 +54,12 @@ void Painter::paint_strip(const Strip& strip, const Area& area) {
         const Colour colour = mixed(look_.ground, colour_of(hold.client), strength(item.fact));
         const Area bar{x0, top, std::max(x1, x0 + em(0.15F)), bottom};
         sheet_.fill(bar, colour, em(0.1F));
+        const Area valid = paint_expired(item, bar, colour);
         if (is_selected(item.fact)) sheet_.frame(bar, look_.accent, em(0.13F), em(0.1F));
         use(Sign::holder);
         bars.push_back(bar);
         const std::string who(name(hold.client));
-        if (!label_bar(bar, {who}, Face::strong, Look::ink_on(colour), colour))
+        if (!label_bar(valid, {who}, Face::strong, Look::ink_on(colour), colour) && is_free(bar))
           beside.push_back({{x1 + em(0.35F), middle - em(0.5F)}, who, look_.ink.faded(strength(item.fact))});
         hit(bar, Hit::Target::fact, item.fact);
       },

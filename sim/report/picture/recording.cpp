@@ -71,6 +71,14 @@ std::size_t Recording::fact_at(TrueTime at) const {
   return after == facts.begin() ? 0 : static_cast<std::size_t>(after - facts.begin()) - 1;
 }
 
+std::string message_name(const Recording& recording, const exports::Trip& trip) {
+  if (!words_of(trip.operation).has_payload)
+    return (trip.is_reply ? "reply to " : "") + std::string(lockstep::name_of(trip.operation));
+  if (trip.is_reply) return "reply";
+  const std::string text = recording.narrator.request(recording.fact(trip.sent_fact));
+  return text.substr(0, text.find(' '));
+}
+
 RecordingPtr beginning_of(const Recording& whole, std::size_t facts) {
   Run part;
   part.seed = whole.run.seed;

@@ -45,6 +45,9 @@ struct Recording {
 
 using RecordingPtr = std::shared_ptr<const Recording>;
 
+/// "DEL", "reply to GET".
+std::string message_name(const Recording& recording, const exports::Trip& trip);
+
 /// The run as somebody knows it who has seen no more than its first `facts` facts: it ends there, and nothing in it tells
 /// what comes next.
 RecordingPtr beginning_of(const Recording& whole, std::size_t facts);

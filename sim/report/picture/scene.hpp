@@ -6,6 +6,7 @@
 #include <array>
 #include <cstdint>
 #include <map>
+#include <optional>
 #include <span>
 #include <string>
 #include <utility>
@@ -93,6 +94,11 @@ struct Strip {
 /// A message that takes so many times as long as usual stands out.
 inline constexpr std::int64_t slow_flights = 20;
 
+/// It loses what is sent in one instant.
+inline bool is_drop(const exports::LinkChange& change) {
+  return change.loss_ppb >= 1'000'000'000 && !change.lasts && change.span.length() == Duration(1);
+}
+
 struct Arrow {
   std::int64_t sent = 0, arrived = 0;  ///< arrived: or lost, or the end of the run
   std::uint32_t trip = 0;              ///< index into Story::trips
@@ -102,6 +108,7 @@ struct Arrow {
   bool is_ordinary = false;      ///< asks for a lock, or refuses it, as often before and after
   bool is_in_vain = false;       ///< it came after many tries, and its client had given up and it changed nothing
   Weight weight = Weight::calm;  ///< notable: a calm picture has it; danger: it led to a violation
+  std::optional<std::int64_t> resent{};  ///< when the transmission left that was not lost
 };
 
 /// The requests of one round to several servers.
@@ -141,7 +148,7 @@ class Scene {
 
   bool is_real;  ///< of a real run, which does not show what the servers know
   std::int64_t end = 1;  ///< ns; at least 1
-  std::int64_t last_act = 0;  ///< ns; afterwards no client does anything and nothing is broken any more
+  std::int64_t last_act = 0;  ///< ns; afterwards no client does anything, no late message of one arrives, and no fault begins
   std::vector<Lane> lanes;
   std::vector<std::uint16_t> lane_of;  ///< by process id, or no_lane
   std::vector<Strip> strips;

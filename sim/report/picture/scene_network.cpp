@@ -8,6 +8,20 @@
 #include "sim/report/picture/scene_builder.hpp"
 
 namespace lockstep::picture {
+namespace {
+
+/// Needs: an earlier one was lost.
+std::int64_t last_transmission_of(const Trace& trace, const exports::Trip& trip) {
+  const std::span<const Fact> facts = trace.facts();
+  const TrueTime lost = trip.losses.back();
+  auto fact = std::partition_point(facts.begin(), facts.end(), [lost](const Fact& one) { return one.at < lost; });
+  for (; fact != facts.end() && fact->at == lost; ++fact)
+    if (fact->kind == FactKind::message_lost && fact->message == trip.message && fact->process == trip.from)
+      return std::max(fact->extra, lost.ns());
+  return lost.ns();
+}
+
+}  // namespace
 
 void SceneBuilder::add_faults() {
   std::vector<Item> spans;
@@ -36,8 +50,9 @@ void SceneBuilder::add_faults() {
                     : fmt::format("partitioned for {}: {}", lasting(cut.span, cut.lasts), links_of(cut.links, " from ")));
   for (const exports::LinkChange& change : story_.link_changes)
     add(change.span.begin.ns(), change.lasts ? scene_.end : change.span.end.ns(),
-        fmt::format("{} for {}: {}", exports::describe_change(change), lasting(change.span, change.lasts),
-                    links_of(change.links, " and ")));
+        is_drop(change) ? "packet dropped: " + links_of(change.links, " and ")
+                        : fmt::format("{} for {}: {}", exports::describe_change(change), lasting(change.span, change.lasts),
+                                      links_of(change.links, " and ")));
   std::stable_sort(spans.begin(), spans.end(), [](const Item& a, const Item& b) { return a.begin < b.begin; });
   scene_.faults = stack(spans, 3);
 }
@@ -56,6 +71,7 @@ void SceneBuilder::add_arrows() {
     arrow.is_ordinary = is_odd_[i] == 0 && (is_try_[i] != 0 || (trip.is_reply && trip.outcome == Outcome::no));
     if (!trip.arrivals.empty()) {
       arrow.arrived = trip.arrivals.back().ns();
+      if (!trip.losses.empty()) arrow.resent = std::min(last_transmission_of(trace_, trip), arrow.arrived);
     } else if (trip.lost) {
       arrow.arrived = trip.lost->ns();
       arrow.is_lost = true;
@@ -121,7 +137,16 @@ void SceneBuilder::find_last_act() {
   for (const exports::Hold& hold : story_.holds)
     last = std::max({last, hold.wait(story_.end).end, hold.granted ? std::min(hold.believed_until, story_.end) : last});
   for (const exports::StoreAccess& access : story_.accesses) last = std::max(last, access.at);
-  for (const exports::Exchange& exchange : story_.exchanges) last = std::max(last, exchange.life.begin);
+  for (const exports::Exchange& exchange : story_.exchanges) {
+    const exports::Trip& request = story_.trips[exchange.trip];
+    if (!request.resource && !request.acquisition && !story_.holds.empty()) continue;  // it keeps a session alive
+    last = std::max(last, request.sent);
+    for (const std::size_t trip : {exchange.trip, exchange.reply.value_or(exchange.trip)})
+      if (is_odd_[trip] != 0 && is_in_vain_[exchange.trip] == 0 && !story_.trips[trip].arrivals.empty())
+        last = std::max(last, story_.trips[trip].arrivals.front());
+  }
+  for (const exports::Cut& cut : story_.cuts) last = std::max(last, cut.span.begin);
+  for (const exports::ClockStep& step : story_.clock_steps) last = std::max(last, step.at);
   for (const Violation& violation : violations_) last = std::max(last, violation.at + violation.lasted);
   for (const exports::Condition& condition : story_.conditions)
     last = std::max(last, condition.lasts ? condition.span.begin : condition.span.end);

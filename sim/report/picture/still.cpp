@@ -127,7 +127,8 @@ class StillPainter {
                         .height = 1000,
                         .from_afar = is_slide(),
                         .overview = false,
-                        .folding = &excerpt_.folding};
+                        .folding = &excerpt_.folding,
+                        .every_message = false};
     input.view.fit_all(excerpt_.axis);
     const Layout layout = lay_out(input);
     // Few lanes are higher, so that messages are less steep.

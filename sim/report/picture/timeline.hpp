@@ -49,6 +49,7 @@ struct TimelineInput {
   std::optional<std::size_t> first_difference;  ///< the fact at which this run leaves the ghost's
   const Folding* folding = nullptr;
   bool messages = true;  ///< false: no arrows at all
+  bool every_message = true;  ///< that fits; false: without `details`, only those that matter
 
   /// So many of a lane's lines of bars are shown.
   std::size_t rows_of(const Lane& lane) const;
@@ -63,7 +64,7 @@ inline constexpr std::size_t strips_max = 4;
 
 /// Where something can be pointed at.
 struct Hit {
-  enum class Target : std::uint8_t { fact, lane, flag, strip, fault, undrawn };
+  enum class Target : std::uint8_t { fact, lane, flag, strip, fault, undrawn };  ///< undrawn: unused
   Area area;
   Target kind{};
   std::uint32_t fact = 0;   ///< what a click selects; lane: unused
@@ -77,6 +78,11 @@ struct LaneBox {
   float row = 0;     ///< height of a line of bars
   float life = 0;    ///< where messages leave and arrive
 };
+
+/// The height at which arrows leave and reach a lane.
+inline float arrow_end_on(const Lane& lane, const LaneBox& box) {
+  return lane.role == Role::store ? (box.top + box.bottom) / 2 : box.life;
+}
 
 struct Layout {
   Area names;  ///< the column of names, all the way down
@@ -92,7 +98,7 @@ struct Layout {
   std::vector<LaneBox> boxes;  ///< by lane, scrolled
   float lanes_height = 0;      ///< of all lanes together
   float lanes_wanted = 0;      ///< the same, had they the room that they would like
-  Area undrawn;                ///< counts the messages without an arrow; above the overview, if there is one
+  Area undrawn;                ///< unused, and empty
 };
 
 Layout lay_out(const TimelineInput& input);

@@ -91,10 +91,9 @@ Layout lay_out(const TimelineInput& input) {
   layout.strips = {names, strips_top, width, y};
   const float bottom = input.overview ? std::max(y + em, height - 2.6F * em) : height;
   layout.overview = {names, bottom, width, input.overview ? height : bottom};
-  layout.undrawn = {names, input.overview ? std::max(y + em, bottom - 1.2F * em) : bottom, width, bottom};
-  layout.lanes = {names, y, width, layout.undrawn.top};
+  layout.lanes = {names, y, width, bottom};
   layout.names = {0, 0, names, height};
-  layout.plot = {names, 0, width, layout.undrawn.top};
+  layout.plot = {names, 0, width, bottom};
 
   float wanted = 0, least = 0;
   for (std::size_t i = 0; i < scene.lanes.size(); ++i) {

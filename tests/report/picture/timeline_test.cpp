@@ -68,6 +68,16 @@ TEST_CASE("what a client believes after its lease has ended is told in its lane"
   CHECK(says(painted.paint().sheet, "lease expired, overrun by 5 s"));
 }
 
+TEST_CASE("the strip marks a holder whose lease has expired, and a narrow bar claims no more than a wide one", "[picture][timeline]") {
+  Painted painted;
+  CHECK(says(painted.paint().sheet, "alice, expired"));
+  for (painted.input.width = 300; painted.input.width < 1200; painted.input.width += 50) {
+    const Sheet sheet = painted.paint().sheet;
+    for (const Primitive& p : sheet.primitives())
+      if (p.kind == Primitive::Shape::text) CHECK_FALSE(sheet.words_of(p).starts_with("holds"));
+  }
+}
+
 TEST_CASE("labels do not lie on each other", "[picture][timeline]") {
   Painted painted;
   for (const float width : {500.0F, 800.0F, 1600.0F}) {

@@ -2,7 +2,6 @@
 #include <array>
 #include <catch2/catch_test_macros.hpp>
 #include <cmath>
-#include <set>
 
 #include "sim/report/picture/timeline.hpp"
 #include "sim/scenario/format/catalogue.hpp"
@@ -53,28 +52,12 @@ struct ReadBack {
     }
     return true;
   }
-
-  bool counts_what_it_leaves_out() const {
-    const Area& row = picture.layout.undrawn;
-    std::size_t counted = 0, expected = 0;
-    for (const Primitive& one : picture.sheet.primitives())
-      if (one.kind == Primitive::Shape::text && row.contains({one.area.left, one.area.top}))
-        counted += std::stoul(std::string(picture.sheet.words_of(one)));
-    const std::set<std::uint32_t> drawn(picture.drawn.begin(), picture.drawn.end());
-    const std::vector<Arrow>& arrows = input.recording.scene.arrows;
-    for (std::uint32_t i = 0; i < arrows.size(); ++i) {
-      const double position = input.axis.position(static_cast<double>(arrows[i].sent));
-      expected += !drawn.contains(i) && input.view.begin <= position && position < input.view.end ? 1U : 0U;
-    }
-    marks += counted;
-    return counted == expected;
-  }
 };
 
-TEST_CASE("ticks stand at their values, lost messages end at their destinations, and undrawn ones are counted") {
+TEST_CASE("ticks stand at their values, and lost messages end at their destinations") {
   const Look look(Theme::dark);
   const FontMetrics metrics(16);
-  std::array<std::size_t, 3> marks{};
+  std::array<std::size_t, 2> marks{};
   for (const std::string& file : quick::sample(scenarios_below(LOCKSTEP_SOURCE_DIR "/scenarios").files, 10)) {
     const RecordingPtr recording = record(read_scenario_file(file).scenario.value());
     for (const Scale scale : {Scale::linear, Scale::steps, Scale::compressed}) {
@@ -94,7 +77,6 @@ TEST_CASE("ticks stand at their values, lost messages end at their destinations,
         const TimelinePicture picture = paint_timeline(input);
         CHECK(ReadBack{input, picture, marks[0]}.ticks_stand_at_their_values());
         CHECK(ReadBack{input, picture, marks[1]}.crosses_are_at_destinations());
-        CHECK(ReadBack{input, picture, marks[2]}.counts_what_it_leaves_out());
       }
     }
   }
