@@ -36,12 +36,12 @@ class StoryDesk {
   struct Telling {
     explicit Telling(RecordingPtr of)
         : recording(std::move(of)),
-          narration(narrate(told(*recording))),
           log(*recording),
+          narration(narrate(told(*recording, &log))),
           playback(recording->trace()) {}
     RecordingPtr recording;
-    Narration narration;
     ProcessLog log;
+    Narration narration;
     Playback playback;
   };
   void take(std::shared_ptr<Telling> telling);

@@ -141,7 +141,10 @@ ProcessLog::ProcessLog(const Recording& recording)
     : recording_(recording),
       service_(*service_of(recording.scenario).words),
       changes_(recording.trace().processes().size() + 1),
-      checkpoints_(changes_.size(), {ProcessState()}) {
+      checkpoints_(changes_.size(), {ProcessState()}),
+      requests_(changes_.size()) {
+  for (const exports::Exchange& exchange : recording.story.exchanges)
+    if (recording.trace().role_of(exchange.server) == Role::node) requests_[exchange.client.value].push_back(&exchange);
   add_first_registers();
   find_full_ttls();
   for (const Fact& fact : recording.trace().facts())
@@ -225,6 +228,37 @@ ProcessState ProcessLog::after(ProcessId process, std::size_t fact, TrueTime at)
       return key.ttl && state.left_of(*key.ttl, state.halt == Halt::crashed ? state.halted_at : at) <= -1ms;
     });
   return state;
+}
+
+Replies ProcessLog::replies_to(AcquisitionId call, Phase phase) const {
+  const Acquisition& served = *recording_.run.history.find(call);
+  const auto& end = phase == Phase::asking ? served.granted : served.released;
+  const std::size_t begin = phase == Phase::asking ? served.started.fact : served.release_started.fact;
+  const std::vector<exports::Trip>& trips = recording_.story.trips;
+  const std::vector<const exports::Exchange*>& all = requests_[served.client.value];
+  std::map<ProcessId, const exports::Exchange*> attempt;
+  std::int64_t round = 0;
+  for (auto one =
+           std::partition_point(all.begin(), all.end(), [&](auto* of) { return trips[of->trip].sent_fact < begin; });
+       one != all.end() && trips[(*one)->trip].sent_fact < end.fact; ++one) {
+    const exports::Trip& request = trips[(*one)->trip];
+    if (request.acquisition != call || (phase == Phase::asking && words_of(request.operation).use != Use::locking))
+      continue;
+    if (std::exchange(round, request.round) != request.round ||
+        (phase == Phase::asking && attempt.contains(request.to)))
+      attempt.clear();
+    attempt[request.to] = *one;
+  }
+  Replies replies{.asked = attempt.size()};
+  for (const auto& [node, exchange] : attempt) {
+    if (!exchange->reply || exchange->end != exports::Exchange::End::answered || exchange->life.end > end.at) continue;
+    const Fact& reply = recording_.fact(trips[*exchange->reply].sent_fact);
+    if (reply.outcome == Outcome::unknown && reply.extra == 0) continue;
+    ++replies.received;
+    replies.positive += reply.outcome == Outcome::yes ? 1U : 0U;
+    replies.errors += reply.extra != 0 ? 1U : 0U;
+  }
+  return replies;
 }
 
 TrueTime ProcessLog::next_change(ProcessId server, Resource resource, std::size_t fact, TrueTime latest) const {

@@ -4,6 +4,7 @@
 
 #include "sim/analysis/index/wording.hpp"
 #include "sim/check/words.hpp"
+#include "sim/report/state/process_log.hpp"
 #include "sim/report/telling/application_narration.hpp"
 #include "sim/report/telling/narration_writer.hpp"
 #include "sim/services/list/words.hpp"
@@ -22,10 +23,27 @@ std::string speed_words(std::int64_t ppb) {
   return rate;
 }
 
+/// Why a client does not know what its release did.
+std::string missing_words(const Replies& replies) {
+  if (replies.received == 0) return "gets no reply";
+  if (replies.received < replies.asked)
+    return fmt::format("gets a reply from only {} of {} nodes", replies.received, replies.asked);
+  return replies.errors > 0 ? "gets an error" : "gets no confirmation";
+}
+
 }  // namespace
 
-NarrationWriter::NarrationWriter(const Told& told) : told_(told) {
-  for (std::size_t i = 0; i < told.facts().size(); ++i) sent_yes(told.facts()[i]);
+NarrationWriter::NarrationWriter(const Told& told) : told_(told), log_(told.log) {
+  if (log_ != nullptr) return;
+  if (told.recording == nullptr) {
+    Run run;
+    run.trace = told.trace;
+    run.history = History(run.trace);
+    run.is_real = told.is_real;
+    own_recording_ = std::make_shared<const Recording>(Scenario(), std::move(run));
+  }
+  own_log_ = std::make_shared<const ProcessLog>(told.recording != nullptr ? *told.recording : *own_recording_);
+  log_ = own_log_.get();
 }
 
 Narration NarrationWriter::tell(const NarrationLimits& limits) {
@@ -73,19 +91,6 @@ void NarrationWriter::choose_window(const NarrationLimits& limits) {
   left_out_ = all.size() - count;
   begin_ = first == 0 ? TrueTime() : holds_.front().asked;
   end_ = holds_.back().asked;
-}
-
-void NarrationWriter::sent_yes(const Fact& fact) {
-  if (fact.kind == FactKind::key_set && fact.acquisition && told_.trace.role_of(fact.peer) == Role::client)
-    ++votes_[fact.acquisition].records;
-  if (words_of(fact.operation).use != Use::locking) return;
-  if (fact.kind == FactKind::message_delivered && fact.acquisition && fact.outcome == Outcome::yes)
-    ++votes_[fact.acquisition].yes;
-  if (fact.kind != FactKind::message_sent || fact.outcome != Outcome::none) return;
-  Votes& votes = votes_[fact.acquisition];
-  // Another attempt counts anew.
-  if (fact.extra != votes.round || votes.asked.count(fact.peer) != 0) votes = {.round = fact.extra};
-  votes.asked.insert(fact.peer);
 }
 
 Sentence& NarrationWriter::add(TrueTime at, ProcessId who, Tone tone, std::string text, std::size_t fact) {
@@ -145,11 +150,10 @@ void NarrationWriter::tell_hold(const Hold& hold) {
     if (told_.is_real && std::count(hold.not_extended.begin(), hold.not_extended.end(), lapse.begin) > 0)
       continue;  // the library's loss signal, which is told below; when the lease expired is not known
     const bool notices = hold.end == Hold::End::abandoned && lapse.end == hold.believed_until;
+    const Halt halt = log_->after(hold.client, log_->recording().fact_at(lapse.begin), lapse.begin).halt;
     add(lapse.begin, hold.client, Tone::turn,
         fmt::format("{}'s lease expires on its own clock while {} is still in the critical section{}.", who, who,
-                    is_still(hold.client, lapse.begin) ? ", unable to run"
-                    : notices                          ? ""
-                                                       : ", unaware"));
+                    halt != Halt::none ? ", unable to run" : notices ? "" : ", unaware"));
   }
   for (const TrueTime at : hold.extended)
     add(at, hold.client, Tone::plain, fmt::format("{} renews its lease on {}.", who, lock),
@@ -184,14 +188,15 @@ void NarrationWriter::tell_grant(const Hold& hold) {
   const std::string lock = quoted(told_.trace, hold.resource);
   const Fact& fact = told_.facts()[hold.grant_fact];
   std::string text = fmt::format("{} acquires {}", who, lock);
-  if (const auto votes = votes_.find(hold.acquisition);
-      votes != votes_.end() && votes->second.asked.size() > 1 && votes->second.records > 1)
-    text += fmt::format(" on {} of {} nodes", votes->second.yes, votes->second.asked.size());
+  // Where the servers agree among themselves, any of them may be asked.
+  if (const Replies replies = log_->replies_to(hold.acquisition, Phase::asking);
+      replies.positive > 1 && log_->service().expiry != RecordExpiry::by_leader)
+    text += fmt::format(" on {} of {} nodes", replies.positive, replies.asked);
   if (*hold.granted - hold.asked >= 1ms) text += fmt::format(" after {}", short_length(*hold.granted - hold.asked));
   if (fact.value == never_ends) {
     text += told_.is_real ? ", with no known expiry" : ", with no expiry";
   } else {
-    const Duration left = Duration(fact.value) - told_.story.clocks.read(hold.client, fact.clock, fact.at);
+    const Duration left = Duration(fact.value) - log_->after(hold.client, hold.grant_fact, fact.at).read_clock(fact.clock, fact.at);
     text += left > Duration(0) ? fmt::format(", valid for {} on its {} clock", short_length(left),
                                              exports::name_of(fact.clock))
                                : fmt::format(", although the lease expired {} ago on its {} clock", short_length(-left),
@@ -213,14 +218,6 @@ void NarrationWriter::tell_grant(const Hold& hold) {
   add(*hold.granted, hold.client, others.empty() || may_share ? Tone::plain : Tone::turn, text + '.', hold.grant_fact);
 }
 
-bool NarrationWriter::is_still(ProcessId process, TrueTime at) const {
-  for (const Condition& condition : told_.story.conditions)
-    if (condition.process == process && condition.kind != Condition::Trouble::slowed && condition.span.begin <= at &&
-        at < condition.span.end)
-      return true;
-  return false;
-}
-
 void NarrationWriter::tell_end(const Hold& hold) {
   const std::string_view who = told_.name(hold.client);
   const std::string lock = quoted(told_.trace, hold.resource);
@@ -240,12 +237,12 @@ void NarrationWriter::tell_end(const Hold& hold) {
                 : fmt::format("{} releases {} after holding it for {}.", who, lock, short_length(stay)),
             fact);
       } else {
+        const std::string missing =
+            told_.is_real ? "gets an error or no reply" : missing_words(log_->replies_to(hold.acquisition, Phase::releasing));
         add(hold.believed_until, hold.client, Tone::turn,
             fmt::format("{} tries to release {} after {}, but {}.", who, lock,
                         short_length(hold.belief().length()),
-                        *hold.release == Outcome::no ? "no longer owns the lock"
-                        : told_.is_real              ? "gets an error or no reply, so the outcome is unknown"
-                                                     : "gets no reply, so the outcome is unknown"),
+                        *hold.release == Outcome::no ? "no longer owns the lock" : missing + ", so the outcome is unknown"),
             fact);
       }
       break;

@@ -11,6 +11,7 @@
 #include "sim/analysis/index/wording.hpp"
 #include "sim/check/words.hpp"
 #include "sim/model/process.hpp"
+#include "sim/report/state/process_log.hpp"
 #include "sim/report/telling/narration_writer.hpp"
 #include "sim/services/list/words.hpp"
 #include "sim/trace/store_operations.hpp"
@@ -26,13 +27,14 @@ void NarrationWriter::tell_condition(const Condition& condition) {
   const std::string length = !condition.lasts ? " for " + short_length(condition.span.length())
                              : told_.goes_on  ? ""
                                               : " until the end of the run";
-  const Hold* inside = nullptr;
-  for (const Hold& hold : holds_)
-    if (hold.client == condition.process && hold.granted && *hold.granted <= condition.span.begin &&
-        hold.believed_until >= condition.span.begin)
-      inside = &hold;
-  const std::string where =
-      inside != nullptr ? fmt::format(" while holding \"{}\"", told_.name(inside->resource)) : "";
+  const auto held_in = [](const ProcessState& state) -> const ProcessState::Claim* {
+    const auto last = std::find_if(state.claims.rbegin(), state.claims.rend(),
+                                   [](const auto& claim) { return claim.phase == Phase::inside && !claim.lacks_lock; });
+    return last == state.claims.rend() ? nullptr : &*last;
+  };
+  const ProcessState before = log_->after(condition.process, std::max<std::size_t>(condition.fact, 1) - 1, condition.span.begin);
+  const ProcessState::Claim* const inside = held_in(before);
+  const std::string where = inside != nullptr ? fmt::format(" while holding \"{}\"", told_.name(inside->lock)) : "";
   switch (condition.kind) {
     case Condition::Trouble::stopped:
       add(condition.span.begin, condition.process, Tone::world,
@@ -68,13 +70,15 @@ void NarrationWriter::tell_condition(const Condition& condition) {
     }
   }
   if (condition.lasts) return;
-  const bool late = inside != nullptr && inside->believed_until >= condition.span.end &&
-                    inside->valid_until != TrueTime::max() && inside->valid_until < condition.span.end;
-  add(condition.span.end, condition.process, late ? Tone::turn : Tone::world,
-      late ? fmt::format("{} resumes, unaware of the pause. Its lease expired {} ago.", who,
-                         short_length(condition.span.end - inside->valid_until))
-           : fmt::format("{} resumes.", who),
-      fact_of(condition.span.end, condition.process, FactKind::resumed));
+  const std::size_t resumed = fact_of(condition.span.end, condition.process, FactKind::resumed);
+  const ProcessState after = log_->after(condition.process, resumed, condition.span.end);
+  if (after.halt != Halt::none) return;  // it crashed instead
+  const ProcessState::Claim* const held = held_in(after);
+  const Duration over = held != nullptr && held->lease ? -after.left_of(*held->lease, condition.span.end) : Duration(0);
+  add(condition.span.end, condition.process, over > Duration(0) ? Tone::turn : Tone::world,
+      over > Duration(0) ? fmt::format("{} resumes, unaware of the pause. Its lease expired {} ago.", who, short_length(over))
+                         : fmt::format("{} resumes.", who),
+      resumed);
 }
 
 namespace {
@@ -139,6 +143,7 @@ void NarrationWriter::tell_cut(const exports::Cut& cut) {
 void NarrationWriter::tell_link_change(const exports::LinkChange& change) {
   const std::vector<Way> ways = ways_of(told_.trace, change.links);
   const std::string where = joined(ways, [](const Way& way) { return way.words(); });
+  if (is_drop(change)) return void(add(change.span.begin, {}, Tone::world, fmt::format("A packet {} is dropped.", where)));
   std::string what;
   if (change.delay_factor != 1000)
     what = fmt::format("take {} times as long", exports::times_words(change.delay_factor));
@@ -173,13 +178,9 @@ void NarrationWriter::tell_keys() {
 }
 
 bool NarrationWriter::is_inside(ProcessId client, Resource lock, TrueTime at) const {
-  for (const Hold& hold : holds_) {
-    if (hold.asked > at) break;
-    if (hold.client == client && hold.resource == lock && hold.granted && *hold.granted <= at &&
-        hold.believed_until > at)
-      return true;
-  }
-  return false;
+  const ProcessState state = log_->after(client, log_->recording().fact_at(at), at);
+  return std::any_of(state.claims.begin(), state.claims.end(),
+                     [lock](const auto& claim) { return claim.lock == lock && claim.phase == Phase::inside; });
 }
 
 void NarrationWriter::tell_key_end(const std::vector<const KeyLease*>& keys) {

@@ -2,6 +2,7 @@
 #pragma once
 
 #include <map>
+#include <memory>
 #include <set>
 #include <span>
 #include <string>
@@ -27,9 +28,6 @@ class NarrationWriter {
   void choose_window(const NarrationLimits& limits);
   bool shows(TrueTime at) const { return begin_ <= at && at <= end_; }
 
-  /// Counts the yes-answers to the sets of each acquisition.
-  void sent_yes(const Fact& fact);
-
   Sentence& add(TrueTime at, ProcessId who, Tone tone, std::string text, std::size_t fact = SIZE_MAX);
 
   /// The first fact of that instant that is about `who`; else the last before it.
@@ -42,7 +40,6 @@ class NarrationWriter {
   /// By who never got the lock: in a "finally", or by another thread than the one that has it.
   void tell_strange_releases();
   void tell_grant(const Hold& hold);
-  bool is_still(ProcessId process, TrueTime at) const;
   void tell_end(const Hold& hold);
   void tell_condition(const Condition& condition);
   void tell_cut(const exports::Cut& cut);
@@ -58,15 +55,10 @@ class NarrationWriter {
   static std::string heading_of(Check check, Mechanism mechanism);
   Narration shorten(const NarrationLimits& limits);
 
-  struct Votes {
-    std::int64_t round = -1;
-    std::set<ProcessId> asked;
-    std::size_t yes = 0;
-    std::size_t records = 0;  // made for it; one where any server may be asked, since they agree
-  };
-
   const Told& told_;
-  std::map<AcquisitionId, Votes> votes_;
+  RecordingPtr own_recording_;
+  std::shared_ptr<const ProcessLog> own_log_;
+  const ProcessLog* log_;
   std::vector<Sentence> sentences_;
   std::span<const Hold> holds_;
   TrueTime begin_{}, end_ = TrueTime::max();

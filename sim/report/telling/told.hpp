@@ -13,6 +13,8 @@
 
 namespace lockstep::picture {
 
+class ProcessLog;
+
 /// References only: all of it outlives whoever looks at it.
 struct Told {
   const Trace& trace;
@@ -22,6 +24,9 @@ struct Told {
   bool goes_on = false;  ///< the trace is only the beginning of a run
   bool is_real = false;  ///< see Run::is_real
   bool is_application = false;  ///< see Run::test_failure
+  // Of the same run. A narration makes those that are missing.
+  const Recording* recording = nullptr;
+  const ProcessLog* log = nullptr;
 
   std::span<const Fact> facts() const { return trace.facts(); }
   std::string_view name(ProcessId process) const { return trace.name_of(process); }
@@ -45,10 +50,10 @@ struct Told {
   }
 };
 
-inline Told told(const Recording& recording) {
+inline Told told(const Recording& recording, const ProcessLog* log = nullptr) {
   return {recording.run.trace, recording.story, recording.narrator, recording.run.violations,
           recording.trace().end() < TrueTime(recording.scenario.duration), recording.run.is_real,
-          recording.run.test_failure.has_value()};
+          recording.run.test_failure.has_value(), &recording, log};
 }
 
 }  // namespace lockstep::picture
