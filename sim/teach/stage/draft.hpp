@@ -34,6 +34,7 @@ struct Draft : Step {
   TrueTime outdated = TrueTime::max();  ///< from then on, a picture would not show what it says
   AcquisitionId acquisition{};
   bool has_parts = false;  ///< servers did different things with it
+  bool queues = false;
   bool leaves_at_once = false;
   bool enters = false;  ///< it tells the grant too
 

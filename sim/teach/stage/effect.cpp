@@ -108,6 +108,31 @@ class EffectFinder {
     return false;
   }
 
+  /// Whether another request of the client is pending during this change, and is answered long before `replied`.
+  bool has_prompter_request(const Fact& change, TrueTime replied) const {
+    const std::vector<Exchange>& all = story_.exchanges;
+    auto other =
+        std::partition_point(all.begin(), all.end(), [&](auto& one) { return one.life.begin < change.at - 200ms; });
+    for (; other != all.end() && other->life.begin < change.at; ++other)
+      if (const std::optional<std::size_t> reply = other->reply; other->client == exchange_.client && reply &&
+                                                                 story_.trips[*reply].sent >= change.at &&
+                                                                 story_.trips[*reply].sent + 200ms < replied)
+        return true;
+    return false;
+  }
+
+  /// Whose record is just before the client's last in the server's queue. None: the queue is too long to tell.
+  ProcessId predecessor_after(std::size_t fact, ProcessId first) const {
+    if (scope_.is_scripted()) return first;
+    for (const Detail* const of : scope_.log.after(exchange_.server, fact, facts_[fact].at).queues) {
+      if (of->queue.front().client != first || (told_.is_lock(request_.resource) && of->lock != request_.resource))
+        continue;
+      for (std::size_t i = of->queue.size(); i-- > 1;)
+        if (of->queue[i].client == exchange_.client) return of->queue[i - 1].client;
+    }
+    return {};
+  }
+
   /// The server to which a follower passes on the request that it takes up at this instant, if any.
   ProcessId forwarded_to(TrueTime at) const {
     for (std::size_t i = first_fact_at(facts_, at); i < facts_.size() && facts_[i].at == at; ++i)
@@ -140,6 +165,7 @@ class EffectFinder {
           (name_.words.empty() &&
            (fact.kind == FactKind::key_set || fact.at - request_.sent > 200ms || has_later_request(fact))))
         continue;
+      if (is_replicated && name_.words.empty() && has_prompter_request(fact, facts_[last].at)) continue;
       if (is_replicated && fact.kind == FactKind::key_set && words_of(request_.operation).use != Use::locking) continue;
       if (const std::optional<RecordChange> change = change_in(i)) {
         effect.changes.push_back(*change);
@@ -169,7 +195,8 @@ class EffectFinder {
                                                     !scope_.log.after(exchange_.server, fact, reply.at).queues.empty());
     if (found && found != exchange_.client && words_of(request_.operation).use == Use::locking && !name_.is_script &&
         (can_queue || !is_yes))
-      return {.kind = is_yes ? queues : refused, .fact = fact, .found = found};
+      return {
+          .kind = is_yes ? queues : refused, .fact = fact, .found = is_yes ? predecessor_after(fact, *found) : *found};
     if (!is_yes || name_.is_script) return {.kind = no_change, .fact = fact, .found = found};
     return {answered, fact};
   }

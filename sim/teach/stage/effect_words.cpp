@@ -81,7 +81,7 @@ std::string effect_words(const Scope& scope, const exports::Exchange& exchange, 
     case finds:
       return "finds " + found;
     case queues:
-      return "queues behind " + found;
+      return effect.found == ProcessId() && !scope.is_scripted() ? "joins the queue" : "queues behind " + found;
     case refused:
       return say(scope.words.is_refused, found).words;
     case no_change:

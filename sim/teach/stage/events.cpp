@@ -9,6 +9,8 @@
 #include "algorithms/user/user_locks.hpp"
 #include "sim/analysis/index/key_deadline.hpp"
 #include "sim/analysis/index/wording.hpp"
+#include "sim/check/words.hpp"
+#include "sim/model/process.hpp"
 #include "sim/services/list/words.hpp"
 #include "sim/trace/raft_facts.hpp"
 
@@ -56,7 +58,7 @@ class EventTeller {
     }
     if (scope_.is_scripted()) return;
     tell_spans();
-    tell_herds();
+    tell_late_copies();
   }
 
  private:
@@ -109,7 +111,8 @@ class EventTeller {
   void tell_spans() {
     for (const exports::LinkChange& change : told_.story.link_changes) {
       add_at(fault, change.span.begin, {},
-             say("messages {} suffer {}", between(change.links), exports::describe_change(change)))
+             say(picture::is_drop(change) ? "a packet {} is dropped" : "messages {} suffer {}", between(change.links),
+                 exports::describe_change(change)))
           .fact = recording_.fact_at(change.span.begin);
       if (!change.lasts && change.span.length() > 1us)
         add_at(recovery, change.span.end, {}, say("the links {} are back to normal", between(change.links)));
@@ -146,24 +149,47 @@ class EventTeller {
       }
   }
 
-  /// One release fires the watches of many waiters.
-  void tell_herds() {
-    std::vector<const exports::Trip*> woken;
-    const auto flush = [&] {
-      if (woken.size() >= 3) {
-        Draft& step =
-            add(herd, woken.back()->sent_fact, say("a thundering herd: {} waiters are woken at once", woken.size()));
-        for (const exports::Trip* const trip : woken) step.messages.push_back(message_of(*trip, "watch event"));
+  /// A master passes on a key that it has just set, and the network loses or holds that message.
+  void tell_late_copies() {
+    const std::vector<exports::Trip>& trips = told_.story.trips;
+    for (const exports::KeyLease& key : told_.story.keys) {
+      if (expires_by_leader() || !told_.is_lock(key.resource) || !scope_.has(key.owner) || !scope_.has(key.life.begin))
+        continue;
+      std::vector<Message> copies;
+      std::vector<ProcessId> replicas;
+      bool arrives = false;
+      for (auto trip =
+               std::partition_point(trips.begin(), trips.end(), [&](auto& one) { return one.sent_fact < key.fact; });
+           trip != trips.end() && trip->sent == key.life.begin && trip->from == key.node && !trip->is_reply; ++trip) {
+        const Duration flight = (trip->arrivals.empty() ? told_.story.end : trip->arrivals.front()) - trip->sent;
+        if (trip->resource != key.resource ||
+            flight.count() <= picture::slow_flights * recording_.scene.typical_flight ||
+            std::count(replicas.begin(), replicas.end(), trip->to) > 0)
+          continue;
+        copies.push_back(message_of(*trip, "copy"));
+        replicas.push_back(trip->to);
+        arrives = arrives || !trip->arrivals.empty();
       }
-      woken.clear();
-    };
-    for (const exports::Trip& trip : told_.story.trips) {
-      if (trip.outcome != Outcome::yes || !scope_.log.service().watches.has(trip.operation)) continue;
-      if (!woken.empty() && (trip.sent - woken.front()->sent > 3ms || trip.resource != woken.front()->resource))
-        flush();
-      woken.push_back(&trip);
+      if (copies.empty()) continue;
+      add(service_event, copies.back().sent,
+          say("{}'s copy of {} {} {}", told_.name(key.node), scope_.record_of(scope_.owner_in(key.fact), key.resource),
+              arrives ? "is held up on its way to" : "never reaches", names_of(told_.trace, replicas)))
+          .messages = copies;
     }
-    flush();
+  }
+
+  /// A client that shuts down ends its session first, and goes with the reply.
+  void tell_farewell(const Fact& end) {
+    for (const exports::Exchange& exchange : told_.story.exchanges) {
+      const exports::Trip& request = told_.story.trips[exchange.trip];
+      if (exchange.client != end.process || exchange.life.end != end.at || request.resource ||
+          exchange.end != exports::Exchange::End::answered || !expires_by_leader())
+        continue;
+      const std::string name = picture::message_name(recording_, request);
+      add(fault, request.sent_fact, say("{} is about to shut down, and sends {}", told_.name(end.process), name))
+          .messages = {message_of(request, name)};
+      steps_.back().first_fact = 0;
+    }
   }
 
   /// On a server that is up, and by that server's clock.
@@ -213,6 +239,8 @@ class EventTeller {
     } else if (fact.kind == FactKind::extension_failed) {
       if (fact.outcome != Outcome::no && failed_renewals_.insert(fact.acquisition).second)
         add(warning, i, say("{}'s renewal fails", who));
+    } else if (fact.kind == FactKind::crashed && static_cast<Ending>(fact.value) == Ending::shutdown) {
+      tell_farewell(fact);
     } else if (fact.kind == FactKind::job_begun) {
       add(job, i, say("{} begins job {}", who, fact.value));
     } else if (fact.kind == FactKind::slow_command_began && !fact.peer) {

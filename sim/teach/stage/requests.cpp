@@ -249,6 +249,23 @@ class RequestTeller {
         for (const ProcessId server : servers) step.traits.push_back(server.value);
     }
     step.has_parts = groups.size() > 1;
+    step.queues = parts.front().effect.kind == Effect::Kind::queues;
+    if (parts.size() == 1 && !scope_.is_scripted()) add_state_of_key(step, parts.front());
+  }
+
+  /// What the server keeps with a key that an acquire or a release leaves there, such as its hold count.
+  void add_state_of_key(Draft& step, const Part& part) const {
+    const picture::Scene& scene = scope_.recording.scene;
+    const Exchange& exchange = *part.exchange;
+    if (scope_.log.service().expiry != RecordExpiry::removed || !exchange.reply || part.effect.changes.empty() ||
+        phase_of(story_.trips[exchange.trip]) == Phase::inside)
+      return;
+    const std::size_t reply = story_.trips[*exchange.reply].sent_fact;
+    const auto& bars = scene.lane(exchange.server)->states[static_cast<std::size_t>(StateRow::locks)].items();
+    const auto bar = std::partition_point(bars.begin(), bars.end(), [reply](auto& one) { return one.fact < reply; });
+    if (bar == bars.end() || bar->fact != reply) return;
+    step.clause.words += fmt::format(" ({})", scene.state_bars[bar->ref].wordings.front());
+    step.traits.push_back(bar->ref);
   }
 
   void add_step(std::span<const Part> round, bool is_quorum, bool is_late) {

@@ -282,7 +282,8 @@ class StorySelector {
 bool leads_to(const Draft& request, const Draft& grant) {
   return request.is_request() && grant.kind == StepKind::grant && grant.acquisition &&
          request.subject == grant.subject && request.acquisition == grant.acquisition && grant.end - request.end < 1s &&
-         grant.end < request.outdated && (request.kind == StepKind::acquire || request.replied == grant.end);
+         grant.end < request.outdated &&
+         ((request.kind == StepKind::acquire && !request.queues) || request.replied == grant.end);
 }
 
 std::vector<Draft> story_of(const Scope& scope, const std::vector<Draft>& all, std::string& rest) {

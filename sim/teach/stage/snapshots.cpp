@@ -258,6 +258,17 @@ class Snapshots::Writer {
     return has_other;
   }
 
+  /// Its record was behind another's when it was granted the lock.
+  bool entered_from_queue(ProcessId client, Resource lock) const {
+    const std::size_t grant = last_hold(client, lock, moment_.at)->grant_fact;
+    for (const Box& box : cast_.boxes)
+      for (const Detail* const of : of_.log_.after(box.members.front(), grant, recording_.fact(grant).at).queues)
+        if (of->lock == lock &&
+            std::any_of(of->queue.begin(), of->queue.end(), [client](auto& one) { return one.client == client; }))
+          return true;
+    return false;
+  }
+
   /// A replica keeps an expired key until its master replaces it.
   bool had_expired(std::uint32_t index) const {
     const exports::KeyLease& key = story_.keys[index];
@@ -492,9 +503,11 @@ class Snapshots::Writer {
                                                                              : title_for(overlap)});
       if (const std::size_t box = cast_.box_of(client);
           !cast_.boxes[box].is_group() && entered_on_anothers_key(client, overlap.resource))
-        add_once(
-            out_.boxes[box],
-            {{fmt::format("entered with no {} of its own", record), fmt::format("has no {}", record)}, Tone::turn});
+        add_once(out_.boxes[box], {entered_from_queue(client, overlap.resource)
+                                       ? Wordings{"entered before its turn", "out of turn"}
+                                       : Wordings{fmt::format("entered with no {} of its own", record),
+                                                  fmt::format("has no {}", record)},
+                                   Tone::turn});
     }
   }
 
@@ -649,12 +662,7 @@ class Snapshots::Writer {
       }
       const double part =
           std::min(1.0, static_cast<double>(now - arrow.sent) / static_cast<double>(arrow.arrived - arrow.sent + 1));
-      std::string label = trip.is_reply ? "reply" : std::string(lockstep::name_of(trip.operation));
-      label = label_with_token(trip, label);
-      if (!trip.is_reply && words_of(trip.operation).has_payload) {
-        label = recording_.narrator.request(recording_.fact(trip.sent_fact));
-        label.erase(std::min(label.find(' '), label.size()));
-      }
+      std::string label = trip.is_reply ? "reply" : label_with_token(trip, picture::message_name(recording_, trip));
       const bool was_lost = !trip.losses.empty() && trip.losses.front() < moment_.at;
       if (was_lost) label += " (TCP retries)";
       // So that it is never hidden by a box.

@@ -8,6 +8,7 @@
 #include "sim/teach/stage/application_steps.hpp"
 #include "sim/teach/stage/events.hpp"
 #include "sim/teach/stage/findings.hpp"
+#include "sim/teach/stage/queues.hpp"
 #include "sim/teach/stage/requests.hpp"
 #include "sim/teach/stage/selection.hpp"
 
@@ -192,7 +193,8 @@ std::vector<Draft> drafts_of(Scope& scope) {
   std::vector<Draft> steps = scope.recording.run.test_failure
                                  ? application_steps(scope, told_facts)
                                  : request_steps(scope, requests_in(scope, remarks), told_facts);
-  for (const std::vector<Draft>& more : {event_steps(scope, told_facts), finding_steps(scope), remarks})
+  for (const std::vector<Draft>& more :
+       {event_steps(scope, told_facts), queue_steps(scope), finding_steps(scope), remarks})
     steps.insert(steps.end(), more.begin(), more.end());
   // Expiries fall between two facts.
   const auto place_of = [&scope](const Draft& step) {

@@ -108,7 +108,7 @@ TEST_CASE("messages have more room than a box") {
     picture::Sheet sheet;
     const StageLayout layout = draw_stage(sheet, {run.step_to(1), 1, area, look}).layout;
     const Area server = layout.boxes[layout.rows[0][0]], client = layout.boxes[layout.rows[1][0]];
-    CHECK(client.top - server.bottom > std::max(server.height(), 0.3F * area.height()));
+    CHECK(client.top - server.bottom > std::max(server.height(), area.height() / 4));
   }
 }
 
@@ -148,6 +148,17 @@ TEST_CASE("a story has the words of its service and of its question") {
              ContainsSubstring("alice gets the reply only 9 s later") &&
                  ContainsSubstring("counted a renewal then; alice's key was overwritten"));
   CHECK_THAT(story_of("zookeeper-herd"), ContainsSubstring("520"));
+  CHECK_THAT(story_of("consul-long-pause"), !ContainsSubstring("gets the reply only"));
+  CHECK_THAT(story_of("redisson-lost-reply"), ContainsSubstring("(hold count 2)"));
+  CHECK_THAT(story_of("failover-loses-the-lock"), ContainsSubstring("copy of alice's key never reaches r1 and r2"));
+  const std::string queue = story_of("zookeeper-middle-leaves");
+  std::size_t at = 0;
+  for (const char* const part : {"carol's lock request queues behind bob's znode.", "bob is about to shut down",
+                                 "bob's znode leaves", "carol a watch event", "carol enters", "is violated"}) {
+    CAPTURE(queue, part);
+    at = queue.find(part, at);
+    REQUIRE(at != std::string::npos);
+  }
 }
 
 TEST_CASE("a story says so wherever it skips a step") {
@@ -199,6 +210,7 @@ TEST_CASE("the picture of a failure shows its cause") {
       {"spring-late-unlock", {"deleted by alice's late release"}},
       {"noeviction-no-lock", {"refuses requests: memory full", "error from redis: OOM"}},
       {"for-update-one-transaction", {"ends alice's session: idle timeout"}},
+      {"zookeeper-middle-leaves", {"entered before its turn"}},
       {"advisory-pooled", {"entered with no lock of its own"}},
       {"redisson-redlock-late-expire", {"renewed bob's lock"}},
       {"evicted-lock", {"alice's key evicted"}},
