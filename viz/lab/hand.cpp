@@ -1,25 +1,30 @@
 #include "viz/lab/hand.hpp"
 
 #include <fmt/format.h>
+#include <algorithm>
 #include <map>
 
 #include "sim/analysis/index/wording.hpp"
 #include "sim/scenario/format/fault_names.hpp"
 #include "sim/input/units.hpp"
 #include "sim/scenario/format/vocabulary.hpp"
+#include "sim/scenario/format/write.hpp"
+#include "sim/scenario/triggers.hpp"
 
 namespace lockstep::viz {
 namespace {
 
 std::string time(TrueTime at) { return format_duration(at.since_zero()); }
 
-/// The direction of a message, for exactly the nanosecond of its sending.
-Json aimed(const Trace& trace, const Fact& sent, Json fault, const char* groups_key) {
-  fault[groups_key] = Json::array(
-      {Json::array({std::string(trace.name_of(sent.process))}), Json::array({std::string(trace.name_of(sent.peer))})});
-  fault["one_way"] = true;
-  fault["for"] = "1ns";
-  return fault;
+/// On the direction of a message, from its sending on.
+Json aimed(const Trace& trace, const Fact& sent, FaultSpec fault, Duration length) {
+  const std::span<const Fact> facts = trace.facts();
+  fault.when = trigger_for(trace, static_cast<std::size_t>(std::find(facts.begin(), facts.end(), sent) - facts.begin()));
+  fault.groups = {{std::string(trace.name_of(sent.process))}, {std::string(trace.name_of(sent.peer))}};
+  fault.one_way = true;
+  Json json = to_json(fault);
+  json["for"] = format_duration(length);
+  return json;
 }
 
 /// "alice acquires the lock", "n1 executes SET NX PX for the 2nd time".
@@ -75,13 +80,27 @@ Json cut_here(const std::vector<std::string>& one_side, const std::vector<std::s
 }
 
 Json drop_message(const Trace& trace, const Fact& sent) {
-  return aimed(trace, sent, Json{{"at", time(sent.at)}, {"loss", 1}}, "between");
+  return aimed(trace, sent, {.kind = FaultKind::loss, .loss = 1}, Duration(1));
 }
 
 Json deliver_later(const Trace& trace, const Fact& sent, double factor) {
-  Json fault = aimed(trace, sent, Json{{"at", time(sent.at)}}, "slow_link");
-  fault["times"] = factor;
-  return fault;
+  return aimed(trace, sent, {.kind = FaultKind::slow_link, .factor = factor}, Duration(1));
+}
+
+Json delay_message(const Trace& trace, const Fact& sent, Duration by) {
+  return aimed(trace, sent, {.kind = FaultKind::stall}, by);
+}
+
+Json with_delay(Json scenario, const picture::Recording& run, std::size_t sent, Duration by) {
+  const Json delay = delay_message(run.trace(), run.fact(sent), by), faults = scenario.value("faults", Json::array());
+  for (std::size_t i = 0; i < std::min(faults.size(), run.scenario.faults.size()); ++i) {
+    const std::optional<TriggerSpec>& when = run.scenario.faults[i].when;
+    if (!when || faults[i].value("stall", Json()) != delay["stall"] || find_trigger(run.trace(), *when) != sent) continue;
+    if (by == Duration(0)) return without_fault(std::move(scenario), i);
+    scenario["faults"][i]["for"] = delay["for"];
+    return scenario;
+  }
+  return by == Duration(0) ? scenario : with_fault(std::move(scenario), delay);
 }
 
 Json with_fault(Json scenario, Json fault) {
@@ -102,6 +121,8 @@ Json without_fault(Json scenario, std::size_t index) {
 
 std::string describe_fault(const Json& fault) {
   if (!fault.is_object()) return "a fault";
+  if (fault.contains("when") && fault.value("loss", Json()) == 1 && fault.value("for", Json()) == "1ns")
+    return "drop the packet when " + describe_trigger(fault["when"]);
   std::string text;
   for (const FaultWord& word : fault_words()) {
     const auto found = fault.find(std::string(word.name));

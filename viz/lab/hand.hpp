@@ -1,6 +1,6 @@
 // Faults by hand: what a right-click on the timeline does, as an ordinary fault of a scenario file.
 //
-// The fault names the true time to the nanosecond, and up to then the new run is the old one (that is what named
+// The fault names the true time or the message, and up to then the new run is the old one (that is what named
 // streams of choices are for). So a story with a fault by hand can be saved, and `lockstep run` gives the same digest.
 #pragma once
 
@@ -8,6 +8,7 @@
 #include <vector>
 
 #include "sim/input/json_text.hpp"
+#include "sim/report/picture/recording.hpp"
 #include "sim/trace/trace.hpp"
 
 namespace lockstep::viz {
@@ -25,6 +26,10 @@ Json cut_here(const std::vector<std::string>& one_side, const std::vector<std::s
 Json drop_message(const Trace& trace, const Fact& sent);
 /// It takes `factor` times as long. Needs: more than 0, at most a million.
 Json deliver_later(const Trace& trace, const Fact& sent, double factor);
+/// Its link holds it, and what follows it, for that long.
+Json delay_message(const Trace& trace, const Fact& sent, Duration by);
+/// With that fault in place of an earlier delay of the message; 0 only removes that. Needs: `run` is of the scenario.
+Json with_delay(Json scenario, const picture::Recording& run, std::size_t sent, Duration by);
 
 /// The scenario with one more fault, or one less.
 Json with_fault(Json scenario, Json fault);

@@ -5,6 +5,7 @@
 
 #include "sim/check/words.hpp"
 #include "sim/services/list/words.hpp"
+#include "viz/lab/hand.hpp"
 #include "viz/shell/controls.hpp"
 #include "viz/panels/lab_panels.hpp"
 
@@ -26,6 +27,12 @@ class HandPanel final : public Panel {
               "right click on the timeline",
               [this](Model& model, const std::string& argument) { open(model, argument); },
               "[TIME WHO [EVENT]]"});
+    list.add({"fault.delay",
+              "Delay a message by a given time",
+              {},
+              "drag an arrow's head",
+              [this](Model& model, const std::string& argument) { delay(model, argument); },
+              "EVENT DURATION"});
     list.add({"hand.close", "Close the menu", {}, "", [this](Model&, const std::string&) { is_open_ = false; }, ""});
   }
 
@@ -37,7 +44,7 @@ class HandPanel final : public Panel {
         position_ = {display.x * 0.35F, display.y * 0.35F};
     }
     ImGui::SetNextWindowPos({std::max(0.0F, std::min(position_.x, display.x - ui.em(19))),
-                             std::max(0.0F, std::min(position_.y, display.y - ui.em(24)))});
+                             std::max(0.0F, std::min(position_.y, display.y - ui.em(28)))});
     ImGui::SetNextWindowSize({ui.em(18), 0});
     ImGui::PushStyleVar(ImGuiStyleVar_WindowBorderSize, 1);
     ImGui::PushStyleColor(ImGuiCol_WindowBg, vec(ui.look.raised));
@@ -55,6 +62,24 @@ class HandPanel final : public Panel {
   }
 
  private:
+  void delay(Model& model, const std::string& argument) {
+    std::istringstream in(argument);
+    std::size_t sent = SIZE_MAX;
+    std::string length;
+    in >> sent >> length;
+    const std::optional<Duration> by = parse_time(length);
+    if (!model.has_run() || !by || *by < Duration(0) || sent >= model.recording->fact_count() ||
+        model.recording->fact(sent).kind != FactKind::message_sent) {
+      model.notice = "expected the number of a message_sent event and a duration, such as 42 1.5s";
+      return;
+    }
+    const Recording& run = *model.recording;
+    lab_->apply(model, [&](const Json& scenario) {
+      return checked_edit(with_delay(scenario, run, sent, *by),
+                          *by == Duration(0) ? "no delay" : describe_fault(delay_message(run.trace(), run.fact(sent), *by)));
+    });
+  }
+
   void open(Model& model, const std::string& argument) {
     if (!model.has_run()) return;
     std::istringstream in(argument);
@@ -139,9 +164,13 @@ class HandPanel final : public Panel {
       ui.words(fmt::format("Message {} \u2192 {}, {}", model.trace().name_of(sent.process),
                            model.trace().name_of(sent.peer), name_of(sent.operation)),
                Face::strong, ui.look.ink);
-      item(ui, "drop", "Drop it", "fault.drop", std::to_string(message_));
+      item(ui, "drop", model.recording->scenario.network.datagrams ? "Drop it" : "Drop its packet; TCP sends it again",
+           "fault.drop", std::to_string(message_));
       item(ui, "later-10", "Delay it 10x", "fault.later", fmt::format("{} 10", message_));
       item(ui, "later-1000", "Delay it 1000x", "fault.later", fmt::format("{} 1000", message_));
+      item(ui, "later-ttl", fmt::format("Delay it by {} (the TTL)", words_of(ttl)), "fault.delay",
+           fmt::format("{} {}ns", message_, ttl.count()));
+      ui.quiet("Drag its head for any other delay.");
     }
     ui.quiet("Reruns with the same seed; Ctrl+Z undoes it.");
   }

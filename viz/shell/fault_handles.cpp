@@ -145,7 +145,8 @@ void FaultHandles::drag(Grip& grip, const Geometry& geometry, Ui& ui) {
   ui.ask("fault.move", fmt::format("{} {} {}", bar.index, begin.count(), process));
 }
 
-bool FaultHandles::draw(const Model& model, Ui& ui, const Layout& layout, std::span<const Hit> hits, Point origin) {
+bool FaultHandles::draw(const Model& model, Ui& ui, const Layout& layout, std::span<const Hit> hits, Point origin,
+                        bool may_take) {
   is_pointed_at_ = false;
   if (model.own_time || model.hides_end()) {
     grip_.reset();
@@ -154,7 +155,7 @@ bool FaultHandles::draw(const Model& model, Ui& ui, const Layout& layout, std::s
   const Geometry geometry(model, layout, hits, origin, ui.em());
   const ImGuiIO& io = ImGui::GetIO();
   const Point pointer{.x = io.MousePos.x, .y = io.MousePos.y};
-  const bool can_take = ImGui::IsItemHovered() && !io.KeyShift && geometry.plot().contains(pointer);
+  const bool can_take = may_take && ImGui::IsItemHovered() && !io.KeyShift && geometry.plot().contains(pointer);
   const float reach = ui.em(0.35F);
   if (ImGui::IsItemActivated()) grip_.reset();
   for (const FaultBar& bar : model.fault_bars) {

@@ -14,7 +14,7 @@ inline constexpr const char* fault_tool_payload = "fault tool";
 class FaultHandles {
  public:
   /// Needs: the timeline is ImGui's last item, and `origin` its corner. True while a fault is being dragged.
-  bool draw(const Model& model, Ui& ui, const Layout& layout, std::span<const Hit> hits, Point origin);
+  bool draw(const Model& model, Ui& ui, const Layout& layout, std::span<const Hit> hits, Point origin, bool may_take);
   [[nodiscard]] bool is_pointed_at() const { return is_pointed_at_; }
 
  private:

@@ -56,7 +56,9 @@ void TimelineView::draw(const Model& model, Ui& ui, const Area& area) {
     ui.marks.mark(fmt::format("lane/{}", model.trace().name_of(model.recording->scene.lanes[i].process)),
                   shifted({0, box.top, picture_.layout.names.right, box.bottom}));
   }
-  if (fault_handles_.draw(model, ui, picture_.layout, picture_.hits, {area.left, area.top}))
+  const Point origin{area.left, area.top}, pointer{ImGui::GetIO().MousePos.x - area.left, ImGui::GetIO().MousePos.y - area.top};
+  if (fault_handles_.draw(model, ui, picture_.layout, picture_.hits, origin, !message_handles_.covers(pointer)) ||
+      message_handles_.draw(model, ui, picture_, origin, !fault_handles_.is_pointed_at()))
     drag_ = Drag::none;
   else
     take_pointer(model, ui);
@@ -142,7 +144,7 @@ void TimelineView::take_pointer(const Model& model, Ui& ui) {
         }
         const bool is_chosen = model.lane && *model.lane == process;
         ui.ask("select.lane", is_chosen ? "" : std::string(model.trace().name_of(process)));
-      } else if (under->kind != Hit::Target::strip && under->kind != Hit::Target::undrawn) {
+      } else if (under->kind != Hit::Target::strip) {
         ui.ask("select.fact", std::to_string(under->fact));
       }
     }
@@ -158,7 +160,7 @@ void TimelineView::take_pointer(const Model& model, Ui& ui) {
                                                                    : MessageId();
   if (model.is_editing && fault_handles_.is_pointed_at() && !is_held)
     ImGui::SetTooltip("Drag to move it; drag an end to stretch it");
-  else if (under != nullptr && !is_held)
+  else if (under != nullptr && !is_held && !message_handles_.is_pointed_at())
     explain(model, ui, *under);
 }
 
@@ -216,8 +218,6 @@ void TimelineView::explain(const Model& model, Ui& ui, const Hit& hit) const {
       ui.quiet("hatched: too many holders");
       break;
     case Hit::Target::undrawn:
-      ui.words("So many messages are sent here and have no arrow.");
-      ui.quiet("zoom in, and press M and V to see them");
       break;
     case Hit::Target::fault:
       ui.words(recording.scene.fault_words[hit.index]);

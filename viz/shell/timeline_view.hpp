@@ -5,6 +5,7 @@
 
 #include "sim/report/picture/timeline.hpp"
 #include "viz/shell/fault_handles.hpp"
+#include "viz/shell/message_handles.hpp"
 #include "viz/shell/panel.hpp"
 #include "viz/story/picture_names.hpp"
 
@@ -29,6 +30,7 @@ class TimelineView {
 
   TimelinePicture picture_;
   FaultHandles fault_handles_;
+  MessageHandles message_handles_;
   Area area_;
   std::size_t primitives_ = 0;
   Drag drag_ = Drag::none;
