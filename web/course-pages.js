@@ -85,12 +85,14 @@ writeFileSync(
 <main>
 <h1>Lockstep: see how distributed locks fail</h1>
 <section id="hero" data-scenario="${escaped(sourceOf(`scenarios/6-redlock/${OPENING}.json`))}">
+<h2>Redlock on 5 Redis servers: A paused client outlives its lease</h2>
 <div id="stage" role="img" aria-label="A paused client outlives its lease"></div>
 <p id="sentence" data-loading>Loading the simulator…</p>
 <footer><button id="play">Stop</button><a href="viewer.html?present#redlock-calm">Break one yourself</a></footer>
 </section>
 <nav id="ways">
 <a href="#learn"><strong>Learn</strong><span>Predict a failure, watch it, and fix it.</span></a>
+<a href="viewer.html#new"><strong>Build a scenario</strong><span>Pick a lock, and drag faults onto it.</span></a>
 <a href="choose.html"><strong>Choose a TTL</strong><span>How many jobs a month run twice, and what is the cheapest fix?</span></a>
 <a href="test.html"><strong>Test a lock</strong><span>Write it in Lua, and get the smallest schedule that breaks it.</span></a>
 </nav>
@@ -99,8 +101,8 @@ ${courses.map(section).join("\n")}
 </div>
 </main>
 <footer>
-<p>Your progress is kept in this browser. Open <a href="viewer.html">the full viewer</a>, or
-<a href="viewer.html#new">build a scenario of your own</a>. <a href="licences.txt">Licences of the libraries and fonts</a>.</p>
+<p>Your progress is kept in this browser. Open <a href="viewer.html">the full viewer</a>.
+<a href="licences.txt">Licences of the libraries and fonts</a>.</p>
 </footer>
 </body>
 </html>

@@ -28,7 +28,7 @@ struct Newcomer : Viewer {
   }
 };
 
-TEST_CASE("the start screen plays two clients, and has three ways on") {
+TEST_CASE("the start screen plays two clients, and leads on") {
   Newcomer user;
   SECTION("it plays") {
     CHECK(user.model().recording->scenario.clients.size() == 2);
@@ -65,7 +65,7 @@ TEST_CASE("a slider is compared with its value before the drag, and takes a type
   ImGui::GetIO().MouseDown[0] = false;
   viewer.settle();
   CHECK(viewer.model().recording->run.violations.empty());
-  CHECK(viewer.model().ghost == before);
+  CHECK(viewer.model().previous == before);
 
   viewer.frames(60);
   REQUIRE(viewer.double_click("lab/algorithm.ttl", 0.5F, 0.2F));

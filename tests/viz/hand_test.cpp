@@ -226,7 +226,7 @@ TEST_CASE("two actions never share a key", "[viz]") {
     }
 }
 
-TEST_CASE("running again keeps the place and shows the old run behind it", "[viz]") {
+TEST_CASE("running again keeps the place and the previous run", "[viz]") {
   Viewer viewer;
   viewer.perform("view.zoom-in", "0.4 0.5");
   const RecordingPtr old = viewer.model().recording;
@@ -234,8 +234,8 @@ TEST_CASE("running again keeps the place and shows the old run behind it", "[viz
   other.seed = 2;
   viewer.model().replace(record(old->scenario, other));
   viewer.frames(2);
-  CHECK(viewer.model().ghost == old);
-  CHECK(viewer.model().first_difference);
+  CHECK(viewer.model().previous == old);
+  CHECK(probe(viewer, "first-difference") != "none");
   CHECK(std::fabs(viewer.model().axis.time(viewer.model().view.begin)) < 1e12);
 }
 

@@ -33,8 +33,8 @@ TEST_CASE("the TTL is dragged until the pause story holds, and the saved scenari
   REQUIRE(viewer.drag("lab/algorithm.ttl", 0.5F, 0.75F, slider.area.width() * 0.45F, 0));
   viewer.settle();
   REQUIRE(violations(viewer) == 0);
-  CHECK(viewer.model().ghost != nullptr);
-  CHECK(viewer.model().first_difference);
+  CHECK(viewer.model().previous != nullptr);
+  CHECK(probe(viewer, "first-difference") != "none");
   viewer.save_png(artefact("lab-ttl.png"));
   const std::string saved = artefact("pause-edited.json");
   REQUIRE(viewer.perform("lab.save", saved));
@@ -291,7 +291,7 @@ TEST_CASE("a press on a slider changes nothing, wherever it is pressed") {
     REQUIRE(viewer.click("lab/algorithm.ttl", part, 0.8F));
     viewer.settle();
     CHECK(to_hex(viewer.model().trace().digest()) == before);
-    CHECK(viewer.model().ghost == nullptr);
+    CHECK(viewer.model().previous == nullptr);
   }
 }
 
@@ -308,17 +308,16 @@ TEST_CASE("state, steps, why and lessons are there for every theme and say somet
   viewer.model().catalogue = std::string(LOCKSTEP_SOURCE_DIR) + "/scenarios";
   for (const Theme theme : {Theme::dark, Theme::light}) {
     viewer.model().theme = theme;
-    for (const char* panel : {"state", "lessons", "story", "steps", "why", "lab"}) {
+    for (const char* panel : {"state", "story", "steps", "why", "lab"}) {
       REQUIRE(viewer.perform(std::string("panel.") + panel));
       viewer.settle();
       viewer.save_png(artefact(std::string("panel-") + panel + "-" + std::string(name_of(theme)) + ".png"));
     }
   }
   CHECK(viewer.app().marks().find("lab/verdict") != nullptr);
-  CHECK(viewer.model().lessons.size() > 50);
   viewer.perform("panel.lessons");
   viewer.settle();
-  const std::string name = viewer.model().lessons.front().name;
+  CHECK(viewer.model().lessons.size() > 50);
   REQUIRE(viewer.click("lessons/next"));
   viewer.settle();
   CHECK(viewer.model().status == Status::showing);
@@ -415,7 +414,7 @@ TEST_CASE("a view file opens the same run at the same place") {
   CHECK(again.model().filter == "grant");
 }
 
-TEST_CASE("a view file opens as the very picture that was saved, with the earlier run behind it or without") {
+TEST_CASE("a view file opens as the very picture that was saved, with a previous run or without") {
   const std::string file = artefact("exact.view.json");
   const auto picture = [](Viewer& viewer) {
     viewer.settle();
@@ -445,7 +444,7 @@ TEST_CASE("a view file opens as the very picture that was saved, with the earlie
     again.open(file);
     CAPTURE(story, steps.front().first, steps.back().first);
     CHECK((picture(again) == before));
-    CHECK((again.model().ghost != nullptr) == (viewer.model().ghost != nullptr));
+    CHECK((again.model().previous != nullptr) == (viewer.model().previous != nullptr));
   }
 }
 

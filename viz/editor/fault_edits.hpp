@@ -26,13 +26,14 @@ std::vector<FaultBar> fault_bars(const Json& scenario, const picture::Recording&
 struct FaultTool {
   std::string_view name, label, help;
 };
-inline constexpr std::array<FaultTool, 4> fault_tools = {{
+inline constexpr std::array<FaultTool, 5> fault_tools = {{
     {.name = "pause",
      .label = "Pause",
      .help = "The process stops, as in a garbage collection; its clocks keep running"},
     {.name = "crash", .label = "Crash", .help = "The process crashes, and restarts at the end of the bar"},
-    {.name = "clock", .label = "Clock", .help = "Its wall clock jumps forward; the Lab has a slider for how far"},
+    {.name = "clock", .label = "Clock", .help = "Its wall clock jumps forward by one TTL"},
     {.name = "isolate", .label = "Isolate", .help = "A partition between this process and all others"},
+    {.name = "power_loss", .label = "Power loss", .help = "A crash that also loses what was not yet fsynced"},
 }};
 
 /// How long a new fault lasts.

@@ -60,7 +60,7 @@ Edit with_fault_ended(Json scenario, const picture::Recording& run, const LiveFa
     if (!bar.is_instant && bar.process == (live.kind == "heal" ? "" : live.processes.front()) && bar.begin <= live.at &&
         (!bar.length || live.at < bar.begin + *bar.length) && (best == nullptr || fit_of(bar) >= fit_of(*best)))
       best = &bar;
-  if (best == nullptr) return refused_edit("this fault has no fixed time; change it in the Lab");
+  if (best == nullptr) return refused_edit("this fault has no fixed time; change it in the editor");
   const std::size_t index =
       live.kind == "heal" ? best->index : split_off(scenario["faults"], best->index, best->process);
   if (live.at - best->begin > 1ms) return with_fault_length(std::move(scenario), index, live.at - best->begin);

@@ -65,6 +65,7 @@ Edit switched_to(Json scenario, const Algorithm& row, Json options, std::string 
     const int count = row.majority ? 5 : 1;
     if (scenario.contains("faults")) renumber_nodes(scenario["faults"], node_names(scenario));
     scenario["nodes"] = {{"service", row.service}, {"count", count}};
+    for (const char* key : {"sentinels", "cluster"}) scenario.erase(key);
     note += " on " + std::to_string(count) + " " + std::string(row.service) + (count == 1 ? " node" : " nodes");
   } else if (scenario["algorithm"].contains("place")) {
     options["place"] = scenario["algorithm"]["place"];
@@ -154,6 +155,22 @@ std::optional<std::size_t> error_line(std::string_view message, const LuaLock& l
     if (std::from_chars(rest.data(), rest.data() + rest.size(), line).ec == std::errc()) return line;
   }
   return std::nullopt;
+}
+
+bool uses_several_nodes(const Scenario& scenario) {
+  const LockService& service = service_of(scenario);
+  return find_algorithm(scenario.algorithm.name)->majority ||
+         (service.original == nullptr && service.setups.size() > 1);
+}
+
+bool can_switch_fencing(const Scenario& scenario) {
+  const Algorithm& row = *find_algorithm(scenario.algorithm.name);
+  return (row.has_tokens || row.uses("fencing")) && !scenario.stores.empty();
+}
+
+bool can_switch_renewal(const Scenario& scenario) {
+  const Algorithm& row = *find_algorithm(scenario.algorithm.name);
+  return row.uses("extension") && !row.defaults.extension && scenario.algorithm.ttl != LockOptions::no_ttl;
 }
 
 bool has_fencing(const Json& scenario) {

@@ -27,6 +27,13 @@ Edit with_lua_lock(Json scenario, const LuaLock& lock);
 /// The line that a message such as "my-lock.lua:12: ..." names, from 1.
 std::optional<std::size_t> error_line(std::string_view message, const LuaLock& lock);
 
+/// Further nodes would take part: the lock asks all of them, or they form one cluster.
+bool uses_several_nodes(const Scenario& scenario);
+
+/// Whether with_fencing() and with_renewal() have anything to switch.
+bool can_switch_fencing(const Scenario& scenario);
+bool can_switch_renewal(const Scenario& scenario);
+
 /// The lock hands out fencing tokens and a store checks them.
 bool has_fencing(const Json& scenario);
 Edit with_fencing(Json scenario, bool is_on);

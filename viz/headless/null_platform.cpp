@@ -6,6 +6,13 @@
 
 namespace lockstep::viz {
 
+static void build_atlas(ImGuiIO& io) {
+  unsigned char* texels = nullptr;
+  int atlas_width = 0, atlas_height = 0;
+  io.Fonts->GetTexDataAsRGBA32(&texels, &atlas_width, &atlas_height);
+  io.Fonts->SetTexID((ImTextureID)(intptr_t)1);
+}
+
 NullPlatform::NullPlatform(int width, int height, float scale, const FontFiles& files)
     : NullPlatform(width, height, letters_for(scale), files) {}
 
@@ -21,10 +28,7 @@ NullPlatform::NullPlatform(int width, int height, const FontMetrics& sizes, cons
   io.SetClipboardTextFn = [](void* kept, const char* text) { *static_cast<std::string*>(kept) = text; };
   compat::map_keys(io);
   fonts_ = std::make_unique<Fonts>(io, files, sizes);
-  unsigned char* texels = nullptr;
-  int atlas_width = 0, atlas_height = 0;
-  io.Fonts->GetTexDataAsRGBA32(&texels, &atlas_width, &atlas_height);
-  io.Fonts->SetTexID((ImTextureID)(intptr_t)1);
+  build_atlas(io);
   compat::move_pointer(io, -1000, -1000);
 }
 
@@ -40,6 +44,7 @@ void NullPlatform::begin(double seconds) {
   ImGuiIO& io = ImGui::GetIO();
   io.DisplaySize = {static_cast<float>(width_), static_cast<float>(height_)};
   io.DeltaTime = static_cast<float>(std::max(1e-4, seconds));
+  if (fonts_->add_glyphs(io)) build_atlas(io);
   ImGui::NewFrame();
 }
 

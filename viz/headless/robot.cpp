@@ -2,6 +2,11 @@
 
 #include <chrono>
 #include <thread>
+#include <tuple>
+
+#include "viz/headless/former_controls.hpp"
+#include "viz/panels/editor_sections.hpp"
+#include "viz/shell/panels.hpp"
 
 namespace lockstep::viz {
 
@@ -44,8 +49,32 @@ bool Robot::perform(const std::string& action, const std::string& argument) {
   return is_done;
 }
 
+const Control* Robot::find_in_tab(const std::string& control) {
+  const std::string prefix = control.substr(0, control.find('/'));
+  const Panel* const panel = app_.panel(prefix == "editor" ? editor_tab : prefix);
+  if (panel == nullptr || panel->dock() != Dock::side) return nullptr;
+  Model& m = model();
+  const std::tuple before(m.is_editing, m.tab, m.editor_section, m.editor_process);
+  m.is_editing = panel->name() == editor_tab;
+  if (!m.is_editing) m.tab = panel->tab();
+  for (const std::string_view owners : {"lab/clients.", "lab/populations.", "lab/nodes.override."})
+    if (control.starts_with(owners)) m.editor_process = control.substr(owners.size(), control.find('.', owners.size()) - owners.size());
+  frames(3);
+  for (const EditorSection& section : editor_sections) {
+    if (!m.is_editing || app_.marks().find(control) != nullptr) break;
+    m.editor_section = section.name;
+    frames(3);
+  }
+  if (const Control* const found = app_.marks().find(control)) return found;
+  std::tie(m.is_editing, m.tab, m.editor_section, m.editor_process) = before;
+  frames(3);
+  return nullptr;
+}
+
 const Control* Robot::find(const std::string& control) {
   if (const Control* const found = app_.marks().find(control)) return found;
+  if (const std::string name = present_name_of(control); name != control) return find(name);
+  if (const Control* const found = find_in_tab(control)) return found;
   bool& shows_all = model().palette_is_open && control.starts_with("palette/") ? model().palette_lists_files : model().shows_more;
   if (std::exchange(shows_all, true)) return nullptr;
   frames(4);
@@ -67,6 +96,12 @@ bool Robot::point_at(const std::string& control, float x_part, float y_part) {
 bool Robot::hover(const std::string& control, float x_part, float y_part) { return point_at(control, x_part, y_part); }
 
 bool Robot::click(const std::string& control, float x_part, float y_part, int button) {
+  if (const std::optional<Intent> intent = intent_of_former(control); intent && app_.marks().find(control) == nullptr) {
+    model().palette_is_open = false;
+    perform(intent->action, intent->argument);
+    frames(3);
+    return true;
+  }
   if (!point_at(control, x_part, y_part)) return false;
   compat::set_button(ImGui::GetIO(), button, true);
   frames(2);

@@ -24,7 +24,7 @@ class Robot {
   void settle();
   void frames(int count, double seconds_each = 1.0 / 60);
 
-  /// If it is behind "More" or "Files", shows those, as a user would. Null: there is no such control now.
+  /// If it is behind "More", "Files", a tab or a section of the editor, opens that, as a user would. Null: there is no such control now.
   const Control* find(const std::string& control);
 
   // Each gives false when there is no such control, or no such action, now.
@@ -48,6 +48,7 @@ class Robot {
   bool save_png(const std::string& path);
 
  private:
+  const Control* find_in_tab(const std::string& control);
   bool point_at(const std::string& control, float x_part, float y_part);
 
   NullPlatform platform_;

@@ -119,6 +119,14 @@ class Player {
 
 }  // namespace
 
+static std::string first_difference_in(const Model& model) {
+  if (!model.previous) return "none";
+  const auto a = model.trace().facts(), b = model.previous->trace().facts();
+  const auto [here, there] = std::mismatch(a.begin(), a.end(), b.begin(), b.end());
+  if (here == a.end() && there == b.end()) return "none";
+  return std::to_string(std::min(static_cast<std::size_t>(here - a.begin()), a.size() - 1));
+}
+
 std::optional<std::string> probe(Robot& robot, const std::string& name) {
   const Model& m = robot.model();
   const bool has_run = m.has_run();
@@ -134,9 +142,9 @@ std::optional<std::string> probe(Robot& robot, const std::string& name) {
   if (name == "filter") return m.filter;
   if (name == "matches") return std::to_string(m.match_count);
   if (name == "notice") return m.notice;
-  if (name == "ghost") return m.ghost ? "yes" : "no";
+  if (name == "ghost") return m.previous ? "yes" : "no";
   if (name == "selected") return m.selected ? std::to_string(*m.selected) : "none";
-  if (name == "first-difference") return m.first_difference ? std::to_string(*m.first_difference) : "none";
+  if (name == "first-difference") return first_difference_in(m);
   if (name == "primitives") return std::to_string(robot.app().timeline().primitives());
   if (name == "palette") return m.palette_is_open ? "open" : "closed";
   if (name == "reason") return m.recording ? m.recording->reason : "";

@@ -1,6 +1,7 @@
 #include "viz/headless/still_png.hpp"
 
 #include "sim/report/picture/still.hpp"
+#include "sim/scenario/format/write.hpp"
 #include "viz/headless/null_platform.hpp"
 #include "viz/shell/draw_sheet.hpp"
 
@@ -25,6 +26,8 @@ float scale_for(Occasion occasion) {
 std::string still_png(const Scenario& scenario, const Run& run, Occasion occasion) {
   const Format format = format_for(occasion, scale_for(occasion));
   NullPlatform platform(64, 64, format.metrics(), find_fonts());
+  platform.fonts().ask_for(compact_text(to_json(scenario)));
+  platform.frame(1, [] {});  // loads those glyphs
   const Still still =
       draw_still(Recording(scenario, run), {.occasion = occasion}, format, LoadedFontMetrics(platform.fonts()));
   platform.resize(static_cast<int>(still.width), static_cast<int>(still.height));

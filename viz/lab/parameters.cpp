@@ -9,6 +9,7 @@
 #include "sim/input/units.hpp"
 #include "sim/scenario/format/vocabulary.hpp"
 #include "sim/scenario/format/write.hpp"
+#include "viz/editor/process_edits.hpp"
 
 namespace lockstep::viz {
 namespace {
@@ -57,7 +58,7 @@ class Collector {
   /// `label` is what leads here; `kind` where the keys of this object are explained.
   void walk(const Json& value, const std::string& pointer, const std::string& group, const std::string& label,
             ObjectKind kind, std::string_view key) {
-    if (list.size() >= most) return;
+    if (key == "wall_clock" || key == "monotonic_clock" || (list.size() >= most && kind != ObjectKind::scenario)) return;
     if (value.is_object()) {
       for (const auto& [name, member] : value.get_ref<const Json::object_t&>()) {
         if (is_a_name(name) && !member.is_object()) continue;
@@ -94,8 +95,23 @@ class Collector {
     }
   }
 
+  /// `shared`: the settings that the process has unless `own` differs.
+  void clocks(const Json& own, const Json& shared, const std::string& pointer, const std::string& process) {
+    constexpr std::size_t processes_max = 100;
+    if (++clocked_ > processes_max) return;
+    const auto add = [&](const std::string& path, const Json& exact, const char* label, const char* help) {
+      const Json::json_pointer at(path);
+      const std::size_t count = list.size();
+      leaf(own.contains(at) ? own[at] : shared.contains(at) ? shared[at] : exact, pointer + path, process, label, ObjectKind::choice, at.back());
+      if (list.size() > count) list.back().help = help;
+    };
+    add("/wall_clock/drift_ppm", 0, "wall clock drift, ppm", "Redis expires keys by this clock. 10000 ppm are 1 % fast.");
+    add("/wall_clock/offset", "0s", "wall clock offset", "It matters where one host reads another's timestamps.");
+    add("/monotonic_clock/drift_ppm", 0, "monotonic clock drift, ppm", "Timers, and most clients' leases, use this clock. 10000 ppm are 1 % fast.");
+  }
+
  private:
-  static constexpr std::size_t most = 150;
+  static constexpr std::size_t most = 400;
 
   static std::string replaced(std::string text, std::string_view what, std::string_view with) {
     const std::size_t at = text.find(what);
@@ -140,7 +156,13 @@ class Collector {
       parameter.kind = ParameterKind::number;
       parameter.low = 0;
       parameter.high = key == "drift_factor" ? std::max(0.2, 2 * then) : 1;
-    } else if (key == "drift_ppm" || key == "ppm") {
+      parameter.is_cubic = key == "loss";
+    } else if (key == "drift_ppm") {
+      parameter.kind = now == std::floor(now) ? ParameterKind::whole : ParameterKind::number;
+      parameter.low = -900e3;
+      parameter.high = 900e3;
+      parameter.is_cubic = true;
+    } else if (key == "ppm") {
       parameter.kind = ParameterKind::number;
       const double span = std::max(std::abs(then) * 3, 1000.0);
       parameter.low = std::max(-span, -1e6);
@@ -175,13 +197,14 @@ class Collector {
         parameter.low = 0;
         parameter.high = static_cast<double>(run_.count()) * 0.999;
       } else if (key == "by" || key == "offset") {
-        const double span = std::max(std::abs(static_cast<double>(then.count())) * 2, 1e9);
+        parameter.is_cubic = key == "offset" && origin == nullptr;
+        const double span = std::max(std::abs(static_cast<double>((parameter.is_cubic ? run_ : then).count())) * 2, 1e9);
         parameter.low = -span;
         parameter.high = span;
       } else {
         const Range range = range_around(then);
         parameter.low = range.low;
-        parameter.high = range.high;
+        parameter.high = parameter.pointer.starts_with("/network/one_way_delay") ? std::max(range.high, 2e9) : range.high;
         parameter.is_logarithmic = range.low > 0;
       }
       parameter.low = std::min(parameter.low, parameter.value);
@@ -207,6 +230,7 @@ class Collector {
 
   const Json& origin_;
   Duration run_;
+  std::size_t clocked_ = 0;
 };
 
 /// What the file says, and for keys that it leaves out what the reader took.
@@ -215,6 +239,22 @@ Json completed(const Json& json, const Json& effective, const char* key) {
   if (json.contains(key) && json.at(key).is_object())
     for (const auto& [name, value] : json.at(key).get_ref<const Json::object_t&>()) result[name] = value;
   return result;
+}
+
+void collect_clocks(Collector& collector, const Json& json, const Scenario& scenario) {
+  const Json nodes = json.value("nodes", Json::object());
+  const bool is_shared = nodes.contains("wall_clock") || nodes.contains("monotonic_clock"), is_single = scenario.nodes.size() == 1;
+  if (is_shared) collector.clocks(nodes, {}, "/nodes", is_single ? scenario.nodes.front().name : "all nodes");
+  for (const NodeSpec& node : scenario.nodes) {
+    const Json::json_pointer at = Json::json_pointer("/nodes/override") / node.name;
+    if (!is_shared || !is_single) collector.clocks(json.contains(at) ? json[at] : Json(), nodes, at.to_string(), node.name);
+  }
+  for (const ClientEntry& client : clients_in(json))
+    collector.clocks(json[Json::json_pointer(client.pointer)], {}, client.pointer, client.name);
+  if (json.contains("jobs")) collector.clocks(json["jobs"], {}, "/jobs", "workers");
+  if (json.contains("sentinels")) collector.clocks(json["sentinels"], {}, "/sentinels", "sentinels");
+  if (const Json store = json.value("storage", Json()); store.contains("wall_clock") || store.contains("monotonic_clock"))
+    collector.clocks(store, {}, "/storage", "store");
 }
 
 std::string fault_title(const Json& fault, std::size_t number) {
@@ -246,7 +286,9 @@ std::vector<Parameter> parameters_of(const Json& json, const Scenario& scenario,
     for (std::size_t i = 0; i < json["faults"].size(); ++i)
       collector.walk(json["faults"][i], pointer_to("/faults", i), fault_title(json["faults"][i], i + 1), "",
                      ObjectKind::fault, "");
-  collector.walk(completed(json, effective, "network"), "/network", "Network", "", ObjectKind::network, "");
+  Json network = completed(json, effective, "network");
+  network.emplace("loss", 0.0);
+  collector.walk(network, "/network", "Network", "", ObjectKind::network, "");
   for (const char* key : {"clients", "populations"}) {
     if (!json.contains(key) || !json[key].is_object()) continue;
     for (const auto& [name, client] : json[key].get_ref<const Json::object_t&>()) {
@@ -263,21 +305,38 @@ std::vector<Parameter> parameters_of(const Json& json, const Scenario& scenario,
     }
   }
   if (json.contains("nodes")) collector.walk(json["nodes"], "/nodes", "Nodes", "", ObjectKind::nodes, "");
+  if (json.contains("sentinels")) {
+    const Json sentinels = completed(json, Json::parse(R"({"sentinels": {"down_after": "30s"}})"), "sentinels");
+    collector.walk(sentinels, "/sentinels", "Sentinels", "", ObjectKind::scenario, "");
+  }
+  if (json.contains("jobs")) collector.walk(json["jobs"], "/jobs", "Jobs", "", ObjectKind::jobs, "");
   if (json.contains("storage"))
     collector.walk(completed(json, effective, "storage"), "/storage", "Store", "", ObjectKind::store, "");
   if (json.contains("duration"))
     collector.walk(json["duration"], "/duration", "Run", "duration", ObjectKind::scenario, "duration");
+  collect_clocks(collector, json, scenario);
   return std::move(collector.list);
+}
+
+bool is_clock(const Parameter& parameter) {
+  return parameter.pointer.ends_with("_clock/drift_ppm") || parameter.pointer.ends_with("_clock/offset");
 }
 
 double position_of(const Parameter& parameter, double value) {
   if (parameter.high <= parameter.low) return 0;
+  if (parameter.is_cubic)
+    return (std::cbrt(value) - std::cbrt(parameter.low)) / (std::cbrt(parameter.high) - std::cbrt(parameter.low));
   if (parameter.is_logarithmic)
     return std::log(std::max(value, parameter.low) / parameter.low) / std::log(parameter.high / parameter.low);
   return (value - parameter.low) / (parameter.high - parameter.low);
 }
 
 double value_at(const Parameter& parameter, double position) {
+  if (parameter.is_cubic) {
+    if (std::abs(position - position_of(parameter, 0)) < 0.01) return 0;
+    const double root = std::lerp(std::cbrt(parameter.low), std::cbrt(parameter.high), position);
+    return std::stod(fmt::format("{:.2g}", root * root * root));
+  }
   if (parameter.is_logarithmic) return parameter.low * std::pow(parameter.high / parameter.low, position);
   return parameter.low + position * (parameter.high - parameter.low);
 }

@@ -2,7 +2,7 @@
 //
 // The list is made from the scenario's values, not from a table of known keys: every duration, number and flag in the
 // algorithm, the network, the nodes, the stores, the clients' steps and the faults is one, those at their defaults
-// included where an algorithm uses them.
+// included where an algorithm uses them. Packet loss and each process's clocks are always there.
 #pragma once
 
 #include <cstdint>
@@ -27,11 +27,15 @@ struct Parameter {
   bool is_logarithmic = false;
   std::vector<std::string> words;
   std::string help;
+  bool is_cubic = false;  ///< fine around zero, and yet wide
 };
 
 /// `json` is the file as edited, `scenario` what the reader made of it, `origin` the file as it was opened: ranges
 /// are taken from there, so that they stay where they are while a slider is dragged.
 std::vector<Parameter> parameters_of(const Json& json, const Scenario& scenario, const Json& origin);
+
+/// Whether it is the offset or drift of the process that its group names.
+bool is_clock(const Parameter& parameter);
 
 /// Where a value lies on the slider, from 0 to 1; and the inverse.
 double position_of(const Parameter& parameter, double value);

@@ -43,6 +43,7 @@ std::string text_of(const ViewFile& view) {
   if (view.event >= 0) json["event"] = view.event;
   if (view.selected >= 0) json["selected"] = view.selected;
   if (!view.lane.empty()) json["lane"] = view.lane;
+  if (!view.name.empty()) json["name"] = view.name;
   if (!view.filter.empty()) json["filter"] = view.filter;
   if (!view.theme.empty()) json["theme"] = view.theme;
   if (view.own_time) json["own_time"] = true;
@@ -78,6 +79,7 @@ ReadView read_view(std::string_view text) {
     get(json, "event", view.event);
     get(json, "selected", view.selected);
     get(json, "lane", view.lane);
+    get(json, "name", view.name);
     get(json, "filter", view.filter);
     get(json, "theme", view.theme);
     get(json, "own_time", view.own_time);

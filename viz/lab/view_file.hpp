@@ -24,12 +24,13 @@ struct ViewFile {
   };
   std::string scenario;            ///< the file's name
   Json overrides = Json::array();  ///< a JSON Patch
-  std::optional<Json> before;      ///< the same of the run that stays behind this one; nothing: there is none
+  std::optional<Json> before;      ///< the same of the previous run; nothing: there is none
   std::string digest;              ///< of the run, to tell when it cannot be repeated
   Position place;
   std::int64_t event = -1;     ///< the fact at the cursor, of several at one instant; -1: the last of them
   std::int64_t selected = -1;  ///< a fact; -1: none
   std::string lane;            ///< the process that stepping stays with
+  std::string name;            ///< of a draft: what its scenario was called
   std::string filter;
   std::string theme;
   bool own_time = false, shows_details = false, shows_causes = false, hides_panels = false;

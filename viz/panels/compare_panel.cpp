@@ -13,6 +13,7 @@
 #include "viz/shell/controls.hpp"
 #include "viz/panels/lab_panels.hpp"
 #include "viz/shell/draw_sheet.hpp"
+#include "viz/story/difference.hpp"
 
 namespace lockstep::viz {
 namespace {
@@ -37,11 +38,11 @@ class ComparePanel final : public Panel {
                   is_open_ = false;
                   return;
                 }
-                if (!model.ghost) {
+                if (!model.previous) {
                   model.notice = "no previous run: change a setting first";
                   return;
                 }
-                open("before", model.ghost, "previous run");
+                open("before", model.previous, "previous run");
               },
               ""});
     list.add({"compare.algorithm",
@@ -80,12 +81,12 @@ class ComparePanel final : public Panel {
     if (model.recording != shown_) {
       shown_ = model.recording;
       // Against the run before: it moves on with the edits. Another scenario: nothing to compare with.
-      if (model.ghost == nullptr && model.real.recording != nullptr)
+      if (model.previous == nullptr && model.real.recording != nullptr)
         open("real", model.real.recording, "real run");
-      else if (model.ghost == nullptr)
+      else if (model.previous == nullptr)
         is_open_ = false;
       else if (kind_ == "before")
-        other_ = model.ghost;
+        other_ = model.previous;
       changed_ = true;
     }
     if (auto made = worker_.take()) {

@@ -1,6 +1,7 @@
 // Unsaved edits are never lost: when something else is opened, they are set aside, and a bar offers them back.
 #include <utility>
 
+#include "sim/scenario/link/link.hpp"
 #include "viz/panels/lab_panels.hpp"
 #include "viz/shell/controls.hpp"
 
@@ -42,13 +43,22 @@ class DraftPanel final : public Panel {
     }
   }
 
-  void draw(const Model&, Ui& ui) override {
-    ImGui::SetNextWindowPos({ui.em(0.7F), ImGui::GetIO().DisplaySize.y - ui.em(2)}, ImGuiCond_Always, {0, 1});
+  void draw(const Model& model, Ui& ui) override {
+    if (offered_ != model.earlier_drafts.back()) {
+      offered_ = model.earlier_drafts.back();
+      label_ = label_for(offered_);
+    }
+    const ImVec2 screen = ImGui::GetIO().DisplaySize;
+    if (const Control* title = ui.marks.find("start/title"))
+      ImGui::SetNextWindowPos({screen.x - ui.em(0.7F), title->area.top}, ImGuiCond_Always, {1, 0});
+    else
+      ImGui::SetNextWindowPos({ui.em(0.7F), screen.y - ui.em(2)}, ImGuiCond_Always, {0, 1});
     ImGui::PushStyleColor(ImGuiCol_WindowBg, vec(mixed(ui.look.raised, ui.look.accent, 0.2)));
     ImGui::Begin("##draft", nullptr,
                  ImGuiWindowFlags_NoDecoration | ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoSavedSettings |
                      ImGuiWindowFlags_AlwaysAutoResize | ImGuiWindowFlags_NoNav | ImGuiWindowFlags_NoFocusOnAppearing);
-    if (button(ui, "draft/restore", "Restore your earlier edits")) ui.ask("draft.restore");
+    if (button(ui, "draft/restore", cut_to(ui.metrics, Face::text, label_, screen.x - ui.em(11))))
+      ui.ask("draft.restore");
     ImGui::SameLine();
     if (button(ui, "draft/discard", "Discard them")) ui.ask("draft.discard");
     ImGui::End();
@@ -56,11 +66,20 @@ class DraftPanel final : public Panel {
   }
 
  private:
+  static std::string label_for(const std::string& draft) {
+    const Json view =
+        draft.starts_with('{') ? Json::parse(draft, nullptr, false) : decode_link(draft).view.value_or(Json());
+    const bool has_name = view.contains("name") && view["name"].is_string();
+    return has_name ? "Restore your edits of " + view["name"].get<std::string>() : "Restore your earlier edits";
+  }
+
   static void restore(Model& model) {
     if (model.earlier_drafts.empty()) {
       model.notice = "there are no earlier edits";
       return;
     }
+    model.stop_presenting();
+    model.is_editing = true;
     model.wishes.push_back({Wish::Action::open, model.earlier_drafts.back(), ""});
     // The present edits go to the far end, so that repeated restores reach them all.
     model.earlier_drafts.pop_back();
@@ -69,6 +88,7 @@ class DraftPanel final : public Panel {
 
   LabDeskPtr lab_;
   Json drafted_;
+  std::string offered_, label_;
 };
 
 }  // namespace

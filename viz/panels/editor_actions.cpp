@@ -1,10 +1,12 @@
 // The editor's actions: each parses its argument and hands the result of one editing operation to the lab.
+#include <span>
 #include <sstream>
 
 #include "algorithms/registry.hpp"
 #include "viz/editor/fault_edits.hpp"
 #include "viz/editor/lock_edits.hpp"
 #include "viz/editor/process_edits.hpp"
+#include "viz/editor/system_edits.hpp"
 #include "viz/panels/lab_panels.hpp"
 #include "viz/shell/palette.hpp"
 
@@ -64,8 +66,11 @@ Edit add_step(const Json& scenario, const std::string& argument) {
   return with_step(scenario, pointer, kind);
 }
 
-void begin_new_scenario(Model& model, const std::string& argument) {
+void begin_new_scenario(Model& model, LabDesk& lab, const std::string& argument) {
   if (model.has_unsaved_edits && argument != "discard") return model.open_palette("scenario.new");
+  if (lab.has_scenario()) lab.note_saved(lab.saved_path());  // so that no draft asks about them again
+  model.draft.clear();
+  model.stop_presenting();
   model.is_editing = true;
   model.wishes.push_back({.kind = Wish::Action::open, .argument = std::string(new_scenario_path)});
 }
@@ -74,7 +79,7 @@ void add_scenario_actions(ActionList& list, const LabDeskPtr& lab) {
   list.add({.name = "scenario.new",
             .title = "New scenario",
             .keys = {"Ctrl+N"},
-            .run = begin_new_scenario,
+            .run = [lab](Model& model, const std::string& argument) { begin_new_scenario(model, *lab, argument); },
             .argument_hint = "[discard]",
             .offers = [](const Model&) -> std::vector<Offer> {
               return {{.action = "scenario.save-as", .label = "Save my edits first"},
@@ -82,7 +87,7 @@ void add_scenario_actions(ActionList& list, const LabDeskPtr& lab) {
             }});
   list.add(
       {.name = "scenario.save-as", .title = "Save the scenario under a name", .run = [lab](Model& model, const auto&) {
-         if (lab->has_scenario() && model.has_run()) ask_where_to_save(model, default_save_path(model, *lab));
+         if (lab->has_scenario() && model.has_run()) ask_where_to_save(model, proposed_save_path(model, *lab));
        }});
   list.add({.name = "editor.toggle",
             .title = "Open or close the editor",
@@ -93,6 +98,17 @@ void add_scenario_actions(ActionList& list, const LabDeskPtr& lab) {
               else
                 model.begin_editing();
             }});
+  list.add_unlisted({.name = "panel.editor", .title = "Open the editor", .run = [](Model& model, const auto&) {
+                       model.open_editor();
+                     }});
+  list.add_unlisted({.name = "editor.section",
+                     .title = "Unfold a section of the editor",
+                     .run = [](Model& model, const std::string& name) { model.editor_section = name; },
+                     .argument_hint = "[NAME]"});
+  list.add_unlisted({.name = "editor.process",
+                     .title = "Show a process's steps or clocks in the editor",
+                     .run = [](Model& model, const std::string& name) { model.editor_process = name; },
+                     .argument_hint = "NAME"});
   list.add({.name = "lock.choose", .title = "List the locks", .run = [](Model& model, const auto&) {
               model.open_palette("lock.set");
             }});
@@ -149,10 +165,34 @@ void add_process_actions(ActionList& list, const LabDeskPtr& lab) {
            {.name = "step.up", .title = "Move a step up", .argument_hint = "POINTER", .operation = with_step_earlier});
 }
 
+void add_system_actions(ActionList& list, const LabDeskPtr& lab) {
+  const auto add_choice = [&](const char* name, const char* title, EditOperation operation,
+                              std::span<const EditChoice> choices) {
+    std::vector<Offer> offers;
+    for (const EditChoice& choice : choices) offers.push_back({name, choice.name, choice.label, choice.help});
+    add_edit(list, lab,
+             {.name = name,
+              .title = title,
+              .argument_hint = "NAME",
+              .operation = std::move(operation),
+              .offers = [offers](const Model&) { return offers; }});
+  };
+  const auto add = [&](const char* name, const char* title, Edit (*operation)(Json)) {
+    add_edit(list, lab, {.name = name, .title = title, .operation = [operation](const Json& scenario, const auto&) {
+                           return operation(scenario);
+                         }});
+  };
+  add_choice("node.persistence", "Choose the servers' persistence", with_persistence, persistence_choices);
+  add_choice("network.latency", "Choose the latency's distribution", with_latency, latency_choices);
+  add("replica.add", "Add a replica, with Sentinel", with_replica);
+  add("replica.remove", "Remove a replica", without_replica);
+  add("lock.wait", "Turn WAIT for a replica on or off", with_wait_toggled);
+}
+
 void add_fault_bar_actions(ActionList& list, const LabDeskPtr& lab) {
   add_edit(list, lab,
            {.name = "fault.place",
-            .title = "Place a pause, crash, clock step or isolation",
+            .title = "Place a pause, crash, power loss, clock step or isolation",
             .gesture = "drag it from the editor onto a lane",
             .argument_hint = "KIND WHO TIME",
             .operation = place_fault});
@@ -189,6 +229,7 @@ void add_editor_actions(ActionList& list, const LabDeskPtr& lab) {
   add_scenario_actions(list, lab);
   add_lock_actions(list, lab);
   add_process_actions(list, lab);
+  add_system_actions(list, lab);
   add_fault_bar_actions(list, lab);
 }
 

@@ -1,4 +1,5 @@
-// The editor's column: the lock, the nodes, faults to drag, and the clients with their steps.
+// The editor: an exercise's task and grade, the lock, faults to drag, the searches, and sections with all other
+// settings.
 #include <fmt/format.h>
 
 #include <algorithm>
@@ -6,89 +7,154 @@
 #include "sim/scenario/format/user_lock.hpp"
 #include "sim/scenario/format/write.hpp"
 #include "viz/editor/lock_edits.hpp"
-#include "viz/editor/process_edits.hpp"
-#include "viz/lab/hand.hpp"
-#include "viz/panels/parameter_controls.hpp"
+#include "viz/panels/editor_sections.hpp"
+#include "viz/panels/exercise_controls.hpp"
+#include "viz/panels/lab_diagnosis.hpp"
 #include "viz/shell/controls.hpp"
 #include "viz/shell/fault_handles.hpp"
+#include "viz/shell/panels.hpp"
 
 namespace lockstep::viz {
 namespace {
 
+/// For words that change with every run: while a slider is held they keep their height, so that it does not move.
+template <class Draw>
+void draw_steadily(float& high, const Draw& draw) {
+  const ImVec2 corner = ImGui::GetCursorScreenPos();
+  const bool is_held = ImGui::IsAnyItemActive();
+  if (is_held) ImGui::PushClipRect(corner, {corner.x + ImGui::GetWindowWidth(), corner.y + high}, true);
+  draw();
+  if (is_held)
+    ImGui::PopClipRect();
+  else
+    high = std::max(high, ImGui::GetCursorScreenPos().y - corner.y);
+  compat::extend_content_to({corner.x, corner.y + high});
+}
+
 class EditorPanel final : public Panel {
  public:
-  explicit EditorPanel(LabDeskPtr lab) : lab_(std::move(lab)), controls_(lab_, "editor/") {}
-  [[nodiscard]] std::string_view name() const override { return "editor"; }
+  explicit EditorPanel(LabDeskPtr lab) : lab_(std::move(lab)), controls_(lab_), sections_(*lab_, controls_) {}
+  [[nodiscard]] std::string_view name() const override { return editor_tab; }
   [[nodiscard]] std::string_view title() const override { return "Editor"; }
-  [[nodiscard]] Dock dock() const override { return Dock::left; }
+  [[nodiscard]] Dock dock() const override { return Dock::side; }
   [[nodiscard]] bool tells_end() const override { return true; }
-  [[nodiscard]] bool is_visible(const Model& model) const override { return model.is_editing && lab_->has_scenario(); }
-  void add_actions(ActionList& list) override { add_editor_actions(list, lab_); }
+  [[nodiscard]] bool is_busy() const override { return lab_->is_busy(); }
+  void add_actions(ActionList& list) override {
+    add_lab_actions(list, lab_);
+    add_editor_actions(list, lab_);
+  }
 
   void pump(Model& model) override {
-    if (!model.is_editing || !model.has_run() || model.is_read_only() || model.version == version_) return;
-    version_ = model.version;
-    scenario_ = lab_->current_run() != nullptr ? lab_->branches().json() : to_json(model.recording->scenario);
-    has_fencing_ = has_fencing(scenario_);
-    has_renewal_ = has_renewal(scenario_);
+    lab_->pump(model);
+    if (!model.has_run() || !lab_->has_scenario()) return;
+    unfold_news(model);
+    if (!model.is_editing || std::exchange(version_, model.version) == model.version) return;
+    Json json = lab_->current_run() != nullptr ? lab_->branches().json() : to_json(model.recording->scenario);
+    // lab.set can put short forms there.
+    if (!json["algorithm"].is_object() || !json["nodes"].is_object()) json = to_json(model.recording->scenario);
+    has_fencing_ = has_fencing(json);
+    has_renewal_ = has_renewal(json);
+    has_script_ = json["algorithm"].contains("lua");
+    sections_.show(std::move(json), model.recording->scenario);
   }
 
   void draw(const Model& model, Ui& ui) override {
+    if (!model.has_run() || !lab_->has_scenario()) return ui.quiet("Open a scenario to change its settings.");
     ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, {ui.em(0.4F), ui.em(0.15F)});
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {ui.em(0.3F), ui.em(0.2F)});
-    if (button(ui, "editor/undo", "Undo", lab_->branches().can_undo(), "Ctrl+Z")) ui.ask("lab.undo");
-    ImGui::SameLine();
-    if (button(ui, "editor/redo", "Redo", lab_->branches().can_redo(), "Ctrl+Y")) ui.ask("lab.redo");
-    ImGui::SameLine();
-    if (button(ui, "editor/save", "Save\u2026", true, "A file that lockstep run accepts")) ui.ask("scenario.save-as");
-    if (scenario_.is_object()) {
-      draw_lock(model.recording->scenario, ui);
-      draw_fault_tools(ui);
-      draw_clients(ui);
-      draw_fault_list(ui);
-    }
+    controls_.begin_frame();
+    if (!lab_->rules().is_set && !ImGui::IsAnyItemActive()) feedback_high_ = 0;
+    draw_steadily(feedback_high_, [&] { draw_feedback(model, ui); });
+    if (!lab_->diagnosis().explanation()) draw_exercise_controls(model, *lab_, controls_, ui);
+    for (const std::string& sentence : lab_->goal()) ui.words(sentence, Face::small, ui.look.ink);
+    if (lab_->rules().is_set) ImGui::Separator();
+    draw_lock(model.recording->scenario, ui);
+    draw_fault_tools(ui);
+    ImGui::Dummy({1, ui.em(0.1F)});
+    draw_diagnosis_buttons(*lab_, !model.whole_run()->run.violations.empty(), ui);
+    if (!lab_->wants_odds()) odds_high_ = 0;
+    draw_steadily(odds_high_, [&] { draw_odds(*lab_, ui); });
+    draw_diagnosis(*lab_, controls_, ui);
+    ImGui::Dummy({1, ui.em(0.1F)});
+    sections_.draw(model, ui);
     ImGui::PopStyleVar(2);
   }
 
  private:
-  /// False: the scenario has no such setting.
-  bool draw_setting(const std::string& pointer, const std::string& label, Ui& ui) {
-    for (const Parameter& parameter : lab_->parameters()) {
-      if (parameter.pointer != pointer) continue;
-      Parameter named = parameter;
-      named.label = label;
-      controls_.draw(named, ui);
-      return true;
+  /// Unfolds the section with a new fault or plot.
+  void unfold_news(Model& model) {
+    const std::size_t faults = model.recording->scenario.faults.size();
+    if (std::exchange(faults_, faults) < faults) model.editor_section = "faults";
+    if (std::exchange(openings_, model.openings) != model.openings) {
+      model.editor_section = lab_->rules().is_set ? "" : "clients";
+      feedback_high_ = 0;
     }
-    return false;
+    const std::optional<Parameter>& plotted = lab_->plot().parameter();
+    if (std::exchange(plots_, lab_->plots_opened()) == lab_->plots_opened() || !plotted || plotted->pointer == ttl)
+      return;
+    model.editor_section = section_of(*plotted);
+    model.editor_process = plotted->group;
+  }
+
+  /// Only what the headline does not say.
+  void draw_feedback(const Model& model, Ui& ui) {
+    const bool is_exercise = lab_->rules().is_set, has_task = is_exercise && !lab_->diagnosis().explanation();
+    const std::optional<Judgement> judgement =
+        is_exercise || has_script_ || lab_->shows_counterexample() ? lab_->judgement(model) : std::nullopt;
+    ImGui::BeginGroup();
+    if (has_task) ui.words(lab_->task());
+    if (judgement)
+      ui.words(judgement->sentence, Face::strong,
+               lab_->is_grading()     ? ui.look.ink
+               : judgement->is_good() ? ui.look.good
+                                      : ui.look.danger_text);
+    ImGui::EndGroup();
+    ui.mark("lab/verdict");
+    if (!lab_->problems().empty()) {
+      ui.words(lab_->problems(), Face::small, ui.look.danger_text);
+      ui.mark("lab/problems");
+    } else if (is_exercise && lab_->is_grading()) {
+      ui.quiet("grading\u2026");
+    } else if (has_task && (lab_->shows_goal() || !judgement || !judgement->is_good())) {
+      draw_goal_buttons(ui);
+    }
+  }
+
+  void draw_goal_buttons(Ui& ui) {
+    if (chip(ui, "lab/goal", "What is graded", lab_->shows_goal())) ui.ask("lab.goal");
+    if (lab_->has_counterexample()) {
+      beside(ui, "Show the failing run");
+      if (button(ui, "lab/counterexample", "Show the failing run", true, "Undo leads back")) ui.ask("lab.find-failure");
+    }
   }
 
   void draw_lock(const Scenario& shown, Ui& ui) {
-    ui.heading("Lock");
-    if (button(ui, "editor/lock", title_of_lock(shown.algorithm) + " \u25BE", true, "Choose another lock"))
+    if (button(ui, "editor/lock", "Lock: " + title_of_lock(shown.algorithm) + " \u25BE", true, "Choose another lock"))
       ui.ask("lock.choose");
-    if (scenario_["algorithm"].contains("lua")) {
-      beside(ui, "Script");
-      if (button(ui, "editor/lua", "Script", true, "Edit the lock's Lua code")) ui.ask("lua.edit");
+    const auto offer = [&ui](const char* mark, const std::string& label, bool is_on, const char* hint,
+                             const char* action) {
+      beside(ui, is_on ? "\u2713 " + label : label);
+      if (chip(ui, mark, label, is_on, hint)) ui.ask(action);
+    };
+    if (has_script_) offer("editor/lua", "Script", false, "Edit the lock's Lua code", "lua.edit");
+    // An exercise may have a switch for either half.
+    const std::string tokens = "/algorithm/fencing", check = "/storage/checks_fencing_token";
+    if (!controls_.has_drawn(tokens) && !controls_.has_drawn(check)) {
+      controls_.claim(check);
+      if (can_switch_fencing(shown) && controls_.claim(tokens))
+        offer("editor/fencing", "Fencing", has_fencing_, "Every grant has a token, and the store rejects older ones",
+              "lock.fencing");
     }
-    if (chip(ui, "editor/fencing", "Fencing", has_fencing_,
-             "Every grant has a token, and the store rejects older ones"))
-      ui.ask("lock.fencing");
-    ImGui::SameLine();
-    if (chip(ui, "editor/renewal", "Renewal", has_renewal_, "The holder renews its lease in the background"))
-      ui.ask("lock.renewal");
-    if (button(ui, "editor/remove-node", "\u2212", shown.nodes.size() > 1, "Remove the last node"))
-      ui.ask("node.remove");
-    ImGui::SameLine();
-    if (button(ui, "editor/add-node", "+", true, "Add a node")) ui.ask("node.add");
-    ImGui::SameLine();
-    ui.words(fmt::format("{} {} node{}", shown.nodes.size(), shown.service, shown.nodes.size() == 1 ? "" : "s"));
-    draw_setting("/algorithm/ttl", "TTL", ui);
-    draw_setting("/duration", "length of the run", ui);
+    if (can_switch_renewal(shown))
+      offer("editor/renewal", "Renewal", has_renewal_, "The holder renews its lease in the background", "lock.renewal");
+    const std::optional<Explanation>& explanation = lab_->diagnosis().explanation();
+    if (!explanation || std::none_of(explanation->thresholds.begin(), explanation->thresholds.end(),
+                                     [](const Threshold& one) { return one.pointer == ttl; }))
+      controls_.draw_as(ttl, "TTL", ui);
   }
 
   static void draw_fault_tools(Ui& ui) {
-    ui.heading("Faults: drag onto a lane");
+    ui.quiet("Drag a fault onto a lane");
     ImGui::PushStyleColor(ImGuiCol_Button, vec(mixed(ui.look.panel, ui.look.fault, 0.3)));
     for (std::size_t i = 0; i < fault_tools.size(); ++i) {
       const FaultTool& tool = fault_tools.at(i);
@@ -105,86 +171,19 @@ class EditorPanel final : public Panel {
       }
     }
     ImGui::PopStyleColor();
+    beside(ui, "Partition two groups\u2026");
     if (button(ui, "editor/partition", "Partition two groups\u2026")) ui.ask("partition.choose");
   }
 
-  void draw_clients(Ui& ui) {
-    ui.heading("Clients");
-    const std::vector<ClientEntry> clients = clients_in(scenario_);
-    if (button(ui, "editor/add-client", "+ Client", true, "With the last client's steps")) ui.ask("client.add");
-    if (clients.empty()) return;
-    auto chosen = std::find_if(clients.begin(), clients.end(), [&](const auto& one) { return one.name == client_; });
-    if (chosen == clients.end()) chosen = clients.begin();
-    for (const ClientEntry& client : clients) {
-      beside(ui, "\u2713 " + client.name);
-      if (chip(ui, "editor/client/" + client.name, client.name, &client == &*chosen)) client_ = client.name;
-    }
-    draw_setting(chosen->pointer + "/count", "clients", ui);
-    draw_setting(chosen->pointer + "/starts", "starts", ui);
-    const std::string does = chosen->pointer + "/does";
-    const Json::json_pointer at(does);
-    if (!scenario_.contains(at) || !scenario_[at].is_array()) return;
-    const Json& steps = scenario_[at];
-    draw_steps(steps, does, ui);
-    if (chip(ui, "editor/add-step", "+ Step", adds_step_, "Before the final release; \u2191 moves it"))
-      adds_step_ = !adds_step_;
-    beside(ui, "Remove " + chosen->name);
-    if (button(ui, "editor/remove-client", "Remove " + chosen->name)) ui.ask("client.remove", chosen->name);
-    if (adds_step_) draw_step_kinds(steps, does, ui);
-  }
-
-  void draw_step_kinds(const Json& steps, const std::string& pointer, Ui& ui) {
-    if (steps.size() == 1 && steps[0].contains("loop"))
-      return draw_step_kinds(steps[0]["loop"], pointer + "/0/loop", ui);
-    const bool ends_with_release = !steps.empty() && steps.back().contains("release");
-    for (const std::string_view kind : new_step_kinds) {
-      const std::string label(kind);
-      if (kind != new_step_kinds.front()) beside(ui, label);
-      if (!button(ui, "editor/new-step/" + label, label)) continue;
-      const bool comes_last = !ends_with_release || kind == "acquire" || kind == "release";
-      ui.ask("step.add", fmt::format("{}/{} {}", pointer, steps.size() - (comes_last ? 0 : 1), kind));
-      adds_step_ = false;
-    }
-  }
-
-  void draw_steps(const Json& steps, const std::string& pointer, Ui& ui) {
-    for (std::size_t i = 0; i < steps.size(); ++i) {
-      const Json& step = steps[i];
-      if (!step.is_object() || step.empty()) continue;
-      const std::string here = pointer_to(pointer, i), kind = step.begin().key();
-      if (button(ui, "editor/remove" + here, "\u00D7", true, "Remove this step")) ui.ask("step.remove", here);
-      ImGui::SameLine();
-      if (button(ui, "editor/up" + here, "\u2191", i > 0, "Move this step up")) ui.ask("step.up", here);
-      ImGui::SameLine();
-      if (kind == "loop") {
-        ui.words(step.contains("times") ? fmt::format("repeat {} times", step["times"].dump()) : "repeat");
-        ImGui::Indent(ui.em(0.8F));
-        draw_steps(step["loop"], here + "/loop", ui);
-        ImGui::Unindent(ui.em(0.8F));
-      } else if (!draw_setting(pointer_to(here, kind), kind, ui)) {
-        ui.words(kind + ' ' + (step.front().is_string() ? step.front().get<std::string>() : "for a random time"));
-      }
-    }
-  }
-
-  void draw_fault_list(Ui& ui) {
-    const Json& current = lab_->branches().json();
-    if (!current.contains("faults") || !current["faults"].is_array() || current["faults"].empty()) return;
-    ui.heading("Faults in this scenario");
-    for (std::size_t i = 0; i < current["faults"].size(); ++i) {
-      if (button(ui, fmt::format("editor/remove-fault/{}", i), "\u00D7", true, "Remove this fault"))
-        ui.ask("fault.remove", std::to_string(i));
-      ImGui::SameLine();
-      ui.words(describe_fault(current["faults"][i]), Face::small, ui.look.fault);
-    }
-  }
+  static constexpr const char* ttl = "/algorithm/ttl";
 
   LabDeskPtr lab_;
   ParameterControls controls_;
-  Json scenario_;  // the last version that ran
-  std::uint64_t version_ = 0;
-  bool has_fencing_ = false, has_renewal_ = false, adds_step_ = false;
-  std::string client_;
+  EditorSections sections_;
+  std::uint64_t version_ = 0, openings_ = 0, plots_ = 0;
+  std::size_t faults_ = 0;
+  bool has_fencing_ = false, has_renewal_ = false, has_script_ = false;
+  float feedback_high_ = 0, odds_high_ = 0;
 };
 
 }  // namespace

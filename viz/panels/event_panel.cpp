@@ -12,7 +12,8 @@ class EventPanel final : public Panel {
  public:
   std::string_view name() const override { return "events"; }
   std::string_view title() const override { return "Events"; }
-  Dock dock() const override { return Dock::upper_right; }
+  Dock dock() const override { return Dock::side; }
+  bool is_advanced() const override { return true; }
   bool reads_trace_only() const override { return true; }
 
   void draw(const Model& model, Ui& ui) override {

@@ -136,37 +136,15 @@ std::vector<ExerciseControl> exercise_controls(const LabDesk& lab, const Scenari
   return list.take();
 }
 
-std::set<std::string> draw_exercise_controls(const Model& model, const LabDesk& lab, ParameterControls& controls,
-                                             Ui& ui) {
-  std::set<std::string> drawn;
-  const Json& scenario = lab.branches().json();
-  const std::vector<ExerciseControl> all = exercise_controls(lab, model.recording->scenario);
-  const auto is_long = [](const ExerciseControl& control) { return control.is_long; };
-  if (std::any_of(all.begin(), all.end(), is_long) && !model.is_editing &&
-      button(ui, "lab/edit", "Open the editor", true, "E"))
-    ui.ask("editor.toggle");
+void draw_exercise_controls(const Model& model, const LabDesk& lab, ParameterControls& controls, Ui& ui) {
   bool follows_switch = false;
-  for (const ExerciseControl& control : all) {
-    const std::string mark = "lab/" + control.name;
+  for (const ExerciseControl& control : exercise_controls(lab, model.recording->scenario)) {
     const bool is_switch = control.kind == ControlKind::parameter && control.parameter.kind == ParameterKind::flag;
     if (std::exchange(follows_switch, is_switch) && is_switch) beside(ui, "\u2713 " + control.label);
-    if (control.kind == ControlKind::parameter) {
-      controls.draw(control.parameter, ui);
-      drawn.insert(control.pointer);
-    } else if (control.kind == ControlKind::lock) {
-      if (button(ui, mark, "Choose another lock")) ui.ask("lock.choose");
-    } else if (control.kind == ControlKind::script) {
-      if (button(ui, mark, "Edit the Lua code")) ui.ask("lua.edit");
-    } else if (control.kind == ControlKind::renewal) {
-      if (chip(ui, mark, "renew the lease", scenario.contains(Json::json_pointer(control.pointer))))
-        ui.ask("lock.renewal");
-    } else {
-      draw_text_field(control, scenario, ui);
-    }
+    if (control.kind == ControlKind::parameter) controls.draw(control.parameter, ui);
+    if (control.kind == ControlKind::text && controls.claim(control.pointer))
+      draw_text_field(control, lab.branches().json(), ui);
   }
-  for (const Parameter& parameter : lab.parameters())
-    if (parameter.pointer == "/algorithm/ttl" && drawn.insert(parameter.pointer).second) controls.draw(parameter, ui);
-  return drawn;
 }
 
 }  // namespace lockstep::viz

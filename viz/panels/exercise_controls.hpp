@@ -1,8 +1,7 @@
-// The controls for what an exercise lets a student change, at the top of the Lab.
+// The controls for what an exercise lets a student change, at the top of the editor.
 #pragma once
 
 #include <optional>
-#include <set>
 #include <string>
 #include <vector>
 
@@ -29,8 +28,7 @@ struct ExerciseControl {
 /// One for each change of the answer, and for what else the exercise allows. A slider reaches beyond the answer.
 std::vector<ExerciseControl> exercise_controls(const LabDesk& lab, const Scenario& shown);
 
-/// Draws them, then the TTL's slider. Returns the pointers of the parameters that it drew.
-std::set<std::string> draw_exercise_controls(const Model& model, const LabDesk& lab, ParameterControls& controls,
-                                             Ui& ui);
+/// Except those for the lock, its script and renewal, which the editor always has.
+void draw_exercise_controls(const Model& model, const LabDesk& lab, ParameterControls& controls, Ui& ui);
 
 }  // namespace lockstep::viz

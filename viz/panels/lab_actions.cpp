@@ -81,6 +81,14 @@ const Fact* sending(Model& model, const std::string& argument) {
   return &model.recording->fact(*index);
 }
 
+std::vector<Offer> version_offers(const Branches& branches) {
+  std::vector<Offer> offers;
+  for (const Branch& branch : branches.nodes())
+    offers.push_back({"lab.branch", std::to_string(offers.size()), branch.label,
+                      branch.digest.empty() ? "" : fmt::format("violations: {}", branch.violations)});
+  return offers;
+}
+
 void add_editing(ActionList& list, const LabDeskPtr& lab) {
   const auto set = [lab](const std::string& gesture) {
     return [lab, gesture](Model& model, const std::string& argument) {
@@ -88,8 +96,8 @@ void add_editing(ActionList& list, const LabDeskPtr& lab) {
     };
   };
   list.add({"lab.set", "Change a setting", {}, "", set(""), "POINTER=VALUE"});
-  list.add({"lab.drag", "Change a setting by dragging", {}, "drag a slider", set("drag"), "POINTER=VALUE"});
-  list.add(
+  list.add_unlisted({"lab.drag", "Change a setting by dragging", {}, "drag a slider", set("drag"), "POINTER=VALUE"});
+  list.add_unlisted(
       {"lab.end-drag", "Release a slider", {}, "", [lab](Model&, const std::string&) { lab->end_gesture(); }, ""});
   list.add({"lab.undo", "Undo", {"Ctrl+Z"}, "", [lab](Model&, const std::string&) { lab->undo(); }, ""});
   list.add(
@@ -103,7 +111,7 @@ void add_editing(ActionList& list, const LabDeskPtr& lab) {
   list.add({"lab.branch",
             "Go to a version of the scenario",
             {},
-            "click in the tree",
+            "",
             [lab](Model& model, const std::string& argument) {
               const auto branch = number_in(model, argument, "the number of a version");
               if (!branch) return;
@@ -112,7 +120,9 @@ void add_editing(ActionList& list, const LabDeskPtr& lab) {
               else
                 lab->go_to(*branch);
             },
-            "NUMBER"});
+            "NUMBER",
+            [lab](const Model&) { return version_offers(lab->branches()); }});
+  list.add_unlisted({"panel.branches", "List the versions", {}, "", [](Model& m, const std::string&) { m.open_palette("lab.branch"); }, ""});
   list.add({"lab.seed",
             "Run with a given seed",
             {},

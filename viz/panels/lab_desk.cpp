@@ -32,10 +32,9 @@ void LabDesk::begin(const Model& model) {
   note_saved("");
   baseline_.clear();
   for (const Violation& violation : shown_->run.violations) baseline_.push_back(violation.check);
-  original_ = shown_;
   if (!model.is_read_only()) reviewer_.open(file_, branches_.root(), baseline_);
   shows_goal_ = wants_counterexample_ = false;
-  difference_ = {};
+  draft_name_.clear();
   problems_.clear();
   search_.reset();
   runner_.cancel();
@@ -81,7 +80,6 @@ void LabDesk::refresh(const Model& model) {
   if (const std::optional<Parameter> plotted = plot_.parameter(); plotted && !show_plot(plotted->pointer)) plot_.close();
   reviewer_.cancel();
   if (changes_ > 0) reviewer_.start(branches_.json(), model.whole_run());
-  turn_ = shown_ == original_ ? "" : compare(told(*original_), told(*shown_), "originally").turn;
 }
 
 void LabDesk::pump(Model& model) {
@@ -99,7 +97,6 @@ void LabDesk::pump(Model& model) {
       shown_branch_ = ran->branch;
       shows_current_ = true;
       model.replace(std::move(ran->recording), continues_drag);
-      difference_ = model.ghost ? compare(told(*model.ghost), told(*model.recording)) : Difference{};
       refresh(model);
       if (branches_.nodes()[shown_branch_].label == counterexample_label) model.show_failure();
       if (pending_version_)
@@ -132,10 +129,12 @@ void LabDesk::pump(Model& model) {
     saved_ = nullptr;
   }
   if (has_scenario()) return tell_editing(model);
-  model.edits = model.edit_problem = "";
+  model.edits = model.edit_problem = model.saved_name = "";
   model.fault_bars.clear();
-  model.has_unsaved_edits = false;
+  model.has_unsaved_edits = model.can_undo = model.can_redo = false;
 }
+
+std::string LabDesk::saved_name() const { return saved_path_.empty() ? draft_name_ : stem_of(saved_path_); }
 
 void LabDesk::tell_editing(Model& model) {
   if (described_ != branches_.json()) {
@@ -146,6 +145,9 @@ void LabDesk::tell_editing(Model& model) {
   model.fault_bars = fault_bars(branches_.json(), *shown_);
   model.new_fault_length = new_fault_length(branches_.json());
   model.has_unsaved_edits = branches_.current() != 0 && branches_.json() != saved_;
+  model.can_undo = branches_.can_undo();
+  model.can_redo = branches_.can_redo();
+  model.saved_name = model.can_undo || branches_.json() == saved_ ? saved_name() : "";
   // A list of problems begins with a line that counts them.
   const std::size_t listed = problems_.find("\n  /");
   const std::size_t begin = listed == std::string::npos ? 0 : listed + 3;
@@ -217,9 +219,6 @@ std::optional<Judgement> LabDesk::judgement(const Model& model) const {
   if (!rules().is_set && judgement.result == Judgement::Result::holds && shown.scenario.faults.empty() &&
       lua_lock_of(branches_.json()))
     return Judgement{Judgement::Result::same, shown.conclusion + " This is one run without a fault: try \"Find a failure\"."};
-  if (!rules().is_set && judgement.result == Judgement::Result::mended)
-    judgement.sentence += changes_ == 1 ? " This is one seed: \"Many runs\" estimates the probability."
-                                        : fmt::format(" You changed {} settings: which one mattered?", changes_);
   return judgement;
 }
 
@@ -435,6 +434,7 @@ void LabDesk::open_view(Model& model, const std::string& text) {
     model.notice = read.view ? "the view's scenario is not open" : read.problem;
     return;
   }
+  draft_name_ = read.view->name.substr(read.view->name.rfind('/') + 1);
   upgrade_names(*read.view, branches_.root());
   const std::optional<Json> edited = patched(branches_.root(), read.view->overrides);
   const std::optional<Json> before = patched(branches_.root(), read.view->before.value_or(Json::array()));

@@ -20,7 +20,6 @@
 #include "viz/shell/actions.hpp"
 #include "viz/shell/meter.hpp"
 #include "viz/shell/model.hpp"
-#include "viz/story/difference.hpp"
 
 namespace lockstep::viz {
 
@@ -38,7 +37,6 @@ class LabDesk {
   const Branches& branches() const { return branches_; }
   const std::vector<Parameter>& parameters() const { return parameters_; }
   const std::string& problems() const { return problems_; }
-  const Difference& difference() const { return difference_; }
   std::size_t changes() const { return changes_; }
   /// Whether the value behind a pointer differs from the file's.
   bool is_edited(const Parameter& parameter) const;
@@ -54,8 +52,8 @@ class LabDesk {
   bool is_grading() const { return changes_ > 0 && problems_.empty() && !reviewer_.review(); }
   /// The grade has a run to show, by find_failure().
   bool has_counterexample() const;
-  /// Where this run first takes another course than the file's; may be empty.
-  const std::string& turn() const { return turn_; }
+  /// The run on the screen is one that a search has found.
+  bool shows_counterexample() const { return shown_branch_ != 0 && counterexample_branch() == shown_branch_; }
   const std::optional<Odds>& odds() const { return odds_; }
   bool wants_odds() const { return wants_odds_; }
   const std::optional<SeedSearch>& seed_search() const { return search_; }
@@ -63,13 +61,15 @@ class LabDesk {
   const SliderPlot& plot() const { return plot_; }
   /// Counts, so that the panel can scroll to a new one.
   std::uint64_t plots_opened() const { return plots_opened_; }
-  /// With the ranges that the Lab gives them.
+  /// With the ranges that the editor gives them.
   std::vector<Parameter> sliders() const;
   const std::string& file() const { return file_; }
   /// The run of the current version; nullptr: it is not there yet, or there is none.
   const Recording* current_run() const { return shows_current_ && has_scenario() ? shown_.get() : nullptr; }
   /// Where the scenario was last saved; empty: nowhere.
   const std::string& saved_path() const { return saved_path_; }
+  /// What the edits were saved or restored as; empty: neither.
+  std::string saved_name() const;
   void note_saved(std::string path) {
     saved_path_ = std::move(path);
     saved_ = branches_.json();
@@ -131,13 +131,13 @@ class LabDesk {
   Branches branches_;
   bool shows_current_ = true;
   std::string saved_path_;
+  std::string draft_name_;  // of the draft that was restored
   Json saved_;
   Json described_;
   std::string edits_;  // of that version
   std::vector<Check> baseline_;  // what breaks in the story as it is in the file
   std::vector<Parameter> parameters_;
   std::string problems_;
-  Difference difference_;
   std::size_t changes_ = 0;
   std::size_t shown_branch_ = 0;  // whose run is on the screen
   std::uint64_t stop_requests_seen_ = 0;
@@ -145,8 +145,6 @@ class LabDesk {
   bool wants_odds_ = false;
   std::optional<Odds> odds_;
   std::optional<SeedSearch> search_;
-  RecordingPtr original_;  // the file's run
-  std::string turn_;
   bool shows_goal_ = false, wants_counterexample_ = false;
   std::string notice_;
   std::optional<ViewFile> pending_view_;

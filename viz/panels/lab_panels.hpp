@@ -17,10 +17,7 @@ std::unique_ptr<Panel> make_story_panel(StoryDeskPtr story);
 std::unique_ptr<Panel> make_state_panel(StoryDeskPtr story);
 std::unique_ptr<Panel> make_page_panel(StoryDeskPtr story);
 std::unique_ptr<Panel> make_why_panel(StoryDeskPtr story);
-std::unique_ptr<Panel> make_lab_panel(LabDeskPtr lab);
-std::unique_ptr<Panel> make_branches_panel(LabDeskPtr lab);
 std::unique_ptr<Panel> make_compare_panel(LabDeskPtr lab);
-std::unique_ptr<Panel> make_lessons_panel(LabDeskPtr lab);
 std::unique_ptr<Panel> make_hand_panel(LabDeskPtr lab);
 std::unique_ptr<Panel> make_editor_panel(LabDeskPtr lab);
 std::unique_ptr<Panel> make_lua_panel(LabDeskPtr lab);
@@ -28,8 +25,6 @@ std::unique_ptr<Panel> make_partition_panel(LabDeskPtr lab);
 std::unique_ptr<Panel> make_draft_panel(LabDeskPtr lab);
 std::unique_ptr<Panel> make_tour_panel();
 
-void draw_diagnosis_buttons(const Diagnosis& diagnosis, bool has_violation, Ui& ui);
-void draw_diagnosis(const Diagnosis& diagnosis, Ui& ui);
 void add_lab_actions(ActionList& list, const LabDeskPtr& lab);
 void add_editor_actions(ActionList& list, const LabDeskPtr& lab);
 /// Every built-in lock, as an argument of this action.
@@ -37,6 +32,8 @@ std::vector<Offer> lock_offers(const std::string& action);
 
 // What is saved, as wishes of the model.
 std::string default_save_path(const Model& model, const LabDesk& lab);
+/// For the dialog: also the open file itself.
+std::string proposed_save_path(const Model& model, const LabDesk& lab);
 void save_scenario(Model& model, LabDesk& lab, const std::string& file);
 void save_view(Model& model, const LabDesk& lab, const std::string& file);
 void save_page(Model& model, const std::string& file);

@@ -9,7 +9,8 @@ class LegendPanel final : public Panel {
  public:
   std::string_view name() const override { return "signs"; }
   std::string_view title() const override { return "Legend"; }
-  Dock dock() const override { return Dock::lower_right; }
+  Dock dock() const override { return Dock::side; }
+  bool is_advanced() const override { return true; }
   bool reads_trace_only() const override { return true; }
 
   void draw(const Model& model, Ui& ui) override {

@@ -96,6 +96,7 @@ class LuaPanel final : public Panel {
 
   /// The text field is as tall as its text and the panel scrolls, so that line numbers can stand beside it.
   void draw_script(std::optional<std::size_t> wrong_line, Ui& ui) {
+    ui.fonts.ask_for(lock_.text);
     const WithFace mono(ui.fonts, Face::mono);
     const float line = ImGui::GetTextLineHeight(), gutter = ui.em(2.2F), pad = ImGui::GetStyle().FramePadding.y;
     const auto lines = 1 + static_cast<std::size_t>(std::count(lock_.text.begin(), lock_.text.end(), '\n'));

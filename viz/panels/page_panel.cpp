@@ -14,7 +14,9 @@ class PagePanel final : public Panel {
   explicit PagePanel(StoryDeskPtr desk) : desk_(std::move(desk)) {}
   std::string_view name() const override { return "steps"; }
   std::string_view title() const override { return "Steps"; }
-  Dock dock() const override { return Dock::lower_right; }
+  Dock dock() const override { return Dock::side; }
+  std::string_view tab() const override { return "state"; }
+  bool is_visible(const Model& model) const override { return model.shows_more; }
 
   void draw(const Model& model, Ui& ui) override {
     if (!model.has_run()) return ui.quiet("Nothing has been run yet.");

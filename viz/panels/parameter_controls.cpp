@@ -10,7 +10,19 @@
 
 namespace lockstep::viz {
 
+bool ParameterControls::draw_as(const std::string& pointer, const std::string& label, Ui& ui) {
+  for (const Parameter& parameter : lab_->parameters()) {
+    if (parameter.pointer != pointer || has_drawn(pointer)) continue;
+    Parameter named = parameter;
+    named.label = label;
+    draw(named, ui);
+    return true;
+  }
+  return false;
+}
+
 void ParameterControls::draw(const Parameter& present, Ui& ui) {
+  if (!claim(present.pointer)) return;
   // A range may follow the value, so a slider in the hand keeps the range with which it was taken.
   const bool is_held = held_ && held_->name == present.name;
   Parameter parameter = is_held ? *held_ : present;
@@ -21,7 +33,7 @@ void ParameterControls::draw(const Parameter& present, Ui& ui) {
     parameter.high = plotted->high;
     parameter.is_logarithmic = plotted->is_logarithmic;
   }
-  const std::string name = prefix_ + parameter.name;
+  const std::string name = "lab/" + parameter.name;
   const bool edited = lab_->is_edited(parameter);
   const auto change = [&](double value) { return text_of(Change{parameter.pointer, json_value(parameter, value)}); };
   if (parameter.kind == ParameterKind::flag) {
@@ -42,7 +54,7 @@ void ParameterControls::draw(const Parameter& present, Ui& ui) {
   }
   if (field_ && field_->name == parameter.name) return draw_field(parameter, ui);
   const double shown = parameter.value;
-  const float gutter = has_plots_ ? ui.em(3.4F) : 0;
+  const float gutter = ui.em(3.2F);
   const Slid slid =
       slider(ui, name, parameter.label, value_text(parameter, shown), position_of(parameter, shown), edited || is_held,
              parameter.help + (parameter.help.empty() ? "" : "\n") + "Double-click to type a value.", gutter);
@@ -55,7 +67,7 @@ void ParameterControls::draw(const Parameter& present, Ui& ui) {
       mark_threshold(ui, name + "/safe", position(*safe), above,
                      (above ? "safe from " : "safe up to ") + amount_text(threshold->quantity, *safe), true);
   }
-  if (has_plots_) draw_plot(parameter, gutter, ui);
+  draw_plot(parameter, gutter, ui);
   if (slid.wants_field) {
     field_ = Field{parameter.name};
     value_text(parameter, shown).copy(field_->text.data(), field_->text.size() - 1);
@@ -79,7 +91,7 @@ void ParameterControls::draw_field(const Parameter& parameter, Ui& ui) {
   const bool is_entered =
       ImGui::InputText((parameter.label + "##field").c_str(), field_->text.data(), field_->text.size(),
                        ImGuiInputTextFlags_EnterReturnsTrue | ImGuiInputTextFlags_AutoSelectAll);
-  ui.mark(prefix_ + parameter.name + "/field");
+  ui.mark("lab/" + parameter.name + "/field");
   if (std::string typed = field_->text.data(); is_entered && !typed.empty()) {
     // A bare number keeps the unit that was shown.
     constexpr const char* numerals = "0123456789.- ";
@@ -95,9 +107,12 @@ void ParameterControls::draw_plot(const Parameter& slider, float gutter, Ui& ui)
   const bool is_plotted = lab_->plot().shows(slider.pointer);
   const float top = ImGui::GetItemRectMin().y;
   ImGui::SameLine();
-  if (button(ui, prefix_ + slider.name + "/plot", is_plotted ? "Hide" : "Plot", true,
+  ImGui::PushStyleColor(ImGuiCol_Button, vec(ui.look.panel));
+  ImGui::PushStyleColor(ImGuiCol_Text, vec(ui.look.quiet));
+  if (button(ui, "lab/" + slider.name + "/plot", is_plotted ? "Hide" : "Plot", true,
              "The failure rate over this slider's range (Shift+F)"))
     ui.ask("lab.plot", slider.pointer);
+  ImGui::PopStyleColor(2);
   if (!is_plotted) return;
   draw_failure_plot(lab_->plot(), slider, gutter, ui);
   const bool is_new = std::exchange(plots_seen_, lab_->plots_opened()) != lab_->plots_opened();

@@ -3,6 +3,7 @@
 
 #include <array>
 #include <optional>
+#include <set>
 #include <string>
 #include <utility>
 
@@ -12,10 +13,15 @@ namespace lockstep::viz {
 
 class ParameterControls {
  public:
-  /// A control is marked with `prefix` and the parameter's name. `has_plots`: each slider offers its failure rate.
-  ParameterControls(LabDeskPtr lab, std::string prefix, bool has_plots = false)
-      : lab_(std::move(lab)), prefix_(std::move(prefix)), has_plots_(has_plots) {}
+  explicit ParameterControls(LabDeskPtr lab) : lab_(std::move(lab)) {}
+  void begin_frame() { drawn_.clear(); }
+  /// Notes that this frame has a control for the setting. False: it had one already.
+  bool claim(const std::string& pointer) { return drawn_.insert(pointer).second; }
+  bool has_drawn(const std::string& pointer) const { return drawn_.contains(pointer); }
+  /// Unless this frame has a control for it. It is marked "lab/" and the parameter's name.
   void draw(const Parameter& present, Ui& ui);
+  /// False: the scenario has no such setting, or it has been drawn.
+  bool draw_as(const std::string& pointer, const std::string& label, Ui& ui);
 
  private:
   /// In place of its slider.
@@ -23,8 +29,7 @@ class ParameterControls {
   void draw_plot(const Parameter& slider, float gutter, Ui& ui);
 
   LabDeskPtr lab_;
-  std::string prefix_;
-  bool has_plots_;
+  std::set<std::string> drawn_;
   std::uint64_t plots_seen_ = 0;
   float plot_high_ = 0;  // the most that this plot has needed so far
   struct Field {

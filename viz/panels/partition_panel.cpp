@@ -32,8 +32,9 @@ class PartitionPanel final : public Panel {
   }
 
   void draw(const Model& model, Ui& ui) override {
-    ImGui::SetNextWindowPos({ui.em(17), ui.em(12)});
-    ImGui::SetNextWindowSizeConstraints({ui.em(22), 0}, {ui.em(22), ui.em(30)});
+    const float screen = ImGui::GetIO().DisplaySize.x, wide = std::min(ui.em(22), screen);
+    ImGui::SetNextWindowPos({(screen - wide) / 2, ui.em(12)});
+    ImGui::SetNextWindowSizeConstraints({wide, 0}, {wide, ui.em(30)});
     ImGui::PushStyleVar(ImGuiStyleVar_WindowBorderSize, 1);
     ImGui::PushStyleColor(ImGuiCol_Border, vec(ui.look.quiet));
     ImGui::Begin("##partition", nullptr,

@@ -12,7 +12,7 @@ class RangePanel final : public Panel {
  public:
   std::string_view name() const override { return "range"; }
   std::string_view title() const override { return "Range"; }
-  Dock dock() const override { return Dock::lower_right; }
+  Dock dock() const override { return Dock::side; }
   bool reads_trace_only() const override { return true; }
   bool is_visible(const Model& model) const override { return model.has_run() && model.range.has_value(); }
 

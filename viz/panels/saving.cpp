@@ -1,4 +1,5 @@
 // What the lab saves: the edited scenario, the view, the story as a page. Text only; whoever may touch files writes it.
+#include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/format/write.hpp"
 #include "viz/editor/process_edits.hpp"
 #include "viz/editor/saved_forms.hpp"
@@ -29,11 +30,25 @@ ViewFile::Position place_of(TrueTime at, const View& view, Scale scale) {
   return place;
 }
 
+std::string name_of_edits(const Model& model, const LabDesk& lab) {
+  return lab.saved_name().empty() ? model.recording->scenario.name : lab.saved_name();
+}
+
 }  // namespace
 
 std::string default_save_path(const Model& model, const LabDesk& lab) {
   if (!lab.saved_path().empty()) return lab.saved_path();
-  return model.recording->scenario.name + (model.shown_path == new_scenario_path ? ".json" : "-edited.json");
+  return name_of_edits(model, lab) + (model.shown_path == new_scenario_path ? ".json" : "-edited.json");
+}
+
+std::string proposed_save_path(const Model& model, const LabDesk& lab) {
+  // Saving drops texts, rules and some expectations, so a file that has any is not offered for overwriting.
+  const Json& opened = lab.branches().root();
+  const Json expect = opened.value("expect", Json::object());
+  const bool is_plain = opened.value("title", "") == stem_of(model.shown_path) && !opened.contains("question") && !opened.contains("lesson") &&
+                        !lab.rules().is_set && !expect.contains("numbers") && !expect.contains("probability");
+  if (!is_plain || !lab.saved_path().empty()) return default_save_path(model, lab);
+  return has_threads ? model.shown_path : stem_of(model.shown_path) + ".json";
 }
 
 void save_scenario(Model& model, LabDesk& lab, const std::string& file) {
@@ -42,7 +57,7 @@ void save_scenario(Model& model, LabDesk& lab, const std::string& file) {
     return;
   }
   if (!lab.problems().empty()) {
-    model.notice = "not saved: this version is invalid; undo it, or fix the errors shown in the Lab";
+    model.notice = "not saved: this version is invalid; undo it, or fix the errors shown in the editor";
     return;
   }
   if (file.empty() && model.shown_path == new_scenario_path && lab.saved_path().empty())
@@ -66,11 +81,11 @@ static std::optional<ViewFile> view_of(Model& model, const LabDesk& lab) {
   view.scenario = model.shown_path.empty() ? lab.file() : model.shown_path;
   const Json* original = model.shown_path == new_scenario_path ? nullptr : &lab.branches().root();
   view.overrides = view_patch(original, lab.branches().json());
-  if (model.ghost) {
-    Json before = to_json(model.ghost->scenario);
-    before["seed"] = model.ghost->run.seed;
+  if (model.previous) {
+    Json before = to_json(model.previous->scenario);
+    before["seed"] = model.previous->run.seed;
     // An edited run has dropped its text, and is called by its name.
-    if (before.value("title", "") == model.ghost->scenario.name) before.erase("title");
+    if (before.value("title", "") == model.previous->scenario.name) before.erase("title");
     for (const char* key : {"title", "question", "lesson"})
       if (!before.contains(key) && lab.branches().root().contains(key)) before[key] = lab.branches().root()[key];
     view.before = view_patch(original, before);
@@ -105,6 +120,7 @@ void save_view(Model& model, const LabDesk& lab, const std::string& file) {
 
 std::string draft_of(Model& model, const LabDesk& lab) {
   ViewFile view = view_of(model, lab).value();
+  view.name = name_of_edits(model, lab);
   view.before.reset();
   view.digest.clear();
   view.theme.clear();
@@ -148,7 +164,7 @@ void apply_view(Model& model, const ViewFile& view) {
   model.range.reset();
   if (view.range && view.range->first < view.range->second)
     model.range = {TrueTime(Duration(view.range->first)), TrueTime(Duration(view.range->second))};
-  if (!view.before) model.drop_ghost();
+  if (!view.before) model.previous = nullptr;
   model.shows_details = view.shows_details;
   model.shows_messages = !view.hides_messages;
   model.shows_causes = view.shows_causes;

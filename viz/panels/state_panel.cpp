@@ -20,7 +20,7 @@ class StatePanel final : public Panel {
   explicit StatePanel(StoryDeskPtr desk) : desk_(std::move(desk)) {}
   std::string_view name() const override { return "state"; }
   std::string_view title() const override { return "State"; }
-  Dock dock() const override { return Dock::upper_right; }
+  Dock dock() const override { return Dock::side; }
   bool reads_trace_only() const override { return true; }
 
   void draw(const Model& model, Ui& ui) override {

@@ -18,7 +18,7 @@ class StoryPanel final : public Panel {
   explicit StoryPanel(StoryDeskPtr desk) : desk_(std::move(desk)) {}
   std::string_view name() const override { return "story"; }
   std::string_view title() const override { return "Narration"; }
-  Dock dock() const override { return Dock::upper_right; }
+  Dock dock() const override { return Dock::side; }
   bool reads_trace_only() const override { return true; }
   bool is_busy() const override { return desk_->is_busy(); }
 
@@ -35,19 +35,19 @@ class StoryPanel final : public Panel {
               "",
               [this](Model& model, const std::string&) { step(model, -1); },
               ""});
-    list.add({"story.predict",
+    list.add_unlisted({"story.predict",
               "Predict first: hide the outcome and answer questions about it",
               {"Q"},
               "",
               [this](Model& model, const std::string&) { if (!model.is_read_only()) start_asking(model); },
               ""});
-    list.add({"story.answer",
+    list.add_unlisted({"story.answer",
               "Answer the question",
               {},
               "click on an answer",
               [this](Model& model, const std::string& argument) { answer(model, argument); },
               "NUMBER"});
-    list.add({"story.go-on",
+    list.add_unlisted({"story.go-on",
               "Continue after an answer",
               {"Enter"},
               "",
@@ -72,10 +72,7 @@ class StoryPanel final : public Panel {
     if (button(ui, "story/next", "Next \u2192", true, "Next sentence (J)")) ui.ask("story.next");
     beside(ui, "Copy");
     if (button(ui, "story/copy", "Copy", true, "Copy the narration; Ctrl+C copies the verdict or an event")) ui.ask("text.copy", "narration");
-    beside(ui, "\u2713 Predict first");
-    if (!model.is_read_only() && chip(ui, "story/predict", "Predict first", quiz_.has_value(),
-             "Hide the outcome and predict it (Q)"))
-      ui.ask("story.predict");
+    if (quiz_ && button(ui, "story/predict", "Stop predicting", true, "Q")) ui.ask("story.predict");
     ImGui::Dummy({1, ui.em(0.3F)});
     if (quiz_) draw_quiz(ui);
     ImGui::BeginChild("sentences", {0, 0}, false);

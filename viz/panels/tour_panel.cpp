@@ -26,14 +26,13 @@ constexpr std::array<Stop, 6> stops = {{
      "Drag here to move the cursor; the panels follow. The wheel zooms, dragging pans, Space plays, and N jumps to "
      "the next violation. The scale may be uneven: idle time is squeezed, so read the labels."},
     {"tab/story", "Read what happened",
-     "The narration describes this run step by step. Click a sentence to jump there. \"Predict first\" hides what "
-     "comes next and quizzes you."},
+     "The narration describes this run step by step. Click a sentence to jump there."},
     {"tab/lab", "Change a setting",
-     "The Lab has a slider for every number in the scenario. Each change reruns the same seed and "
+     "The editor has the lock, faults, clients, servers, network and clocks. Each change reruns the same seed and "
      "shows the new verdict."},
     {"timeline/plot", "Inject a fault",
-     "Right-click a lane or a message to inject a fault, or press Present and click on the stage. E opens the "
-     "editor, Ctrl+P searches all actions and scenarios, and F1 lists the keys. Course has lessons for beginners."},
+     "Right-click a lane or a message to inject a fault, or press Present and click on the stage. "
+     "Ctrl+P searches all actions and scenarios, and F1 lists the keys. Course has lessons for beginners."},
 }};
 
 /// Where a card of this size covers nothing of `area`, or as little as can be; inside of the window.

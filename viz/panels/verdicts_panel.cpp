@@ -14,7 +14,8 @@ class VerdictsPanel final : public Panel {
  public:
   std::string_view name() const override { return "verdicts"; }
   std::string_view title() const override { return "Verdicts"; }
-  Dock dock() const override { return Dock::lower_right; }
+  Dock dock() const override { return Dock::side; }
+  bool is_advanced() const override { return true; }
   bool reads_trace_only() const override { return true; }
   bool tells_end() const override { return true; }
 

@@ -13,7 +13,8 @@ class WhyPanel final : public Panel {
   explicit WhyPanel(StoryDeskPtr desk) : desk_(std::move(desk)) {}
   std::string_view name() const override { return "why"; }
   std::string_view title() const override { return "Why?"; }
-  Dock dock() const override { return Dock::lower_right; }
+  Dock dock() const override { return Dock::side; }
+  std::string_view tab() const override { return "verdicts"; }
   bool tells_end() const override { return true; }
   bool is_visible(const Model& model) const override {
     return model.has_run() && !model.recording->run.violations.empty();

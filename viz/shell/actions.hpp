@@ -29,6 +29,7 @@ struct Action {
   std::string argument_hint;  ///< "TIME"; empty: takes none; in brackets: optional
   /// The arguments to choose from when the palette asks for one.
   std::function<std::vector<Offer>(const Model&)> offers = {};
+  bool is_listed = true;  ///< false: for keys and scripts; the palette takes only its exact name
 };
 
 /// What drawing and scripts ask for; done between two frames.
@@ -53,6 +54,10 @@ class ActionList {
  public:
   /// Needs: no action of that name yet. A key that two actions claim goes to the first.
   void add(Action action);
+  void add_unlisted(Action action) {
+    action.is_listed = false;
+    add(std::move(action));
+  }
   const Action* find(std::string_view name) const;
   const std::vector<Action>& all() const { return actions_; }
 

@@ -15,6 +15,7 @@
 namespace lockstep::viz {
 
 void Ui::words(std::string_view all, Face face, Colour colour) const {
+  fonts.ask_for(all);
   const WithFace with(fonts, face);
   const float wide = wrap_at > 0 ? wrap_at : ImGui::GetContentRegionAvail().x;
   const std::string text = wrapped(all, metrics, face, std::max(wide, em(2)));
@@ -50,6 +51,7 @@ App::App(const Fonts& fonts) : fonts_(fonts), metrics_(fonts), panels_(make_pane
                     [this, which](Model& m, const std::string&) {
                       m.shows_panels = true;
                       m.is_presenting = false;
+                      if (which->tab() != which->name()) m.shows_more = true;
                       open_tab(*which);
                     },
                     ""});
@@ -57,13 +59,12 @@ App::App(const Fonts& fonts) : fonts_(fonts), metrics_(fonts), panels_(make_pane
   }
 }
 
-bool App::is_calm_tab(const Panel& panel) const {
-  return panel.name() == "story" || panel.name() == "lab" || panel.name() == third_tab_;
-}
-
 void App::open_tab(const Panel& panel) {
-  open_tab_[static_cast<int>(panel.dock())] = open_tab_[static_cast<int>(Dock::over)] = panel.name();
-  if ((panel.dock() == Dock::upper_right || panel.dock() == Dock::lower_right) && !is_calm_tab(panel)) third_tab_ = panel.name();
+  lower_tab_ = panel.dock() == Dock::below ? panel.name() : "";
+  if (panel.dock() == Dock::below) return;
+  if (panel.name() == editor_tab) return model.open_editor();
+  model.is_editing = false;
+  model.tab = panel.tab();
 }
 
 Panel* App::panel(std::string_view name) {
@@ -151,7 +152,7 @@ bool App::is_busy() const {
 }
 
 bool App::is_moving() const {
-  return (model.is_playing && !model.shows_course && !model.shows_choose) || !outbox_.empty() || !told_keys_.empty() || !model.wishes.empty() ||
+  return (model.is_playing && !model.shows_course && !model.shows_choose) || fonts_.lacks_glyphs() || !outbox_.empty() || !told_keys_.empty() || !model.wishes.empty() ||
          (model.shows_course && course_.is_moving()) || (model.is_presenting && present_.is_moving());
 }
 
@@ -173,28 +174,42 @@ void App::splitter(Ui& ui, const char* name, const Area& area, bool is_upright, 
     ImGui::GetWindowDrawList()->AddLine({area.left, middle_y}, {area.right, middle_y}, colour);
 }
 
+std::vector<Panel*> App::tabs_at(Dock place, bool is_narrow) const {
+  std::vector<Panel*> tabs;
+  for (const auto& panel : panels_)
+    if ((is_narrow ? panel->dock() != Dock::over : panel->dock() == place) && panel->tab() == panel->name() && is_shown(*panel) &&
+        (model.shows_more || !panel->is_advanced() || panel->name() == model.tab))
+      tabs.push_back(panel.get());
+  return tabs;
+}
+
+void App::draw_tab(Ui& ui, std::string_view tab) {
+  bool is_first = true;
+  for (const auto& panel : panels_) {
+    if (panel->tab() != tab || !is_shown(*panel)) continue;
+    if (!std::exchange(is_first, false)) ui.heading(panel->title());
+    ImGui::PushID(panel->name().data());
+    panel->draw(model, ui);
+    ImGui::PopID();
+  }
+}
+
 void App::draw_tabs(Ui& ui, Dock place, const Area& area, bool is_narrow) {
+  const std::vector<Panel*> tabs = tabs_at(place, is_narrow);
+  if (tabs.empty()) return;
   const auto index = static_cast<int>(place);
   ImGui::SetCursorScreenPos({area.left, area.top});
   ImGui::PushID(index);
   ImGui::PushStyleColor(ImGuiCol_ChildBg, vec(ui.look.panel));
   ImGui::BeginChild("place", {std::max(1.0F, area.width()), std::max(1.0F, area.height())}, false);
   ImGui::SetCursorPos({ui.em(0.6F), ui.em(0.4F)});
-  const auto is_here = [&](const Panel& panel) {
-    if (place != Dock::over || panel.dock() == Dock::over) return place != Dock::over && panel.dock() == place && is_shown(panel);
-    const bool is_of_side = panel.dock() == Dock::upper_right || panel.dock() == Dock::lower_right;
-    return (is_of_side ? model.shows_more || is_calm_tab(panel) : is_narrow) && is_shown(panel);
-  };
-  Panel* open = nullptr;
-  for (const auto& panel : panels_) {
-    if (!is_here(*panel)) continue;
-    if (open == nullptr || panel->name() == open_tab_[index]) open = panel.get();
-  }
+  const Panel* open = tabs.front();
+  for (const Panel* panel : tabs)  // those below come last
+    if (panel->name() == lower_tab_ || panel->name() == (model.is_editing ? editor_tab : model.tab)) open = panel;
   float x = ui.em(0.6F), y = ui.em(0.4F);
-  for (const auto& panel : panels_) {
-    if (!is_here(*panel)) continue;
+  for (const Panel* panel : tabs) {
     const std::string title(panel->title());
-    const bool is_open = panel.get() == open;
+    const bool is_open = panel == open;
     const float wide = ui.metrics.width(Face::text, title);
     if (x > ui.em(0.6F) && x + wide > area.width() - ui.em(0.6F)) {  // the next line of tabs
       x = ui.em(0.6F);
@@ -215,12 +230,8 @@ void App::draw_tabs(Ui& ui, Dock place, const Area& area, bool is_narrow) {
   const float top = y + ui.em(1.85F);
   ImGui::SetCursorPos({ui.em(0.7F), top});
   ImGui::BeginChild(
-      "body", {std::max(1.0F, area.width() - ui.em(1)), std::max(1.0F, area.height() - top - ui.em(0.2F))}, false);
-  if (open != nullptr) {
-    ImGui::PushID(open->name().data());
-    open->draw(model, ui);
-    ImGui::PopID();
-  }
+      open->name().data(), {std::max(1.0F, area.width() - ui.em(1)), std::max(1.0F, area.height() - top - ui.em(0.2F))}, false);
+  draw_tab(ui, open->name());
   ImGui::EndChild();
   ImGui::EndChild();
   ImGui::PopStyleColor();
@@ -262,33 +273,17 @@ void App::draw_choose(Ui& ui, float width, float height) {
 }
 
 void App::draw_timeline_and_panels(Ui& ui, Area middle) {
-  const auto has_place = [&](Dock place) {
-    return std::any_of(panels_.begin(), panels_.end(),
-                       [&](const auto& panel) { return panel->dock() == place && is_shown(*panel); });
-  };
   const float gap = ui.em(0.35F), width = middle.width();
   const bool is_narrow = width <= ui.em(50);
-  if (!std::exchange(was_editing_, model.is_editing) && model.is_editing && is_narrow) open_tab(*panel("editor"));
-  if (!std::exchange(had_range_, model.range.has_value()) && model.range && !model.shows_more) open_tab(*panel("range"));
-  if (!is_shown(*panel(third_tab_))) third_tab_ = "state";
+  if (!std::exchange(had_range_, model.range.has_value()) && model.range) open_tab(*panel("range"));
   if (model.shows_panels && !is_narrow) {
-    const float wide = std::clamp(width * side_part_, ui.em(16), width * 0.6F);
+    const float wide = std::clamp(width * side_part_, ui.em(19), width * 0.6F);
     const Area side{width - wide, middle.top, width, middle.bottom};
     middle.right = side.left - gap;
     splitter(ui, "splitter/side", {middle.right, side.top, side.left, side.bottom}, true, side_part_, width);
-    if (const float cut = side.top + side.height() * upper_part_; model.shows_more) {
-      draw_tabs(ui, Dock::upper_right, {side.left, side.top, side.right, cut - gap});
-      splitter(ui, "splitter/upper", {side.left, cut - gap, side.right, cut}, false, upper_part_, side.height());
-      draw_tabs(ui, Dock::lower_right, {side.left, cut, side.right, side.bottom});
-    } else {
-      draw_tabs(ui, Dock::over, side);
-    }
+    draw_tabs(ui, Dock::side, side);
   }
-  if (model.shows_panels && !is_narrow && has_place(Dock::left)) {
-    draw_tabs(ui, Dock::left, {0, middle.top, ui.em(16.5F), middle.bottom});
-    middle.left = ui.em(16.5F) + gap;
-  }
-  const bool has_below = model.shows_panels && (is_narrow || has_place(Dock::below));
+  const bool has_below = model.shows_panels && !tabs_at(Dock::below, is_narrow).empty();
   const Area all = middle;
   const float high = all.height() * below_part_;
   if (has_below) middle.bottom = all.bottom - high - gap;
@@ -299,7 +294,7 @@ void App::draw_timeline_and_panels(Ui& ui, Area middle) {
   float above = 1 - below_part_;
   splitter(ui, "splitter/below", {below.left, middle.bottom, below.right, below.top}, false, above, all.height());
   below_part_ = 1 - above;
-  draw_tabs(ui, is_narrow ? Dock::over : Dock::below, below, is_narrow);
+  draw_tabs(ui, Dock::below, below, is_narrow);
 }
 
 void App::draw_window(Ui& ui, float width, float height, double seconds) {
@@ -310,9 +305,9 @@ void App::draw_window(Ui& ui, float width, float height, double seconds) {
   bar_height_ = draw_toolbar(model, ui, {0, 0, width, bar});
   const bool has_picture = model.status != Status::failed && model.has_run();
   if (has_picture && model.is_presenting) {
-    const float bottom = model.shows_start() ? height * 0.9F : height;
-    present_.draw(model, ui, {0, bar, width, std::max(bar + 1, bottom)}, seconds);
-    if (model.shows_start()) draw_start_bar(ui, {0, bottom, width, height});
+    Area stage{0, bar, width, std::max(bar + 1, height)};
+    if (model.shows_start()) stage = draw_start_screen(model, ui, stage);
+    present_.draw(model, ui, stage, seconds);
   } else {
     draw_headline(model, ui, {0, bar, width, top});
     draw_bottom_line(model, ui, {0, height - line, width, height});
@@ -321,12 +316,14 @@ void App::draw_window(Ui& ui, float width, float height, double seconds) {
   }
   ImGui::End();
   for (const auto& panel : panels_)
-    if (panel->dock() == Dock::over && is_shown(*panel) && !model.is_presenting) panel->draw(model, ui);
+    if (panel->dock() == Dock::over && is_shown(*panel) && (!model.is_presenting || (model.shows_start() && panel->name() == "draft")))
+      panel->draw(model, ui);
   draw_palette(model, ui, actions_, window, gallery_);
   draw_help(model, ui, actions_, window);
 }
 
 void App::frame(float width, float height, double seconds) {
+  model.is_pointer_down = ImGui::IsAnyMouseDown();
   for (const auto& panel : panels_) panel->pump(model);
   model.advance(seconds);
   const Look look(model.theme);

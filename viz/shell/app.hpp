@@ -57,11 +57,11 @@ class App {
   void draw_choose(Ui& ui, float width, float height);
   void draw_window(Ui& ui, float width, float height, double seconds);
   void draw_timeline_and_panels(Ui& ui, Area middle);
-  /// Without "More", the side has three tabs: the narration, the lab, and the last other one that was asked for.
-  bool is_calm_tab(const Panel& panel) const;
   void open_tab(const Panel& panel);
-  /// Dock::over stands for all places, which share one area in a narrow window, and for the side without "More".
+  /// In a narrow window, all tabs are below.
+  std::vector<Panel*> tabs_at(Dock place, bool is_narrow) const;
   void draw_tabs(Ui& ui, Dock place, const Area& area, bool is_narrow = false);
+  void draw_tab(Ui& ui, std::string_view tab);
   void splitter(Ui& ui, const char* name, const Area& area, bool is_upright, float& part, float whole);
 
   const Fonts& fonts_;
@@ -77,13 +77,10 @@ class App {
   PresentView present_;
   Gallery gallery_;
   std::vector<std::unique_ptr<Panel>> panels_;
-  std::string open_tab_[5];     // by place: the panel on top
-  std::string third_tab_ = "state";
+  std::string lower_tab_;       // of Dock::below; empty: one of the side was opened since
   bool had_range_ = false;
   float bar_height_ = 0;        // as the last frame found it
-  bool was_editing_ = false;
   float side_part_ = 0.25F;     // of the width
-  float upper_part_ = 0.5F;     // of the side's height
   float below_part_ = 0.45F;    // of the height
 };
 

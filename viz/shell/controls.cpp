@@ -28,6 +28,7 @@ void explain_item(Ui& ui, std::string_view text) {
 
 bool button(Ui& ui, std::string_view name, const std::string& label, bool is_enabled, std::string_view hint) {
   const std::string id = label + "##" + std::string(name);
+  ui.fonts.ask_for(label);
   ImGui::BeginDisabled(!is_enabled);
   const bool pressed = ImGui::Button(id.c_str());
   ImGui::EndDisabled();

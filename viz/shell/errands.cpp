@@ -184,6 +184,10 @@ void Errands::work() {
       case Wish::Action::list_lessons:
         list_lessons();
         break;
+      case Wish::Action::open_next:
+      case Wish::Action::open_previous:
+        step_in_catalogue(wish.kind == Wish::Action::open_next ? 1 : -1);
+        break;
       case Wish::Action::list_folder:
         list_folder(wish.argument);
         break;
@@ -242,6 +246,18 @@ void Errands::list_folder(const std::string& path) {
   if (folder != folder.root_path()) entries.push_back({"..", folder.parent_path().string(), true});
   app_.model.folder = folder.string();
   app_.model.folder_entries = std::move(entries);
+}
+
+void Errands::step_in_catalogue(int by) {
+  Model& model = app_.model;
+  if (model.lessons.empty()) list_lessons();
+  const std::vector<Lesson>& all = model.lessons;
+  const auto shown = std::find_if(all.begin(), all.end(), [&model](const Lesson& one) {
+    return model.has_run() && one.name == model.recording->scenario.name;
+  });
+  const std::ptrdiff_t next = shown == all.end() ? 0 : shown - all.begin() + by;
+  if (next >= 0 && next < std::ssize(all)) return open(all[static_cast<std::size_t>(next)].file);
+  model.notice = by > 0 ? "the catalogue ends here" : "the catalogue begins here";
 }
 
 void Errands::list_lessons() {

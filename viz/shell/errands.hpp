@@ -54,6 +54,7 @@ class Errands {
   void open_lua(const std::string& path);
   void list_folder(const std::string& path);
   void list_lessons();
+  void step_in_catalogue(int by);
   void store_state();
 
   App& app_;

@@ -34,7 +34,73 @@ std::string first_font(const PathsByStem& files, std::initializer_list<const cha
   return "";
 }
 
+/// Big-endian; what lies beyond the end is zero.
+std::size_t font_number(const std::string& bytes, std::size_t at, std::size_t size = 2) {
+  std::size_t number = 0;
+  for (std::size_t i = at; i < at + size; ++i)
+    number = number << 8U | (i < bytes.size() ? static_cast<unsigned char>(bytes[i]) : 0U);
+  return number;
+}
+
+/// The Unicode subtable of format 4 in its "cmap"; empty: it has none.
+std::string character_map(const std::string& path) {
+  std::ifstream file(path, std::ios::binary);
+  const auto read = [&file](std::size_t at, std::size_t size) {
+    std::string bytes(size, '\0');
+    file.clear();
+    file.seekg(static_cast<std::streamoff>(at)).read(bytes.data(), static_cast<std::streamsize>(size));
+    return bytes;
+  };
+  const auto number = [&read](std::size_t at, std::size_t size) { return font_number(read(at, size), 0, size); };
+  const std::size_t start = read(0, 4) == "ttcf" ? number(12, 4) : 0;
+  std::size_t map = 0;
+  for (std::size_t table = number(start + 4, 2); table-- > 0;)
+    if (const std::size_t record = start + 12 + (16 * table); read(record, 4) == "cmap") map = number(record + 8, 4);
+  for (std::size_t part = map == 0 ? 0 : number(map + 2, 2); part-- > 0;) {
+    const std::size_t record = map + 4 + (8 * part), at = map + number(record + 4, 4);
+    const bool is_unicode = number(record, 2) == 0 || number(record, 4) == 0x30001;
+    if (is_unicode && number(at, 2) == 4) return read(at, number(at + 2, 2));
+  }
+  return "";
+}
+
+bool has_glyph(const std::string& map, std::size_t character) {
+  // Four arrays of this size: each segment's end, start, delta and offset.
+  const std::size_t size = font_number(map, 6);
+  for (std::size_t i = 0; i < size; i += 2) {
+    if (font_number(map, 14 + i) < character) continue;
+    const std::size_t first = font_number(map, 16 + size + i), at = 16 + (3 * size) + i, offset = font_number(map, at);
+    return first <= character && (offset == 0 || font_number(map, at + offset + (2 * (character - first))) != 0);
+  }
+  return false;
+}
+
+void take_characters(const std::string& file, std::u16string& characters, std::vector<FallbackFont>& fonts) {
+  if (characters.empty() || !is_font_file(file)) return;
+  const std::string map = character_map(file);
+  std::u16string found, rest;
+  for (const char16_t character : characters) (has_glyph(map, character) ? found : rest) += character;
+  if (!found.empty()) fonts.push_back({file, found});
+  characters = rest;
+}
+
 }  // namespace
+
+std::vector<FallbackFont> find_fallbacks(std::u16string characters, const std::vector<std::string>& first,
+                                         const std::vector<std::string>& folders) {
+  std::vector<FallbackFont> fonts;
+  for (const std::string& file : first) take_characters(file, characters, fonts);
+  if (characters.empty()) return fonts;
+  PathsByStem files;
+  for (const std::string& folder : folders) add_files_below(folder, 0, files);
+  std::multimap<int, std::string> ranked;
+  for (const auto& [stem, path] : files) {
+    const bool is_plain = stem.ends_with("Regular") || stem.find('-') == std::string::npos;
+    ranked.emplace((is_plain ? 0 : 2) + (stem.find("Sans") == std::string::npos ? 1 : 0), path);
+  }
+  for (const auto& file : ranked) take_characters(file.second, characters, fonts);
+  return fonts;
+}
 
 bool is_font_file(const std::string& path) {
   std::error_code error;

@@ -18,6 +18,15 @@ std::vector<std::string> font_folders();
 /// The best fonts at any depth in `folders`. `preferred` is a file that the user named for text, or empty.
 FontFiles find_fonts(const std::string& preferred = "", const std::vector<std::string>& folders = font_folders());
 
+struct FallbackFont {
+  std::string file;
+  std::u16string characters;
+};
+/// A font for each of the characters that any has: one of `first`, or else one in `folders`, plain sans-serif if
+/// possible.
+std::vector<FallbackFont> find_fallbacks(std::u16string characters, const std::vector<std::string>& first,
+                                         const std::vector<std::string>& folders = font_folders());
+
 /// Whether the file can be read, and is a whole TrueType or OpenType font. Dear ImGui aborts on any other.
 bool is_font_file(const std::string& path);
 

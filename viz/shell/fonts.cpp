@@ -7,27 +7,38 @@ namespace lockstep::viz {
 
 FontMetrics letters_for(float scale) { return FontMetrics(std::floor(16 * scale)); }
 
-Fonts::Fonts(ImGuiIO& io, const FontFiles& files, const FontMetrics& sizes) : asked_(sizes) {
-  ranges_ = {0x0020, 0x00FF, 0x0100, 0x017F, 0x0370, 0x03FF, 0x2010, 0x2027, 0x2070,
-             0x209F, 0x2190, 0x22FF, 0x25A0, 0x25FF, 0x2713, 0x2718, 0};
+Fonts::Fonts(ImGuiIO& io, FontFiles files, const FontMetrics& sizes) : files_(std::move(files)), asked_(sizes) { load(io); }
+
+bool Fonts::add_glyphs(ImGuiIO& io) {
+  if (!extra_->find(files_)) return false;
+  io.FontDefault = nullptr;
+  io.Fonts->Clear();
+  large_ = {};
+  load(io);
+  return true;
+}
+
+void Fonts::load(ImGuiIO& io) {
+  const FontFiles& files = files_;
   for (int i = 0; i < face_count; ++i) {
     const Face face = static_cast<Face>(i);
-    const float size = std::floor(sizes.height(face) + 0.5F);
+    const float size = std::floor(asked_.height(face) + 0.5F);
     const bool is_heavy = face == Face::strong || face == Face::title;
     const std::string& file = face == Face::mono ? files.mono : is_heavy ? files.strong : files.text;
     ImFont* font = nullptr;
     if (!file.empty()) {
-      font = io.Fonts->AddFontFromFileTTF(file.c_str(), size, nullptr, ranges_.data());
+      font = io.Fonts->AddFontFromFileTTF(file.c_str(), size, nullptr, usual_glyphs.data());
       if (!files.signs.empty() && files.signs != file) {
         ImFontConfig merged;
         merged.MergeMode = true;
-        io.Fonts->AddFontFromFileTTF(files.signs.c_str(), std::floor(size * 0.92F), &merged, ranges_.data());
+        io.Fonts->AddFontFromFileTTF(files.signs.c_str(), std::floor(size * 0.92F), &merged, usual_glyphs.data());
       }
     } else {
       ImFontConfig built_in;
       built_in.SizePixels = size;
       font = io.Fonts->AddFontDefault(&built_in);
     }
+    extra_->merge(*io.Fonts, size);
     faces_[static_cast<std::size_t>(i)] = font;
     sizes_[static_cast<std::size_t>(i)] = size;
   }
@@ -41,6 +52,7 @@ Fonts::Fonts(ImGuiIO& io, const FontFiles& files, const FontMetrics& sizes) : as
     ImFontConfig merged = plain;
     merged.MergeMode = true;
     if (!files.signs.empty()) io.Fonts->AddFontFromFileTTF(files.signs.c_str(), size, &merged, signs.data());
+    if (ranges == usual_glyphs.data()) extra_->merge(*io.Fonts, size);
     return font;
   };
   for (const float size : {26.0F, 42.0F, 72.0F})
@@ -49,7 +61,7 @@ Fonts::Fonts(ImGuiIO& io, const FontFiles& files, const FontMetrics& sizes) : as
         large_[weight].emplace_back(add_large(file, size, latin.data()), size);
   for (const std::size_t weight : {0U, 1U})
     if (const std::string& file = weight == 0 ? files.text : files.strong; !file.empty())
-      for_lessons_[weight] = add_large(file, std::min(36 * scale_, 64.0F), ranges_.data());
+      for_lessons_[weight] = add_large(file, std::min(36 * scale_, 64.0F), usual_glyphs.data());
 }
 
 Fonts Fonts::enlarged(float height) const {
@@ -65,10 +77,12 @@ Fonts Fonts::enlarged(float height) const {
 }
 
 ImFont* Fonts::scalable(Face face, float height, std::string_view text) const {
+  ask_for(text);
   ImFont* font = of(face);
+  ImFont* const complete = for_lessons_[face == Face::strong ? 1 : 0];
   for (std::size_t i = 0; i < text.size(); ++i)
     if (static_cast<unsigned char>(text[i]) > 0xC3 && !text.substr(i).starts_with("\u2026") && !text.substr(i).starts_with("\u2192"))
-      return font;
+      return complete != nullptr && face != Face::mono && height > this->size(face) * 1.2F ? complete : font;
   float size = this->size(face);
   for (const auto& [larger, its_size] : large_[face == Face::strong ? 1 : 0]) {
     if (size >= height * 0.95F) break;
@@ -79,6 +93,7 @@ ImFont* Fonts::scalable(Face face, float height, std::string_view text) const {
 }
 
 float LoadedFontMetrics::width(Face face, std::string_view text) const {
+  fonts_->ask_for(text);
   return fonts_->of(face)->CalcTextSizeA(fonts_->size(face), 1e9F, 0, text.data(), text.data() + text.size()).x;
 }
 

@@ -3,10 +3,12 @@
 #pragma once
 
 #include <array>
+#include <memory>
 #include <string>
 #include <vector>
 
 #include "sim/report/picture/font_metrics.hpp"
+#include "viz/shell/extra_glyphs.hpp"
 #include "viz/shell/font_files.hpp"
 #include "viz/shell/imgui_compat.hpp"
 #include "viz/story/picture_names.hpp"
@@ -20,7 +22,13 @@ FontMetrics letters_for(float scale);
 class Fonts {
  public:
   /// `sizes`: how high the faces are.
-  Fonts(ImGuiIO& io, const FontFiles& files, const FontMetrics& sizes);
+  Fonts(ImGuiIO& io, FontFiles files, const FontMetrics& sizes);
+
+  /// Notes the characters that the atlas lacks. Measuring a text does so too.
+  void ask_for(std::string_view text) const { extra_->ask_for(text); }
+  bool lacks_glyphs() const { return extra_->has_requests(); }
+  /// Between two frames. True: the atlas is new, and so must its texture be.
+  bool add_glyphs(ImGuiIO& io);
 
   ImFont* of(Face face) const { return faces_[static_cast<std::size_t>(face)]; }
   float size(Face face) const { return sizes_[static_cast<std::size_t>(face)]; }
@@ -34,10 +42,13 @@ class Fonts {
   const FontMetrics& asked() const { return asked_; }
 
  private:
+  void load(ImGuiIO& io);
+
+  FontFiles files_;
   FontMetrics asked_;
   float scale_ = asked_.em() / 16;
   std::array<ImFont*, 2> for_lessons_{};  // regular and strong
-  std::vector<ImWchar> ranges_;  // the atlas reads them later
+  std::shared_ptr<ExtraGlyphs> extra_ = std::make_shared<ExtraGlyphs>();  // shared with enlarged copies
   std::array<ImFont*, face_count> faces_{};
   std::array<float, face_count> sizes_{};
   std::array<std::vector<std::pair<ImFont*, float>>, 2> large_;  // regular and strong, from the smallest; Latin letters only

@@ -2,6 +2,7 @@
 
 #include <imgui_internal.h>
 
+#include <set>
 #include <utility>
 
 namespace lockstep::viz::compat {
@@ -135,6 +136,27 @@ void set_modifiers(ImGuiIO& io, Modifiers m) {
   io.KeyAlt = m.alt;
 }
 #endif
+
+void KeyQueue::add(Key key, bool is_down) {
+  if (IMGUI_VERSION_NUM < 18700 && key > Key::none && key <= Key::f5) events_.emplace_back(key, is_down);
+}
+
+void KeyQueue::feed(ImGuiIO& io) {
+  for (std::set<Key> changed; !events_.empty() && changed.insert(events_.front().first).second; events_.pop_front())
+    is_down_[events_.front().first] = events_.front().second;
+  for (const auto& [key, is_down] : is_down_) set_key(io, key, is_down);
+}
+
+void merge_font(ImFontAtlas& atlas, std::string& data, float size, const ImWchar* ranges) {
+  ImFontConfig config;
+  config.MergeMode = true;
+  // Older releases copy what they do not own, so they are told afterwards.
+  config.FontDataOwnedByAtlas = IMGUI_VERSION_NUM < 19180;
+  atlas.AddFontFromMemoryTTF(data.data(), static_cast<int>(data.size()), size, &config, ranges);
+#if IMGUI_VERSION_NUM < 19180
+  atlas.ConfigData.back().FontDataOwnedByAtlas = false;
+#endif
+}
 
 void extend_content_to(ImVec2 place) {
   ImGui::SetCursorScreenPos(place);

@@ -4,6 +4,9 @@
 #include <imgui.h>
 
 #include <cstdint>
+#include <deque>
+#include <map>
+#include <string>
 #include <string_view>
 
 #include "sim/report/picture/colour.hpp"
@@ -62,6 +65,22 @@ void set_button(ImGuiIO& io, int button, bool is_down);
 void turn_wheel(ImGuiIO& io, float x, float y);
 void set_key(ImGuiIO& io, Key key, bool is_down);
 void set_modifiers(ImGuiIO& io, Modifiers modifiers);
+
+/// Before 1.87, a key that goes down and up between two frames is lost. This gives each change of a key a frame.
+class KeyQueue {
+ public:
+  void add(Key key, bool is_down);
+  /// Before ImGui::NewFrame.
+  void feed(ImGuiIO& io);
+  bool is_empty() const { return events_.empty(); }
+
+ private:
+  std::deque<std::pair<Key, bool>> events_;
+  std::map<Key, bool> is_down_;
+};
+
+/// Into the font that was added last, without a copy of `data`. Needs: both last as long as the atlas has that font.
+void merge_font(ImFontAtlas& atlas, std::string& data, float size, const ImWchar* ranges);
 
 /// Moves the cursor to this place on the screen, also if no item follows. 1.92 takes that for an error in SetCursorPos.
 void extend_content_to(ImVec2 place);

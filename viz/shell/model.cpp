@@ -24,6 +24,7 @@ bool is_pattern(std::string_view words) {
 
 std::string title_of(const Model& model) {
   const Scenario& scenario = model.recording->scenario;
+  if (!model.saved_name.empty()) return model.saved_name + (model.has_unsaved_edits ? " (edited)" : "");
   return (scenario.title.empty() ? scenario.name : scenario.title) + (model.edits.empty() ? "" : " (edited)");
 }
 
@@ -57,7 +58,7 @@ void Model::rebuild_axis() {
 /// Another part of the same run.
 void Model::stand_on(RecordingPtr part) {
   recording = std::move(part);
-  drop_ghost();
+  previous = nullptr;
   ++version;
   rebuild_axis();
   view.fit_all(axis);
@@ -87,21 +88,36 @@ void Model::keep_draft(const std::string& line) {
   if (earlier_drafts.size() > drafts_max) earlier_drafts.pop_front();
 }
 
+void Model::fit_activity() {
+  is_fit_due_ = false;
+  std::int64_t last = std::max(recording->scene.last_act, real.recording ? real.recording->scene.last_act : 0);
+  if (is_editing) {
+    // Both ends of each fault are in reach, with room to drag them on.
+    const std::vector<FaultSpec>& faults = recording->scenario.faults;
+    const std::vector<TrueTime>& begins = recording->run.fault_begins;
+    for (std::size_t i = 0; i < std::min(faults.size(), begins.size()); ++i)
+      if (begins[i] != TrueTime::max())
+        last = std::max(last, (begins[i] + faults[i].lasts.value_or(Distribution()).base()).ns());
+    last = std::min(last + last / 5, recording->scene.end);
+  }
+  view.fit_story(axis, axis.position(static_cast<double>(last)));
+  fitted_ = view;
+}
+
 void Model::show(RecordingPtr next) {
   keep_draft(std::exchange(draft, ""));
   ++openings;
   whole = nullptr;
   recording = std::move(next);
-  drop_ghost();
+  previous = nullptr;
   if (real.recording != nullptr && real.recording->scenario.file != recording->scenario.file) real = {};
   status = Status::showing;
   problems.clear();
   ++version;
   scale = best_scale(*recording);
   rebuild_axis();
-  const std::int64_t last_act = std::max(recording->scene.last_act, real.recording ? real.recording->scene.last_act : 0);
-  view.fit_story(axis, axis.position(static_cast<double>(last_act)));
-  if (is_editing) begin_editing();
+  fit_activity();
+  if (is_editing && !is_presenting) begin_editing();
   scroll = 0;
   lane.reset();
   range.reset();
@@ -121,9 +137,9 @@ void Model::replace(RecordingPtr next, bool continues_drag) {
   show_end();
   const double begin = axis.time(view.begin), end = axis.time(view.end);
   const bool was_all = view.begin <= axis.first() && view.end >= axis.last();
-  const bool has_other_length = next->scenario.duration != recording->scenario.duration;
+  is_fit_due_ = view == fitted_;
   const RecordingPtr before = std::exchange(recording, std::move(next));
-  if (!continues_drag || ghost == nullptr) ghost = before;
+  if (!continues_drag || previous == nullptr) previous = before;
   // The new run may number its processes differently, or lack this one.
   if (const std::optional<ProcessId> chosen = std::exchange(lane, std::nullopt))
     for (const auto& shown : recording->scene.lanes)
@@ -132,26 +148,18 @@ void Model::replace(RecordingPtr next, bool continues_drag) {
   problems.clear();
   ++version;
   rebuild_axis();
-  if (was_all || (is_editing && has_other_length)) {
+  if (was_all) {
     view.fit_all(axis);
   } else {
     view.begin = axis.position(begin);
     view.end = axis.position(end);
     view.keep_inside(axis);
   }
-  const auto a = recording->trace().facts(), b = ghost->trace().facts();
-  const auto [here, there] = std::mismatch(a.begin(), a.end(), b.begin(), b.end());
-  first_difference.reset();
-  if (here != a.end() || there != b.end())
-    first_difference = std::min(static_cast<std::size_t>(here - a.begin()), a.size() - 1);
+  if (is_fit_due_) fitted_ = view;
+  if (is_fit_due_ && !is_pointer_down) fit_activity();
   select(std::nullopt);
   set_filter(filter);
   set_cursor(std::min(cursor.at, recording->trace().end()));
-}
-
-void Model::drop_ghost() {
-  ghost = nullptr;
-  first_difference.reset();
 }
 
 void Model::open_palette(std::string action, std::string text) {
@@ -164,15 +172,21 @@ void Model::open_palette(std::string action, std::string text) {
   if (lessons.empty() && !catalogue.empty()) wishes.push_back({Wish::Action::list_lessons, "", ""});
 }
 
-void Model::begin_editing() {
+void Model::open_editor() {
+  constexpr std::size_t crowd = 16;
   is_editing = !is_read_only();
   if (!is_editing) return;
-  shows_panels = shows_all_lanes = true;
+  shows_panels = true;
   is_presenting = false;
+  if (recording) shows_all_lanes = recording->scene.lanes.size() < crowd;
+}
+
+void Model::begin_editing() {
+  open_editor();
+  if (!is_editing || !recording) return;
   own_time = false;
-  if (!recording) return;
   set_scale(Scale::linear);
-  view.fit_all(axis);
+  fit_activity();
 }
 
 void Model::present() {
@@ -188,7 +202,7 @@ void Model::show_failure() {
   if (!has_run() || recording->run.violations.empty()) return;
   const Violation& first = recording->run.violations.front();
   set_cursor(first.at);
-  view.fit_story(axis, axis.position(static_cast<double>(recording->scene.last_act)));
+  fit_activity();
   const double begin = axis.position(static_cast<double>(first.at.ns()));
   const double length = axis.position(static_cast<double>((first.at + first.lasted).ns())) - begin;
   if (length <= 0 || length > view.length() / 10) return;
@@ -270,6 +284,7 @@ void Model::find_occurrences() {
 }
 
 void Model::advance(double seconds) {
+  if (is_fit_due_ && !is_pointer_down && view == fitted_) fit_activity();
   if (!is_playing || !has_run() || is_presenting) return;
   // A screen takes twenty seconds; around a violation four times as long.
   double rate = view.length() / 20 * speed;

@@ -34,7 +34,7 @@ struct Bookmark {
 
 /// What is asked of whoever may touch files and windows; done after the frame.
 struct Wish {
-  enum class Action : std::uint8_t { open, save_png, save_svg, save_text, list_lessons, quit, list_folder, open_course };
+  enum class Action : std::uint8_t { open, save_png, save_svg, save_text, list_lessons, quit, list_folder, open_course, open_next, open_previous };
   Action kind{};
   std::string argument;  ///< a path
   std::string text;      ///< save_text: what is written there
@@ -62,8 +62,7 @@ struct Model {
   std::string problems;                         ///< failed: what is wrong with it, as the batch tool prints it
   RecordingPtr recording;                       ///< null until the first one is there
   RecordingPtr whole;                           ///< while its end is hidden: the run that `recording` begins; else null
-  RecordingPtr ghost;                           ///< an earlier run behind it; may be null
-  std::optional<std::size_t> first_difference;  ///< the fact at which the recording leaves the ghost
+  RecordingPtr previous;                        ///< the run before the last edit, for Compare; may be null
   RealRun real;                                 ///< until another scenario is shown
 
   // Where the reader is.
@@ -87,6 +86,7 @@ struct Model {
   bool shows_causes = false;  ///< causal past and future of the selected fact
   bool shows_panels = true;
   bool shows_more = false;     ///< every tab and tool
+  std::string tab = "story";   ///< the open one, while the editor is closed
   bool is_presenting = false;  ///< the stage instead of the timeline
   bool shows_all_steps = false;  ///< on the stage, and not only the story
   std::string filter;  ///< words, or a pattern of events: viz/story/filter.hpp, viz/story/pattern.hpp
@@ -95,6 +95,11 @@ struct Model {
 
   // Editing.
   bool is_editing = false;           ///< the editor is open
+  std::string editor_section;        ///< the one that is unfolded; empty: none
+  std::string editor_process;        ///< whose steps or clocks it shows
+  bool is_pointer_down = false;
+  bool can_undo = false, can_redo = false;
+  std::string saved_name;            ///< of the file that the edits were saved to; empty: there is none
   std::vector<FaultBar> fault_bars;  ///< of the version being edited, which may not have run yet
   Duration new_fault_length{0};
   std::string edit_problem;  ///< why that version cannot be run; the timeline shows an earlier one
@@ -142,14 +147,16 @@ struct Model {
 
   // Changes that keep the rest consistent.
   void show(RecordingPtr next);     ///< from its beginning
-  /// The same story run again: stays where it is. The one before becomes the ghost, unless a drag has only passed it.
+  /// The same scenario run again. Unless the user has moved the view, it fits the new run once the pointer is released.
+  /// The run before becomes `previous`, unless a drag has only passed it.
   void replace(RecordingPtr next, bool continues_drag = false);
-  void drop_ghost();
   /// Adds it to the earlier drafts, of which the newest twenty are kept.
   void keep_draft(const std::string& line);
   /// Opens the palette; with an action, to ask for its argument.
   void open_palette(std::string action = "", std::string text = "");
-  /// Opens the editor, with every lane and the whole run on a linear scale.
+  /// With a lane for each process, unless they are a crowd.
+  void open_editor();
+  /// Opens the editor, with all activity on a linear scale.
   void begin_editing();
   /// From the start, unless the user has moved the cursor.
   void present();
@@ -183,6 +190,10 @@ struct Model {
   void find_occurrences();
   void rebuild_axis();
   void stand_on(RecordingPtr part);
+  void fit_activity();
+
+  View fitted_;  // the view, as long as the user has not moved it
+  bool is_fit_due_ = false;
 };
 
 /// The scenario's title, or its name.

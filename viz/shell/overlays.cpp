@@ -15,6 +15,28 @@
 
 namespace lockstep::viz {
 
+/// Empty: all have fired.
+static std::string unfired_faults_of(const Run& run) {
+  std::vector<std::size_t> numbers;
+  for (std::size_t i = 0; i < run.fault_begins.size(); ++i)
+    if (run.fault_begins[i] == TrueTime::max()) numbers.push_back(i + 1);
+  if (numbers.size() > 1) return fmt::format("{} faults never fired", numbers.size());
+  return numbers.empty() ? "" : fmt::format("Fault {} never fired", numbers.front());
+}
+
+static void draw_title(const Model& model, Ui& ui, const std::string& title, ImVec2 at, float wide) {
+  const std::string warning = model.hides_end() || is_cut_short(*model.recording) ? "" : unfired_faults_of(model.recording->run);
+  ImGui::SetCursorScreenPos(at);
+  ui.words(cut_to(ui.metrics, Face::title, title, wide - ui.metrics.width(Face::strong, warning)), Face::title, ui.look.ink);
+  if (!model.edits.empty()) ui.mark("headline/edits");
+  explain_item(ui, model.edits);
+  if (warning.empty()) return;
+  ImGui::SetCursorScreenPos({ImGui::GetItemRectMax().x + ui.em(), at.y + ui.em(0.25F)});
+  ui.words(warning, Face::strong, ui.look.danger_text);
+  ui.mark("headline/unfired");
+  explain_item(ui, "Its time or trigger did not come in this run, so the verdict says nothing about it.");
+}
+
 void draw_headline(const Model& model, Ui& ui, const Area& area) {
   ImDrawList& list = *ImGui::GetWindowDrawList();
   list.AddRectFilled({area.left, area.top}, {area.right, area.bottom}, packed(ui.look.ground));
@@ -38,8 +60,7 @@ void draw_headline(const Model& model, Ui& ui, const Area& area) {
     list.AddText(ui.fonts.of(face), ui.fonts.size(face), {std::floor(x), std::floor(y)}, packed(colour), words.data(),
                  words.data() + words.size());
   };
-  text(Face::title, left, area.top + ui.em(0.35F), cut_to(ui.metrics, Face::title, title, wide - side_wide - ui.em(2)),
-       ui.look.ink);
+  draw_title(model, ui, title, {std::floor(left), std::floor(area.top + ui.em(0.35F))}, wide - side_wide - ui.em(2));
   if (!is_narrow) text(Face::small, area.right - ui.em(0.7F) - side_wide, area.top + ui.em(0.7F), side, ui.look.quiet);
 
   if (model.hides_end()) {
@@ -61,13 +82,6 @@ void draw_headline(const Model& model, Ui& ui, const Area& area) {
     text(Face::small, left, y - ui.em(0.2F), wrapped(model.recording->conclusion, ui.metrics, Face::small, wide),
          !verdict.passed() ? ui.look.danger_text : verdict.is_clean() ? ui.look.good : ui.look.ink);
     return;
-  }
-  if (const float from = left + ui.metrics.width(Face::title, title) + ui.em(0.6F), room = left + wide - side_wide - from - ui.em(1);
-      !model.edits.empty() && room > ui.em(5)) {
-    ImGui::SetCursorScreenPos({from, area.top + ui.em(0.6F)});
-    ui.words(cut_to(ui.metrics, Face::text, model.edits, room), Face::text, ui.look.quiet);
-    ui.mark("headline/edits");
-    explain_item(ui, model.edits);
   }
   if (const analysis::Verdict& verdict = model.recording->verdict; verdict.passed()) {
     if (verdict.is_clean()) text(Face::strong, left, y, "\u2713", ui.look.good);

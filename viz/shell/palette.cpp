@@ -62,7 +62,8 @@ std::vector<Offer> palette_rows(const Model& model, const ActionList& actions, c
   if (const Action* named = actions.find(text.substr(0, space)); named != nullptr && !text.empty())
     return {offer_of(*named, space == std::string::npos ? "" : text.substr(space + 1))};
   std::vector<Offer> offers;
-  for (const Action& action : actions.all()) offers.push_back(offer_of(action, ""));
+  for (const Action& action : actions.all())
+    if (action.is_listed) offers.push_back(offer_of(action, ""));
   offers = matching(std::move(offers), text);
   if (!text.empty())
     for (Offer& offer : matching(catalogue_offers(model), text)) offers.push_back(std::move(offer));
@@ -133,6 +134,18 @@ std::optional<std::size_t> draw_dialog_buttons(Model& model, Ui& ui, const std::
   return clicked;
 }
 
+void draw_other_forms(Model& model, Ui& ui) {
+  ui.heading("Or save");
+  const auto offer = [&](const char* name, const char* label, const char* hint, const char* action) {
+    if (!button(ui, name, label, true, hint)) return;
+    ui.ask(action);
+    model.palette_is_open = false;
+  };
+  offer("lab/save-view", "The view", "A small file that opens exactly what you see (Ctrl+Shift+S)", "view.save");
+  ImGui::SameLine();
+  offer("lab/save-page", "A web page", "With the timeline, the narration and the verdicts", "page.save");
+}
+
 void draw_file_choices(Model& model, Ui& ui) {
   if (chip(ui, "palette/catalogue", "Catalogue", !model.palette_lists_files)) model.palette_lists_files = false;
   ImGui::SameLine();
@@ -162,7 +175,8 @@ std::vector<Offer> save_offers(const Model& model) {
   std::string name = model.palette_text;
   if (name.empty()) return {};
   if (!name.ends_with(".json")) name += ".json";
-  const bool exists = std::any_of(model.folder_entries.begin(), model.folder_entries.end(),
+  const bool exists = (has_threads && name == model.shown_path) ||
+                      std::any_of(model.folder_entries.begin(), model.folder_entries.end(),
                                   [&](const FolderEntry& entry) { return entry.name == name; });
   return {{.action = "lab.save", .argument = name, .label = (exists ? "Overwrite " : "Save as ") + name}};
 }
@@ -219,12 +233,14 @@ void draw_palette(Model& model, Ui& ui, const ActionList& actions, const Area& w
   const bool is_changed = model.palette_text != text.data();
   if (is_changed) model.palette_row = 0;
   model.palette_text = text.data();
+  ui.fonts.ask_for(model.palette_text);
 
   const std::vector<Offer> rows = palette_rows(model, actions, asking);
   std::optional<std::size_t> clicked;
   const bool shows_gallery = opens && !model.palette_lists_files && model.palette_text.empty();
   if (is_dialog) {
     clicked = draw_dialog_buttons(model, ui, rows);
+    if (!asks_to_discard) draw_other_forms(model, ui);
   } else if (!shows_gallery) {
     ImGui::BeginChild("##list");
     if (is_changed || ImGui::IsWindowAppearing()) ImGui::SetScrollY(0);

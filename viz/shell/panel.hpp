@@ -42,10 +42,8 @@ struct Ui {
 
 /// Where a panel lies. Those of one place share it as tabs.
 enum class Dock : unsigned char {
-  upper_right,  ///< beside the timeline
-  lower_right,
+  side,   ///< beside the timeline
   below,  ///< under the timeline, as wide as it
-  left,   ///< the editor's column
   over    ///< a window of its own, drawn after everything else
 };
 
@@ -61,6 +59,10 @@ class Panel {
   /// "State": on its tab.
   virtual std::string_view title() const = 0;
   virtual Dock dock() const = 0;
+  /// Panels of one tab stand below each other, and the one with its name gives it its title.
+  virtual std::string_view tab() const { return name(); }
+  /// It is there only after "More", or while its tab is open.
+  virtual bool is_advanced() const { return false; }
   /// Whether it is there at all just now.
   virtual bool is_visible(const Model&) const { return true; }
   /// It tells how the run ends: not there while that is hidden.

@@ -8,6 +8,9 @@
 
 namespace lockstep::viz {
 
+/// It is open exactly while Model::is_editing.
+inline constexpr std::string_view editor_tab = "lab";
+
 /// In the order of their tabs.
 std::vector<std::unique_ptr<Panel>> make_panels();
 

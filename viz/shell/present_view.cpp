@@ -115,7 +115,7 @@ void PresentView::follow(Model& model) {
   moment_.reset();
   shows_lesson_ = false;
   if (grip_ && !grip_->bar) return;
-  if (at == TrueTime() && !(is_new && model.ghost)) return go_to(model, 0);
+  if (at == TrueTime() && !(is_new && model.previous)) return go_to(model, 0);
   for (std::size_t i = 0; i < run_->steps.size(); ++i) {
     const stage::Step& step = run_->steps[i];
     const bool is_fault_here = step.is_fault() && step.end == at;

@@ -351,12 +351,7 @@ void add_looks(ActionList& list) {
             "click on a merged lane's name",
             [](Model& m, const std::string&) { m.shows_all_lanes = !m.shows_all_lanes; },
             ""});
-  list.add({"ghost.drop",
-            "Remove the ghost of the previous run",
-            {"G"},
-            "",
-            [](Model& m, const std::string&) { m.drop_ghost(); },
-            ""});
+  list.add_unlisted({"ghost.drop", "Forget the previous run", {}, "", [](Model& m, const std::string&) { m.previous = nullptr; }, ""});
   list.add({"panels.toggle",
             "Show or hide the panels",
             {"B"},
@@ -404,7 +399,7 @@ void add_looks(ActionList& list) {
 void add_bookmarks(ActionList& list) {
   for (int digit = 0; digit <= 9; ++digit) {
     const auto place = static_cast<std::size_t>(digit);
-    list.add({fmt::format("bookmark.go-{}", digit),
+    list.add_unlisted({fmt::format("bookmark.go-{}", digit),
               fmt::format("Go to bookmark {}", digit),
               {std::to_string(digit)},
               "",
@@ -419,7 +414,7 @@ void add_bookmarks(ActionList& list) {
                 m.set_cursor(m.bookmarks[place]->at);
               },
               ""});
-    list.add({fmt::format("bookmark.set-{}", digit),
+    list.add_unlisted({fmt::format("bookmark.set-{}", digit),
               fmt::format("Set bookmark {}", digit),
               {fmt::format("Ctrl+{}", digit)},
               "",
@@ -438,6 +433,10 @@ void add_files(ActionList& list) {
   };
   list.add({"file.open", "Open a scenario", {}, "drop a file on the window", wish(Wish::Action::open), "FILE", file_offers});
   list.add({"file.choose", "Choose a file, or search the catalogue", {"Ctrl+O"}, "", choose_file, "[FOLDER]"});
+  list.add_unlisted({"panel.lessons", "Show the catalogue", {}, "", choose_file, ""});
+  list.add({"lessons.next", "Next scenario of the catalogue", {"Shift+N"}, "", wish(Wish::Action::open_next), ""});
+  list.add({"lessons.previous", "Previous scenario of the catalogue", {"Shift+P"}, "", wish(Wish::Action::open_previous), ""});
+  list.add({"course.open", "Take the course", {}, "", wish(Wish::Action::open_course), "[FOLDER]"});
   list.add({"file.reload",
             "Reload the file and rerun",
             {"F5"},

@@ -1,10 +1,13 @@
 #include "viz/shell/start_bar.hpp"
 
+#include <fmt/format.h>
 #include <imgui.h>
 
 #include <array>
+#include <cctype>
 
 #include "sim/scenario/format/catalogue.hpp"
+#include "sim/scenario/format/user_lock.hpp"
 #include "sim/teach/stage/pen.hpp"
 #include "viz/shell/draw_sheet.hpp"
 
@@ -20,15 +23,16 @@ void add_start_actions(ActionList& list) {
             }});
 }
 
-void draw_start_bar(Ui& ui, const Area& area) {
+static void draw_start_bar(Ui& ui, const Area& area) {
   struct Way {
     const char *mark, *action, *title, *text, *then = nullptr;
   };
-  constexpr std::array<Way, 3> ways = {
+  constexpr std::array<Way, 4> ways = {
       {{"start/learn", "course.open", "Learn", "Predict a failure, watch it, and fix it."},
+       {"start/build", "scenario.new", "Build a scenario", "Pick a lock, and drag faults onto it."},
        {"start/choose", "choose.open", "Choose a TTL", "How many jobs a month run twice?"},
-       {"start/test", "lua.new", "Test a lock", "Write it in Lua, and search for a failure.", "panel.lab"}}};
-  const float gap = area.height() / 10, wide = (area.width() - 4 * gap) / 3;
+       {"start/test", "lua.new", "Test a lock", "Write it in Lua, and find a failure.", "panel.lab"}}};
+  const float gap = area.height() / 10, wide = (area.width() - 5 * gap) / 4;
   Sheet sheet;
   float left = area.left + gap;
   for (const Way& way : ways) {
@@ -48,6 +52,22 @@ void draw_start_bar(Ui& ui, const Area& area) {
                  {way.text, ""}, Face::text, ui.look.ink);
   }
   draw_sheet(sheet, *ImGui::GetWindowDrawList(), {}, ui.fonts);
+}
+
+Area draw_start_screen(const Model& model, Ui& ui, const Area& area) {
+  const Scenario& scenario = model.recording->scenario;
+  const auto capitalised = [](std::string word) {
+    word.front() = static_cast<char>(std::toupper(static_cast<unsigned char>(word.front())));
+    return word;
+  };
+  ImGui::SetCursorScreenPos({area.left + ui.em(0.7F), area.top + ui.em(0.4F)});
+  ui.words(fmt::format("{} on {} {} servers: {}", capitalised(title_of_lock(scenario.algorithm)), scenario.nodes.size(),
+                       capitalised(scenario.service), model.edits.empty() ? scenario.title : "your own run"),
+           Face::title, ui.look.ink);
+  ui.mark("start/title");
+  const float top = ImGui::GetItemRectMax().y, bottom = area.bottom * 0.9F;
+  draw_start_bar(ui, {area.left, bottom, area.right, area.bottom});
+  return {area.left, top, area.right, std::max(top + 1, bottom)};
 }
 
 }  // namespace lockstep::viz

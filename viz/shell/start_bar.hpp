@@ -1,4 +1,4 @@
-// What the viewer offers below a playing stage when it is opened without a file: the site's three choices.
+// What the viewer offers around a playing stage when it is opened without a file: a title, and the site's choices.
 #pragma once
 
 #include "viz/shell/panel.hpp"
@@ -6,6 +6,7 @@
 namespace lockstep::viz {
 
 void add_start_actions(ActionList& list);
-void draw_start_bar(Ui& ui, const Area& area);
+/// Returns what is left of `area` for the stage.
+Area draw_start_screen(const Model& model, Ui& ui, const Area& area);
 
 }  // namespace lockstep::viz

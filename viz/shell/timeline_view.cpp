@@ -31,8 +31,6 @@ void TimelineView::draw(const Model& model, Ui& ui, const Area& area) {
                             .range = model.range,
                             .relations = model.relations.get(),
                             .matches = model.matches.get(),
-                            .ghost = model.ghost.get(),
-                            .first_difference = model.first_difference,
                             .folding = model.shown_folding(),
                             .messages = model.shows_messages};
   picture_ = paint_timeline(input);

@@ -130,12 +130,13 @@ class Toolbar {
                 model_.shows_all_lanes}});
     }
     if (!model_.shows_more && !model_.filter.empty()) draw_filter();
-    draw_undoing();
+    if (model_.is_editing || model_.can_undo || model_.can_redo)
+      group({{"Undo", "undo", "lab.undo", "Undo the last edit (Ctrl+Z)", false, model_.can_undo},
+             {"Redo", "redo", "lab.redo", "Ctrl+Y", false, model_.can_redo},
+             {"Reset", "reset", "lab.reset", "Return to the original scenario", false, model_.can_undo}});
     group(
         {{"New", "new", "scenario.new", "Build a scenario from nothing (Ctrl+N)"},
          open(),
-         {"Edit", "edit", "editor.toggle", "Change the lock, clients, nodes and faults (E)", model_.is_editing,
-          !model_.is_read_only()},
          {"Save", "save", "scenario.save-as", "Save the scenario as a file", false, has_run && !model_.is_read_only()},
          share(),
          {"More", "more", "more.toggle", "Further tabs and tools", model_.shows_more},
@@ -168,6 +169,7 @@ class Toolbar {
 
   void draw_filter() {
     std::array<char, 128> text{};
+    ui_.fonts.ask_for(model_.filter);
     model_.filter.copy(text.data(), text.size() - 1);
     place(ui_.em(model_.matches ? 17.0F : 11.6F));
     ImGui::SetNextItemWidth(ui_.em(11));

@@ -43,6 +43,13 @@ bool BrowserPage::frame(int width, int height, double seconds) {
   seconds = std::clamp(seconds, 1e-4, 0.1);
   io.DeltaTime = static_cast<float>(seconds);
   ImGui_ImplOpenGL3_NewFrame();
+  if (fonts_.add_glyphs(io)) {
+    on_screen_.clear();
+#if IMGUI_VERSION_NUM < 19200
+    ImGui_ImplOpenGL3_DestroyFontsTexture();
+    ImGui_ImplOpenGL3_CreateFontsTexture();
+#endif
+  }
   ImGui::NewFrame();
   app_.frame(io.DisplaySize.x, io.DisplaySize.y, seconds);
   ImGui::Render();

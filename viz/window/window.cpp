@@ -88,8 +88,9 @@ class Window {
     ImGui::CreateContext();
     ImGui::GetIO().IniFilename = nullptr;
     {
-      const Fonts fonts(ImGui::GetIO(), find_fonts(options_.font),
-                        letters_for(std::clamp(options_.scale.value_or(screen_scale()), 0.5F, 4.0F)));
+      Fonts fonts(ImGui::GetIO(), find_fonts(options_.font),
+                  letters_for(std::clamp(options_.scale.value_or(screen_scale()), 0.5F, 4.0F)));
+      fonts_ = &fonts;
       glfwSetWindowUserPointer(window_, this);
       glfwSetDropCallback(window_, [](GLFWwindow* w, int count, const char** paths) {
         static_cast<Window*>(glfwGetWindowUserPointer(w))->session_->open_dropped({paths, paths + count});
@@ -98,6 +99,7 @@ class Window {
         static_cast<Window*>(glfwGetWindowUserPointer(w))->on_screen_.clear();
       });
       glfwSetKeyCallback(window_, [](GLFWwindow* w, int key, int, int what, int mods) {
+        if (what != GLFW_REPEAT) static_cast<Window*>(glfwGetWindowUserPointer(w))->keys_.add(static_cast<Key>(key), what == GLFW_PRESS);
         if (what == GLFW_RELEASE || key < 0) return;
         Modifiers held;
         held.ctrl = (mods & GLFW_MOD_CONTROL) != 0;
@@ -230,7 +232,7 @@ class Window {
       const double now = glfwGetTime();
       draw(app, std::clamp(now - last, 1e-4, 0.1));
       last = now;
-      if (has_pending_input()) frames_left = frames_after_event;
+      if (has_pending_input() || !keys_.is_empty()) frames_left = frames_after_event;
       if (frames_left > 0) --frames_left;
     }
   }
@@ -240,7 +242,15 @@ class Window {
     glfwGetWindowSize(window_, &width, &height);
     glfwGetFramebufferSize(window_, &pixels_wide, &pixels_high);
     ImGui_ImplOpenGL3_NewFrame();
+    if (fonts_->add_glyphs(ImGui::GetIO())) {
+      on_screen_.clear();
+#if IMGUI_VERSION_NUM < 19200
+      ImGui_ImplOpenGL3_DestroyFontsTexture();
+      ImGui_ImplOpenGL3_CreateFontsTexture();
+#endif
+    }
     ImGui_ImplGlfw_NewFrame();
+    keys_.feed(ImGui::GetIO());
     ImGui::NewFrame();
     app.frame(static_cast<float>(width), static_cast<float>(height), seconds);
     ImGui::Render();
@@ -266,6 +276,8 @@ class Window {
 
   const WindowOptions& options_;
   GLFWwindow* window_ = nullptr;
+  Fonts* fonts_ = nullptr;
+  compat::KeyQueue keys_;
   App* app_ = nullptr;
   Errands* session_ = nullptr;
   Colour ground_;

@@ -10,6 +10,7 @@
 #include "viz/editor/lock_edits.hpp"
 #include "viz/editor/process_edits.hpp"
 #include "viz/editor/saved_forms.hpp"
+#include "viz/editor/system_edits.hpp"
 #include "viz/lab/hand.hpp"
 #include "viz/lab/view_file.hpp"
 
@@ -61,7 +62,7 @@ class RandomEditor {
     const std::string process = below(2) == 0 ? client.name : node;
     const std::string step = client.pointer + "/does/" + std::to_string(below(5));
     const Duration time = std::chrono::milliseconds(1 + below(40'000));
-    switch (below(15)) {
+    switch (below(20)) {
       case 0:
         return with_client(json);
       case 1:
@@ -89,6 +90,16 @@ class RandomEditor {
       case 12:
         if (below(6) == 0) return with_lua_lock(json, starter_lua_lock());
         return with_lock(json, std::string(algorithms()[below(algorithms().size())].name));
+      case 13:
+        return with_replica(json);
+      case 14:
+        return without_replica(json);
+      case 15:
+        return with_wait_toggled(json);
+      case 16:
+        return with_persistence(json, persistence_choices.at(below(persistence_choices.size())).name);
+      case 17:
+        return with_latency(json, latency_choices.at(below(latency_choices.size())).name);
       default:
         return with_fault_placed(json, fault_tools.at(below(fault_tools.size())).name, process, time);
     }
@@ -122,6 +133,22 @@ int edit_randomly(Json json, std::uint64_t seed, int edits) {
 }
 
 }  // namespace
+
+TEST_CASE("each choice of latency and persistence reads back, and replicas leave nothing behind") {
+  for (const EditChoice& choice : latency_choices) {
+    const Scenario scenario = accepted(edited(with_latency(two_clients(), choice.name)));
+    CHECK(latency_in(to_json(scenario)) == choice.name);
+    CHECK(std::chrono::abs(scenario.network.one_way_delay.quantile(0.5) - 1ms) < 50us);
+  }
+  for (const char* lock : {"set-token", "redlock"}) {
+    const Json plain = edited(with_lock(two_clients(), lock));
+    const Json replicated = to_json(accepted(edited(with_replica(edited(with_replica(plain))))));
+    CHECK(replica_count(replicated) == 2 * node_names(plain).size());
+    for (const EditChoice& choice : persistence_choices)
+      CHECK(persistence_in(to_json(accepted(edited(with_persistence(replicated, choice.name))))) == choice.name);
+    CHECK(to_json(accepted(edited(without_replica(edited(without_replica(replicated)))))) == to_json(accepted(plain)));
+  }
+}
 
 TEST_CASE("a long pause in a new scenario gives a stale write, and fencing prevents it") {
   CHECK(run(accepted(two_clients())).violations.empty());

@@ -1,0 +1,39 @@
+#include "viz/headless/former_controls.hpp"
+
+#include <map>
+
+namespace lockstep::viz {
+
+std::string present_name_of(const std::string& control) {
+  static const std::map<std::string, std::string> names = {{"editor/undo", "undo"},
+                                                           {"editor/redo", "redo"},
+                                                           {"editor/save", "save"},
+                                                           {"editor/duration", "lab/duration"},
+                                                           {"lab/undo", "undo"},
+                                                           {"lab/redo", "redo"},
+                                                           {"lab/reset", "reset"},
+                                                           {"lab/edit", "tab/lab"},
+                                                           {"lab/algorithm.name", "editor/lock"},
+                                                           {"lab/algorithm.lua", "editor/lua"},
+                                                           {"lab/algorithm.extension", "editor/renewal"},
+                                                           {"lessons/course", "course"},
+                                                           {"tab/editor", "tab/lab"},
+                                                           {"tab/why", "tab/verdicts"}};
+  if (const auto found = names.find(control); found != names.end()) return found->second;
+  const std::string rest = control.substr(control.find('/') + 1);
+  if (control.starts_with("lab/remove-fault/")) return "editor/" + rest;
+  return control.starts_with("editor/") && rest.find('.') < rest.find('/') ? "lab/" + rest : control;
+}
+
+std::optional<Intent> intent_of_former(const std::string& control) {
+  static const std::map<std::string, std::string> actions = {
+      {"edit", "editor.toggle"},          {"lab/save", "lab.save"},         {"lab/save-view", "view.save"},
+      {"lab/save-page", "page.save"},     {"lessons/next", "lessons.next"}, {"lessons/previous", "lessons.previous"},
+      {"story/predict", "story.predict"}, {"tab/steps", "panel.steps"},     {"tab/lessons", "panel.lessons"},
+      {"tab/branches", "panel.branches"}};
+  if (const auto found = actions.find(control); found != actions.end()) return Intent{found->second, ""};
+  if (control.starts_with("branches/")) return Intent{"lab.branch", control.substr(control.find('/') + 1)};
+  return std::nullopt;
+}
+
+}  // namespace lockstep::viz
