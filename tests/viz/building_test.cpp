@@ -5,6 +5,7 @@
 
 #include "tests/viz/support.hpp"
 #include "viz/panels/editor_sections.hpp"
+#include "viz/shell/right_to_left.hpp"
 
 namespace lockstep::viz {
 namespace {
@@ -24,7 +25,7 @@ class MouseUser : public Viewer {
     INFO(control);
     REQUIRE(shows(control));
     const Area found = app().marks().find(control)->area;
-    CHECK(found.bottom <= 760 - 26);
+    CHECK(found.bottom <= (model().is_presenting ? 760.0F : 734.0F));  // above the bottom line
     return found;
   }
   void act(const std::string& action, const std::string& argument = "") {
@@ -266,6 +267,13 @@ TEST_CASE("names in other scripts get their own glyphs") {
   const std::vector<FallbackFont> found = find_fallbacks(u"\u0561\u0378", {});  // the second is unassigned
   REQUIRE(found.size() == 1);
   CHECK((found.front().characters == u"\u0561"));
+}
+
+TEST_CASE("Hebrew and Arabic names read from right to left") {
+  CHECK(in_visual_order("\u05D3\u05DF's key") == "\u05DF\u05D3's key");
+  // Qaf, reh, sad: initial, final, and isolated, since reh joins nothing after it.
+  CHECK(in_visual_order("read \u0642\u0631\u0635") == "read \uFEB9\uFEAE\uFED7");
+  CHECK(in_visual_order("\u0561\u0416\xD8") == "\u0561\u0416\xD8");
 }
 
 }  // namespace

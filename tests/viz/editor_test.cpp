@@ -155,6 +155,7 @@ TEST_CASE("clients, nodes and steps are added and removed, and two groups are pa
   CHECK(student.scenario().faults.at(0).groups == Groups{{"alice", "n1"}, {"n2", "n3"}});
   student.did(student.drag("fault/0", 0.5F, 0.5F, 100, 0));
   CHECK(student.model().fault_bars.at(0).begin > 1s);
+  student.key("Home");
   student.drop("editor/crash", "n2", 50s);
   student.drop("editor/clock", "bob", 30s);
   CHECK(student.scenario().faults.size() == 3);

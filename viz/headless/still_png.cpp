@@ -26,7 +26,7 @@ float scale_for(Occasion occasion) {
 std::string still_png(const Scenario& scenario, const Run& run, Occasion occasion) {
   const Format format = format_for(occasion, scale_for(occasion));
   NullPlatform platform(64, 64, format.metrics(), find_fonts());
-  platform.fonts().ask_for(compact_text(to_json(scenario)));
+  platform.fonts().drawable(compact_text(to_json(scenario)));
   platform.frame(1, [] {});  // loads those glyphs
   const Still still =
       draw_still(Recording(scenario, run), {.occasion = occasion}, format, LoadedFontMetrics(platform.fonts()));

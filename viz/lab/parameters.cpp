@@ -23,6 +23,7 @@ std::int64_t rounded(double ns) {
 }
 
 std::string spoken(std::string_view key) {
+  if (key == "registers") return "initial value of";
   std::string text(key);
   std::replace(text.begin(), text.end(), '_', ' ');
   return text;

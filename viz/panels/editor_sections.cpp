@@ -45,7 +45,7 @@ bool draw_section_header(const EditorSection& section, const std::string& summar
   if (!is_open)
     list.AddText(ui.fonts.of(Face::small), ui.fonts.size(Face::small), {at.x + ui.em(6), at.y + ui.em(0.4F)},
                  packed(ui.look.quiet),
-                 cut_to(ui.metrics, Face::small, summary.substr(0, 120), size.x - ui.em(6)).c_str());
+                 cut_to(ui.metrics, Face::small, ui.fonts.drawable(summary.substr(0, 120)), size.x - ui.em(6)).c_str());
   return is_clicked;
 }
 

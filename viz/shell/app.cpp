@@ -15,10 +15,9 @@
 namespace lockstep::viz {
 
 void Ui::words(std::string_view all, Face face, Colour colour) const {
-  fonts.ask_for(all);
   const WithFace with(fonts, face);
   const float wide = wrap_at > 0 ? wrap_at : ImGui::GetContentRegionAvail().x;
-  const std::string text = wrapped(all, metrics, face, std::max(wide, em(2)));
+  const std::string text = fonts.drawable(wrapped(all, metrics, face, std::max(wide, em(2))));
   ImGui::PushStyleColor(ImGuiCol_Text, vec(colour));
   ImGui::PushTextWrapPos(wrap_at > 0 ? ImGui::GetCursorPosX() + wrap_at : 0);
   ImGui::TextUnformatted(text.data(), text.data() + text.size());

@@ -21,14 +21,13 @@ void explain_item(Ui& ui, std::string_view text) {
   ImGui::BeginTooltip();
   ImGui::PushTextWrapPos(tooltip_width(ui));
   const float lines = ImGui::GetIO().DisplaySize.y / ui.em(2.5F);
-  ImGui::TextUnformatted(cut_to(ui.metrics, Face::text, std::string(text), lines * tooltip_width(ui)).c_str());
+  ImGui::TextUnformatted(cut_to(ui.metrics, Face::text, ui.fonts.drawable(text), lines * tooltip_width(ui)).c_str());
   ImGui::PopTextWrapPos();
   ImGui::EndTooltip();
 }
 
 bool button(Ui& ui, std::string_view name, const std::string& label, bool is_enabled, std::string_view hint) {
-  const std::string id = label + "##" + std::string(name);
-  ui.fonts.ask_for(label);
+  const std::string id = ui.fonts.drawable(label) + "##" + std::string(name);
   ImGui::BeginDisabled(!is_enabled);
   const bool pressed = ImGui::Button(id.c_str());
   ImGui::EndDisabled();
@@ -128,7 +127,7 @@ Slid slider(Ui& ui, std::string_view name, const std::string& label, const std::
   const float value_wide = ui.metrics.width(Face::small, value);
   const ImVec2 label_at{start.x + ui.em(0.2F), start.y};
   list.PushClipRect(start, {start.x + wide - value_wide - ui.em(0.8F), start.y + text_line}, true);
-  list.AddText(font, size, label_at, packed(ui.look.quiet), label.c_str());
+  list.AddText(font, size, label_at, packed(ui.look.quiet), ui.fonts.drawable(label).c_str());
   list.PopClipRect();
   list.AddText(font, size, {start.x + wide - value_wide - ui.em(0.2F), start.y},
                packed(is_edited ? ui.look.accent : ui.look.ink), value.c_str());

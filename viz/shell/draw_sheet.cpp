@@ -73,9 +73,8 @@ class SheetDrawer {
         draw_hatch(p, colour);
         break;
       case Primitive::Shape::text: {
-        const std::string_view words = sheet_.words_of(p);
+        const std::string words = fonts_.drawable(sheet_.words_of(p));
         if (p.size > 0) return draw_fitted_text(p, words, colour);
-        fonts_.ask_for(words);
         list_.AddText(fonts_.of(p.face), fonts_.size(p.face), at(std::floor(a.left), std::floor(a.top)), colour,
                       words.data(), words.data() + words.size());
         break;

@@ -3,11 +3,19 @@
 #include <cmath>
 #include <utility>
 
+#include "viz/shell/right_to_left.hpp"
+
 namespace lockstep::viz {
 
 FontMetrics letters_for(float scale) { return FontMetrics(std::floor(16 * scale)); }
 
 Fonts::Fonts(ImGuiIO& io, FontFiles files, const FontMetrics& sizes) : files_(std::move(files)), asked_(sizes) { load(io); }
+
+std::string Fonts::drawable(std::string_view text) const {
+  std::string visual = in_visual_order(text);
+  ask_for(visual);
+  return visual;
+}
 
 bool Fonts::add_glyphs(ImGuiIO& io) {
   if (!extra_->find(files_)) return false;
@@ -77,7 +85,6 @@ Fonts Fonts::enlarged(float height) const {
 }
 
 ImFont* Fonts::scalable(Face face, float height, std::string_view text) const {
-  ask_for(text);
   ImFont* font = of(face);
   ImFont* const complete = for_lessons_[face == Face::strong ? 1 : 0];
   for (std::size_t i = 0; i < text.size(); ++i)

@@ -26,6 +26,8 @@ class Fonts {
 
   /// Notes the characters that the atlas lacks. Measuring a text does so too.
   void ask_for(std::string_view text) const { extra_->ask_for(text); }
+  /// The same, and gives the text as Dear ImGui must get it.
+  std::string drawable(std::string_view text) const;
   bool lacks_glyphs() const { return extra_->has_requests(); }
   /// Between two frames. True: the atlas is new, and so must its texture be.
   bool add_glyphs(ImGuiIO& io);

@@ -57,8 +57,7 @@ void draw_headline(const Model& model, Ui& ui, const Area& area) {
   const bool is_narrow = wide < ui.em(48);
   const float side_wide = is_narrow ? 0 : ui.metrics.width(Face::small, side);
   const auto text = [&](Face face, float x, float y, const std::string& words, Colour colour) {
-    list.AddText(ui.fonts.of(face), ui.fonts.size(face), {std::floor(x), std::floor(y)}, packed(colour), words.data(),
-                 words.data() + words.size());
+    list.AddText(ui.fonts.of(face), ui.fonts.size(face), {std::floor(x), std::floor(y)}, packed(colour), ui.fonts.drawable(words).c_str());
   };
   draw_title(model, ui, title, {std::floor(left), std::floor(area.top + ui.em(0.35F))}, wide - side_wide - ui.em(2));
   if (!is_narrow) text(Face::small, area.right - ui.em(0.7F) - side_wide, area.top + ui.em(0.7F), side, ui.look.quiet);
@@ -123,8 +122,7 @@ void draw_bottom_line(const Model& model, Ui& ui, const Area& area) {
   list.AddLine({area.left, area.top}, {area.right, area.top}, packed(ui.look.hairline));
   const auto text = [&](float x, const std::string& words, Colour colour) {
     list.AddText(ui.fonts.of(Face::small), ui.fonts.size(Face::small),
-                 {std::floor(x), std::floor(area.top + ui.em(0.3F))}, packed(colour), words.data(),
-                 words.data() + words.size());
+                 {std::floor(x), std::floor(area.top + ui.em(0.3F))}, packed(colour), ui.fonts.drawable(words).c_str());
   };
   std::string right;
   if (model.speed != 1) right = fmt::format("{}x", model.speed);

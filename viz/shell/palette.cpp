@@ -88,7 +88,7 @@ std::optional<std::size_t> draw_palette_rows(Model& model, Ui& ui, const std::ve
     if (i == model.palette_row && i != before) ImGui::SetScrollHereY();
     if (!ImGui::IsItemVisible()) continue;
     ui.mark("palette/" + (offer.argument.empty() ? offer.action : offer.label));
-    list.AddText(at, packed(ui.look.ink), offer.label.c_str());
+    list.AddText(at, packed(ui.look.ink), ui.fonts.drawable(offer.label).c_str());
     const float detail_left = std::max(at.x + ui.metrics.width(Face::text, offer.label) + ui.em(),
                                        right - ui.metrics.width(Face::small, offer.detail));
     list.AddText(ui.fonts.of(Face::small), ui.fonts.size(Face::small), {detail_left, at.y + ui.em(0.1F)},

@@ -122,6 +122,8 @@ int edit_randomly(Json json, std::uint64_t seed, int edits) {
     INFO("seed " << seed << ", edit " << i << ": " << edit.note);
     CHECK_FALSE(edit.note.empty());
     if (!edit.scenario) continue;
+    // The starter script has no function for this step, and the run says so.
+    if (lua_lock_of(*edit.scenario) && edit.scenario->dump().find("\"extend\":") != std::string::npos) continue;
     json = *edit.scenario;
     ++taken;
     INFO(json.dump());
