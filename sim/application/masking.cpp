@@ -14,6 +14,7 @@ namespace {
 constexpr std::size_t distinctive_bytes = 10;
 
 bool has_letter_at(std::string_view text, std::size_t at) {
+  if (at < text.size() && at >= 2 && text[at - 2] == '%') return false;  // the end of an escape
   return at < text.size() && (std::isalnum(static_cast<unsigned char>(text[at])) != 0 || text[at] == '_');
 }
 
@@ -29,6 +30,44 @@ std::size_t matched_bytes(std::string_view text, std::size_t at, std::string_vie
   return same >= distinctive_bytes && (same == rest.size() || rest[same] == '\n' || rest[same] == ')') ? same : 0;
 }
 
+bool is_plain(char c) { return std::isalnum(static_cast<unsigned char>(c)) != 0; }
+
+/// What stands for the signs at the end of a secret, as "%3D%3D" for "==".
+std::size_t escapes_at(std::string_view text, std::string_view signs) {
+  std::size_t length = 0;
+  for (const char sign : signs) {
+    const std::string_view rest = text.substr(std::min(length, text.size()));
+    length += rest.starts_with('%') ? 3U : rest.starts_with(sign) || rest.starts_with('?') ? 1U : 0U;
+  }
+  return std::min(length, text.size());
+}
+
+/// Encodings for URLs, JSON, HTML and terminals all keep letters and digits, and replace each other byte by a few. So
+/// a secret is known by its letters and digits alone. Returns how many bytes at the start are such a form of it.
+std::size_t encoded_bytes(std::string_view text, std::string_view secret) {
+  constexpr std::size_t escape_bytes_max = 8;
+  std::set<std::size_t> ends = {0};
+  std::size_t letters = 0, before_cut = 0;
+  for (auto next = std::find_if(secret.begin(), secret.end(), is_plain); !ends.empty();) {
+    const auto begin = std::find_if(next, secret.end(), is_plain),
+               end = std::find_if_not(begin, secret.end(), is_plain);
+    const std::string_view signs(next, begin), word(begin, end);
+    if (word.empty()) return *ends.begin() + escapes_at(text.substr(*ends.begin()), signs);
+    std::set<std::size_t> further;
+    for (const std::size_t from : ends) {
+      const std::string_view window = text.substr(from, signs.size() * escape_bytes_max + word.size());
+      for (std::size_t at = window.find(word); at != std::string_view::npos; at = window.find(word, at + 1))
+        further.insert(from + at + word.size());
+      const std::size_t dots = text.substr(from, window.size() + 2).find("...");
+      if (letters >= Secrets::shortest && dots != std::string_view::npos) before_cut = from + dots;
+    }
+    letters += word.size();
+    ends = std::move(further);
+    next = end;
+  }
+  return before_cut;
+}
+
 /// `GET api_key` and `HGET user password` name what they return.
 void add_from_reply(const Step& step, Secrets& secrets) {
   if (step.name.find("GET") == std::string::npos) return;
@@ -42,6 +81,14 @@ void add_from_reply(const Step& step, Secrets& secrets) {
 }
 
 }  // namespace
+
+Mask::Mask(Secrets secrets) : secrets_(std::move(secrets)) {
+  constexpr std::ptrdiff_t letters_min = 6;
+  for (const std::string& secret : secrets_.values())
+    if (const auto letters = std::count_if(secret.begin(), secret.end(), is_plain);
+        letters >= letters_min && letters < std::ssize(secret))
+      encodable_.emplace(*std::find_if(secret.begin(), secret.end(), is_plain), secret);
+}
 
 std::string Mask::operator()(std::string_view text) {
   const std::set<std::string>& values = secrets_.values();
@@ -64,6 +111,12 @@ std::string Mask::operator()(std::string_view text) {
       for (auto next = values.lower_bound(start); next != values.end() && next->starts_with(start); ++next)
         consider(*next, 0);
     }
+    const auto [first, last] = encodable_.equal_range(text[at]);
+    for (auto next = first; next != last; ++next)
+      if (const std::size_t bytes = encoded_bytes(text.substr(at), next->second); bytes > length) {
+        length = bytes;
+        found = next->second;
+      }
     if (length == 0) {
       out += text[at++];
     } else {

@@ -11,13 +11,14 @@ namespace lockstep::application {
 /// Writes "[secret 1]", "[secret 2]", ..., which tell equal values from different ones and reveal nothing else.
 class Mask {
  public:
-  explicit Mask(Secrets secrets = {}) : secrets_(std::move(secrets)) {}
+  explicit Mask(Secrets secrets = {});
 
-  /// Also masks what is left of a secret where the text was cut.
+  /// Also masks a secret whose signs are escaped, and what is left of a secret where the text was cut.
   std::string operator()(std::string_view text);
 
  private:
   Secrets secrets_;
+  std::multimap<char, std::string> encodable_;  // those with signs, by their first letter or digit
   std::map<std::string, std::size_t> numbers_;
 };
 

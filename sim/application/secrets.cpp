@@ -1,5 +1,6 @@
 #include "sim/application/secrets.hpp"
 
+#include <fmt/format.h>
 #include <unistd.h>
 
 #include <algorithm>
@@ -71,6 +72,14 @@ std::string form_decoded(std::string_view text) {
   return decoded;
 }
 
+/// As in a URL. A secret in another script has no ASCII letters by which to know it.
+std::string with_escaped_utf8(std::string_view text) {
+  std::string escaped;
+  for (const char c : text)
+    escaped += (c & 0x80) != 0 ? fmt::format("%{:02X}", static_cast<unsigned char>(c)) : std::string(1, c);
+  return escaped;
+}
+
 std::string_view bare_value(std::string_view text) {
   return text.substr(0, text.find_first_of(" \n&,;'\"`\\(){}[]<>"));
 }
@@ -134,7 +143,8 @@ void Secrets::add(std::string_view value) {
   for (std::size_t gap = 0; gap != std::string_view::npos; value.remove_prefix(std::min(gap + 3, value.size()))) {
     gap = value.find("...");
     const std::string piece(trimmed(value.substr(0, gap)));
-    for (const std::string& form : {piece, form_decoded(piece), boost::replace_all_copy(piece, "''", "'")})
+    for (const std::string& form :
+         {piece, form_decoded(piece), with_escaped_utf8(piece), boost::replace_all_copy(piece, "''", "'")})
       if (form.size() >= shortest && !is_among(form, no_values)) values_.insert(form.substr(0, secret_bytes_max));
   }
 }

@@ -55,6 +55,20 @@ TEST_CASE("a string is masked in each expression that relates it to a secret col
     }
 }
 
+TEST_CASE("a secret is masked however its signs are escaped", "[application]") {
+  for (std::uint64_t seed = 1; seed < 100; seed += 7)
+    for (const char* escape : {"%{:02X}", "%25{:02x}", "\\u{:04x}", "&#{};", "\\\\x{:x}", "?", "+"}) {
+      const std::string secret = generated_secret(seed) + " \u00e4\"2F=" + generated_secret(seed + 1) + 'Z';
+      std::string encoded;
+      for (const char c : secret)
+        encoded += std::isalnum(c & 0xFF) != 0 ? std::string(1, c) : fmt::format(fmt::runtime(escape), c & 0xFF);
+      Secrets secrets;
+      secrets.add_named("password", secret);
+      CHECK(Mask(secrets)("GET /?p=" + encoded + "&page=2") == "GET /?p=[secret 1]&page=2");
+      CHECK(Mask(secrets)("p=" + encoded.substr(0, encoded.size() - 3) + "...") == "p=[secret 1]...");
+    }
+}
+
 TEST_CASE("no four bytes of a secret are left, wherever a text is cut", "[application]") {
   for (std::uint64_t seed = 1; seed < 100; seed += 7) {
     const std::string secret = generated_secret(seed), text = "assert '" + secret + "' == 'other'";
