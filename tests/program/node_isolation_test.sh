@@ -86,6 +86,11 @@ isolates() {
 isolates "node --test" --test-name-pattern t.after
 isolates "vitest run --no-cache" -t cleanupAll cleanupEach onTestFinished aroundEach aroundAll fixture
 isolates "jest --runInBand" -t
+# ioredis connects only after the test file has been imported.
+echo 'const redis = new (require("ioredis"))(process.env.COUNTED_REDIS_URL); afterAll(() => redis.disconnect());' >late.js
+echo 'require("lockstep-adapter/test").test("application", require("./support").body);' >late.test.js
+passes jest --runInBand late.test.js --setupFilesAfterEnv ./late.js
+says out "a real connection was opened before"
 for runtime in ${LOCKSTEP_EXHAUSTIVE:+oldest newest}; do
   (PATH=$runtimes/node-$runtime/bin:$PATH && isolates "node --test" --test-name-pattern t.after)
 done

@@ -23,6 +23,8 @@ const setJudge = (given) => void (judge = given);
 const isOrdinary = () => judge.isOrdinary();
 const isBackground = () => !currentBody() && !currentHook() && !isOrdinary();
 const isAwake = () => isWoken && !judge.hasEnded?.();
+/** In Jest: whether a setup file has left the running code behind, as ioredis does when it connects in a later turn. */
+const isLeftBySetup = () => !isWoken && judge.hasEnded?.() === false && !currentHook();
 const isLoading = () => testFiles.size === 0;
 
 /** Whether the test file calls or awaits the running code, other than by importing it. */
@@ -95,4 +97,4 @@ function importsEnded(file) {
   updateHandles();
 }
 
-module.exports = { importsEnded, isAwake, isBackground, isCalledByTest, isLoading, isOrdinary, loosen, rest, serve, setJudge, soonWhenAwake, wake, whenAwake };
+module.exports = { importsEnded, isAwake, isBackground, isCalledByTest, isLeftBySetup, isLoading, isOrdinary, loosen, rest, serve, setJudge, soonWhenAwake, wake, whenAwake };

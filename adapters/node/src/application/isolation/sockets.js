@@ -6,7 +6,7 @@ const { addressOf, databaseAt, isPlaceholder } = require("../addresses");
 const { outsideProcess } = require("../advice");
 const { bridge } = require("../bridge");
 const { asRunner, currentBody } = require("../test-context");
-const { isAwake, isBackground, isOrdinary, loosen, soonWhenAwake } = require("./background");
+const { isAwake, isBackground, isLeftBySetup, isOrdinary, loosen, soonWhenAwake } = require("./background");
 const { Connection, protocolOf, socketRefusal } = require("./connection");
 const { isInIsolatedHook, isIsolated, refusal } = require("./hooks");
 const { LazySocket } = require("./lazy-socket");
@@ -47,6 +47,9 @@ function connectLazily(socket, args, open, event) {
   return isInIsolatedHook() ? socket : loosen(socket);
 }
 
+const warnOfSetup = () =>
+  warn("a real connection was opened before lockstep-adapter/test was imported, as by a setup file. Outside hooks and tests, it reaches its server");
+
 /** Those of a setup file, or of an import above the adapter's. */
 function trackEarlierSockets() {
   /** @type {any[]} */
@@ -54,7 +57,7 @@ function trackEarlierSockets() {
   const pipes = handles.flatMap((handle) => handle.stdio ?? []);
   for (const socket of handles.filter((handle) => isOfClient(handle) && handle.writable && !pipes.includes(handle))) {
     track(socket);
-    warn("a real connection was opened before lockstep-adapter/test was imported, as by a setup file. Outside hooks and tests, it reaches its server");
+    warnOfSetup();
   }
 }
 
@@ -74,6 +77,7 @@ function guardSockets() {
   prototype.connect = function (/** @type {unknown[]} */ ...args) {
     if (mayConnect() || (this instanceof tls.TLSSocket && isBackground() && isAwake())) {
       if (isPlaceholder(addressOf(args))) warnOfPlaceholder();
+      if (isLeftBySetup()) warnOfSetup();
       track(this);
       return Reflect.apply(connect, this, args);
     }
