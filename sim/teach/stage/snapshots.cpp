@@ -238,11 +238,16 @@ class Snapshots::Writer {
 
   /// Its owner has not learnt of its end.
   bool is_missed(const exports::KeyLease& key, ProcessId owner) const {
-    const exports::Hold* const hold = last_hold(owner, key.resource, key.life.end);
-    return hold != nullptr && key.life.end < hold->believed_until && moment_.at <= hold->believed_until &&
-           (key.life.end >= *hold->granted ||
-            (hold->asked <= key.life.begin &&
-             (key.end == exports::KeyLease::End::expired || (is_client(key.ended_by) && key.ended_by != owner))));
+    const TrueTime ended = std::min(key.life.end, moment_.at);  // a replica keeps an expired key
+    const bool is_taken_away = key.end == exports::KeyLease::End::expired || ended < key.life.end ||
+                               (is_client(key.ended_by) && key.ended_by != owner);
+    // Whether a client that is still waiting will be granted the lock is not known yet.
+    for (const ProcessState::Claim& claim : of_.log_.after(owner, moment_.fact, moment_.at).claims)
+      if (claim.lock == key.resource && claim.phase == Phase::asking && claim.asked <= key.life.begin)
+        return is_taken_away;
+    const exports::Hold* const hold = last_hold(owner, key.resource, ended);
+    return hold != nullptr && ended < hold->believed_until && moment_.at <= hold->believed_until &&
+           (ended >= *hold->granted || (hold->asked <= key.life.begin && is_taken_away));
   }
 
   /// It was granted the lock while every record of it was another client's.
