@@ -89,7 +89,7 @@ lockstep_library(exports OPTIMISE -Og PARTS report/exports confirm/record LINKS 
 
 # What the viewer has too, also in a browser.
 lockstep_library(stage OPTIMISE -O1 PARTS teach/stage LINKS lockstep::picture lockstep::scripting)
-lockstep_library(teach OPTIMISE -Og PARTS search/explain scenario/link choose/form teach/grade teach/course
+lockstep_library(teach OPTIMISE -Og PARTS search/explain scenario/link choose/form teach/grade teach/schedule teach/course
                  LINKS lockstep::choose lockstep::stage ZLIB::ZLIB)
 
 lockstep_library(sweep OPTIMISE -Og PARTS sweep/report sweep/ranks search/matrix LINKS lockstep::teach)

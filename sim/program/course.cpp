@@ -79,7 +79,8 @@ std::string faults_of(const course::Lesson& lesson) {
 
 int check_course(const course::Course& course, const CommandContext& context) {
   const Console& console = context.console;
-  Progress progress(console.err, console.err_is_terminal, course.lessons.size() + course.assignments.size(), "parts");
+  Progress progress(console.err, console.err_is_terminal,
+                    course.lessons.size() + course.assignments.size() + course.puzzles.size(), "parts");
   std::string faults;
   std::size_t done = 0, right = 0, wrong = 0;
   for (const auto& lesson : course.lessons) {
@@ -98,6 +99,11 @@ int check_course(const course::Course& course, const CommandContext& context) {
         faults += plain(assignment.name + ": " + doubt) + '\n';
     progress.show(++done);
   }
+  for (const auto& puzzle : course.puzzles) {
+    if (context.is_interrupted && context.is_interrupted()) return interrupted;
+    faults += mistakes_of(*puzzle);
+    progress.show(++done);
+  }
   progress.clear();
   if (!faults.empty()) {
     console.out << faults;
@@ -109,6 +115,10 @@ int check_course(const course::Course& course, const CommandContext& context) {
   if (!course.assignments.empty())
     console.out << fmt::format("Assignments: {}. No starter passes; try your solutions with lockstep grade.\n",
                                course.assignments.size());
+  if (!course.puzzles.empty())
+    console.out << fmt::format(
+        "Puzzles: {}. With up to its max_faults, the search solves each, breaks each wrong fix, and no right one.\n",
+        course.puzzles.size());
   return 0;
 }
 
@@ -135,7 +145,7 @@ int run_course(const CourseArguments& arguments, const CommandContext& context) 
 
 Action add_course(CLI::App& app, const CommandContext& context) {
   const auto arguments = std::make_shared<CourseArguments>();
-  CLI::App* const command = app.add_subcommand("course", "Check the lessons and assignments of a course");
+  CLI::App* const command = app.add_subcommand("course", "Check the lessons, puzzles and assignments of a course");
   command->footer(course_examples);
   command->add_option("FOLDER", arguments->folder, "The folder with course.json")->required()->type_name("");
   CLI::Option* const lesson =

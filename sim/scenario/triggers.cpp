@@ -1,6 +1,7 @@
 #include "sim/scenario/triggers.hpp"
 
 #include "algorithms/user/user_locks.hpp"
+#include "sim/kernel/ascii.hpp"
 #include "sim/model/trigger_count.hpp"
 #include "sim/services/list/words.hpp"
 #include "sim/trace/store_operations.hpp"
@@ -40,6 +41,14 @@ std::string command_of_event(const Trace& trace, std::size_t event) {
   return "";
 }
 
+/// Of two operations with one name, a file can name only the first.
+bool is_meant_by_its_name(Operation operation, const Trace& trace) {
+  if (const ServiceWords* const service = service_words_of(trace); service != nullptr && operation != no_operation)
+    for (const OperationWords& own : service->operations)
+      if (equal_ignoring_case(own.name, name_of(operation))) return own.operation == operation;
+  return true;
+}
+
 }  // namespace
 
 Trigger unbound_trigger(const TriggerSpec& when, const ServiceWords* service) {
@@ -72,7 +81,7 @@ TriggerSpec trigger_for(const Trace& trace, std::size_t event) {
                    .nth = UINT64_MAX,
                    .command = command_of_event(trace, event)};
   if (store::op::writes.has(fact.operation)) when.command = any_write;  // fencing changes the operation
-  if (when.command.empty()) when.operation = fact.operation;
+  if (when.command.empty() && is_meant_by_its_name(fact.operation, trace)) when.operation = fact.operation;
   if (fact.peer) when.peer = trace.name_of(fact.peer);
   if (!fact.peer && fact.resource) when.resource = trace.name_of(fact.resource);
   const Trigger trigger = trigger_in(trace, when);

@@ -32,7 +32,7 @@ class CourseReader {
     const std::optional<Json> json = values_of(file);
     if (!json) return {std::nullopt, text_};
     Problems problems;
-    const Fields fields(JsonCursor(*json, "", problems), {"title"}, {"intro", "lessons", "assignments"});
+    const Fields fields(JsonCursor(*json, "", problems), {"title"}, {"intro", "lessons", "puzzles", "assignments"});
     course_.name = folder_name(folder_);
     course_.title = fields.text("title");
     course_.intro = fields.text("intro");
@@ -50,7 +50,14 @@ class CourseReader {
         else
           add_assignment((folder_ / *path).lexically_normal(), name);
       }
-    if (problems.empty() && names.empty()) problems.add({"", "", "has neither lessons nor assignments", ""});
+    for (const JsonCursor& entry : fields.elements("puzzles")) {
+      const std::optional<std::string> path = entry.text("a path, relative to the course's folder");
+      if (path && !names.insert("puzzle/" + stem_of(*path)).second)
+        entry.complain("has the name of an earlier puzzle, and addresses need unique ones");
+      if (path) add_puzzle((folder_ / *path).lexically_normal());
+    }
+    if (problems.empty() && names.empty())
+      problems.add({"", "", "has neither lessons nor assignments nor puzzles", ""});
     report(file, problems.take());
     if (!text_.empty()) return {std::nullopt, text_};
     return {std::move(course_), ""};
@@ -74,6 +81,15 @@ class CourseReader {
     report(file, read.problems);
     course_.lessons.push_back(std::move(read.lesson));
     course_.lesson_files.push_back(std::move(*json));
+  }
+
+  void add_puzzle(const fs::path& file) {
+    ReadPuzzle read = read_puzzle(file.string());
+    text_ += read.problems;
+    if (read.puzzle == nullptr) return;
+    if (const std::string named = named_file(read.puzzle->exercise.values); !named.empty())
+      report(file, {{named, "", "names a file, which a browser cannot open", ""}});
+    course_.puzzles.push_back(std::move(read.puzzle));
   }
 
   std::string statement_in(const fs::path& file) {
@@ -130,11 +146,19 @@ Json site_data_of(const Course& course) {
                            {"starter", one.starter},
                            {"graded", one.graded},
                            {"exercise", compact_text(one.exercise)}});
-  return {{"name", course.name},
-          {"title", course.title},
-          {"intro", course.intro},
-          {"lessons", lessons},
-          {"assignments", assignments}};
+  Json puzzles = Json::array();
+  for (const auto& puzzle : course.puzzles) {
+    Json values = puzzle->exercise.values;
+    values.erase("answer");
+    values["may_change"] = puzzle->exercise.may_change;
+    puzzles.push_back({{"name", puzzle->name()},
+                       {"title", puzzle->exercise.scenario.title},
+                       {"question", puzzle->exercise.scenario.exercise},
+                       {"exercise", compact_text(values)},
+                       {"fixes", compact_text(puzzle->fixes_file)}});
+  }
+  return {{"name", course.name}, {"title", course.title},      {"intro", course.intro},
+          {"lessons", lessons},  {"assignments", assignments}, {"puzzles", puzzles}};
 }
 
 }  // namespace lockstep::course

@@ -1,4 +1,5 @@
-// A course: a folder with course.json, which lists lessons and assignments. docs/guides/courses.md defines the format.
+// A course: a folder with course.json, which lists lessons, puzzles and assignments. docs/guides/courses.md defines the
+// format.
 #pragma once
 
 #include <memory>
@@ -7,6 +8,7 @@
 #include <vector>
 
 #include "sim/teach/course/lesson.hpp"
+#include "sim/teach/course/puzzle.hpp"
 
 namespace lockstep::course {
 
@@ -24,6 +26,7 @@ struct Course {
   std::vector<std::shared_ptr<const Lesson>> lessons;
   std::vector<Json> lesson_files;  ///< as read
   std::vector<Assignment> assignments;
+  std::vector<std::shared_ptr<const Puzzle>> puzzles;
 };
 
 struct ReadCourse {
@@ -33,7 +36,7 @@ struct ReadCourse {
 
 ReadCourse read_course(const std::string& folder);
 
-/// All that a site needs of the course, without the lessons' tests and the assignments' answers.
+/// All that a site needs of the course, without the lessons' tests and the exercises' answers.
 Json site_data_of(const Course& course);
 
 }  // namespace lockstep::course

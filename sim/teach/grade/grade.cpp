@@ -10,6 +10,7 @@
 #include "sim/search/explore/explore.hpp"
 #include "sim/teach/exercise/assessment.hpp"
 #include "sim/teach/exercise/changes.hpp"
+#include "sim/teach/grade/allowed_faults.hpp"
 #include "sim/teach/grade/as_graded.hpp"
 #include "sim/teach/grade/contract_rules.hpp"
 #include "sim/teach/grade/plain_words.hpp"
@@ -29,7 +30,8 @@ Json counterexample_of(Scenario scenario) {
 
 std::optional<Objection> objection_to_edits(const Exercise& exercise, const Json& values, const Scenario& scenario) {
   const Exercise adapted = with_lock_of(exercise, scenario);
-  const std::string reason = objection_to_changes(adapted, values, scenario);
+  std::string reason = objection_to_changes(adapted, values, scenario);
+  if (reason.empty()) reason = objection_to_faults(exercise, scenario);
   if (reason.empty()) return std::nullopt;
   Objection objection{"", reason, reason, std::nullopt, false};
   if (reason.starts_with('/')) {

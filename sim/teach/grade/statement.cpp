@@ -171,6 +171,8 @@ std::vector<std::string> goal_sentences(const Exercise& exercise, const GradeOpt
     add_duties(exercise, phrases);
     add_search(exercise, options, phrases);
   }
+  if (!exercise.is_fix && !exercise.fault_model.empty())
+    phrases.push_back("you may add only these faults: " + exercise.fault_model);
   for (const std::string& pointer : exercise.may_change)
     if (std::string name = plain_setting(pointer, exercise.scenario);
         std::count(allowed.begin(), allowed.end(), name) == 0)
