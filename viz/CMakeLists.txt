@@ -6,7 +6,7 @@ lockstep_library(viz_story OPTIMISE -O2 PARTS story LINKS lockstep::picture)
 lockstep_library(viz_lab OPTIMISE -Og PARTS lab editor LINKS lockstep::teach lockstep::viz_story)
 
 if(LOCKSTEP_HAS_IMGUI)
-  lockstep_library(viz OPTIMISE -O1 PARTS shell panels headless LINKS lockstep::viz_lab lockstep::teach
+  lockstep_library(viz OPTIMISE -O1 PARTS shell panels schedule headless LINKS lockstep::viz_lab lockstep::teach
                    imgui::imgui)
   if(TARGET stb::image_write)
     target_link_libraries(lockstep_viz PUBLIC stb::image_write)

@@ -44,7 +44,8 @@ function section(course) {
   const list = (kind, heading, parts) => {
     const items = parts.map(({ name, title, question }) => {
       const id = [course.name, name].map(encodeURIComponent).join("/");
-      return `<li><a href="${kind}.html#${id}" data-key="${kind}/${id}"><strong>${escaped(title)}</strong>
+      const address = kind === "puzzle" ? `viewer.html?puzzle=${id}` : `${kind}.html#${id}`;
+      return `<li><a href="${address}" data-key="${kind}/${id}"><strong>${escaped(title)}</strong>
 ${question ? `<span>${escaped(question)}</span>` : ""}</a></li>`;
     });
     return items.length === 0 ? "" : `<h2>${heading}</h2>\n<ol class="${kind}s">\n${items.join("\n")}\n</ol>`;
@@ -53,6 +54,7 @@ ${question ? `<span>${escaped(question)}</span>` : ""}</a></li>`;
 <h1>${escaped(course.title)}</h1>
 <p>${escaped(course.intro)}</p>
 ${list("lesson", "Lessons", course.lessons)}
+${list("puzzle", "Puzzles: break a lock by hand", course.puzzles)}
 ${list("assignment", "Programming assignments", course.assignments)}
 </section>`;
 }

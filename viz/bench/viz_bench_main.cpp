@@ -111,6 +111,26 @@ void time_stage(const std::string& name) {
   }
   std::sort(times.begin(), times.end());
   std::cout << fmt::format("{:<44} median {:6.2f} ms, worst {:6.2f} ms of real time\n", "  from a live fault to the new run", times[4], times.back());
+
+  robot.perform("schedule.toggle");
+  robot.perform("schedule.first");
+  say("  stepping by hand", time_frames(robot, 100, [&](int i) {
+        if (i % 10 == 0) robot.app().perform("schedule.next");
+      }));
+  robot.perform("schedule.first");
+  times.clear();
+  for (int i = 0; i < 60 && times.size() < 10; ++i) {
+    robot.settle();
+    const std::string wanted = times.size() % 2 == 0 ? "by-hand/hold/" : "by-hand/deliver/";
+    const std::string control = robot.app().marks().all().lower_bound(wanted)->first;
+    if (!control.starts_with(wanted) && robot.perform("schedule.next")) continue;
+    const auto start = std::chrono::steady_clock::now();
+    robot.click(control);
+    while (robot.app().panel("schedule")->is_busy()) robot.frames(1);
+    times.push_back(std::chrono::duration<double, std::milli>(std::chrono::steady_clock::now() - start).count());
+  }
+  std::sort(times.begin(), times.end());
+  std::cout << fmt::format("{:<44} median {:6.2f} ms, worst {:6.2f} ms of real time\n", "  from Hold or Deliver to its frame", times.at(times.size() / 2), times.back());
 }
 
 }  // namespace

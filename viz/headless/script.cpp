@@ -135,7 +135,7 @@ std::optional<std::string> probe(Robot& robot, const std::string& name) {
            : m.status == Status::loading ? "loading"
            : m.status == Status::empty   ? "empty"
                                          : "showing";
-  if (name == "sentence") return robot.app().presenter().sentence();
+  if (name == "sentence") return robot.model().is_scheduling() ? robot.model().sentence : robot.app().presenter().sentence();
   if (name == "theme") return std::string(name_of(m.theme));
   if (name == "scale") return std::string(name_of(m.scale));
   if (name == "playing") return m.is_playing ? "yes" : "no";

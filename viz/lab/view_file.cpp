@@ -52,6 +52,7 @@ std::string text_of(const ViewFile& view) {
   if (view.shows_causes) json["shows_causes"] = true;
   if (view.hides_panels) json["hides_panels"] = true;
   if (view.is_presented) json["present"] = true;
+  if (view.is_by_hand) json["by_hand"] = true;
   if (view.scroll > 0) json["scroll"] = view.scroll;
   if (view.range) json["range"] = *view.range;
   for (std::size_t i = 0; i < view.bookmarks.size(); ++i)
@@ -88,6 +89,7 @@ ReadView read_view(std::string_view text) {
     get(json, "shows_causes", view.shows_causes);
     get(json, "hides_panels", view.hides_panels);
     get(json, "present", view.is_presented);
+    get(json, "by_hand", view.is_by_hand);
     get(json, "scroll", view.scroll);
     if (const auto range = json.find("range"); range != json.end())
       view.range = range->get<std::pair<std::int64_t, std::int64_t>>();

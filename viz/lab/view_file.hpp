@@ -39,6 +39,7 @@ struct ViewFile {
   std::array<std::optional<Position>, 10> bookmarks;
   bool hides_messages = false;
   bool is_presented = false;
+  bool is_by_hand = false;
 
   friend bool operator==(const ViewFile&, const ViewFile&) = default;
 };

@@ -1,6 +1,7 @@
 #include "viz/shell/panels.hpp"
 
 #include "viz/panels/lab_panels.hpp"
+#include "viz/schedule/schedule_panel.hpp"
 
 namespace lockstep::viz {
 
@@ -23,6 +24,7 @@ std::vector<std::unique_ptr<Panel>> make_panels() {
   panels.push_back(make_partition_panel(lab));
   panels.push_back(make_draft_panel(lab));
   panels.push_back(make_tour_panel());
+  panels.push_back(make_schedule_panel(lab));
   return panels;
 }
 

@@ -105,6 +105,7 @@ static std::optional<ViewFile> view_of(Model& model, const LabDesk& lab) {
   view.hides_panels = !model.shows_panels;
   view.scroll = model.scroll;
   view.is_presented = model.is_presenting;
+  view.is_by_hand = model.is_scheduling();
   if (model.range) view.range = {model.range->begin.ns(), model.range->end.ns()};
   for (std::size_t i = 0; i < view.bookmarks.size(); ++i)
     if (model.bookmarks[i])
@@ -159,6 +160,7 @@ void apply_view(Model& model, const ViewFile& view) {
   }
   model.own_time = view.own_time;
   model.is_presenting = model.is_presenting || view.is_presented;
+  model.steps_by_hand = model.steps_by_hand || view.is_by_hand;
   model.shows_panels = !view.hides_panels;
   model.scroll = std::max(0.0F, view.scroll);
   model.range.reset();

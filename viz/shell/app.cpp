@@ -38,6 +38,7 @@ App::App(const Fonts& fonts) : fonts_(fonts), metrics_(fonts), panels_(make_pane
   add_standard_actions(actions_);
   present_.add_actions(actions_);
   add_start_actions(actions_);
+  actions_.add({"puzzle.next", "The next puzzle", {}, "", [this](Model& m, const std::string&) { if (has_threads) course_.open_next_puzzle(m); else m.host_request = "next-puzzle"; }, ""});
   add_copy_actions(actions_, present_);
   actions_.add({"choose.open", "Which TTL do I need?", {}, "", [](Model& m, const std::string&) { if (has_threads) m.shows_choose = true; else m.host_request = "choose"; }, ""});
   for (const auto& panel : panels_) {
@@ -111,7 +112,7 @@ void App::take_keys() {
       if (!is_meant(chord)) continue;
       if (has_own_keys && chord.key == Key::escape && present_.close_menu()) continue;
       const bool cancels = chord.key == Key::escape && !model.rerunning.empty();
-      if (const std::string_view own = has_own_keys && !cancels ? PresentView::action_of(chord) : ""; !own.empty()) {
+      if (const std::string_view own = has_own_keys && !cancels ? PresentView::action_of(chord, model.is_scheduling()) : ""; !own.empty()) {
         if (own != "-") outbox_.ask(own);
         continue;
       }
@@ -303,7 +304,10 @@ void App::draw_window(Ui& ui, float width, float height, double seconds) {
   const float top = bar + ui.em(4.9F);
   bar_height_ = draw_toolbar(model, ui, {0, 0, width, bar});
   const bool has_picture = model.status != Status::failed && model.has_run();
-  if (has_picture && model.is_presenting) {
+  if (has_picture && model.is_scheduling()) {
+    ImGui::SetCursorScreenPos({0, bar});
+    panel("schedule")->draw(model, ui);
+  } else if (has_picture && model.is_presenting) {
     Area stage{0, bar, width, std::max(bar + 1, height)};
     if (model.shows_start()) stage = draw_start_screen(model, ui, stage);
     present_.draw(model, ui, stage, seconds);
@@ -324,6 +328,7 @@ void App::draw_window(Ui& ui, float width, float height, double seconds) {
 void App::frame(float width, float height, double seconds) {
   model.is_pointer_down = ImGui::IsAnyMouseDown();
   for (const auto& panel : panels_) panel->pump(model);
+  course_.note_puzzle(model);
   model.advance(seconds);
   const Look look(model.theme);
   apply_look(look, fonts_.em());

@@ -34,7 +34,7 @@ void copy_text(Model& model, const PresentView& presenter, std::string what) {
   if (what.empty()) what = model.is_presenting ? "step" : model.selected ? "event" : "verdict";
   const Recording& run = *model.recording;
   const std::size_t event = model.cursor.fact;
-  const std::string text = what == "step" ? presenter.text()
+  const std::string text = what == "step" ? (model.is_scheduling() ? model.sentence : presenter.text())
                            : what == "event"
                                ? fmt::format("{}  {}\n", words_of(run.fact(event).at), told(run).sentence(event))
                            : what == "narration"                     ? narration_as_text(run)

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 #include <utility>
 
 #include "sim/teach/stage/stage.hpp"
@@ -34,6 +35,34 @@ std::optional<Json> CourseView::take_progress() {
 
 std::string CourseView::key_of(const course::Lesson& lesson) const {
   return fmt::format("lesson/{}/{}", course_->name, lesson.name);
+}
+
+std::string CourseView::key_of(const course::Puzzle& puzzle) const {
+  return fmt::format("puzzle/{}/{}", course_->name, puzzle.name());
+}
+
+bool CourseView::is_solved(const std::string& key) const {
+  const Json progress = progress_.value(key, Json());
+  return progress.contains("solved") && progress.at("solved") == true;
+}
+
+void CourseView::note_puzzle(const Model& model) {
+  if (!course_ || !model.is_puzzle_solved) return;
+  for (const auto& puzzle : course_->puzzles)
+    if (puzzle->exercise.scenario.file == model.recording->scenario.file && !is_solved(key_of(*puzzle))) {
+      progress_[key_of(*puzzle)] = {{"solved", true}};
+      has_new_progress_ = true;
+    }
+}
+
+void CourseView::open_next_puzzle(Model& model) {
+  if (!course_ || !model.has_run()) return;
+  const auto& puzzles = course_->puzzles;
+  for (std::size_t i = 1; i < puzzles.size(); ++i)
+    if (puzzles[i - 1]->exercise.scenario.file == model.recording->scenario.file)
+      return model.wishes.push_back({Wish::Action::open, puzzles[i]->exercise.scenario.file, ""});
+  session_.reset();
+  model.shows_course = true;
 }
 
 void CourseView::open_lesson(std::size_t index) {
@@ -101,14 +130,15 @@ void CourseView::note_changes() {
   }
 }
 
-bool CourseView::button(Ui& ui, const std::string& name, const std::string& label, Style style) {
+bool CourseView::button(Ui& ui, const std::string& name, const std::string& label, Style style, float width) {
   const ImVec2 padding{ui.em(0.7F), ui.em(0.45F)};
   const float room = ImGui::GetWindowContentRegionMax().x - ImGui::GetWindowContentRegionMin().x - 2;
   const Face face = Face::text;
   const WithFace with(ui.fonts, face);
-  const std::string text = wrapped(label, ui.metrics, face, std::max(room - 2 * padding.x, ui.em(3)));
+  const std::string text =
+      wrapped(label, ui.metrics, face, std::max((width > 0 ? width : room) - 2 * padding.x, ui.em(3)));
   const ImVec2 size = ImGui::CalcTextSize(text.c_str());
-  const float wide = size.x + 2 * padding.x;
+  const float wide = std::max(width, size.x + 2 * padding.x);
   if (std::exchange(follows_button_, true) &&
       ImGui::GetItemRectMax().x + ImGui::GetStyle().ItemSpacing.x + wide < ImGui::GetWindowPos().x + room)
     ImGui::SameLine();
@@ -134,14 +164,25 @@ void CourseView::draw_list(Model& model, Ui& ui) {
   ui.words(course_->intro);
   gap(ui);
   std::optional<std::size_t> chosen;
-  for (std::size_t i = 0; i < course_->lessons.size(); ++i) {
-    const course::Lesson& lesson = *course_->lessons[i];
-    const Json progress = progress_.value(key_of(lesson), Json());
-    const bool is_solved = progress.contains("solved") && progress.at("solved") == true;
-    follows_button_ = false;
-    if (button(ui, "course/lesson/" + lesson.name,
-               fmt::format("{}. {}{}", i + 1, lesson.title, is_solved ? "   \u2713 Solved" : "")))
+  const float room = ImGui::GetContentRegionAvail().x, columns = std::clamp(std::floor(room / ui.em(18)), 1.0F, 3.0F);
+  const auto entry = [&](const char* heading, std::size_t i, const std::string& name, const std::string& title,
+                         bool is_done) {
+    if (i == 0) ui.heading(heading);
+    follows_button_ = i > 0;
+    return button(ui, name, fmt::format("{}. {}{}", i + 1, title, is_done ? "  \u2713" : ""),
+                  is_done ? Style::chosen : Style::plain, room / columns - ui.em(0.6F));
+  };
+  for (std::size_t i = 0; i < course_->lessons.size(); ++i)
+    if (const course::Lesson& lesson = *course_->lessons[i];
+        entry("Lessons", i, "course/lesson/" + lesson.name, lesson.title, is_solved(key_of(lesson))))
       chosen = i;
+  for (std::size_t i = 0; i < course_->puzzles.size(); ++i) {
+    const course::Puzzle& puzzle = *course_->puzzles[i];
+    if (!entry("Puzzles: break a lock by hand", i, "course/puzzle/" + puzzle.name(), puzzle.exercise.scenario.title,
+               is_solved(key_of(puzzle))))
+      continue;
+    model.wishes.push_back({Wish::Action::open, puzzle.exercise.scenario.file, ""});
+    model.shows_course = false;
   }
   gap(ui);
   follows_button_ = false;

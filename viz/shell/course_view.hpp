@@ -22,6 +22,11 @@ class CourseView {
   /// Null while the list is shown.
   const course::Session* session() const { return session_ ? &*session_ : nullptr; }
 
+  /// Remembers it if the scenario on the screen is one of the course's puzzles, and solved.
+  void note_puzzle(const Model& model);
+  /// After the last one, the list.
+  void open_next_puzzle(Model& model);
+
   void take_key(Chord chord) { keys_.push_back(chord); }
   void draw(Model& model, Ui& ui, float width, float height, double seconds);
   bool is_moving() const;
@@ -32,12 +37,14 @@ class CourseView {
 
   void open_lesson(std::size_t index);
   std::string key_of(const course::Lesson& lesson) const;
+  std::string key_of(const course::Puzzle& puzzle) const;
+  bool is_solved(const std::string& key) const;
   void use_keys();
   void start_test();
   void note_changes();
 
-  /// Wraps its label. The pointer or the keyboard presses it.
-  bool button(Ui& ui, const std::string& name, const std::string& label, Style style = Style::plain);
+  /// Wraps its label. Without a `width` it is as wide as that. The pointer or the keyboard presses it.
+  bool button(Ui& ui, const std::string& name, const std::string& label, Style style = Style::plain, float width = 0);
   void draw_list(Model& model, Ui& ui);
   void draw_header(Model& model, Ui& ui);
   void draw_text(Ui& ui);

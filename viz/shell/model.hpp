@@ -88,6 +88,9 @@ struct Model {
   bool shows_more = false;     ///< every tab and tool
   std::string tab = "story";   ///< the open one, while the editor is closed
   bool is_presenting = false;  ///< the stage instead of the timeline
+  bool steps_by_hand = false;  ///< on the stage: message by message
+  std::string sentence;        ///< then: what has just happened
+  bool is_puzzle_solved = false;
   bool shows_all_steps = false;  ///< on the stage, and not only the story
   std::string filter;  ///< words, or a pattern of events: viz/story/filter.hpp, viz/story/pattern.hpp
   std::shared_ptr<const Matches> matches;  ///< null: no filter
@@ -160,7 +163,7 @@ struct Model {
   void begin_editing();
   /// From the start, unless the user has moved the cursor.
   void present();
-  void stop_presenting() { is_presenting = is_playing = false; }
+  void stop_presenting() { is_presenting = is_playing = steps_by_hand = false; }
   /// Moves the cursor to the first violation, and zooms until it can be seen.
   void show_failure();
   /// Nothing tells any more what comes after this fact, until show_end().
@@ -177,6 +180,7 @@ struct Model {
 
   bool has_run() const { return recording != nullptr && recording->fact_count() > 0; }
   const Trace& trace() const { return recording->trace(); }
+  bool is_scheduling() const { return is_presenting && steps_by_hand && has_run() && !is_read_only() && !shows_start(); }
   bool shows_start() const { return is_presenting && openings == start_opening; }
   /// The run was read from a file, so nothing can be changed in it.
   bool is_read_only() const { return has_run() && whole_run()->run.is_real; }

@@ -79,8 +79,14 @@ std::string PresentView::text() const {
          description_of(screen_->stage.snapshot) + '\n';
 }
 
-std::string_view PresentView::action_of(Chord chord) {
+std::string_view PresentView::action_of(Chord chord, bool is_by_hand) {
   const Key key = chord.key;
+  if (is_by_hand) {
+    const std::string_view usual = action_of(chord);
+    for (const std::string_view own : {"schedule.next", "schedule.previous", "schedule.first", "schedule.last"})
+      if (usual.ends_with(own.substr(own.find('.')))) return own;
+    return usual == "present.cause" ? "schedule.skip" : key == Key::escape || key == Key::space ? "-" : usual;
+  }
   if (chord.modifiers.ctrl || key == Key::f1 || key == Key::f2 || key == Key::slash || key == letter('L') ||
       key == Key::space || key == Key::left_bracket || key == Key::right_bracket)
     return "";

@@ -16,7 +16,7 @@ class PresentView {
  public:
   void add_actions(ActionList& list);
   /// The action of a key while presenting; empty: it has its usual one, "-": none.
-  static std::string_view action_of(Chord chord);
+  static std::string_view action_of(Chord chord, bool is_by_hand = false);
 
   /// Whether the action has a key while presenting.
   static bool has_key_for(const Action& action);

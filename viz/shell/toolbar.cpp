@@ -28,7 +28,7 @@ class Toolbar {
   float draw() {
     ImGui::GetWindowDrawList()->AddRectFilled({area_.left, area_.top}, {area_.right, area_.bottom},
                                               packed(ui_.look.panel));
-    model_.is_presenting ? draw_presenting() : draw_usual();
+    model_.is_scheduling() ? draw_by_hand() : model_.is_presenting ? draw_presenting() : draw_usual();
     if (model_.shows_more && !model_.is_presenting) draw_more();
     return at_.y - area_.top + ui_.em(2.05F);
   }
@@ -81,6 +81,31 @@ class Toolbar {
            {"Reset", "reset", "lab.reset", "Return to the original scenario"}});
   }
 
+  Tool by_hand() const {
+    return {"Step by hand",
+            "by-hand",
+            "schedule.toggle",
+            "You choose what happens next: hold and deliver messages, pause clients",
+            false,
+            model_.has_run() && !model_.is_read_only()};
+  }
+
+  void draw_by_hand() {
+    group({{"\u25C0 Back", "by-hand/previous", "schedule.previous",
+            "Look back. A move there takes back the later ones (Left)"},
+           {"Next \u25B6", "by-hand/next", "schedule.next", "", true},
+           {"Skip \u25B6\u25B6", "by-hand/skip", "schedule.skip",
+            "To the next grant, release, expiry or use of the data (N)"},
+           {"Undo", "undo", "lab.undo", "Undo the last move (Ctrl+Z)", false, !model_.edits.empty()},
+           {"Start again", "by-hand/restart", "schedule.restart", "From the start, without your moves"}});
+    std::vector<Tool> right = {{"Save", "save", "scenario.save-as", "Save the scenario with your moves"},
+                               share(),
+                               {"Timeline", "present", "present.toggle", "The whole run, and the editor"}};
+    if (model_.has_seen_course) right.insert(right.begin(), course());
+    if (!has_threads) right.insert(right.begin(), {"Home", "home", "site.home", "The start page"});
+    group(right, true);
+  }
+
   void draw_presenting() {
     group({{"\u25C0 Back", "present/previous", "present.previous", "Left, PageUp"},
            play(),
@@ -91,8 +116,9 @@ class Toolbar {
     else if (!model_.is_read_only())
       group({{"Find a failure", "present/find", "lab.find-failure",
               "Search for the fewest faults that break this lock"}});
-    group({{"All steps", "present/all", "present.all-steps", "Every step, or only the story (A)",
-            model_.shows_all_steps}});
+    group(
+        {{"All steps", "present/all", "present.all-steps", "Every step, or only the story (A)", model_.shows_all_steps},
+         by_hand()});
     draw_undoing();
     std::vector<Tool> right = {open(),
                                share(),
@@ -117,7 +143,8 @@ class Toolbar {
     if (!has_threads) group({{"Lockstep", "home", "site.home", "The start page"}});
     if (!model_.course.empty()) group({course()});
     group({{"Present", "present", "present.toggle", "The stage fills the window, and a click injects a fault (F2)",
-            true, has_run}});
+            true, has_run},
+           by_hand()});
     group({{"\u25C0", "previous", "cursor.previous", "Previous event (,)", false, has_run},
            play(),
            {"\u25B6", "next", "cursor.next", "Next event (.)", false, has_run}});

@@ -94,7 +94,8 @@ std::string BrowserPage::status() {
     status["unsaved"] = model.has_unsaved_edits;
     status["isOfCatalogue"] = model.shown_path.starts_with(catalogue);
   }
-  if (model.is_presenting) status["sentence"] = app_.presenter().sentence();
+  if (model.is_presenting) status["sentence"] = model.is_scheduling() ? model.sentence : app_.presenter().sentence();
+  status["solved"] = model.is_puzzle_solved;
   status["request"] = std::exchange(model.shows_choose, false) ? "choose" : model.host_request;
   Json& buttons = status["buttons"] = Json::array();
   for (const auto& [name, label] : app_.marks().buttons()) {

@@ -111,6 +111,7 @@ export interface Course {
   title: string;
   intro: string;
   lessons: { name: string; title: string; question: string; file: string }[];
+  puzzles: { name: string; title: string; question: string; exercise: string; fixes: string }[];
   assignments: { name: string; title: string; statement: string; starter: string; graded: string[]; exercise: string }[];
 }
 
@@ -130,7 +131,9 @@ export interface Status {
   sentence?: string;
   /** `area`: left, top, width and height, in the canvas's pixels. */
   buttons: { name: string; label: string; area: number[] }[];
-  request: "" | "choose" | "home" | "upload" | "full-screen";
+  request: "" | "choose" | "home" | "upload" | "full-screen" | "next-puzzle";
+  /** Of a puzzle. */
+  solved: boolean;
   openings: number;
   draft: string;
   earlierDrafts: string[];

@@ -1,6 +1,7 @@
 // The viewer's page: starts the program, asks for its frames, and connects the address, uploads and downloads.
 import { mirrorButtons } from "./buttons.js";
 import { connectInput } from "./input.js";
+import { loadPuzzle } from "./puzzle.js";
 import { loadSimulator } from "./simulator.js";
 import { load, store } from "./storage.js";
 
@@ -19,12 +20,15 @@ const scale = Math.min(Math.max(devicePixelRatio, 1), 4);
 const REQUESTS = {
   choose: () => location.assign("choose.html"),
   home: () => location.assign("index.html"),
+  "next-puzzle": () => location.assign(puzzle?.next ?? "index.html#learn"),
   upload: () => element("files").click(),
   "full-screen": () => (document.fullscreenElement ? document.exitFullscreen() : document.documentElement.requestFullscreen?.())?.catch(() => {}),
 };
 
 /** @type {import("./program").Program} */
 let program;
+/** @type {Awaited<ReturnType<typeof loadPuzzle>>} */
+let puzzle;
 let hasStopped = false;
 /** What the address and the stored drafts have caught up with. `home` is the address while there are no edits. */
 const kept = { openings: 0, isFromAddress: true, home: "", draft: "", drafts: /** @type {string[]} */ ([]) };
@@ -88,6 +92,7 @@ function drawFrame() {
   const shown = status();
   const { title, verdict, problems, digest } = shown;
   keepEdits(shown);
+  if (shown.solved && puzzle && shown.name === puzzle.name && !load(puzzle.key).solved) store(puzzle.key, { solved: true });
   showButtons(shown.buttons);
   if (shown.request !== "") REQUESTS[shown.request]();
   const description = problems ?? shown.sentence ?? (title === undefined ? "Timeline" : `${title}. ${verdict}`);
@@ -159,7 +164,7 @@ async function upload(files) {
       return;
     }
   }
-  const named = (/** @type {string} */ ending) => files.find((file) => file.name.endsWith(ending));
+  const named = (/** @type {string} */ ending) => files.find((file) => file.name.endsWith(ending) && !file.name.endsWith(".fixes.json"));
   program.ccall("page_open_file", null, ["string"], [(named(".view.json") ?? named(".json") ?? files[0]).name]);
   requestFrames();
 }
@@ -201,7 +206,13 @@ async function start() {
   if (!settings.has("embed")) kept.drafts = storedDrafts();
   for (const line of kept.drafts) if (line !== location.hash) program.ccall("page_keep_draft", null, ["string"], [line]);
   if (settings.has("present")) perform("present.toggle");
-  openFragment(location.hash);
+  if (settings.has("puzzle")) {
+    puzzle = await loadPuzzle(settings.get("puzzle") ?? "");
+    if (!puzzle) return stop("This site has no such puzzle.");
+    await upload(puzzle.files);
+  } else {
+    openFragment(location.hash);
+  }
   // For tests and benchmarks.
   Object.assign(globalThis, { lockstep: { program, status, perform } });
 }

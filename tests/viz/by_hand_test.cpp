@@ -1,0 +1,129 @@
+// Stepping by hand and the puzzles, through the controls.
+#include <fmt/format.h>
+
+#include <catch2/catch_test_macros.hpp>
+#include <filesystem>
+#include <sstream>
+
+#include "sim/scenario/format/reader.hpp"
+#include "sim/teach/grade/grade.hpp"
+#include "tests/viz/support.hpp"
+
+namespace lockstep::viz {
+namespace {
+
+struct Scheduler : Viewer {
+  explicit Scheduler(int width = 1366, int height = 800) : Viewer("", width, height) {}
+
+  /// "hold/Alice>Redis" presses that button, and "skip:WORDS" presses Skip until the sentence has these words.
+  void play(const std::string& clicks) {
+    std::istringstream all(clicks);
+    for (std::string one; std::getline(all >> std::ws, one, ';');) {
+      const std::string control = one.substr(0, one.find(':')),
+                        words = one.substr(std::min(control.size() + 1, one.size()));
+      int tries = 0;
+      do {
+        CAPTURE(one, model().sentence);
+        REQUIRE(++tries < 12);
+        tap(control.starts_with("stage/") ? control : "by-hand/" + control);
+      } while (model().sentence.find(words) == std::string::npos);
+    }
+  }
+  void tap(const std::string& control) {
+    CAPTURE(control);
+    REQUIRE(click(control));
+    settle();
+  }
+  bool violates(Check check) {
+    const std::vector<Violation>& all = model().recording->run.violations;
+    return std::any_of(all.begin(), all.end(), [check](const Violation& one) { return one.check == check; });
+  }
+};
+
+const std::map<std::string, std::string> puzzle_solutions = {
+    {"get-then-set", "next:sends SET; stage/message/Alice>Redis; skip:Bob acquires; stage/message/Alice>Redis; next"},
+    {"setnx-then-expire", "next; crash/Alice; skip:Violation"},
+    {"plain-del", "skip:Alice acquires; pause/Alice; advance; skip:Bob acquires; resume/Alice; skip:Violation"},
+    {"get-then-del", "next:sends DEL; hold/Alice>Redis; advance; skip:Bob acquires; deliver/Alice>Redis"},
+    {"pause", "next:reads 0; pause/Alice; advance; skip:Bob writes; resume/Alice; skip:lost update"},
+    {"failover", "next:replication; hold/A>B; stage/A; stage/menu/crash; skip:Violation"},
+    {"clock-jump",
+     "skip:Alice acquires; stage/A; stage/menu/clock-forward; stage/B; stage/menu/clock-forward; skip:Violation"},
+    {"fenced-writes", "next:reads 0; pause/Alice; advance; skip:Bob reads; resume/Alice; skip:lost update"}};
+
+}  // namespace
+
+TEST_CASE("each puzzle is solved by clicks, graded, and fixed", "[viz]") {
+  const std::string folder = LOCKSTEP_SOURCE_DIR "/courses/locks", state = artefact("puzzle-state");
+  const course::Course course = course::read_course(folder).course.value();
+  std::filesystem::remove_all(state);
+  Scheduler student;
+  student.model().course = folder;
+  student.session().keep_state_in(state);
+  REQUIRE(student.perform("course.open"));
+  student.settle();
+  student.tap("course/puzzle/" + course.puzzles.front()->name());
+  for (const auto& puzzle : course.puzzles) {
+    CAPTURE(puzzle->name());
+    REQUIRE(student.model().recording->scenario.name == puzzle->name());
+    CHECK(student.app().marks().find("puzzle/fix/1") == nullptr);
+    student.play(puzzle_solutions.at(puzzle->name()));
+    student.save_png(artefact("puzzle-" + puzzle->name() + ".png"));
+    for (const auto& [action, file] : {std::pair("view.link", "/mine.txt"), {"lab.save", "/mine.json"}}) {
+      REQUIRE(student.perform(action, state + file));
+      student.settle();
+      CHECK(grading::grade(puzzle->exercise, state + file).reason == "");
+    }
+    for (const bool is_right : {false, true})
+      for (std::size_t i = 0; i < puzzle->fixes.size(); ++i) {
+        if (puzzle->fixes[i].is_right != is_right) continue;
+        student.tap(fmt::format("puzzle/fix/{}", i + 1));
+        CHECK(student.model().is_puzzle_solved == is_right);
+        const std::vector<TrueTime>& begins = student.model().recording->run.fault_begins;
+        CHECK((!begins.empty() && std::count(begins.begin(), begins.end(), TrueTime::max()) == 0));
+      }
+    CHECK(!student.violates(puzzle->exercise.goal.sometimes.front()));
+    student.tap("puzzle/onward");
+  }
+  CHECK(student.model().shows_course);
+  CHECK(read_values_of_file(state + "/progress-v1.json").json.value().size() == puzzle_solutions.size());
+}
+
+TEST_CASE("a quorum's requests are handled together or singly, and Undo returns to the move", "[viz]") {
+  Scheduler user;
+  user.open(catalogue("redlock-pause-after-check"));
+  user.tap("by-hand");
+  const std::uint64_t calm = user.model().trace().digest();
+  user.play("hold/alice>A,B,C,D,E; singly; deliver/alice>C");
+  CHECK(user.model().sentence.starts_with("On C, alice's SET NX PX creates the key"));
+  user.play("advance:alice's SET NX PX to A, B, D and E times out.");
+  user.save_png(artefact("by-hand-quorum.png"));
+  user.tap("undo");
+  user.tap("undo");
+  CHECK(user.model().trace().digest() == calm);
+  CHECK(user.model().cursor.at == TrueTime());
+  user.play("deliver/alice>E");
+  CHECK(user.model().sentence.starts_with("On E, alice's"));
+  user.play("restart; drop/alice>A; next:SET NX PX to A is sent again");
+}
+
+TEST_CASE("a held message is still held when fencing shifts the times, and in a link", "[viz]") {
+  for (const char* clicks : {"next:sends DEL; hold/Alice>Redis; advance; skip:Bob acquires; deliver/Alice>Redis",
+                             "next:GET finds; hold/Redis>Alice; advance; skip:Bob acquires; deliver/Redis>Alice"}) {
+    Scheduler user(390, 844);
+    user.open(LOCKSTEP_SOURCE_DIR "/courses/locks/puzzles/get-then-del.json");
+    user.play(clicks);
+    REQUIRE(user.perform("lab.set", "/algorithm/fencing=true"));
+    user.settle();
+    CHECK(user.model().recording->scenario.algorithm.fencing);
+    CHECK(user.violates(Check::foreign_release));
+    const std::uint64_t digest = user.model().trace().digest();
+    REQUIRE(user.perform("view.link", artefact("by-hand-link.txt")));
+    user.tap("present");
+    user.open(artefact("by-hand-link.txt"));
+    CHECK(user.model().is_scheduling());
+    CHECK(user.model().trace().digest() == digest);
+  }
+}
+
+}  // namespace lockstep::viz

@@ -1,0 +1,74 @@
+// A client's steps and its lock's script, with the lines at which it is.
+#include "viz/schedule/schedule_parts.hpp"
+#include "viz/shell/controls.hpp"
+
+namespace lockstep::viz {
+namespace {
+
+/// The indices of at most so many lines around the current one.
+std::pair<std::size_t, std::size_t> lines_in_view(const schedule::Listing& listing, std::size_t most) {
+  const std::size_t count = std::min(most, listing.lines.size());
+  const auto current = static_cast<std::size_t>(std::max(listing.current, 1) - 1);
+  const std::size_t first = std::min(current - std::min(current, count / 2), listing.lines.size() - count);
+  return {first, first + count};
+}
+
+void draw_steps_in_a_row(Ui& ui, const schedule::Listing& steps, Colour colour) {
+  constexpr std::size_t steps_max = 9;
+  const float right = ImGui::GetCursorScreenPos().x + ImGui::GetContentRegionAvail().x;
+  const auto [first, end] = lines_in_view(steps, steps_max);
+  for (std::size_t i = first; i < end; ++i) {
+    const std::string text = steps.lines[i].substr(steps.lines[i].find_first_not_of(' '));
+    const float wide = ui.metrics.width(Face::text, text) + ui.em(0.6F);
+    if (i > first && ImGui::GetItemRectMax().x + ui.em(0.3F) + wide < right) ImGui::SameLine(0, ui.em(0.3F));
+    const ImVec2 at = ImGui::GetCursorScreenPos();
+    ImGui::Dummy({wide, ui.em(1.45F)});
+    const bool is_current = static_cast<int>(i) + 1 == steps.current;
+    ImDrawList& list = *ImGui::GetWindowDrawList();
+    if (is_current) list.AddRectFilled(at, ImGui::GetItemRectMax(), packed(colour));
+    list.AddRect(at, ImGui::GetItemRectMax(), packed(ui.look.hairline));
+    list.AddText({at.x + ui.em(0.3F), at.y + ui.em(0.15F)}, packed(is_current ? Look::ink_on(colour) : ui.look.quiet),
+                 text.c_str());
+  }
+}
+
+}  // namespace
+
+void draw_listing(Ui& ui, const schedule::Listing& listing, std::size_t lines_max, Colour colour) {
+  constexpr std::size_t line_bytes_max = 300;
+  const WithFace with(ui.fonts, Face::mono);
+  const float wide = ImGui::GetContentRegionAvail().x, margin = ui.em(listing.lines.size() > 99 ? 2.0F : 1.5F);
+  const float room = std::max(wide - margin, ui.em(4));
+  ImDrawList& list = *ImGui::GetWindowDrawList();
+  const ImVec2 top = ImGui::GetCursorScreenPos();
+  float y = top.y;
+  const auto [first, end] = lines_in_view(listing, lines_max);
+  for (std::size_t i = first; i < end; ++i) {
+    const std::string text = listing.lines[i].substr(0, line_bytes_max);
+    const float high = ImGui::CalcTextSize(text.c_str(), nullptr, false, room).y;
+    if (static_cast<int>(i) + 1 == listing.current)
+      list.AddRectFilled({top.x, y}, {top.x + wide, y + high}, packed(ui.look.fill(colour)));
+    list.AddText({top.x, y}, packed(ui.look.quiet), fmt::format("{:2}", i + 1).c_str());
+    list.AddText(ImGui::GetFont(), ImGui::GetFontSize(), {top.x + margin, y}, packed(ui.look.ink), text.c_str(),
+                 nullptr, room);
+    y += high;
+  }
+  ImGui::Dummy({wide, y - top.y});
+}
+
+void draw_client_code(ScheduleDesk& desk, Ui& ui, const schedule::ClientCode& code, std::size_t lua_lines) {
+  const stage::Walkthrough& run = *desk.run();
+  const Colour colour = ui.look.client(run.cast.colour_of(code.client));
+  const std::string name(run.recording->trace().name_of(code.client));
+  std::vector<schedule::Move> moves = desk.situation().moves.at(code.client);
+  std::erase_if(moves, [](const schedule::Move& move) { return move.kind > schedule::Move::Kind::restart; });
+  ImGui::AlignTextToFramePadding();
+  ui.words(name, Face::strong, ui.look.ink);
+  draw_moves(desk, ui, moves, name);
+  if (code.steps.lines.empty()) ui.quiet("It takes jobs, and has no steps of its own.");
+  if (code.lua.lines.empty() && lua_lines > 1) return draw_listing(ui, code.steps, lua_lines + 1, colour);
+  draw_steps_in_a_row(ui, code.steps, colour);
+  if (lua_lines > 1 || code.lua.current > 0) draw_listing(ui, code.lua, lua_lines, colour);
+}
+
+}  // namespace lockstep::viz

@@ -1,0 +1,236 @@
+#include "viz/schedule/schedule_desk.hpp"
+
+#include <fmt/ranges.h>
+
+#include "sim/analysis/index/wording.hpp"
+#include "sim/kernel/phrases.hpp"
+#include "sim/scenario/format/reader.hpp"
+#include "sim/scenario/format/write.hpp"
+#include "sim/teach/grade/allowed_faults.hpp"
+#include "sim/teach/schedule/same_moves.hpp"
+
+namespace lockstep::viz {
+namespace {
+
+std::string state_of_flight(const schedule::Flight& flight, TrueTime now) {
+  using enum schedule::Flight::State;
+  if (flight.state == lost) return "lost; sent again in " + exports::short_length(flight.resent_at - now);
+  return flight.state == held          ? "held"
+         : flight.state == held_behind ? "held behind an earlier one"
+         : flight.state == resent      ? "sent again"
+                                       : "";
+}
+
+void add_message_row(std::vector<MessageRow>& rows, const stage::Scope& scope, const schedule::Moves& moves,
+                     const std::vector<schedule::Flight>& flights, TrueTime now) {
+  std::vector<std::string> from, to, labels;
+  const auto add_once = [](std::vector<std::string>& list, std::string_view word) {
+    if (std::find(list.begin(), list.end(), word) == list.end()) list.emplace_back(word);
+  };
+  for (const schedule::Flight& flight : flights) {
+    add_once(from, scope.recording.trace().name_of(flight.trip->from));
+    add_once(to, scope.recording.trace().name_of(flight.trip->to));
+    add_once(labels, schedule::label_of(scope, *flight.trip));
+  }
+  std::string name = fmt::format("{}>{}", fmt::join(from, ","), fmt::join(to, ","));
+  while (std::any_of(rows.begin(), rows.end(), [&](const MessageRow& row) { return row.name == name; })) name += '+';
+  rows.push_back({name, fmt::format("{} \u2192 {}", fmt::join(from, ", "), fmt::join(to, ", ")),
+                  fmt::format("{}", fmt::join(labels, " / ")), state_of_flight(flights.front(), now), flights,
+                  moves.of_flights(flights)});
+}
+
+/// What a puzzle fixes.
+Json settings_but_faults(const Scenario& scenario) {
+  Json values = to_json(scenario);
+  for (const char* key : {"faults", "title", "question", "source", "lesson", "exercise", "answer", "expect"})
+    values.erase(key);
+  return values;
+}
+
+}  // namespace
+
+void ScheduleDesk::add_actions(ActionList& list) {
+  list.add({.name = "schedule.toggle",
+            .title = "Step by hand: hold and deliver messages, pause clients",
+            .run = [](Model& model, const std::string&) {
+              if (!model.has_run() || model.is_read_only()) return;
+              if (model.shows_start()) model.set_cursor(TrueTime());
+              model.start_opening = 0;
+              model.steps_by_hand = !model.is_scheduling();
+              model.present();
+            }});
+  using Where = std::function<std::optional<TrueTime>(const schedule::Events&, TrueTime)>;
+  const auto add = [&](const char* name, const char* title, const Where& where) {
+    list.add({.name = name, .title = title, .run = [this, where](Model& model, const std::string&) {
+                if (!model.is_scheduling() || is_busy()) return;
+                follow(model);
+                const TrueTime now = model.cursor.at;
+                model.set_cursor(events_->up_to(now, where(*events_, now).value_or(now)));
+              }});
+  };
+  add("schedule.next", "By hand: the next event", &schedule::Events::next);
+  add("schedule.previous", "By hand: the previous event", &schedule::Events::previous);
+  add("schedule.skip", "By hand: skip to the next grant, release, expiry or use of the data",
+      &schedule::Events::next_change);
+  add("schedule.advance", "By hand: advance to the next expiry or timeout",
+      [](auto& events, TrueTime now) { return events.next_deadline(now).value_or(schedule::Sentence{now}).at; });
+  add("schedule.first", "By hand: the start", [](auto&, TrueTime) { return TrueTime(); });
+  add("schedule.last", "By hand: the next violation, or the end",
+      [](auto& events, TrueTime) { return events.previous(TrueTime::max()); });
+  list.add({.name = "schedule.restart",
+            .title = "By hand: start again without the moves",
+            .run = [this](Model& model, const std::string&) {
+              if (!model.is_scheduling() || !lab_->has_scenario() || is_busy()) return;
+              Scenario calm = model.recording->scenario;
+              std::erase_if(calm.faults, schedule::is_move);
+              Json version = lab_->branches().json();
+              version["faults"] = to_json(calm).value("faults", Json::array());
+              if (calm.faults.empty()) version.erase("faults");
+              go_on(model, puzzle_.puzzle ? lab_->branches().root() : version, "without the moves", TrueTime());
+            }});
+  list.add({"puzzle.fix",
+            "Puzzle: try a fix",
+            {},
+            "",
+            [this](Model& model, const std::string& number) { pick_fix(model, number); },
+            "NUMBER"});
+}
+
+schedule::Moves ScheduleDesk::moves_at(TrueTime at) const {
+  return {*run_->recording, at, puzzle_.puzzle ? &puzzle_.puzzle->moves : nullptr};
+}
+
+void ScheduleDesk::open(Model& model) {
+  opening_ = model.openings;
+  puzzle_ = {};
+  chosen_.reset();
+  destination_.reset();
+  cursors_.clear();
+  model.is_puzzle_solved = false;
+  if (model.is_read_only() || !lab_->rules().has_fault_model ||
+      !course::is_puzzle(read_values_of_file(lab_->file()).json.value_or(Json())))
+    return;
+  course::ReadPuzzle read = course::read_puzzle(lab_->file());
+  if (read.puzzle == nullptr) return model.fail(std::move(read.problems));
+  puzzle_.puzzle = std::move(read.puzzle);
+  model.steps_by_hand = true;
+  model.present();
+}
+
+void ScheduleDesk::pump(Model& model) {
+  if (!model.has_run()) return;
+  if (opening_ != model.openings) open(model);
+  const std::optional<schedule::Move> move = std::exchange(chosen_, std::nullopt);
+  if (!model.is_scheduling()) {
+    cursors_.clear();
+    return destination_.reset();
+  }
+  model.is_playing = false;
+  if (lab_->is_running()) return;
+  if (move && run_->recording == model.recording && lab_->current_run() != nullptr) make(model, *move);
+  if (lab_->is_running() || (lab_->current_run() == nullptr && lab_->problems().empty() && destination_)) return;
+  follow(model);
+}
+
+void ScheduleDesk::follow(Model& model) {
+  const bool is_new = run_ == nullptr || run_->recording != model.recording;
+  const std::size_t version = lab_->branches().current();
+  if (is_new) {
+    run_ = std::make_unique<const stage::Walkthrough>(model.recording, stage::Telling::story, "");
+    events_ = std::make_unique<const schedule::Events>(scope());
+    if (!destination_ && cursors_.contains(version)) model.set_cursor(cursors_[version]);
+    follow_puzzle();
+  }
+  if (const std::optional<TrueTime> at = std::exchange(destination_, std::nullopt)) model.set_cursor(*at);
+  if (model.cursor.at == TrueTime() && (is_new || situation_.at > TrueTime()) && events_->sentences({}, 1).empty())
+    model.set_cursor(events_->next({}).value_or(TrueTime()));
+  if (lab_->current_run() != nullptr) cursors_[version] = model.cursor.at;
+  if (is_new || situation_.at != model.cursor.at) describe(model.cursor.at);
+  if (puzzle_.puzzle && puzzle_.fix == nullptr && puzzle_.reached && *puzzle_.reached <= situation_.at)
+    puzzle_.won = run_->recording;
+  if (puzzle_.won && (puzzle_.puzzle->fixes.empty() || (puzzle_.fix != nullptr && puzzle_.fix->is_right)))
+    model.is_puzzle_solved = true;
+  model.sentence.clear();
+  for (const schedule::Sentence& sentence : situation_.sentences)
+    if (sentence.at == situation_.sentences.back().at) model.sentence += sentence.text + ' ';
+}
+
+void ScheduleDesk::follow_puzzle() {
+  if (puzzle_.puzzle == nullptr) return;
+  const course::Puzzle& puzzle = *puzzle_.puzzle;
+  const Scenario& shown = run_->recording->scenario;
+  const Json settings = settings_but_faults(shown);
+  puzzle_.fix = nullptr;
+  for (const course::Fix& fix : puzzle.fixes)
+    if (settings == settings_but_faults(fix.scenario)) puzzle_.fix = &fix;
+  puzzle_.is_changed = (puzzle_.fix == nullptr && settings != settings_but_faults(puzzle.exercise.scenario)) ||
+                       !grading::objection_to_faults(puzzle.exercise, shown).empty();
+  puzzle_.reached = puzzle_.is_changed ? std::nullopt : puzzle.reached_at(*run_->recording);
+}
+
+void ScheduleDesk::describe(TrueTime at) {
+  constexpr std::size_t instants_told = 5;
+  const schedule::Moves moves = moves_at(at);
+  situation_ = {.at = at,
+                .sentences = events_->sentences(at, instants_told),
+                .deadline = events_->next_deadline(at),
+                .is_last = !events_->next(at)};
+  std::vector<schedule::Flight> flights = moves.flights();
+  // Those that the user can act on come first.
+  std::stable_partition(flights.begin(), flights.end(),
+                        [](const auto& one) { return one.state <= schedule::Flight::State::held; });
+  flights.resize(std::min(flights.size(), Situation::messages_max));
+  situation_.further_messages = moves.flights().size() - flights.size();
+  for (const auto& group : grouped(run_->recording->story, flights))
+    add_message_row(situation_.together, scope(), moves, group, at);
+  for (const schedule::Flight& flight : flights) add_message_row(situation_.singly, scope(), moves, {flight}, at);
+  for (const stage::Box& box : run_->cast.boxes) {
+    if (box.is_group()) continue;
+    const ProcessId process = box.members.front();
+    situation_.moves[process] = moves.of_process(process);
+    if (box.role == Role::client) situation_.code.push_back(schedule::code_of(*run_->recording, process, at));
+  }
+}
+
+void ScheduleDesk::make(Model& model, const schedule::Move& move) {
+  const schedule::Moved moved = moves_at(situation_.at).make(move);
+  model.notice = moved.note;
+  if (!moved.scenario) return;
+  Json version = lab_->branches().json();
+  if (moved.scenario->faults != run_->recording->scenario.faults) {
+    const Json written = to_json(*moved.scenario);
+    version["faults"] = written.value("faults", Json::array());
+    if (written.contains("duration")) version["duration"] = written["duration"];
+  }
+  const std::string what = move.process ? std::string(model.trace().name_of(move.process))
+                                        : schedule::label_of(scope(), *move.flights.front().trip);
+  go_on(model, std::move(version), fmt::format("{} {}", schedule::title_of_move(move.kind), what), moved.at);
+}
+
+void ScheduleDesk::pick_fix(Model& model, const std::string& number) {
+  for (std::size_t i = 0; puzzle_.won && i < puzzle_.puzzle->fixes.size(); ++i) {
+    if (number != std::to_string(i + 1)) continue;
+    const course::Fix& fix = puzzle_.puzzle->fixes[i];
+    try {
+      const schedule::SameMoves same = schedule::with_same_moves(*puzzle_.won, fix.scenario);
+      if (same.left_out > 0)
+        model.notice =
+            fmt::format("Left out {}: this lock has no such message or process.", counted(same.left_out, "move"));
+      const std::optional<TrueTime> again = puzzle_.puzzle->reached_at(*picture::record(same.scenario));
+      go_on(model, to_json(same.scenario), fix.label,
+            again.value_or(puzzle_.puzzle->reached_at(*puzzle_.won).value_or(TrueTime()) + 100ms));
+    } catch (const RunError& error) {
+      model.notice = error.what();
+    }
+    return;
+  }
+  model.notice = "there is no such fix: reach a puzzle's goal first";
+}
+
+void ScheduleDesk::go_on(Model& model, Json version, std::string label, TrueTime at) {
+  if (version == lab_->branches().json()) return model.set_cursor(at);
+  destination_ = at;
+  lab_->edit(std::move(version), std::move(label));
+}
+
+}  // namespace lockstep::viz

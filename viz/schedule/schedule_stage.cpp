@@ -1,0 +1,144 @@
+// The stage while stepping by hand: each message in flight is a label to click.
+#include <cmath>
+
+#include "sim/teach/stage/stage.hpp"
+#include "viz/schedule/schedule_parts.hpp"
+#include "viz/shell/draw_sheet.hpp"
+
+namespace lockstep::viz {
+namespace {
+
+struct PlacedMessage {
+  const MessageRow* row = nullptr;
+  stage::Curve curve;
+  float reach = 0;
+  Area area;
+  std::string text;  // empty: there is room only for a dot
+  Colour colour;
+};
+
+/// Near its sender, at the first place that is free.
+bool find_room(PlacedMessage& message, const std::vector<Area>& taken, const Area& all, float letters) {
+  const float half = message.text.empty() ? 0.6F * letters
+                                          : stage::width_of(message.text, Face::strong, letters) / 2 + 0.45F * letters;
+  for (const float reach : {0.5F, 0.3F, 0.7F, 0.4F, 0.6F, 0.2F, 0.8F, 0.12F, 0.88F}) {
+    const Point at = message.curve.at(message.reach = reach);
+    const float x = std::max(all.left + half, std::min(at.x, all.right - half));
+    message.area = {x - half, at.y - 0.7F * letters, x + half, at.y + 0.7F * letters};
+    if (std::none_of(taken.begin(), taken.end(),
+                     [&](const Area& other) { return other.overlaps(message.area.grown(1)); }))
+      return true;
+  }
+  return false;
+}
+
+std::vector<PlacedMessage> place_messages(const ScheduleDesk& desk, const stage::StageLayout& layout, const Area& all,
+                                          const Look& look, float letters) {
+  using enum schedule::Flight::State;
+  const stage::Cast& cast = desk.run()->cast;
+  std::vector<Area> taken = layout.boxes;
+  std::vector<PlacedMessage> placed;
+  for (const MessageRow& row : desk.situation().singly) {
+    const schedule::Flight& flight = row.flights.front();
+    const std::size_t from = cast.box_of(flight.trip->from), to = cast.box_of(flight.trip->to);
+    if (from == stage::no_box || to == stage::no_box || from == to) continue;
+    const char* const state = flight.state == lost ? "lost" : flight.state >= held ? "held" : "";
+    PlacedMessage message{&row, layout.curve(from, to, 0.4F * layout.em)};
+    message.colour = flight.state >= held                    ? look.fault
+                     : cast.boxes[from].role == Role::client ? look.client(cast.boxes[from].colour)
+                                                             : look.quiet;
+    for (const std::string& text : {*state == 0 ? row.label : fmt::format("{} ({})", row.label, state),
+                                    *state == 0 ? row.label.substr(0, row.label.find(' ')) : state, std::string()}) {
+      message.text = text;
+      if (!find_room(message, taken, all, letters)) continue;
+      taken.push_back(message.area);
+      placed.push_back(message);
+      break;
+    }
+  }
+  return placed;
+}
+
+void paint_way(Sheet& sheet, const PlacedMessage& message, float letters) {
+  constexpr int pieces = 20;
+  for (int i = 0; i < pieces; ++i) {
+    const float from = static_cast<float>(i) / pieces, to = static_cast<float>(i + 1) / pieces;
+    if (from < message.reach || i % 2 == 0)
+      sheet.line(message.curve.at(from), message.curve.at(to), message.colour,
+                 (from < message.reach ? 0.14F : 0.08F) * letters);
+  }
+  const Point tip = message.curve.to, behind = message.curve.at(0.98F);
+  const float scale = 0.7F * letters / std::max(std::hypot(tip.x - behind.x, tip.y - behind.y), 1e-3F);
+  const float dx = (tip.x - behind.x) * scale, dy = (tip.y - behind.y) * scale;
+  const std::array<Point, 3> head = {
+      {tip, {tip.x - dx - dy / 2, tip.y - dy + dx / 2}, {tip.x - dx + dy / 2, tip.y - dy - dx / 2}}};
+  sheet.polygon(head, message.colour);
+}
+
+}  // namespace
+
+void ScheduleStage::draw(ScheduleDesk& desk, Ui& ui, float height) {
+  const stage::Walkthrough& run = *desk.run();
+  const Situation& now = desk.situation();
+  const ImVec2 corner = ImGui::GetCursorScreenPos();
+  const Area area{corner.x, corner.y, corner.x + std::max(ImGui::GetContentRegionAvail().x, ui.em(4)),
+                  corner.y + std::max(height, ui.em(4))};
+  const bool is_clicked = ImGui::InvisibleButton("stage", {area.width(), area.height()}) && !is_page_dragged(ui);
+  const Point pointer =
+      ImGui::IsItemHovered() ? Point{ImGui::GetIO().MousePos.x, ImGui::GetIO().MousePos.y} : Point{-1e6F, 0};
+  Sheet sheet;
+  const stage::Transition still = run.still({now.at, run.recording->fact_at(now.at)});
+  const stage::Stage drawn = stage::draw_stage(sheet, {.transition = still,
+                                                       .area = area,
+                                                       .look = ui.look,
+                                                       .is_live = true,
+                                                       .smallest = ui.em(0.8F),
+                                                       .has_flights = false});
+  const float letters = std::clamp(0.85F * drawn.layout.em, ui.em(0.85F), ui.em(1.3F));
+  const std::vector<PlacedMessage> messages = place_messages(desk, drawn.layout, area, ui.look, letters);
+  const auto is_pressed = [&](const Area& part, const std::string& tip) {
+    if (!part.contains(pointer)) return false;
+    sheet.frame(part.grown(2), ui.look.accent, 2, 0.4F * letters);
+    ImGui::SetMouseCursor(ImGuiMouseCursor_Hand);
+    ImGui::SetTooltip("%s", tip.c_str());
+    return is_clicked;
+  };
+  for (const PlacedMessage& message : messages) paint_way(sheet, message, letters);
+  for (const PlacedMessage& message : messages) {
+    const MessageRow& row = *message.row;
+    sheet.fill(message.area, message.colour, 0.4F * letters);
+    stage::write({sheet}, message.area.grown(-0.2F * letters), {message.text}, Face::strong,
+                 Look::ink_on(message.colour));
+    ui.marks.mark("stage/message/" + row.name, message.area);
+    if (!row.moves.empty() &&
+        is_pressed(message.area, fmt::format("{} {}", schedule::title_of_move(row.moves[0].kind), row.label)))
+      desk.choose(row.moves[0]);
+  }
+  for (const auto& [process, moves] : now.moves) {
+    const std::size_t box = run.cast.box_of(process);
+    const std::string name(run.recording->trace().name_of(process));
+    const Point clock = drawn.layout.clock_of(box);
+    ui.marks.mark("stage/" + name, drawn.layout.boxes[box]);
+    if (moves.empty()) continue;
+    if (is_pressed(drawn.layout.boxes[box], "Moves for " + name) ||
+        is_pressed(Area{clock.x, clock.y, clock.x, clock.y}.grown(0.5F * letters), "Moves for " + name)) {
+      menu_of_ = process;
+      ImGui::OpenPopup("moves");
+    }
+  }
+  draw_sheet(sheet, *ImGui::GetWindowDrawList(), {}, ui.fonts);
+  draw_menu(desk, ui);
+}
+
+void ScheduleStage::draw_menu(ScheduleDesk& desk, Ui& ui) {
+  if (!ImGui::BeginPopup("moves")) return;
+  if (const auto found = desk.situation().moves.find(menu_of_); found != desk.situation().moves.end())
+    for (const schedule::Move& move : found->second)
+      if (tapped(ui, "stage/menu/" + name_of_move(move), std::string(schedule::title_of_move(move.kind)))) {
+        desk.choose(move);
+        ImGui::CloseCurrentPopup();
+      }
+  ImGui::EndPopup();
+}
+
+}  // namespace lockstep::viz

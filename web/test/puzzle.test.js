@@ -1,0 +1,30 @@
+// A puzzle on a phone, by touch.
+import assert from "node:assert/strict";
+import { after, test } from "node:test";
+import { Viewer, artefact, startBrowser } from "./browser.js";
+
+const browser = await startBrowser();
+after(() => browser.close());
+
+test("a puzzle is solved by taps, remembered, and leads to the next", async () => {
+  const page = await browser.newPage({ viewport: { width: 390, height: 844 }, hasTouch: true });
+  const viewer = new Viewer(page);
+  const tap = async (control) => {
+    const { x, y } = await viewer.point(control);
+    return viewer.gesture(() => page.touchscreen.tap(x, y));
+  };
+  await page.goto(`${browser.origin}/index.html`);
+  await viewer.open(await page.locator(".puzzles a").first().evaluate((link) => link.href));
+  for (const control of ["next", "next", "hold/Alice>Redis", "skip", "skip", "deliver/Alice>Redis"]) await tap(`by-hand/${control}`);
+  assert.match((await tap("by-hand/next")).sentence, /two holders/);
+  assert.equal((await tap("puzzle/fix/1")).solved, false);
+  assert.equal((await tap("puzzle/fix/2")).solved, true);
+  await page.screenshot({ path: artefact("puzzle-phone.png") });
+  const { x, y } = await viewer.point("puzzle/onward");
+  await page.touchscreen.tap(x, y);
+  await page.waitForURL(/puzzle=locks\/setnx-then-expire/);
+  await page.goto(`${browser.origin}/index.html`);
+  await page.locator(".puzzles li:first-child .solved").waitFor();
+  assert.equal(await page.locator(".solved").count(), 1);
+  assert.deepEqual(browser.faults, []);
+});
