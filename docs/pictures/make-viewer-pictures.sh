@@ -19,6 +19,9 @@ printf 'do present.failure\n' >"$script"
 size=1280x720
 shot stage redlock-pause-after-check --present --gui-script "$script"
 size=1280x800
+for control in next next next next next 'hold/Alice>Redis' advance skip; do printf 'wait\nclick by-hand/%s\n' "$control"; done >"$script"
+printf 'hover by-hand/next 0.5 -1\n' >>"$script"
+shot by-hand "$root/courses/locks/puzzles/get-then-del.json" --gui-script "$script"
 shot pause redlock-pause-after-check --theme light
 shot dark redlock-clock-jump
 printf 'do lanes.toggle\ndo view.range 10.095s 10.115s\ndo cursor.set 10.106168s\n' >"$script"

@@ -34,23 +34,28 @@ void draw_steps_in_a_row(Ui& ui, const schedule::Listing& steps, Colour colour) 
 
 }  // namespace
 
+float code_line_height(const Ui& ui, float width) {
+  const float usual = ui.fonts.size(Face::mono);
+  return std::clamp(width / 28, usual, 1.3F * usual);
+}
+
 void draw_listing(Ui& ui, const schedule::Listing& listing, std::size_t lines_max, Colour colour) {
   constexpr std::size_t line_bytes_max = 300;
   const WithFace with(ui.fonts, Face::mono);
   const float wide = ImGui::GetContentRegionAvail().x, margin = ui.em(listing.lines.size() > 99 ? 2.0F : 1.5F);
   const float room = std::max(wide - margin, ui.em(4));
+  const float size = code_line_height(ui, wide);
   ImDrawList& list = *ImGui::GetWindowDrawList();
   const ImVec2 top = ImGui::GetCursorScreenPos();
   float y = top.y;
   const auto [first, end] = lines_in_view(listing, lines_max);
   for (std::size_t i = first; i < end; ++i) {
     const std::string text = listing.lines[i].substr(0, line_bytes_max);
-    const float high = ImGui::CalcTextSize(text.c_str(), nullptr, false, room).y;
+    const float high = ImGui::GetFont()->CalcTextSizeA(size, FLT_MAX, room, text.c_str()).y;
     if (static_cast<int>(i) + 1 == listing.current)
       list.AddRectFilled({top.x, y}, {top.x + wide, y + high}, packed(ui.look.fill(colour)));
-    list.AddText({top.x, y}, packed(ui.look.quiet), fmt::format("{:2}", i + 1).c_str());
-    list.AddText(ImGui::GetFont(), ImGui::GetFontSize(), {top.x + margin, y}, packed(ui.look.ink), text.c_str(),
-                 nullptr, room);
+    list.AddText(ImGui::GetFont(), size, {top.x, y}, packed(ui.look.quiet), fmt::format("{:2}", i + 1).c_str());
+    list.AddText(ImGui::GetFont(), size, {top.x + margin, y}, packed(ui.look.ink), text.c_str(), nullptr, room);
     y += high;
   }
   ImGui::Dummy({wide, y - top.y});

@@ -63,7 +63,8 @@ class SchedulePanel final : public Panel {
   void draw_narrow(const Model& model, Ui& ui, const Area& page) {
     const Column column("by-hand", page);
     draw_task(model, ui);
-    stage_.draw(desk_, ui, std::max(ui.em(18), page.height() * 0.38F));
+    const bool is_crowded = desk_.run()->cast.boxes.size() > 4;
+    stage_.draw(desk_, ui, std::max(ui.em(18), page.height() * (is_crowded ? 0.48F : 0.38F)));
     draw_sentences(model, ui, false);
     draw_messages(ui);
     draw_deadline(ui);
@@ -79,13 +80,14 @@ class SchedulePanel final : public Panel {
     std::size_t lines = 3;
     for (const schedule::ClientCode& code : all)
       lines = std::max(lines, code.lua.lines.empty() ? code.steps.lines.size() : code.lua.lines.size() + 3);
-    const float line = ui.fonts.size(Face::mono), side = page.right - std::max(ui.em(24), page.width() * 0.29F);
+    const float side = page.right - std::max(ui.em(24), page.width() * 0.29F);
+    const float wide = (side - page.left) / static_cast<float>(std::max<std::size_t>(all.size(), 1));
+    const float line = code_line_height(ui, wide - ui.em(1));
     const float high = std::min(page.height() * 0.42F, static_cast<float>(lines) * line + ui.em(3.5F));
     {
       const Column column("stage", {page.left, page.top, side - ui.em(1), page.bottom - high});
       stage_.draw(desk_, ui, ImGui::GetContentRegionAvail().y - ui.em(0.5F));
     }
-    const float wide = (side - page.left) / static_cast<float>(std::max<std::size_t>(all.size(), 1));
     for (std::size_t i = 0; i < all.size(); ++i) {
       const float left = page.left + static_cast<float>(i) * wide;
       const Column column(fmt::format("code {}", i).c_str(),
@@ -147,7 +149,8 @@ class SchedulePanel final : public Panel {
 
   void draw_deadline(Ui& ui) const {
     const Situation& now = desk_.situation();
-    if (!now.deadline) return draw_words_before(ui, "No expiry or timeout is due as things stand.", 0, ui.look.quiet);
+    if (!now.deadline)
+      return draw_words_before(ui, "Without a move, nothing here expires or times out.", 0, ui.look.quiet);
     const float wide = ui.metrics.width(Face::text, "Advance") + ui.em(1.3F), right = ImGui::GetContentRegionAvail().x;
     draw_words_before(ui,
                       fmt::format("In {}: {}", exports::short_length(now.deadline->at - now.at), now.deadline->text),

@@ -19,6 +19,8 @@ class ScheduleStage {
 
 /// `lua_lines`: how many fit. With too few for the script, they are those around the current one.
 void draw_client_code(ScheduleDesk& desk, Ui& ui, const schedule::ClientCode& code, std::size_t lua_lines);
+/// As large as lets a line of about sixty characters fit.
+float code_line_height(const Ui& ui, float width);
 void draw_listing(Ui& ui, const schedule::Listing& listing, std::size_t lines_max, Colour colour);
 
 /// The goal and the moves; after a win, the fixes.

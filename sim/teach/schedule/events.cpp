@@ -36,7 +36,8 @@ Events::Events(const stage::Scope& scope) : scope_(scope), story_(scope.recordin
   add_messages();
   add_deadlines();
   for (std::size_t i = 0; i < recording.fact_count(); ++i)
-    if (is_worth_a_stop(recording.fact(i))) events_.push_back({recording.fact(i).at, fact, i, i});
+    if (is_worth_a_stop(recording.fact(i)))
+      events_.push_back({recording.fact(i).at, fact, i, recording.fact(i).kind == FactKind::resumed ? 0 : i});
   for (std::size_t i = 0; i < story_.clock_steps.size(); ++i) events_.push_back({story_.clock_steps[i].at, clock, i});
   for (std::size_t i = 0; i < recording.run.violations.size(); ++i)
     events_.push_back({stage::onset_of(recording, recording.run.violations[i]).at, violation, i, SIZE_MAX});
@@ -69,7 +70,7 @@ void Events::add_deadlines() {
   for (std::size_t i = 0; i < story_.exchanges.size(); ++i)
     if (const exports::Exchange& one = story_.exchanges[i];
         one.end == exports::Exchange::End::timed_out && is_shown(story_.trips[one.trip]))
-      events_.push_back({one.life.end, timeout, i});
+      events_.push_back({one.life.end, timeout, i, 1});
   for (std::size_t i = 0; i < story_.keys.size(); ++i)
     if (story_.keys[i].end == exports::KeyLease::End::expired)
       events_.push_back({story_.keys[i].life.end, expiry, i, 1});

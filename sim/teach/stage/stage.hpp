@@ -24,7 +24,7 @@ struct StageInput {
   bool is_live = false;  ///< every clock and link is drawn, to be clicked
   std::optional<Point> pointer;
   float smallest = smallest_line(area, 1);
-  bool has_flights = true;  ///< false: the caller draws the messages in flight
+  bool has_flights = true;  ///< false: the caller draws the messages in flight, and which are held
 };
 
 struct Stage {
