@@ -3,6 +3,7 @@
 #include <catch2/matchers/catch_matchers_string.hpp>
 #include <fstream>
 
+#include "sim/services/list/words.hpp"
 #include "tests/viz/support.hpp"
 #include "viz/panels/editor_sections.hpp"
 #include "viz/shell/right_to_left.hpp"
@@ -50,6 +51,21 @@ class MouseUser : public Viewer {
     const Area plot = area("timeline/plot");
     REQUIRE(part_of_time(TrueTime(at)) <= 1);
     did(drag(fault, 1, 0.5F, plot.left + plot.width() * part_of_time(TrueTime(at)) - area(fault).right, 0));
+  }
+  /// Drags the head of the first message of this kind to n1.
+  void delay(std::string_view operation, Duration until) {
+    const auto facts = model().trace().facts();
+    const auto first = [&](FactKind kind) {
+      return std::find_if(facts.begin(), facts.end(), [&](const Fact& fact) {
+        return fact.kind == kind && lockstep::name_of(fact.operation) == operation;
+      });
+    };
+    const std::string entry = "message/" + std::to_string(first(FactKind::message_sent) - facts.begin());
+    const Area plot = area("timeline/plot"), lane = area("lane/n1");
+    for (int y = 0; y < 20 && !shows(entry); y += 4)
+      hover("timeline/plot", part_of_time(first(FactKind::message_delivered)->at),
+            (lane.top + static_cast<float>(y) - plot.top) / plot.height());
+    did(drag_to(entry, "timeline/plot", part_of_time(TrueTime(until)), 0.5F));
   }
   void look(const std::string& name) {
     hover("headline/edits", 5, 0.5F);
@@ -147,7 +163,12 @@ TEST_CASE("by mouse: random latency and loss") {
 TEST_CASE("by mouse: GET, then DEL") {
   MouseUser user;
   user.tap({"editor/lock", "palette/set-get-del"});
-  CHECK(user.scenario().algorithm.name == "set-get-del");
+  user.delay("DEL", 7s);
+  CHECK_FALSE(user.sees(Check::foreign_release));
+  user.delay("DEL", 11500ms);
+  CHECK(user.sees(Check::foreign_release));
+  user.tap({"editor/fencing"});
+  CHECK(user.sees(Check::foreign_release));
   user.look("get-del");
 }
 
@@ -220,7 +241,7 @@ TEST_CASE("a screen has one Undo, one Save and one switch for fencing, and no op
 }
 
 TEST_CASE("scripts of 0.6.0 find their actions and controls") {
-  Viewer viewer("gc-pause");
+  Viewer viewer("gc-pause", 1366, 600);  // so that it must scroll
   std::ifstream names(LOCKSTEP_SOURCE_DIR "/tests/viz/released-actions.txt");
   int count = 0;
   for (std::string name; names >> name; ++count) {

@@ -49,10 +49,15 @@ bool Robot::perform(const std::string& action, const std::string& argument) {
   return is_done;
 }
 
-const Control* Robot::find_in_tab(const std::string& control) {
+static const Panel* side_panel_of(App& app, const std::string& control) {
   const std::string prefix = control.substr(0, control.find('/'));
-  const Panel* const panel = app_.panel(prefix == "editor" ? editor_tab : prefix);
-  if (panel == nullptr || panel->dock() != Dock::side) return nullptr;
+  const Panel* const panel = app.panel(prefix == "editor" ? editor_tab : prefix);
+  return panel != nullptr && panel->dock() == Dock::side ? panel : nullptr;
+}
+
+const Control* Robot::find_in_tab(const std::string& control) {
+  const Panel* const panel = side_panel_of(app_, control);
+  if (panel == nullptr) return nullptr;
   Model& m = model();
   const std::tuple before(m.is_editing, m.tab, m.editor_section, m.editor_process);
   m.is_editing = panel->name() == editor_tab;
@@ -84,8 +89,21 @@ const Control* Robot::find(const std::string& control) {
   return nullptr;
 }
 
-bool Robot::point_at(const std::string& control, float x_part, float y_part) {
+const Control* Robot::scroll_to(const std::string& control) {
   const Control* found = find(control);
+  if (side_panel_of(app_, control) == nullptr) return found;
+  const float em = platform_.fonts().em(), bottom = static_cast<float>(platform_.height()) - 1.8F * em;
+  for (int notch = 0; notch < 20 && found != nullptr && found->area.bottom > bottom; ++notch) {
+    compat::move_pointer(ImGui::GetIO(), found->area.left + 1, bottom - em);
+    compat::turn_wheel(ImGui::GetIO(), 0, -1);
+    frames(3);
+    found = find(control);
+  }
+  return found;
+}
+
+bool Robot::point_at(const std::string& control, float x_part, float y_part) {
+  const Control* found = scroll_to(control);
   if (found == nullptr || !found->is_enabled) return false;
   const Area area = found->area;
   compat::move_pointer(ImGui::GetIO(), area.left + area.width() * x_part, area.top + area.height() * y_part);

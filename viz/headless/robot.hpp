@@ -49,6 +49,8 @@ class Robot {
 
  private:
   const Control* find_in_tab(const std::string& control);
+  /// Turns the wheel while a tab's control is below the window.
+  const Control* scroll_to(const std::string& control);
   bool point_at(const std::string& control, float x_part, float y_part);
 
   NullPlatform platform_;

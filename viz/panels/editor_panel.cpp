@@ -63,7 +63,10 @@ class EditorPanel final : public Panel {
     ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, {ui.em(0.4F), ui.em(0.15F)});
     ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {ui.em(0.3F), ui.em(0.2F)});
     controls_.begin_frame();
-    if (!lab_->rules().is_set && !ImGui::IsAnyItemActive()) feedback_high_ = 0;
+    if (lab_->rules().is_set && !lab_->diagnosis().explanation())
+      feedback_high_ = std::max(feedback_high_, ui.em(7.2F));  // with room for the grade
+    else if (!ImGui::IsAnyItemActive())
+      feedback_high_ = 0;
     draw_steadily(feedback_high_, [&] { draw_feedback(model, ui); });
     if (!lab_->diagnosis().explanation()) draw_exercise_controls(model, *lab_, controls_, ui);
     for (const std::string& sentence : lab_->goal()) ui.words(sentence, Face::small, ui.look.ink);

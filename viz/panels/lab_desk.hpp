@@ -106,7 +106,7 @@ class LabDesk {
   void apply_remedy(std::size_t index);
   void take_shrunk();
   /// The text of a view file whose scenario is open: makes its changes, and stands where it says once that has run,
-  /// with the same earlier run behind it.
+  /// with the same previous run.
   void open_view(Model& model, const std::string& text);
 
  private:
@@ -148,7 +148,7 @@ class LabDesk {
   bool shows_goal_ = false, wants_counterexample_ = false;
   std::string notice_;
   std::optional<ViewFile> pending_view_;
-  std::optional<Json> pending_version_;  // to be run once the one is run that stays behind it
+  std::optional<Json> pending_version_;  // to be run once the previous one has run
 
   // Threads last: they end before what they were given goes.
   std::shared_ptr<Meter> meter_;

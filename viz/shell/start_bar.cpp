@@ -23,7 +23,7 @@ void add_start_actions(ActionList& list) {
             }});
 }
 
-static void draw_start_bar(Ui& ui, const Area& area) {
+static void draw_start_bar(Ui& ui, const Area& area, bool has_two_rows) {
   struct Way {
     const char *mark, *action, *title, *text, *then = nullptr;
   };
@@ -32,12 +32,14 @@ static void draw_start_bar(Ui& ui, const Area& area) {
        {"start/build", "scenario.new", "Build a scenario", "Pick a lock, and drag faults onto it."},
        {"start/choose", "choose.open", "Choose a TTL", "How many jobs a month run twice?"},
        {"start/test", "lua.new", "Test a lock", "Write it in Lua, and find a failure.", "panel.lab"}}};
-  const float gap = area.height() / 10, wide = (area.width() - 5 * gap) / 4;
+  const float columns = has_two_rows ? 2 : 4, high = area.height() * columns / 4;
+  const float gap = high / 10, wide = (area.width() - (columns + 1) * gap) / columns;
   Sheet sheet;
-  float left = area.left + gap;
+  Point at{area.left + gap, area.top};
   for (const Way& way : ways) {
-    const Area card{left, area.top + gap / 2, left + wide, area.bottom - gap};
-    left += wide + gap;
+    if (at.x + wide > area.right) at = {area.left + gap, at.y + high};
+    const Area card{at.x, at.y + gap / 2, at.x + wide, at.y + high - gap};
+    at.x += wide + gap;
     ImGui::SetCursorScreenPos({card.left, card.top});
     if (ImGui::InvisibleButton(way.mark, {std::max(1.0F, wide), std::max(1.0F, card.height())})) {
       ui.ask(way.action);
@@ -49,7 +51,7 @@ static void draw_start_bar(Ui& ui, const Area& area) {
     stage::write({sheet}, {words.left, words.top, words.right, words.top + 3.8F * gap}, {way.title}, Face::strong,
                  ui.look.ink);
     stage::write({sheet, ui.em(0.85F)}, {words.left, words.bottom - 2.8F * gap, words.right, words.bottom},
-                 {way.text, ""}, Face::text, ui.look.ink);
+                 {has_two_rows ? "" : way.text, ""}, Face::text, ui.look.ink);
   }
   draw_sheet(sheet, *ImGui::GetWindowDrawList(), {}, ui.fonts);
 }
@@ -65,8 +67,9 @@ Area draw_start_screen(const Model& model, Ui& ui, const Area& area) {
                        capitalised(scenario.service), model.edits.empty() ? scenario.title : "your own run"),
            Face::title, ui.look.ink);
   ui.mark("start/title");
-  const float top = ImGui::GetItemRectMax().y, bottom = area.bottom * 0.9F;
-  draw_start_bar(ui, {area.left, bottom, area.right, area.bottom});
+  const bool is_narrow = area.width() < ui.em(40);
+  const float top = ImGui::GetItemRectMax().y, bottom = area.bottom * (is_narrow ? 0.86F : 0.9F);
+  draw_start_bar(ui, {area.left, bottom, area.right, area.bottom}, is_narrow);
   return {area.left, top, area.right, std::max(top + 1, bottom)};
 }
 
