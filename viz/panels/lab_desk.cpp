@@ -434,7 +434,8 @@ void LabDesk::open_view(Model& model, const std::string& text) {
     model.notice = read.view ? "the view's scenario is not open" : read.problem;
     return;
   }
-  draft_name_ = read.view->name.substr(read.view->name.rfind('/') + 1);
+  draft_name_ = read.view->name;
+  std::erase_if(draft_name_, [](unsigned char c) { return c == '/' || c < ' '; });  // it becomes part of a file's name
   upgrade_names(*read.view, branches_.root());
   const std::optional<Json> edited = patched(branches_.root(), read.view->overrides);
   const std::optional<Json> before = patched(branches_.root(), read.view->before.value_or(Json::array()));
