@@ -1,4 +1,4 @@
-// Finding, explaining and shrinking a failure in the Lab, by the names of the controls.
+// Finding, explaining and shrinking a failure in the editor, by the names of the controls.
 #include <catch2/catch_test_macros.hpp>
 
 #include "sim/analysis/failure.hpp"

@@ -1,4 +1,4 @@
-// Exercises, solved with the Lab's controls. Its feedback is the grade.
+// Exercises, solved with the editor's controls. Its feedback is the grade.
 #include <catch2/catch_test_macros.hpp>
 #include <fstream>
 #include <thread>
@@ -12,7 +12,7 @@
 namespace lockstep::viz {
 namespace {
 
-/// The Lab and the editor's actions, without drawing.
+/// The editor's actions, without drawing.
 class Pupil {
  public:
   Pupil() {

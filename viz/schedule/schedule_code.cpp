@@ -18,7 +18,7 @@ void draw_steps_in_a_row(Ui& ui, const schedule::Listing& steps, Colour colour) 
   const float right = ImGui::GetCursorScreenPos().x + ImGui::GetContentRegionAvail().x;
   const auto [first, end] = lines_in_view(steps, steps_max);
   for (std::size_t i = first; i < end; ++i) {
-    const std::string text = steps.lines[i].substr(steps.lines[i].find_first_not_of(' '));
+    const std::string text = ui.fonts.drawable(steps.lines[i].substr(steps.lines[i].find_first_not_of(' ')));
     const float wide = ui.metrics.width(Face::text, text) + ui.em(0.6F);
     if (i > first && ImGui::GetItemRectMax().x + ui.em(0.3F) + wide < right) ImGui::SameLine(0, ui.em(0.3F));
     const ImVec2 at = ImGui::GetCursorScreenPos();
@@ -50,7 +50,7 @@ void draw_listing(Ui& ui, const schedule::Listing& listing, std::size_t lines_ma
   float y = top.y;
   const auto [first, end] = lines_in_view(listing, lines_max);
   for (std::size_t i = first; i < end; ++i) {
-    const std::string text = listing.lines[i].substr(0, line_bytes_max);
+    const std::string text = ui.fonts.drawable(listing.lines[i].substr(0, line_bytes_max));
     const float high = ImGui::GetFont()->CalcTextSizeA(size, FLT_MAX, room, text.c_str()).y;
     if (static_cast<int>(i) + 1 == listing.current)
       list.AddRectFilled({top.x, y}, {top.x + wide, y + high}, packed(ui.look.fill(colour)));

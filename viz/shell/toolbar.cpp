@@ -130,8 +130,7 @@ class Toolbar {
     const std::string text = !model_.rerunning.empty() ? model_.rerunning
                              : !model_.notice.empty()  ? model_.notice
                              : model_.is_read_only()   ? ""
-                             : model_.edits.empty() ? "Click a client, a server, a link or a clock to inject a fault."
-                                                    : "Edited: " + model_.edits;
+                                                     : "Click a client, a server, a link or a clock to inject a fault.";
     if (room > ui_.em(6))
       ImGui::GetWindowDrawList()->AddText({at_.x, at_.y + ui_.em(0.25F)}, packed(ui_.look.quiet),
                                           cut_to(ui_.metrics, Face::text, text, room).c_str());

@@ -82,7 +82,7 @@ void add_examples(FormAnswer& answer, const Findings& found) {
     const bool repeats_tick = repeats_a_tick(example->incident);
     scenario.title =
         repeats_tick ? fmt::format("{}, and runs the tick again after the release: no check sees this duplicate", cause)
-                     : fmt::format("{}: one job of your system. The Lab varies this job alone", cause);
+                     : fmt::format("{}: one job of your system. The editor varies this job alone", cause);
     answer.causes.push_back(
         {fmt::format("{}: {}", option.is_present && !answer.system.has_guessed_ttl ? "Today" : "As advised", lock),
          fmt::format("{}: {} a month", cause, count_words(found.by_cause.at(i))),
