@@ -4,6 +4,8 @@
 
 #include <algorithm>
 #include <cmath>
+#include <set>
+#include <tuple>
 
 #include "sim/analysis/index/wording.hpp"
 #include "viz/editor/fault_edits.hpp"
@@ -25,6 +27,9 @@ class MessageHandles::Plot {
   }
   [[nodiscard]] std::string name(std::uint32_t index) const {
     return fmt::format("{}'s {}", model.trace().name_of(trip(index).from), message_name(*model.recording, trip(index)));
+  }
+  [[nodiscard]] bool is_folded(std::size_t lane) const {
+    return model.shown_folding() != nullptr && model.shown_folding()->is_hidden[lane] != 0;
   }
 
   [[nodiscard]] double time_at(float x) const {
@@ -61,30 +66,37 @@ class MessageHandles::Plot {
   }
 };
 
-/// The nearest head stands also for the messages that have no room beside it.
+/// The nearest end of an arrow stands also for the messages that have no room there, such as a request's reply.
 void MessageHandles::list_at(const Plot& plot, Point pointer) {
-  constexpr std::size_t listed_max = 8, read_max = 20'000;
+  constexpr std::size_t listed_max = 8, read_max = 500;
   const float reach = plot.em / 2;
   listed_.clear();
   float least = reach;
+  std::uint16_t lane = no_lane;
   for (const std::uint32_t index : plot.picture.drawn) {
-    const Point head = plot.point_of(plot.arrow(index).arrived, plot.arrow(index).to);
-    const float distance = std::hypot(head.x - pointer.x, head.y - pointer.y);
-    if (distance >= least || plot.arrow(index).is_lost) continue;
-    least = distance;
-    head_ = head;
-    listed_ = {index};
+    const Arrow& arrow = plot.arrow(index);
+    for (const auto& [time, on] : {std::pair(arrow.arrived, arrow.to), std::pair(arrow.sent, arrow.from)}) {
+      const Point end = plot.point_of(time, on);
+      if (const float distance = std::hypot(end.x - pointer.x, end.y - pointer.y);
+          distance < least && plot.picture.layout.lanes.contains(end))
+        std::tie(least, head_, lane) = std::tuple(distance, end, on);
+    }
   }
-  if (listed_.empty()) return;
-  const std::uint32_t drawn = listed_.front();
+  if (lane == no_lane) return;
   const std::int64_t from = std::llround(plot.time_at(head_.x - reach)),
                      to = std::llround(plot.time_at(head_.x + reach));
   const auto [first, last] = plot.model.recording->scene.arrows_between(from, to);
-  for (auto i = static_cast<std::uint32_t>(last); i-- > first && listed_.size() < listed_max && last - i < read_max;)
-    if (const Arrow& arrow = plot.arrow(i); i != drawn && arrow.to == plot.arrow(drawn).to && !arrow.is_lost &&
+  for (auto i = static_cast<std::uint32_t>(first); i < last && listed_.size() < read_max; ++i)
+    if (const Arrow& arrow = plot.arrow(i); arrow.to == lane && !arrow.is_lost && !plot.is_folded(arrow.from) &&
                                             from <= arrow.arrived && arrow.arrived <= to)
       listed_.push_back(i);
-  std::sort(listed_.rbegin(), listed_.rend());
+  std::reverse(listed_.begin(), listed_.end());
+  std::stable_partition(listed_.begin(), listed_.end(), [&](std::uint32_t i) { return !plot.arrow(i).is_ordinary; });
+  // Of a client's retries, the last is enough.
+  std::set<std::string> names;
+  std::erase_if(listed_,
+                [&](std::uint32_t i) { return plot.arrow(i).is_ordinary && !names.insert(plot.name(i)).second; });
+  listed_.resize(std::min(listed_.size(), listed_max));
 }
 
 std::uint32_t MessageHandles::draw_list(const Plot& plot, Ui& ui, Point pointer) {
@@ -95,7 +107,8 @@ std::uint32_t MessageHandles::draw_list(const Plot& plot, Ui& ui, Point pointer)
   wide += 2 * pad;
   const Area& room = plot.picture.layout.plot;
   const float left = std::min(head_.x - ui.em(), room.right - wide);
-  const float top = head_.y + pad + high <= room.bottom ? head_.y + pad : head_.y - pad - high;
+  // Tooltips open below.
+  const float top = head_.y - pad - high >= room.top ? head_.y - pad - high : head_.y + pad;
   list_ = {left, top, left + wide, top + high};
   const auto under = list_.contains(pointer) ? static_cast<std::size_t>((pointer.y - top) / row) : 0;
   const std::uint32_t chosen = listed_[std::min(under, listed_.size() - 1)];
@@ -129,8 +142,7 @@ void MessageHandles::drag(const Plot& plot, Ui& ui, std::uint32_t arrow, Point p
     ui.ask("view.zoom-out", fmt::format("{} 0", 1 + std::min(ImGui::GetIO().DeltaTime, 0.1F)));
   Sheet sheet;
   sheet.clip(room);
-  if (start.y > -room.bottom * 100)
-    sheet.line(start, end, ui.look.accent, ui.em(0.12F));  // its lane may be folded away
+  sheet.line(start, end, ui.look.accent, ui.em(0.12F));
   sheet.disc(end, ui.em(0.3F), ui.look.accent);
   sheet.unclip();
   plot.show(sheet, ui);

@@ -26,7 +26,7 @@ class MessageHandles {
 
   RecordingPtr::weak_type run_;        // whose Scene::arrows the indexes are of
   View view_;                          // in which they were listed
-  std::vector<std::uint32_t> listed_;  // that end at one spot, the last first
+  std::vector<std::uint32_t> listed_;  // that end at one spot, the last first, and retries after all others
   Point head_;
   Area list_;
   std::optional<std::uint32_t> held_;

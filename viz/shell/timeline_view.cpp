@@ -158,7 +158,8 @@ void TimelineView::take_pointer(const Model& model, Ui& ui) {
                                                                    : MessageId();
   if (model.is_editing && fault_handles_.is_pointed_at() && !is_held)
     ImGui::SetTooltip("Drag to move it; drag an end to stretch it");
-  else if (under != nullptr && !is_held && !message_handles_.is_pointed_at())
+  else if (under != nullptr && !is_held &&
+           !(message_handles_.is_pointed_at() && model.recording->fact(under->fact).kind == FactKind::message_sent))
     explain(model, ui, *under);
 }
 
