@@ -34,10 +34,9 @@ void wrap_notes(std::vector<Note>& notes, std::size_t rows, float width, float h
   }
 }
 
-/// Without the one that the clock shows.
 std::vector<Note> notes_in_box(const BoxState& state, std::size_t badges) {
   std::vector<Note> notes = state.notes;
-  std::erase_if(notes, [&](const Note& note) { return !state.offset.empty() && note.text.back() == state.offset; });
+  std::erase_if(notes, [](const Note& note) { return note.is_pictured; });
   if (state.badges.size() > badges) notes.push_back({{fmt::format("+{} more locks", state.badges.size() - badges)}});
   return notes;
 }

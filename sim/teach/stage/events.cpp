@@ -180,16 +180,20 @@ class EventTeller {
 
   /// A client that shuts down ends its session first, and goes with the reply.
   void tell_farewell(const Fact& end) {
-    for (const exports::Exchange& exchange : told_.story.exchanges) {
-      const exports::Trip& request = told_.story.trips[exchange.trip];
-      if (exchange.client != end.process || exchange.life.end != end.at || request.resource ||
-          exchange.end != exports::Exchange::End::answered || !expires_by_leader())
-        continue;
-      const std::string name = picture::message_name(recording_, request);
-      add(fault, request.sent_fact, say("{} is about to shut down, and sends {}", told_.name(end.process), name))
-          .messages = {message_of(request, name)};
-      steps_.back().first_fact = 0;
-    }
+    const std::vector<exports::Exchange>& all = told_.story.exchanges;
+    const auto later = std::partition_point(all.begin(), all.end(), [&](auto& one) { return one.life.begin < end.at; });
+    const auto last = std::find_if(std::make_reverse_iterator(later), all.rend(),
+                                   [&](auto& one) { return one.client == end.process; });
+    if (!expires_by_leader() || last == all.rend() || last->life.end != end.at ||
+        last->end != exports::Exchange::End::answered)
+      return;
+    const exports::Trip& request = told_.story.trips[last->trip];
+    if (request.resource) return;
+    const std::string name = picture::message_name(recording_, request);
+    Draft& step =
+        add(fault, request.sent_fact, say("{} is about to shut down, and sends {}", told_.name(end.process), name));
+    step.messages = {message_of(request, name)};
+    step.first_fact = 0;
   }
 
   /// On a server that is up, and by that server's clock.

@@ -18,6 +18,7 @@ void add_departures(const Scope& scope, std::vector<Draft>& steps) {
     if (now.kind != Detail::Kind::queue || scope.log.is_shared(now.lock)) continue;
     const Detail* const before = std::exchange(queues[{now.server, now.lock}], &now);
     if (before == nullptr || now.extra != 1 || now.value + 1 != before->value) continue;
+    if (now.fact > scope.recording.fact_at(now.at)) continue;  // no event goes with it, so no picture could show it
     const auto gone =
         std::mismatch(before->queue.begin(), before->queue.end(), now.queue.begin(), now.queue.end()).first;
     if (gone == before->queue.begin() || gone == before->queue.end() || !gone->client || !scope.has(gone->client))

@@ -24,6 +24,7 @@ struct Note {
   Wordings text;
   picture::Tone tone = picture::Tone::plain;
   std::optional<Check> check{};  ///< whose violation it marks
+  bool is_pictured = false;      ///< by a clock or a boundary, so only the description has it
 };
 
 using picture::Halt;

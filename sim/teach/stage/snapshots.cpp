@@ -425,7 +425,7 @@ class Snapshots::Writer {
           fmt::format("{:.3g} % {}", std::abs(static_cast<double>(rate)) / 1e7, rate > 0 ? "fast" : "slow");
       out.notes.push_back({{"clock " + speed, speed}, Tone::world});
     } else if (is_off) {
-      out.notes.push_back({{"clock " + skew, skew}, Tone::world});
+      out.notes.push_back({.text = {"clock " + skew}, .tone = Tone::world, .is_pictured = true});
     }
     if (std::chrono::abs(state.last_jump) >= 50ms && std::chrono::abs(state.last_jump - out.skew) >= 50ms)
       out.notes.push_back(
@@ -633,6 +633,7 @@ class Snapshots::Writer {
       for (const std::size_t other : others) names.push_back(out_.boxes[other].name);
       const std::string all = fmt::format("{}", fmt::join(names, ", "));
       out_.boxes[box].notes.push_back({{"partitioned from " + all, "cut from " + all, "partitioned"}, Tone::world});
+      out_.boxes[box].notes.back().is_pictured = cast_.boxes[box].role != Role::client;
     }
   }
 

@@ -152,6 +152,7 @@ TEST_CASE("a story has the words of its service and of its question") {
   CHECK_THAT(story_of("redisson-lost-reply"), ContainsSubstring("(hold count 2)"));
   CHECK_THAT(story_of("failover-loses-the-lock"), ContainsSubstring("copy of alice's key never reaches r1 and r2"));
   const std::string queue = story_of("zookeeper-middle-leaves");
+  CHECK(queue.find("about to shut down") == queue.rfind("about to shut down"));
   std::size_t at = 0;
   for (const char* const part : {"carol's lock request queues behind bob's znode.", "bob is about to shut down",
                                  "bob's znode leaves", "carol a watch event", "carol enters", "is violated"}) {
