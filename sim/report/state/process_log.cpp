@@ -237,23 +237,29 @@ Replies ProcessLog::replies_to(AcquisitionId call, Phase phase) const {
   const std::vector<exports::Trip>& trips = recording_.story.trips;
   const std::vector<const exports::Exchange*>& all = requests_[served.client.value];
   std::map<ProcessId, const exports::Exchange*> attempt;
-  std::int64_t round = 0;
+  const exports::Trip* before = nullptr;
   for (auto one =
            std::partition_point(all.begin(), all.end(), [&](auto* of) { return trips[of->trip].sent_fact < begin; });
        one != all.end() && trips[(*one)->trip].sent_fact < end.fact; ++one) {
     const exports::Trip& request = trips[(*one)->trip];
     if (request.acquisition != call || (phase == Phase::asking && words_of(request.operation).use != Use::locking))
       continue;
-    if (std::exchange(round, request.round) != request.round ||
-        (phase == Phase::asking && attempt.contains(request.to)))
+    // A lock that goes from node to node may ask one several times in a row.
+    if (before != nullptr && (before->round != request.round ||
+                              (phase == Phase::asking && before->to != request.to && attempt.contains(request.to))))
       attempt.clear();
+    before = &request;
     attempt[request.to] = *one;
   }
+  std::set<MessageId> unread;
+  // Of the replies of one instant, a client may need only the first.
+  for (std::size_t i = end.fact; i < recording_.fact_count() && recording_.fact(i).at == end.at; ++i)
+    if (const Fact& fact = recording_.fact(i); fact.kind == FactKind::message_delivered) unread.insert(fact.message);
   Replies replies{.asked = attempt.size()};
   for (const auto& [node, exchange] : attempt) {
     if (!exchange->reply || exchange->end != exports::Exchange::End::answered || exchange->life.end > end.at) continue;
     const Fact& reply = recording_.fact(trips[*exchange->reply].sent_fact);
-    if (reply.outcome == Outcome::unknown && reply.extra == 0) continue;
+    if (unread.contains(reply.message) || (reply.outcome == Outcome::unknown && reply.extra == 0)) continue;
     ++replies.received;
     replies.positive += reply.outcome == Outcome::yes ? 1U : 0U;
     replies.errors += reply.extra != 0 ? 1U : 0U;

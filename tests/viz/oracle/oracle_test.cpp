@@ -10,6 +10,7 @@
 #include "sim/services/list/words.hpp"
 #include "sim/teach/course/course.hpp"
 #include "tests/support/quick.hpp"
+#include "tests/support/random_redlock.hpp"
 #include "tests/viz/oracle/statements.hpp"
 #include "tests/viz/story/told_run.hpp"
 #include "viz/story/inspection.hpp"
@@ -74,6 +75,17 @@ class Comparison {
       while (read <= moment.fact) service.read(recording_.fact(read++));
       for (const StateTable& table : service.tables(moment.at)) compare_table(table, truth);
     }
+  }
+
+  void compare_narration() {
+    const picture::Narration narration = picture::narrate(picture::told(recording_), {.sentences = 60});
+    std::set<Instant> instants;
+    for (const picture::Sentence& one : narration.sentences) instants.emplace(one.at, recording_.fact_at(one.at));
+    const std::map<Instant, Truth> truths = truth_at(recording_, instants);
+    for (const picture::Sentence& one : narration.sentences)
+      for (const Statement& said : statements_in_narration(one.text, one.fact, recording_.trace(),
+                                                           truths.at({one.at, recording_.fact_at(one.at)})))
+        expect(said.kind, said.holds, one.text);
   }
 
   /// With those that `lockstep run` prints.
@@ -334,6 +346,7 @@ void compare_run(const picture::RecordingPtr& recording, Findings& findings) {
     Comparison comparison(run, findings);
     comparison.compare(moments, every);
     comparison.compare_counts();
+    if (telling == Telling::full) comparison.compare_narration();
   }
 }
 
@@ -386,6 +399,15 @@ TEST_CASE("so does each step of the lessons, and a step that stops before a rest
   }
   findings.require_none({"stage TTL", "stage role"});
   CHECK(halfway.wrong.contains("stage key"));
+}
+
+TEST_CASE("the narration of a quorum counts the replies that its client had") {
+  Findings findings;
+  for (std::uint64_t seed = 0; seed < quick::or_full(60U, 600U); ++seed) {
+    const Walkthrough run(picture::record(testing::random_redlock(seed)), Telling::story);
+    Comparison(run, findings).compare_narration();
+  }
+  findings.require_none({"narration of a quorum", "narration of replies", "narration of a holder"});
 }
 
 TEST_CASE("so does each step of runs with random faults") { compare_random_runs(quick::or_full(12U, 1U), 2); }

@@ -3,6 +3,9 @@
 #include <algorithm>
 #include <regex>
 #include <sstream>
+#include <utility>
+
+#include "sim/services/list/words.hpp"
 
 namespace lockstep::oracle {
 namespace {
@@ -53,7 +56,50 @@ class Reader {
     return {{"note of an error", has_arrived}};
   }
 
+  std::vector<Statement> read_narration(const std::string& text, std::size_t fact) {
+    std::smatch m;
+    if (reads(text, "@ (?:is still in the critical section|still believes it holds)", m))
+      out_.push_back({"narration of a holder", !of(m[1]).holds.empty()});
+    if (reads(text, "^@ resumes", m))
+      out_.push_back({"narration of a pause", trace_.facts()[fact].kind == FactKind::resumed});
+    if (reads(text, R"( acquires \S+ on (\d+ of \d+) nodes)", m))
+      out_.push_back({"narration of a quorum", m[1] == replies_before(fact, FactKind::granted)});
+    if (reads(text, R"(gets a reply from only (\d+ of \d+) nodes)", m))
+      out_.push_back({"narration of replies", m[1] == replies_before(fact, FactKind::released)});
+    if (reads(text, "but gets no reply", m))
+      out_.push_back({"narration of no reply", replies_before(fact, FactKind::released).starts_with("0 ")});
+    return out_;
+  }
+
  private:
+  /// "3 of 5": the nodes whose reply to its last request the client has read when the call of that fact returns. For a
+  /// grant, only those that gave it the lock count.
+  std::string replies_before(std::size_t told, FactKind end) const {
+    const Fact& call = trace_.facts()[told];
+    const bool is_grant = end == FactKind::granted;
+    std::map<ProcessId, MessageId> requests;
+    std::int64_t round = 0;
+    std::set<MessageId> sent, arrived, given_up;
+    for (const Fact& fact : trace_.facts().subspan(is_grant ? 0 : told)) {
+      if (fact.kind == end && fact.acquisition == call.acquisition) break;
+      if (fact.kind == FactKind::message_sent && fact.peer == call.process &&
+          (is_grant ? fact.outcome == Outcome::yes : fact.outcome != Outcome::unknown || fact.extra != 0))
+        sent.insert(fact.message);
+      if (fact.process != call.process) continue;
+      if (fact.kind == FactKind::message_sent && fact.acquisition == call.acquisition &&
+          trace_.role_of(fact.peer) == Role::node && (!is_grant || words_of(fact.operation).use == Use::locking)) {
+        if (std::exchange(round, fact.extra) != fact.extra) requests.clear();
+        requests[fact.peer] = fact.message;
+      }
+      if (fact.kind == FactKind::message_delivered) arrived.insert(fact.message);
+      if (fact.kind == FactKind::request_timed_out) given_up.insert(fact.message);
+    }
+    const auto count = std::count_if(requests.begin(), requests.end(), [&](const auto& one) {
+      return sent.contains(one.second) && arrived.contains(one.second) && !given_up.contains(one.second);
+    });
+    return std::to_string(count) + " of " + std::to_string(requests.size());
+  }
+
   ProcessId id_of(const std::string& name) const {
     for (std::uint32_t id = 1; id < truth_.size(); ++id)
       if (trace_.name_of(ProcessId(id)) == name) return ProcessId(id);
@@ -93,10 +139,20 @@ class Reader {
     out_.push_back({kind, is_named ? !answers.contains(false) : answers.contains(true)});
   }
 
+  bool is_next_in_queue(ProcessId first, ProcessId next) const {
+    const auto are_they = [&](ProcessId a, ProcessId b) { return a == first && b == next; };
+    for (const TrueProcess& server : truth_)
+      for (const TrueRecord& record : server.records)
+        if (std::adjacent_find(record.queue.begin(), record.queue.end(), are_they) != record.queue.end()) return true;
+    return false;
+  }
+
   void read_request(const std::string& clause, ProcessId client) {
     std::smatch m;
     if (reads(clause, "(?:since|because of|behind|finds) @'s %", m))
       expect_record("sentence of a refusal", clause, id_of(m[1]), m[2], true);
+    if (reads(clause, "queues behind @'s", m))
+      out_.push_back({"sentence of a queue", is_next_in_queue(id_of(m[1]), client)});
     if (reads(clause, "(?:creates|takes|acquires|takes over|overwrites) (?:the|\\S+'s) %", m))
       expect_record("sentence of an acquire", clause, client, m[1], clause.find("gone at once") == std::string::npos);
     else if (reads(clause, "(?:deletes|frees|releases) (?:the|@'s) %", m))
@@ -145,6 +201,11 @@ class Reader {
 
 std::vector<Statement> statements_in(const std::string& sentence, const Trace& trace, const Truth& truth) {
   return Reader(trace, truth).read_sentence(sentence);
+}
+
+std::vector<Statement> statements_in_narration(const std::string& sentence, std::size_t fact, const Trace& trace,
+                                               const Truth& truth) {
+  return Reader(trace, truth).read_narration(sentence, fact);
 }
 
 std::vector<Statement> statements_in_note(const std::string& note, ProcessId box, const Trace& trace,
