@@ -257,6 +257,7 @@ class Runner {
       connections_.close(process, fields);
     } else if (action.kind == "response") {
       recorders_.note_response(process, fields);
+      record_.secrets.add_from_text(fields.value("details", ""));
     } else if (action.kind == "assertion") {
       record_.assertions.push_back({fields.at("at"), fields.at("values"), fields.at("reads")});
     } else if (action.kind == "exit") {

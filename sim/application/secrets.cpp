@@ -156,6 +156,9 @@ void Secrets::add_named(std::string_view name, std::string_view value) {
   if (lowered == "token" && value.size() < 8) return;                                // "invalid token: expired"
   if (lowered.ends_with("authorization")) value.remove_prefix(value.find(' ') + 1);  // the scheme stays
   if (lowered.ends_with("cookie")) add(bare_value(value.substr(value.find('=') + 1)));
+  // A request has several cookies, where a response has one and its attributes.
+  for (std::size_t at = 0; lowered == "cookie" && (at = value.find('=', at) + 1) != 0;)
+    if (const std::string_view one = bare_value(value.substr(at)); one.size() >= 8) add(one);
   add(value);
 }
 

@@ -39,6 +39,23 @@ step $pytest test_covered.py -p xdist.plugin -p pytest_cov.plugin -p pytest_repo
 step "$python" -m json.tool --json-lines run.jsonl
 says log test_ordinary
 
+cat >test_logs.py <<'TEST'
+import logging.handlers
+log = logging.getLogger("worker")
+log.addHandler(logging.handlers.RotatingFileHandler("rotated.log", maxBytes=40, backupCount=1))
+log.addHandler(logging.FileHandler("delayed.log", "w", delay=True))
+
+def test_ordinary():
+    log.error("ordinary")
+
+def test_simulated(sim):
+    sim.processes(lambda: [log.error("simulated %s", sim.redis.incr("n")) for _ in range(9)])
+    sim.explore("", max_runs=3)
+TEST
+rm -f rotated.log
+step $pytest test_logs.py
+for file in rotated.log delayed.log; do says $file ordinary; done
+
 cat >test_killed.py <<'TEST'
 def test_killed(sim):
     sim.processes(lambda: [sim.redis.incr("n") for _ in range(50)], count=3)

@@ -70,7 +70,7 @@ export type Action =
   | { do: "close"; socket: number }
   | Report
   | (RecorderRequest & { call: number; at: string })
-  | { do: "response"; call: number; text: string }
+  | { do: "response"; call: number; text: string; details: string }
   | { do: "explore" | "exit" }
   | { do: "assertion"; at: string; values: string; reads: boolean }
   | { do: "fail"; message: string; at: string; traceback: string }

@@ -92,7 +92,8 @@ class HttpConnection:
             errors.fail(f"the handler of {self._service} has answered {status}, so each retry with that idempotency "
                         f"key would get it again: use the option fails={status} instead")
         text = f"{status} {body[:100].decode(errors='replace')}".removesuffix(" {}")
-        self._process.actions.append({"do": "response", "call": reply["call"], "text": text})
+        self._process.actions.append({"do": "response", "call": reply["call"], "text": text,
+                                      "details": f"{headers}\n{body[:20_000].decode(errors='replace')}"})
         self._send(h11.Data(data=b"" if parts[0] == "HEAD" else body), h11.EndOfMessage())
         if self._parser.our_state is not h11.DONE:
             return self._client.on_closed()

@@ -8,6 +8,7 @@ sees under the file's name. New files are real, and so is what is appended to a 
 import builtins
 import errno
 import io
+import logging.handlers
 import math
 import os
 import pathlib
@@ -88,6 +89,21 @@ class Overlay:
         vars(builtins)["open"] = vars(io)["open"] = functions["open"] = _Redirected(self, open, _uses_by_mode)
         if accessor := getattr(pathlib, "_normal_accessor", None):  # Python 3.10
             vars(accessor).update(functions)
+        self._protect_logs()
+
+    def _protect_logs(self) -> None:
+        """Simulated processes may log. Each would rotate or truncate the real file again, in every run."""
+        real_open = logging.FileHandler._open
+
+        def open_log(handler: logging.FileHandler) -> Any:
+            before, self._protects_since = self._protects_since, 0.0
+            try:
+                return real_open(handler)
+            finally:
+                self._protects_since = before
+
+        logging.FileHandler._open = open_log  # type: ignore[method-assign, assignment]
+        logging.handlers.BaseRotatingHandler.emit = logging.FileHandler.emit  # type: ignore[method-assign]
 
     def on_import(self, name: str, module: Any) -> None:
         if name == "sqlite3":

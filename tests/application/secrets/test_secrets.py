@@ -12,7 +12,8 @@ def hidden(name: str) -> str:
 
 
 def test_services(sim: Simulation) -> None:
-    bank = sim.http("bank.example", lambda request: {"access_token": hidden("response")})
+    bank = sim.http("bank.example", lambda request: (
+        200, {"access_token": hidden("response")}, {"Set-Cookie": f"id={hidden('cookie')}; Path=/"}))
     mail = sim.recorder()
     sim.redis.set("stripe:api_key", hidden("stored"))
     psycopg.connect(sim.postgres_url, autocommit=True).execute(
@@ -30,6 +31,7 @@ def test_services(sim: Simulation) -> None:
         sim.redis.eval("redis.call('hset', KEYS[1], 'password', ARGV[1])", 1, "user:2", hidden("script"))
         sim.redis.eval("return redis.call('get', KEYS[1]) == ARGV[1]", 1, "stripe:api_key", hidden("compared"))
         sim.redis.sadd("api_keys", hidden("member"))
+        sim.redis.set("id", hidden("cookie"))
         mail.record(os.environ["MAIL_API_KEY"], password="QZQZ-literal", token=1234567890, lock_token="holder-a1b2c3")
         requests.post("https://bank.example/token", params={"api_key": hidden("query")},
                       data={"client_secret": hidden("body")}, headers={"Authorization": "Bearer " + hidden("header")})

@@ -73,7 +73,8 @@ class HttpService {
     if (first && [429, 503].includes(status)) {
       this.#refuse(`${status}, so each retry with that idempotency key would get it again: use the option { fails: ${status} } instead`);
     }
-    caller.actions.push({ do: "response", call, text: oneLine(`${status} ${body === "{}" ? "" : Buffer.from(body)}`, 100) });
+    const details = `${JSON.stringify(reply.headers)}\n${Buffer.from(body).toString("utf8", 0, 20_000)}`;
+    caller.actions.push({ do: "response", call, text: oneLine(`${status} ${body === "{}" ? "" : Buffer.from(body)}`, 100), details });
     return reply;
   }
 
