@@ -7,7 +7,6 @@
 #include "algorithms/lua/lua_lock.hpp"
 #include "algorithms/redis/fencing.hpp"
 #include "algorithms/user/lock_call.hpp"
-#include "sim/services/redis/argv/command_table.hpp"
 #include "sim/services/redis/command_payloads.hpp"
 
 namespace lockstep {
@@ -72,10 +71,7 @@ std::string add_terms_of_scenario(const LockOptions& options, Terms& terms) {
   return "";
 }
 
-bool is_redis_command(std::string_view name) {
-  const redis::CommandSpec* container = nullptr;
-  return redis::find_command({&name, 1}, container) != nullptr || container != nullptr;
-}
+bool is_redis_command(std::string_view name) { return redis::is_command_name(name); }
 
 KeyHint key_hint_of(const Payload& payload, std::string_view lock) {
   const auto* command = dynamic_cast<const redis::CommandPayload*>(&payload);

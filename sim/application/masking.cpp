@@ -55,6 +55,7 @@ std::size_t encoded_bytes(std::string_view text, std::string_view secret) {
     if (word.empty()) return *ends.begin() + escapes_at(text.substr(*ends.begin()), signs);
     std::set<std::size_t> further;
     for (const std::size_t from : ends) {
+      if (!signs.empty() && from < text.size() && is_plain(text[from])) continue;  // each escape begins with a sign
       const std::string_view window = text.substr(from, signs.size() * escape_bytes_max + word.size());
       for (std::size_t at = window.find(word); at != std::string_view::npos; at = window.find(word, at + 1))
         further.insert(from + at + word.size());

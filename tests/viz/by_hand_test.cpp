@@ -69,11 +69,6 @@ TEST_CASE("each puzzle is solved by clicks, graded, and fixed", "[viz]") {
     CHECK(student.app().marks().find("puzzle/fix/1") == nullptr);
     student.play(puzzle_solutions.at(puzzle->name()));
     student.save_png(artefact("puzzle-" + puzzle->name() + ".png"));
-    for (const auto& [action, file] : {std::pair("view.link", "/mine.txt"), {"lab.save", "/mine.json"}}) {
-      REQUIRE(student.perform(action, state + file));
-      student.settle();
-      CHECK(grading::grade(puzzle->exercise, state + file).reason == "");
-    }
     for (const bool is_right : {false, true})
       for (std::size_t i = 0; i < puzzle->fixes.size(); ++i) {
         if (puzzle->fixes[i].is_right != is_right) continue;
@@ -83,6 +78,11 @@ TEST_CASE("each puzzle is solved by clicks, graded, and fixed", "[viz]") {
         CHECK((!begins.empty() && std::count(begins.begin(), begins.end(), TrueTime::max()) == 0));
       }
     CHECK(!student.violates(puzzle->exercise.goal.sometimes.front()));
+    for (const auto& [action, file] : {std::pair("view.link", "/mine.txt"), {"lab.save", "/mine.json"}}) {
+      REQUIRE(student.perform(action, state + file));
+      student.settle();
+      CHECK(grading::grade(puzzle->exercise, state + file).reason == "");
+    }
     student.tap("puzzle/onward");
   }
   CHECK(student.model().shows_course);
@@ -105,6 +105,20 @@ TEST_CASE("a quorum's requests are handled together or singly, and Undo returns 
   user.play("deliver/alice>E");
   CHECK(user.model().sentence.starts_with("On E, alice's"));
   user.play("restart; drop/alice>A; next:SET NX PX to A is sent again");
+}
+
+TEST_CASE("the headline warns of a run that ends before a move does", "[viz]") {
+  for (const auto& [begin, end] : {std::pair("pause/alice", "resume/alice"), {"hold/alice>n1", "deliver/alice>n1"}}) {
+    Scheduler user;
+    REQUIRE(user.perform("scenario.new"));
+    user.settle();
+    for (const char* move : {begin, end}) {
+      user.tap("by-hand");
+      user.play(move);
+      user.tap("present");
+      CHECK((user.app().marks().find("headline/unfired") != nullptr) == (move == begin));
+    }
+  }
 }
 
 TEST_CASE("a held message is still held when fencing shifts the times, and in a link", "[viz]") {

@@ -23,6 +23,8 @@ std::unique_ptr<Panel> make_editor_panel(LabDeskPtr lab);
 std::unique_ptr<Panel> make_lua_panel(LabDeskPtr lab);
 std::unique_ptr<Panel> make_partition_panel(LabDeskPtr lab);
 std::unique_ptr<Panel> make_draft_panel(LabDeskPtr lab);
+/// In viz/schedule.
+std::unique_ptr<Panel> make_schedule_panel(LabDeskPtr lab);
 std::unique_ptr<Panel> make_tour_panel();
 
 void add_lab_actions(ActionList& list, const LabDeskPtr& lab);

@@ -1,7 +1,6 @@
 #include "viz/shell/panels.hpp"
 
 #include "viz/panels/lab_panels.hpp"
-#include "viz/schedule/schedule_panel.hpp"
 
 namespace lockstep::viz {
 

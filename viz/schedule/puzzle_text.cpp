@@ -36,7 +36,7 @@ void draw_puzzle(const ScheduleDesk& desk, const Model& model, Ui& ui, bool& sho
   if (state.is_changed)
     return ui.words("This edit is not a move of the puzzle. Undo it, or start again.", Face::text, ui.look.danger_text);
   if (state.won && (state.fix != nullptr || state.won == desk.run()->recording)) {
-    if (state.fix == nullptr) ui.words("You have broken it. " + puzzle.why, Face::text, ui.look.good);
+    ui.words("You have broken it. " + puzzle.why, Face::text, state.fix == nullptr ? ui.look.good : ui.look.quiet);
     draw_fixes(state, ui);
     if (model.is_puzzle_solved && (model.has_seen_course || !has_threads) &&
         tapped(ui, "puzzle/onward", "Next puzzle \u2192"))

@@ -88,6 +88,11 @@ void ScheduleDesk::add_actions(ActionList& list) {
               if (calm.faults.empty()) version.erase("faults");
               go_on(model, puzzle_.puzzle ? lab_->branches().root() : version, "without the moves", TrueTime());
             }});
+  list.add({.name = "puzzle.solution",
+            .title = "Puzzle: back to your solution, without a fix",
+            .run = [this](Model&, const std::string&) {
+              if (puzzle_.won && puzzle_.fix != nullptr) lab_->go_to(winning_version_);
+            }});
   list.add({"puzzle.fix",
             "Puzzle: try a fix",
             {},
@@ -146,8 +151,10 @@ void ScheduleDesk::follow(Model& model) {
     model.set_cursor(events_->next({}).value_or(TrueTime()));
   if (lab_->current_run() != nullptr) cursors_[version] = model.cursor.at;
   if (is_new || situation_.at != model.cursor.at) describe(model.cursor.at);
-  if (puzzle_.puzzle && puzzle_.fix == nullptr && puzzle_.reached && *puzzle_.reached <= situation_.at)
+  if (puzzle_.puzzle && puzzle_.fix == nullptr && puzzle_.reached && *puzzle_.reached <= situation_.at) {
     puzzle_.won = run_->recording;
+    if (lab_->current_run() != nullptr) winning_version_ = version;
+  }
   if (puzzle_.won && (puzzle_.puzzle->fixes.empty() || (puzzle_.fix != nullptr && puzzle_.fix->is_right)))
     model.is_puzzle_solved = true;
   model.sentence.clear();
@@ -169,7 +176,7 @@ void ScheduleDesk::follow_puzzle() {
 }
 
 void ScheduleDesk::describe(TrueTime at) {
-  constexpr std::size_t instants_told = 5;
+  constexpr std::size_t instants_told = 8;
   const schedule::Moves moves = moves_at(at);
   situation_ = {.at = at,
                 .sentences = events_->sentences(at, instants_told),
@@ -216,7 +223,11 @@ void ScheduleDesk::pick_fix(Model& model, const std::string& number) {
       if (same.left_out > 0)
         model.notice =
             fmt::format("Left out {}: this lock has no such message or process.", counted(same.left_out, "move"));
-      const std::optional<TrueTime> again = puzzle_.puzzle->reached_at(*picture::record(same.scenario));
+      const RecordingPtr fixed = picture::record(same.scenario);
+      // Where it fails again, or else where the store prevents that.
+      std::optional<TrueTime> again = puzzle_.puzzle->reached_at(*fixed);
+      for (const exports::StoreAccess& access : fixed->story.accesses)
+        if (!again && !access.accepted) again = access.at;
       go_on(model, to_json(same.scenario), fix.label,
             again.value_or(puzzle_.puzzle->reached_at(*puzzle_.won).value_or(TrueTime()) + 100ms));
     } catch (const RunError& error) {

@@ -74,6 +74,7 @@ class ScheduleDesk {
 
   std::shared_ptr<LabDesk> lab_;
   std::uint64_t opening_ = 0;
+  std::size_t winning_version_ = 0;
   std::unique_ptr<const stage::Walkthrough> run_;
   std::unique_ptr<const schedule::Events> events_;
   Situation situation_;

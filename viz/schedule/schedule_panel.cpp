@@ -1,11 +1,12 @@
-#include "viz/schedule/schedule_panel.hpp"
-
+// Stepping by hand. The app draws this panel in place of the presenter's screen.
 #include "sim/analysis/index/wording.hpp"
 #include "sim/kernel/ascii.hpp"
 #include "sim/kernel/phrases.hpp"
+#include "viz/panels/lab_panels.hpp"
 #include "viz/schedule/schedule_parts.hpp"
 #include "viz/shell/column.hpp"
 #include "viz/shell/controls.hpp"
+#include "viz/story/doubts.hpp"
 
 namespace lockstep::viz {
 namespace {
@@ -171,7 +172,10 @@ class SchedulePanel final : public Panel {
     ui.words(fmt::format("Nothing more happens by itself before the run ends at {}.",
                          stage::length_text(run.story.end.since_zero())),
              Face::text, ui.look.fault);
-    if (desk_.puzzle().puzzle == nullptr) ui.words("With these moves: " + run.conclusion);
+    if (const std::string doubt = doubt_about(run); !doubt.empty())
+      ui.words(doubt + '.', Face::text, ui.look.fault);
+    else if (desk_.puzzle().puzzle == nullptr)
+      ui.words("With these moves: " + run.conclusion);
   }
 
   /// The newest first.

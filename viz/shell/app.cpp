@@ -82,6 +82,8 @@ bool App::perform(const std::string& action, const std::string& argument) {
   const Action* found = actions_.find(action);
   if (found == nullptr) return false;
   model.notice.clear();
+  // What a student hands in is the solution of a puzzle, and not the fix that is being tried.
+  if (model.is_scheduling() && (action == "lab.save" || action == "scenario.save-as" || action == "view.link")) perform("puzzle.solution");
   found->run(model, argument);
   return true;
 }

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <cmath>
 #include <iterator>
 #include <utility>
 
@@ -105,6 +106,7 @@ void Model::fit_activity() {
 }
 
 void Model::show(RecordingPtr next) {
+  if (is_puzzle_solved) draft.clear();
   keep_draft(std::exchange(draft, ""));
   ++openings;
   whole = nullptr;
@@ -137,7 +139,7 @@ void Model::replace(RecordingPtr next, bool continues_drag) {
   show_end();
   const double begin = axis.time(view.begin), end = axis.time(view.end);
   const bool was_all = view.begin <= axis.first() && view.end >= axis.last();
-  is_fit_due_ = view == fitted_;
+  is_fit_due_ = std::abs(view.length() - fitted_.length()) <= fitted_.length() / 100;  // a selection may have panned it
   const RecordingPtr before = std::exchange(recording, std::move(next));
   if (!continues_drag || previous == nullptr) previous = before;
   // The new run may number its processes differently, or lack this one.

@@ -12,20 +12,12 @@
 #include "viz/shell/meter.hpp"
 #include "viz/shell/present_view.hpp"
 #include "viz/shell/stepping.hpp"
+#include "viz/story/doubts.hpp"
 
 namespace lockstep::viz {
 
-/// Empty: all have fired.
-static std::string unfired_faults_of(const Run& run) {
-  std::vector<std::size_t> numbers;
-  for (std::size_t i = 0; i < run.fault_begins.size(); ++i)
-    if (run.fault_begins[i] == TrueTime::max()) numbers.push_back(i + 1);
-  if (numbers.size() > 1) return fmt::format("{} faults never fired", numbers.size());
-  return numbers.empty() ? "" : fmt::format("Fault {} never fired", numbers.front());
-}
-
 static void draw_title(const Model& model, Ui& ui, const std::string& title, ImVec2 at, float wide) {
-  const std::string warning = model.hides_end() || is_cut_short(*model.recording) ? "" : unfired_faults_of(model.recording->run);
+  const std::string warning = model.hides_end() || is_cut_short(*model.recording) ? "" : doubt_about(*model.recording);
   ImGui::SetCursorScreenPos(at);
   ui.words(cut_to(ui.metrics, Face::title, title, wide - ui.metrics.width(Face::strong, warning)), Face::title, ui.look.ink);
   if (!model.edits.empty()) ui.mark("headline/edits");
@@ -34,7 +26,7 @@ static void draw_title(const Model& model, Ui& ui, const std::string& title, ImV
   ImGui::SetCursorScreenPos({ImGui::GetItemRectMax().x + ui.em(), at.y + ui.em(0.25F)});
   ui.words(warning, Face::strong, ui.look.danger_text);
   ui.mark("headline/unfired");
-  explain_item(ui, "Its time or trigger did not come in this run, so the verdict says nothing about it.");
+  explain_item(ui, "The verdict covers only what has happened in this run. The editor has the faults, and under Run its length.");
 }
 
 void draw_headline(const Model& model, Ui& ui, const Area& area) {
@@ -110,7 +102,7 @@ void draw_headline(const Model& model, Ui& ui, const Area& area) {
        cut_to(ui.metrics, Face::text, reason.empty() ? scenario.question : "How: " + reason + ".", wide - ui.em(1.4F)),
        reason.empty() ? ui.look.quiet : ui.look.ink);
   ImGui::SetCursorScreenPos({left, y});
-  if (ImGui::InvisibleButton("headline", {std::max(1.0F, wide), ui.em(1.3F)}))
+  if (ImGui::InvisibleButton("headline", {std::max(1.0F, wide), ui.em(2.6F)}))
     ui.ask("select.fact", std::to_string(told.fact));
   ui.mark("headline");
   explain_item(ui, plain_words(model, told) + (reason.empty() ? "" : "\nHow: " + reason + "."));

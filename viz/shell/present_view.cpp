@@ -7,6 +7,7 @@
 #include <set>
 
 #include "viz/shell/draw_sheet.hpp"
+#include "viz/story/doubts.hpp"
 
 namespace lockstep::viz {
 namespace {
@@ -181,6 +182,10 @@ stage::Caption PresentView::caption(const Model& model) const {
         model.is_read_only() ? "" : "Next shows each step. Click or tap a box, a link or a clock to inject a fault."};
   if (shows_lesson_) return {scenario.question, Tone::plain, scenario.lesson, true};
   const stage::Step& step = run_->steps[before - 1];
+  if (const std::string doubt =
+          before == run_->steps.size() && !model.edits.empty() ? doubt_about(*model.recording) : "";
+      !doubt.empty())
+    return {step.text + ' ' + doubt + '.', step.tone == Tone::good ? Tone::plain : step.tone, step.detail};
   if (before == run_->steps.size() && step.tone == Tone::good && !model.edits.empty())
     return {step.text + " That holds for this timing only: drag a fault, or press Find a failure.", Tone::plain,
             step.detail};

@@ -31,6 +31,7 @@ struct OutputPayload : Payload {
   std::string text() const override;
 };
 
+bool is_command_name(std::string_view name);
 /// What a server writes when it refuses a request with this error.
 RespReply error_reply(ReplyError error);
 /// The number that stands for a string value in the trace.

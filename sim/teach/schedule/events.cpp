@@ -21,6 +21,22 @@ bool is_worth_a_stop(const Fact& fact) {
   return words_of(fact.kind).is_turn;
 }
 
+bool is_down_at(const exports::Story& story, ProcessId server, TrueTime at) {
+  return std::any_of(story.conditions.begin(), story.conditions.end(), [&](const exports::Condition& one) {
+    return one.process == server && one.kind == exports::Condition::Trouble::crashed && one.span.begin <= at &&
+           (one.lasts || at < one.span.end);
+  });
+}
+
+/// A name of several ordinary words would be read as part of the sentence.
+std::string label_in_sentence(const stage::Scope& scope, const exports::Trip& trip) {
+  const std::string label = label_of(scope, trip);
+  return !trip.is_reply && label.find(' ') != std::string::npos &&
+                 std::any_of(label.begin(), label.end(), [](char c) { return c >= 'a'; })
+             ? '"' + label + '"'
+             : label;
+}
+
 }  // namespace
 
 TrueTime handled_at(const exports::Story& story, const exports::Trip& trip) {
@@ -72,7 +88,8 @@ void Events::add_deadlines() {
         one.end == exports::Exchange::End::timed_out && is_shown(story_.trips[one.trip]))
       events_.push_back({one.life.end, timeout, i, 1});
   for (std::size_t i = 0; i < story_.keys.size(); ++i)
-    if (story_.keys[i].end == exports::KeyLease::End::expired)
+    if (story_.keys[i].end == exports::KeyLease::End::expired &&
+        !is_down_at(story_, story_.keys[i].node, story_.keys[i].life.end))
       events_.push_back({story_.keys[i].life.end, expiry, i, 1});
   for (std::size_t i = 0; i < story_.holds.size(); ++i)
     for (const TimeSpan& span : story_.holds[i].lapses) events_.push_back({span.begin, lapse, i, SIZE_MAX});
@@ -151,7 +168,7 @@ Events::Wording Events::wording_of(const Event& event) const {
   switch (event.kind) {
     case Event::Kind::timeout: {
       const exports::Exchange& one = story_.exchanges[event.index];
-      return {fmt::format("{}'s {} to ", name(one.client), label_of(scope_, story_.trips[one.trip])),
+      return {fmt::format("{}'s {} to ", name(one.client), label_in_sentence(scope_, story_.trips[one.trip])),
               {name(one.server)},
               " times out"};
     }
@@ -186,18 +203,23 @@ Events::Wording Events::wording_of_message(const Event& event) const {
   const exports::Trip& trip = story_.trips[event.index];
   const exports::Exchange* const exchange = exchange_of(story_, trip);
   const bool is_reply = trip.is_reply && exchange != nullptr;
-  const std::string label = label_of(scope_, trip), from = name(trip.from), to = name(trip.to);
+  const std::string label = label_in_sentence(scope_, trip), from = name(trip.from), to = name(trip.to);
   if (event.kind == Event::Kind::sending && !is_reply) return {fmt::format("{} sends {} to ", from, label), {to}};
   if (event.kind == Event::Kind::sending) {
-    const stage::Effect effect = stage::effect_of(scope_, *exchange);
+    const stage::Effect effect = known_effect_of(scope_, *exchange);
     const std::string words = stage::effect_words(scope_, *exchange, effect);
     if (effect.kind >= stage::Effect::Kind::reads) return {words};
-    return {"On ", {from}, fmt::format(", {}'s {} {}", to, label_of(scope_, story_.trips[exchange->trip]), words)};
+    return {
+        "On ", {from}, fmt::format(", {}'s {} {}", to, label_in_sentence(scope_, story_.trips[exchange->trip]), words)};
   }
   const char* const fate = event.kind == Event::Kind::arrival ? " arrives"
                            : event.kind == Event::Kind::loss  ? " is lost"
                                                               : " is sent again";
-  if (is_reply) return {fmt::format("The reply \"{}\" from ", label), {from}, " to " + to + fate};
+  if (is_reply)
+    return {label == "reply" || label == "notification" ? "The " + label + " from "
+                                                        : fmt::format("The reply \"{}\" from ", label),
+            {from},
+            " to " + to + fate};
   return {fmt::format("{}'s {} to ", from, label), {to}, fate};
 }
 

@@ -6,7 +6,6 @@
 #include <tuple>
 
 #include "sim/services/list/words.hpp"
-#include "sim/teach/stage/effect.hpp"
 
 namespace lockstep::schedule {
 namespace {
@@ -97,11 +96,23 @@ std::vector<std::vector<Flight>> grouped(const exports::Story& story, const std:
   return groups;
 }
 
+stage::Effect known_effect_of(const stage::Scope& scope, const exports::Exchange& exchange) {
+  stage::Effect effect = stage::effect_of(scope, exchange);
+  if (effect.kind == stage::Effect::Kind::no_change &&
+      stage::name_of_request(scope, scope.recording.story.trips[exchange.trip]).words.empty())
+    effect.kind = stage::Effect::Kind::answered;
+  return effect;
+}
+
 std::string label_of(const stage::Scope& scope, const Trip& trip) {
   const exports::Exchange* const exchange = exchange_of(scope.recording.story, trip);
   std::string name(name_of(trip.operation));
   if (exchange == nullptr) return trip.resource && name == "stream" ? "replication" : name;
-  if (trip.is_reply) return stage::reply_label(scope, *exchange, stage::effect_of(scope, *exchange));
+  if (trip.is_reply) {
+    const stage::Effect effect = known_effect_of(scope, *exchange);
+    if (effect.kind != stage::Effect::Kind::answered) return stage::reply_label(scope, *exchange, effect);
+    return scope.log.service().watches.has(trip.operation) ? "notification" : "reply";
+  }
   if (trip.operation == store::op::write_fenced) return fmt::format("write {}, token {}", trip.value, trip.token);
   if (trip.operation == store::op::write) return fmt::format("write {}", trip.value);
   if (!words_of(trip.operation).has_payload || trip.value == 0) return name;

@@ -173,9 +173,17 @@ std::vector<Move> Moves::of_flights(const std::vector<Flight>& flights) const {
       moves.push_back({kind, flights});
   };
   offer(Move::Kind::hold, [this](const Flight& one) { return can_hold(one); });
-  offer(Move::Kind::deliver, [this](const Flight& one) {
+  const auto is_overtaken = [&](const Flight& one) {
+    return std::any_of(flights_.begin(), flights_.end(), [&](const Flight& other) {
+      const bool is_chosen =
+          std::any_of(flights.begin(), flights.end(), [&](auto& it) { return it.trip == other.trip; });
+      return !is_chosen && other.state <= Flight::State::resent && !can_hold(other) &&
+             std::pair(end_of(*other.trip), other.trip->sent_fact) < std::pair(end_of(*one.trip), one.trip->sent_fact);
+    });
+  };
+  offer(Move::Kind::deliver, [&](const Flight& one) {
     if (one.state == Flight::State::held) return in_force(fault_of(FaultKind::stall, *one.trip), now_).has_value();
-    return one.state <= Flight::State::resent && end_of(*one.trip) != TrueTime::max();
+    return one.state <= Flight::State::resent && end_of(*one.trip) != TrueTime::max() && !is_overtaken(one);
   });
   offer(Move::Kind::drop, [this](const Flight& one) {
     const exports::Trip& trip = *one.trip;

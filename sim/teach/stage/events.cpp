@@ -10,7 +10,6 @@
 #include "sim/analysis/index/key_deadline.hpp"
 #include "sim/analysis/index/wording.hpp"
 #include "sim/check/words.hpp"
-#include "sim/model/process.hpp"
 #include "sim/services/list/words.hpp"
 #include "sim/trace/raft_facts.hpp"
 
@@ -243,7 +242,8 @@ class EventTeller {
     } else if (fact.kind == FactKind::extension_failed) {
       if (fact.outcome != Outcome::no && failed_renewals_.insert(fact.acquisition).second)
         add(warning, i, say("{}'s renewal fails", who));
-    } else if (fact.kind == FactKind::crashed && static_cast<Ending>(fact.value) == Ending::shutdown) {
+    } else if (fact.kind == FactKind::crashed &&
+               scope_.log.after(fact.process, scope_.recording.fact_at(fact.at), fact.at).has_shut_down) {
       tell_farewell(fact);
     } else if (fact.kind == FactKind::job_begun) {
       add(job, i, say("{} begins job {}", who, fact.value));

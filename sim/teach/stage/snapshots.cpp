@@ -94,7 +94,8 @@ class Snapshots::Writer {
 
   BoxState own_state(const Box& box) {
     const ProcessId process = box.members.front();
-    const ProcessState state = state_of(process);
+    ProcessState state = state_of(process);
+    if (state.read && moment_.has_every_message && awaits_read(process)) state.read.reset();
     BoxState out{.name = name(process), .halt = state.halt};
     if (box.role == Role::client) {
       add_claims(out, state, box.colour);
@@ -146,6 +147,10 @@ class Snapshots::Writer {
       out.notes.push_back({{fmt::format("error from {}: {}", name(fact.process), error),
                             fmt::format("error: {}", error), "got an error"},
                            Tone::world});
+    } else if (const Fact& before = *(&fact - 1); wants_lock && fact.kind == FactKind::request_timed_out &&
+                                                  before.kind == fact.kind && before.process == fact.process &&
+                                                  before.at == fact.at) {
+      out.notes.push_back({{"several requests timed out", "timed out"}, Tone::world});
     } else if (wants_lock) {
       out.notes.push_back(
           {fact.kind == FactKind::request_timed_out
@@ -153,6 +158,17 @@ class Snapshots::Writer {
                : Wordings{"no reply from " + name(fact.peer), "no reply"},
            Tone::world});
     }
+  }
+
+  /// The store may have answered, but the reply is still in flight.
+  bool awaits_read(ProcessId client) const {
+    constexpr int requests_read_max = 2000;
+    auto request = std::partition_point(story_.exchanges.begin(), story_.exchanges.end(),
+                                        [this](const auto& one) { return one.life.begin <= moment_.at; });
+    for (int i = 0; i < requests_read_max && request != story_.exchanges.begin(); ++i)
+      if (--request; request->client == client && story_.trips[request->trip].operation == store::op::read)
+        return request->life.end > moment_.at || request->end != exports::Exchange::End::answered;
+    return false;
   }
 
   void add_claims(BoxState& out, const ProcessState& state, std::size_t colour) const {

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/kernel/ascii.hpp"
+#include "sim/services/redis/argv/command_table.hpp"
 #include "sim/services/redis/data.hpp"
 #include "sim/services/redis/errors.hpp"
 #include "sim/services/redis/lock_service.hpp"
@@ -32,6 +33,11 @@ std::string OutputPayload::text() const {
   std::string line;
   for (const RespReply& value : values) line += (line.empty() ? "" : ", ") + to_text(value);
   return abbreviated(line, 80);
+}
+
+bool is_command_name(std::string_view name) {
+  const CommandSpec* container = nullptr;
+  return find_command({&name, 1}, container) != nullptr || container != nullptr;
 }
 
 RespReply error_reply(ReplyError refusal) {
