@@ -9,7 +9,6 @@
 #include "sim/input/units.hpp"
 #include "sim/scenario/format/vocabulary.hpp"
 #include "sim/scenario/format/write.hpp"
-#include "viz/editor/process_edits.hpp"
 
 namespace lockstep::viz {
 namespace {
@@ -250,8 +249,11 @@ void collect_clocks(Collector& collector, const Json& json, const Scenario& scen
     const Json::json_pointer at = Json::json_pointer("/nodes/override") / node.name;
     if (!is_shared || !is_single) collector.clocks(json.contains(at) ? json[at] : Json(), nodes, at.to_string(), node.name);
   }
-  for (const ClientEntry& client : clients_in(json))
-    collector.clocks(json[Json::json_pointer(client.pointer)], {}, client.pointer, client.name);
+  for (const char* group : {"clients", "populations"}) {
+    if (!json.contains(group)) continue;
+    for (const auto& client : json[group].items())
+      collector.clocks(client.value(), {}, (Json::json_pointer() / group / client.key()).to_string(), client.key());
+  }
   if (json.contains("jobs")) collector.clocks(json["jobs"], {}, "/jobs", "workers");
   if (json.contains("sentinels")) collector.clocks(json["sentinels"], {}, "/sentinels", "sentinels");
   if (const Json store = json.value("storage", Json()); store.contains("wall_clock") || store.contains("monotonic_clock"))
