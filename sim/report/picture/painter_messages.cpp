@@ -28,6 +28,15 @@ constexpr std::size_t series_min = 16;
 /// So many get a label.
 constexpr std::size_t labelled_max = 60;
 
+/// It is still being sent into a partition when the run ends, or waits behind one that is.
+bool never_gets_through(const exports::Story& story, const Arrow& arrow) {
+  const exports::Trip& trip = story.trips[arrow.trip];
+  return arrow.is_under_way && std::any_of(story.cuts.begin(), story.cuts.end(), [&trip](const exports::Cut& cut) {
+           return cut.lasts && !cut.is_held && cut.span.begin <= trip.sent &&
+                  std::count(cut.links.begin(), cut.links.end(), exports::Cut::Link{trip.from, trip.to}) > 0;
+         });
+}
+
 }  // namespace
 
 /// The lost transmissions, along the sender's own lane. Returns where the last one leaves.
@@ -58,7 +67,7 @@ void Painter::paint_arrow(const Arrow& arrow, double seen, bool has_label) {
   Point end{x(clock_of(to), arrow.arrived), arrow_end_on(to, layout_.boxes[arrow.to])};
   const bool is_pair = in_.pointed_at && trip.message == in_.pointed_at;
   const bool is_chosen = is_selected(trip.sent_fact) || is_pair;
-  const bool is_lost = arrow.is_lost || (arrow.is_in_vain && !in_.every_message && !in_.details);
+  const bool is_lost = arrow.is_lost || (!in_.details && (in_.every_message ? never_gets_through(in_.recording.story, arrow) : arrow.is_in_vain));
   use(is_lost ? Sign::lost_message : Sign::message);
   const float thick = is_chosen ? em(0.16F) : em(0.085F);
   // Nobody knows when it would have arrived: as soon as most do.
@@ -137,7 +146,7 @@ std::string Painter::arrow_words(const Arrow& arrow) const {
     if ((trip.round != 0 && !trip.is_reply) || (trip.is_reply && trip.outcome == Outcome::yes && !trip.ignored)) return "";
     words = trip.is_reply ? trip.outcome == Outcome::yes ? "yes" : trip.outcome == Outcome::no ? "no" : ""
                           : std::string(lockstep::name_of(trip.operation));
-  } else if (arrow.is_lost || (arrow.is_in_vain && !in_.every_message)) {
+  } else if (arrow.is_lost || (in_.every_message ? never_gets_through(in_.recording.story, arrow) : arrow.is_in_vain)) {
     return "";  // the cross tells it
   } else {
     if (arrow.resent)
