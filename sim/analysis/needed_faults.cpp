@@ -107,7 +107,11 @@ class FaultTest {
         without_needless_ = std::move(again);
         return;
       }
-      if (std::none_of(run_.violations.begin(), run_.violations.end(), is_this)) needed_[fault] = false;
+      const auto from = [this](TrueTime at) {
+        return std::partition_point(run_.violations.begin(), run_.violations.end(),
+                                    [at](const Violation& other) { return other.at < at; });
+      };
+      if (needed_[fault] && std::none_of(from(one.at - 100ms), from(one.at + 100ms), is_this)) needed_[fault] = false;
     }
   }
 

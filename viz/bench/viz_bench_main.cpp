@@ -114,9 +114,10 @@ void time_stage(const std::string& name) {
 
   robot.perform("schedule.toggle");
   robot.perform("schedule.first");
-  say("  stepping by hand", time_frames(robot, 100, [&](int i) {
-        if (i % 10 == 0) robot.app().perform("schedule.next");
-      }));
+  frames = time_frames(robot, 100, [&](int i) {
+    if (i % 10 == 0) robot.app().perform("schedule.next");
+  });
+  std::cout << fmt::format("{:<44} median {:6.2f} ms, worst {:6.2f} ms\n", "  stepping by hand", frames.median, frames.worst);
   robot.perform("schedule.first");
   times.clear();
   for (int i = 0; i < 60 && times.size() < 10; ++i) {

@@ -44,13 +44,17 @@ std::string wrapped(std::string_view text, const FontMetrics& metrics, Face face
   if (metrics.width(face, text) <= wide && text.find('\n') == std::string_view::npos) return std::string(text);
   std::string out;
   std::size_t line = 0;  // where the present line begins
+  float taken = 0;       // of that line, up to the last word
   for (std::size_t at = 0; at < text.size();) {
     std::size_t end = std::min(text.find_first_of(" \n", at), text.size());
     if (end < text.size() && text[end] == ' ') {
       const std::size_t next = std::min(text.find_first_of(" \n", end + 1), text.size());
       if (is_unit(text.substr(end + 1, next - end - 1))) end = next;
     }
-    if (at > line && metrics.width(face, text.substr(line, end - line)) > wide) {
+    taken = at > line ? taken + metrics.width(face, text.substr(at - 1, end - at + 1)) : metrics.width(face, text.substr(at, end - at));
+    // The sum has rounding errors, so near the end the line is measured whole.
+    if (at > line && taken > wide - 1 && metrics.width(face, text.substr(line, end - line)) > wide) {
+      taken = metrics.width(face, text.substr(at, end - at));
       const std::string_view full = text.substr(line, at - line);
       out.append(full.substr(0, full.find_last_not_of(' ') + 1)) += '\n';
       line = at;

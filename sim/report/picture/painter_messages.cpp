@@ -178,15 +178,19 @@ void Painter::paint_messages() {
   const auto [first, last] = scene_.arrows_between(from, to);
   const auto is_on_screen = [&](const Arrow& arrow) { return arrow.arrived >= from && is_between_shown_lanes(arrow); };
   if (!in_.details) {
-    const auto from_arrow = std::lower_bound(scene_.notable.begin(), scene_.notable.end(), static_cast<std::uint32_t>(first));
-    const auto to_arrow = std::lower_bound(from_arrow, scene_.notable.end(), static_cast<std::uint32_t>(last));
+    auto from_arrow = std::lower_bound(scene_.notable.begin(), scene_.notable.end(), static_cast<std::uint32_t>(first));
+    auto to_arrow = std::lower_bound(from_arrow, scene_.notable.end(), static_cast<std::uint32_t>(last));
     const auto count = static_cast<std::size_t>(to_arrow - from_arrow);
     const bool is_crowd = count > notable_max;
+    if (is_crowd) {
+      from_arrow = std::lower_bound(scene_.dangerous.begin(), scene_.dangerous.end(), static_cast<std::uint32_t>(first));
+      to_arrow = std::lower_bound(from_arrow, scene_.dangerous.end(), static_cast<std::uint32_t>(last));
+    }
     std::size_t drawn = 0;
     std::map<std::pair<std::uint16_t, std::uint16_t>, float> lost, delivered;  // from afar, where the last one between two lanes was
     for (auto at = from_arrow; at != to_arrow && drawn < notable_max; ++at) {
       const Arrow& arrow = scene_.arrows[*at];
-      if ((is_crowd && arrow.weight != Weight::danger) || !is_on_screen(arrow)) continue;
+      if (!is_on_screen(arrow)) continue;
       if (in_.from_afar && arrow.weight != Weight::danger) {
         if (arrow.is_ordinary) continue;
         if (arrow.is_lost) {

@@ -159,6 +159,7 @@ class Scene {
   std::vector<std::int64_t> arrived_by;  ///< the latest arrival of arrows [0, i]
   std::vector<std::uint32_t> lost;       ///< indexes of the arrows that were lost, or went unread
   std::vector<std::uint32_t> notable;    ///< indexes of the arrows that a calm picture has
+  std::vector<std::uint32_t> dangerous;  ///< those of them that led to a violation
   std::size_t folded = 0;                ///< requests in the middle of many tries, which a calm picture leaves out
   std::vector<Round> rounds;             ///< by begin
   std::vector<Flag> flags;               ///< by time

@@ -82,6 +82,7 @@ void SceneBuilder::add_arrows() {
     if (arrow.is_lost || trip.ignored || !trip.losses.empty() || trip.arrivals.size() > 1)
       scene_.lost.push_back(narrow(scene_.arrows.size()));
     if (arrow.weight != Weight::calm) scene_.notable.push_back(narrow(scene_.arrows.size()));
+    if (arrow.weight == Weight::danger) scene_.dangerous.push_back(narrow(scene_.arrows.size()));
     const std::int64_t before = scene_.arrived_by.empty() ? 0 : scene_.arrived_by.back();
     scene_.arrived_by.push_back(std::max(before, arrow.arrived));
     scene_.arrows.push_back(arrow);
