@@ -255,7 +255,8 @@ TEST_CASE("scripts of 0.6.0 find their actions and controls") {
                   "do ghost.drop\nexpect first-difference none\nclick editor/undo\nwait\nclick tab/why\nclick why/0\n"
                   "click tab/branches\nclick branches/1\nwait\nexpect violations 0\nclick tab/lab\nclick "
                   "lab/seed-next\nwait\nexpect seed 2\n",
-                  "script") == "");
+                  "script")
+          .empty());
 }
 
 TEST_CASE("an Enter that is over before the next frame is not lost") {

@@ -81,7 +81,7 @@ TEST_CASE("each puzzle is solved by clicks, graded, and fixed", "[viz]") {
     for (const auto& [action, file] : {std::pair("view.link", "/mine.txt"), {"lab.save", "/mine.json"}}) {
       REQUIRE(student.perform(action, state + file));
       student.settle();
-      CHECK(grading::grade(puzzle->exercise, state + file).reason == "");
+      CHECK(grading::grade(puzzle->exercise, state + file).reason.empty());
     }
     student.tap("puzzle/onward");
   }
@@ -118,6 +118,29 @@ TEST_CASE("the headline warns of a run that ends before a move does", "[viz]") {
       user.tap("present");
       CHECK((user.app().marks().find("headline/unfired") != nullptr) == (move == begin));
     }
+  }
+}
+
+TEST_CASE("a pause between GET and DEL stays there with fencing, or else the headline warns", "[viz]") {
+  for (const bool is_placed : {true, false}) {
+    Scheduler user;
+    const auto act = [&user](const char* action, const char* argument) {
+      REQUIRE(user.perform(action, argument));
+      user.settle();
+    };
+    act("scenario.new", "");
+    act("client.add", "");
+    act("lab.set", "/algorithm/name=set-get-del");
+    if (is_placed) {
+      act("fault.place", "pause alice 3007ms");
+      act("fault.stretch", "0 8500ms");
+    } else {
+      act("lab.set", R"(/faults=[{"at": "3007ms", "pause": "alice", "for": "8500ms"}])");
+    }
+    REQUIRE(user.violates(Check::foreign_release));
+    act("lab.set", "/algorithm/fencing=true");
+    CHECK(user.violates(Check::foreign_release) == is_placed);
+    CHECK((user.app().marks().find("headline/unfired") == nullptr) == is_placed);
   }
 }
 

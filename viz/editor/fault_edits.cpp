@@ -5,7 +5,10 @@
 #include <utility>
 
 #include "sim/input/units.hpp"
+#include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/format/vocabulary.hpp"
+#include "sim/scenario/format/write.hpp"
+#include "sim/scenario/triggers.hpp"
 #include "viz/editor/process_edits.hpp"
 #include "viz/lab/hand.hpp"
 
@@ -30,7 +33,38 @@ Duration within_run(const Json& scenario, Duration at) {
   return std::max(Duration(0), std::min(at, run_length(scenario) * 99 / 100));
 }
 
-Edit with_new_fault(Json scenario, const Json& fault) {
+/// A request takes so little time that any edit would shift it away from a fixed time. So a fault that strikes its
+/// client during one waits for that request. `others`: the scenario without the fault.
+Json bound_to_request(Json fault, const Json& others) {
+  constexpr Duration request_max = 100ms;
+  const FaultWord& word = *word_of_fault(fault);
+  const Json target = fault[std::string(word.name)];
+  const std::optional<Duration> at = duration_at(fault, "at");
+  const std::optional<Scenario> scenario = read_scenario_json(others, "scenario", "").scenario;
+  if (!at || !scenario || !target.is_string() || (word.kind != FaultKind::stop && word.kind != FaultKind::crash))
+    return fault;
+  Run seen;
+  try {
+    seen = run(*scenario, {.until = *at, .events_max = 10'000});
+  } catch (const RunError&) {
+    return fault;  // too long to repeat during a drag
+  }
+  const std::span<const Fact> facts = seen.trace.facts();
+  for (std::size_t i = facts.size(); i-- > 0 && *at - facts[i].at.since_zero() < request_max;) {
+    if (!facts[i].process || seen.trace.name_of(facts[i].process) != target.get<std::string>()) continue;
+    if (facts[i].kind != FactKind::message_sent || seen.trace.role_of(facts[i].process) != Role::client ||
+        facts[i].at.since_zero() == *at)
+      break;
+    fault.erase("at");
+    fault["when"] = to_json(FaultSpec{.when = trigger_for(seen.trace, i), .processes = {""}})["when"];
+    fault["after"] = format_duration(*at - facts[i].at.since_zero());
+    break;
+  }
+  return fault;
+}
+
+Edit with_new_fault(Json scenario, const Json& placed) {
+  const Json fault = bound_to_request(placed, scenario);
   return checked_edit(with_fault(std::move(scenario), fault), describe_fault(fault));
 }
 
@@ -97,6 +131,8 @@ Edit with_fault_moved(Json scenario, std::size_t index, Duration at, const std::
   fault["at"] = time;
   Json& target = fault[std::string(word_of_fault(fault)->name)];
   if (!process.empty() && target.is_string()) target = process;
+  // An exercise may allow only another time.
+  if (!scenario.contains("exercise")) fault = bound_to_request(fault, without_fault(scenario, index));
   std::string note = describe_fault(fault);
   return checked_edit(std::move(scenario), std::move(note));
 }

@@ -43,7 +43,7 @@ Edit with_fault_placed(Json scenario, std::string_view tool, const std::string& 
 Edit with_partition(Json scenario, const std::vector<std::string>& one_side, const std::vector<std::string>& other_side,
                     Duration at);
 
-/// A trigger is replaced by the fixed time. `process`, if not empty, becomes the target of a fault that has only one.
+/// A trigger is replaced by that time. `process`, if not empty, becomes the target of a fault that has only one.
 Edit with_fault_moved(Json scenario, std::size_t index, Duration at, const std::string& process);
 Edit with_fault_length(Json scenario, std::size_t index, Duration length);
 

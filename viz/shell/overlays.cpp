@@ -17,7 +17,7 @@
 namespace lockstep::viz {
 
 static void draw_title(const Model& model, Ui& ui, const std::string& title, ImVec2 at, float wide) {
-  const std::string warning = model.hides_end() || is_cut_short(*model.recording) ? "" : doubt_about(*model.recording);
+  const std::string warning = model.hides_end() || is_cut_short(*model.recording) ? "" : !model.shifted_fault.empty() && !model.edits.empty() ? model.shifted_fault : doubt_about(*model.recording);
   ImGui::SetCursorScreenPos(at);
   ui.words(cut_to(ui.metrics, Face::title, title, wide - ui.metrics.width(Face::strong, warning)), Face::title, ui.look.ink);
   if (!model.edits.empty()) ui.mark("headline/edits");

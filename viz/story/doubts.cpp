@@ -4,7 +4,42 @@
 
 #include <algorithm>
 
+#include "sim/scenario/triggers.hpp"
+
 namespace lockstep::viz {
+namespace {
+
+/// The client's last sending or grant by then, in any round of its retries.
+TriggerSpec step_of_client(const picture::Recording& recording, const std::string& client, TrueTime at) {
+  for (std::size_t i = recording.fact_at(at); i > 0; --i) {
+    const Fact& fact = recording.fact(i);
+    if ((fact.kind != FactKind::message_sent && fact.kind != FactKind::granted) ||
+        recording.trace().role_of(fact.process) != Role::client || recording.trace().name_of(fact.process) != client)
+      continue;
+    const TriggerSpec step = trigger_for(recording.trace(), i);
+    return {.fact = step.fact, .operation = step.operation, .command = step.command};
+  }
+  return {};
+}
+
+}  // namespace
+
+std::string shifted_fault(const picture::Recording& before, const picture::Recording& after) {
+  constexpr std::size_t faults_max = 10;
+  const std::vector<FaultSpec>& faults = after.scenario.faults;
+  // Another lock has other steps anyway.
+  if (faults != before.scenario.faults || before.scenario.algorithm.name != after.scenario.algorithm.name ||
+      before.scenario.algorithm.extension != after.scenario.algorithm.extension || before.run.seed != after.run.seed)
+    return "";
+  for (std::size_t i = 0; i < std::min(faults.size(), faults_max); ++i) {
+    const std::vector<std::string>& targets = faults[i].groups.empty() ? faults[i].processes : faults[i].groups[0];
+    if (!faults[i].at || !faults[i].at->is_constant() || targets.size() != 1) continue;
+    const TrueTime at(faults[i].at->base());
+    if (step_of_client(before, targets[0], at) != step_of_client(after, targets[0], at))
+      return fmt::format("Fault {} now strikes {} at another step", i + 1, targets[0]);
+  }
+  return "";
+}
 
 std::string doubt_about(const picture::Recording& recording) {
   using Trouble = exports::Condition::Trouble;

@@ -10,4 +10,7 @@ namespace lockstep::viz {
 /// "Fault 2 never fired", "The run ends while alice is paused". Empty: there is no such thing.
 std::string doubt_about(const picture::Recording& recording);
 
+/// "Fault 1 now strikes alice at another step": it has a fixed time, and an edit has shifted its client's requests.
+std::string shifted_fault(const picture::Recording& before, const picture::Recording& after);
+
 }  // namespace lockstep::viz
