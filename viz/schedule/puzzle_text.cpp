@@ -38,6 +38,11 @@ void draw_puzzle(const ScheduleDesk& desk, const Model& model, Ui& ui, bool& sho
   if (state.won && (state.fix != nullptr || state.won == desk.run()->recording)) {
     ui.words("You have broken it. " + puzzle.why, Face::text, state.fix == nullptr ? ui.look.good : ui.look.quiet);
     draw_fixes(state, ui);
+    if (const Recording& run = *desk.run()->recording;
+        state.fix != nullptr && state.fix->is_right && !state.reached && run.headline)
+      ui.words(fmt::format("This fix does not prevent the other violation here: {}.",
+                           title_of(run.run.violations[*run.headline].check)),
+               Face::text, ui.look.quiet);
     if (model.is_puzzle_solved && (model.has_seen_course || !has_threads) &&
         tapped(ui, "puzzle/onward", "Next puzzle \u2192"))
       ui.ask("puzzle.next");

@@ -15,6 +15,7 @@ namespace {
 std::string state_of_flight(const schedule::Flight& flight, TrueTime now) {
   using enum schedule::Flight::State;
   if (flight.state == lost) return "lost; sent again in " + exports::short_length(flight.resent_at - now);
+  if (flight.state == blocked) return "blocked by a partition";
   return flight.state == held          ? "held"
          : flight.state == held_behind ? "held behind an earlier one"
          : flight.state == resent      ? "sent again"

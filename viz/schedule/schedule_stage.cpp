@@ -42,7 +42,10 @@ std::vector<PlacedMessage> place_messages(const ScheduleDesk& desk, const stage:
     const schedule::Flight& flight = row.flights.front();
     const std::size_t from = cast.box_of(flight.trip->from), to = cast.box_of(flight.trip->to);
     if (from == stage::no_box || to == stage::no_box || from == to || flight.state == held_behind) continue;
-    const char* const state = flight.state == lost ? "lost" : flight.state >= held ? "held" : "";
+    const char* const state = flight.state == lost      ? "lost"
+                              : flight.state == blocked ? "blocked"
+                              : flight.state >= held    ? "held"
+                                                        : "";
     PlacedMessage message{&row, layout.curve(from, to, 0.4F * layout.em)};
     message.colour = flight.state >= held                    ? look.fault
                      : cast.boxes[from].role == Role::client ? look.client(cast.boxes[from].colour)

@@ -43,7 +43,7 @@ TrueTime handled_at(const exports::Story& story, const exports::Trip& trip) {
   const exports::Exchange* const exchange = exchange_of(story, trip);
   if (trip.is_reply || exchange == nullptr || !exchange->reply || trip.arrivals.empty()) return end_of(trip);
   const TrueTime replied = story.trips[*exchange->reply].sent;
-  return replied - end_of(trip) < 200us ? std::max(replied, end_of(trip)) : end_of(trip);
+  return replied - end_of(trip) < prompt_reply ? std::max(replied, end_of(trip)) : end_of(trip);
 }
 
 Events::Events(const stage::Scope& scope) : scope_(scope), story_(scope.recording.story) {
@@ -139,7 +139,16 @@ std::vector<Sentence> Events::sentences(TrueTime at, std::size_t instants) const
   const auto end = after(at);
   auto begin = end;
   for (; instants > 0 && begin != events_.begin(); --instants) begin = after((begin - 1)->at - Duration(1));
-  return merged({end - std::min(end - begin, events_max), end});
+  std::vector<Event> told(end - std::min(end - begin, events_max), end);
+  // A request that has just arrived is no longer in flight, and its reply has not told of it yet.
+  for (auto soon = end; soon != events_.end() && soon->at - at < prompt_reply && soon - end < events_max; ++soon) {
+    if (soon->kind != Event::Kind::sending || !story_.trips[soon->index].is_reply) continue;
+    if (const exports::Exchange* const exchange = exchange_of(story_, story_.trips[soon->index]);
+        exchange != nullptr && end_of(story_.trips[exchange->trip]) <= at &&
+        handled_at(story_, story_.trips[exchange->trip]) == soon->at)
+      told.push_back({at, Event::Kind::arrival, exchange->trip});
+  }
+  return merged(told);
 }
 
 std::vector<Sentence> Events::merged(const std::vector<Event>& events) const {

@@ -16,6 +16,8 @@ struct Sentence {
   bool is_violation = false;
 };
 
+inline constexpr Duration prompt_reply = 200us;
+
 /// When a message has arrived, and has been answered if the server does that at once.
 TrueTime handled_at(const exports::Story& story, const exports::Trip& trip);
 

@@ -22,6 +22,14 @@ const exports::Cut* stall_of(const exports::Story& story, const Trip& trip, True
   return nullptr;
 }
 
+/// From before it was sent until then.
+bool is_cut_since(const exports::Story& story, const Trip& trip, TrueTime at) {
+  return std::any_of(story.cuts.begin(), story.cuts.end(), [&](const exports::Cut& cut) {
+    return !cut.is_held && cut.span.begin < trip.sent && (cut.lasts || at < cut.span.end) &&
+           std::count(cut.links.begin(), cut.links.end(), Link{trip.from, trip.to}) > 0;
+  });
+}
+
 }  // namespace
 
 bool is_shown(const Trip& trip) { return !is_routine(trip.operation) && trip.from != trip.to; }
@@ -63,8 +71,10 @@ std::vector<Flight> flights_at(const picture::Recording& recording, TrueTime at)
     const bool is_first = stall == nullptr || stalls.insert({stall, link}).second;
     Flight flight{&trip, again ? resent : travelling, again.value_or(TrueTime())};
     if (stall != nullptr && (stall->lasts || at < stall->span.end)) flight.state = is_first ? held : held_behind;
+    if (flight.state == travelling && is_cut_since(recording.story, trip, at)) flight.state = blocked;
     if (again > at) flight.state = lost;
-    flight.can_be_held = flight.state == travelling && resent_until[link] <= trip.sent && is_first &&
+    flight.can_be_held = flight.state == travelling && !is_cut_since(recording.story, trip, trip.sent) &&
+                         resent_until[link] <= trip.sent && is_first &&
                          (stall == nullptr || stall->span.begin == trip.sent);
     flights.push_back(flight);
   }

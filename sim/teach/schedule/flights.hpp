@@ -15,6 +15,7 @@ struct Flight {
     held,
     held_behind,  ///< by the stall of an earlier message, with which it will be delivered
     lost,         ///< until `resent_at`
+    blocked,      ///< sent into a partition, behind a packet that is lost
   };
 
   const exports::Trip* trip = nullptr;

@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <array>
 #include <map>
+#include <set>
 
 #include "sim/analysis/index/wording.hpp"
 #include "sim/kernel/ascii.hpp"
@@ -84,7 +85,16 @@ Duration ttl_or_quarter(const Scenario& scenario) {
 
 /// When the last of them has arrived and been handled.
 TrueTime arrival_in(const Scenario& scenario, const std::vector<Flight>& flights) {
-  const Run seen = run(scenario, {.defers_digest = true});
+  std::set<std::pair<MessageId, ProcessId>> awaited;
+  for (const Flight& flight : flights) awaited.insert({flight.trip->message, flight.trip->from});
+  TrueTime arrived;
+  const auto until_handled = [&](const RunProgress& now) {
+    if (now.fact != nullptr && now.fact->kind == FactKind::message_delivered &&
+        awaited.erase({now.fact->message, now.fact->peer}) > 0)
+      arrived = now.at;
+    return awaited.empty() && now.at > arrived + prompt_reply ? WatchWord::stop_here : WatchWord::go_on;
+  };
+  const Run seen = run(scenario, {.observers = {until_handled}, .defers_digest = true});
   const exports::Story story(seen.trace, seen.history);
   TrueTime last;
   for (const Flight& flight : flights) {

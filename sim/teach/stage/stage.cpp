@@ -294,7 +294,8 @@ Stage draw_stage(picture::Sheet& sheet, const StageInput& input) {
                                     run.snapshots.badges());
   stage.layout.shrink_to(heights);
   if (!input.has_flights)
-    std::erase_if(stage.snapshot.link_faults, [](auto& one) { return one.label.starts_with("stalled"); });
+    std::erase_if(stage.snapshot.link_faults,
+                  [](auto& one) { return one.label.starts_with("stalled") || one.label == "100 % loss"; });
   if (input.pointer) stage.pointed_at = target_at(*input.pointer, run.cast, stage.layout);
   StagePainter(sheet, input, stage).paint(moment);
   return stage;

@@ -86,7 +86,8 @@ void check_flights(const picture::Recording& recording, TrueTime now, MoveCounts
     // One that waits for an earlier one to be sent again has not reached the stall yet.
     if (truth.kept.contains(key)) continue;
     if (truth.lost.empty()) CHECK(is_held == truth.held.contains(key));
-    if (!is_held) CHECK((flight.state != Flight::State::travelling) == truth.lost.contains(key));
+    if (!is_held)
+      CHECK((flight.state == Flight::State::lost || flight.state == Flight::State::resent) == truth.lost.contains(key));
     check_lines(recording, *flight.trip, now, counts);
     ++counts.flights;
     counts.held += is_held ? 1 : 0;
@@ -204,7 +205,7 @@ TEST_CASE("a puzzle is not solved by a fault that it does not allow", "[schedule
 }
 
 TEST_CASE("the search solves each puzzle, and finds no solution for its right fix", "[schedule][long]") {
-  for (const auto& puzzle : course_with_puzzles().puzzles) CHECK(mistakes_of(*puzzle) == "");
+  for (const auto& puzzle : course_with_puzzles().puzzles) CHECK(mistakes_of(*puzzle).empty());
 }
 
 TEST_CASE("a fix with the wrong label is a mistake of its puzzle", "[schedule]") {
