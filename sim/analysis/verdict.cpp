@@ -148,6 +148,21 @@ void add_unserved_clients(const Scenario& scenario, const Run& run, std::vector<
   }
 }
 
+/// What a message would do is not known if a stall that waited for it holds it past the end.
+void add_held_message(const Scenario& scenario, const Run& run, std::vector<std::string>& caveats) {
+  for (std::size_t i = 0; i < std::min(scenario.faults.size(), run.fault_begins.size()); ++i) {
+    const FaultSpec& fault = scenario.faults[i];
+    if (fault.kind != FaultKind::stall || !fault.when || fault.when->fact != FactKind::message_sent ||
+        fault.after != Distribution() ||
+        fault.groups != std::vector<std::vector<std::string>>{{fault.when->process}, {fault.when->peer}} ||
+        run.fault_begins[i] == TrueTime::max() ||
+        (fault.lasts && run.fault_begins[i] + fault.lasts->smallest() < run.trace.end()))
+      continue;
+    return caveats.push_back(
+        fmt::format("a message from {} to {} is still held at the end", fault.when->process, fault.when->peer));
+  }
+}
+
 void add_unfired_faults(const Scenario& scenario, const Run& run, std::vector<std::string>& caveats) {
   const auto first = std::find(run.fault_begins.begin(), run.fault_begins.end(), TrueTime::max());
   if (first == run.fault_begins.end() || run.fault_begins.size() != scenario.faults.size()) return;
@@ -223,6 +238,7 @@ Verdict verdict_of(const Scenario& scenario, const Run& run) {
                                           run.trace.name_of(hung->client), quoted(run.trace, hung->resource),
                                           words_of(run.trace.end() - hung->release_started.at)));
   add_unfired_faults(scenario, run, verdict.caveats);
+  add_held_message(scenario, run, verdict.caveats);
 
   // With the history, it names the cause of a stuck lock, for which a real run has too few facts.
   const std::string stuck_title(run.is_real ? title_of(Check::stuck_lock)

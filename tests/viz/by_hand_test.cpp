@@ -117,6 +117,8 @@ TEST_CASE("the headline warns of a run that ends before a move does", "[viz]") {
       user.play(move);
       user.tap("present");
       CHECK((user.app().marks().find("headline/unfired") != nullptr) == (move == begin));
+      const std::vector<std::string>& caveats = user.model().recording->verdict.caveats;
+      CHECK((!caveats.empty() && caveats.back().ends_with("is still held at the end")) == (*move == 'h'));
     }
   }
 }

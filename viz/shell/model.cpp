@@ -109,7 +109,7 @@ void Model::fit_activity() {
 void Model::show(RecordingPtr next) {
   if (is_puzzle_solved) draft.clear();
   keep_draft(std::exchange(draft, ""));
-  shifted_fault.clear();
+  side_effect.clear();
   ++openings;
   whole = nullptr;
   recording = std::move(next);
@@ -144,7 +144,7 @@ void Model::replace(RecordingPtr next, bool continues_drag) {
   is_fit_due_ = std::abs(view.length() - fitted_.length()) <= fitted_.length() / 100;  // a selection may have panned it
   const RecordingPtr before = std::exchange(recording, std::move(next));
   if (!continues_drag || previous == nullptr) previous = before;
-  shifted_fault = viz::shifted_fault(*previous, *recording);
+  side_effect = side_effect_of_edit(*previous, *recording);
   // The new run may number its processes differently, or lack this one.
   if (const std::optional<ProcessId> chosen = std::exchange(lane, std::nullopt))
     for (const auto& shown : recording->scene.lanes)

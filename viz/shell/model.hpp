@@ -105,7 +105,7 @@ struct Model {
   std::string saved_name;            ///< of the file that the edits were saved to; empty: there is none
   std::vector<FaultBar> fault_bars;  ///< of the version being edited, which may not have run yet
   Duration new_fault_length{0};
-  std::string shifted_fault;  ///< by the last edit; see viz/story/doubts.hpp
+  std::string side_effect;  ///< of the last edit; see viz/story/doubts.hpp
   std::string edit_problem;  ///< why that version cannot be run; the timeline shows an earlier one
   bool has_unsaved_edits = false;
   std::string edits;  ///< how the version being edited differs from the original; empty: not at all

@@ -17,7 +17,7 @@
 namespace lockstep::viz {
 
 static void draw_title(const Model& model, Ui& ui, const std::string& title, ImVec2 at, float wide) {
-  const std::string warning = model.hides_end() || is_cut_short(*model.recording) ? "" : !model.shifted_fault.empty() && !model.edits.empty() ? model.shifted_fault : doubt_about(*model.recording);
+  const std::string warning = model.hides_end() || is_cut_short(*model.recording) ? "" : !model.side_effect.empty() && !model.edits.empty() ? model.side_effect : doubt_about(*model.recording);
   ImGui::SetCursorScreenPos(at);
   ui.words(cut_to(ui.metrics, Face::title, title, wide - ui.metrics.width(Face::strong, warning)), Face::title, ui.look.ink);
   if (!model.edits.empty()) ui.mark("headline/edits");
@@ -68,17 +68,22 @@ void draw_headline(const Model& model, Ui& ui, const Area& area) {
     text(Face::text, left, y + ui.em(1.35F), "The timeline shows the last version that ran.", ui.look.quiet);
     return;
   }
+  // An edit may only have moved the run out of its faults' way.
+  const bool is_one_schedule = !model.edits.empty() && !scenario.faults.empty() && harm_of(run.violations) != Harm::data;
+  const std::string conclusion =
+      model.recording->conclusion + (is_one_schedule ? " That is for these faults alone: a longer or shifted one may do more harm." : "");
+  const bool is_clean = model.recording->verdict.is_clean() && !is_one_schedule;
   if (is_narrow) {
     const analysis::Verdict& verdict = model.recording->verdict;
-    text(Face::small, left, y - ui.em(0.2F), wrapped(model.recording->conclusion, ui.metrics, Face::small, wide),
-         !verdict.passed() ? ui.look.danger_text : verdict.is_clean() ? ui.look.good : ui.look.ink);
+    text(Face::small, left, y - ui.em(0.2F), wrapped(conclusion, ui.metrics, Face::small, wide),
+         !verdict.passed() ? ui.look.danger_text : is_clean ? ui.look.good : ui.look.ink);
     return;
   }
   if (const analysis::Verdict& verdict = model.recording->verdict; verdict.passed()) {
-    if (verdict.is_clean()) text(Face::strong, left, y, "\u2713", ui.look.good);
-    const std::string words = model.recording->conclusion + " " + model.recording->scene.service_summary;
+    if (is_clean) text(Face::strong, left, y, "\u2713", ui.look.good);
+    const std::string words = conclusion + " " + model.recording->scene.service_summary;
     text(Face::text, left + ui.em(1.4F), y, cut_to(ui.metrics, Face::text, words, wide - ui.em(1.4F)),
-         verdict.is_clean() ? ui.look.good : ui.look.ink);
+         is_clean ? ui.look.good : ui.look.ink);
     text(Face::text, left + ui.em(1.4F), y + ui.em(1.35F),
          cut_to(ui.metrics, Face::text, scenario.question, wide - ui.em(1.4F)), ui.look.quiet);
     return;
@@ -90,7 +95,7 @@ void draw_headline(const Model& model, Ui& ui, const Area& area) {
     return text(Face::text, left, y + ui.em(1.35F), cut_to(ui.metrics, Face::text, schedule, wide), ui.look.ink);
   }
   const Violation& told = run.violations[*model.recording->headline];
-  const std::string& words = model.recording->conclusion;
+  const std::string& words = conclusion;
   const bool data_suffered = harm_of(run.violations) == Harm::data;
   const float size = ui.em(0.42F), mx = left + ui.em(0.45F), my = y + ui.em(0.5F);
   list.AddTriangleFilled({mx, my - size}, {mx + size * 1.1F, my + size * 0.85F}, {mx - size * 1.1F, my + size * 0.85F},

@@ -4,6 +4,8 @@
 
 #include <algorithm>
 
+#include "algorithms/registry.hpp"
+#include "sim/analysis/index/wording.hpp"
 #include "sim/scenario/triggers.hpp"
 
 namespace lockstep::viz {
@@ -24,12 +26,16 @@ TriggerSpec step_of_client(const picture::Recording& recording, const std::strin
 
 }  // namespace
 
-std::string shifted_fault(const picture::Recording& before, const picture::Recording& after) {
+std::string side_effect_of_edit(const picture::Recording& before, const picture::Recording& after) {
   constexpr std::size_t faults_max = 10;
   const std::vector<FaultSpec>& faults = after.scenario.faults;
+  const LockOptions &old_lock = before.scenario.algorithm, &lock = after.scenario.algorithm;
+  if (const Algorithm* const row = find_algorithm(lock.name);
+      old_lock.name != lock.name && old_lock.ttl != lock.ttl && row != nullptr && row->uses("ttl") && !faults.empty())
+    return "The TTL has changed with the lock, to " + exports::short_length(lock.ttl);
   // Another lock has other steps anyway.
-  if (faults != before.scenario.faults || before.scenario.algorithm.name != after.scenario.algorithm.name ||
-      before.scenario.algorithm.extension != after.scenario.algorithm.extension || before.run.seed != after.run.seed)
+  if (faults != before.scenario.faults || old_lock.name != lock.name || old_lock.extension != lock.extension ||
+      before.run.seed != after.run.seed)
     return "";
   for (std::size_t i = 0; i < std::min(faults.size(), faults_max); ++i) {
     const std::vector<std::string>& targets = faults[i].groups.empty() ? faults[i].processes : faults[i].groups[0];

@@ -11,6 +11,7 @@ namespace lockstep::viz {
 std::string doubt_about(const picture::Recording& recording);
 
 /// "Fault 1 now strikes alice at another step": it has a fixed time, and an edit has shifted its client's requests.
-std::string shifted_fault(const picture::Recording& before, const picture::Recording& after);
+/// Or the TTL that came with another lock. Empty: there is none.
+std::string side_effect_of_edit(const picture::Recording& before, const picture::Recording& after);
 
 }  // namespace lockstep::viz

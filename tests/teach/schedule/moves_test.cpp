@@ -24,7 +24,8 @@ namespace {
 struct Played {
   explicit Played(const Scenario& scenario) : run(picture::record(scenario), stage::Telling::story) {}
 
-  /// What the screen says has happened. The stage chooses its other notes, and its name for a key, by the whole run.
+  /// What the screen says has happened. Other notes, the order and name of keys, and a token's digits depend on the
+  /// whole run.
   std::string picture_at(TrueTime at) const {
     std::string text;
     for (const Sentence& sentence : events.sentences(at, 1)) {
@@ -37,9 +38,13 @@ struct Played {
     for (std::size_t i = 0; i < snapshot.boxes.size(); ++i) {
       const ClientCode code = code_of(recording, run.cast.boxes[i].members.front(), at);
       text += fmt::format("{}:{} ", code.steps.current, code.lua.current);
+      std::vector<stage::Badge>& badges = snapshot.boxes[i].badges;
+      std::sort(badges.begin(), badges.end(), [](auto& a, auto& b) { return a.title < b.title; });
       std::erase_if(snapshot.boxes[i].notes,
                     [](auto& note) { return note.text.front().find("'s ") == std::string::npos; });
     }
+    for (std::size_t sign = text.find('#'); sign != std::string::npos; sign = text.find('#'))
+      text.erase(sign, text.find(' ', sign) - sign);
     snapshot.violations.clear();  // a wait is judged by how it ends
     return boost::replace_all_copy(text + description_of(snapshot), "Lease", "key");
   }
