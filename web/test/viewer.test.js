@@ -91,6 +91,7 @@ test("from nothing to Kleppmann's pause and its fix by fencing, and the download
   await viewer.open(viewerAt(""));
   await viewer.click("new");
   await viewer.click("editor/add-client");
+  await viewer.gesture(() => viewer.page.keyboard.press("Home")); // the drags below are parts of the whole run
   const plot = await viewer.box("timeline/plot");
   const { y } = await viewer.point("lane/alice");
   const dropped = await viewer.drag(await viewer.point("editor/pause"), { x: plot.x + plot.width * 0.06, y });
