@@ -102,8 +102,8 @@ class Overlay:
             finally:
                 self._protects_since = before
 
-        logging.FileHandler._open = open_log  # type: ignore[method-assign, assignment]
-        logging.handlers.BaseRotatingHandler.emit = logging.FileHandler.emit  # type: ignore[method-assign]
+        setattr(logging.FileHandler, "_open", open_log)
+        setattr(logging.handlers.BaseRotatingHandler, "emit", logging.FileHandler.emit)
 
     def on_import(self, name: str, module: Any) -> None:
         if name == "sqlite3":
