@@ -45,7 +45,7 @@ Json bound_to_request(Json fault, const Json& others) {
     return fault;
   Run seen;
   try {
-    seen = run(*scenario, {.until = *at, .events_max = 10'000});
+    seen = run(*scenario, {.until = at, .events_max = 10'000});
   } catch (const RunError&) {
     return fault;  // too long to repeat during a drag
   }
