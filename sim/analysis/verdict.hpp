@@ -29,6 +29,14 @@ struct Basis {
   std::string gap{};         ///< a phrase that says why the runs cannot vouch for a pass; empty: they can
 };
 
+/// A reason why a run may have tested less than its scenario seems to.
+struct Caveat {
+  CaveatKind kind{};
+  std::vector<std::string> subjects{};  ///< clients, faults or checks, as a scenario declares them
+  std::string text{};                   ///< a phrase
+  bool is_intended = false;             ///< the scenario declares it, for every subject
+};
+
 struct Verdict {
   enum class Result : std::uint8_t { pass, fail, inconclusive };
 

@@ -67,6 +67,8 @@ struct Summary {
   std::vector<std::string> timeline{};  ///< in text; only summarise_with_cause draws it
   std::string brief_cause{}, brief_broken{};  ///< with rounded times
   bool is_caused_by_breach = false;           ///< `cause` is worded from the evidence of `broken`
+  std::vector<analysis::Caveat> caveats{};
+  bool is_strict = false;  ///< a caveat that is not intended is a failure
 
   bool ok() const;
   /// The number of that name, or zero when the run has none.

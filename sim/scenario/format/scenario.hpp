@@ -240,12 +240,23 @@ struct ProbabilityExpectation {
   friend bool operator==(const ProbabilityExpectation&, const ProbabilityExpectation&) = default;
 };
 
+enum class CaveatKind : std::uint8_t;  // caveat_kinds.hpp
+
+/// {"caveats": ["still_waiting:bob"]}
+struct IntendedCaveat {
+  CaveatKind kind{};
+  std::string subject{};  ///< empty: any
+
+  friend bool operator==(const IntendedCaveat&, const IntendedCaveat&) = default;
+};
+
 struct Expectations {
   std::vector<Check> never;
   std::vector<Check> sometimes;
   std::vector<NumberExpectation> numbers;
   std::vector<ProbabilityExpectation> probabilities;
   std::uint64_t runs = 100'000;  ///< at most, to decide each of the probabilities
+  std::vector<IntendedCaveat> caveats{};
 
   friend bool operator==(const Expectations&, const Expectations&) = default;
 };
