@@ -109,7 +109,7 @@ void register_check(const std::string& name, const std::string& description, Che
   require_name("check", name, '_', 24);
   if (!check) throw InputError(fmt::format("the check {} has no function", name));
   const std::optional<Check> known = check_named(name);
-  if ((known && !is_user_check(*known)) || name == "any" || name == "data" || name == "p")
+  if ((known && !is_user_check(*known) && name_of(*known) == name) || name == "any" || name == "data" || name == "p")
     throw InputError(fmt::format("{} is the name of a built-in check", quote(name)));
 
   auto guarded = [check = std::move(check), name, description](const Trace& trace, const History& history) {

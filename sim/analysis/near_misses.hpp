@@ -4,11 +4,21 @@
 #include <string>
 #include <vector>
 
+#include "sim/scenario/format/caveat_kinds.hpp"
 #include "sim/scenario/run.hpp"
 
 namespace lockstep {
 
-/// Sentences that follow "Warning: ".
-std::vector<std::string> near_misses(const Run& run);
+struct NearMiss {
+  CaveatKind kind{};
+  std::string subject;
+  std::string text;  ///< without a final full stop
+};
+
+inline constexpr std::array near_miss_kinds = {CaveatKind::ends_too_soon, CaveatKind::expired_lease,
+                                               CaveatKind::store_timeout};
+
+/// In the order of these kinds, and once for each subject.
+std::vector<NearMiss> near_misses(const Run& run);
 
 }  // namespace lockstep

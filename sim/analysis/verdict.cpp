@@ -4,20 +4,18 @@
 #include <fmt/ranges.h>
 
 #include <algorithm>
-#include <set>
 
 #include "sim/analysis/applicable_checks.hpp"
 #include "sim/analysis/cause/cause_verdict.hpp"
+#include "sim/analysis/caveats.hpp"
 #include "sim/analysis/programs.hpp"
 #include "sim/analysis/progress.hpp"
 #include "sim/check/conclusion.hpp"
 #include "sim/check/words.hpp"
-#include "sim/scenario/format/settings.hpp"
+#include "sim/scenario/format/vocabulary.hpp"
 
 namespace lockstep::analysis {
 namespace {
-
-constexpr std::string_view no_grant = "no client acquired a lock";
 
 /// Empty: a run could have violated it.
 std::string why_not_exercised(Check check, const Observations& observed, const Scenario& scenario) {
@@ -115,63 +113,6 @@ void exclude_unobserved(const Run& run, const Observations& observed, Verdict& v
   }
 }
 
-/// "bob and carol never acquired "job"", "bob is still waiting ...".
-void add_unserved_clients(const Scenario& scenario, const Run& run, std::vector<std::string>& caveats) {
-  const std::vector<const Acquisition*> unserved = unserved_attempts(scenario, run);
-  std::set<std::pair<ProcessId, Resource>> served;
-  for (const Holding& hold : run.history.beliefs()) served.emplace(hold.client, hold.resource);
-  std::set<std::pair<ProcessId, Resource>> refused;
-  for (const Acquisition& one : run.history.acquisitions())
-    if (one.refused) refused.emplace(one.client, one.resource);
-  for (const bool is_waiting : {true, false}) {
-    std::vector<ProcessId> clients;
-    const Acquisition* longest = nullptr;
-    bool is_one_lock = true;
-    for (const Acquisition* one : unserved) {
-      const bool gave_up =
-          refused.contains({one->client, one->resource}) && !served.contains({one->client, one->resource});
-      if (is_waiting ? gave_up || one->refused : !gave_up) continue;
-      if (longest == nullptr) longest = one;
-      is_one_lock &= one->resource == longest->resource;
-      clients.push_back(one->client);
-    }
-    if (longest == nullptr) continue;
-    std::sort(clients.begin(), clients.end());
-    clients.erase(std::unique(clients.begin(), clients.end()), clients.end());
-    const std::string names = names_of(run.trace, clients);
-    const std::string lock = is_one_lock ? quoted(run.trace, longest->resource) : "a lock";
-    const bool is_one = clients.size() == 1;
-    caveats.push_back(is_waiting ? fmt::format("{} {} still waiting for {} at the end, after {}{}", names,
-                                               is_one ? "is" : "are", lock, is_one ? "" : "up to ",
-                                               words_of(longest->wait_ended.at - longest->started.at))
-                                 : fmt::format("{} never acquired {}", names, lock));
-  }
-}
-
-/// What a message would do is not known if a stall that waited for it holds it past the end.
-void add_held_message(const Scenario& scenario, const Run& run, std::vector<std::string>& caveats) {
-  for (std::size_t i = 0; i < std::min(scenario.faults.size(), run.fault_begins.size()); ++i) {
-    const FaultSpec& fault = scenario.faults[i];
-    if (fault.kind != FaultKind::stall || !fault.when || fault.when->fact != FactKind::message_sent ||
-        fault.after != Distribution() ||
-        fault.groups != std::vector<std::vector<std::string>>{{fault.when->process}, {fault.when->peer}} ||
-        run.fault_begins[i] == TrueTime::max() ||
-        (fault.lasts && run.fault_begins[i] + fault.lasts->smallest() < run.trace.end()))
-      continue;
-    return caveats.push_back(
-        fmt::format("a message from {} to {} is still held at the end", fault.when->process, fault.when->peer));
-  }
-}
-
-void add_unfired_faults(const Scenario& scenario, const Run& run, std::vector<std::string>& caveats) {
-  const auto first = std::find(run.fault_begins.begin(), run.fault_begins.end(), TrueTime::max());
-  if (first == run.fault_begins.end() || run.fault_begins.size() != scenario.faults.size()) return;
-  const auto index = static_cast<std::size_t>(first - run.fault_begins.begin());
-  const auto others = std::count(first + 1, run.fault_begins.end(), TrueTime::max());
-  caveats.push_back(fmt::format("fault {} ({}){} never fired", index + 1, fault_texts(scenario).at(index),
-                                others == 0 ? "" : fmt::format(" and {} more", others)));
-}
-
 }  // namespace
 
 std::string_view name_of(CheckStatus status) {
@@ -229,16 +170,8 @@ Verdict verdict_of(const Scenario& scenario, const Run& run) {
   Verdict verdict = verdict_of(
       scenario, Basis{.violated = violated_checks(run), .observed = observed, .has_failure = !run.violations.empty()});
   if (run.is_real) exclude_unobserved(run, observed, verdict);
-  if (observed.lacks_grant())
-    verdict.caveats = {std::string(no_grant)};
-  else
-    add_unserved_clients(scenario, run, verdict.caveats);
-  if (const Acquisition* hung = hanging_release(run, 1s))
-    verdict.caveats.push_back(fmt::format("{}'s release of {} has not returned after {}",
-                                          run.trace.name_of(hung->client), quoted(run.trace, hung->resource),
-                                          words_of(run.trace.end() - hung->release_started.at)));
-  add_unfired_faults(scenario, run, verdict.caveats);
-  add_held_message(scenario, run, verdict.caveats);
+  verdict.caveats.clear();
+  for (Caveat& caveat : unfinished_in(scenario, run, observed)) verdict.caveats.push_back(std::move(caveat.text));
 
   // With the history, it names the cause of a stuck lock, for which a real run has too few facts.
   const std::string stuck_title(run.is_real ? title_of(Check::stuck_lock)
@@ -251,10 +184,10 @@ Verdict verdict_of(const Scenario& scenario, const Run& run) {
 
 CheckSet checks_named(std::string_view name) {
   CheckSet named;
+  const std::optional<Check> meant = check_named(name);
   for (const std::size_t i : check_numbers()) {
     const auto check = static_cast<Check>(i);
-    named[i] =
-        name == name_of(check) || name == title_of(check) || name == "any" || (name == "data" && is_about_data(check));
+    named[i] = check == meant || name == "any" || (name == "data" && is_about_data(check));
   }
   return named;
 }

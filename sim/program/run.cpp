@@ -1,4 +1,6 @@
 // `lockstep run`: scenarios in, verdicts out.
+#include "sim/kernel/lock_error.hpp"
+#include "sim/report/caveat_lines.hpp"
 #include "sim/scenario/format/lessons.hpp"
 #include "sim/scenario/program_name.hpp"
 #include "sim/scenario/run.hpp"
@@ -35,8 +37,9 @@ constexpr const char* run_examples =
     "  lockstep run mine.json --seed 42 --until 5s  another seed, and only the first five seconds\n"
     "  lockstep run mine.json --trace mine.jsonl    every event of the run, for other tools\n"
     "  lockstep run --junit out.xml                 the expectations as test cases, for CI\n"
+    "  lockstep run my-scenarios/ --strict          also fail where a scenario may have tested nothing\n"
     "\n"
-    "Exit status: 0 all as expected, 1 an expectation failed, 2 bad input.";
+    "Exit status: 0 all as expected, 1 an expectation failed or --strict found a caveat, 2 bad input.";
 
 struct RunCommandOptions {
   std::vector<std::string> paths;
@@ -48,6 +51,7 @@ struct RunCommandOptions {
   bool quiet = false;
   bool timing = false;
   bool details = false;
+  bool strict = false;
 };
 
 /// What a thread hands over: the summary, and the trace's export if one was asked for.
@@ -55,6 +59,12 @@ struct FinishedRun {
   Summary summary;
   std::string exported;
   std::optional<Judgement> by_exercise;  ///< what the report says instead of the summary's judgement
+};
+
+/// An error in a user's lock, with the scenario in which it happened.
+struct StoppedScenario : RunError {
+  StoppedScenario(const RunError& error, std::string of) : RunError(error), file(std::move(of)) {}
+  std::string file;
 };
 
 /// Everything the threads read. They may outlive an interrupted command, so they own it together.
@@ -78,25 +88,27 @@ struct Work {
       finished.summary.exercise = (scenario.exercise.empty() ? "" : scenario.exercise + " ") + rules_text(*exercise);
   }
 
-  FinishedRun operator()(std::size_t i) const {
+  FinishedRun operator()(std::size_t i) const try {
     const Scenario& scenario = scenarios[i];
     const Stopwatch stopwatch;
     const Run run = lockstep::run(scenario, options);
     FinishedRun finished{.summary = finds_cause ? summarise_with_cause(scenario, run) : summarise(scenario, run)};
     if (values) apply_exercise(scenario, run, finished);
     if (format) finished.exported = export_run(scenario, run, *format, picture::Occasion::page);
-    for (JudgedExpectation& judged : judge_probabilities(scenario, options, jobs_each, is_interrupted))
+    for (JudgedExpectation& judged : judge_probabilities(scenario, options, jobs_each, is_interrupted, finished.summary.caveats))
       finished.summary.expectations.push_back(std::move(judged));
     finished.summary.wall_s = stopwatch.seconds();
     return finished;
+  } catch (const RunError& error) {
+    throw StoppedScenario(error, scenarios[i].file);
   }
 };
 
-/// The scenario that the closing hint speaks of: one that failed, or else one in which something broke.
+/// The scenario that the closing hint speaks of: one that failed or has a caveat, or else one in which something broke.
 class Hint {
  public:
   void consider(const Summary& summary) {
-    const int interest = !summary.ok() ? 3 : !summary.violations.empty() ? 2 : 1;
+    const int interest = !summary.ok() ? 4 : !unintended_caveats(summary).empty() ? 3 : !summary.violations.empty() ? 2 : 1;
     if (interest <= interest_) return;
     interest_ = interest;
     file_ = summary.file;
@@ -130,14 +142,20 @@ class Printer {
 
   void print(Summary summary, const std::optional<Judgement>& by_exercise) {
     ++printed_;
+    summary.is_strict = options_.strict;
+    const bool has_caveat = !unintended_caveats(summary).empty();
+    if (has_caveat) ++with_caveats_;
     // Who mends a lock has done well, whatever the story expects. For a machine its expectations count.
     const bool is_for_people = full_page_ && !options_.json && !options_.quiet && options_.junit.empty() &&
                                options_.annotations.empty();
     const bool is_mended =
         is_for_people && report_.is_changed && summary.judgement.result == Judgement::Result::mended;
-    if (summary.ok() || is_mended) ++as_expected_;
+    if (summary.ok() || (is_mended && !(options_.strict && has_caveat))) ++as_expected_;
     if (by_exercise) summary.judgement = *by_exercise;
     for (std::string& sentence : failures_of(summary)) failures_.push_back(std::move(sentence));
+    for (const analysis::Caveat& caveat : summary.caveats)
+      if (!caveat.is_intended || options_.details)
+        (options_.strict && !caveat.is_intended ? failures_ : caveats_).push_back(plain(summary.name + ": " + caveat_line(caveat)));
     hint_.consider(summary);
     if (options_.json) {
       console_.out << json_line(summary, report_) << "\n";
@@ -160,7 +178,12 @@ class Printer {
     if (table_ || options_.quiet)
       for (const std::string& sentence : failures_) console_.out << styled(console_, Style::bad, sentence) << "\n";
     if (!table_) return;
+    if (!caveats_.empty()) console_.out << "\n";
+    for (const std::string& line : caveats_) console_.out << line << "\n";
     console_.out << "\n" << closing_line(printed_, as_expected_) << "\n";
+    if (with_caveats_ > 0)
+      console_.out << fmt::format("{} {} caveats, on which --strict fails.\n{}\n", with_caveats_,
+                                  with_caveats_ == 1 ? "has" : "have", how_to_declare);
     if (options_.timing) console_.out << fmt::format("Took {:.3f} s of real time, {} at once.\n", wall_s, jobs);
     if (printed_ > 0) console_.out << hint_.page() << hint_.picture(changes_);
   }
@@ -176,12 +199,36 @@ class Printer {
   std::string changes_;
   ReportOptions report_;
   std::optional<VerdictTable> table_;
-  std::vector<std::string> failures_;
+  std::vector<std::string> failures_, caveats_;
   Hint hint_;
   std::size_t printed_ = 0;
   std::size_t as_expected_ = 0;
+  std::size_t with_caveats_ = 0;
   std::vector<Summary> summaries_;  // for --junit
 };
+
+std::optional<std::string> problem_with_ci_output(const RunCommandOptions& options, const std::vector<std::string>& files) {
+  if (!options.annotations.empty() && options.annotations != "github")
+    return "--annotations: expected \"github\", found " + quote(options.annotations);
+  if (options.junit.empty()) return std::nullopt;
+  for (const std::string& file : files)
+    if (is_same_file(options.junit, file)) return "--junit would overwrite the scenario " + quote(options.junit);
+  if (!options.trace.empty() && is_same_file(options.junit, options.trace)) return "--junit and --trace name the same file";
+  if (const std::optional<std::string> wrong = cannot_write(options.junit)) return "--junit: " + *wrong;
+  return std::nullopt;
+}
+
+/// Annotates the errors and writes the JUnit file, if they are asked for. False: it could not, and has said so.
+bool report_to_ci(const RunCommandOptions& options, const Console& console, const std::vector<Summary>& summaries,
+                  const std::string& changes, const std::vector<FileError>& errors = {},
+                  const std::vector<std::string>& unfinished = {}) {
+  if (!options.annotations.empty())
+    for (const FileError& error : errors) console.out << github_annotation(error);
+  if (options.junit.empty()) return true;
+  const auto failed = write_file(options.junit, junit_xml(summaries, changes, options.timing, errors, unfinished));
+  if (failed) refuse(console, "run", *failed);
+  return !failed;
+}
 
 int run_command(const RunCommandOptions& options, const CommandContext& context) {
   const Console& console = context.console;
@@ -208,11 +255,14 @@ int run_command(const RunCommandOptions& options, const CommandContext& context)
     }
   }
   for (const std::string& problem : found.problems) console.err << "lockstep run: " << problem << "\n";
-  std::optional<std::vector<Scenario>> scenarios = read_scenarios(found.files, console, parsed.changes);
-  if (!scenarios || !found.problems.empty()) return bad_input;
-
-  if (!options.annotations.empty() && options.annotations != "github")
-    return refuse(console, "run", "--annotations: expected \"github\", found " + quote(options.annotations));
+  std::vector<FileError> errors;
+  for (const std::string& problem : found.problems) errors.push_back({"", problem});
+  std::optional<std::vector<Scenario>> scenarios = read_scenarios(found.files, console, parsed.changes, &errors);
+  if (const auto problem = problem_with_ci_output(options, found.files)) return refuse(console, "run", *problem);
+  if (!errors.empty()) {
+    report_to_ci(options, console, {}, "", errors, found.files);
+    return bad_input;
+  }
 
   const auto work = std::make_shared<Work>();
   work->options = parsed.options;
@@ -220,15 +270,6 @@ int run_command(const RunCommandOptions& options, const CommandContext& context)
   work->jobs_each = scenarios->size() == 1 ? jobs : 1;
   work->is_interrupted = context.is_interrupted;
   work->export_run = context.export_run;
-  for (const Scenario& scenario : *scenarios)
-    if (!options.junit.empty() && is_same_file(options.junit, scenario.file))
-      return refuse(console, "run", "--junit would overwrite the scenario " + quote(options.junit));
-  if (!options.junit.empty()) {
-    if (!options.trace.empty() && is_same_file(options.junit, options.trace))
-      return refuse(console, "run", "--junit and --trace name the same file");
-    if (const std::optional<std::string> wrong = cannot_write(options.junit))
-      return refuse(console, "run", "--junit: " + *wrong);
-  }
   if (!options.trace.empty()) {
     if (context.export_run == nullptr) return refuse(console, "run", "--trace: this program was built without exports");
     if (scenarios->size() != 1)
@@ -255,16 +296,23 @@ int run_command(const RunCommandOptions& options, const CommandContext& context)
   Progress progress(console.err, console.err_is_terminal && !options.quiet, count);
   const Stopwatch stopwatch;
   std::string exported;
-  const BatchEnd end = run_batch<FinishedRun>(
-      count, jobs, [work](std::size_t i) { return (*work)(i); },
-      [&](std::size_t i, FinishedRun&& finished) {
-        progress.clear();
-        if (const auto topic = topics.find(i); topic != topics.end())
-          console.out << "\n" << styled(console, Style::strong, plain(topic->second)) << "\n";
-        printer.print(std::move(finished.summary), finished.by_exercise);
-        exported = std::move(finished.exported);
-      },
-      {.progress = [&](std::size_t done) { progress.show(done); }, .is_interrupted = context.is_interrupted});
+  BatchEnd end{};
+  try {
+    end = run_batch<FinishedRun>(
+        count, jobs, [work](std::size_t i) { return (*work)(i); },
+        [&](std::size_t i, FinishedRun&& finished) {
+          progress.clear();
+          if (const auto topic = topics.find(i); topic != topics.end())
+            console.out << "\n" << styled(console, Style::strong, plain(topic->second)) << "\n";
+          printer.print(std::move(finished.summary), finished.by_exercise);
+          exported = std::move(finished.exported);
+        },
+        {.progress = [&](std::size_t done) { progress.show(done); }, .is_interrupted = context.is_interrupted});
+  } catch (const StoppedScenario& stopped) {
+    report_to_ci(options, console, printer.summaries(), parsed.options.changes, {{stopped.file, stopped.what()}},
+                 {found.files.begin() + static_cast<std::ptrdiff_t>(printer.printed()), found.files.end()});
+    throw;
+  }
   progress.clear();
 
   if (end == BatchEnd::interrupted) {
@@ -276,10 +324,7 @@ int run_command(const RunCommandOptions& options, const CommandContext& context)
   if (work->format) {
     if (const std::optional<std::string> failed = write_file(options.trace, exported)) return refuse(console, "run", *failed);
   }
-  if (!options.junit.empty()) {
-    const std::string xml = junit_xml(printer.summaries(), parsed.options.changes, options.timing);
-    if (const std::optional<std::string> failed = write_file(options.junit, xml)) return refuse(console, "run", *failed);
-  }
+  if (!report_to_ci(options, console, printer.summaries(), parsed.options.changes)) return bad_input;
   return printer.all_ok() ? as_expected : expectation_failed;
 }
 
@@ -301,11 +346,12 @@ Action add_run(CLI::App& app, const CommandContext& context) {
   command->add_option("--junit", options->junit, "Also write the expectations as test cases there, in JUnit's XML")
       ->type_name("OUT.xml");
   CLI::Option* annotations =
-      command->add_option("--annotations", options->annotations, "Print failures as GitHub Actions annotations")
+      command->add_option("--annotations", options->annotations, "Print failures and caveats as GitHub Actions annotations")
           ->type_name("github");
   CLI::Option* json =
       command->add_flag("--json", options->json, "One JSON object per scenario and line")->excludes(annotations);
-  command->add_flag("--quiet", options->quiet, "Print only failed expectations")->excludes(json);
+  command->add_flag("--strict", options->strict, "Also fail on a caveat, such as a fault that never fired");
+  command->add_flag("--quiet", options->quiet, "Print only failures")->excludes(json);
   command->add_flag("--details", options->details, "Also every violation, the numbers, the settings and the lesson");
   command->add_flag("--timing", options->timing, "Also print the elapsed real time");
   return [options, context] { return run_command(*options, context); };

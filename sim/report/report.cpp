@@ -7,6 +7,7 @@
 
 #include "sim/check/words.hpp"
 #include "sim/kernel/phrases.hpp"
+#include "sim/report/caveat_lines.hpp"
 #include "sim/report/text_page.hpp"
 #include "sim/input/json_text.hpp"
 #include "sim/scenario/program_name.hpp"
@@ -154,13 +155,18 @@ void write_verdict(TextPage& page, const Summary& summary) {
   if (!summary.verdict.passed() && !summary.verdict.caveats.empty())
     page.hanging("Also: ", fmt::format("{}.", fmt::join(summary.verdict.caveats, "; ")));
   for (const std::string& warning : summary.warnings) page.hanging("Warning: ", warning);
+  for (const analysis::Caveat& caveat : summary.caveats)
+    if (caveat.kind == CaveatKind::inconclusive) page.hanging("Warning: ", caveat.text + '.');
   const bool is_good_news = summary.violations.empty();
   page.part(is_good_news ? Shown::if_room : Shown::in_details);
   std::vector<std::string_view> passed;
   for (const Check check : summary.passed)
     passed.push_back(check == Check::mutual_exclusion && summary.has_shared_locks ? "too many holders" : title_of(check));
   if (!passed.empty()) page.hanging("Checked, none found: ", fmt::format("{}.", fmt::join(passed, ", ")));
-  page.part(summary.harm != Harm::data ? Shown::always : Shown::in_details);  // "intact" is good news too
+  const bool has_idle_never = std::any_of(summary.caveats.begin(), summary.caveats.end(), [](const analysis::Caveat& one) {
+    return one.kind == CaveatKind::not_exercised && !one.is_intended;
+  });
+  page.part(summary.harm != Harm::data || has_idle_never ? Shown::always : Shown::in_details);  // "intact" is good news too
   if (const std::string idle = summary.verdict.not_exercised_text(); !idle.empty()) page.hanging("Not exercised: ", idle + ".");
   page.part(Shown::in_details);
   if (summary.number("acquisitions") > 0) page.hanging("On lock loss: ", summary.lock_loss + ".");
@@ -195,12 +201,21 @@ void write_brief(TextPage& page, const Summary& summary, bool is_changed) {
   if (!summary.timeline.empty()) page.raw("");
   for (const std::string& line : summary.timeline) page.line(line);
   page.part(Shown::always);
-  if (!summary.ok() && !is_changed) page.heading(fmt::format("Expectations ({} not held)", failures_of(summary).size()));
+  if (!failures_of(summary).empty() && !is_changed) page.heading(fmt::format("Expectations ({} not held)", failures_of(summary).size()));
   for (const JudgedExpectation& one : summary.expectations) {
     if (one.held || is_changed) continue;
     page.hanging("NOT HELD  ", one.text + " (" + one.found + ")");
     page.part(Shown::if_room);  // the heading counts them
   }
+}
+
+/// The verdict has their sentences.
+void write_refused_caveats(TextPage& page, const std::vector<analysis::Caveat>& caveats) {
+  if (caveats.empty()) return;
+  page.part(Shown::always);
+  page.heading("Caveats");
+  for (const analysis::Caveat& caveat : caveats) page.line(plain(declarations_of(caveat)));
+  page.paragraph(std::string(how_to_declare));
 }
 
 void write_next(TextPage& page, const Summary& summary, const std::string& arguments) {
@@ -282,7 +297,8 @@ VerdictTable::VerdictTable(const Console& console, const std::vector<Entry>& ent
 std::string VerdictTable::heading() const { return styled(console_, Style::strong, table_.heading()); }
 
 std::string VerdictTable::row(const Summary& summary) const {
-  std::vector<std::string> cells = {summary.ok() ? "ok" : "FAILED", plain(summary.name)};
+  const bool is_clean = unintended_caveats(summary).empty();
+  std::vector<std::string> cells = {!summary.ok() ? "FAILED" : is_clean ? "ok" : "caveat", plain(summary.name)};
   if (has_titles_) {
     cells.push_back(plain(summary.title));
     cells.push_back(fmt::format("{}", summary.number("acquisitions")));
@@ -291,7 +307,7 @@ std::string VerdictTable::row(const Summary& summary) const {
   if (options_.timing) cells.push_back(took(summary));
   cells.push_back(what_broke(summary));
   cells = table_.cells(cells);
-  cells.front() = styled(console_, summary.ok() ? Style::good : Style::bad, cells.front());
+  cells.front() = styled(console_, !summary.ok() ? Style::bad : is_clean ? Style::good : Style::strong, cells.front());
   return joined(cells);
 }
 
@@ -305,6 +321,8 @@ std::string full_report(const Console& console, const Summary& summary, const Re
   TextPage page(console, page_width_of(console));
   write_verdict(page, summary);
   if (console.is_brief) write_brief(page, summary, options.is_changed);
+  const auto refused = summary.is_strict ? unintended_caveats(summary) : std::vector<analysis::Caveat>();
+  write_refused_caveats(page, refused);
   page.part(Shown::in_details);
   write_cause(page, summary);
   if (!summary.timeline.empty()) page.raw("");
@@ -337,7 +355,10 @@ std::string full_report(const Console& console, const Summary& summary, const Re
                                   [](const JudgedExpectation& e) { return e.held; });
   page.raw("");
   const bool is_judged = options.is_changed && !summary.expectations.empty();
-  if (!summary.broken.empty() && (is_judged ? summary.judgement.is_good() || summary.violations.empty() : summary.expectations.empty())) {
+  if (!refused.empty() && (is_judged || failures_of(summary).empty())) {
+    page.raw(styled(console, Style::bad, "FAILED") +
+             fmt::format(": {} under --strict. Digest {}.", counted(refused.size(), "caveat"), to_hex(summary.digest)));
+  } else if (!summary.broken.empty() && (is_judged ? summary.judgement.is_good() || summary.violations.empty() : summary.expectations.empty())) {
     page.raw(styled(console, Style::bad, "The lock breaks an obligation.") + fmt::format(" Digest {}.", to_hex(summary.digest)));
   } else if (is_judged) {
     const std::string sentence = page.wording(summary.judgement.sentence, summary.judgement.brief);
@@ -388,6 +409,10 @@ std::string json_line(const Summary& summary, const ReportOptions& options) {
   for (const JudgedExpectation& expectation : summary.expectations)
     expectations.push_back({{"text", expectation.text}, {"held", expectation.held}, {"found", expectation.found}});
 
+  Json caveats = Json::array();
+  for (const analysis::Caveat& one : summary.caveats)
+    caveats.push_back({{"kind", name_of(one.kind)}, {"subjects", one.subjects}, {"text", one.text}, {"intended", one.is_intended}});
+
   Json servers = Json::array();
   for (const ServerLoad& server : summary.servers) {
     const double simulated = static_cast<double>(summary.simulated.count());
@@ -433,7 +458,8 @@ std::string json_line(const Summary& summary, const ReportOptions& options) {
                {"numbers", numbers},
                {"lock_loss", summary.lock_loss},
                {"checks", checks},
-               {"caveats", summary.verdict.caveats}};
+               {"caveats", summary.verdict.caveats},
+               {"all_caveats", caveats}};
   if (options.timing) line["wall_s"] = summary.wall_s;
   // Names come from files; a byte that is no UTF-8 must not end the program.
   return compact_text(line);

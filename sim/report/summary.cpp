@@ -16,10 +16,10 @@
 #include "sim/analysis/progress.hpp"
 #include "sim/check/words.hpp"
 #include "sim/child/lock_command.hpp"
+#include "sim/report/caveat_lines.hpp"
 #include "sim/report/programs.hpp"
 #include "sim/report/text_timeline.hpp"
 #include "sim/scenario/format/warnings.hpp"
-#include "sim/scenario/unused_choices.hpp"
 
 namespace lockstep {
 namespace {
@@ -51,6 +51,12 @@ std::vector<UnmetWish> unmet_wishes(const Scenario& scenario, const Run& run) {
   return unmet;
 }
 
+void warn_of(CaveatKind kind, Summary& summary) {
+  for (const analysis::Caveat& caveat : summary.caveats)
+    if (caveat.kind == kind && std::count(summary.warnings.begin(), summary.warnings.end(), caveat.text + '.') == 0)
+      summary.warnings.push_back(caveat.text + '.');
+}
+
 void blame_breach(Summary& summary, const analysis::Breach& breach, Cause cause, const Scenario& scenario, const Run& run) {
   summary.cause = describe(run.trace, cause);
   cause.evidence.back().detail = fmt::format("the lock broke the obligation {}", name_of(breach.obligation));
@@ -63,6 +69,7 @@ void blame_breach(Summary& summary, const analysis::Breach& breach, Cause cause,
 }  // namespace
 
 bool Summary::ok() const {
+  if (is_strict && !unintended_caveats(*this).empty()) return false;
   return std::all_of(expectations.begin(), expectations.end(), [](const JudgedExpectation& e) { return e.held; });
 }
 
@@ -113,15 +120,15 @@ Summary summarise(const Scenario& scenario, const Run& run) {
   summary.warnings = warnings_of(scenario);
   summary.lock_loss = describe_lock_loss(scenario);
   summary.first_abandoned = first_abandoned(run);
-  if (auto unused = unused_choices_warning(scenario, run)) summary.warnings.push_back(std::move(*unused));
+  summary.caveats = analysis::caveats_of(scenario, run, summary.verdict);
+  warn_of(CaveatKind::unused_choices, summary);
   summary.programs = programs_of(scenario);
   return summary;
 }
 
 Summary summarise_with_cause(const Scenario& scenario, const Run& run) {
   Summary summary = summarise(scenario, run);
-  if (summary.harm != Harm::data)
-    for (std::string& sentence : near_misses(run)) summary.warnings.push_back(std::move(sentence));
+  for (const CaveatKind kind : near_miss_kinds) warn_of(kind, summary);
   summary.timeline = text_timeline(run);
   Cause cause;
   if (const std::optional<std::size_t> worst = headline_violation(run.violations)) {

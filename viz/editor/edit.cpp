@@ -34,7 +34,6 @@ bool is_essential(const std::string& pointer) {
 /// Removes what a problem points at and says what that was. Nothing: the scenario cannot do without it.
 std::optional<std::string> prune(Json& scenario, const std::string& pointer) {
   if (!pointer.starts_with('/')) return std::nullopt;
-  if (pointer.starts_with("/expect") && scenario.erase("expect") > 0) return "the expectations";
   Json::json_pointer at(pointer);
   while (!scenario.contains(at)) at.pop_back();  // a required key is missing: its object goes
   if (is_essential(at.to_string())) return std::nullopt;

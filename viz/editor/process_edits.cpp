@@ -5,6 +5,7 @@
 #include <utility>
 
 #include "sim/input/units.hpp"
+#include "sim/scenario/format/spelling.hpp"
 
 namespace lockstep::viz {
 namespace {
@@ -99,7 +100,9 @@ std::vector<std::string> node_names(const Json& scenario) {
   if (nodes.contains("names")) return nodes["names"].get<std::vector<std::string>>();
   std::vector<std::string> names;
   constexpr int listed_max = 1000;
-  for (int i = 1; i <= std::min(nodes.value("count", 1), listed_max); ++i) names.push_back("n" + std::to_string(i));
+  const Json count = as_number(nodes.value("count", Json()));
+  for (int i = 1; i <= std::min(count.is_null() ? 1 : count.get<int>(), listed_max); ++i)
+    names.push_back("n" + std::to_string(i));
   return names;
 }
 

@@ -1,26 +1,105 @@
 #include "viz/editor/saved_forms.hpp"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
 #include <algorithm>
 #include <string>
 
-namespace lockstep::viz {
+#include "sim/analysis/caveats.hpp"
+#include "sim/analysis/expectations.hpp"
+#include "sim/kernel/lock_error.hpp"
+#include "sim/kernel/phrases.hpp"
+#include "sim/scenario/format/number_bound.hpp"
+#include "sim/scenario/format/write.hpp"
+#include "sim/sweep/engine/decision.hpp"
+#include "sim/sweep/engine/seeds.hpp"
 
-Json with_renewed_expectations(Json scenario, const Run* run) {
-  const Json before = scenario.value("expect", Json::object());
-  for (const char* key : {"lesson", "exercise", "answer", "expect"}) scenario.erase(key);
-  if (run == nullptr) return scenario;
-  Json violated = Json::array();
-  const auto is_violated = [&](const Json& check) {
-    return std::find(violated.begin(), violated.end(), check) != violated.end();
-  };
-  for (const Violation& violation : run->violations)
-    if (const Json check = std::string(lockstep::name_of(violation.check)); !is_violated(check))
-      violated.push_back(check);
-  for (const char* key : {"never", "sometimes"})
-    for (const Json& check : before.value(key, Json::array()))
-      if (!is_violated(check)) scenario["expect"]["never"].push_back(check);
-  if (!violated.empty()) scenario["expect"]["sometimes"] = violated;
-  return scenario;
+namespace lockstep::viz {
+namespace {
+
+/// A check that the author listed stays, exercised or not: a fix may remove the very situation that exercises it.
+void renew_checks(Expectations& expect, const analysis::Verdict& verdict) {
+  std::vector<Check> listed = std::exchange(expect.never, {});
+  for (const Check check : std::exchange(expect.sometimes, {})) listed.push_back(check);
+  for (const Check check : verdict.with(analysis::CheckStatus::held)) listed.push_back(check);
+  for (const analysis::CheckVerdict& one : verdict.checks) {
+    if (one.status == analysis::CheckStatus::violated)
+      expect.sometimes.push_back(one.check);
+    else if (std::count(listed.begin(), listed.end(), one.check) > 0)
+      expect.never.push_back(one.check);
+  }
+}
+
+/// The first runs that `lockstep run` makes for a probability, as many as a user can wait for.
+std::vector<CheckSet> sample_of_runs(const Scenario& scenario) {
+  constexpr std::uint64_t events_max = 2'000'000, runs_max = 5'000;
+  std::vector<CheckSet> sample;
+  try {
+    for (std::uint64_t events = 0; events < events_max && sample.size() < std::min(scenario.expect.runs, runs_max);) {
+      const Run one = lockstep::run(scenario, {.seed = replication_seed(scenario.seed, sample.size())});
+      events += one.counters.events;
+      sample.push_back(violated_checks(one));
+    }
+  } catch (const RunError&) {
+    return sample;  // the file is still worth saving, and `run` will report the error
+  }
+  return sample;
+}
+
+void renew_probabilities(Scenario& scenario, std::vector<std::string>& notes) {
+  if (scenario.expect.probabilities.empty()) return;
+  const std::vector<CheckSet> sample = sample_of_runs(scenario);
+  std::erase_if(scenario.expect.probabilities, [&](const ProbabilityExpectation& one) {
+    const auto hits = std::count_if(sample.begin(), sample.end(), [&one](const CheckSet& violated) {
+      return one.check ? violated[static_cast<std::size_t>(*one.check)] : violated.any();
+    });
+    const Decision decision = decide(one.claim, static_cast<std::uint64_t>(hits), sample.size());
+    const std::string text =
+        fmt::format("probability {} {}", one.check ? lockstep::name_of(*one.check) : "any", one.claim.text);
+    if (decision == Decision::no) notes.push_back("dropped " + text);
+    if (decision == Decision::undecided)
+      notes.push_back(fmt::format("kept {}, undecided after {}", text, counted(sample.size(), "run")));
+    return decision == Decision::no;
+  });
+}
+
+/// A declaration that no longer applies would hide the caveat's return. One run cannot tell that for a probability.
+void renew_caveats(Scenario& scenario, const Run& run, const analysis::Verdict& verdict) {
+  const std::vector<analysis::Caveat> found = analysis::caveats_of(scenario, run, verdict);
+  std::erase_if(scenario.expect.caveats, [&](const IntendedCaveat& declared) {
+    if (declared.kind == CaveatKind::inconclusive) return scenario.expect.probabilities.empty();
+    return std::none_of(found.begin(), found.end(), [&declared](const analysis::Caveat& one) {
+      return one.kind == declared.kind &&
+             (declared.subject.empty() || std::count(one.subjects.begin(), one.subjects.end(), declared.subject) > 0);
+    });
+  });
+}
+
+}  // namespace
+
+RenewedScenario with_renewed_expectations(Json json, const Scenario& scenario, const Run* run) {
+  for (const char* key : {"lesson", "exercise", "answer"}) json.erase(key);
+  if (run == nullptr) return {std::move(json), "the expectations were not updated, since the run has not finished"};
+  Scenario renewed = scenario;
+  std::vector<std::string> notes;
+  for (const Check check : scenario.expect.never)
+    if (violated_checks(*run)[static_cast<std::size_t>(check)])
+      notes.push_back(fmt::format("dropped never {}", lockstep::name_of(check)));
+  const analysis::Verdict verdict = analysis::verdict_of(scenario, *run);
+  renew_checks(renewed.expect, verdict);
+  const Metrics metrics(*run, scenario);
+  std::erase_if(renewed.expect.numbers, [&](const NumberExpectation& one) {
+    const std::optional<std::int64_t> found = metrics.value(one.metric);
+    if (found && holds(one, static_cast<double>(*found))) return false;
+    notes.push_back("dropped " + one.text);
+    return true;
+  });
+  renew_probabilities(renewed, notes);
+  renew_caveats(renewed, *run, verdict);
+  json["expect"] = to_json(renewed).value("expect", Json::object());
+  if (json["expect"].empty()) json.erase("expect");
+  return {std::move(json), fmt::format("{}", fmt::join(notes, "; "))};
 }
 
 Json view_patch(const Json* original, const Json& edited) {

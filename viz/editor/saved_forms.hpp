@@ -6,9 +6,15 @@
 
 namespace lockstep::viz {
 
-/// For a scenario file: without the lesson, exercise and expectations of the original. It expects the violations of
-/// `run`, and that those which the original listed and `run` lacks do not occur. nullptr: it expects nothing.
-Json with_renewed_expectations(Json scenario, const Run* run);
+struct RenewedScenario {
+  Json json;
+  std::string note{};  ///< which of the author's expectations were dropped, or kept undecided
+};
+
+/// For a scenario file: without the lesson and exercise of the original. It expects the violations of `run`, never a
+/// check that held in it, and what else the original expected unless that is now false. `scenario` is `json` as read.
+/// Without a run, the expectations stay as they are.
+RenewedScenario with_renewed_expectations(Json json, const Scenario& scenario, const Run* run);
 
 /// For a view file: a JSON Patch that holds a Lua lock whole, since its file may change. Without an original, it holds
 /// everything.

@@ -7,6 +7,7 @@
 
 #include "sim/check/conclusion.hpp"
 #include "sim/scenario/format/reader.hpp"
+#include "sim/scenario/format/spelling.hpp"
 #include "sim/scenario/format/write.hpp"
 #include "sim/teach/exercise/assessment.hpp"
 #include "sim/scenario/variation.hpp"
@@ -297,7 +298,9 @@ void LabDesk::go_to(std::size_t branch) {
 }
 
 std::uint64_t LabDesk::seed() const {
-  return branches_.is_empty() ? 0 : branches_.json().value("seed", std::uint64_t{1});
+  if (branches_.is_empty()) return 0;
+  const Json seed = as_number(branches_.json().value("seed", Json()));
+  return seed.is_null() ? 1 : seed.get<std::uint64_t>();
 }
 
 void LabDesk::set_seed(std::uint64_t seed) {

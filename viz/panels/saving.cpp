@@ -42,7 +42,7 @@ std::string default_save_path(const Model& model, const LabDesk& lab) {
 }
 
 std::string proposed_save_path(const Model& model, const LabDesk& lab) {
-  // Saving drops texts, rules and some expectations, so a file that has any is not offered for overwriting.
+  // Saving drops texts and rules, and may drop bounds, so a file that has any is not offered for overwriting.
   const Json& opened = lab.branches().root();
   const Json expect = opened.value("expect", Json::object());
   const bool is_plain = opened.value("title", "") == stem_of(model.shown_path) && !opened.contains("question") && !opened.contains("lesson") &&
@@ -62,13 +62,14 @@ void save_scenario(Model& model, LabDesk& lab, const std::string& file) {
   }
   if (file.empty() && model.shown_path == new_scenario_path && lab.saved_path().empty())
     return ask_where_to_save(model, default_save_path(model, lab));
-  Json json = lab.branches().json();
-  if (json != lab.branches().root()) {
+  RenewedScenario saved{lab.branches().json()};
+  if (saved.json != lab.branches().root()) {
     const Recording* run = lab.current_run();
-    json = with_renewed_expectations(without_old_text(lab.branches().root(), std::move(json)), run != nullptr && !is_cut_short(*run) ? &run->run : nullptr);
+    saved = with_renewed_expectations(without_old_text(lab.branches().root(), saved.json), (run != nullptr ? *run : *model.recording).scenario,
+                                      run != nullptr && !is_cut_short(*run) ? &run->run : nullptr);
   }
   const std::string path = file.empty() ? default_save_path(model, lab) : file;
-  model.wishes.push_back({Wish::Action::save_text, path, file_text(json)});
+  model.wishes.push_back({Wish::Action::save_text, path, file_text(saved.json), saved.note});
   lab.note_saved(path);
 }
 

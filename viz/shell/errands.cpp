@@ -180,6 +180,7 @@ void Errands::work() {
       }
       case Wish::Action::save_text:
         write_text(wish.argument, wish.text);
+        if (!wish.note.empty() && app_.model.unwritten_path != wish.argument) app_.model.notice += "; " + wish.note;
         break;
       case Wish::Action::list_lessons:
         list_lessons();

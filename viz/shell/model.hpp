@@ -38,6 +38,7 @@ struct Wish {
   Action kind{};
   std::string argument;  ///< a path
   std::string text;      ///< save_text: what is written there
+  std::string note{};    ///< save_text: what the user should know about it
 };
 
 struct FolderEntry {

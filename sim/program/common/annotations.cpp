@@ -1,6 +1,7 @@
 #include "sim/program/common/annotations.hpp"
 
 #include "sim/program/common/junit.hpp"
+#include "sim/report/caveat_lines.hpp"
 #include "sim/report/table.hpp"
 
 namespace lockstep {
@@ -28,14 +29,19 @@ std::string property(std::string_view text) { return replaced(text, "%\r\n:,"); 
 
 std::string github_annotations(const Summary& summary, const std::string& changes) {
   std::string lines;
-  for (const JudgedExpectation& expectation : summary.expectations) {
-    if (expectation.held) continue;
-    lines += "::error file=" + property(plain(summary.file)) + ",title=" + property(plain(summary.name)) + "::" +
-             message(plain("expected " + expectation.text + ", but " + expectation.found) + "\n" +
-                     replay_command_of(summary, changes)) +
-             "\n";
-  }
+  const auto add = [&](const std::string& level, const std::string& text) {
+    lines += "::" + level + " file=" + property(plain(summary.file)) + ",title=" + property(plain(summary.name)) + "::" +
+             message(plain(text) + "\n" + replay_command_of(summary, changes)) + "\n";
+  };
+  for (const JudgedExpectation& expectation : summary.expectations)
+    if (!expectation.held) add("error", "expected " + expectation.text + ", but " + expectation.found);
+  for (const analysis::Caveat& caveat : unintended_caveats(summary))
+    add(summary.is_strict ? "error" : "warning", caveat_line(caveat));
   return lines;
+}
+
+std::string github_annotation(const FileError& error) {
+  return "::error" + (error.file.empty() ? "" : " file=" + property(plain(error.file))) + "::" + message(error.text) + "\n";
 }
 
 }  // namespace lockstep

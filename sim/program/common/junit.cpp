@@ -2,17 +2,36 @@
 
 #include <fmt/format.h>
 
+#include "sim/report/caveat_lines.hpp"
+#include "sim/scenario/format/catalogue.hpp"
 #include "sim/scenario/program_name.hpp"
 #include "sim/report/junit_writer.hpp"
 #include "sim/scenario/variation.hpp"
 
 namespace lockstep {
+namespace {
 
-std::string replay_command_of(const Summary& summary, const std::string& changes) {
-  return program_name() + fmt::format(" run {}{} --seed {}", shell_word(summary.file), changes + lock_command_flag(), summary.seed);
+void add_caveat_cases(junit::Suite& suite, const Summary& summary, const std::string& changes) {
+  for (const analysis::Caveat& caveat : unintended_caveats(summary)) {
+    // A "never" that was not exercised has not passed.
+    const bool is_never = caveat.kind == CaveatKind::not_exercised;
+    const std::string name = is_never ? "never " + caveat.subjects.at(0) : "caveat " + declarations_of(caveat);
+    if (is_never) std::erase_if(suite.cases, [&name](const junit::Case& one) { return one.name == name; });
+    suite.cases.push_back({name, summary.is_strict ? junit::Case::Outcome::failure : junit::Case::Outcome::skipped, caveat.text,
+                           fmt::format("{}\n{}\n{}", caveat_line(caveat), how_to_declare, replay_command_of(summary, changes)),
+                           "caveat"});
+  }
 }
 
-std::string junit_xml(const std::vector<Summary>& summaries, const std::string& changes, bool with_times) {
+}  // namespace
+
+std::string replay_command_of(const Summary& summary, const std::string& changes) {
+  return program_name() + fmt::format(" run {}{} --seed {}{}", shell_word(summary.file), changes + lock_command_flag(), summary.seed,
+                                      summary.is_strict ? " --strict" : "");
+}
+
+std::string junit_xml(const std::vector<Summary>& summaries, const std::string& changes, bool with_times,
+                      const std::vector<FileError>& errors, const std::vector<std::string>& unfinished) {
   std::vector<junit::Suite> suites;
   for (const Summary& summary : summaries) {
     junit::Suite suite{.name = summary.name, .file = summary.file, .seconds = with_times ? summary.wall_s : 0};
@@ -22,8 +41,16 @@ std::string junit_xml(const std::vector<Summary>& summaries, const std::string& 
                              one.found + "\n" + replay_command_of(summary, changes), "expectation"});
     // A scenario that expects nothing has at least run.
     if (suite.cases.empty()) suite.cases.push_back({"runs"});
+    add_caveat_cases(suite, summary, changes);
     suites.push_back(std::move(suite));
   }
+  for (const FileError& error : errors)
+    suites.push_back({error.file.empty() ? "arguments" : stem_of(error.file),
+                      {{"runs", junit::Case::Outcome::error, error.text.substr(0, error.text.find('\n')), error.text, "input"}},
+                      error.file});
+  for (const std::string& file : unfinished)
+    if (std::none_of(errors.begin(), errors.end(), [&file](const FileError& error) { return error.file == file; }))
+      suites.push_back({stem_of(file), {{"runs", junit::Case::Outcome::skipped, "no result, because of an error elsewhere"}}, file});
   return junit::xml_of("lockstep", suites);
 }
 

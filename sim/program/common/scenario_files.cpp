@@ -61,6 +61,15 @@ std::string not_there(const std::string& path, const std::string& program_folder
   return sentence;
 }
 
+ReadValues values_after_changes(const std::string& file, const std::vector<Change>& changes) {
+  ReadValues values = read_values_of_file(file);
+  for (const Change& change : changes) {
+    if (!values.json) break;
+    if (std::optional<Problem> problem = make_change(change, *values.json)) values.problems.push_back(*problem);
+  }
+  return values;
+}
+
 }  // namespace
 
 std::string catalogue_folder(const std::string& program_folder) {
@@ -102,35 +111,31 @@ FoundFiles find_scenarios(const std::vector<std::string>& paths, const std::stri
 
 std::optional<Json> read_changed_values(const std::string& file, const std::vector<Change>& changes,
                                         const Console& console) {
-  ReadValues values = read_values_of_file(file);
-  for (const Change& change : changes) {
-    if (!values.json) break;
-    if (std::optional<Problem> problem = make_change(change, *values.json)) values.problems.push_back(*problem);
-  }
+  ReadValues values = values_after_changes(file, changes);
   if (values.problems.empty()) return std::move(values.json);
   console.err << format_problems(file, values.problems);
   return std::nullopt;
 }
 
 std::optional<std::vector<Scenario>> read_scenarios(const std::vector<std::string>& files, const Console& console,
-                                                    const std::vector<Change>& changes) {
+                                                    const std::vector<Change>& changes, std::vector<FileError>* errors) {
   std::vector<Scenario> scenarios;
   bool all_sound = true;
   for (const std::string& file : files) {
     ReadResult result;
     if (changes.empty()) {
       result = read_scenario_file(file);
-    } else if (const std::optional<Json> values = read_changed_values(file, changes, console)) {
-      result = read_scenario_json(*values, file, directory_of(file));
+    } else if (ReadValues values = values_after_changes(file, changes); values.problems.empty()) {
+      result = read_scenario_json(*values.json, file, directory_of(file));
     } else {
-      all_sound = false;
-      continue;
+      result.problems = std::move(values.problems);
     }
     if (result.scenario && result.problems.empty()) {
       if (all_sound) scenarios.push_back(std::move(*result.scenario));
     } else {
       all_sound = false;
       console.err << format_problems(file, result.problems);
+      if (errors != nullptr) errors->push_back({file, format_problems(file, result.problems)});
     }
   }
   if (!all_sound) return std::nullopt;

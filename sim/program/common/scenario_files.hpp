@@ -26,10 +26,17 @@ struct FoundFiles {
 /// below, but for *.schema.json and hidden ones. A word that is no path may be the name of a catalogue story.
 FoundFiles find_scenarios(const std::vector<std::string>& paths, const std::string& program_folder);
 
+/// Why a file has no result.
+struct FileError {
+  std::string file;  ///< empty: none was found
+  std::string text;
+};
+
 /// Reads them all. Prints every problem of every file to the console's err and returns nothing if there is any.
-/// `changes` are made to each of them before it is read.
+/// `changes` are made to each of them before it is read. `errors` gets what was printed.
 std::optional<std::vector<Scenario>> read_scenarios(const std::vector<std::string>& files, const Console& console,
-                                                    const std::vector<Change>& changes = {});
+                                                    const std::vector<Change>& changes = {},
+                                                    std::vector<FileError>* errors = nullptr);
 
 /// Both steps for commands that take one file.
 std::optional<Scenario> read_one_scenario(const std::string& path, const CommandContext& context,

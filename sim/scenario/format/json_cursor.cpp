@@ -5,6 +5,7 @@
 #include "sim/input/limits.hpp"
 #include "sim/input/suggestion.hpp"
 #include "sim/input/units.hpp"
+#include "sim/scenario/format/spelling.hpp"
 
 namespace lockstep {
 namespace {
@@ -65,14 +66,15 @@ std::optional<bool> JsonCursor::boolean() const {
 }
 
 std::optional<std::int64_t> JsonCursor::integer(std::int64_t min, std::int64_t max) const {
-  if (value_->is_number_unsigned()) {
-    const std::uint64_t value = value_->get<std::uint64_t>();
+  const Json given = as_number(*value_);
+  if (given.is_number_unsigned()) {
+    const std::uint64_t value = given.get<std::uint64_t>();
     if (value <= static_cast<std::uint64_t>(INT64_MAX)) {
       const std::int64_t number = static_cast<std::int64_t>(value);
       if (number >= min && number <= max) return number;
     }
-  } else if (value_->is_number_integer() || is_whole_float(*value_)) {
-    const std::int64_t number = value_->get<std::int64_t>();
+  } else if (given.is_number_integer() || is_whole_float(given)) {
+    const std::int64_t number = given.get<std::int64_t>();
     if (number >= min && number <= max) return number;
   }
   expected(range_text("a whole number", std::to_string(min), std::to_string(max)));
@@ -80,12 +82,13 @@ std::optional<std::int64_t> JsonCursor::integer(std::int64_t min, std::int64_t m
 }
 
 std::optional<std::uint64_t> JsonCursor::natural(std::uint64_t min, std::uint64_t max) const {
-  if (value_->is_number_unsigned()) {
-    const std::uint64_t value = value_->get<std::uint64_t>();
+  const Json given = as_number(*value_);
+  if (given.is_number_unsigned()) {
+    const std::uint64_t value = given.get<std::uint64_t>();
     if (value >= min && value <= max) return value;
-  } else if (value_->is_number_integer() || is_whole_float(*value_)) {
+  } else if (given.is_number_integer() || is_whole_float(given)) {
     // Values that a program made are signed even when not negative.
-    const std::int64_t value = value_->get<std::int64_t>();
+    const std::int64_t value = given.get<std::int64_t>();
     if (value >= 0 && static_cast<std::uint64_t>(value) >= min && static_cast<std::uint64_t>(value) <= max) {
       return static_cast<std::uint64_t>(value);
     }
@@ -95,8 +98,9 @@ std::optional<std::uint64_t> JsonCursor::natural(std::uint64_t min, std::uint64_
 }
 
 std::optional<double> JsonCursor::number(double min, double max, std::string_view what) const {
-  if (value_->is_number()) {
-    const double value = value_->get<double>();
+  const Json given = as_number(*value_);
+  if (given.is_number()) {
+    const double value = given.get<double>();
     if (std::isfinite(value) && value >= min && value <= max) return value;
   }
   expected(std::string(what));

@@ -4,13 +4,25 @@
 #include <utility>
 
 #include "sim/input/limits.hpp"
+#include "sim/scenario/format/caveat_kinds.hpp"
 #include "sim/scenario/format/number_bound.hpp"
 #include "sim/scenario/format/reader_parts.hpp"
 #include "sim/input/suggestion.hpp"
 #include "sim/input/units.hpp"
+#include "sim/scenario/format/spelling.hpp"
 
 namespace lockstep::reading {
 namespace {
+
+std::optional<Check> read_check(const JsonCursor& at) {
+  const std::string name = at.is_text() ? at.value().get<std::string>() : "";
+  if (const std::optional<Check> check = check_named(name)) return check;
+  one_of(at, "the name of a check", check_names());
+  if (at.problems().count() <= limits::problems)
+    if (std::string& meant = at.problems().kept().back().suggestion; meant.empty())
+      meant = suggest(name, check_spellings()).value_or("");
+  return std::nullopt;
+}
 
 std::vector<Check> read_checks(const std::optional<JsonCursor>& at) {
   if (!at) return {};
@@ -19,16 +31,36 @@ std::vector<Check> read_checks(const std::optional<JsonCursor>& at) {
   std::vector<Check> result;
   std::set<Check> seen;
   for (const JsonCursor& element : *elements) {
-    const auto name = one_of(element, "the name of a check", check_names());
-    if (!name) continue;
-    const Check check = *check_named(*name);
-    if (!seen.insert(check).second) {
-      element.expected("each check once", quote(*name) + " again");
+    const std::optional<Check> check = read_check(element);
+    if (!check) continue;
+    if (!seen.insert(*check).second) {
+      element.expected("each check once", quote(name_of(*check)) + " again");
       continue;
     }
-    result.push_back(check);
+    result.push_back(*check);
   }
   return result;
+}
+
+/// A client or a fault need not exist, since --with may remove it. Such a declaration covers nothing.
+std::optional<IntendedCaveat> read_caveat(const JsonCursor& at) {
+  const std::optional<std::string> text = at.text("a caveat such as \"still_waiting:bob\"");
+  if (!text) return std::nullopt;
+  const std::size_t colon = text->find(':');
+  std::vector<std::string> kinds;
+  for (const CaveatWord& word : caveat_words) kinds.emplace_back(word.name);
+  const auto kind = JsonCursor(text->substr(0, colon), at.pointer(), at.problems()).word(kinds);
+  if (!kind) return std::nullopt;
+  IntendedCaveat caveat{static_cast<CaveatKind>(*kind)};
+  if (colon == std::string::npos) return caveat;
+  caveat.subject = text->substr(std::min(text->find_first_not_of(' ', colon + 1), text->size()));
+  const std::string subject(caveat_words[*kind].subject);
+  if (subject.empty() || caveat.subject.empty()) {
+    at.expected(quote(declaration_of({caveat.kind, subject})));
+  } else if (subject == check_subject && !(caveat.kind == CaveatKind::inconclusive && caveat.subject == "any")) {
+    if (const auto check = read_check({caveat.subject, at.pointer(), at.problems()})) caveat.subject = name_of(*check);
+  }
+  return caveat;
 }
 
 /// One comparison, such as ">= 2", of the metric `name`.
@@ -47,13 +79,14 @@ void read_comparison(const JsonCursor& at, const std::string& name, MetricUnit u
 /// One comparison or an array of them, all of which must hold: ["> 10s", "<= 10.2s"].
 void read_number(const JsonCursor::Member& member, const std::vector<std::string>& metrics, Reading& reading) {
   const JsonCursor& at = member.value;
-  const auto unit = known_metric(member.key, reading.scenario);
+  const std::string name = canonical_metric(member.key);
+  const auto unit = known_metric(name, reading.scenario);
   if (!unit) {
     at.complain("is not a known metric", suggest(member.key, metrics).value_or(""));
     return;
   }
   if (!at.value().is_array()) {
-    read_comparison(at, member.key, *unit, reading);
+    read_comparison(at, name, *unit, reading);
     return;
   }
   const auto comparisons = at.elements();
@@ -62,7 +95,7 @@ void read_number(const JsonCursor::Member& member, const std::vector<std::string
                 std::to_string(comparisons->size()) + " of them");
     return;
   }
-  for (const JsonCursor& comparison : *comparisons) read_comparison(comparison, member.key, *unit, reading);
+  for (const JsonCursor& comparison : *comparisons) read_comparison(comparison, name, *unit, reading);
 }
 
 void read_probabilities(ObjectCursor& object, Expectations& expect) {
@@ -79,9 +112,11 @@ void read_probabilities(ObjectCursor& object, Expectations& expect) {
   for (const JsonCursor::Member& member : *members) {
     const std::optional<Check> check = check_named(member.key);
     if (!check && member.key != "any") {
-      member.value.complain("is neither a check nor \"any\"", suggest(member.key, check_names()).value_or(""));
+      member.value.complain("is neither a check nor \"any\"", suggest(member.key, check_spellings()).value_or(""));
       continue;
     }
+    for (const ProbabilityExpectation& earlier : expect.probabilities)
+      if (check && earlier.check == check) member.value.expected("each check once", quote(name_of(*check)) + " again");
     const auto claim = parse_claim(member.value.is_text() ? member.value.value().get<std::string>() : std::string());
     if (claim) {
       expect.probabilities.push_back({check, *claim});
@@ -105,6 +140,10 @@ void read_expectations(const JsonCursor& at, Reading& reading) {
     }
   }
   read_probabilities(object, expect);
+  if (const auto caveats = object.take("caveats"))
+    if (const auto elements = caveats->elements("an array of caveats"))
+      for (const JsonCursor& element : *elements)
+        if (const auto caveat = read_caveat(element)) expect.caveats.push_back(*caveat);
   if (const auto numbers_at = object.take("numbers")) {
     const auto members = numbers_at->members("an object such as {\"acquisitions\": \">= 2\"}");
     if (!members) return;
@@ -130,6 +169,7 @@ void check_grading_keys(ObjectCursor& root, Reading& reading) {
     read_expectations(*goal, reading);
     const Expectations read = std::exchange(reading.scenario.expect, {});
     if (!read.probabilities.empty()) goal->complain("cannot have \"probability\"; \"fault_model\" tests more than one run");
+    if (!read.caveats.empty()) goal->complain("cannot have \"caveats\"; they belong in \"expect\"");
     if (goal->is_object() && goal->value().empty()) goal->expected("\"never\", \"sometimes\" or \"numbers\"");
   }
   if (const auto places = root.take("may_change")) {

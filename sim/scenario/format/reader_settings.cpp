@@ -6,6 +6,7 @@
 #include "sim/scenario/format/settings.hpp"
 #include "sim/input/suggestion.hpp"
 #include "sim/input/units.hpp"
+#include "sim/scenario/format/spelling.hpp"
 
 namespace lockstep::reading {
 namespace {
@@ -24,7 +25,7 @@ std::vector<std::string> names_of_words(const Setting& row) {
 void read_whole(const JsonCursor& at, const Setting& row, void* value) {
   if (!row.special_word.empty()) {
     if (at.is_text() && at.value() == row.special_word) return set_whole_number(row, value, row.special);
-    if (!at.value().is_number())
+    if (as_number(at.value()).is_null())
       return at.expected("a whole number or \"" + std::string(row.special_word) + '"');
   }
   if (const auto number = at.integer(row.low, row.high)) set_whole_number(row, value, *number);

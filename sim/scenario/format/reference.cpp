@@ -1,6 +1,7 @@
 #include "sim/scenario/format/reference.hpp"
 
 #include "algorithms/registry.hpp"
+#include "sim/scenario/format/caveat_kinds.hpp"
 #include "sim/services/list/services.hpp"
 #include "sim/scenario/format/vocabulary.hpp"
 #include "sim/scenario/format/write_parts.hpp"
@@ -66,6 +67,13 @@ std::string list_of_checks() {
   return list;
 }
 
+std::string list_of_caveats() {
+  std::string list;
+  for (const CaveatWord& word : caveat_words)
+    list.append("- `").append(word.name).append(word.subject.empty() ? "" : ":").append(word.subject).append("`: ").append(word.text) += '\n';
+  return list;
+}
+
 std::string table_of_metrics() {
   constexpr std::string_view units[] = {"number", "duration", "share"};
   std::string table = "| metric | type | description |\n| --- | --- | --- |\n";
@@ -92,6 +100,7 @@ std::string words_of(std::string_view name) {
 std::string meant_by(std::string_view line) {
   if (line == "<!-- algorithms -->") return table_of_algorithms();
   if (line == "<!-- checks -->") return list_of_checks();
+  if (line == "<!-- caveats -->") return list_of_caveats();
   if (line == "<!-- metrics -->") return table_of_metrics();
   constexpr std::string_view keys = "<!-- keys: ", words = "<!-- words: ", end = " -->";
   const auto name_after = [&](std::string_view begin) { return line.substr(begin.size(), line.rfind(end) - begin.size()); };

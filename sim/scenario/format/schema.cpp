@@ -4,6 +4,8 @@
 #include "algorithms/user/user_locks.hpp"
 #include "sim/check/verdict.hpp"
 #include "sim/input/limits.hpp"
+#include "sim/scenario/format/caveat_kinds.hpp"
+#include "sim/scenario/format/spelling.hpp"
 #include "sim/services/list/services.hpp"
 #include "sim/scenario/format/vocabulary.hpp"
 #include "sim/scenario/format/write_parts.hpp"
@@ -22,8 +24,14 @@ Json array_of(Json items) { return {{"type", "array"}, {"items", std::move(items
 Json by_name(Json values) {
   return {{"type", "object"}, {"propertyNames", refer_to("name")}, {"additionalProperties", std::move(values)}};
 }
-Json integer(std::int64_t min, std::uint64_t max) { return {{"type", "integer"}, {"minimum", min}, {"maximum", max}}; }
-Json number(double min, double max) { return {{"type", "number"}, {"minimum", min}, {"maximum", max}}; }
+/// Also in quotes, where only the reader can check the range.
+Json numeric(const char* name, const Json& range = Json::object()) {
+  Json result = {{"type", Json::array({name, "string"})}, {"pattern", "^-?(0|[1-9][0-9]*)(\\.[0-9]+)?([eE][+-]?[0-9]+)?$"}};
+  result.update(range);
+  return result;
+}
+Json integer(std::int64_t min, std::uint64_t max) { return numeric("integer", {{"minimum", min}, {"maximum", max}}); }
+Json number(double min, double max) { return numeric("number", {{"minimum", min}, {"maximum", max}}); }
 
 /// One of some words, each with its meaning where editors show it.
 Json words(std::span<const Word> list) {
@@ -51,11 +59,20 @@ Json check_list() {
   Json choices = Json::array();
   for (const std::size_t i : check_numbers()) {
     const Check check = static_cast<Check>(i);
-    choices.push_back({{"const", name_of(check)}, {"description", explain(check)}});
+    choices.push_back({{"enum", spellings_of(check)}, {"description", explain(check)}});
   }
   Json result = array_of({{"anyOf", std::move(choices)}});
   result["uniqueItems"] = true;
   return result;
+}
+
+Json caveat_list() {
+  Json choices = Json::array();
+  for (const CaveatWord& word : caveat_words)
+    choices.push_back({{"pattern", '^' + std::string(word.name) + (word.subject.empty() ? "$" : "(:.+)?$")},
+                       {"examples", Json::array({word.name})},
+                       {"description", word.text}});
+  return array_of({{"type", "string"}, {"anyOf", std::move(choices)}});
 }
 
 Json exactly(std::size_t count, Json items) {
@@ -95,9 +112,9 @@ Json schema_of(Shape shape) {
     case Shape::seed:
       return integer(0, UINT64_MAX);
     case Shape::integer:
-      return type("integer");
+      return numeric("integer");
     case Shape::number:
-      return {{"type", "number"}, {"exclusiveMinimum", 0}};
+      return numeric("number", {{"exclusiveMinimum", 0}});
     case Shape::probability:
       return number(0, 1);
     case Shape::ppm:
@@ -159,7 +176,7 @@ Json schema_of(Shape shape) {
         return {
             {"description", text}, {"type", "string"}, {"pattern", "^ *[<>]=? *[0-9.eE+-]+ *%? *(@ *[0-9.]+ *%? *)?$"}};
       };
-      for (const std::string& name : check_names()) properties[name] = bound(explain(*check_named(name)));
+      for (const std::string& name : check_spellings()) properties[name] = bound(explain(*check_named(name)));
       properties["any"] = bound("any check is violated");
       return {{"type", "object"}, {"additionalProperties", false}, {"properties", properties}};
     }
@@ -242,11 +259,11 @@ Json schema_of(Shape shape) {
 Json schema_of(const Setting& row) {
   switch (row.type) {
     case ValueType::by_hand:
-      return schema_of(row.shape);
+      return row.name == "caveats" ? caveat_list() : schema_of(row.shape);
     case ValueType::flag:
       return type("boolean");
     case ValueType::whole: {
-      Json whole = {{"type", "integer"}, {"minimum", row.low}, {"maximum", row.high}};
+      Json whole = numeric("integer", {{"minimum", row.low}, {"maximum", row.high}});
       if (row.special_word.empty()) return whole;
       return {{"anyOf", {std::move(whole), {{"const", row.special_word}}}}};
     }
@@ -266,7 +283,7 @@ Json schema_of(const Setting& row) {
     case ValueType::names:
       return array_of(type("string"));
     case ValueType::numbers:
-      return by_name(type("integer"));
+      return by_name(numeric("integer"));
     case ValueType::object:
       return schema_of_value(*row.object_settings);
     case ValueType::objects:

@@ -6,6 +6,7 @@
 #include <set>
 
 #include "algorithms/registry.hpp"
+#include "sim/scenario/format/spelling.hpp"
 #include "sim/scenario/format/step_search.hpp"
 #include "sim/services/list/services.hpp"
 #include "sim/services/list/words.hpp"
@@ -229,6 +230,7 @@ constexpr Setting expect_keys[] = {
      "bounds on the probability, over seeds, that a run violates a check, such as {\"stale_write\": \"< 1e-3 @ 95%\"}"},
     {"runs", Shape::natural, "100000", "with \"probability\": the maximum number of runs, each with its own seed, to "
                                        "decide each bound"},
+    {"caveats", Shape::names, "[]", "caveats that are intended, such as \"still_waiting:bob\"; run --strict fails on any other"},
 };
 
 constexpr Setting choice_keys[] = {
@@ -607,6 +609,10 @@ std::optional<Check> check_named(std::string_view name) {
   for (const std::size_t i : check_numbers()) {
     if (name_of(static_cast<Check>(i)) == name) return static_cast<Check>(i);
   }
+  // Only now, since a user's check may be named as a built-in one is printed.
+  for (const std::size_t i : check_numbers())
+    for (const std::string& spelling : spellings_of(static_cast<Check>(i)))
+      if (spelling == name) return static_cast<Check>(i);
   return std::nullopt;
 }
 

@@ -31,26 +31,32 @@ std::vector<ReplacedOption> replaced_options(const Scenario& scenario) {
   return replaced;
 }
 
-std::vector<std::string> warnings_of(const Scenario& scenario) {
-  std::vector<std::string> warnings = scenario.notes.sentences;
+std::vector<OptionWarning> option_warnings(const Scenario& scenario) {
+  std::vector<OptionWarning> warnings;
   const LockOptions& lock = scenario.algorithm;
   if (lock.extension && lock.extension->every >= lock.ttl)
-    warnings.push_back(fmt::format("The TTL is {} and the renewal interval is {}: the lease expires before "
+    warnings.push_back({"extension", fmt::format("The TTL is {} and the renewal interval is {}: the lease expires before "
                                    "it is renewed.",
-                                   format_duration(lock.ttl), format_duration(lock.extension->every)));
+                                   format_duration(lock.ttl), format_duration(lock.extension->every))});
   for (const ClientSpec& client : scenario.clients) {
     const LockOptions& own = scenario.algorithm_of(client);
     const Algorithm* algorithm = find_algorithm(own.name);
     if (algorithm == nullptr || (own.ttl >= algorithm->ttl_min && own.ttl <= algorithm->ttl_max)) continue;
-    const std::string warning =
+    const OptionWarning warning{"ttl",
         fmt::format("The server rejects a TTL of {}, so no lock is granted: {} needs a TTL from {} to {}.",
                     format_duration(own.ttl), own.name, format_duration(algorithm->ttl_min),
-                    format_duration(algorithm->ttl_max));
+                    format_duration(algorithm->ttl_max))};
     if (std::find(warnings.begin(), warnings.end(), warning) == warnings.end()) warnings.push_back(warning);
   }
   for (const ReplacedOption& option : replaced_options(scenario))
-    warnings.push_back(fmt::format("The {} in force is {}, not {}: {}.", option.name, format_duration(option.in_force),
-                                   format_duration(option.asked), option.rule));
+    warnings.push_back({std::string(option.name), fmt::format("The {} in force is {}, not {}: {}.", option.name, format_duration(option.in_force),
+                                   format_duration(option.asked), option.rule)});
+  return warnings;
+}
+
+std::vector<std::string> warnings_of(const Scenario& scenario) {
+  std::vector<std::string> warnings = scenario.notes.sentences;
+  for (OptionWarning& warning : option_warnings(scenario)) warnings.push_back(std::move(warning.sentence));
   return warnings;
 }
 

@@ -22,6 +22,14 @@ struct ReplacedOption {
 /// Of all clients, each once.
 std::vector<ReplacedOption> replaced_options(const Scenario& scenario);
 
+struct OptionWarning {
+  std::string option, sentence;
+
+  friend bool operator==(const OptionWarning&, const OptionWarning&) = default;
+};
+/// Those of `warnings_of` that are about an option of the lock.
+std::vector<OptionWarning> option_warnings(const Scenario& scenario);
+
 /// One sentence each; empty when there is nothing to say.
 std::vector<std::string> warnings_of(const Scenario& scenario);
 

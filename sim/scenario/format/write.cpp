@@ -3,6 +3,7 @@
 #include <cmath>
 
 #include "algorithms/registry.hpp"
+#include "sim/scenario/format/caveat_kinds.hpp"
 #include "sim/scenario/format/fault_names.hpp"
 #include "sim/input/units.hpp"
 #include "sim/scenario/format/user_lock.hpp"
@@ -77,6 +78,7 @@ Json expect_of(const Expectations& expect) {
     object["probability"][expected.check ? std::string(lockstep::name_of(*expected.check)) : "any"] =
         expected.claim.text;
   if (!expect.probabilities.empty()) object["runs"] = expect.runs;
+  for (const IntendedCaveat& caveat : expect.caveats) object["caveats"].push_back(declaration_of(caveat));
   return object;
 }
 

@@ -10,6 +10,7 @@
 #include "sim/analysis/verdict.hpp"
 #include "sim/input/units.hpp"
 #include "sim/scenario/format/settings.hpp"
+#include "sim/scenario/format/spelling.hpp"
 #include "sim/search/explain/any_timing.hpp"
 #include "sim/search/explain/remedies.hpp"
 
@@ -163,11 +164,11 @@ class FailureExplainer {
       find_threshold(duration_variable(pointer, name + "'s clock offset", *offset, {0s}));
     for (const char* clock : {"wall", "monotonic"}) {
       const Json::json_pointer drift(fmt::format("{}/{}_clock/drift_ppm", process, clock));
-      if (lab_.source().contains(drift) && lab_.source().at(drift).is_number())
+      if (lab_.source().contains(drift) && as_number(lab_.source().at(drift)).is_number())
         find_threshold({drift.to_string(),
                         fmt::format("the drift of {}'s {} clock", name, clock),
                         Quantity::drift,
-                        lab_.source().at(drift).get<double>(),
+                        as_number(lab_.source().at(drift)).get<double>(),
                         {0}});
     }
   }

@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include "sim/analysis/caveats.hpp"
 #include "sim/scenario/program_name.hpp"
 #include "sim/sweep/engine/crew.hpp"
 #include "sim/sweep/engine/figures.hpp"
@@ -12,6 +13,13 @@ namespace lockstep {
 
 std::vector<JudgedExpectation> judge_probabilities(const Scenario& scenario, const RunOptions& options,
                                                    std::size_t jobs, const std::function<bool()>& is_interrupted) {
+  std::vector<analysis::Caveat> ignored;
+  return judge_probabilities(scenario, options, jobs, is_interrupted, ignored);
+}
+
+std::vector<JudgedExpectation> judge_probabilities(const Scenario& scenario, const RunOptions& options,
+                                                   std::size_t jobs, const std::function<bool()>& is_interrupted,
+                                                   std::vector<analysis::Caveat>& caveats) {
   std::vector<JudgedExpectation> judged;
   if (scenario.expect.probabilities.empty()) return judged;
   std::vector<SweepPoint> points(1);
@@ -51,7 +59,12 @@ std::vector<JudgedExpectation> judge_probabilities(const Scenario& scenario, con
           fmt::format("{} {}", is_below ? "below" : "above", short_number(is_below ? bounds.high : bounds.low));
     }
     const SweepReport report = report_of(plan, points, schedule, "");
-    if (const std::string gap = report.verdict(0).reason; !gap.empty()) one.found += ", but " + gap;
+    if (const std::string gap = report.verdict(0).reason; !gap.empty()) {
+      one.found += ", but " + gap;
+      if (one.held)
+        caveats.push_back(analysis::caveat_about(scenario, CaveatKind::inconclusive, std::string(hit_name(plan.hit)),
+                                                 one.text + " held, but " + gap));
+    }
     if (!one.held && !check.examples.empty())
       one.found += fmt::format("; one of them: {} run {}{} --seed {}", program_name(),
                                shell_word(scenario.file) + lock_command_flag(),

@@ -6,6 +6,7 @@
 #include <vector>
 
 #include "sim/analysis/expectations.hpp"
+#include "sim/analysis/verdict.hpp"
 #include "sim/scenario/run.hpp"
 
 namespace lockstep {
@@ -14,5 +15,9 @@ namespace lockstep {
 /// `options`, or the scenario's own. A claim that is undecided after all the runs does not hold.
 std::vector<JudgedExpectation> judge_probabilities(const Scenario& scenario, const RunOptions& options,
                                                    std::size_t jobs, const std::function<bool()>& is_interrupted);
+/// Also adds a caveat for each claim that held in runs that could not have refuted it.
+std::vector<JudgedExpectation> judge_probabilities(const Scenario& scenario, const RunOptions& options,
+                                                   std::size_t jobs, const std::function<bool()>& is_interrupted,
+                                                   std::vector<analysis::Caveat>& caveats);
 
 }  // namespace lockstep

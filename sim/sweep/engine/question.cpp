@@ -6,6 +6,7 @@
 #include "sim/scenario/format/number_bound.hpp"
 #include "sim/input/problem.hpp"
 #include "sim/input/suggestion.hpp"
+#include "sim/scenario/format/spelling.hpp"
 
 namespace lockstep {
 
@@ -14,6 +15,7 @@ ParsedNumberQuestion parse_question(const std::string& text, const Scenario& sce
   std::string metric = text.substr(0, sign);
   metric.erase(metric.find_last_not_of(' ') + 1);
   metric.erase(0, metric.find_first_not_of(' '));
+  metric = canonical_metric(metric);
   const std::optional<MetricUnit> unit = known_metric(metric, scenario);
   if (!unit) {
     const std::optional<std::string> meant = suggest(metric, metric_names(scenario));

@@ -14,6 +14,7 @@
 #include "sim/kernel/random.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "sim/input/units.hpp"
+#include "sim/scenario/format/spelling.hpp"
 #include "sim/sweep/report/journal_upgrade.hpp"
 
 namespace lockstep {
@@ -88,11 +89,11 @@ std::string why() { return std::strerror(errno); }
 }  // namespace
 
 JournalHead head_of(const SweepPlan& plan, std::string version) {
-  const auto seed = plan.scenario.find("seed");
+  const Json seed = plan.scenario.contains("seed") ? as_number(plan.scenario["seed"]) : Json();
   return {.version = std::move(version),
           .scenario = stem_of(plan.file),
           .behaviour = behaviour_key(plan.scenario, plan.base_directory, false),
-          .seed = seed != plan.scenario.end() && seed->is_number_unsigned() ? seed->get<std::uint64_t>() : 1,
+          .seed = seed.is_number_unsigned() ? seed.get<std::uint64_t>() : 1,
           .until = plan.until ? format_duration(*plan.until) : ""};
 }
 

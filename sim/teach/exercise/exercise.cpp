@@ -8,6 +8,7 @@
 #include "algorithms/registry.hpp"
 #include "sim/check/conclusion.hpp"
 #include "sim/scenario/format/reader.hpp"
+#include "sim/scenario/format/spelling.hpp"
 #include "sim/scenario/format/user_lock.hpp"
 #include "sim/teach/exercise/changes.hpp"
 #include "sim/teach/exercise/duties.hpp"
@@ -130,7 +131,7 @@ ReadExercise read_exercise(Json values, const std::string& path) {
   exercise.values = std::move(values);
   exercise.scenario = std::move(*read.scenario);
   exercise.fault_model = exercise.values.value("fault_model", "");
-  exercise.max_faults = exercise.values.value("max_faults", std::size_t{1});
+  exercise.max_faults = as_number(exercise.values.value("max_faults", Json(1))).get<std::size_t>();
   const std::vector<Change> answer = changes_in(exercise.scenario.answer);
   try {
     const Run unsolved = run(exercise.scenario);

@@ -196,8 +196,8 @@ Step answer_step(const picture::Recording& recording, TrueTime at) {
       if (!verdict.is_clean() && one.check == Check::stuck_lock && one.status == analysis::CheckStatus::not_exercised)
         add(step.detail, "Availability was not tested: " + one.reason + '.');
   }
-  if (const std::vector<std::string> luck = near_misses(recording.run); !luck.empty()) {
-    add(step.text, "Warning: " + luck.front());
+  if (const std::vector<NearMiss> luck = near_misses(recording.run); !luck.empty()) {
+    add(step.text, "Warning: " + luck.front().text + '.');
     step.tone = Tone::plain;
   }
   add(step.detail, numbers_text(recording));

@@ -3,6 +3,7 @@
 #include <catch2/matchers/catch_matchers_string.hpp>
 
 #include "algorithms/registry.hpp"
+#include "sim/analysis/expectations.hpp"
 #include "sim/scenario/format/catalogue.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/format/write.hpp"
@@ -41,6 +42,17 @@ Json two_clients() { return edited(with_client(to_json(accepted(new_scenario()))
 
 Json long_pause() {
   return edited(with_fault_length(edited(with_fault_placed(two_clients(), "pause", "alice", 1s)), 0, 15s));
+}
+
+bool meets_its_expectations(const Json& json) {
+  const Scenario scenario = accepted(json);
+  const Run done = run(scenario);
+  return std::ranges::all_of(judge(scenario, done, Metrics(done, scenario)), &JudgedExpectation::held);
+}
+
+RenewedScenario as_saved(const Json& json) {
+  const Run done = run(accepted(json));
+  return with_renewed_expectations(json, accepted(json), &done);
 }
 
 bool violates(const Json& json, Check check) {
@@ -128,7 +140,8 @@ int edit_randomly(Json json, std::uint64_t seed, int edits) {
     ++taken;
     INFO(json.dump());
     const Run done = run(accepted(json));
-    const Json saved = Json::parse(file_text(with_renewed_expectations(json, &done)));
+    const Json saved = Json::parse(file_text(with_renewed_expectations(json, accepted(json), &done).json));
+    CHECK(meets_its_expectations(saved));
     CHECK(run(accepted(saved)).trace.digest() == done.trace.digest());
   }
   return taken;
@@ -248,12 +261,39 @@ TEST_CASE("a view holds a Lua lock whole, and a new scenario whole") {
 TEST_CASE("a saved scenario expects what its run showed") {
   const Json fenced = edited(with_fencing(written_catalogue("gc-pause"), true));
   const Run done = run(accepted(fenced));
-  const Scenario saved = accepted(with_renewed_expectations(fenced, &done));
+  const Scenario saved = accepted(with_renewed_expectations(fenced, accepted(fenced), &done).json);
   CHECK(saved.expect.sometimes == std::vector{Check::mutual_exclusion});
   CHECK(std::count(saved.expect.never.begin(), saved.expect.never.end(), Check::stale_write) == 1);
-  CHECK(saved.expect.numbers.empty());
   CHECK(saved.lesson.empty());
-  CHECK(accepted(with_renewed_expectations(fenced, nullptr)).expect == Expectations());
+  CHECK(with_renewed_expectations(fenced, accepted(fenced), nullptr).json.at("expect") == fenced["expect"]);
+}
+
+TEST_CASE("a saved fix fails once the fix is removed") {
+  Json saved = as_saved(edited(with_fencing(long_pause(), true))).json;
+  CHECK(meets_its_expectations(saved));
+  CHECK(std::ranges::count(accepted(saved).expect.never, Check::deadlock) == 0);  // it was not exercised
+  saved["storage"]["checks_fencing_token"] = false;
+  CHECK_FALSE(meets_its_expectations(saved));
+}
+
+TEST_CASE("saving keeps the author's expectations unless they are false, and names those") {
+  Json json = long_pause();
+  json["expect"] = Json::parse(R"({
+    "never": ["mutual_exclusion", "deadlock"], "numbers": {"acquisitions": [">= 2", "> 5"]}, "runs": 50,
+    "probability": {"mutual_exclusion": "< 50%", "lease_overlap": "< 50%", "oversold": "< 1e-9"},
+    "caveats": ["not_exercised:deadlock", "still_waiting:bob"]})");
+  const auto [saved, note] = as_saved(json);
+  CHECK(saved["expect"].at("numbers").at("acquisitions") == ">= 2");
+  CHECK(saved["expect"].at("probability").size() == 2);
+  CHECK_FALSE(saved["expect"].at("probability").contains("mutual_exclusion"));
+  CHECK(saved["expect"].at("runs") == 50);
+  CHECK(saved["expect"].at("caveats") == Json::array({"not_exercised:deadlock"}));
+  CHECK_THAT(
+      note, ContainsSubstring("dropped never mutual_exclusion; dropped acquisitions > 5; dropped probability mutual") &&
+                ContainsSubstring("undecided after 50 runs"));
+
+  json["expect"]["numbers"]["acquisitions.nobody"] = "== 1";
+  CHECK(edited(pruned_edit(json, "")).at("expect").contains("probability"));
 }
 
 }  // namespace lockstep::viz

@@ -1,0 +1,23 @@
+// The caveats that a batch reports, and the line that it gives each.
+#pragma once
+
+#include "sim/analysis/caveats.hpp"
+#include "sim/report/summary.hpp"
+
+namespace lockstep {
+
+inline std::vector<analysis::Caveat> unintended_caveats(const Summary& summary) {
+  std::vector<analysis::Caveat> caveats = summary.caveats;
+  std::erase_if(caveats, [](const analysis::Caveat& one) { return one.is_intended; });
+  return caveats;
+}
+
+/// bob never acquired "job" ["never_acquired:bob"]
+inline std::string caveat_line(const analysis::Caveat& caveat) {
+  return caveat.text + (caveat.is_intended ? " (intended)" : " [" + declarations_of(caveat) + ']');
+}
+
+inline constexpr std::string_view how_to_declare =
+    R"(If a caveat is intended, add its name to "expect": {"caveats": [...]}.)";
+
+}  // namespace lockstep

@@ -1,0 +1,60 @@
+// The kinds of caveat, as {"expect": {"caveats": [..]}} names them. sim/analysis/caveats finds them in a run.
+#pragma once
+
+#include <array>
+
+#include "sim/scenario/format/scenario.hpp"
+
+namespace lockstep {
+
+enum class CaveatKind : std::uint8_t {
+  not_exercised,
+  inconclusive,
+  unfired_fault,
+  no_grant,
+  still_waiting,
+  never_acquired,
+  hanging_release,
+  held_message,
+  ends_too_soon,
+  expired_lease,
+  store_timeout,
+  ineffective_setting,
+  unused_choices
+};
+
+struct CaveatWord {
+  std::string_view name;
+  std::string_view subject;  ///< empty: it has none
+  std::string_view text;
+};
+
+inline constexpr std::string_view check_subject = "CHECK";
+
+/// By CaveatKind.
+inline constexpr std::array<CaveatWord, 13> caveat_words = {{
+    {"not_exercised", check_subject, "the run could not have violated a check of `never`"},
+    {"inconclusive", check_subject, "a `probability` held, but its runs could not have violated the check"},
+    {"unfired_fault", "FAULT", "a fault never fired"},
+    {"no_grant", "", "no client acquired a lock"},
+    {"still_waiting", "CLIENT", "a client is still waiting for a lock at the end"},
+    {"never_acquired", "CLIENT", "a client was refused a lock and never got it"},
+    {"hanging_release", "CLIENT", "a release has been under way for over a second at the end"},
+    {"held_message", "FAULT", "a stall still holds the message that triggered it at the end"},
+    {"ends_too_soon", "", "the data is intact, but the run ends with two holders, or with one whose lease has expired"},
+    {"expired_lease", "CLIENT",
+     "nothing was violated, but a client was in the critical section after its lease had expired"},
+    {"store_timeout", "CLIENT", "the data is intact, but a request to a store timed out"},
+    {"ineffective_setting", "OPTION",
+     "the server rejects or replaces an option of the lock, or a renewal comes after the TTL"},
+    {"unused_choices", "", "the run did not use all of its `choices`"},
+}};
+
+inline std::string_view name_of(CaveatKind kind) { return caveat_words.at(static_cast<std::size_t>(kind)).name; }
+
+/// "still_waiting:bob"
+inline std::string declaration_of(const IntendedCaveat& caveat) {
+  return std::string(name_of(caveat.kind)) + (caveat.subject.empty() ? "" : ":") + caveat.subject;
+}
+
+}  // namespace lockstep

@@ -1,0 +1,82 @@
+# Each kind of caveat is in every form of output, fails --strict, and can be declared. Errors reach CI too.
+. "$(dirname "$0")/support.sh"
+
+mkdir -p batch
+cat >batch/pair.json <<'END'
+{
+  "duration": "30s", "algorithm": {"name": "set-token", "ttl": "5s"}, "storage": {"name": "db"},
+  "clients": {
+    "alice": {"does": [{"acquire": "job"}, {"work": "1s"}, {"write": "db"}, {"release": "job"}]},
+    "bob": {"starts": "500ms", "does": [{"acquire": "job"}, {"work": "1s"}, {"release": "job"}]}
+  },
+  "expect": {"numbers": {"violations.deadlock": "== 0"}}
+}
+END
+status 0 "$lockstep" run batch --strict
+says out 'ok      pair'
+
+# has_caveat DECLARATION WORDS CHANGES
+has_caveat() {
+  status 0 "$lockstep" run batch/pair.json --with "$3"
+  tr -s '\n ' ' ' <out >single
+  says single "$2"
+  status 1 "$lockstep" run batch/pair.json --with "$3" --strict
+  says out "\"$1\""
+
+  status 0 "$lockstep" run batch --with "$3" --junit out.xml --annotations github
+  says out 'caveat  pair'
+  step grep "^pair: .*$2.*\"$1\"" out
+  step grep "^::warning file=batch/pair.json.*$2" out
+  step grep "<skipped .*$2" out.xml
+  declared=$(sed -n 's/^pair: .* \[\(".*"\)\]$/\1/p' out | paste -sd, -)
+  status 0 "$lockstep" run batch --with "$3" --json
+  step grep "\"kind\":\"${1%%:*}\"[^}]*${2}[^}]*\"intended\":false" out
+
+  status 1 "$lockstep" run batch --with "$3" --junit out.xml --annotations github --strict
+  step grep "^::error .*$2" out
+  step grep "<failure .*$2" out.xml
+  status 0 "$lockstep" run batch --with "$3" --with "/expect/caveats=[$declared]" --strict --junit out.xml
+  says out.xml 'failures="0" errors="0" skipped="0"'
+}
+
+has_caveat not_exercised:mutual_exclusion 'no two clients competed' '/clients/bob/starts=9s;/expect/never=["two_holders"]'
+has_caveat inconclusive:deadlock 'no run exercised' '/expect/probability={"deadlock": "< 50%"}'
+unfired='{"when": {"client": "alice", "sends": "DEL"}, "crash": "alice"}'
+has_caveat 'unfired_fault:crash alice' 'never fired' "/faults=[$unfired]"
+has_caveat no_grant 'no client acquired' '/faults=[{"at": "0s", "crash": "n1"}]'
+has_caveat still_waiting:bob 'bob is still waiting' '/faults=[{"at": "100ms", "crash": "n1"}]'
+has_caveat never_acquired:bob 'bob never acquired' '/clients/bob/does/0/within=100ms'
+has_caveat hanging_release:alice 'has not returned' '/faults=[{"when": {"process": "alice", "fact": "release_started"}, "pause": "alice"}]'
+has_caveat held_message:hold 'still held' \
+  '/faults=[{"name": "hold", "when": {"client": "alice", "sends": "write", "to": "db"}, "stall": [["alice"], ["db"]]}]'
+has_caveat ends_too_soon 'A longer run' '/clients/bob/does/1/work=1min'
+has_caveat expired_lease:bob 'after its lease had expired' '/clients/bob/does/1/work=6s'
+has_caveat store_timeout:alice 'timed out' '/duration=10min;/faults=[{"at": "0s", "pause": "db"}]'
+has_caveat ineffective_setting:extension 'before it is renewed' '/algorithm/extension={"every": "6s"}'
+has_caveat unused_choices 'nowhere' '/choices=[{"stream": "nowhere", "ordinal": 1, "value": 1}]'
+
+# A declaration hides neither another subject nor another kind.
+two="/faults=[$unfired, $unfired]"
+status 1 "$lockstep" run batch --strict --quiet --with "$two" --with '/expect/caveats=["unfired_fault:crash alice", "still_waiting"]'
+says out 'pair: fault 2 ('
+says out 'never fired ["unfired_fault:crash alice/2"]'
+status 0 "$lockstep" run batch --strict --details --with "$two" --with '/expect/caveats=["unfired_fault"]'
+says out 'never fired (intended)'
+
+status 2 "$lockstep" run batch --with '/expect/caveats=["stil_waiting", "no_grant:bob", "not_exercised:x", "still_waiting:", 3]'
+says err '5 problems'
+
+echo '{"algorithm": "<none>"}' >invalid.json
+status 2 "$lockstep" run batch invalid.json absent.json --junit out.xml --annotations github
+says out.xml 'tests="3" failures="0" errors="2"'
+says out.xml '&lt;none&gt;'
+says out.xml '<skipped'
+says out '::error file=invalid.json::'
+status 2 "$lockstep" run invalid.json --junit invalid.json
+says invalid.json '{"algorithm"'
+
+printf 'function acquire() error("no luck") end\nfunction release() end\n' >failing.lua
+status 2 "$lockstep" run batch --with "/algorithm/lua=$PWD/failing.lua" --junit out.xml
+step grep '<error .*no luck' out.xml
+
+status 0 "$lockstep" run "$source_folder/scenarios" --strict
