@@ -48,7 +48,7 @@ has_caveat still_waiting:bob 'bob is still waiting' '/faults=[{"at": "100ms", "c
 has_caveat never_acquired:bob 'bob never acquired' '/clients/bob/does/0/within=100ms'
 has_caveat hanging_release:alice 'has not returned' '/faults=[{"when": {"process": "alice", "fact": "release_started"}, "pause": "alice"}]'
 has_caveat held_message:hold 'still held' \
-  '/faults=[{"name": "hold", "when": {"client": "alice", "sends": "write", "to": "db"}, "stall": [["alice"], ["db"]]}]'
+  '/faults=[{"name": "hold", "when": {"client": "alice", "sends": "write", "peer": "db"}, "stall": [["alice"], ["db"]]}]'
 has_caveat ends_too_soon 'A longer run' '/clients/bob/does/1/work=1min'
 has_caveat expired_lease:bob 'after its lease had expired' '/clients/bob/does/1/work=6s'
 has_caveat store_timeout:alice 'timed out' '/duration=10min;/faults=[{"at": "0s", "pause": "db"}]'
