@@ -11,15 +11,20 @@
 namespace lockstep {
 namespace {
 
+/// That of the expectation which the caveat makes void, or else a new one.
+junit::Case& case_for(const analysis::Caveat& caveat, junit::Suite& suite) {
+  for (junit::Case& one : suite.cases)
+    if ((caveat.kind == CaveatKind::not_exercised && one.name == "never " + caveat.subjects.at(0)) ||
+        (caveat.kind == CaveatKind::inconclusive && one.name.starts_with("probability " + caveat.subjects.at(0) + ' ')))
+      return one;
+  return suite.cases.emplace_back(junit::Case{"caveat " + declarations_of(caveat)});
+}
+
 void add_caveat_cases(junit::Suite& suite, const Summary& summary, const std::string& changes) {
   for (const analysis::Caveat& caveat : unintended_caveats(summary)) {
-    // A "never" that was not exercised has not passed.
-    const bool is_never = caveat.kind == CaveatKind::not_exercised;
-    const std::string name = is_never ? "never " + caveat.subjects.at(0) : "caveat " + declarations_of(caveat);
-    if (is_never) std::erase_if(suite.cases, [&name](const junit::Case& one) { return one.name == name; });
-    suite.cases.push_back({name, summary.is_strict ? junit::Case::Outcome::failure : junit::Case::Outcome::skipped, caveat.text,
-                           fmt::format("{}\n{}\n{}", caveat_line(caveat), how_to_declare, replay_command_of(summary, changes)),
-                           "caveat"});
+    junit::Case& test = case_for(caveat, suite);
+    test = {test.name, summary.is_strict ? junit::Case::Outcome::failure : junit::Case::Outcome::skipped, caveat.text,
+            fmt::format("{}\n{}\n{}", caveat_line(caveat), how_to_declare, replay_command_of(summary, changes)), "caveat"};
   }
 }
 
