@@ -49,7 +49,7 @@ if(LOCKSTEP_HAS_WINDOW)
     COMMAND ${CMAKE_COMMAND} -E create_symlink lockstep-viz-plain $<TARGET_FILE_DIR:lockstep-viz-plain>/lockstep-viz)
   target_compile_definitions(lockstep-viz-plain
     PRIVATE LOCKSTEP_UNOPTIMISED $<TARGET_PROPERTY:lockstep_viewer,COMPILE_DEFINITIONS>)
-  lockstep_link_files(lockstep-viz-plain viz_lab teach choose exports commands report analysis format)
+  lockstep_link_files(lockstep-viz-plain viz_lab teach experiment choose exports commands report analysis format)
   target_link_libraries(lockstep-viz-plain PRIVATE plain_simulator CLI11::CLI11 ZLIB::ZLIB imgui::imgui
                         $<TARGET_NAME_IF_EXISTS:lockstep_stb> glfw OpenGL::GL)
 endif()

@@ -29,7 +29,7 @@ endfunction()
 set(generated "node_modules|__pycache__|build|dist|venv|[^/]*\\.(egg-info|wasm)")
 set(hidden "\\.[^n/][^/]*")  # the examples need their .npmrc
 file(REMOVE_RECURSE "${STAGING}")
-foreach(name README.md CONTRIBUTING.md adapters assignments courses docs examples scenarios)
+foreach(name README.md CONTRIBUTING.md adapters assignments courses docs examples experiments scenarios)
   if(EXISTS "${SOURCE}/${name}")
     file(COPY "${SOURCE}/${name}" DESTINATION "${STAGING}/data" REGEX "/(${generated}|${hidden})$" EXCLUDE)
   endif()

@@ -10,10 +10,10 @@ if(CMAKE_UNITY_BUILD AND (EMSCRIPTEN OR NOT CMAKE_BUILD_TYPE STREQUAL "Release")
 endif()
 
 # A sweep runs these after every run, so they need -O2.
-set(per_run analysis/metrics.cpp analysis/observations.cpp sweep/engine/histogram.cpp sweep/engine/question.cpp
+set(per_run analysis/availability.cpp analysis/metrics.cpp analysis/observations.cpp sweep/engine/histogram.cpp sweep/engine/question.cpp
             sweep/engine/run_measures.cpp sweep/engine/tally.cpp)
 # These run once for a study, so they are compiled with the reports.
-set(per_study scenario/batch.cpp scenario/value_list.cpp scenario/variation.cpp)
+set(per_study scenario/batch.cpp scenario/value_list.cpp scenario/variant.cpp scenario/variation.cpp)
 # Where the catalogue is once installed, from the program.
 file(RELATIVE_PATH installed_catalogue "/${CMAKE_INSTALL_BINDIR}" "/${CMAKE_INSTALL_DATADIR}/lockstep/scenarios")
 
@@ -64,7 +64,7 @@ lockstep_library(scenario OPTIMISE -O2 PARTS scenario ${per_run} EXCEPT ${per_st
 target_compile_definitions(lockstep_scenario PRIVATE LOCKSTEP_INSTALLED_CATALOGUE="${installed_catalogue}")
 
 set(run_commands program/check.cpp program/list.cpp program/run.cpp program/schema.cpp)
-set(other_helpers completions export_run failure_command lock_alone manual_page sweep_output)
+set(other_helpers completions export_run failure_command lock_alone manual_page sweep_output sweep_results)
 list(TRANSFORM other_helpers REPLACE ".+" "program/common/\\0.cpp")
 lockstep_library(commands OPTIMISE -Og PARTS program/common ${run_commands} EXCEPT ${other_helpers}
                  LINKS lockstep::report $<BUILD_INTERFACE:CLI11::CLI11>)
@@ -89,8 +89,9 @@ lockstep_library(exports OPTIMISE -Og PARTS report/exports confirm/record LINKS 
 
 # What the viewer has too, also in a browser.
 lockstep_library(stage OPTIMISE -O1 PARTS teach/stage LINKS lockstep::picture lockstep::scripting)
+lockstep_library(experiment OPTIMISE -Og PARTS report/chart sweep/experiment LINKS lockstep::report lockstep::picture)
 lockstep_library(teach OPTIMISE -Og PARTS search/explain scenario/link choose/form teach/grade teach/schedule teach/course
-                 LINKS lockstep::choose lockstep::stage ZLIB::ZLIB)
+                 LINKS lockstep::choose lockstep::experiment lockstep::stage ZLIB::ZLIB)
 
 lockstep_library(sweep OPTIMISE -Og PARTS sweep/report sweep/ranks search/matrix LINKS lockstep::teach)
 
@@ -135,7 +136,7 @@ endif()
 
 # A sweep's journal knows from which sources its program was built.
 file(GLOB_RECURSE deciding CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/sim/*.?pp ${PROJECT_SOURCE_DIR}/algorithms/*.?pp)
-list(FILTER deciding EXCLUDE REGEX "/sim/(report/(exports|picture)|program|confirm)/")
+list(FILTER deciding EXCLUDE REGEX "/sim/(report/(chart|exports|picture)|program|confirm)/")
 set(script ${PROJECT_SOURCE_DIR}/cmake/SourceFingerprint.cmake)
 set(header ${CMAKE_CURRENT_BINARY_DIR}/sweep/report/source_fingerprint.hpp)
 add_custom_command(OUTPUT ${header}

@@ -2,13 +2,16 @@
 #include "sim/program/check.hpp"
 
 #include <CLI/CLI.hpp>
+#include <filesystem>
 #include <memory>
 #include <ostream>
+#include <set>
 
 #include "sim/program/common/commands.hpp"
 #include "sim/program/common/scenario_files.hpp"
 #include "sim/report/table.hpp"
 #include "sim/scenario/format/warnings.hpp"
+#include "sim/sweep/engine/experiment.hpp"
 #include "sim/teach/exercise/assessment.hpp"
 
 namespace lockstep {
@@ -42,6 +45,20 @@ std::vector<std::string> doubts_about_exercise(const std::string& file, const Sc
   }
 }
 
+bool check_experiment(const Json& values, const std::string& file, const Console& console) {
+  const PlannedExperiment planned = plan_experiment(values, file);
+  console.out.flush();
+  for (const std::string& problem : planned.problems) console.err << problem;
+  if (!planned.problems.empty()) return false;
+  console.out << plain(file) << ": " << styled(console, Style::good, "ok") << ", an experiment of " << planned.points.size()
+              << " x " << planned.plan.runs << " runs\n";
+  std::set<std::string> said;
+  for (const SweepPoint& point : planned.points)
+    for (const std::string& warning : warnings_of(point.scenario))
+      if (said.insert(warning).second) console.out << "  " << plain(point.label) << ": " << warning << "\n";
+  return true;
+}
+
 int check_command(const std::vector<std::string>& paths, const CommandContext& context, FaultModelCheck search) {
   const Console& console = context.console;
   const FoundFiles found = find_scenarios(paths, context.program_folder);
@@ -49,7 +66,11 @@ int check_command(const std::vector<std::string>& paths, const CommandContext& c
   for (const std::string& problem : found.problems) console.err << "lockstep check: " << problem << "\n";
   for (const std::string& file : found.files) {
     const ReadResult result = read_scenario_file(file);
-    if (result.scenario && result.problems.empty()) {
+    std::error_code error;
+    const Json values = std::filesystem::is_regular_file(file, error) ? read_values_of_file(file).json.value_or(Json()) : Json();
+    if (has_experiment(values)) {
+      all_sound &= check_experiment(values, file, console);
+    } else if (result.scenario && result.problems.empty()) {
       console.out << plain(file) << ": " << styled(console, Style::good, "ok") << "\n";
       for (const std::string& warning : warnings_of(*result.scenario)) console.out << "  " << warning << "\n";
       for (const std::string& doubt : doubts_about_exercise(file, *result.scenario, search))

@@ -5,7 +5,7 @@
 #include <ostream>
 
 #include "sim/program/common/commands.hpp"
-#include "sim/program/common/sweep_output.hpp"
+#include "sim/program/common/sweep_results.hpp"
 #include "sim/program/common/output_file.hpp"
 #include "sim/input/problem.hpp"
 #include "sim/sweep/report/journal.hpp"
@@ -96,7 +96,10 @@ int merge_command(const MergeOptions& options, const CommandContext& context) {
     report.incomplete = "Incomplete: " + missing + ".";
   }
   if (const std::optional<std::string> wrong = publish(*options.output, report, console)) return refuse(*wrong);
-  return status_of(report);
+  SweepResults results(*options.output);
+  results.add(report);
+  if (options.output->quiet && (plan->is_experiment() || options.output->strict)) console.out << results.findings();
+  return results.finish(console);
 }
 
 }  // namespace

@@ -3,11 +3,12 @@
 
 #include <CLI/CLI.hpp>
 #include <algorithm>
+#include <filesystem>
 #include <ostream>
 
 #include "sim/program/common/commands.hpp"
 #include "sim/program/common/shard_option.hpp"
-#include "sim/program/common/sweep_output.hpp"
+#include "sim/program/common/sweep_results.hpp"
 #include "sim/program/common/output_file.hpp"
 #include "sim/program/common/run_options.hpp"
 #include "sim/program/common/scenario_files.hpp"
@@ -25,12 +26,15 @@
 #include "sim/sweep/report/stored_sweep.hpp"
 #include "sim/sweep/report/table.hpp"
 #include "sim/sweep/engine/crew.hpp"
+#include "sim/sweep/engine/experiment.hpp"
 
 namespace lockstep {
 namespace {
 
 constexpr const char* sweep_examples =
     "Examples:\n"
+    "  lockstep sweep locks-compared --out chart.svg                an experiment: the file names variants and parameters\n"
+    "  lockstep sweep experiments/ --strict --junit out.xml         all experiments of a folder, for CI\n"
     "  lockstep sweep gc-pauses                                     how often does it fail?\n"
     "  lockstep sweep gc-pauses --vary /algorithm/ttl=5s..30s/5s    at six TTLs\n"
     "  lockstep sweep gc-pauses --vary /algorithm/name=redlock,set-token --vary /faults/0/rate=1/min..16/min*4\n"
@@ -38,10 +42,11 @@ constexpr const char* sweep_examples =
     "  lockstep sweep gc-pauses --estimate \"acquire_latency.p99 > 5s\"  how often is latency that high?\n"
     "  lockstep sweep gc-pauses --decide \"mutual_exclusion < 1% @ 95%\"\n"
     "  lockstep sweep scenario.json --runs 1000000 --journal j.jsonl --out report.html\n\n"
-    "Exit status: 0 done, 1 the claim of --decide is false or undecided, 2 bad input, 130 interrupted.";
+    "Exit status: 0 done, 1 an experiment's expectation or the claim of --decide is false or undecided,\n"
+    "2 bad input, 130 interrupted.";
 
 struct SweepOptions {
-  std::string path;
+  std::vector<std::string> paths;
   std::shared_ptr<RunOptionTexts> run;
   std::shared_ptr<SweepOutput> output;
   std::vector<std::string> vary, estimate;
@@ -162,25 +167,31 @@ std::optional<SweepRequest> read_request(const SweepOptions& options, const Comm
     if (!shard) reader.fail("--shard: expected k/n with k from 1 to n, such as 1/4, found " + quote(options.shard));
     request.shard = shard.value_or(Shard{});
     if (options.journal.empty()) reader.fail("--shard needs --journal: `lockstep merge` combines the shards' journals");
-    if (!options.output->files.empty() || options.output->json)
-      reader.fail("--shard has no report of its own: give --out and --json to `lockstep merge`");
+    if (!options.output->files.empty() || options.output->json || !options.output->junit.empty())
+      reader.fail("--shard has no report of its own: give --junit, --out and --json to `lockstep merge`");
   }
   if (!reader.good()) return refuse(reader.error());
-
-  const std::optional<std::string> file = find_one_scenario(options.path, context);
-  if (!file) return std::nullopt;
-  std::optional<Json> values = read_changed_values(*file, plan.changes, context.console);
-  if (!values) return std::nullopt;
-  plan.file = *file;
-  plan.base_directory = directory_of(*file);
-  plan.scenario = std::move(*values);
-  std::vector<std::string> inputs = {*file};
-  if (!options.journal.empty()) {
-    inputs.push_back(options.journal);
-    if (is_same_file(options.journal, *file)) return refuse("--journal would overwrite the scenario " + quote(*file));
-  }
-  if (const std::optional<std::string> wrong = wrong_with(*options.output, inputs)) return refuse(*wrong);
   return request;
+}
+
+/// The request's plan for one file, with its points. `journal` may have the scenario as an earlier release wrote it.
+PlannedExperiment plan_file(const std::string& file, ReadValues values, SweepPlan plan, bool has_runs,
+                            const JournalContent& journal) {
+  if (values.json && has_experiment(*values.json)) {
+    PlannedExperiment planned = plan_experiment(std::move(*values.json), file, plan);
+    if (has_runs) planned.plan.runs = plan.runs;
+    return planned;
+  }
+  plan.file = file;
+  plan.base_directory = directory_of(file);
+  for (const Change& change : plan.changes)
+    if (std::optional<Problem> problem = values.json ? make_change(change, *values.json) : std::nullopt)
+      values.problems.push_back(*problem);
+  if (!values.problems.empty()) return {plan, {}, {format_problems(file, values.problems)}};
+  plan.scenario = std::move(*values.json);
+  adopt_stored_scenario(journal, plan);
+  SweepPoints made = points_of(plan);
+  return {std::move(plan), std::move(made.points), std::move(made.problems)};
 }
 
 /// The first run of some of the batches that are about to be reused, done again: another program, even one of the
@@ -197,44 +208,28 @@ std::string changed_since(const SweepPlan& plan, const std::vector<SweepPoint>& 
   return {};
 }
 
-int sweep_command(const SweepOptions& options, const CommandContext& context) {
-  Console console = context.console;
+std::optional<std::string> read_stored(const std::string& path, JournalContent& journal) {
+  ReadJournal read = read_journal(path);
+  if (!read.content) return read.error;
+  journal = std::move(*read.content);
+  return std::nullopt;
+}
+
+/// Runs one plan, and hands its report to `conclude`, which returns what went wrong. A shard has no report.
+int run_plan(const PlannedExperiment& planned, const SweepRequest& request, const SweepOptions& options,
+             const CommandContext& context, JournalContent& journal, Ranks* ranks,
+             const std::function<std::optional<std::string>(const SweepReport&)>& conclude) {
+  const Console& console = context.console;
   const auto refuse = [&](const std::string& sentence) { return lockstep::refuse(console, "sweep", sentence); };
-  // Under mpirun every rank comes here. The first one does what a single process would do, and the others help it.
-  const std::unique_ptr<Ranks> ranks = Ranks::join();
-  const std::size_t jobs = ranks ? 1 : default_jobs();
-  if (ranks) console.colour = false;  // mpirun shows every rank a terminal, whatever is behind it
-  if (ranks && !ranks->is_first()) {
-    const std::optional<std::uint64_t> asked = parse_whole_number(options.jobs);
-    return ranks->help(static_cast<std::size_t>(std::clamp<std::uint64_t>(asked.value_or(jobs), 1, 1024))) ? as_expected
-                                                                                                           : bad_input;
-  }
-  std::optional<SweepRequest> request = read_request(options, context, jobs);
-  if (!request) return bad_input;
-  SweepPlan& plan = request->plan;
-  JournalContent journal;
-  const auto read_stored = [&]() -> std::optional<std::string> {
-    ReadJournal read = read_journal(options.journal);
-    if (!read.content) return read.error;
-    journal = std::move(*read.content);
-    return std::nullopt;
-  };
-  if (!options.journal.empty()) {
-    if (const std::optional<std::string> wrong = read_stored()) return refuse(*wrong);
-    adopt_stored_scenario(journal, plan);
-  }
-  const SweepPoints made = points_of(plan);
-  for (const std::string& problem : made.problems)
-    console.err << (problem.rfind("--", 0) == 0 ? "lockstep sweep: " : "") << problem;
-  if (!made.problems.empty()) return bad_input;
-  const std::vector<SweepPoint>& points = made.points;
+  const SweepPlan& plan = planned.plan;
+  const std::vector<SweepPoint>& points = planned.points;
 
   // Another version's journal is only read. Our own is read again once it is locked.
   const bool only_reports = is_of_another_version(journal);
   JournalWriter writer;
   if (!options.journal.empty() && !only_reports) {
     std::optional<std::string> wrong = writer.open(options.journal);
-    if (!wrong) wrong = read_stored();
+    if (!wrong) wrong = read_stored(options.journal, journal);
     if (wrong) return refuse(*wrong);
   }
   const auto refuse_journal = [&](const std::string& reason) {
@@ -248,7 +243,7 @@ int sweep_command(const SweepOptions& options, const CommandContext& context) {
   }
 
   const StoredPoints stored = only_reports ? stored_points(journal, plan) : StoredPoints{};
-  Schedule schedule(plan, stored_batches(journal, only_reports ? stored.points : points), request->shard);
+  Schedule schedule(plan, stored_batches(journal, only_reports ? stored.points : points), request.shard);
   if (only_reports) {
     if (schedule.next(1) || journal.head.unrecorded[plan.hit] || !stored.settings_are_known)
       return refuse_journal(fmt::format("lacks runs that this sweep needs, and runs of version {} cannot be added to "
@@ -271,7 +266,7 @@ int sweep_command(const SweepOptions& options, const CommandContext& context) {
   Progress progress(console.err, console.err_is_terminal && !options.output->quiet,
                     static_cast<std::size_t>(schedule.runs_planned()), "runs");
   progress.begin_at(static_cast<std::size_t>(schedule.runs_done()));
-  if (request->budget) progress.end_after(static_cast<double>(request->budget->count()) / 1e9);
+  if (request.budget) progress.end_after(static_cast<double>(request.budget->count()) / 1e9);
   const Stopwatch stopwatch;
   bool out_of_budget = false, was_interrupted = false;
   CrewWatcher watcher;
@@ -287,19 +282,19 @@ int sweep_command(const SweepOptions& options, const CommandContext& context) {
   watcher.should_stop = [&] {
     was_interrupted = was_interrupted || context.is_interrupted();
     out_of_budget = out_of_budget ||
-                    (request->budget && stopwatch.seconds() * 1e9 >= static_cast<double>(request->budget->count()));
+                    (request.budget && stopwatch.seconds() * 1e9 >= static_cast<double>(request.budget->count()));
     return was_interrupted || out_of_budget;
   };
   if (ranks) ranks->share(plan, points);
-  const CrewEnd end = work_off(plan, points, schedule, request->jobs, watcher, ranks.get());
+  const CrewEnd end = work_off(plan, points, schedule, request.jobs, watcher, ranks);
   progress.clear();
   if (!end.error.empty()) return refuse(end.error);
 
-  if (request->shard.n > 1) {
+  if (request.shard.n > 1) {
     if (!end.stopped && !options.output->quiet)
       console.out << fmt::format(
-          "Shard {}/{} is done: {} runs are in {}. When all shards are done: {} merge JOURNAL...\n", request->shard.k,
-          request->shard.n, schedule.runs_done(), plain(options.journal), program_name());
+          "Shard {}/{} is done: {} runs are in {}. When all shards are done: {} merge JOURNAL...\n", request.shard.k,
+          request.shard.n, schedule.runs_done(), plain(options.journal), program_name());
     if (end.stopped)
       console.err << fmt::format("{}: {} runs are in {}; run the same command to resume\n",
                                  was_interrupted ? "interrupted" : "the time budget ran out", schedule.runs_done(),
@@ -313,23 +308,99 @@ int sweep_command(const SweepOptions& options, const CommandContext& context) {
     report.incomplete =
         fmt::format("Incomplete: {} after {} of {} runs.", was_interrupted ? "interrupted" : "the time budget ran out",
                     schedule.runs_done(), schedule.runs_planned());
-  if (const std::optional<std::string> wrong = publish(*options.output, report, console)) return refuse(*wrong);
+  if (const std::optional<std::string> wrong = conclude(report)) return refuse(*wrong);
   if (end.stopped && was_interrupted) {
     console.err << "interrupted: the report covers the finished runs"
                 << (writer.is_open() ? "; run the same command to resume\n" : "\n");
     return interrupted;
   }
-  return status_of(report);
+  return as_expected;
+}
+
+/// What is wrong with the files that the options name.
+std::optional<std::string> wrong_with_files(const SweepOptions& options, std::vector<std::string> inputs, bool is_folder) {
+  if (is_folder && (!options.journal.empty() || !options.output->files.empty()))
+    return "--out and --journal are for one experiment: name its file, or use --json or --junit";
+  if (!options.journal.empty()) {
+    if (is_same_file(options.journal, inputs.front())) return "--journal would overwrite the scenario " + quote(inputs.front());
+    inputs.push_back(options.journal);
+  }
+  return wrong_with(*options.output, inputs);
+}
+
+int sweep_command(const SweepOptions& options, const CommandContext& context) {
+  Console console = context.console;
+  const auto refuse = [&](const std::string& sentence) { return lockstep::refuse(console, "sweep", sentence); };
+  // Under mpirun every rank comes here. The first one does what a single process would do, and the others help it.
+  const std::unique_ptr<Ranks> ranks = Ranks::join();
+  const std::size_t jobs = ranks ? 1 : default_jobs();
+  if (ranks) console.colour = false;  // mpirun shows every rank a terminal, whatever is behind it
+  if (ranks && !ranks->is_first()) {
+    const std::optional<std::uint64_t> asked = parse_whole_number(options.jobs);
+    return ranks->help(static_cast<std::size_t>(std::clamp<std::uint64_t>(asked.value_or(jobs), 1, 1024))) ? as_expected
+                                                                                                           : bad_input;
+  }
+  const std::optional<SweepRequest> request = read_request(options, context, jobs);
+  if (!request) return bad_input;
+  const FoundFiles found = find_scenarios(options.paths, context.program_folder);
+  for (const std::string& problem : found.problems) console.err << "lockstep: " << problem << "\n";
+  if (!found.problems.empty()) return bad_input;
+  std::error_code error;
+  const bool is_folder = options.paths.size() > 1 || std::filesystem::is_directory(options.paths.front(), error);
+  JournalContent journal;
+  std::optional<std::string> wrong = wrong_with_files(options, found.files, is_folder);
+  if (!wrong && !options.journal.empty()) wrong = read_stored(options.journal, journal);
+  if (wrong) return refuse(*wrong);
+
+  const SweepOutput& output = *options.output;
+  SweepResults results(output);
+  std::vector<PlannedExperiment> plans;
+  bool is_valid = true;
+  for (const std::string& file : found.files) {
+    ReadValues values = read_values_of_file(file);
+    // An invalid scenario may be an experiment with a misspelt key.
+    if (is_folder && values.json && !has_experiment(*values.json) && read_scenario_file(file).scenario) continue;
+    plans.push_back(plan_file(file, std::move(values), request->plan, !options.runs.empty(), journal));
+    std::string problems;
+    for (const std::string& problem : plans.back().problems) problems += (problem.starts_with("--") ? "lockstep sweep: " : "") + problem;
+    if (problems.empty()) continue;
+    console.err << problems;
+    results.add_error(file, problems);
+    is_valid = false;
+  }
+  if (!is_valid) return results.finish(console);
+  if (plans.empty()) return refuse("none of these files has an \"experiment\"; a plain sweep takes one scenario file");
+
+  const auto conclude = [&](const SweepReport& report) -> std::optional<std::string> {
+    results.add(report);
+    if (is_folder && !output.json && !output.details) return std::nullopt;
+    std::optional<std::string> failed = publish(output, report, console);
+    if (is_folder && !output.json && !output.quiet) console.out << "\n";
+    return failed;
+  };
+  for (const PlannedExperiment& planned : plans) {
+    try {
+      const int status = run_plan(planned, *request, options, context, journal, ranks.get(), conclude);
+      if (status != as_expected) return status;
+    } catch (const RunError& stopped) {
+      results.add_error(planned.plan.file, stopped.what());
+      results.finish(console);
+      throw;
+    }
+  }
+  if (output.quiet && (plans.front().plan.is_experiment() || output.strict)) console.out << results.findings();
+  if (is_folder && !output.quiet && !output.json) console.out << results.table(console, found.files.size() - plans.size());
+  return results.finish(console);
 }
 
 }  // namespace
 
 Action add_sweep(CLI::App& app, const CommandContext& context) {
   CLI::App* command =
-      app.add_subcommand("sweep", "Estimate violation rates over many seeds and settings, with confidence intervals");
+      app.add_subcommand("sweep", "Run an experiment, or estimate violation rates over many seeds and settings");
   command->footer(sweep_examples);
   auto options = std::make_shared<SweepOptions>();
-  command->add_option("FILE", options->path, "A scenario file, or a name from the catalogue")
+  command->add_option("FILE", options->paths, "A scenario or experiment, by file or name, or a folder of experiments")
       ->required()
       ->type_name("");
   command
@@ -338,7 +409,7 @@ Action add_sweep(CLI::App& app, const CommandContext& context) {
           "A JSON pointer and its values: a list v1,v2, a range a..b/step or a..b*factor; may be repeated")
       ->type_name("/POINTER=VALUES")
       ->allow_extra_args(false);
-  command->add_option("--runs", options->runs, "Maximum runs per point (default: 1000; with a stopping rule, a million)")
+  command->add_option("--runs", options->runs, "Maximum runs per point (default: the experiment's, or 1000; with a stopping rule, a million)")
       ->type_name("N");
   options->run = add_run_options(*command);
   command->add_option("--check", options->check, "The check used by stopping rules and charts (default: any)")

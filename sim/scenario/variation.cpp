@@ -11,6 +11,7 @@
 #include "sim/scenario/format/user_lock.hpp"
 #include "sim/scenario/format/vocabulary.hpp"
 #include "sim/scenario/value_list.hpp"
+#include "sim/scenario/variant.hpp"
 
 namespace lockstep {
 namespace {
@@ -46,10 +47,10 @@ std::optional<std::size_t> index_of(const std::string& step) {
   return static_cast<std::size_t>(std::stoul(step));
 }
 
-/// Equal for values that mean the same: 1s is 1000ms.
-std::string meaning_of(const Json& value) {
-  if (is_duration(value)) return fmt::format("{} ns", parse_duration(value.get<std::string>()).value->count());
-  return compact_text(value);
+bool is_known_key(std::string_view key) {
+  return std::ranges::any_of(all_objects(), [key](const ObjectSettings* object) {
+    return std::ranges::count(keys_of(*object), key, &Setting::name) > 0;
+  });
 }
 
 std::string wrong_pointer(std::string_view text) {
@@ -79,6 +80,7 @@ std::optional<Halves> halves_of(std::string_view text) {
 std::optional<Problem> make_change(const Change& change, Json& json) {
   const auto steps = steps_of(change.pointer);
   if (!steps) return Problem{change.pointer, "a JSON pointer", quote(change.pointer), ""};
+  if (change.pointer == variant_pointer) return select_variant(label_of(change.value), json);
   if (!lock_command().empty() && (change.pointer == "/algorithm/lua" || change.pointer == "/algorithm/name"))
     return Problem{change.pointer, "", "contradicts --lock-command, which is the lock", ""};
   if (change.pointer == "/algorithm/lua" && json.is_object() && !change.value.is_null()) {
@@ -87,12 +89,24 @@ std::optional<Problem> make_change(const Change& change, Json& json) {
   }
   if (change.pointer == "/algorithm/name" && json.contains("algorithm") && json["algorithm"].is_object())
     for (const char* key : {"lua", "lua_name"}) json["algorithm"].erase(key);
+  // In a client's own lock, null is a value: it takes away what /algorithm says.
+  const bool removes = change.value.is_null() && !(steps->size() > 2 && (*steps)[steps->size() - 2] == "algorithm");
   Json* at = &json;
   std::string here;
   for (const std::string& step : *steps) {
     if (here == "/algorithm" && at->is_string()) *at = Json{{"name", *at}};
+    if (at->is_null() && step == "-") *at = Json::array();
     if (at->is_null() || (is_duration(*at) && is_distribution(step))) *at = Json::object();
-    if (at->is_object()) {
+    const bool is_last = &step == &steps->back();
+    if (removes && at->is_object() && (is_last || !at->contains(step))) {
+      if (at->erase(step) > 0 || is_known_key(steps->back())) return std::nullopt;
+      return Problem{change.pointer, "", "cannot be removed: there is no such key", ""};
+    }
+    if (removes && is_last && here == "/faults")
+      return Problem{change.pointer, "", "cannot be removed, as later faults would move: set its \"probability\" to 0", ""};
+    if (at->is_array() && step == "-" && is_last) {
+      at = &at->emplace_back();
+    } else if (at->is_object()) {
       at = &(*at)[step];
     } else if (at->is_array()) {
       const auto index = index_of(step);

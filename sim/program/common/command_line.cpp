@@ -21,13 +21,15 @@ constexpr const char* about =
 
 constexpr const char* program_examples =
     "Examples:\n"
-    "  lockstep choose --ttl 30s --takes 2s..40s               which lock for jobs of 2 to 40 s?\n"
+    "  lockstep view                                           the viewer\n"
     "  lockstep run                                            the whole catalogue, as a table\n"
     "  lockstep run redlock-pause-after-check                  the full report of one scenario\n"
     "  lockstep export redlock-pause-after-check --out p.svg   its timeline\n"
+    "  lockstep sweep locks-compared                           an experiment with four locks\n"
     "  lockstep sweep gc-pauses --vary /algorithm/ttl=5s,30s   violation rates, with intervals\n"
     "  lockstep compare gc-pauses --with /algorithm/ttl=30s    the effect of a change\n"
     "  lockstep check my-scenario.json                         validate a file\n"
+    "  lockstep choose --ttl 30s --takes 2s..40s               which lock for jobs of 2 to 40 s?\n"
     "  lockstep list algorithms                                the available locks\n\n"
     "Exit status: 0 all as expected, 1 an expectation failed, 2 bad input or usage,\n"
     "3 internal error, 130 interrupted.";
@@ -45,6 +47,21 @@ void add_lock_command(CLI::App& command) {
       ->check([](const std::string& text) { return text.empty() ? "expected a command" : ""; });
 }
 
+/// The headings of --help, in the order of the README.
+constexpr std::pair<const char*, std::string_view> command_groups[] = {
+    {"Subcommands to explore a scenario", " view run explain export list "},
+    {"Subcommands for batch files", " sweep merge compare matrix check schema "},
+    {"Subcommands for teaching", " course grade "},
+    {"Subcommands for advice", " choose "},
+    {"Subcommands to test your own lock or workers", " explore shrink confirm application "}};
+
+void assign_group(CLI::App& command) {
+  if (command.get_group().empty()) return;  // hidden
+  command.group("Subcommands for other purposes");
+  for (const auto& [heading, names] : command_groups)
+    if (names.find(' ' + command.get_name() + ' ') != std::string_view::npos) command.group(heading);
+}
+
 struct Commands {
   CLI::App app{about, "lockstep"};
   std::vector<std::pair<CLI::App*, Action>> actions;
@@ -59,6 +76,7 @@ struct Commands {
       Action action = add(app, context);
       actions.emplace_back(app.get_subcommands(nullptr).at(before), std::move(action));
       add_lock_command(*actions.back().first);
+      assign_group(*actions.back().first);
     }
   }
 

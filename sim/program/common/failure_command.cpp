@@ -134,6 +134,7 @@ Action on_chosen_failure(CLI::App& command, const CommandContext& context, const
   command.add_option("--with", arguments->run.with, "Override a setting, such as /algorithm/ttl=5s; may be repeated")
       ->type_name("/POINTER=VALUE")
       ->allow_extra_args(false);
+  add_variant_option(command, arguments->run.with);
   command.add_option("--check", arguments->check, "The failure with this check or mechanism (default: the worst)")
       ->type_name("NAME");
   command.add_flag("--json", arguments->json, "Print one JSON object");

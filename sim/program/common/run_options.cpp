@@ -1,10 +1,12 @@
 #include "sim/program/common/run_options.hpp"
 
 #include <CLI/CLI.hpp>
+#include <algorithm>
 #include <charconv>
 
 #include "sim/input/problem.hpp"
 #include "sim/input/units.hpp"
+#include "sim/scenario/variant.hpp"
 
 namespace lockstep {
 
@@ -16,7 +18,17 @@ std::shared_ptr<RunOptionTexts> add_run_options(CLI::App& command) {
   command.add_option("--with", texts->with, "Override a setting, such as /algorithm/ttl=5s; may be repeated")
       ->type_name("/POINTER=VALUE")
       ->allow_extra_args(false);
+  add_variant_option(command, texts->with);
   return texts;
+}
+
+void add_variant_option(CLI::App& command, std::vector<std::string>& with) {
+  const auto select = [&with](const std::string& name) {
+    std::string text = std::string(variant_pointer) + '=';
+    for (const char c : compact_text(Json(name))) text += c == ';' ? std::string("\\u003b") : std::string(1, c);
+    with.insert(std::ranges::find_if_not(with, [](const std::string& one) { return one.starts_with("/experiment"); }), text);
+  };
+  command.add_option_function<std::string>("--variant", select, "Only this variant of the file's experiment")->type_name("NAME");
 }
 
 std::optional<std::uint64_t> parse_whole_number(const std::string& text) {
@@ -61,7 +73,7 @@ ParsedRunOptions parse(const RunOptionTexts& texts) {
   for (const std::string& text : texts.with) {
     if (parsed.error = read_changes(text, parsed.changes); !parsed.error.empty()) return parsed;
   }
-  for (const Change& change : parsed.changes) parsed.options.changes += " --with " + shell_word(text_of(change));
+  for (const Change& change : parsed.changes) parsed.options.changes += flag_of(change);
   return parsed;
 }
 

@@ -19,8 +19,10 @@ struct RunOptionTexts {
   std::vector<std::string> with;
 };
 
-/// Adds --seed, --until and --with to a command.
+/// Adds --seed, --until, --with and --variant to a command.
 std::shared_ptr<RunOptionTexts> add_run_options(CLI::App& command);
+/// Adds --variant, which becomes the first of the changes. Needs: the command has its --with, which is stored in `with`.
+void add_variant_option(CLI::App& command, std::vector<std::string>& with);
 
 struct ParsedRunOptions {
   RunOptions options;

@@ -10,17 +10,19 @@
 #include "sim/program/common/export_run.hpp"
 #include "sim/program/common/output_file.hpp"
 #include "sim/input/problem.hpp"
+#include "sim/sweep/experiment/charts.hpp"
+#include "sim/sweep/report/experiment_page.hpp"
 #include "sim/sweep/report/table.hpp"
 #include "sim/sweep/engine/seeds.hpp"
 
 namespace lockstep {
 namespace {
 
-enum class Format : std::uint8_t { csv, jsonl, html };
+enum class Format : std::uint8_t { csv, jsonl, html, svg };
 
 std::optional<Format> format_of(std::string_view path) {
-  constexpr std::array<std::pair<std::string_view, Format>, 4> endings = {
-      {{".csv", Format::csv}, {".jsonl", Format::jsonl}, {".html", Format::html}, {".htm", Format::html}}};
+  constexpr std::array<std::pair<std::string_view, Format>, 5> endings = {
+      {{".csv", Format::csv}, {".jsonl", Format::jsonl}, {".html", Format::html}, {".htm", Format::html}, {".svg", Format::svg}}};
   for (const auto& ending : endings)
     if (path.size() > ending.first.size() && path.substr(path.size() - ending.first.size()) == ending.first)
       return ending.second;
@@ -58,12 +60,15 @@ std::vector<RunPicture> pictures_of(const SweepReport& report) {
 
 std::shared_ptr<SweepOutput> add_sweep_output(CLI::App& command) {
   auto output = std::make_shared<SweepOutput>();
-  command.add_option("--out", output->files, "Also write the report to this file: .csv, .jsonl or .html; may be repeated")
+  command.add_option("--out", output->files, "Also write the report to this file: .csv, .jsonl, .html, or .svg for the chart; may be repeated")
       ->type_name("FILE")
       ->allow_extra_args(false);
   CLI::Option* json =
       command.add_flag("--json", output->json, "Print one JSON line per point instead of the report");
   command.add_flag("--quiet", output->quiet, "Print only problems")->excludes(json);
+  command.add_flag("--details", output->details, "Of an experiment: also each interval, expectation and assumption");
+  command.add_option("--junit", output->junit, "Also write the expectations as test cases there, in JUnit's XML")->type_name("OUT.xml");
+  command.add_flag("--strict", output->strict, "Also fail if a fault never fired, or an expectation was not exercised");
   return output;
 }
 
@@ -71,13 +76,18 @@ std::optional<std::string> wrong_with(const SweepOutput& output, const std::vect
   for (std::size_t i = 0; i < output.files.size(); ++i) {
     const std::string& file = output.files[i];
     if (!format_of(file))
-      return fmt::format("--out: expected a file that ends in .csv, .jsonl or .html, found {}", quote(file));
+      return fmt::format("--out: expected a file that ends in .svg, .csv, .jsonl or .html, found {}", quote(file));
     for (const std::string& input : inputs)
       if (is_same_file(file, input)) return "--out would overwrite " + quote(input);
     for (std::size_t j = 0; j < i; ++j)
       if (is_same_file(file, output.files[j])) return "--out names " + quote(file) + " twice";
     if (std::optional<std::string> wrong = cannot_write(file)) return "--out: " + *wrong;
   }
+  if (output.junit.empty()) return std::nullopt;
+  for (const std::vector<std::string>* others : {&inputs, &output.files})
+    for (const std::string& other : *others)
+      if (is_same_file(output.junit, other)) return "--junit would overwrite " + quote(other);
+  if (std::optional<std::string> wrong = cannot_write(output.junit)) return "--junit: " + *wrong;
   return std::nullopt;
 }
 
@@ -85,7 +95,8 @@ std::optional<std::string> publish(const SweepOutput& output, const SweepReport&
   if (output.json) {
     console.out << sweep_jsonl(report);
   } else if (!output.quiet) {
-    console.out << sweep_page(console, report);
+    console.out << (report.plan.is_experiment() ? experiment_page(brief_unless(output.details, console), report)
+                                                : sweep_page(console, report));
   }
   console.out.flush();
   std::optional<std::vector<RunPicture>> pictures;
@@ -98,6 +109,12 @@ std::optional<std::string> publish(const SweepOutput& output, const SweepReport&
       case Format::jsonl:
         content = sweep_jsonl(report);
         break;
+      case Format::svg: {
+        std::vector<experiment::Measure> measures = experiment::chosen_measures(report);
+        if (report.plan.hit != any_check) measures.resize(1);
+        content = chart::slide_svg(experiment::figure_of(report, measures).figure);
+        break;
+      }
       case Format::html:
         if (!pictures) pictures = pictures_of(report);
         content = sweep_html(report, *pictures);

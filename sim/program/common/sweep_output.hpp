@@ -16,9 +16,11 @@ struct SweepOutput {
   std::vector<std::string> files;
   bool json = false;
   bool quiet = false;
+  bool details = false, strict = false;
+  std::string junit;
 };
 
-/// Adds --out, --json and --quiet to a command.
+/// Adds --out, --json, --quiet, --details, --junit and --strict to a command.
 std::shared_ptr<SweepOutput> add_sweep_output(CLI::App& command);
 
 /// What is wrong with the files' names, before any work is done; nothing: all is well. None may be one of `inputs`.

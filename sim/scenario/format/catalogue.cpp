@@ -51,6 +51,9 @@ std::optional<std::string> story_named(const std::string& name, const std::strin
   if (name.empty() || name.find('/') != std::string::npos) return std::nullopt;
   for (const std::string& file : scenarios_below(folder).files)
     if (stem_of(file) == name) return file;
+  // The shipped experiments are beside the catalogue.
+  const fs::path experiment = (fs::path(folder) / ".." / "experiments" / (name + ".json")).lexically_normal();
+  if (std::error_code error; fs::is_regular_file(experiment, error)) return experiment.string();
   return std::nullopt;
 }
 

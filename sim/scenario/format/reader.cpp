@@ -156,6 +156,8 @@ ReadResult read_values(const Json& json, std::string file, std::string base_dire
     read_faults(root, reading);
     read_expect(root, reading);
     read_choices(root, scenario);
+    if (root.take("experiment"))
+      reading.notes.insert("A single run ignores the file's experiment and its expectations: lockstep sweep runs them.");
     root.finish();
     check_rules(at, reading);
   }

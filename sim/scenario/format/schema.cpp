@@ -7,6 +7,7 @@
 #include "sim/scenario/format/caveat_kinds.hpp"
 #include "sim/scenario/format/spelling.hpp"
 #include "sim/services/list/services.hpp"
+#include "sim/scenario/format/experiment_keys.hpp"
 #include "sim/scenario/format/vocabulary.hpp"
 #include "sim/scenario/format/write_parts.hpp"
 
@@ -260,6 +261,7 @@ Json schema_of(const Setting& row) {
   switch (row.type) {
     case ValueType::by_hand:
       return row.name == "caveats" ? caveat_list() : schema_of(row.shape);
+      return row.object_settings != nullptr ? schema_of_value(*row.object_settings) : schema_of(row.shape);
     case ValueType::flag:
       return type("boolean");
     case ValueType::whole: {
@@ -382,6 +384,7 @@ Json scenario_schema() {
   for (const ObjectSettings* object : all_objects())
     if (object != &object_of(ObjectKind::scenario)) definitions[std::string(object->name)] = schema_of(*object);
   add_exclusions(definitions);
+  complete_experiment_schema(definitions);
 
   Json schema = {{"$schema", "https://json-schema.org/draft/2020-12/schema"}, {"title", "Lockstep scenario"}};
   schema.update(schema_of(object_of(ObjectKind::scenario)));

@@ -137,6 +137,16 @@ std::optional<Json> with_lua_loaded(const Json& scenario, const std::string& bas
 void embed_lua_files(Json& scenario, const std::string& base_directory) {
   for (const std::string& pointer : pointers_to_lua_locks(scenario))
     embed_lua_file(scenario.at(Json::json_pointer(pointer)), base_directory);
+  const Json::json_pointer variants("/experiment/variants");
+  if (!scenario.contains(variants) || !scenario[variants].is_object()) return;
+  for (Json& variant : scenario[variants]) {
+    if (variant.contains("/algorithm") && has_lua(variant["/algorithm"]))
+      embed_lua_file(variant["/algorithm"], base_directory);
+    if (!variant.contains("/algorithm/lua")) continue;
+    Json lock = {{"lua", variant["/algorithm/lua"]}};
+    embed_lua_file(lock, base_directory);
+    for (const auto& [key, value] : lock.items()) variant["/algorithm/" + key] = value;
+  }
 }
 
 void write_lua_as_lines(Json& algorithm) {

@@ -8,6 +8,7 @@
 #include "algorithms/registry.hpp"
 #include "sim/scenario/format/spelling.hpp"
 #include "sim/scenario/format/step_search.hpp"
+#include "sim/scenario/format/experiment_keys.hpp"
 #include "sim/services/list/services.hpp"
 #include "sim/services/list/words.hpp"
 
@@ -47,6 +48,7 @@ constexpr Setting scenario_keys[] = {
     {"faults", Shape::faults, "[]", "the faults to inject, and when"},
     {"bounds", Shape::bounds, "", "time limits of the liveness checks"},
     {"expect", Shape::expect, "", "assertions about the run, which make the scenario a test"},
+    documented_object("experiment", experiment_settings, "variants and parameters that lockstep sweep and the viewer compare"),
     {"choices", Shape::choices, "[]",
      "recorded values of individual random decisions, as saved by replays and shrunk runs"},
 };
@@ -449,6 +451,8 @@ constexpr MetricWord metrics[] = {
     {"acquire_latency.max", MetricUnit::duration, "maximum acquire latency"},
     {"acquire_latency.count", MetricUnit::number, "number of acquire latency samples"},
     {"holders_max", MetricUnit::number, "maximum number of concurrent holders of one lock"},
+    {"availability", MetricUnit::share,
+     "fraction of the run in which no lock was wanted without having a holder; a paused holder counts as one"},
     {"time_inside", MetricUnit::duration,
      "total time in critical sections; divided by the length of the run, it is the mean number of holders"},
     {"overlaps", MetricUnit::number, "grants whose critical section overlapped another of the same lock"},

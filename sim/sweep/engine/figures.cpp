@@ -88,6 +88,9 @@ PointFigures figures_of(const SweepPlan& plan, const PointResult& result) {
   figures.decision = result.decision;
   figures.digest = tally.digest;
   figures.observed = tally.observed;
+  figures.unfired_faults = tally.unfired_faults;
+  figures.cut_short = tally.cut_short;
+  figures.unserved = tally.unserved;
   figures.outcomes = tally.outcomes;
   figures.all_alike = tally.runs > 1 && tally.lowest_outcome == tally.highest_outcome;
   const auto grants = static_cast<double>(tally.acquisitions);

@@ -52,6 +52,8 @@ struct PointFigures {
   std::uint64_t outcomes = 0;  ///< equal at points whose runs come out the same
   bool all_alike = false;  ///< several runs, and all came out the same
   analysis::Observations observed{};
+  std::vector<std::uint64_t> unfired_faults{};
+  std::uint64_t cut_short = 0, unserved = 0;  ///< see Tally
 };
 
 inline constexpr std::array<std::string_view, 4> latency_names = {"p50", "p90", "p99", "max"};

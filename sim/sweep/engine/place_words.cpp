@@ -107,10 +107,15 @@ std::string words_of_setting(const std::string& pointer, const Json& value, cons
   return "with " + place + " " + plain(axis_label(value));
 }
 
+std::string title_of_setting(const SweepPlan& plan, const std::string& pointer) {
+  if (plan.experiment.contains("labels") && plan.experiment["labels"].contains(pointer))
+    return plain(axis_label(plan.experiment["labels"][pointer]));
+  return plain(words_of_place(pointer, plan.scenario));
+}
+
 std::vector<std::string> titles_of(const SweepPlan& plan) {
   std::vector<std::string> titles;
-  for (const Variation& variation : plan.vary)
-    titles.push_back(plain(words_of_place(variation.pointer, plan.scenario)));
+  for (const Variation& variation : plan.vary) titles.push_back(title_of_setting(plan, variation.pointer));
   const std::vector<std::string> words = titles;
   for (std::size_t i = 0; i < titles.size(); ++i)
     if (std::count(words.begin(), words.end(), words[i]) > 1) titles[i] = plain(plan.vary[i].pointer);

@@ -14,6 +14,9 @@ std::string words_of_place(const std::string& pointer, const Json& scenario);
 /// "with lease 5s", "without fencing tokens".
 std::string words_of_setting(const std::string& pointer, const Json& value, const Json& scenario);
 
+/// The experiment's label for it, or else words_of_place().
+std::string title_of_setting(const SweepPlan& plan, const std::string& pointer);
+
 /// What each varied parameter is called, all different.
 std::vector<std::string> titles_of(const SweepPlan& plan);
 

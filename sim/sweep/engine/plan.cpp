@@ -2,6 +2,7 @@
 
 #include <fmt/format.h>
 
+#include <algorithm>
 #include <fstream>
 #include <sstream>
 
@@ -11,6 +12,8 @@
 #include "sim/scenario/program_name.hpp"
 #include "sim/sweep/engine/seeds.hpp"
 #include "sim/scenario/value_list.hpp"
+#include "sim/scenario/variant.hpp"
+#include "sim/sweep/engine/experiment_file.hpp"
 
 namespace lockstep {
 namespace {
@@ -38,52 +41,6 @@ void add_measured_files(const Json& json, const std::string& base_directory, std
   for (const Json& member : json) add_measured_files(member, base_directory, hash);
 }
 
-std::string words_of_point(const std::vector<Variation>& vary, const std::vector<Json>& values) {
-  std::string text;
-  for (std::size_t i = 0; i < vary.size(); ++i)
-    text += (i == 0 ? "" : ", ") + text_of(Change{vary[i].pointer, values[i]});
-  return text.empty() ? "the scenario" : text;
-}
-
-/// "400 x 400"
-std::string words_of_product(const std::vector<Variation>& vary) {
-  std::string text;
-  for (const Variation& variation : vary)
-    text += fmt::format("{}{}", text.empty() ? "" : " x ", variation.values.size());
-  return text;
-}
-
-/// Whether a change at `outer` replaces what one at `inner` has made.
-bool covers(const std::string& outer, const std::string& inner) {
-  return inner == outer ||
-         (inner.size() > outer.size() && inner.compare(0, outer.size(), outer) == 0 && inner[outer.size()] == '/');
-}
-
-/// Changes are made in their order, so one that comes later can make an earlier one vain.
-std::vector<std::string> overridden(const SweepPlan& plan) {
-  std::vector<std::string> problems;
-  for (std::size_t i = 0; i < plan.vary.size(); ++i) {
-    const std::string& later = plan.vary[i].pointer;
-    for (std::size_t j = 0; j < i; ++j) {
-      const std::string& earlier = plan.vary[j].pointer;
-      if (later == earlier) {
-        problems.push_back(fmt::format("--vary {} is given twice\n", later));
-      } else if (covers(later, earlier)) {
-        problems.push_back(
-            fmt::format("--vary {} overwrites what --vary {} sets; give it first\n", later, earlier));
-      }
-    }
-    for (const Change& change : plan.changes)
-      if (covers(later, change.pointer))
-        problems.push_back(
-            change.pointer == "/seed"
-                ? "--seed has no effect, because --vary /seed sets it\n"
-                : fmt::format("--with {} has no effect, because --vary {} sets {}\n", change.pointer, later,
-                              later == "/algorithm" ? "all of it; --vary /algorithm/name keeps the rest" : "it"));
-  }
-  return problems;
-}
-
 Json json_of(const std::vector<Change>& changes) {
   Json list = Json::array();
   for (const Change& change : changes) list.push_back({{"pointer", change.pointer}, {"value", change.value}});
@@ -108,8 +65,8 @@ std::string hit_title(std::size_t hit) {
 }
 
 std::optional<std::size_t> hit_named(std::string_view name) {
-  if (name == "any" || name == "p") return any_check;
-  if (name == "data") return data_check;
+  if (name == "any" || name == "p" || name == "any violation" || name == "any_violation") return any_check;
+  if (name == "data" || name == "data corrupted" || name == "data_corrupted") return data_check;
   const std::optional<Check> check = check_named(name);
   if (!check) return std::nullopt;
   return static_cast<std::size_t>(*check);
@@ -127,6 +84,7 @@ Json json_of(const SweepPlan& plan) {
                {"hit", hit_name(plan.hit)},
                {"confidence", plan.confidence}};
   if (!plan.questions.empty()) json["questions"] = plan.questions;
+  if (plan.is_experiment()) json["experiment"] = plan.experiment;
   if (plan.until) json["until_ns"] = plan.until->count();
   if (plan.rules.width) json["width"] = {{"value", *plan.rules.width}, {"relative", plan.rules.width_is_relative}};
   if (plan.rules.hits) json["hits"] = *plan.rules.hits;
@@ -145,6 +103,7 @@ std::optional<SweepPlan> plan_from(const Json& json) {
   plan.file = json["file"].get<std::string>();
   plan.base_directory = json["base_directory"].get<std::string>();
   plan.scenario = json["scenario"];
+  plan.experiment = json.value("experiment", Json());
   plan.runs = json["runs"].get<std::uint64_t>();
   plan.confidence = json["confidence"].get<double>();
   const std::optional<std::size_t> hit = hit_named(json["hit"].get<std::string>());
@@ -190,86 +149,22 @@ std::string behaviour_key(const Json& scenario, const std::string& base_director
 }
 
 std::string point_key(const SweepPlan& plan, const Json& scenario, const std::vector<NumberQuestion>& questions) {
-  std::string key = behaviour_key(scenario, plan.base_directory, true);
+  return key_with_questions(plan, behaviour_key(scenario, plan.base_directory, true), questions);
+}
+
+std::string key_with_questions(const SweepPlan& plan, std::string key, const std::vector<NumberQuestion>& questions) {
   // Runs of which other numbers were kept are of no use.
   for (const NumberQuestion& question : questions) key = to_hex(random::mix(random::hash(key) ^ random::hash(question.text)));
   if (plan.until) key = to_hex(random::mix(random::hash(key) ^ static_cast<std::uint64_t>(plan.until->count())));
   return key;
 }
 
-SweepPoints points_of(const SweepPlan& plan) { return points_of(plan, nullptr); }
-
-SweepPoints points_of(const SweepPlan& plan, void (*adapt)(Json& scenario)) {
-  SweepPoints result;
-  std::size_t count = 1;
-  result.problems = overridden(plan);
-  for (const Variation& variation : plan.vary) {
-    count *= variation.values.size();
-    if (count > points_max) {
-      result.problems.push_back(
-          fmt::format("--vary: expected at most {} points, found {}\n", points_max, words_of_product(plan.vary)));
-      break;
-    }
-  }
-  if (!result.problems.empty()) return result;
-
-  constexpr std::size_t problems_shown = 5;
-  std::size_t wrong_points = 0;
-  for (std::size_t number = 0; number < count; ++number) {
-    SweepPoint point;
-    point.changes = plan.changes;
-    Json json = plan.scenario;
-    std::vector<Problem> problems;
-    std::size_t rest = count;
-    std::size_t left = number;
-    for (const Variation& variation : plan.vary) {
-      rest /= variation.values.size();
-      const Json& value = variation.values[left / rest];
-      left %= rest;
-      point.values.push_back(value);
-      point.changes.push_back({variation.pointer, value});
-      if (std::optional<Problem> problem = make_change(point.changes.back(), json))
-        problems.push_back(std::move(*problem));
-    }
-    point.label = words_of_point(plan.vary, point.values);
-    if (problems.empty()) {
-      Json adapted;
-      if (adapt != nullptr) adapt(adapted = json);
-      ReadResult read = read_scenario_json(adapt != nullptr ? adapted : json, plan.file, plan.base_directory);
-      if (read.scenario) {
-        point.scenario = std::move(*read.scenario);
-      } else {
-        problems = std::move(read.problems);
-      }
-    }
-    if (!problems.empty()) {
-      const std::string name = plan.vary.empty()
-                                   ? plan.file
-                                   : fmt::format("{}, point {} of {} ({})", plan.file, number + 1, count, point.label);
-      if (++wrong_points <= problems_shown) result.problems.push_back(format_problems(name, problems));
-      continue;
-    }
-    for (const std::string& text : plan.questions) {
-      ParsedNumberQuestion parsed = parse_question(text, point.scenario);
-      if (parsed.question) {
-        point.questions.push_back(std::move(*parsed.question));
-      } else if (number == 0) {
-        result.problems.push_back("--estimate: " + parsed.error + "\n");
-      }
-    }
-    for (NumberQuestion& question : questions_of(point.scenario)) point.questions.push_back(std::move(question));
-    point.key = point_key(plan, json, point.questions);
-    if (wrong_points == 0) result.points.push_back(std::move(point));
-  }
-  if (wrong_points > problems_shown)
-    result.problems.push_back(fmt::format("... and {} more points with problems\n", wrong_points - problems_shown));
-  return result;
-}
-
 std::string command_of(const SweepPlan& plan) {
   std::string text = program_name() + " sweep " + shell_word(plan.file) + lock_command_flag() + fmt::format(" --runs {}", plan.runs);
-  for (const Change& change : plan.changes) text += " --with " + shell_word(text_of(change));
-  for (const Variation& variation : plan.vary) text += " --vary " + shell_word(variation.text);
+  for (const Change& change : plan.changes) text += flag_of(change);
+  const std::vector<Variation> of_file = experiment_of(plan).parameters;
+  for (const Variation& variation : plan.vary)
+    if (std::ranges::count(of_file, variation.text, &Variation::text) == 0) text += " --vary " + shell_word(variation.text);
   for (const std::string& question : plan.questions) text += " --estimate " + shell_word(question);
   if (plan.until) text += " --until " + format_duration(*plan.until);
   if (plan.hit != any_check) text += " --check " + hit_name(plan.hit);
@@ -286,7 +181,7 @@ std::string command_of(const SweepPlan& plan) {
 std::string changes_of(const SweepPoint& point) {
   std::string text;
   for (const Change& change : point.changes)
-    if (change.pointer != "/seed") text += " --with " + shell_word(text_of(change));
+    if (change.pointer != "/seed") text += flag_of(change);
   return text;
 }
 

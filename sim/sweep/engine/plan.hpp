@@ -38,6 +38,10 @@ struct SweepPlan {
   double confidence = 0.95;
   StoppingRules rules;
   std::vector<std::string> questions;  ///< of --estimate, as typed; what the scenario expects of its numbers is asked too
+  /// The file's key "experiment", or null. With one, `scenario` lacks it, and points_of() makes the changes of --with.
+  Json experiment{};
+
+  bool is_experiment() const { return !experiment.is_null(); }
 };
 
 Json json_of(const SweepPlan& plan);
@@ -58,6 +62,12 @@ struct SweepPoint {
   std::string key;  ///< 16 hexadecimal digits: equal for points whose runs are equal
   /// "/algorithm/ttl=2s, /seed=3", or "the scenario" when nothing varies.
   std::string label;
+  std::string variant{};  ///< of an experiment; may be empty
+  /// Of each value in its variation. Nothing: the parameter does not apply, and this point stands for all its values.
+  std::vector<std::optional<std::size_t>> indices{};
+  std::vector<std::string> not_applying{};  ///< pointers of settings that this lock or variant does not take
+
+  bool has_parameter(std::size_t variation) const { return variation >= indices.size() || indices[variation]; }
 };
 
 struct SweepPoints {
@@ -74,6 +84,8 @@ SweepPoints points_of(const SweepPlan& plan, void (*adapt)(Json& scenario));
 
 /// SweepPoint::key. Journals store it, so it must never change.
 std::string point_key(const SweepPlan& plan, const Json& scenario, const std::vector<NumberQuestion>& questions);
+/// The same, from the scenario's behaviour_key().
+std::string key_with_questions(const SweepPlan& plan, std::string key, const std::vector<NumberQuestion>& questions);
 
 /// What a scenario does, without what it says: titles, lessons, expectations and the seed do not count, but measured
 /// values in other files do.

@@ -83,8 +83,19 @@ void NumberTally::merge(const NumberTally& other) {
 void Tally::add(const Run& run, std::uint64_t replication, const std::vector<NumberQuestion>& questions,
                 const std::vector<FoundNumber>& found) {
   const RunMeasures measures(run);
+  const auto has_fired = [&run](std::uint64_t fault) {
+    return fault >= run.fault_begins.size() || run.fault_begins[static_cast<std::size_t>(fault)] != TrueTime::max();
+  };
+  for (std::size_t fault = 0; runs == 0 && fault < run.fault_begins.size(); ++fault) unfired_faults.push_back(fault);
+  std::erase_if(unfired_faults, has_fired);
   ++runs;
-  observed.merge(analysis::Observations(run));
+  const analysis::Observations seen(run);
+  observed.merge(seen);
+  if (seen.has(analysis::Observation::unserved_client)) ++unserved;
+  const auto outlives_its_lease = [&run](const Acquisition& one) {
+    return one.why_ended == BeliefEnd::still_inside && one.granted && one.valid_to < run.trace.end();
+  };
+  if (std::ranges::any_of(run.history.acquisitions(), outlives_its_lease)) ++cut_short;
 
   std::array<std::uint64_t, check_slots> hits{};
   for (const Violation& violation : run.violations) {
@@ -136,7 +147,12 @@ void Tally::add(const Run& run, std::uint64_t replication, const std::vector<Num
 }
 
 void Tally::merge(const Tally& other) {
+  if (runs == 0) unfired_faults = other.unfired_faults;
+  if (other.runs > 0)
+    std::erase_if(unfired_faults, [&](std::uint64_t fault) { return !std::ranges::binary_search(other.unfired_faults, fault); });
   runs += other.runs;
+  cut_short += other.cut_short;
+  unserved += other.unserved;
   observed.merge(other.observed);
   for (std::size_t i = 0; i < hits_in_use(); ++i) {
     checks[i].runs += other.checks[i].runs;

@@ -90,6 +90,9 @@ struct Tally {
   /// The smallest and the largest hash over what is counted of a single run. Equal: all runs came out the same.
   std::uint64_t lowest_outcome = UINT64_MAX, highest_outcome = 0;
   analysis::Observations observed{};
+  std::vector<std::uint64_t> unfired_faults{};  ///< indices of those that fired in none of the runs, rising
+  std::uint64_t cut_short = 0;  ///< runs that ended with a holder in the critical section after its lease
+  std::uint64_t unserved = 0;   ///< runs in which a client tried, and never got a lock
 
   void add(const Run& run, std::uint64_t replication, const std::vector<NumberQuestion>& questions = {},
            const std::vector<FoundNumber>& found = {});

@@ -16,6 +16,7 @@ std::unique_ptr<Ranks> Ranks::join() { return nullptr; }
 #include <cstdlib>
 #include <map>
 #include <thread>
+#include <utility>
 
 #include "sim/kernel/random.hpp"
 #include "sim/report/progress.hpp"
@@ -97,7 +98,10 @@ class MpiRanks : public Ranks {
 
   void share(const SweepPlan& plan, const std::vector<SweepPoint>& points) override {
     std::string text = compact_text(json_of(plan));
-    mpi::broadcast(world_, text, first_rank);
+    if (!has_shared_) mpi::broadcast(world_, text, first_rank);
+    // A further plan goes to each rank once it has answered the last one.
+    while (has_shared_ && idle_.size() < workers() && !poll([] { return std::nullopt; }, {})) std::this_thread::yield();
+    for (const int rank : std::exchange(idle_, {})) world_.send(rank, tag_to_helper, text);
     has_shared_ = true;
     hash_ = hash_of(points);
   }
@@ -134,15 +138,24 @@ class MpiRanks : public Ranks {
 
     mpi::broadcast(world_, text, first_rank);
     if (text.empty()) return true;
-    const std::optional<SweepPlan> plan = plan_from(Json::parse(text, nullptr, false));
-    const std::vector<SweepPoint> points = plan ? points_of(*plan).points : std::vector<SweepPoint>();
-    world_.send(first_rank, tag_to_first, Json{{"points", hash_of(points)}}.dump());
+    std::optional<SweepPlan> plan;
+    std::vector<SweepPoint> points;
+    const auto take_plan = [&](const Json& json) {
+      plan = plan_from(json);
+      points = plan ? points_of(*plan).points : std::vector<SweepPoint>();
+      world_.send(first_rank, tag_to_first, Json{{"points", hash_of(points)}}.dump());
+    };
+    take_plan(Json::parse(text, nullptr, false));
     for (;;) {
       // A rank that waits inside of MPI keeps a core busy, so it looks now and then instead.
       while (!world_.iprobe(first_rank, tag_to_helper)) std::this_thread::sleep_for(std::chrono::microseconds(200));
       world_.recv(first_rank, tag_to_helper, text);
       if (text.empty()) return true;
       const Json task = Json::parse(text);
+      if (!task.contains("point")) {
+        take_plan(task);
+        continue;
+      }
       const Stopwatch stopwatch;
       const Batch batch = do_runs(*plan, points.at(task.at("point").get<std::size_t>()),
                                   {task.at("first").get<std::uint64_t>(), task.at("count").get<std::uint64_t>()}, jobs);

@@ -1,7 +1,5 @@
-// The pictures of a sweep, as SVG: a curve with its interval for one varied parameter, a heat map for two.
-//
-// They take their colours from the page's style (classes), so that they fit a dark page as well as a light one, and
-// carry a title and a description for those who do not see them. Every number in them is in the table too.
+// The charts of a sweep's HTML page, as SVG: a curve for one numeric parameter, bars for one of words, a heat map for two.
+// sim/report/chart paints them. Every number in them is in the table too.
 #pragma once
 
 #include <string>
@@ -21,7 +19,6 @@ std::string probability_curve(const SweepReport& report, std::size_t check, cons
 std::string wait_curve(const SweepReport& report);
 
 /// How often the check finds something, over two varied parameters: the first downwards, the second to the right.
-/// Where it found nothing the upper bound is written.
 /// Needs: two variations, a link for each point.
 std::string heat_map(const SweepReport& report, std::size_t check, const std::vector<std::string>& links);
 

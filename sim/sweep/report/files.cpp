@@ -1,6 +1,10 @@
 // A sweep's numbers for programs: CSV and JSON lines.
 #include <fmt/format.h>
 
+#include <algorithm>
+
+#include "sim/report/chart_scale.hpp"
+#include "sim/sweep/experiment/results.hpp"
 #include "sim/report/exports/markup.hpp"
 #include "sim/sweep/report/table.hpp"
 #include "sim/sweep/engine/answer.hpp"
@@ -32,10 +36,29 @@ Json json_estimate(const std::optional<Estimate>& estimate) {
           {"high", rounded(estimate->interval.high)}};
 }
 
+/// A name that a spreadsheet would compute gets the apostrophe that marks text.
+std::string csv_name(const std::string& name) {
+  const std::size_t first = name.find_first_not_of(" \t\r\n");
+  return csv_field(first != std::string::npos && name.find_first_of("=+-@") == first ? "'" + name : name);
+}
+
+void add_experiment(const SweepReport& report, std::size_t point, const std::vector<experiment::Judged>& judged, Json& line) {
+  line["variant"] = report.points[point].variant.empty() ? Json() : Json(report.points[point].variant);
+  line["not_applying"] = report.points[point].not_applying;
+  line["unfired_faults"] = report.figures[point].unfired_faults;
+  for (std::size_t check = 0; check < hits_in_use(); ++check)
+    if (!report.unrecorded[check])
+      line["checks"][hit_name(check)]["exercised"] = experiment::why_not_exercised(report, point, check).empty();
+  line["expectations"] = Json::array();
+  for (const experiment::Judged& one : judged)
+    if (std::ranges::binary_search(one.points, point))
+      line["expectations"].push_back({{"text", one.text}, {"result", name_of(one.outcome)}, {"found", one.found}});
+}
+
 }  // namespace
 
 std::string sweep_csv(const SweepReport& report) {
-  std::string text = "scenario,point";
+  std::string text = report.plan.is_experiment() ? "scenario,point,variant" : "scenario,point";
   for (const Variation& variation : report.plan.vary) text += fmt::format(",{}", csv_field(variation.pointer));
   text +=
       ",runs,finished,decision,check,hits,violations,p,p_low,p_high,interval,confidence,per_grant,per_grant_low,"
@@ -44,8 +67,12 @@ std::string sweep_csv(const SweepReport& report) {
       "busiest_server,first_seed,digest,mean,mean_low,mean_high\n";
   for (std::size_t i = 0; i < report.points.size(); ++i) {
     const PointFigures& point = report.figures[i];
-    std::string front = csv_field(report.points[i].scenario.name) + fmt::format(",{}", i + 1);
-    for (const Json& value : report.points[i].values) front += fmt::format(",{}", csv_field(label_of(value)));
+    std::string front = csv_name(report.points[i].scenario.name) + fmt::format(",{}", i + 1);
+    if (report.plan.is_experiment()) front += ',' + csv_name(report.points[i].variant);
+    for (std::size_t v = 0; v < report.points[i].values.size(); ++v) {
+      const Json& value = report.points[i].values[v];
+      front += ',' + (!report.points[i].has_parameter(v) ? "" : number_of(value) ? label_of(value) : csv_name(label_of(value)));
+    }
     front += fmt::format(",{},{},{}", point.runs, name_of(point.finished),
                          report.plan.rules.claim ? name_of(point.decision) : "");
     std::string back = fmt::format(",{},{},{},{}", point.acquisitions, point.refusals, csv_number(point.throughput),
@@ -79,6 +106,8 @@ std::string sweep_csv(const SweepReport& report) {
 
 std::string sweep_jsonl(const SweepReport& report) {
   std::string text;
+  const std::vector<std::string> caveats = experiment::caveats_of(report);
+  const std::vector<experiment::Judged> judged = experiment::judge(report);
   for (std::size_t i = 0; i < report.points.size(); ++i) {
     const SweepPoint& at = report.points[i];
     const PointFigures& point = report.figures[i];
@@ -148,6 +177,8 @@ std::string sweep_jsonl(const SweepReport& report) {
     line["in_vain"] = json_number(point.in_vain);
     line["utilisation"] = servers;
     line["digest"] = to_hex(point.digest);
+    if (report.plan.is_experiment()) add_experiment(report, i, judged, line);
+    if (report.plan.is_experiment()) line["caveats"] = caveats;
     if (!report.provenance.empty()) line["provenance"] = report.provenance;
     text += compact_text(line) + "\n";
   }

@@ -4,7 +4,9 @@
 #include <algorithm>
 
 #include "sim/sweep/engine/chart_text.hpp"
+#include "sim/sweep/experiment/measures.hpp"
 #include "sim/sweep/report/chart.hpp"
+#include "sim/sweep/report/experiment_page.hpp"
 #include "sim/sweep/report/html_page.hpp"
 #include "sim/sweep/report/table.hpp"
 #include "sim/sweep/report/warnings.hpp"
@@ -41,6 +43,13 @@ class SweepHtml {
   std::string write() {
     const Scenario& scenario = report_.points.front().scenario;
     const SweepPlan& plan = report_.plan;
+    if (plan.is_experiment()) {
+      std::vector<std::string> to_runs(report_.points.size());
+      for (std::size_t i = 0; i < pictures_.size(); ++i) to_runs[pictures_[i].point] = fmt::format("#run-{}", i + 1);
+      html_ = experiment_html(report_, to_runs) + html_command(command_of(plan));
+      runs();
+      return close();
+    }
     html_ = html_opening(scenario.title, answer_of(report_), warnings_about(report_));
     if (!report_.incomplete.empty()) html_ += fmt::format("<p class=\"bad\">{}</p>\n", escaped(report_.incomplete));
     if (report_.points.size() == 1) {
@@ -61,14 +70,20 @@ class SweepHtml {
     if (several)
       for (std::size_t i = 1; i < checks_.size(); ++i) one_check(checks_[i]);
     work();
+    return close();
+  }
+
+ private:
+  std::string close() {
+    const SweepPlan& plan = report_.plan;
     Json shown = plan.scenario;
+    if (plan.is_experiment()) shown["experiment"] = plan.experiment;
     if (shown.is_object()) shown.erase("answer");  // the page may be for students
     const std::string text = shown.dump(2, ' ', false, Json::error_handler_t::replace);
     html_ += html_details("The scenario, " + plan.file, fmt::format("<pre>{}</pre>", escaped(text)));
     return std::move(html_) + html_closing();
   }
 
- private:
   Row values_of(std::size_t point) const {
     Row row;
     for (const Json& value : report_.points[point].values) row.push_back(escaped(axis_label(value)));
@@ -98,6 +113,7 @@ class SweepHtml {
 
   /// What a link to the point says.
   std::string label_of(const SweepPoint& point) const {
+    if (!point.variant.empty()) return experiment::point_name(report_, static_cast<std::size_t>(&point - report_.points.data()));
     return report_.plan.vary.empty() ? "one of the runs" : words_of_values(report_.plan, point);
   }
 

@@ -9,9 +9,9 @@ namespace lockstep {
 namespace {
 
 constexpr std::string_view page_style = R"(
-:root { color-scheme: light dark; --main: #0067a3; --band: #0072b233; --second: #a85a00; --bad: #b03a00; }
+:root { color-scheme: light dark; --main: #0067a3; --bad: #b03a00; }
 @media (prefers-color-scheme: dark) { :root { --ink: #e6e6e6; --quiet: #a8a8a8; --paper: #16181a; --line: #3c4043;
-  --soft: #212427; --main: #6fb9ea; --band: #6fb9ea33; --second: #e3a34c; --bad: #ff8f5c; } }
+  --soft: #212427; --main: #6fb9ea; --bad: #ff8f5c; } }
 h1 { font-size: 1.5rem; line-height: 1.35; margin: .2rem 0 .8rem; max-width: 46rem; } h2 { font-size: 1.15rem; margin: 2.2rem 0 .4rem; }
 p { max-width: 46rem; margin: .4rem 0; } .quiet { color: var(--quiet); } .bad { color: var(--bad); font-weight: 600; }
 .scroll > svg { min-width: 34rem; } table { font-size: .88rem; margin: .6rem 0; }
@@ -22,14 +22,8 @@ td { font-variant-numeric: tabular-nums; } td span { color: var(--quiet); } a { 
 .run { display: none; } .run:target { display: block; } .list { columns: 22rem; padding-left: 1.2rem; }
 code, pre { font: .85rem/1.45 ui-monospace, monospace; }
 img { max-width: 100%; background: #fff; }
-.chart { width: 100%; max-width: 60rem; height: auto; font: 12px system-ui, sans-serif; }
-.chart .grid { stroke: var(--line); } .chart .axis { stroke: var(--quiet); } .chart .tick { fill: var(--quiet); }
-.chart .name { fill: var(--ink); } .chart .band { fill: var(--band); }
-.chart .curve { fill: none; stroke: var(--main); stroke-width: 2; } .chart .whisker { stroke: var(--main); }
-.chart .dot { fill: var(--main); } .chart .curve.second { stroke: var(--second); stroke-dasharray: 6 4; }
-.chart .dot.second { fill: var(--second); } .chart .bound { fill: var(--paper); stroke: var(--main); }
-.chart .bar { fill: var(--main); } .chart .bar.second { fill: var(--second); }
-.chart .range { stroke: var(--ink); stroke-width: 1.5; } .chart a:hover rect, .chart a:hover circle { stroke: var(--ink); stroke-width: 2; } .chart .cell { stroke: var(--paper); stroke-width: 1.5; }
+.chart { width: 100%; max-width: 60rem; height: auto; } .chart .tick { fill: var(--quiet); font: 12px system-ui, sans-serif; }
+.chart a:hover rect { stroke: #1b1f24; }
 )";
 
 }  // namespace

@@ -32,7 +32,8 @@ Json scenario_at(const SweepPlan& plan, const SweepPoint& point) {
 bool asks_for_same_points(const JournalContent& journal, const SweepPlan& plan) {
   const Json asked = json_of(plan);
   const auto same = [&](const char* key) { return journal.plan->value(key, Json()) == asked.value(key, Json()); };
-  return journal.plan && journal.plan->is_object() && same("vary") && same("questions");
+  return journal.plan && journal.plan->is_object() && same("vary") && same("questions") && same("experiment") &&
+         (!plan.is_experiment() || same("changes"));
 }
 
 }  // namespace
@@ -73,7 +74,7 @@ StoredPoints stored_points(const JournalContent& journal, const SweepPlan& plan)
     if (has_keys) {
       if (point.key != journal.point_keys[i]) stored.settings_are_known = false;
       point.key = journal.point_keys[i];
-    } else if (plan.questions.empty() && !journal.batches.contains(point.key)) {
+    } else if (plan.questions.empty() && !plan.is_experiment() && !journal.batches.contains(point.key)) {
       // Release 2f03d8b did not count the numbers that a scenario expects.
       const std::string key = point_key(plan, scenario_at(plan, point), {});
       if (journal.batches.contains(key)) point.key = key;

@@ -115,7 +115,10 @@ Json json_of(const Tally& tally) {
           {"outcomes", tally.outcomes},
           {"lowest_outcome", tally.lowest_outcome},
           {"highest_outcome", tally.highest_outcome},
-          {"observed", tally.observed.bits()}};
+          {"observed", tally.observed.bits()},
+          {"unfired_faults", tally.unfired_faults},
+          {"cut_short", tally.cut_short},
+          {"unserved", tally.unserved}};
 }
 
 std::optional<Tally> tally_from(const Json& json) {
@@ -172,6 +175,10 @@ std::optional<Tally> tally_from(const Json& json) {
   fields.read("lowest_outcome", tally.lowest_outcome);
   fields.read("highest_outcome", tally.highest_outcome);
   if (json.contains("observed")) tally.observed = analysis::Observations(fields.whole(json.at("observed")));
+  if (const Json* faults = json.contains("unfired_faults") ? fields.array("unfired_faults") : nullptr)
+    for (const Json& fault : *faults) tally.unfired_faults.push_back(fields.whole(fault));
+  if (json.contains("cut_short")) fields.read("cut_short", tally.cut_short);
+  if (json.contains("unserved")) fields.read("unserved", tally.unserved);
   if (!fields.good()) return std::nullopt;
   return tally;
 }

@@ -8,6 +8,7 @@
 #include "sim/scenario/format/warnings.hpp"
 #include "sim/sweep/engine/answer.hpp"
 #include "sim/sweep/engine/place_words.hpp"
+#include "sim/sweep/experiment/results.hpp"
 
 namespace lockstep {
 namespace {
@@ -65,6 +66,11 @@ std::vector<std::string> warnings_about(const SweepReport& report) {
   for (const SweepPoint& point : report.points)
     for (std::string& warning : warnings_about(point.scenario))
       if (report.settings_are_known && warnings.size() < warnings_max) add(std::move(warning));
+
+  for (const SweepPoint& point : report.points)
+    for (const std::string& pointer : point.not_applying)
+      add(fmt::format("\"{}\" does not apply to {}.", words_of_place(pointer, report.plan.scenario), point.scenario.algorithm.name));
+  for (std::string& caveat : experiment::caveats_of(report)) add(std::move(caveat));
 
   std::size_t full = 0;
   std::string fullest;

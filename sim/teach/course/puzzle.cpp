@@ -29,8 +29,6 @@ void read_fix(const JsonCursor& at, Puzzle& puzzle) {
   for (const JsonCursor::Member& change : with->members().value_or(std::vector<JsonCursor::Member>()))
     if (const std::optional<Problem> problem = make_change({change.key, change.value.value()}, values))
       change.value.complain(message_of(*problem));
-    else if (change.value.value().is_null())
-      values = values.patch({{{"op", "remove"}, {"path", change.key}}});
   if (const std::string named = named_file(values); !named.empty())
     return with->complain(named + " names a file; write Lua as an array of lines");
   ReadResult read = read_scenario_json(values, puzzle.exercise.scenario.file, "");

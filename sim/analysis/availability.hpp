@@ -1,0 +1,12 @@
+// How long locks were wanted while nobody held them.
+#pragma once
+
+#include "sim/check/history.hpp"
+
+namespace lockstep {
+
+/// A lock is unavailable while a client waits for it and nobody holds it, and between two acquires that both fail with
+/// no holder in between. Time counts once for several locks.
+Duration unavailable_time(const History& history);
+
+}  // namespace lockstep

@@ -1,0 +1,49 @@
+// A scenario's key "experiment" as data. docs/guides/experiments.md explains it.
+#pragma once
+
+#include "sim/sweep/engine/plan.hpp"
+
+namespace lockstep {
+
+inline constexpr std::size_t variants_max = 64;
+inline constexpr std::size_t experiment_points_max = 10'000;
+
+struct VariantSpec {
+  std::string name;
+  Json overrides;
+};
+
+/// One assertion about the runs of a variant.
+struct ExperimentExpectation {
+  enum class Kind : std::uint8_t { never, sometimes, probability, number };
+
+  Kind kind{};
+  std::optional<std::string> variant{};  ///< nothing: each of them
+  std::vector<Variation> at{};           ///< the points with one of these values, for each of these parameters
+  std::size_t hit = any_check;
+  Claim claim{};
+  std::string bound{};  ///< on a number: "acquisitions >= 2"
+};
+
+struct ExperimentSpec {
+  /// A metric or a bound on one, with its place in the file.
+  struct Question {
+    std::string text, place;
+  };
+
+  std::vector<VariantSpec> variants;
+  std::vector<Variation> parameters;
+  std::optional<std::uint64_t> runs;
+  std::vector<std::size_t> checks;
+  std::vector<Question> metrics;
+  std::vector<Question> bounds;  ///< of the expectations
+  std::vector<ExperimentExpectation> expectations;
+};
+
+/// What is valid of the key's value. Overrides and metrics depend on the scenario, and are not validated here.
+ExperimentSpec read_experiment(const Json& json, Problems& problems);
+
+/// Empty for a plain sweep. With --variant it has only that one.
+ExperimentSpec experiment_of(const SweepPlan& plan);
+
+}  // namespace lockstep

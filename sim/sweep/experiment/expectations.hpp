@@ -1,0 +1,35 @@
+// An experiment's expectations, each judged for each variant that it is about.
+#pragma once
+
+#include "sim/sweep/engine/figures.hpp"
+
+namespace lockstep::experiment {
+
+struct Judged {
+  /// From the best to the worst.
+  enum class Outcome : std::uint8_t {
+    held,
+    left_out,       ///< the command line selected none of its points
+    not_exercised,  ///< it held, but no run could have broken it
+    undecided,      ///< there are too few runs, so far or in all
+    failed
+  };
+
+  std::string text;  ///< "Fenced: never stale write"
+  Outcome outcome = Outcome::held;
+  std::string found{};                ///< "3 of 200 runs with TTL 5s"; empty if it held
+  std::string command{};              ///< replays a run that breaks it; may be empty
+  std::vector<std::size_t> points{};  ///< those that it is about
+
+  bool fails(bool is_strict) const { return outcome >= (is_strict ? Outcome::not_exercised : Outcome::undecided); }
+};
+
+/// "held", "not exercised".
+std::string_view name_of(Judged::Outcome outcome);
+
+std::vector<Judged> judge(const SweepReport& report);
+
+/// "Expectations: 1 failed, 3 held."; empty if there is none.
+std::string summary_of(const std::vector<Judged>& judged);
+
+}  // namespace lockstep::experiment

@@ -1,0 +1,147 @@
+#include "sim/sweep/experiment/measures.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "sim/report/table.hpp"
+#include "sim/sweep/engine/answer.hpp"
+#include "sim/sweep/engine/chart_text.hpp"
+#include "sim/sweep/engine/experiment_file.hpp"
+#include "sim/sweep/engine/place_words.hpp"
+
+namespace lockstep::experiment {
+namespace {
+
+Measure measure_of_question(const NumberQuestion& question, std::size_t index) {
+  std::string title = question.metric;
+  std::ranges::replace_if(
+      title, [](char c) { return c == '_' || c == '.'; }, ' ');
+  title += question.text.substr(std::min(question.metric.size(), question.text.size()));
+  if (question.bound) return {false, index, question.text, title, "share of runs", MetricUnit::share};
+  return {false, index, question.text, title, "mean over runs", question.unit};
+}
+
+void add_once(std::vector<Measure>& measures, Measure measure) {
+  if (std::ranges::count(measures, measure.name, &Measure::name) == 0) measures.push_back(std::move(measure));
+}
+
+/// "2.1 to 7.4 %": a unit that both ends have is written once.
+std::string interval_text(const Interval& interval, MetricUnit unit) {
+  std::string low = chart::value_text(interval.low, unit);
+  const std::string high = chart::value_text(interval.high, unit);
+  const std::size_t blank = low.rfind(' ');
+  if (unit != MetricUnit::number && blank != std::string::npos &&
+      (interval.low == 0 || high.ends_with(low.substr(blank))))
+    low.resize(blank);
+  return low + " to " + high;
+}
+
+/// Student's interval does not know that a time is never negative.
+Estimate within_its_range(Estimate mean, const Measure& measure) {
+  if (mean.value >= 0 && !measure.name.starts_with("final.")) mean.interval.low = std::max(mean.interval.low, 0.0);
+  if (measure.unit == MetricUnit::share) mean.interval.high = std::min(mean.interval.high, std::max(1.0, mean.value));
+  return mean;
+}
+
+}  // namespace
+
+Measure measure_of_check(std::size_t hit) { return {true, hit, hit_name(hit), hit_title(hit), "share of runs"}; }
+
+std::vector<Measure> chosen_measures(const SweepReport& report) {
+  const ExperimentSpec file = experiment_of(report.plan);
+  std::vector<Measure> measures;
+  if (report.plan.hit != any_check) measures.push_back(measure_of_check(report.plan.hit));
+  for (const std::size_t hit : file.checks) add_once(measures, measure_of_check(hit));
+  const std::vector<NumberQuestion>& questions = report.points.front().questions;
+  for (std::size_t i = 0; i < std::min(questions.size(), file.metrics.size() + report.plan.questions.size()); ++i)
+    add_once(measures, measure_of_question(questions[i], i));
+  if (!file.checks.empty()) return measures;
+  for (const ExperimentExpectation& expectation : file.expectations)
+    if (expectation.bound.empty()) add_once(measures, measure_of_check(expectation.hit));
+  const CheckSet about_data = analysis::checks_named("data");
+  for (const std::size_t hit : checks_to_show(report))
+    if (hit != any_check && !about_data[hit]) add_once(measures, measure_of_check(hit));
+  if (measures.empty()) measures.push_back(measure_of_check(static_cast<std::size_t>(Check::mutual_exclusion)));
+  return measures;
+}
+
+std::vector<Measure> all_measures(const SweepReport& report) {
+  std::vector<Measure> measures = chosen_measures(report);
+  for (std::size_t hit = 0; hit < hits_in_use(); ++hit)
+    for (std::size_t point = 0; point < report.points.size(); ++point) {
+      if (report.figures[point].runs == 0 || !why_not_exercised(report, point, hit).empty()) continue;
+      add_once(measures, measure_of_check(hit));
+      break;
+    }
+  return measures;
+}
+
+std::string why_not_exercised(const SweepReport& report, std::size_t point, std::size_t hit) {
+  const PointFigures& figures = report.figures[point];
+  if (figures.checks[hit].runs > 0) return "";
+  // A long run can always show a stuck lock. That alone does not make "no violation" mean much.
+  const std::size_t asked = hit == any_check ? static_cast<std::size_t>(Check::mutual_exclusion) : hit;
+  const analysis::Basis basis{.observed = figures.observed, .asked = analysis::checks_named(hit_name(asked))};
+  const std::vector<analysis::CheckVerdict> checks = analysis::verdict_of(report.points[point].scenario, basis).checks;
+  const bool has_held = std::ranges::count(checks, analysis::CheckStatus::held, &analysis::CheckVerdict::status) > 0;
+  return has_held || checks.empty() ? "" : checks.front().reason;
+}
+
+std::string value_label(const Json& value) {
+  if (value.is_boolean()) return value.get<bool>() ? "on" : "off";
+  return value.is_null() ? "not set" : value.empty() ? compact_text(value) : plain(axis_label(value));
+}
+
+std::string point_name(const SweepReport& report, std::size_t point) {
+  const SweepPoint& at = report.points[point];
+  const std::vector<std::string> titles = titles_of(report.plan);
+  std::string name = at.variant;
+  for (std::size_t i = 0; i < titles.size(); ++i)
+    if (at.has_parameter(i)) name += (name.empty() ? "" : ", ") + titles[i] + ' ' + value_label(at.values[i]);
+  return name;
+}
+
+std::vector<std::string> variant_names(const SweepReport& report) {
+  std::vector<std::string> names;
+  for (const SweepPoint& point : report.points)
+    if (names.empty() || names.back() != point.variant) names.push_back(point.variant);
+  return names;
+}
+
+chart::Cell cell_of(const SweepReport& report, std::size_t point, const Measure& measure) {
+  const PointFigures& figures = report.figures[point];
+  chart::Cell cell{.text = figures.runs == 0 ? "..." : "no value", .point = point};
+  std::string basis, doubt;
+  if (measure.is_check) {
+    cell.estimate = figures.checks[measure.index].per_run;
+    basis = fmt::format("{} of {} runs", figures.checks[measure.index].runs, figures.runs);
+    if (cell.estimate) doubt = why_not_exercised(report, point, measure.index);
+  } else if (measure.index < figures.numbers.size()) {
+    const NumberFigures& number = figures.numbers[measure.index];
+    if (number.mean) cell.estimate = number.share ? *number.share : within_its_range(*number.mean, measure);
+    basis = number.share ? fmt::format("{} of {} runs", number.holds, figures.runs)
+                         : fmt::format("mean of {} runs", number.runs);
+  }
+  const std::string name = point_name(report, point);
+  cell.tooltip = name.empty() ? capitalised(measure.title) : name + ": " + measure.title;
+  if (!cell.estimate) {
+    cell.tooltip += figures.runs == 0 ? " (no run yet)." : " has no value in any run.";
+    return cell;
+  }
+  cell.is_doubtful = !doubt.empty();
+  cell.text = chart::value_text(cell.estimate->value, measure.unit);
+  cell.interval = cell.is_doubtful ? "not exercised" : interval_text(cell.estimate->interval, measure.unit);
+  cell.tooltip += cell.is_doubtful ? fmt::format(" was not exercised: {}.", doubt)
+                                   : fmt::format(" {} ({}; {} interval {}).", cell.text, basis,
+                                                 percent(report.plan.confidence), cell.interval);
+  return cell;
+}
+
+std::uint64_t example_of(const SweepReport& report, std::size_t point, const Measure& measure) {
+  for (const std::size_t hit : {measure.is_check ? measure.index : any_check, any_check})
+    if (const auto& examples = report.figures[point].checks[hit].examples; !examples.empty()) return examples.front();
+  return 0;
+}
+
+}  // namespace lockstep::experiment

@@ -1,0 +1,43 @@
+// What a table's column or a chart shows of each point: a check, a metric, or how often a bound on a metric holds.
+#pragma once
+
+#include "sim/report/chart/chart.hpp"
+#include "sim/sweep/engine/figures.hpp"
+
+namespace lockstep::experiment {
+
+struct Measure {
+  bool is_check = true;
+  std::size_t index = any_check;  ///< into PointFigures::checks, or else PointFigures::numbers
+  std::string name{};             ///< as a file has it: "mutual_exclusion"
+  std::string title{};            ///< "two holders"
+  std::string meaning{};          ///< "share of runs"
+  MetricUnit unit = MetricUnit::share;
+
+  friend bool operator==(const Measure&, const Measure&) = default;
+};
+
+Measure measure_of_check(std::size_t hit);
+
+/// The file's checks and metrics. Without checks, those that were violated or are expected follow the metrics.
+std::vector<Measure> chosen_measures(const SweepReport& report);
+/// The chosen ones, and then every other check that some point exercised. For more metrics, add to
+/// SweepPlan::questions.
+std::vector<Measure> all_measures(const SweepReport& report);
+
+/// Empty if a run of this point could have violated the check.
+std::string why_not_exercised(const SweepReport& report, std::size_t point, std::size_t hit);
+
+/// A parameter's value for a table or an axis: "30s", "on".
+std::string value_label(const Json& value);
+/// "Redlock, TTL 5s"; empty for the only point of a plain scenario.
+std::string point_name(const SweepReport& report, std::size_t point);
+/// In the order of the points; one empty name if there are none.
+std::vector<std::string> variant_names(const SweepReport& report);
+
+chart::Cell cell_of(const SweepReport& report, std::size_t point, const Measure& measure);
+
+/// The replication to show for a cell: its first violation of the check, or else of any check, or else the first run.
+std::uint64_t example_of(const SweepReport& report, std::size_t point, const Measure& measure);
+
+}  // namespace lockstep::experiment

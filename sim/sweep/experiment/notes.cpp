@@ -1,0 +1,176 @@
+// What limits an experiment's numbers. Each remark is made once, with the points to which it applies.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <map>
+
+#include "sim/scenario/format/settings.hpp"
+#include "sim/scenario/format/warnings.hpp"
+#include "sim/scenario/variant.hpp"
+#include "sim/sweep/engine/answer.hpp"
+#include "sim/sweep/engine/place_words.hpp"
+#include "sim/sweep/experiment/results.hpp"
+
+namespace lockstep::experiment {
+namespace {
+
+class Remarks {
+ public:
+  explicit Remarks(const SweepReport& report) : report_(report) {}
+
+  void add(const std::string& sentence, std::size_t point) {
+    std::vector<std::size_t>& points = points_[sentence];
+    if (points.empty()) order_.push_back(sentence);
+    if (points.empty() || points.back() != point) points.push_back(point);
+  }
+
+  void append_to(std::vector<std::string>& sentences, std::size_t most = SIZE_MAX) const {
+    for (std::size_t i = 0; i < std::min(most, order_.size()); ++i) {
+      const std::vector<std::size_t>& points = points_.at(order_[i]);
+      const bool is_everywhere = points.size() == report_.points.size();
+      sentences.push_back(capitalised(is_everywhere ? order_[i] : where(report_, points) + ": " + order_[i]));
+    }
+    if (order_.size() > most)
+      sentences.push_back(fmt::format("There are {} more such warnings.", order_.size() - most));
+  }
+
+ private:
+  const SweepReport& report_;
+  std::vector<std::string> order_;
+  std::map<std::string, std::vector<std::size_t>> points_;
+};
+
+bool is_finished(const SweepReport& report) {
+  return std::ranges::count(report.figures, Finished::no, &PointFigures::finished) == 0;
+}
+
+/// A variant or a parameter that changes nothing is usually a mistake in the file.
+void add_settings_without_effect(const SweepReport& report, std::vector<std::string>& notes) {
+  std::map<std::string, std::vector<std::pair<std::uint64_t, std::uint64_t>>> runs;
+  for (std::size_t i = 0; i < report.points.size(); ++i)
+    runs[report.points[i].variant].emplace_back(report.figures[i].outcomes, report.figures[i].digest);
+  const std::vector<std::string> names = variant_names(report);
+  for (auto name = names.begin(); name != names.end(); ++name) {
+    const auto same =
+        std::find_if(names.begin(), name, [&](const std::string& other) { return runs[other] == runs[*name]; });
+    if (same != name) notes.push_back(fmt::format("{} has exactly the same runs as {}.", *name, *same));
+  }
+  Remarks remarks(report);
+  for (std::size_t parameter = 0; parameter < report.plan.vary.size(); ++parameter) {
+    std::map<std::pair<std::string, std::vector<std::optional<std::size_t>>>, std::uint64_t> first;
+    std::map<std::string, bool> has_effect;
+    for (std::size_t i = 0; i < report.points.size(); ++i) {
+      std::pair others(report.points[i].variant, report.points[i].indices);
+      others.second.at(parameter).reset();
+      const auto [at, is_new] = first.emplace(others, report.figures[i].outcomes);
+      if (!is_new) has_effect[others.first] |= at->second != report.figures[i].outcomes;
+    }
+    const std::string remark = "all values of " + quote(titles_of(report.plan)[parameter]) + " give the same results.";
+    for (std::size_t i = 0; i < report.points.size(); ++i)
+      if (const auto at = has_effect.find(report.points[i].variant); at != has_effect.end() && !at->second)
+        remarks.add(remark, i);
+  }
+  remarks.append_to(notes);
+}
+
+void add_hidden_violations(const SweepReport& report, std::span<const Measure> measures,
+                           std::vector<std::string>& notes) {
+  CheckSet shown;
+  for (const Measure& measure : measures)
+    if (measure.is_check) shown |= analysis::checks_named(measure.name);
+  std::vector<std::string> hidden;
+  for (const std::size_t check : check_numbers()) {
+    std::vector<std::size_t> points;
+    for (std::size_t i = 0; i < report.points.size() && !shown[check]; ++i)
+      if (report.figures[i].checks[check].runs > 0) points.push_back(i);
+    if (points.empty()) continue;
+    const bool names_them = report.points.size() > 1 && report.plan.vary.empty();
+    hidden.push_back(hit_title(check) + (names_them ? ' ' + where(report, points) : ""));
+  }
+  if (!hidden.empty()) notes.push_back(fmt::format("Violated, but not shown: {}.", fmt::join(hidden, "; ")));
+}
+
+}  // namespace
+
+std::vector<std::string> caveats_of(const SweepReport& report) {
+  const Json declared = report.plan.scenario.value(Json::json_pointer("/expect/caveats"), Json::array());
+  const auto is_declared = [&declared](const std::string& name) {
+    return std::find(declared.begin(), declared.end(), name) != declared.end();
+  };
+  Remarks remarks(report);
+  for (std::size_t i = 0; i < report.points.size(); ++i) {
+    const PointFigures& figures = report.figures[i];
+    const Scenario& scenario = report.points[i].scenario;
+    if (figures.finished == Finished::no) continue;
+    if (figures.acquisitions == 0 && !is_declared("no_grant")) remarks.add("no client acquired a lock in any run.", i);
+    for (std::size_t fault = 0; fault < scenario.faults.size() && !is_declared("unfired_fault"); ++fault)
+      if (std::ranges::binary_search(figures.unfired_faults, fault) && scenario.faults[fault].probability > 0 &&
+          !is_declared("unfired_fault:" + scenario.faults[fault].name))
+        remarks.add(fmt::format("the fault /faults/{} never fired in any run.", fault), i);
+    // Any run ends somewhere. It matters if most runs that could have failed ended first.
+    const std::uint64_t overlaps = figures.checks[static_cast<std::size_t>(Check::mutual_exclusion)].runs;
+    if (!scenario.stores.empty() && figures.checks[data_check].runs == 0 && !is_declared("ends_too_soon") &&
+        2 * figures.cut_short > overlaps && 10 * figures.cut_short > figures.runs)
+      remarks.add("many runs end with an expired holder in the critical section, so longer runs may corrupt the data.",
+                  i);
+    if (figures.acquisitions > 0 && figures.checks[any_check].runs == 0 && 2 * figures.unserved > figures.runs &&
+        !is_declared("never_acquired") && !is_declared("still_waiting"))
+      remarks.add("in most runs some client never got the lock.", i);
+  }
+  std::vector<std::string> caveats;
+  remarks.append_to(caveats);
+  return caveats;
+}
+
+std::vector<std::string> warnings_about_runs(const SweepReport& report, std::span<const Measure> measures) {
+  std::vector<std::string> warnings = caveats_of(report);
+  Remarks remarks(report);
+  for (const Measure& measure : measures)
+    for (std::size_t i = 0; i < report.points.size(); ++i) {
+      const PointFigures& figures = report.figures[i];
+      if (measure.is_check || measure.index >= figures.numbers.size()) continue;
+      const NumberFigures& number = figures.numbers[measure.index];
+      if (number.runs > 0 && number.runs < figures.runs && !number.share)
+        remarks.add(measure.title + " leaves out the runs in which it has no value.", i);
+      const bool has_unserved =
+          figures.refusals > 0 || figures.checks[static_cast<std::size_t>(Check::stuck_lock)].runs > 0;
+      if (measure.name.starts_with("acquire_latency") && has_unserved)
+        remarks.add("latency leaves out the acquires that never succeeded.", i);
+    }
+  remarks.append_to(warnings);
+  if (is_finished(report) && std::ranges::all_of(report.figures, &PointFigures::all_alike))
+    warnings.emplace_back("Every seed gave the same result, so these runs tested only one timing.");
+  return warnings;
+}
+
+std::vector<std::string> notes_of(const SweepReport& report, std::span<const Measure> measures) {
+  constexpr std::size_t warnings_max = 4;
+  std::vector<std::string> notes = warnings_about_runs(report, measures);
+  if (!report.provenance.empty()) notes.push_back(report.provenance);
+  Remarks remarks(report), warnings(report);
+  for (std::size_t i = 0; i < report.points.size(); ++i) {
+    const SweepPoint& point = report.points[i];
+    std::vector<std::string> settings;
+    for (const std::string& pointer : point.not_applying) settings.push_back(title_of_setting(report.plan, pointer));
+    if (!settings.empty())
+      remarks.add(
+          fmt::format("the given {} {} not apply.", fmt::join(settings, " and "), settings.size() == 1 ? "does" : "do"),
+          i);
+    for (const Measure& measure : measures) {
+      if (!measure.is_check || report.figures[i].runs == 0) continue;
+      if (const std::string why = why_not_exercised(report, i, measure.index); !why.empty())
+        remarks.add(fmt::format("\"{}\" was not exercised, since {}.", measure.title, why), i);
+    }
+    for (const std::string& warning : warnings_of(point.scenario)) warnings.add(warning, i);
+  }
+  remarks.append_to(notes);
+  warnings.append_to(notes, warnings_max);
+  add_hidden_violations(report, measures, notes);
+  if (is_finished(report)) add_settings_without_effect(report, notes);
+  if (const Json own = report.plan.scenario.value("expect", Json::object()); own.size() > own.count("caveats"))
+    notes.emplace_back(R"(The "expect" outside of "experiment" is about a single run, and was not checked.)");
+  return notes;
+}
+
+}  // namespace lockstep::experiment

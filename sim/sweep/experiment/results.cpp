@@ -1,0 +1,136 @@
+#include "sim/sweep/experiment/results.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+
+#include "sim/report/chart_scale.hpp"
+#include "sim/report/table.hpp"
+#include "sim/scenario/format/reader.hpp"
+#include "sim/sweep/engine/answer.hpp"
+#include "sim/sweep/engine/assumptions.hpp"
+#include "sim/sweep/engine/place_words.hpp"
+
+namespace lockstep::experiment {
+namespace {
+
+using Points = std::vector<std::size_t>;
+
+/// "TTL 20s and above" or "lock setnx", if that selects exactly `chosen` of `all`; otherwise empty.
+std::string condition_for(const SweepReport& report, const Points& chosen, const Points& all) {
+  for (std::size_t i = 0; i < report.plan.vary.size(); ++i) {
+    std::set<Json> inside, outside;
+    for (const std::size_t point : all)
+      (std::ranges::binary_search(chosen, point) ? inside : outside).insert(report.points[point].values[i]);
+    if (std::ranges::any_of(inside, [&](const Json& value) { return value.is_null() || outside.contains(value); }))
+      continue;
+    const std::string title = titles_of(report.plan)[i] + ' ';
+    if (inside.size() == 1) return title + value_label(*inside.begin());
+    const auto is_number = [](const Json& value) { return number_of(value).has_value(); };
+    if (!std::ranges::all_of(inside, is_number) || !std::ranges::all_of(outside, is_number)) continue;
+    const auto [low, high] = std::ranges::minmax_element(inside, {}, number_of);
+    const auto [other_low, other_high] = std::ranges::minmax_element(outside, {}, number_of);
+    if (number_of(*other_high) < number_of(*low)) return title + value_label(*low) + " and above";
+    if (number_of(*other_low) > number_of(*high)) return title + value_label(*high) + " and below";
+  }
+  return "";
+}
+
+/// "21 % to 23 % of runs with Redlock".
+std::string range_words(const SweepReport& report, const Measure& measure, const std::vector<chart::Cell>& cells,
+                        bool names_them) {
+  Points points;
+  for (const chart::Cell& cell : cells) points.push_back(cell.point);
+  std::ranges::sort(points);
+  const std::string &least = cells.front().text, &most = cells.back().text;
+  std::string text = least == most ? least : least + " to " + most;
+  if (measure.is_check) text = cells.back().estimate.value_or(Estimate{}).value == 0 ? "in no run" : text + " of runs";
+  const std::string place = names_them ? where(report, points) : "";
+  return place.empty() ? text : text + ' ' + place;
+}
+
+}  // namespace
+
+std::string title_of(const SweepReport& report) {
+  return plain(report.plan.scenario.value("title", stem_of(report.plan.file)));
+}
+
+std::string method_of(const SweepReport& report) {
+  const auto [fewest, most] = std::ranges::minmax_element(report.figures, {}, &PointFigures::runs);
+  std::optional<Duration> length = length_of_run(report.points.front().scenario, report.plan.until);
+  for (const SweepPoint& point : report.points)
+    if (length != length_of_run(point.scenario, report.plan.until)) length.reset();
+  const char* each = report.points.size() == 1  ? ""
+                     : report.plan.vary.empty() ? " for each variant, with the same seeds"
+                                                : " at each point, with the same seeds";
+  return fmt::format("{}{}{}. Intervals have {} confidence.",
+                     fewest->runs < most->runs ? grouped(fewest->runs) + " to " : "", words_of_runs(most->runs, length),
+                     each, percent(report.plan.confidence));
+}
+
+std::string where(const SweepReport& report, const Points& points) {
+  constexpr std::size_t parts_max = 4;
+  if (points.size() == report.points.size())
+    return points.size() == 1 ? "" : report.plan.vary.empty() ? "with every variant" : "at every point";
+  if (points.size() == 1) return "with " + point_name(report, points.front());
+  Points all(report.points.size());
+  for (std::size_t i = 0; i < all.size(); ++i) all[i] = i;
+  if (const std::string condition = condition_for(report, points, all); !condition.empty()) return "with " + condition;
+
+  std::vector<std::string> parts;
+  for (const std::string& variant : variant_names(report)) {
+    const auto is_other = [&](std::size_t point) { return report.points[point].variant != variant; };
+    Points own = all, chosen = points;
+    std::erase_if(own, is_other);
+    std::erase_if(chosen, is_other);
+    if (chosen.empty()) continue;
+    const std::string condition = chosen == own ? "" : condition_for(report, chosen, own);
+    parts.push_back(chosen == own       ? variant
+                    : condition.empty() ? fmt::format("{} at {} of {} points", variant, chosen.size(), own.size())
+                                        : fmt::format("{} at {}", variant, condition));
+  }
+  if (report.points.front().variant.empty() || parts.size() > parts_max)
+    return fmt::format("at {} of {} points", points.size(), all.size());
+  std::string text = "with " + parts.front();
+  for (std::size_t i = 1; i < parts.size(); ++i) text += (i + 1 == parts.size() ? " and " : ", ") + parts[i];
+  return text;
+}
+
+std::string answer_about(const SweepReport& report, const Measure& measure) {
+  const auto estimate = [](const chart::Cell& cell) { return cell.estimate.value_or(Estimate{}); };
+  std::vector<chart::Cell> cells;
+  Points untested;
+  for (std::size_t point = 0; point < report.points.size(); ++point) {
+    chart::Cell cell = cell_of(report, point, measure);
+    if (cell.estimate && !cell.is_doubtful)
+      cells.push_back(std::move(cell));
+    else if (report.figures[point].runs > 0)
+      untested.push_back(point);
+  }
+  std::ranges::stable_sort(cells, {}, [&](const chart::Cell& cell) { return estimate(cell).value; });
+  std::string text;
+  if (!cells.empty()) {
+    // The lowest group has no violation, or intervals that overlap the lowest one: chance could explain their order.
+    const Estimate least = estimate(cells.front()), most = estimate(cells.back());
+    const auto rest = std::ranges::find_if(cells, [&](const chart::Cell& cell) {
+      return measure.is_check && least.value == 0 ? estimate(cell).value > 0
+                                                  : estimate(cell).interval.low > least.interval.high;
+    });
+    text = range_words(report, measure, {cells.begin(), rest}, true);
+    if (rest != cells.end()) {
+      const bool names_them =
+          report.plan.vary.empty() || cells.size() < report.points.size() || rest + 1 == cells.end();
+      text += (names_them ? "; " : "; otherwise ") + range_words(report, measure, {rest, cells.end()}, names_them);
+    }
+    if (cells.front().text != cells.back().text && most.interval.low <= least.interval.high)
+      text += ". The intervals overlap";
+  }
+  if (!untested.empty()) {
+    text += std::string(text.empty() ? "" : "; ") + (measure.is_check ? "not exercised" : "no value");
+    if (untested.size() < report.points.size()) text += ' ' + where(report, untested);
+  }
+  return fmt::format("{}: {}.", capitalised(measure.title), text.empty() ? "no run yet" : text);
+}
+
+}  // namespace lockstep::experiment

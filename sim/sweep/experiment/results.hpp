@@ -1,0 +1,33 @@
+// What an experiment found, in sentences. The report may be incomplete.
+#pragma once
+
+#include <span>
+
+#include "sim/sweep/experiment/expectations.hpp"
+#include "sim/sweep/experiment/measures.hpp"
+
+namespace lockstep::experiment {
+
+std::string title_of(const SweepReport& report);
+
+/// "200 runs of 2 minutes for each variant, with the same seeds. Intervals have 95 % confidence."
+std::string method_of(const SweepReport& report);
+
+/// "Two holders: none with SETNX; 21 to 23 % of runs with Redlock and Fenced."
+std::string answer_about(const SweepReport& report, const Measure& measure);
+
+/// "with Redlock", "with TTL 20s and above", "at 7 of 25 points, such as ...". Empty for the only point.
+/// Needs: at least one point, in rising order.
+std::string where(const SweepReport& report, const std::vector<std::size_t>& points);
+
+/// What was not tested although the file asks for it: a fault that never fired, a lock never granted. --strict fails
+/// on these, and on an expectation that was not exercised.
+std::vector<std::string> caveats_of(const SweepReport& report);
+
+/// The caveats, and what else a reader of these measures' numbers has to know. A chart carries them too.
+std::vector<std::string> warnings_about_runs(const SweepReport& report, std::span<const Measure> measures);
+
+/// Those warnings, and remarks: settings that do not apply, violations that the measures do not show.
+std::vector<std::string> notes_of(const SweepReport& report, std::span<const Measure> measures);
+
+}  // namespace lockstep::experiment

@@ -1,0 +1,113 @@
+# Experiments on the command line: expectations, caveats, folders, bad input, and names in other formats.
+. "$(dirname "$0")/support.sh"
+rm -rf folder ./*.xml
+mkdir folder
+
+# write FILE EXPERIMENT
+write() {
+  cat >"$1" <<JSON
+{
+  "algorithm": {"name": "set-token", "ttl": "2s"}, "duration": "40s", "storage": {"name": "disk"},
+  "clients": {
+    "alice": {"does": [{"acquire": "file"}, {"work": "100ms"}, {"write": "disk"}, {"release": "file"}]},
+    "bob": {"starts": "50ms", "does": [{"acquire": "file"}, {"write": "disk"}, {"release": "file"}]}
+  },
+  "faults": [{"when": {"client": "alice", "acquired": "file"}, "pause": "alice", "for": {"uniform": ["1s", "5s"]}}],
+  "experiment": {"runs": 50, $2}
+}
+JSON
+}
+# sweep STATUS ARGUMENT...: the output is joined into one line.
+sweep() {
+  wanted=$1
+  shift
+  status "$wanted" "$lockstep" sweep "$@"
+  tr -s ' \n' ' ' <out >text
+}
+
+write folder/good.json '"variants": {"SETNX": {"/algorithm/name": "setnx"}, "PX": {"expect": {"sometimes": "data"}}},
+  "parameters": {"/algorithm/ttl": "2s..10s/4s"}, "checks": ["mutual_exclusion"],
+  "expect": {"at": {"/algorithm/ttl": "6000ms"}, "never": ["data"], "numbers": {"acquisitions": "== 2"}}'
+sweep 0 folder/good.json --strict
+says text "in no run with SETNX and PX at TTL 6s and above"
+says text "Expectations: 5 held."
+says text "SETNX n/a 0 %"
+says text "Violated, but not shown: stale write"
+sweep 1 folder/good.json --with /faults/0/for=7s
+says text "PX: never data corrupted at TTL 6000ms: found in 50 of 50 runs"
+says text "--variant PX --with /faults/0/for=7s --with /algorithm/ttl=6s --seed"
+sweep 0 folder/good.json --with /algorithm/ttl=2s --variant PX
+says text "2 left out, 1 held"
+sweep 1 folder/good.json --with /algorithm/ttl=10s
+says text "sometimes data corrupted: found in none of 50 runs"
+
+# Too few runs establish no bound.
+write bound.json '"parameters": {"/algorithm/ttl": ["30s"]}, "expect": {"probability": {"data": "< 1%"}}'
+sweep 1 bound.json
+says text "does not decide it"
+sweep 0 bound.json --runs "$(sed 's/.*at this rate, \([0-9]*\) runs.*/\1/' text)"
+write bound.json '"expect": {"numbers": {"holders_max": "<= 1"}}'
+sweep 1 bound.json
+
+# A pause that outlasts the run leaves the data intact.
+write short.json '"expect": {"never": ["lease_overlap"]}'
+sweep 1 short.json --with /faults/0/for=50s --strict
+says text "longer runs may corrupt the data"
+sweep 1 short.json --with /faults/0/for=50s --with /algorithm/ttl=45s --strict
+says text "some client never got the lock"
+sed 's/"duration"/"expect": {"caveats": ["ends_too_soon"]}, &/' short.json >declared.json
+sweep 0 declared.json --with /faults/0/for=50s --strict
+
+write folder/vacuous.json '"variants": {"alone": {"/clients/bob": null}, "late": {"/faults/0/when/nth": 2}},
+  "expect": {"never": ["mutual_exclusion"]}'
+sweep 0 folder --junit lax.xml
+says text "2 of 2 experiments as expected, 1 with a caveat"
+says text "alone: never two holders: not exercised"
+says text "With late: the fault /faults/0 never fired"
+[ "$(grep -c '<skipped' lax.xml)" -eq 2 ] || fail "expected two skipped cases"
+sweep 1 folder --strict --junit strict.xml
+[ "$(grep -c '<failure' strict.xml)" -eq 2 ] || fail "expected two failures"
+if [ "${LOCKSTEP_HAS_MPI:-}" = 1 ] && command -v mpirun >/dev/null && ! is_quick; then
+  sweep 0 folder --json --runs 2000
+  OMPI_ALLOW_RUN_AS_ROOT=1 OMPI_ALLOW_RUN_AS_ROOT_CONFIRM=1 mpirun --oversubscribe -n 3 "$lockstep" sweep folder --json \
+    --runs 2000 </dev/null | cmp - out || fail "three ranks differ"
+fi
+
+write folder/wrong.json '"variants": {"A": {"/algorithm/ttl": "1s", "/algorithm/name": "setnx"}, "B": {"algorithm": {"ttl": "1s"}}},
+  "checks": ["stale_writ"], "metrics": ["refusal"], "expect": {"at": {"/duration": "1s"}, "never": ["any"]}'
+status 2 "$lockstep" check folder/wrong.json
+for problem in 'variant "A"' 'is not used by setnx' 'did you mean "/algorithm/ttl"' 'did you mean "stale_write"' \
+  'did you mean "refusals"' 'is not one of "parameters"'; do
+  says err "$problem"
+done
+sweep 2 folder --junit wrong.xml
+says wrong.xml '<error'
+write wrong.json '"variants": {"A": {"/algorithm/name": "setnx"}}, "parameters": {"/algorithm/ttl": "1s,2s"}'
+sweep 2 wrong.json
+says err "applies to no variant"
+write wrong.json '"parameters": {"/algorithm/ttl": "1s..999s/1s", "/duration": "1s..999s/1s"}'
+sweep 2 wrong.json
+says err "expected at most 10000 points, found 999 x 999"
+status 2 "$lockstep" run folder/good.json --variant SETX
+says err 'did you mean "SETNX"'
+
+write names.json '"variants": {"=1+1": {}, "<script>": {}}, "expect": {"sometimes": ["any"]}'
+sweep 0 names.json --out names.csv --out names.html --out names.svg --junit names.xml
+says text "<script> has exactly the same runs as =1+1"
+says names.csv "names,1,'=1+1,"
+for file in names.html names.svg names.xml; do
+  says $file '&lt;script'
+  if grep -q '<script' $file; then fail "a name is markup in $file"; fi
+done
+
+sweep 0 gc-pauses --runs 4 --vary /algorithm/name=setnx,redlock
+says text '"TTL" does not apply to setnx'
+
+# The key of a crashed holder blocks bob from 50 ms to the end, whether he waits or gives up and tries again.
+write stuck.json '"variants": {"waits": {}, "polls": {"/algorithm/retry_count": 1,
+    "/clients/bob/does": [{"loop": [{"sleep": "10ms"}, {"acquire": "file", "if_refused": "next_round"}]}]}},
+  "expect": {"numbers": {"availability": ["> 0.05%", "< 0.3%"]}}'
+sweep 0 stuck.json --runs 1 --with /algorithm/name=setnx --with '/faults=[{"at": "20ms", "crash": "alice"}]'
+
+status 0 "$lockstep" check "$source_folder/experiments"
+is_quick || sweep 0 "$source_folder/experiments" --strict
