@@ -260,7 +260,7 @@ Json schema_of(Shape shape) {
 Json schema_of(const Setting& row) {
   switch (row.type) {
     case ValueType::by_hand:
-      return row.name == "caveats" ? caveat_list() : schema_of(row.shape);
+      if (row.name == "caveats") return caveat_list();
       return row.object_settings != nullptr ? schema_of_value(*row.object_settings) : schema_of(row.shape);
     case ValueType::flag:
       return type("boolean");
