@@ -256,10 +256,10 @@ TEST_CASE("a pass that may be luck ends with its warning") {
   std::size_t warned = 0;
   for (const std::string& file : scenarios_below(catalogue).files) {
     const picture::RecordingPtr recording = run_of(file);
-    const std::vector<std::string> warnings = near_misses(recording->run);
+    const std::vector<NearMiss> warnings = near_misses(recording->run);
     if (!recording->verdict.passed() || warnings.empty()) continue;
     const Walkthrough run(recording, Telling::full);
-    CHECK_THAT(run.steps.back().text, ContainsSubstring(warnings.front()));
+    CHECK_THAT(run.steps.back().text, ContainsSubstring(warnings.front().text));
     CHECK(run.steps.back().tone != picture::Tone::good);
     if (++warned == quick::or_full(1U, 3U)) break;
   }
