@@ -78,6 +78,7 @@ for page in $selected; do
   rm -rf scratch
   mkdir scratch
   ln -s "$lockstep" scratch/lockstep
+  ln -s "$source_folder/experiments" scratch/experiments
   cp -R "$source_folder/scenarios" "$source_folder/assignments" "$source_folder/courses" scratch/
   mkdir scratch/docs && cp -R "$source_folder/docs/examples" scratch/docs/
   render <"$source_folder/$page" >rendered
