@@ -1,6 +1,7 @@
 #include "sim/check/verdict.hpp"
 
 #include <algorithm>
+#include <tuple>
 
 #include "sim/check/deadlock.hpp"
 #include "sim/check/fencing.hpp"
@@ -45,6 +46,19 @@ Description description_of(Check check) {
   return {own.name, own.title, own.description};
 }
 
+/// Sorts keys and moves each violation once: a crowd has tens of thousands, and they are large.
+std::vector<Violation> in_order_of_time(std::vector<Violation> violations) {
+  if (violations.size() < 2) return violations;
+  std::vector<std::tuple<TrueTime, Check, std::size_t>> keys;
+  keys.reserve(violations.size());
+  for (const Violation& one : violations) keys.emplace_back(one.at, one.check, keys.size());
+  std::sort(keys.begin(), keys.end());
+  std::vector<Violation> sorted;
+  sorted.reserve(keys.size());
+  for (const auto& key : keys) sorted.push_back(std::move(violations[std::get<2>(key)]));
+  return sorted;
+}
+
 }  // namespace
 
 std::string_view name_of(Check check) { return description_of(check).name; }
@@ -70,10 +84,7 @@ std::vector<Violation> check_all(const Trace& trace, const History& history, con
   check_jobs(trace, history, violations);
   check_raft_safety(trace, history, violations);
   run_user_checks(trace, history, violations);
-  std::stable_sort(violations.begin(), violations.end(), [](const Violation& a, const Violation& b) {
-    return a.at != b.at ? a.at < b.at : a.check < b.check;
-  });
-  return violations;
+  return in_order_of_time(std::move(violations));
 }
 
 }  // namespace lockstep

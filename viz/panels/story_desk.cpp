@@ -7,6 +7,7 @@ namespace lockstep::viz {
 
 namespace {
 constexpr std::size_t made_at_once = 20'000;  ///< facts: a few milliseconds
+constexpr std::size_t facts_per_violation = 10;  ///< in the time that its cause takes
 }
 
 void StoryDesk::take(std::shared_ptr<Telling> telling) {
@@ -15,14 +16,15 @@ void StoryDesk::take(std::shared_ptr<Telling> telling) {
 }
 
 void StoryDesk::pump(const Model& model) {
-  if (model.recording != seen_) {
-    seen_ = model.recording;
+  // Stepping by hand shows none of this, and makes a new run with each move.
+  if (const RecordingPtr shown = model.is_scheduling() ? nullptr : model.recording; shown != seen_) {
+    seen_ = shown;
     telling_ = nullptr;
     inspected_fact_ = SIZE_MAX;
     explained_ = SIZE_MAX;
     tester_.cancel();
     is_testing_ = false;
-    if (seen_ != nullptr && seen_->fact_count() <= made_at_once) {
+    if (seen_ != nullptr && seen_->fact_count() + facts_per_violation * seen_->run.violations.size() <= made_at_once) {
       worker_.cancel();
       take(std::make_shared<Telling>(seen_));
     } else if (seen_ != nullptr) {

@@ -4,9 +4,11 @@
 
 #include <algorithm>
 #include <optional>
+#include <tuple>
 
 #include "sim/check/words.hpp"
 #include "viz/shell/controls.hpp"
+#include "viz/shell/imgui_compat.hpp"
 #include "viz/panels/lab_panels.hpp"
 #include "viz/story/questions.hpp"
 
@@ -112,7 +114,19 @@ class StoryPanel final : public Panel {
 
   void draw_sentences(const Model& model, const Narration& narration, Ui& ui) {
     const std::size_t current = narration.at_fact(model.cursor.fact);
+    const float wide = ImGui::GetContentRegionAvail().x;
+    if (const RowLayout layout{model.version, wide, ui.em(), model.shows_details}; std::exchange(layout_, layout) != layout)
+      rows_.clear();
+    rows_.resize(narration.sentences.size());
     for (std::size_t i = 0; i < narration.sentences.size(); ++i) {
+      // Wrapping the rows that are out of view would take half of a frame.
+      const ImVec2 at = ImGui::GetCursorScreenPos();
+      if (const RowSize& size = rows_[i]; size.step > 0 && i != current && !ImGui::IsRectVisible({wide, size.step})) {
+        ui.marks.mark(size.name, Area{at.x, at.y, at.x + wide, at.y + size.step});
+        compat::extend_content_to({at.x, at.y + size.step});
+        continue;
+      }
+      rows_[i].name = fmt::format("story/{}", i);
       const Sentence& sentence = narration.sentences[i];
       RowLook look;
       look.is_current = i == current;
@@ -127,9 +141,10 @@ class StoryPanel final : public Panel {
       const std::string text = model.shows_details || sentence.short_text.empty()
                                    ? sentence.text.substr(0, cause)
                                    : sentence.short_text + (is_headline ? "" : sentence.short_cause);
-      if (row(ui, fmt::format("story/{}", i),
+      if (row(ui, rows_[i].name,
               fmt::format("{}  {}{}", time_words(model, sentence.at), sign(sentence.tone), text), look))
         ui.ask("select.fact", std::to_string(sentence.fact));
+      rows_[i].step = ImGui::GetCursorScreenPos().y - at.y;
       if (i == current && scrolled_to_ != current) {
         ImGui::SetScrollHereY(0.4F);
         scrolled_to_ = current;
@@ -266,6 +281,13 @@ class StoryPanel final : public Panel {
   std::size_t question_ = 0;   // the one that waits for an answer, or was just answered; their number: all are
   std::uint64_t version_ = 0;  // of the model, as the quiz left it
   std::size_t scrolled_to_ = SIZE_MAX;
+  using RowLayout = std::tuple<std::uint64_t, float, float, bool>;  // what the heights of the rows depend on
+  struct RowSize {
+    std::string name;
+    float step = 0;  // to the next row; 0: not measured yet
+  };
+  RowLayout layout_;
+  std::vector<RowSize> rows_;
 };
 
 }  // namespace

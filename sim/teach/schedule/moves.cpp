@@ -152,7 +152,7 @@ FaultSpec Moves::fault_of(FaultKind kind, ProcessId process) const {
   if (kind != FaultKind::partition) return {.kind = kind, .processes = {name}};
   FaultSpec fault{.kind = kind, .groups = {{name}, {}}};
   for (const ProcessInfo& other : recording_.trace().processes())
-    if (other.name != name && is_allowed({.kind = kind, .groups = {{name}, {other.name}}}))
+    if (other.name != name && (allowed_ == nullptr || is_allowed({.kind = kind, .groups = {{name}, {other.name}}})))
       fault.groups[1].push_back(other.name);
   return fault;
 }
