@@ -125,16 +125,26 @@ void Painter::paint_arrow(const Arrow& arrow, double seen, bool has_label) {
   // What a round asks is told at its brace.
   if (!has_label || (std::fabs(dx) < em(1.5F) && !is_lost && !arrow.resent)) return;
   const std::string words = arrow_words(arrow);
+  // Halfway along the arrow, it would seem that the process of that lane sent it again.
+  const bool is_at_sender = arrow.resent && !is_lost && !in_.details;
   const auto says_it = [&](const Written& label) {
-    return label.words == words && std::fabs(label.at.x - start.x - dx / 2) < em(8);
+    return label.words == words && std::fabs(label.at.x - start.x - (is_at_sender ? 0 : dx / 2)) < em(8);
   };
   if (words.empty() || (trip.round != 0 && std::any_of(later_.begin(), later_.end(), says_it))) return;
-  const float wide = width(Face::small, words);
+  const float wide = width(Face::small, words), high = in_.metrics.height(Face::small);
+  const auto place_beside = [&](Point at) {
+    const Colour ink = look_.quiet.faded(strength(trip.sent_fact));
+    return label_free({at.x + em(0.4F), at.y}, words, Face::small, ink) ||
+           label_free({at.x - wide - em(0.4F), at.y}, words, Face::small, ink);
+  };
+  if (is_at_sender) {
+    const LaneBox& box = layout_.boxes[arrow.from];
+    for (const float top : {std::min(start.y + em(0.2F), box.bottom - high), std::max(start.y - high - em(0.2F), box.top)})
+      if (place_beside({start.x, top})) return;
+    return;
+  }
   for (const float part : {0.5F, 0.7F, 0.3F})
-    for (const float side : {em(0.4F), -wide - em(0.4F)})
-      if (label_free({start.x + dx * part + side, start.y + dy * part - em(0.4F)}, words, Face::small,
-                     look_.quiet.faded(strength(trip.sent_fact))))
-        return;
+    if (place_beside({start.x + dx * part, start.y + dy * part - em(0.4F)})) return;
 }
 
 /// What is said of it beside it: in detail what it asks or answers, else its name and what is unusual.

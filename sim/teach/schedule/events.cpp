@@ -37,6 +37,18 @@ std::string label_in_sentence(const stage::Scope& scope, const exports::Trip& tr
              : label;
 }
 
+/// Whether a reply's label is what the server sends: a number, or the OK of Redis's SET. Other labels paraphrase it.
+bool is_label_literal(const stage::Scope& scope, const exports::Trip& request, const stage::Effect& effect) {
+  using enum stage::Effect::Kind;
+  if (effect.kind == draws || effect.kind == reads) return true;
+  if (effect.kind != changes || effect.value != 0 || effect.begins_with(stage::RecordChange::Kind::deletes))
+    return false;
+  if (!words_of(request.operation).has_payload) return name_of(request.operation).starts_with("SET ");
+  const Trace& trace = scope.recording.trace();
+  return request.value != 0 && trace.payload(request.value).is_command("SET") &&
+         !trace.payload(request.value).is_command("SET GET");
+}
+
 }  // namespace
 
 TrueTime handled_at(const exports::Story& story, const exports::Trip& trip) {
@@ -224,11 +236,13 @@ Events::Wording Events::wording_of_message(const Event& event) const {
   const char* const fate = event.kind == Event::Kind::arrival ? " arrives"
                            : event.kind == Event::Kind::loss  ? " is lost"
                                                               : " is sent again";
-  if (is_reply)
-    return {label == "reply" || label == "notification" ? "The " + label + " from "
-                                                        : fmt::format("The reply \"{}\" from ", label),
-            {from},
-            " to " + to + fate};
+  if (is_reply) {
+    const stage::Effect effect = known_effect_of(scope_, *exchange);
+    if (effect.kind == stage::Effect::Kind::answered) return {"The " + label + " from ", {from}, " to " + to + fate};
+    if (is_label_literal(scope_, story_.trips[exchange->trip], effect))
+      return {fmt::format("The reply \"{}\" from ", label), {from}, " to " + to + fate};
+    return {"The reply from ", {from}, fmt::format(" to {} ({}){}", to, label, fate)};
+  }
   return {fmt::format("{}'s {} to ", from, label), {to}, fate};
 }
 

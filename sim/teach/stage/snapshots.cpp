@@ -95,7 +95,7 @@ class Snapshots::Writer {
   BoxState own_state(const Box& box) {
     const ProcessId process = box.members.front();
     ProcessState state = state_of(process);
-    if (state.read && moment_.has_every_message && awaits_read(process)) state.read.reset();
+    if (state.read && moment_.has_every_message && awaits_read(process, state)) state.read.reset();
     BoxState out{.name = name(process), .halt = state.halt};
     if (box.role == Role::client) {
       add_claims(out, state, box.colour);
@@ -160,14 +160,15 @@ class Snapshots::Writer {
     }
   }
 
-  /// The store may have answered, but the reply is still in flight.
-  bool awaits_read(ProcessId client) const {
+  /// The store may have answered, but the reply is still in flight, or waits for a paused client.
+  bool awaits_read(ProcessId client, const ProcessState& state) const {
+    const TrueTime last_ran = state.halt == picture::Halt::paused ? state.halted_at : moment_.at;
     constexpr int requests_read_max = 2000;
     auto request = std::partition_point(story_.exchanges.begin(), story_.exchanges.end(),
                                         [this](const auto& one) { return one.life.begin <= moment_.at; });
     for (int i = 0; i < requests_read_max && request != story_.exchanges.begin(); ++i)
       if (--request; request->client == client && story_.trips[request->trip].operation == store::op::read)
-        return request->life.end > moment_.at || request->end != exports::Exchange::End::answered;
+        return request->life.end > last_ran || request->end != exports::Exchange::End::answered;
     return false;
   }
 

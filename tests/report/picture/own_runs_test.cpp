@@ -75,6 +75,28 @@ TEST_CASE("an arrow runs straight from its sender's lane, and a late one that se
   CHECK(resent > 10);
 }
 
+TEST_CASE("the label of a message that is sent again is in its sender's lane") {
+  std::size_t labels = 0;
+  for (std::uint64_t seed = 0; seed < quick::or_full(60U, 400U); ++seed) {
+    CAPTURE(seed);
+    const OwnRun run(seed);
+    const TimelinePicture picture = paint_timeline(run.input);
+    for (const Primitive& one : picture.sheet.primitives()) {
+      if (one.kind != Primitive::Shape::text || !picture.layout.lanes.contains({one.area.left, one.area.top}) ||
+          picture.sheet.words_of(one).find("sent again") == std::string_view::npos)
+        continue;
+      ++labels;
+      const float middle = one.area.top + run.metrics.height(one.face) / 2;
+      CHECK(std::ranges::any_of(picture.drawn, [&](std::uint32_t index) {
+        const Arrow& arrow = run.recording->scene.arrows[index];
+        const LaneBox& lane = picture.layout.boxes[arrow.from];
+        return arrow.resent && lane.top < middle && middle < lane.bottom;
+      }));
+    }
+  }
+  CHECK(labels > 5);
+}
+
 TEST_CASE("with room around it, any message is drawn") {
   std::size_t ordinary = 0;
   for (std::uint64_t seed = 0; seed < quick::or_full(10U, 100U); ++seed) {

@@ -198,6 +198,38 @@ TEST_CASE("grade agrees with a puzzle's screen on generated moves", "[schedule]"
   CHECK(outcomes.size() == 2);
 }
 
+TEST_CASE("the log quotes a reply only as the server sends it", "[schedule]") {
+  const auto log_of = [](const std::string& puzzle) {
+    const Played played(read_scenario_file(LOCKSTEP_SOURCE_DIR "/courses/locks/puzzles/" + puzzle).scenario.value());
+    std::string log;
+    for (auto at = played.events.next({}); at; at = played.events.next(*at))
+      for (const Sentence& sentence : played.events.sentences(*at, 1)) log += sentence.text + '\n';
+    return log;
+  };
+  const std::string log = log_of("get-then-del.json");
+  CAPTURE(log);
+  CHECK(log.find("The reply \"OK\" from Redis to Alice arrives.") != std::string::npos);
+  CHECK(log.find("The reply from Redis to Alice (its own key) arrives.") != std::string::npos);
+  CHECK(log_of("setnx-then-expire.json").find("reply \"OK") == std::string::npos);  // both commands answer 1
+}
+
+TEST_CASE("a paused client has not read a reply that waits for it", "[schedule]") {
+  for (const TrueTime paused : {TrueTime(1500ms), TrueTime(2500ms)}) {
+    Json json = Json::parse(R"({"algorithm": {"name": "set-token", "node_timeout": "1s"},
+      "storage": {"name": "db"}, "network": {"one_way_delay": "200ms"},
+      "clients": {"alice": {"starts": "800ms", "does": [{"acquire": "job"}, {"read": "db"}, {"work": "9s"}]}},
+      "faults": [{"pause": "alice", "for": "2s"}]})");
+    json["faults"][0]["at"] = fmt::format("{}ns", paused.ns());
+    const Played played(read_scenario_json(json, "paused", "").scenario.value());
+    const auto has_read = [&played](TrueTime at) {
+      const stage::Moment moment = played.run.still({at, played.recording.fact_at(at)}).to;
+      return description_of(played.run.snapshots.at(moment)).find("has read") != std::string::npos;
+    };
+    CHECK(has_read(TrueTime(3s)) == (paused > TrueTime(1600ms)));  // when the reply arrives
+    CHECK(has_read(TrueTime(5s)));
+  }
+}
+
 TEST_CASE("a puzzle is not solved by a fault that it does not allow", "[schedule]") {
   const auto puzzle = course::read_puzzle(LOCKSTEP_SOURCE_DIR "/courses/locks/puzzles/plain-del.json").puzzle;
   const auto reason_for = [&](const char* fault) {
