@@ -230,6 +230,13 @@ TEST_CASE("a paused client has not read a reply that waits for it", "[schedule]"
   }
 }
 
+TEST_CASE("a jump forward stops at the first violation on its way", "[schedule]") {
+  const Played played(read_scenario_file(LOCKSTEP_SOURCE_DIR "/scenarios/4-fencing/fencing.json").scenario.value());
+  const TrueTime violated = played.recording.run.violations.at(0).at, end = played.recording.trace().end();
+  CHECK(played.events.up_to({}, end) == violated);
+  CHECK(played.events.up_to(violated, end) == end);
+}
+
 TEST_CASE("a puzzle is not solved by a fault that it does not allow", "[schedule]") {
   const auto puzzle = course::read_puzzle(LOCKSTEP_SOURCE_DIR "/courses/locks/puzzles/plain-del.json").puzzle;
   const auto reason_for = [&](const char* fault) {

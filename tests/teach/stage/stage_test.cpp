@@ -124,6 +124,21 @@ TEST_CASE("a fencing token is on its holder and its write, also where the store 
   }));
 }
 
+TEST_CASE("only a wrong clock shows an offset") {
+  Scenario scenario = read_scenario_file(story_named("gc-pause", catalogue).value()).scenario.value();
+  scenario.faults = {{.name = "jump",
+                      .at = Distribution::constant(1s),
+                      .kind = FaultKind::step_clock,
+                      .processes = {scenario.nodes.front().name},
+                      .by = 7s}};
+  const Walkthrough run(picture::record(scenario), Telling::full);
+  for (const TrueTime at : {TrueTime(500ms), TrueTime(2s)}) {
+    std::string offsets;
+    for (const BoxState& box : run.snapshots.at({at, run.recording->fact_at(at)}).boxes) offsets += box.offset;
+    CHECK(offsets == (at < TrueTime(1s) ? "" : "+7 s"));
+  }
+}
+
 TEST_CASE("every scenario reaches its failure, or else its answer, within 15 presses") {
   for (const std::string& file : quick::sample(scenarios_below(catalogue).files, 5)) {
     INFO(file);

@@ -14,6 +14,7 @@
 #include "viz/editor/system_edits.hpp"
 #include "viz/lab/hand.hpp"
 #include "viz/lab/view_file.hpp"
+#include "viz/story/doubts.hpp"
 
 namespace lockstep::viz {
 namespace {
@@ -256,6 +257,25 @@ TEST_CASE("a view holds a Lua lock whole, and a new scenario whole") {
   changed_since["algorithm"]["lua"] = Json::array({"-- gone"});
   CHECK(patched(changed_since, view_patch(&original, original)) == original);
   CHECK(patched(long_pause(), view_patch(nullptr, original)) == original);
+}
+
+TEST_CASE("a choice of persistence replaces that of a single node") {
+  Json json = two_clients();
+  json["nodes"]["override"]["n1"]["persistence"] = {{"mode", "rdb"}};
+  CHECK(persistence_in(edited(with_persistence(json, "always"))) == "always");
+}
+
+TEST_CASE("the headline warns of a holder that outlasts the run, and of a TTL that came with another lock") {
+  Scenario scenario = accepted(long_pause());
+  const picture::RecordingPtr before = picture::record(scenario);
+  CHECK(doubt_about(*before).empty());
+  scenario.duration = 16'100ms;  // just after the pause
+  CHECK(doubt_about(*picture::record(scenario)) == "The run ends before alice has finished");
+
+  scenario.algorithm.ttl = 25s;
+  CHECK(side_effect_of_edit(*before, *picture::record(scenario)).empty());
+  scenario.algorithm.name = "set-get-del";
+  CHECK(side_effect_of_edit(*before, *picture::record(scenario)) == "The TTL has changed with the lock, to 25 s");
 }
 
 TEST_CASE("a saved scenario expects what its run showed") {
