@@ -13,6 +13,7 @@
 #include "sim/program/common/command_line.hpp"
 #include "sim/program/common/commands.hpp"
 #include "sim/program/common/help_formatter.hpp"
+#include "sim/program/common/run_options.hpp"
 #include "sim/program/common/run_program.hpp"
 #include "sim/program/common/scenario_files.hpp"
 #include "sim/confirm/record/parting.hpp"
@@ -37,6 +38,7 @@ namespace {
 struct Options {
   lockstep::viz::ScreenshotOptions shot;
   std::string size, theme = "dark", at, html, real;
+  lockstep::RunOptionTexts run;
   bool key_table = false;
   float scale = 0;
 };
@@ -119,6 +121,15 @@ int run_viewer(Options& options, const char* called_as) {
     if (!found.problems.empty() || found.files.empty()) return 2;
     shot.scenario = found.files.front();
   }
+  const lockstep::ParsedRunOptions run = parse(options.run);
+  if (!run.error.empty()) return refuse(run.error);
+  shot.changes = run.changes;
+  if (run.options.seed) shot.changes.push_back({"/seed", *run.options.seed});
+  if (!shot.changes.empty()) {
+    if (shot.scenario.empty() || is_link || !shot.view.empty() || !options.real.empty())
+      return refuse("--variant, --with and --seed need a scenario file, and no link, view file or real run");
+    if (!lockstep::read_scenarios({shot.scenario}, lockstep::standard_console(), shot.changes)) return 2;
+  }
   if (!options.real.empty()) {
     if (shot.scenario.empty() || is_link || !shot.view.empty())
       return refuse("--real needs the scenario file that confirm --out wrote beside it, and no link or view file");
@@ -148,6 +159,7 @@ int run_viewer(Options& options, const char* called_as) {
 #ifdef LOCKSTEP_HAS_WINDOW
   WindowOptions window;
   window.scenario = shot.scenario;
+  window.changes = shot.changes;
   window.view = shot.view;
   window.real = shot.real;
   window.font = shot.font;
@@ -193,6 +205,9 @@ int lockstep::viz::viewer_main(int argc, char** argv) {
   app.add_option("--view,--open", options.shot.view, "Open a saved view file")->type_name("FILE");
   app.add_option("--real", options.real, "Compare with this real run of the scenario, from lockstep confirm --out")
       ->type_name("FILE");
+  add_variant_option(app, options.run.with);
+  app.add_option("--with", options.run.with, "Override a setting, such as /algorithm/ttl=5s; may be repeated")->type_name("/POINTER=VALUE")->allow_extra_args(false);
+  app.add_option("--seed", options.run.seed, "Show the run with this seed")->type_name("N");
   app.add_option("--theme", options.theme, "dark or light")->type_name("NAME");
   app.add_option("--font", options.shot.font, "A font file to use instead of Inter")->type_name("FILE");
   app.add_option("--gui-script", options.shot.script, "Play named actions and gestures from a file, without a window")

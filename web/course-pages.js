@@ -65,6 +65,13 @@ const sourceOf = (path) => readFileSync(new URL(`../${path}`, import.meta.url), 
 const examples = Object.fromEntries(
   readdirSync(new URL("../examples/lua", import.meta.url)).map((name) => [name, sourceOf(`examples/lua/${name}`)]),
 );
+const experiments = readdirSync(new URL("../experiments", import.meta.url))
+  .filter((name) => name.endsWith(".json"))
+  .map((name) => {
+    const { title, question = "" } = JSON.parse(sourceOf(`experiments/${name}`));
+    return `<li><a href="viewer.html#${name.replace(/\.json$/, "")}"><strong>${escaped(title)}</strong>
+<span>${escaped(question)}</span></a></li>`;
+  });
 const courses = folders.map(courseIn);
 if (new Set(courses.map(({ name }) => name)).size < courses.length) {
   console.error("lockstep: two courses have folders of the same name, and addresses need unique ones");
@@ -95,12 +102,17 @@ writeFileSync(
 <nav id="ways">
 <a href="#learn"><strong>Learn</strong><span>Predict a failure, watch it, and fix it.</span></a>
 <a href="viewer.html#new"><strong>Build a scenario</strong><span>Pick a lock, and drag faults onto it.</span></a>
+<a href="viewer.html#locks-compared"><strong>Compare locks</strong><span>The same faults, over many runs.</span></a>
 <a href="choose.html"><strong>Choose a TTL</strong><span>How many jobs a month run twice, and what is the cheapest fix?</span></a>
 <a href="test.html"><strong>Test a lock</strong><span>Write it in Lua, and get the smallest schedule that breaks it.</span></a>
 </nav>
 <div id="learn">
 ${courses.map(section).join("\n")}
 </div>
+<h2>Experiments</h2>
+<ol class="experiments">
+${experiments.join("\n")}
+</ol>
 </main>
 <footer>
 <p>Your progress is kept in this browser. Open <a href="viewer.html">the full viewer</a>.

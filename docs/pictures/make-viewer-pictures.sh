@@ -37,8 +37,12 @@ printf 'click new\nwait\ndo client.add\ndo fault.place pause alice 1500ms\ndo fa
 printf 'hover headline 0.5 -1\n' >>"$script"
 size=1366x768
 shot editor fencing --theme light --gui-script "$script"
-printf 'do lab.plot /algorithm/ttl\nwait\n' >"$script"
-shot plot etcd-pause --theme light --gui-script "$script"
+printf 'click experiment/chart/1/2\nwait\nhover compare/difference\n' >"$script"
+size=1366x800
+shot runs locks-compared --theme light --gui-script "$script"
+printf 'click new\nwait\ndo client.add\nwait\nclick experiment\n' >"$script"
+for control in variant/redlock random/pauses add-ttl runs/1000; do printf 'wait\nclick experiment/form/%s\n' "$control"; done >>"$script"
+shot experiment fencing --theme light --gui-script "$script"
 printf 'click choose/example\nclick choose/ask\nwait\nhover choose/plot 1 1\n' >"$script"
 size=1280x900
 shot choose fencing --choose --theme light --gui-script "$script"

@@ -54,9 +54,9 @@ int view_command(const std::string& path, std::vector<std::string> arguments, co
 Action add_view(CLI::App& app, const CommandContext& context) {
   CLI::App* command = app.add_subcommand("view", "Open the viewer (lockstep-viz)");
   command->footer("Examples:\n  lockstep view\n  lockstep view --course\n  lockstep view redlock-calm --present\n"
-                  "  lockstep view out/scenario.json --real out/real.jsonl");
+                  "  lockstep view locks-compared\n  lockstep view out/scenario.json --real out/real.jsonl");
   auto path = std::make_shared<std::string>();
-  command->add_option("FILE", *path, "A scenario, a link, a name from the catalogue, a real run, or a failure of an application test")->type_name("");
+  command->add_option("FILE", *path, "A scenario or experiment, a link, a name from the catalogue, a real run, or a failure of an application test")->type_name("");
   auto folder = std::make_shared<std::string>();
   const CLI::Option* const course =
       command->add_option("--course", *folder, "Lesson mode: Lockstep's course, or the one in this folder")
@@ -67,8 +67,14 @@ Action add_view(CLI::App& app, const CommandContext& context) {
   command->add_flag("--optimised,--optimized")->description("In a checkout: build and open the viewer that searches faster");
   auto real = std::make_shared<std::string>();
   command->add_option("--real", *real, "Compare with this real run of the scenario, from confirm --out")->type_name("FILE");
-  return [path, folder, course, present, real, context] {
+  const std::vector<const CLI::Option*> passed_on = {
+      command->add_option("--variant")->description("One run of this variant of the file's experiment")->type_name("NAME"),
+      command->add_option("--with")->description("Override a setting, such as /algorithm/ttl=5s; may be repeated")->type_name("/POINTER=VALUE")->take_all(),
+      command->add_option("--seed")->description("Show the run with this seed")->type_name("N")};
+  return [path, folder, course, present, real, passed_on, context] {
     std::vector<std::string> arguments;
+    for (const CLI::Option* option : passed_on)
+      for (const std::string& value : option->results()) arguments.push_back(option->get_name() + '=' + value);
     if (!real->empty()) arguments.push_back("--real=" + *real);
     if (present->count() > 0) arguments.emplace_back("--present");
     if (course->count() > 0) arguments.push_back(folder->empty() ? "--course" : "--course=" + *folder);

@@ -32,13 +32,17 @@ void check_random_events(int events) {
   const std::vector<Action>& actions = viewer.app().actions().all();
   int plots_seen = 0;
   for (int i = 0; i < events; ++i) {
-    // Chance alone seldom finds a slider's plot.
+    // Chance alone seldom finds an experiment's chart.
     if (i % 100 == 0) {
-      const std::vector<Offer> sliders = viewer.app().actions().find("lab.plot")->offers(viewer.model());
-      if (!sliders.empty()) viewer.perform("lab.plot", sliders[dice.below(sliders.size())].argument);
+      viewer.perform("experiment.runs", "1");
+      const std::vector<Offer> sliders = viewer.app().actions().find("experiment.vary")->offers(viewer.model());
+      if (!sliders.empty()) viewer.perform("experiment.vary", sliders[dice.below(sliders.size())].argument);
+      viewer.perform("lab.odds", "off");
+      while (viewer.app().panel("experiment")->is_busy()) viewer.frames(1);
       viewer.frames(2);
-      if (viewer.click("lab/plot", dice.part())) ++plots_seen;
+      if (viewer.click("experiment/chart", dice.part())) ++plots_seen;
     }
+    if (i % 100 == 30) viewer.perform("experiment.close");
     viewer.model().shows_choose = false;  // its search takes seconds
     switch (dice.below(9)) {
       case 0:

@@ -20,7 +20,7 @@ TEST_CASE("a real run is compared from the start and through edits, until anothe
   viewer.open(catalogue("gc-pause"));
   CHECK(shows("compare/picture"));
   REQUIRE(viewer.perform("lab.set", "/algorithm/ttl=30s"));
-  CHECK(shows("compare/real"));
+  CHECK(shows("compare/run/1"));
   REQUIRE(viewer.click("compare/close"));
   CHECK_FALSE(shows("compare/picture"));
   REQUIRE(viewer.perform("compare.real"));

@@ -107,6 +107,15 @@ Json view_patch(const Json* original, const Json& edited) {
     return Json{{"op", "replace"}, {"path", path}, {"value", value}};
   };
   if (original == nullptr) return Json::array({replacement("", edited)});
+  // The order of an experiment's keys matters, and a patch of them would not keep it.
+  if (original->contains("experiment") && edited.contains("experiment") &&
+      original->at("experiment") != edited["experiment"]) {
+    Json scenario = edited;
+    scenario["experiment"] = original->at("experiment");
+    Json steps = view_patch(original, scenario);
+    steps.push_back(replacement("/experiment", edited["experiment"]));
+    return steps;
+  }
   if (!edited.contains("algorithm") || !edited["algorithm"].contains("lua")) return Json::diff(*original, edited);
   Json rest = edited;
   rest["algorithm"] = original->at("algorithm");

@@ -1,6 +1,9 @@
 #include "viz/headless/former_controls.hpp"
 
+#include <algorithm>
 #include <map>
+
+#include "algorithms/registry.hpp"
 
 namespace lockstep::viz {
 
@@ -10,6 +13,7 @@ std::string present_name_of(const std::string& control) {
                                                            {"editor/save", "save"},
                                                            {"editor/duration", "lab/duration"},
                                                            {"lab/undo", "undo"},
+                                                           {"lab/plot", "experiment/chart"},
                                                            {"lab/redo", "redo"},
                                                            {"lab/reset", "reset"},
                                                            {"lab/edit", "tab/lab"},
@@ -27,12 +31,24 @@ std::string present_name_of(const std::string& control) {
 
 std::optional<Intent> intent_of_former(const std::string& control) {
   static const std::map<std::string, std::string> actions = {
-      {"edit", "editor.toggle"},          {"lab/save", "lab.save"},         {"lab/save-view", "view.save"},
-      {"lab/save-page", "page.save"},     {"lessons/next", "lessons.next"}, {"lessons/previous", "lessons.previous"},
-      {"story/predict", "story.predict"}, {"tab/steps", "panel.steps"},     {"tab/lessons", "panel.lessons"},
-      {"tab/branches", "panel.branches"}};
+      {"edit", "editor.toggle"},          {"lab/save", "lab.save"},
+      {"lab/save-view", "view.save"},     {"lab/save-page", "page.save"},
+      {"lessons/next", "lessons.next"},   {"lessons/previous", "lessons.previous"},
+      {"story/predict", "story.predict"}, {"tab/steps", "panel.steps"},
+      {"tab/lessons", "panel.lessons"},   {"tab/branches", "panel.branches"},
+      {"tab/compare", "panel.compare"},   {"compare/before", "compare.before"},
+      {"compare/seed", "compare.seed"},   {"compare/real", "compare.real"},
+      {"compare/close", "compare.close"}, {"lab/plot/timing", "lab.find-failure"}};
   if (const auto found = actions.find(control); found != actions.end()) return Intent{found->second, ""};
   if (control.starts_with("branches/")) return Intent{"lab.branch", control.substr(control.find('/') + 1)};
+  const std::string last = control.substr(control.rfind('/') + 1);
+  if (control.starts_with("compare/") && find_algorithm(last) != nullptr) return Intent{"compare.algorithm", last};
+  if (control.starts_with("lab/plot/")) return Intent{"lab.plot-point", last};
+  if (const std::size_t begin = control.find('/'), end = control.rfind('/'); last == "plot" && begin < end) {
+    std::string pointer = control.substr(begin, end - begin);
+    std::replace(pointer.begin(), pointer.end(), '.', '/');
+    return Intent{"lab.plot", pointer};
+  }
   return std::nullopt;
 }
 

@@ -37,8 +37,8 @@ void Robot::settle() {
   } while (session_.is_busy());
 }
 
-void Robot::open(const std::string& path) {
-  session_.open(path);
+void Robot::open(const std::string& path, const std::vector<Change>& changes) {
+  session_.open(path, changes);
   settle();
 }
 
@@ -79,6 +79,15 @@ const Control* Robot::find_in_tab(const std::string& control) {
 const Control* Robot::find(const std::string& control) {
   if (const Control* const found = app_.marks().find(control)) return found;
   if (const std::string name = present_name_of(control); name != control) return find(name);
+  if (const Screen screen = model().screen; screen != Screen::run && !model().palette_is_open) {
+    if (control.starts_with("experiment/") || control.starts_with("compare/")) return nullptr;
+    model().go_to(Screen::run);
+    frames(3);
+    if (const Control* const found = find(control)) return found;
+    model().go_to(screen);
+    frames(3);
+    return nullptr;
+  }
   if (const Control* const found = find_in_tab(control)) return found;
   bool& shows_all = model().palette_is_open && control.starts_with("palette/") ? model().palette_lists_files : model().shows_more;
   if (std::exchange(shows_all, true)) return nullptr;
@@ -91,11 +100,17 @@ const Control* Robot::find(const std::string& control) {
 
 const Control* Robot::scroll_to(const std::string& control) {
   const Control* found = find(control);
-  if (side_panel_of(app_, control) == nullptr) return found;
+  if (side_panel_of(app_, control) == nullptr && (model().screen == Screen::run || model().palette_is_open)) return found;
   const float em = platform_.fonts().em(), bottom = static_cast<float>(platform_.height()) - 1.8F * em;
   for (int notch = 0; notch < 20 && found != nullptr && found->area.bottom > bottom; ++notch) {
     compat::move_pointer(ImGui::GetIO(), found->area.left + 1, bottom - em);
     compat::turn_wheel(ImGui::GetIO(), 0, -1);
+    frames(3);
+    found = find(control);
+  }
+  for (int notch = 0; notch < 20 && found != nullptr && control.starts_with("experiment/form/") && found->area.top < 5 * em; ++notch) {
+    compat::move_pointer(ImGui::GetIO(), found->area.left + 1, bottom - em);
+    compat::turn_wheel(ImGui::GetIO(), 0, 1);
     frames(3);
     found = find(control);
   }

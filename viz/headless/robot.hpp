@@ -19,7 +19,7 @@ class Robot {
   NullPlatform& platform() { return platform_; }
 
   /// Opens a scenario and waits until it is shown, or its problems are.
-  void open(const std::string& path);
+  void open(const std::string& path, const std::vector<Change>& changes = {});
   /// Frames until nothing moves in the background any more, and a few more for what trickles in.
   void settle();
   void frames(int count, double seconds_each = 1.0 / 60);

@@ -22,7 +22,7 @@ int take_screenshot(const ScreenshotOptions& options) {
   robot.model().is_presenting = options.presents;
   if (options.shows_course) robot.session().open_course("");
   if (options.shows_start) robot.perform("start.open");
-  if (!options.scenario.empty()) robot.open(options.scenario);
+  if (!options.scenario.empty()) robot.open(options.scenario, options.changes);
   robot.model().shows_choose |= options.shows_choose;
   if (!options.view.empty() && !robot.perform("view.open", options.view)) {
     std::cerr << "lockstep-viz: --view: this build cannot read view files\n";

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "sim/report/picture/look.hpp"
+#include "sim/scenario/variation.hpp"
 #include "viz/shell/model.hpp"
 #include "viz/story/picture_names.hpp"
 
@@ -13,6 +14,7 @@ namespace lockstep::viz {
 struct ScreenshotOptions {
   std::string out;
   std::string scenario;
+  std::vector<Change> changes;  ///< of --variant, --with and --seed
   int width = 1600, height = 1000;  ///< in pixels at scale 1
   float scale = 1;
   std::optional<std::string> at;  ///< where the cursor stands

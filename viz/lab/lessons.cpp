@@ -1,5 +1,6 @@
 #include "viz/lab/lessons.hpp"
 
+#include <filesystem>
 #include <utility>
 
 #include "sim/scenario/format/lessons.hpp"
@@ -21,6 +22,10 @@ std::vector<Lesson> lessons_in(const std::string& catalogue) {
                          .lesson = std::move(read.scenario->lesson)});
     }
   return lessons;
+}
+
+std::string experiments_beside(const std::string& catalogue) {
+  return (std::filesystem::path(catalogue) / "../experiments").lexically_normal().string();
 }
 
 }  // namespace lockstep::viz

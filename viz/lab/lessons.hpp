@@ -18,4 +18,7 @@ struct Lesson {
 /// The stories below a folder, in its order to learn by: see sim/scenario/format/lessons.hpp.
 std::vector<Lesson> lessons_in(const std::string& catalogue);
 
+/// The folder of the experiments that come with a catalogue.
+std::string experiments_beside(const std::string& catalogue);
+
 }  // namespace lockstep::viz

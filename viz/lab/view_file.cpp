@@ -53,6 +53,7 @@ std::string text_of(const ViewFile& view) {
   if (view.hides_panels) json["hides_panels"] = true;
   if (view.is_presented) json["present"] = true;
   if (view.is_by_hand) json["by_hand"] = true;
+  if (view.chart) json["chart"] = *view.chart;
   if (view.scroll > 0) json["scroll"] = view.scroll;
   if (view.range) json["range"] = *view.range;
   for (std::size_t i = 0; i < view.bookmarks.size(); ++i)
@@ -90,6 +91,7 @@ ReadView read_view(std::string_view text) {
     get(json, "hides_panels", view.hides_panels);
     get(json, "present", view.is_presented);
     get(json, "by_hand", view.is_by_hand);
+    if (json.contains("chart")) get(json, "chart", view.chart.emplace());
     get(json, "scroll", view.scroll);
     if (const auto range = json.find("range"); range != json.end())
       view.range = range->get<std::pair<std::int64_t, std::int64_t>>();
@@ -121,7 +123,7 @@ std::size_t changes_between(const Json& before, const Json& after) {
   std::size_t count = 0;
   for (const Json& step : Json::diff(before, after)) {
     const std::string& path = step.at("path").get_ref<const std::string&>();
-    if (path != "/seed" && path != "/title" && path != "/question" && path != "/lesson") ++count;
+    if (path != "/seed" && path != "/title" && path != "/question" && path != "/lesson" && !path.starts_with("/experiment")) ++count;
   }
   return count;
 }

@@ -40,6 +40,7 @@ struct ViewFile {
   bool hides_messages = false;
   bool is_presented = false;
   bool is_by_hand = false;
+  std::optional<std::string> chart;  ///< the experiment is shown, with this check or metric; empty: with those of its file
 
   friend bool operator==(const ViewFile&, const ViewFile&) = default;
 };
@@ -55,7 +56,7 @@ ReadView read_view(std::string_view text);
 /// The edited scenario's JSON, or nothing when the patch does not fit the file any more.
 std::optional<Json> patched(const Json& original, const Json& overrides);
 
-/// How many values differ, the seed and texts not counted.
+/// How many values differ, the seed, texts and the experiment not counted.
 std::size_t changes_between(const Json& before, const Json& after);
 
 }  // namespace lockstep::viz

@@ -8,8 +8,27 @@
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/format/write.hpp"
 #include "sim/scenario/link/untrusted.hpp"
+#include "viz/editor/saved_forms.hpp"
+#include "viz/experiment/file_form.hpp"
+#include "viz/experiment/settings.hpp"
+#include "viz/experiment/variants.hpp"
 
 namespace lockstep::viz {
+
+/// As named_file(), which does not look into an experiment's pointers and lists of values.
+static std::string named_file_with_experiment(const Json& scenario) {
+  const auto names_file = [](const std::string& pointer, const Json& value) {
+    return !named_file({{pointer.substr(pointer.rfind('/') + 1), value}}).empty();
+  };
+  for (const Json& variant : experiment_part(scenario, "variants"))
+    for (const auto& change : variant.items())
+      if (names_file(change.key(), change.value())) return change.key();
+  const Json parameters = experiment_part(scenario, "parameters");
+  for (const auto& parameter : parameters.items())
+    for (const Json& value : listed_values(parameter.value()))
+      if (names_file(parameter.key(), value)) return parameter.key();
+  return named_file(scenario);
+}
 
 EncodedLink link_of(const ViewFile& view, Json original, const std::string& file, const std::string& catalogue) {
   Json json = Json::parse(text_of(view));
@@ -42,19 +61,24 @@ OpenedLink open_link(std::string_view text, const std::string& catalogue) {
   const std::optional<std::string> file =
       own.is_string() ? story_named(own.get<std::string>(), catalogue) : std::nullopt;
   if (own.is_string() && !file) return refused("the catalogue has no scenario " + quote(own.get<std::string>()));
+  if (const std::string named = named_file_with_experiment(own); !named.empty())
+    return refused(named + " names a file, which a link cannot have");
   ReadResult read = file ? read_scenario_file(*file) : read_scenario_json(own, "link.json", "");
   if (!read.scenario) return refused("the link's scenario: " + first_problem(read.problems));
-  const Json written = to_json(*read.scenario);
+  const Json filed = file ? experiment_file_at(*file) : own.contains("experiment") ? own : Json();
+  Json written = to_json(*read.scenario);
+  copy_experiment(filed, written);
   for (const char* key : {"overrides", "before"}) {
     if (!view.contains(key)) continue;
-    const std::optional<Json> edited = apply_edits(file ? written : own, {{"overrides", view[key]}});
+    const std::optional<Json> edited =
+        apply_edits(file || !filed.is_null() ? written : own, {{"overrides", view[key]}});
     if (!edited) return refused("the link's edits do not fit its scenario");
-    if (const std::string named = named_file(*edited); !named.empty())
+    if (const std::string named = named_file_with_experiment(*edited); !named.empty())
       return refused(named + " names a file, which a link cannot have");
-    view[key] = Json::diff(written, *edited);
+    view[key] = view_patch(&written, *edited);
   }
   view["scenario"] = read.scenario->file;
-  return {std::move(read.scenario), compact_text(view), ""};
+  return {std::move(read.scenario), compact_text(view), "", filed};
 }
 
 }  // namespace lockstep::viz

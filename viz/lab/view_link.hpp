@@ -10,6 +10,7 @@
 namespace lockstep::viz {
 
 /// `original`: the scenario that the view's edits apply to, as read from `file`. Its answer is left out.
+/// Of a file with an experiment, it is the file as written, and the edits apply to its editor's form.
 EncodedLink link_of(const ViewFile& view, Json original, const std::string& file, const std::string& catalogue);
 
 /// The argument if it is a link, or the text of the file that it names if that holds one; otherwise empty.
@@ -19,6 +20,7 @@ struct OpenedLink {
   std::optional<Scenario> scenario;
   std::string view;  ///< as a view file of that scenario
   std::string problem;
+  Json experiment_file{};  ///< the scenario as it is written, if it has an experiment
 };
 /// Opens no file but a scenario of the catalogue.
 OpenedLink open_link(std::string_view text, const std::string& catalogue);

@@ -14,7 +14,9 @@ class DraftPanel final : public Panel {
   std::string_view name() const override { return "draft"; }
   std::string_view title() const override { return "Earlier edits"; }
   Dock dock() const override { return Dock::over; }
-  bool is_visible(const Model& model) const override { return !model.earlier_drafts.empty() && model.edits.empty(); }
+  bool is_visible(const Model& model) const override {
+    return !model.earlier_drafts.empty() && model.edits.empty() && !model.is_visiting;
+  }
 
   void add_actions(ActionList& list) override {
     list.add({"draft.restore",

@@ -84,7 +84,7 @@ class EditorPanel final : public Panel {
   }
 
  private:
-  /// Unfolds the section with a new fault or plot.
+  /// Unfolds the section with a new fault.
   void unfold_news(Model& model) {
     const std::size_t faults = model.recording->scenario.faults.size();
     if (std::exchange(faults_, faults) < faults) model.editor_section = "faults";
@@ -92,11 +92,6 @@ class EditorPanel final : public Panel {
       model.editor_section = lab_->rules().is_set ? "" : "clients";
       feedback_high_ = 0;
     }
-    const std::optional<Parameter>& plotted = lab_->plot().parameter();
-    if (std::exchange(plots_, lab_->plots_opened()) == lab_->plots_opened() || !plotted || plotted->pointer == ttl)
-      return;
-    model.editor_section = section_of(*plotted);
-    model.editor_process = plotted->group;
   }
 
   /// Only what the headline does not say.
@@ -183,7 +178,7 @@ class EditorPanel final : public Panel {
   LabDeskPtr lab_;
   ParameterControls controls_;
   EditorSections sections_;
-  std::uint64_t version_ = 0, openings_ = 0, plots_ = 0;
+  std::uint64_t version_ = 0, openings_ = 0;
   std::size_t faults_ = 0;
   bool has_fencing_ = false, has_renewal_ = false, has_script_ = false;
   float feedback_high_ = 0, odds_high_ = 0;

@@ -70,17 +70,6 @@ void draw_counter(const std::string& what, const std::string& label, bool can_re
 
 }  // namespace
 
-std::string_view section_of(const Parameter& parameter) {
-  const std::string& pointer = parameter.pointer;
-  if (is_clock(parameter)) return "clocks";
-  if (pointer.starts_with("/faults/")) return "faults";
-  if (pointer.starts_with("/network/")) return "network";
-  if (pointer.starts_with("/algorithm/")) return "options";
-  if (pointer.starts_with("/clients/") || pointer.starts_with("/populations/") || pointer.starts_with("/jobs/"))
-    return "clients";
-  return pointer == "/duration" ? "run" : "servers";
-}
-
 void EditorSections::show(Json json, const Scenario& scenario) {
   scenario_ = std::move(json);
   persistence_ = persistence_in(scenario_);
@@ -227,8 +216,7 @@ void EditorSections::draw_servers(const Scenario& scenario, Ui& ui) {
   const std::size_t masters = scenario.nodes.size() - replicas_;
   const std::string nodes = with_count(masters, scenario.service + " node");
   const bool can_add = uses_several_nodes(scenario);
-  if (!lab_->plot().shows("/nodes/count") && controls_->claim("/nodes/count") && replicas_ == 0 &&
-      (can_add || masters > 1))
+  if (controls_->claim("/nodes/count") && replicas_ == 0 && (can_add || masters > 1))
     draw_counter("node", nodes, masters > 1, can_add, ui);
   else
     ui.words(nodes);

@@ -21,8 +21,6 @@ inline constexpr std::array<EditorSection, 7> editor_sections = {{{"faults", "Fa
                                                                   {"options", "Lock options"},
                                                                   {"run", "Run"}}};
 
-std::string_view section_of(const Parameter& parameter);
-
 class EditorSections {
  public:
   EditorSections(const LabDesk& lab, ParameterControls& controls) : lab_(&lab), controls_(&controls) {}

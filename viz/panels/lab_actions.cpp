@@ -249,63 +249,6 @@ void add_editing(ActionList& list, const LabDeskPtr& lab) {
             "[FILE]"});
 }
 
-void add_plotting(ActionList& list, const LabDeskPtr& lab) {
-  const auto points = [lab](const std::string& action, bool only_timings) {
-    return [=](const Model&) {
-      std::vector<Offer> offers;
-      const std::optional<Parameter>& slider = lab->plot().parameter();
-      for (const CurvePoint& point : lab->plot().curve())
-        if (slider && (!only_timings || point.fails_at_other_timing()))
-          offers.push_back({action, value_text(*slider, point.value), value_text(*slider, point.value), point.words()});
-      return offers;
-    };
-  };
-  list.add({"lab.plot",
-            "Plot the failure rate over a slider's range",
-            {"Shift+F"},
-            "Plot, beside a slider",
-            [lab, &list](Model& model, const std::string& argument) {
-              if (argument.empty())
-                model.open_palette("lab.plot");
-              else if (lab->toggle_plot(argument))
-                list.find("panel.lab")->run(model, "");
-              else
-                model.notice = fmt::format("expected a slider such as /algorithm/ttl, found \"{}\"", argument);
-            },
-            "POINTER",
-            [lab](const Model&) {
-              std::vector<Offer> offers;
-              for (const Parameter& slider : lab->sliders())
-                offers.push_back({"lab.plot", slider.pointer, slider.group + ", " + slider.label,
-                                  lab->plot().shows(slider.pointer) ? "hide" : value_text(slider, slider.value)});
-              return offers;
-            }});
-  list.add({"lab.plot-point",
-            "Go to a point of the plot",
-            {},
-            "click in the plot",
-            [lab](Model& model, const std::string& argument) {
-              if (const CurvePoint* point = lab->plot().point_at(argument))
-                lab->go_to_point(*point);
-              else
-                model.notice = fmt::format("no plot has a point at \"{}\"", argument);
-            },
-            "VALUE",
-            points("lab.plot-point", false)});
-  list.add({"lab.plot-timing",
-            "Show the failing timing at a point of the plot",
-            {},
-            "",
-            [lab](Model& model, const std::string& argument) {
-              if (const CurvePoint* point = lab->plot().point_at(argument); point && point->fails_at_other_timing())
-                lab->show_failing_timing(*point);
-              else
-                model.notice = fmt::format("no plot has a hatched point at \"{}\"", argument);
-            },
-            "VALUE",
-            points("lab.plot-timing", true)});
-}
-
 void add_faults(ActionList& list, const LabDeskPtr& lab) {
   list.add({"fault.pause",
             "Pause a process here",
@@ -408,7 +351,6 @@ void add_faults(ActionList& list, const LabDeskPtr& lab) {
 
 void add_lab_actions(ActionList& list, const std::shared_ptr<LabDesk>& lab) {
   add_editing(list, lab);
-  add_plotting(list, lab);
   add_faults(list, lab);
 }
 

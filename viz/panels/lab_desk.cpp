@@ -12,6 +12,9 @@
 #include "sim/teach/exercise/assessment.hpp"
 #include "sim/scenario/variation.hpp"
 #include "viz/editor/lock_edits.hpp"
+#include "viz/editor/process_edits.hpp"
+#include "viz/experiment/file_form.hpp"
+#include "viz/experiment/variants.hpp"
 #include "viz/lab/edits.hpp"
 #include "viz/lab/view_upgrade.hpp"
 #include "viz/panels/exercise_controls.hpp"
@@ -26,6 +29,8 @@ void LabDesk::begin(const Model& model) {
   file_ = shown_->scenario.file;
   Json root = model.is_read_only() ? Json::object() : to_json(shown_->scenario);
   root["seed"] = shown_->run.seed;
+  filed_ = model.experiment_file;
+  copy_experiment(filed_, root);
   branches_ = Branches(std::move(root));
   branches_.note(0, to_hex(shown_->trace().digest()), shown_->run.violations.size());
   shows_current_ = true;
@@ -41,7 +46,6 @@ void LabDesk::begin(const Model& model) {
   runner_.cancel();
   seeds_.cancel();
   diagnosis_.reset();
-  plot_.close();
   shown_branch_ = 0;
   pending_view_.reset();
   pending_version_.reset();
@@ -78,13 +82,12 @@ void LabDesk::refresh(const Model& model) {
   changes_ = changes_between(branches_.root(), branches_.json());
   odds_.reset();
   if (wants_odds_) start_odds();
-  if (const std::optional<Parameter> plotted = plot_.parameter(); plotted && !show_plot(plotted->pointer)) plot_.close();
   reviewer_.cancel();
   if (changes_ > 0) reviewer_.start(branches_.json(), model.whole_run());
 }
 
 void LabDesk::pump(Model& model) {
-  if (model.has_run() && model.whole_run() != shown_) begin(model);
+  notice_opening(model);
   if (stop_requests_seen_ != model.stop_requests) stop(model);
   model.rerunning = runner_.is_busy() && meter_ ? meter_->words() : "";
   if (model.rerunning.empty() && search_ && !search_->is_finished)
@@ -115,7 +118,6 @@ void LabDesk::pump(Model& model) {
     if (found->found) set_seed(*found->found);
   }
   reviewer_.pump();
-  plot_.pump();
   if (wants_counterexample_ && reviewer_.review()) show_counterexample();
   if (auto odds = odds_worker_.take()) odds_ = std::move(odds);
   model.odds = wants_odds_ && odds_ ? odds_->in_short() : "";
@@ -238,6 +240,9 @@ void LabDesk::choose_lock(Model& model, const std::string& name) {
 void LabDesk::edit(Json json, std::string label, std::string gesture) {
   if (branches_.is_empty()) return;
   pending_version_.reset();
+  if (const Json& before = branches_.json(); before.contains("experiment") && json.is_object() &&
+                                             json.value("experiment", before["experiment"]) == before["experiment"])
+    json["experiment"] = experiment_after_edit(file_form(before), file_form(json), file_);
   branches_.push(std::move(json), std::move(label), std::move(gesture));
   run_current();
 }
@@ -358,40 +363,49 @@ std::vector<Parameter> LabDesk::sliders() const {
   return sliders;
 }
 
-bool LabDesk::show_plot(const std::string& pointer) {
-  for (const Parameter& slider : sliders()) {
-    if (slider.pointer != pointer) continue;
-    Json json = branches_.json();
-    use_filed_form(rules(), pointer, branches_.root(), json);  // as moving the slider does
-    plot_.show(json, file_, slider);
-    return true;
-  }
-  return false;
+Json LabDesk::file_form(const Json& version) const {
+  if (!filed_.is_null()) return authors_form(filed_, branches_.root(), version, file_);
+  Json own = version;
+  if (own.value("title", Json()) == branches_.root().at("title")) own.erase("title");
+  return short_form(std::move(own), file_);
 }
 
-bool LabDesk::toggle_plot(const std::string& pointer) {
-  ++plots_opened_;
-  if (!plot_.shows(pointer)) return show_plot(pointer);
-  plot_.close();
-  return true;
+void LabDesk::notice_opening(Model& model) {
+  if (!model.has_run() || model.whole_run() == shown_) return;
+  ++openings_;
+  set_aside_.reset();
+  begin(model);
 }
 
-void LabDesk::go_to_point(const CurvePoint& point) {
-  const std::optional<Parameter>& slider = plot_.parameter();
-  if (!slider) return;
-  const Change change{slider->pointer, json_value(*slider, point.value)};
-  Json json = branches_.json();
-  use_filed_form(rules(), change.pointer, branches_.root(), json);
-  if (make_change(change, json)) return;
-  std::string label = fmt::format("{}, {} = {}", slider->group, slider->label, value_text(*slider, point.value));
-  if (point.failing_seed && !point.is_alike) {
-    json["seed"] = *point.failing_seed;
-    label += ", a failing seed";
-  }
-  if (json != branches_.json()) edit(std::move(json), std::move(label));
+void LabDesk::visit(Model& model, RecordingPtr run) {
+  if (!set_aside_)
+    set_aside_ = SetAside{shown_, branches_, shown_branch_, filed_, saved_, model.shown_path, saved_path_, draft_name_, model.draft, baseline_};
+  model.is_editing = false;
+  model.show(std::move(run));
+  model.shown_path = new_scenario_path;
+  model.is_visiting = true;
+  begin(model);
 }
 
-void LabDesk::show_failing_timing(const CurvePoint& point) { edit(point.failing_timing, counterexample_label); }
+void LabDesk::end_visit(Model& model) {
+  if (!set_aside_) return;
+  SetAside kept = std::move(*set_aside_);
+  set_aside_.reset();
+  model.show(kept.shown);
+  model.shown_path = kept.path;
+  model.experiment_file = kept.filed;
+  std::erase(model.earlier_drafts, kept.draft);
+  begin(model);
+  branches_ = std::move(kept.branches);
+  shown_branch_ = kept.shown_branch;
+  saved_ = std::move(kept.saved);
+  saved_path_ = kept.saved_path;
+  draft_name_ = kept.draft_name;
+  baseline_ = kept.baseline;
+  reviewer_.open(file_, branches_.root(), baseline_);
+  refresh(model);
+  if (shown_branch_ != branches_.current()) run_current();
+}
 
 void LabDesk::find_failure() {
   if (!has_scenario()) return;
@@ -431,7 +445,7 @@ void LabDesk::apply_remedy(std::size_t index) {
 }
 
 void LabDesk::open_view(Model& model, const std::string& text) {
-  if (model.has_run() && model.whole_run() != shown_) begin(model);
+  notice_opening(model);
   ReadView read = read_view(text);
   if (!read.view || branches_.is_empty()) {
     model.notice = read.view ? "the view's scenario is not open" : read.problem;

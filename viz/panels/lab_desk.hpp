@@ -15,7 +15,6 @@
 #include "viz/lab/many_runs.hpp"
 #include "viz/lab/parameters.hpp"
 #include "viz/lab/review.hpp"
-#include "viz/lab/slider_plot.hpp"
 #include "viz/lab/view_file.hpp"
 #include "viz/shell/actions.hpp"
 #include "viz/shell/meter.hpp"
@@ -29,7 +28,7 @@ class LabDesk {
   void pump(Model& model);
   bool is_busy() const {
     return runner_.is_busy() || seeds_.is_busy() || odds_worker_.is_busy() || diagnosis_.is_busy() ||
-           reviewer_.is_busy() || plot_.is_busy() || wants_counterexample_;
+           reviewer_.is_busy() || wants_counterexample_;
   }
   bool is_running() const { return runner_.is_busy(); }
 
@@ -58,9 +57,6 @@ class LabDesk {
   bool wants_odds() const { return wants_odds_; }
   const std::optional<SeedSearch>& seed_search() const { return search_; }
   const Diagnosis& diagnosis() const { return diagnosis_; }
-  const SliderPlot& plot() const { return plot_; }
-  /// Counts, so that the panel can scroll to a new one.
-  std::uint64_t plots_opened() const { return plots_opened_; }
   /// With the ranges that the editor gives them.
   std::vector<Parameter> sliders() const;
   const std::string& file() const { return file_; }
@@ -74,6 +70,14 @@ class LabDesk {
     saved_path_ = std::move(path);
     saved_ = branches_.json();
   }
+
+  /// A version as an experiment's file has it: see viz/experiment/file_form.hpp.
+  Json file_form(const Json& version) const;
+  /// Counts the scenarios that were opened, but not the runs that were visited.
+  std::uint64_t openings() const { return openings_; }
+  /// Shows a run as a new scenario, and keeps the open one with its versions until end_visit().
+  void visit(Model& model, RecordingPtr run);
+  void end_visit(Model& model);
 
   // What the actions do.
   void edit(Json json, std::string label, std::string gesture = "");
@@ -89,12 +93,6 @@ class LabDesk {
   std::uint64_t seed() const;
   void search_violation();
   void show_odds(bool on);
-  /// Shows or hides the failure rate over a slider's range. False: there is no such slider.
-  bool toggle_plot(const std::string& pointer);
-  /// Sets the plotted slider to a point of its curve, and the seed to one that fails there.
-  void go_to_point(const CurvePoint& point);
-  /// Needs: the point fails at another timing.
-  void show_failing_timing(const CurvePoint& point);
   void show_goal(bool on);
   /// In an exercise that lets the lock be changed, this changes nothing that it forbids.
   void choose_lock(Model& model, const std::string& name);
@@ -115,6 +113,15 @@ class LabDesk {
     RecordingPtr recording;  ///< null: there were problems
     std::string problems;
   };
+  struct SetAside {
+    RecordingPtr shown;
+    Branches branches;
+    std::size_t shown_branch = 0;
+    Json filed, saved;
+    std::string path, saved_path, draft_name, draft;
+    std::vector<Check> baseline;
+  };
+  void notice_opening(Model& model);
   void show_counterexample();
   std::size_t counterexample_branch() const;
   void begin(const Model& model);
@@ -123,11 +130,13 @@ class LabDesk {
   void refresh(const Model& model);
   void tell_editing(Model& model);
   void start_odds();
-  bool show_plot(const std::string& pointer);
   void stop(Model& model);
 
   RecordingPtr shown_;  // the model's, as far as this desk knows
   std::string file_;
+  Json filed_;  // Model::experiment_file
+  std::optional<SetAside> set_aside_;
+  std::uint64_t openings_ = 0;
   Branches branches_;
   bool shows_current_ = true;
   std::string saved_path_;
@@ -141,7 +150,6 @@ class LabDesk {
   std::size_t changes_ = 0;
   std::size_t shown_branch_ = 0;  // whose run is on the screen
   std::uint64_t stop_requests_seen_ = 0;
-  std::uint64_t plots_opened_ = 0;
   bool wants_odds_ = false;
   std::optional<Odds> odds_;
   std::optional<SeedSearch> search_;
@@ -157,7 +165,6 @@ class LabDesk {
   Latest<Odds> odds_worker_;
   Reviewer reviewer_;
   Diagnosis diagnosis_;
-  SliderPlot plot_;
 };
 
 }  // namespace lockstep::viz

@@ -17,12 +17,13 @@ std::unique_ptr<Panel> make_story_panel(StoryDeskPtr story);
 std::unique_ptr<Panel> make_state_panel(StoryDeskPtr story);
 std::unique_ptr<Panel> make_page_panel(StoryDeskPtr story);
 std::unique_ptr<Panel> make_why_panel(StoryDeskPtr story);
-std::unique_ptr<Panel> make_compare_panel(LabDeskPtr lab);
 std::unique_ptr<Panel> make_hand_panel(LabDeskPtr lab);
 std::unique_ptr<Panel> make_editor_panel(LabDeskPtr lab);
 std::unique_ptr<Panel> make_lua_panel(LabDeskPtr lab);
 std::unique_ptr<Panel> make_partition_panel(LabDeskPtr lab);
 std::unique_ptr<Panel> make_draft_panel(LabDeskPtr lab);
+/// In viz/experiment.
+std::unique_ptr<Panel> make_experiment_panel(LabDeskPtr lab);
 /// In viz/schedule.
 std::unique_ptr<Panel> make_schedule_panel(LabDeskPtr lab);
 std::unique_ptr<Panel> make_tour_panel();

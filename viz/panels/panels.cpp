@@ -17,7 +17,7 @@ std::vector<std::unique_ptr<Panel>> make_panels() {
   panels.push_back(make_verdicts_panel());
   panels.push_back(make_legend_panel());
   panels.push_back(make_range_panel());
-  panels.push_back(make_compare_panel(lab));
+  panels.push_back(make_experiment_panel(lab));
   panels.push_back(make_hand_panel(lab));
   panels.push_back(make_lua_panel(lab));
   panels.push_back(make_partition_panel(lab));

@@ -5,7 +5,6 @@
 #include <algorithm>
 
 #include "sim/scenario/variation.hpp"
-#include "viz/panels/failure_plot.hpp"
 #include "viz/shell/controls.hpp"
 
 namespace lockstep::viz {
@@ -25,14 +24,7 @@ void ParameterControls::draw(const Parameter& present, Ui& ui) {
   if (!claim(present.pointer)) return;
   // A range may follow the value, so a slider in the hand keeps the range with which it was taken.
   const bool is_held = held_ && held_->name == present.name;
-  Parameter parameter = is_held ? *held_ : present;
-  // So does one that is the axis of a plot.
-  if (const std::optional<Parameter>& plotted = lab_->plot().parameter();
-      plotted && plotted->pointer == present.pointer && !is_held) {
-    parameter.low = plotted->low;
-    parameter.high = plotted->high;
-    parameter.is_logarithmic = plotted->is_logarithmic;
-  }
+  const Parameter parameter = is_held ? *held_ : present;
   const std::string name = "lab/" + parameter.name;
   const bool edited = lab_->is_edited(parameter);
   const auto change = [&](double value) { return text_of(Change{parameter.pointer, json_value(parameter, value)}); };
@@ -54,10 +46,9 @@ void ParameterControls::draw(const Parameter& present, Ui& ui) {
   }
   if (field_ && field_->name == parameter.name) return draw_field(parameter, ui);
   const double shown = parameter.value;
-  const float gutter = ui.em(3.2F);
   const Slid slid =
       slider(ui, name, parameter.label, value_text(parameter, shown), position_of(parameter, shown), edited || is_held,
-             parameter.help + (parameter.help.empty() ? "" : "\n") + "Double-click to type a value.", gutter);
+             parameter.help + (parameter.help.empty() ? "" : "\n") + "Double-click to type a value.");
   if (const Threshold* threshold = lab_->diagnosis().threshold(parameter.pointer, lab_->branches().json())) {
     const bool above = threshold->passes > threshold->fails;
     const auto position = [&](std::int64_t at) { return position_of(parameter, number_of(threshold->quantity, at)); };
@@ -67,7 +58,6 @@ void ParameterControls::draw(const Parameter& present, Ui& ui) {
       mark_threshold(ui, name + "/safe", position(*safe), above,
                      (above ? "safe from " : "safe up to ") + amount_text(threshold->quantity, *safe), true);
   }
-  draw_plot(parameter, gutter, ui);
   if (slid.wants_field) {
     field_ = Field{parameter.name};
     value_text(parameter, shown).copy(field_->text.data(), field_->text.size() - 1);
@@ -101,29 +91,6 @@ void ParameterControls::draw_field(const Parameter& parameter, Ui& ui) {
     ui.ask("lab.set", parameter.pointer + '=' + typed);
   }
   if (std::exchange(field_->has_had_focus, ImGui::IsItemActive()) && !ImGui::IsItemActive()) field_.reset();
-}
-
-void ParameterControls::draw_plot(const Parameter& slider, float gutter, Ui& ui) {
-  const bool is_plotted = lab_->plot().shows(slider.pointer);
-  const float top = ImGui::GetItemRectMin().y;
-  ImGui::SameLine();
-  ImGui::PushStyleColor(ImGuiCol_Button, vec(ui.look.panel));
-  ImGui::PushStyleColor(ImGuiCol_Text, vec(ui.look.quiet));
-  if (button(ui, "lab/" + slider.name + "/plot", is_plotted ? "Hide" : "Plot", true,
-             "The failure rate over this slider's range (Shift+F)"))
-    ui.ask("lab.plot", slider.pointer);
-  ImGui::PopStyleColor(2);
-  if (!is_plotted) return;
-  draw_failure_plot(lab_->plot(), slider, gutter, ui);
-  const bool is_new = std::exchange(plots_seen_, lab_->plots_opened()) != lab_->plots_opened();
-  // Its caption changes with every run, and a slider below it must stay in the hand.
-  const float high = ImGui::GetCursorScreenPos().y - top;
-  plot_high_ = is_new ? high + ui.em(3) : std::max(plot_high_, high);
-  ImGui::Dummy({1, plot_high_ - high});
-  if (!is_new) return;
-  const float above = top - ImGui::GetWindowPos().y;
-  const float below = above + plot_high_ + ui.em(2) - ImGui::GetWindowHeight();
-  ImGui::SetScrollY(ImGui::GetScrollY() + std::min(above, std::max(below, 0.0F)));
 }
 
 }  // namespace lockstep::viz

@@ -26,12 +26,9 @@ class ParameterControls {
  private:
   /// In place of its slider.
   void draw_field(const Parameter& parameter, Ui& ui);
-  void draw_plot(const Parameter& slider, float gutter, Ui& ui);
 
   LabDeskPtr lab_;
   std::set<std::string> drawn_;
-  std::uint64_t plots_seen_ = 0;
-  float plot_high_ = 0;  // the most that this plot has needed so far
   struct Field {
     std::string name;
     std::array<char, 40> text{};

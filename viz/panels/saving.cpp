@@ -34,10 +34,23 @@ std::string name_of_edits(const Model& model, const LabDesk& lab) {
   return lab.saved_name().empty() ? model.recording->scenario.name : lab.saved_name();
 }
 
+const Json& linked_scenario(const Model& model, const LabDesk& lab) {
+  return model.experiment_file.is_null() ? lab.branches().root() : model.experiment_file;
+}
+
+/// `saved`: what would be saved without an experiment. Its expectations count only where the author had some.
+RenewedScenario saved_experiment(const LabDesk& lab, const RenewedScenario& saved) {
+  Json json = lab.file_form(lab.branches().json());
+  if (!json.contains("expect") || changes_between(lab.branches().root(), lab.branches().json()) == 0) return {json};
+  json["expect"] = saved.json.value("expect", Json::object());
+  return {json, saved.note};
+}
+
 }  // namespace
 
 std::string default_save_path(const Model& model, const LabDesk& lab) {
   if (!lab.saved_path().empty()) return lab.saved_path();
+  if (model.experiment_file.is_null() && lab.branches().json().contains("experiment")) return name_of_edits(model, lab) + "-experiment.json";
   return name_of_edits(model, lab) + (model.shown_path == new_scenario_path ? ".json" : "-edited.json");
 }
 
@@ -47,7 +60,7 @@ std::string proposed_save_path(const Model& model, const LabDesk& lab) {
   const Json expect = opened.value("expect", Json::object());
   const bool is_plain = opened.value("title", "") == stem_of(model.shown_path) && !opened.contains("question") && !opened.contains("lesson") &&
                         !lab.rules().is_set && !expect.contains("numbers") && !expect.contains("probability");
-  if (!is_plain || !lab.saved_path().empty()) return default_save_path(model, lab);
+  if (!is_plain || lab.branches().json().contains("experiment") || !lab.saved_path().empty()) return default_save_path(model, lab);
   return has_threads ? model.shown_path : stem_of(model.shown_path) + ".json";
 }
 
@@ -68,6 +81,7 @@ void save_scenario(Model& model, LabDesk& lab, const std::string& file) {
     saved = with_renewed_expectations(without_old_text(lab.branches().root(), saved.json), (run != nullptr ? *run : *model.recording).scenario,
                                       run != nullptr && !is_cut_short(*run) ? &run->run : nullptr);
   }
+  if (lab.branches().json().contains("experiment")) saved = saved_experiment(lab, saved);
   const std::string path = file.empty() ? default_save_path(model, lab) : file;
   model.wishes.push_back({Wish::Action::save_text, path, file_text(saved.json), saved.note});
   lab.note_saved(path);
@@ -82,7 +96,8 @@ static std::optional<ViewFile> view_of(Model& model, const LabDesk& lab) {
   view.scenario = model.shown_path.empty() ? lab.file() : model.shown_path;
   const Json* original = model.shown_path == new_scenario_path ? nullptr : &lab.branches().root();
   view.overrides = view_patch(original, lab.branches().json());
-  if (model.previous) {
+  if (model.screen == Screen::experiment) view.chart = model.chart;
+  if (model.previous && !lab.branches().json().contains("experiment")) {
     Json before = to_json(model.previous->scenario);
     before["seed"] = model.previous->run.seed;
     // An edited run has dropped its text, and is called by its name.
@@ -126,14 +141,14 @@ std::string draft_of(Model& model, const LabDesk& lab) {
   view.before.reset();
   view.digest.clear();
   view.theme.clear();
-  const EncodedLink link = link_of(view, lab.branches().root(), lab.file(), model.catalogue);
+  const EncodedLink link = link_of(view, linked_scenario(model, lab), lab.file(), model.catalogue);
   return link.fragment ? *link.fragment : compact_text(Json::parse(text_of(view)));
 }
 
 void copy_link(Model& model, const LabDesk& lab, const std::string& file) {
   const std::optional<ViewFile> view = view_of(model, lab);
   if (!view) return;
-  const EncodedLink link = link_of(*view, lab.branches().root(), lab.file(), model.catalogue);
+  const EncodedLink link = link_of(*view, linked_scenario(model, lab), lab.file(), model.catalogue);
   model.notice = link.fragment ? "copied the link" : "no link: " + link.problem;
   if (!link.fragment) return;
   // A browser's page puts its address in front.
@@ -153,6 +168,8 @@ void save_page(Model& model, const std::string& file) {
 
 void apply_view(Model& model, const ViewFile& view) {
   if (!model.has_run()) return;
+  model.go_to(view.chart ? Screen::experiment : Screen::run);
+  model.chart = view.chart.value_or("");
   model.set_scale(scale_named(view.place.scale));
   if (view.place.begin != view.place.end) {
     model.view.begin = view.place.begin;

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "viz/shell/column.hpp"
 #include "viz/shell/copying.hpp"
 #include "viz/shell/panels.hpp"
 #include "viz/shell/overlays.hpp"
@@ -60,6 +61,7 @@ App::App(const Fonts& fonts) : fonts_(fonts), metrics_(fonts), panels_(make_pane
 }
 
 void App::open_tab(const Panel& panel) {
+  model.go_to(Screen::run);
   lower_tab_ = panel.dock() == Dock::below ? panel.name() : "";
   if (panel.dock() == Dock::below) return;
   if (panel.name() == editor_tab) return model.open_editor();
@@ -84,6 +86,7 @@ bool App::perform(const std::string& action, const std::string& argument) {
   model.notice.clear();
   // What a student hands in is the solution of a puzzle, and not the fix that is being tried.
   if (model.is_scheduling() && (action == "lab.save" || action == "scenario.save-as" || action == "view.link")) perform("puzzle.solution");
+  if (model.screen != Screen::run && panel("experiment")->takes_over(model, action, argument)) return true;
   found->run(model, argument);
   return true;
 }
@@ -306,7 +309,11 @@ void App::draw_window(Ui& ui, float width, float height, double seconds) {
   const float top = bar + ui.em(4.9F);
   bar_height_ = draw_toolbar(model, ui, {0, 0, width, bar});
   const bool has_picture = model.status != Status::failed && model.has_run();
-  if (has_picture && model.is_scheduling()) {
+  if (has_picture && model.screen != Screen::run) {
+    draw_bottom_line(model, ui, {0, height - line, width, height});
+    const Column page("screen", {0, bar, width, height - line});
+    panel("experiment")->draw(model, ui);
+  } else if (has_picture && model.is_scheduling()) {
     ImGui::SetCursorScreenPos({0, bar});
     panel("schedule")->draw(model, ui);
   } else if (has_picture && model.is_presenting) {
@@ -321,7 +328,7 @@ void App::draw_window(Ui& ui, float width, float height, double seconds) {
   }
   ImGui::End();
   for (const auto& panel : panels_)
-    if (panel->dock() == Dock::over && is_shown(*panel) && (!model.is_presenting || (model.shows_start() && panel->name() == "draft")))
+    if (panel->dock() == Dock::over && is_shown(*panel) && model.screen == Screen::run && (!model.is_presenting || (model.shows_start() && panel->name() == "draft")))
       panel->draw(model, ui);
   draw_palette(model, ui, actions_, window, gallery_);
   draw_help(model, ui, actions_, window);

@@ -52,6 +52,20 @@ void beside(Ui& ui, const std::string& next_label) {
   if (ImGui::GetItemRectMax().x + ImGui::GetStyle().ItemSpacing.x + wide < right) ImGui::SameLine();
 }
 
+bool ToggleRow::add(std::string_view name, const std::string& label, bool is_on, std::string_view hint) {
+  const Look& look = ui_->look;
+  if (!std::exchange(is_first_, false)) beside(*ui_, label);
+  ImGui::PushStyleVar(ImGuiStyleVar_FrameBorderSize, is_on ? 1 : 0);
+  ImGui::PushStyleColor(ImGuiCol_Border, vec(look.past));
+  ImGui::PushStyleColor(ImGuiCol_Button, vec(mixed(look.raised, look.past, is_on ? 0.35 : 0)));
+  ImGui::PushStyleColor(ImGuiCol_ButtonHovered, vec(mixed(look.raised, look.past, is_on ? 0.45 : 0.12)));
+  const bool pressed = button(*ui_, name, label);
+  ImGui::PopStyleColor(3);
+  ImGui::PopStyleVar();
+  explain_item(*ui_, hint);
+  return pressed;
+}
+
 bool row(Ui& ui, std::string_view name, const std::string& text, const RowLook& look) {
   ImGui::PushID(name.data(), name.data() + name.size());
   const ImVec2 start = ImGui::GetCursorScreenPos();
@@ -85,10 +99,10 @@ bool row(Ui& ui, std::string_view name, const std::string& text, const RowLook& 
 }
 
 Slid slider(Ui& ui, std::string_view name, const std::string& label, const std::string& value, double position,
-            bool is_edited, std::string_view hint, float gutter) {
+            bool is_edited, std::string_view hint) {
   ImGui::PushID(name.data(), name.data() + name.size());
   const ImVec2 start = ImGui::GetCursorScreenPos();
-  const float wide = std::max(ui.em(6), ImGui::GetContentRegionAvail().x - gutter);
+  const float wide = std::max(ui.em(6), ImGui::GetContentRegionAvail().x);
   const float text_line = ui.em(1.25F), bar_line = ui.em(0.85F);
   Slid result;
   result.position = std::clamp(position, 0.0, 1.0);

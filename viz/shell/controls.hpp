@@ -19,6 +19,18 @@ bool chip(Ui& ui, std::string_view name, const std::string& label, bool is_on, s
 /// Puts the next button on the same line, where it fits there.
 void beside(Ui& ui, const std::string& next_label);
 
+/// Buttons that are on or off, in lines that wrap. Unlike chips, they keep their places when they are switched.
+class ToggleRow {
+ public:
+  explicit ToggleRow(Ui& ui) : ui_(&ui) {}
+  /// True when it was pressed.
+  bool add(std::string_view name, const std::string& label, bool is_on, std::string_view hint = "");
+
+ private:
+  Ui* ui_;
+  bool is_first_ = true;
+};
+
 /// Several lines of text as one place to click; a bar at its left when it is the current one. True when it was clicked.
 struct RowLook {
   bool is_current = false;
@@ -28,7 +40,7 @@ struct RowLook {
 };
 bool row(Ui& ui, std::string_view name, const std::string& text, const RowLook& look);
 
-/// A number on a line: label, bar, value. `position` from 0 to 1. It leaves `gutter` free at its right.
+/// A number on a line: label, bar, value. `position` from 0 to 1.
 struct Slid {
   bool changed = false;
   bool released = false;
@@ -36,7 +48,7 @@ struct Slid {
   double position = 0;
 };
 Slid slider(Ui& ui, std::string_view name, const std::string& label, const std::string& value, double position,
-            bool is_edited, std::string_view hint, float gutter);
+            bool is_edited, std::string_view hint);
 
 /// Marks a position on the slider that was just drawn. A safe one is green, and so is the side of it that passes.
 void mark_threshold(Ui& ui, std::string_view name, double position, bool passes_above, const std::string& label,

@@ -14,8 +14,10 @@
 #include "sim/scenario/format/lua_file_name.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/format/user_lock.hpp"
+#include "sim/scenario/variant.hpp"
 #include "viz/editor/lock_edits.hpp"
 #include "viz/editor/process_edits.hpp"
+#include "viz/experiment/file_form.hpp"
 #include "viz/lab/background.hpp"
 #include "viz/lab/view_file.hpp"
 #include "viz/lab/view_link.hpp"
@@ -59,6 +61,13 @@ bool can_be_opened(const std::string& path) {
   return path == new_scenario_path || std::filesystem::exists(path, error);
 }
 
+std::string unused_path(const std::filesystem::path& wanted) {
+  std::filesystem::path path = wanted;
+  for (int number = 2; can_be_opened(path.string()); ++number)
+    path.replace_filename(fmt::format("{}-{}{}", wanted.stem().string(), number, wanted.extension().string()));
+  return path.string();
+}
+
 }  // namespace
 
 Errands::Opened Errands::read_and_run(const std::string& path, const std::string& catalogue, Meter& meter) {
@@ -67,7 +76,7 @@ Errands::Opened Errands::read_and_run(const std::string& path, const std::string
     if (!link.scenario) return {"link", nullptr, link.problem + "\n", ""};
     const std::string file = link.scenario->file;
     try {
-      return {file, record_beside(std::move(*link.scenario), meter), "", link.view};
+      return {file, record_beside(std::move(*link.scenario), meter), "", link.view, link.experiment_file};
     } catch (const RunError& stopped) {
       return {file, nullptr, std::string(stopped.what()) + "\n", ""};
     }
@@ -99,13 +108,28 @@ Errands::Opened Errands::read_and_run(const std::string& path, const std::string
                                               : read_scenario_file(path);
   if (!read.scenario) return {path, nullptr, format_problems(path, read.problems), ""};
   try {
-    return {is_lock ? std::string(new_scenario_path) : path, record_beside(std::move(*read.scenario), meter), "", ""};
+    return {is_lock ? std::string(new_scenario_path) : path, record_beside(std::move(*read.scenario), meter), "", "", experiment_file_at(path)};
   } catch (const RunError& stopped) {
     return {path, nullptr, std::string(stopped.what()) + "\n", ""};
   }
 }
 
-void Errands::open(const std::string& path) {
+Errands::Opened Errands::run_changed(const std::string& path, const std::vector<Change>& changes, Meter& meter) {
+  ReadValues values = read_values_of_file(path);
+  if (!values.json) return {path, nullptr, format_problems(path, values.problems), ""};
+  for (const Change& change : changes)
+    if (const std::optional<Problem> problem = make_change(change, *values.json)) return {path, nullptr, format_problems(path, {*problem}), ""};
+  if (values.json->is_object()) remove_experiment(*values.json);
+  ReadResult read = read_scenario_json(*values.json, stem_of(path) + "-run.json", directory_of(path));
+  if (!read.scenario) return {path, nullptr, format_problems(path, read.problems), ""};
+  try {
+    return {std::string(new_scenario_path), record_beside(std::move(*read.scenario), meter), "", ""};
+  } catch (const RunError& stopped) {
+    return {path, nullptr, std::string(stopped.what()) + "\n", ""};
+  }
+}
+
+void Errands::open(const std::string& path, const std::vector<Change>& changes) {
   app_.model.shows_choose = has_threads && is_for_choose(path, app_.model.shows_choose);
   if (app_.model.shows_choose)
     return choose::has_form_link(path) ? app_.choose().open_link(path) : app_.choose().take_files({path});
@@ -119,8 +143,8 @@ void Errands::open(const std::string& path) {
   path_before_ = app_.model.path;
   app_.model.path = path;
   meter_ = std::make_shared<Meter>();
-  opening_ = run_in_background([path, catalogue = app_.model.catalogue, meter = meter_] {
-    return read_and_run(path, catalogue, *meter);
+  opening_ = run_in_background([path, changes, catalogue = app_.model.catalogue, meter = meter_] {
+    return changes.empty() ? read_and_run(path, catalogue, *meter) : run_changed(path, changes, *meter);
   });
 }
 
@@ -142,7 +166,11 @@ void Errands::work() {
     Opened opened = opening_->get();
     opening_.reset();
     if (opened.recording) {
+      const bool asks_for_run = !opened.view.empty() || (!model.has_run() && (model.is_presenting || model.real.recording));
       model.show(std::move(opened.recording));
+      model.experiment_file = std::move(opened.experiment_file);
+      model.chart.clear();
+      if (!model.experiment_file.is_null() && !asks_for_run) model.go_to(Screen::experiment);
       model.path = model.shown_path = opened.path;
     } else if (!opened.problems.empty()) {
       model.fail(std::move(opened.problems));
@@ -181,6 +209,9 @@ void Errands::work() {
       case Wish::Action::save_text:
         write_text(wish.argument, wish.text);
         if (!wish.note.empty() && app_.model.unwritten_path != wish.argument) app_.model.notice += "; " + wish.note;
+        break;
+      case Wish::Action::save_new:
+        write_text(unused_path(wish.argument), wish.text);
         break;
       case Wish::Action::list_lessons:
         list_lessons();
@@ -263,6 +294,7 @@ void Errands::step_in_catalogue(int by) {
 
 void Errands::list_lessons() {
   app_.model.lessons = lessons_in(app_.model.catalogue);
+  app_.model.experiments = lessons_in(experiments_beside(app_.model.catalogue));
 }
 
 }  // namespace lockstep::viz

@@ -8,6 +8,7 @@
 #include <string>
 #include <vector>
 
+#include "sim/scenario/variation.hpp"
 #include "viz/shell/app.hpp"
 #include "viz/shell/meter.hpp"
 
@@ -20,8 +21,8 @@ class Errands {
 
   /// Begins to read and run the scenario; what is shown stays until that is done. A Lua file becomes the lock
   /// of the scenario that is open. Measurements go to the form "Which TTL do I need?", and so does a system file
-  /// while that is shown.
-  void open(const std::string& path);
+  /// while that is shown. With `changes`, the run that they make of a file is a new scenario.
+  void open(const std::string& path, const std::vector<Change>& changes = {});
   /// The form takes them all; of others, the first is opened.
   void open_dropped(const std::vector<std::string>& paths);
   /// Lesson mode; an empty folder means the model's course. Returns the course's problems; empty: it is shown.
@@ -47,8 +48,10 @@ class Errands {
     RecordingPtr recording;  // null: there were problems
     std::string problems;
     std::string view;  // the text of a view file that named the scenario
+    Json experiment_file{};
   };
   static Opened read_and_run(const std::string& path, const std::string& catalogue, Meter& meter);
+  static Opened run_changed(const std::string& path, const std::vector<Change>& changes, Meter& meter);
   void write_text(const std::string& path, const std::string& text);
   void report_saving(const std::string& path, bool is_saved);
   void open_lua(const std::string& path);

@@ -12,6 +12,20 @@
 
 namespace lockstep::viz {
 
+constexpr const char* experiments_topic = "Experiments";
+
+/// Their charts take seconds, so they have their questions instead of pictures.
+static std::optional<std::string> draw_experiments(const Model& model, Ui& ui) {
+  std::optional<std::string> clicked;
+  for (const Lesson& one : model.experiments) {
+    if (row(ui, "palette/" + one.title, one.title, {.colour = ui.look.ink, .edge = ui.look.past, .face = Face::strong}))
+      clicked = one.file;
+    if (row(ui, "palette/" + one.name, one.question, {.colour = ui.look.quiet})) clicked = one.file;
+    ImGui::Dummy({1, ui.em(0.6F)});
+  }
+  return clicked;
+}
+
 void Gallery::order_pictures(const Model& model, const Area& size) {
   std::string order = fmt::format("{} {} {}", topic_, name_of(model.theme), size.width());
   if (order == ordered_) return;
@@ -63,16 +77,19 @@ bool Gallery::draw_card(const Lesson& lesson, const Area& size, Ui& ui) const {
 std::optional<std::string> Gallery::draw(const Model& model, Ui& ui) {
   if (model.lessons.empty()) return std::nullopt;
   if (topic_.empty()) {
-    topic_ = model.lessons.front().chapter;
+    topic_ = model.screen == Screen::experiment ? experiments_topic : model.lessons.front().chapter;
     for (const Lesson& lesson : model.lessons)
       if (lesson.file == model.shown_path) topic_ = lesson.chapter;
   }
   ImGui::BeginChild("topics", {std::min(ui.em(14), ImGui::GetContentRegionAvail().x * 0.36F), 0});
+  const auto draw_topic = [&](const std::string& topic) {
+    if (row(ui, "topic/" + topic, topic,
+            {.is_current = topic == topic_, .colour = topic == topic_ ? ui.look.ink : ui.look.quiet}))
+      topic_ = topic;
+  };
+  if (!model.experiments.empty()) draw_topic(experiments_topic);
   for (std::size_t i = 0; i < model.lessons.size(); ++i)
-    if (const std::string& topic = model.lessons[i].chapter; i == 0 || topic != model.lessons[i - 1].chapter)
-      if (row(ui, "topic/" + topic, topic,
-              {.is_current = topic == topic_, .colour = topic == topic_ ? ui.look.ink : ui.look.quiet}))
-        topic_ = topic;
+    if (i == 0 || model.lessons[i].chapter != model.lessons[i - 1].chapter) draw_topic(model.lessons[i].chapter);
   ImGui::EndChild();
   ImGui::SameLine();
   ImGui::BeginChild(("cards of " + topic_).c_str(), {0, 0}, false, ImGuiWindowFlags_AlwaysVerticalScrollbar);
@@ -81,7 +98,7 @@ std::optional<std::string> Gallery::draw(const Model& model, Ui& ui) {
   const Area size{0, 0, std::max(ui.em(4), room / static_cast<float>(columns) - ui.em(0.5F)), ui.em(4.6F)};
   order_pictures(model, size);
   if (std::optional<Pictures> painted = painter_.take()) pictures_ = std::move(*painted);
-  std::optional<std::string> clicked;
+  std::optional<std::string> clicked = topic_ == experiments_topic ? draw_experiments(model, ui) : std::nullopt;
   int count = 0;
   for (const Lesson& lesson : model.lessons) {
     if (lesson.chapter != topic_) continue;

@@ -47,14 +47,31 @@ Scale best_scale(const Recording& recording) {
 
 void Model::rebuild_axis() {
   axis = recording->scene.axis(scale);
-  if (real.recording == nullptr || hides_end()) return;
-  // With room for the events of both runs.
-  const Scene &one = recording->scene, &other = real.recording->scene;
-  const auto instants = scale == Scale::compressed ? &Scene::beats : &Scene::points;
-  std::vector<std::int64_t> both;
-  std::set_union((one.*instants).begin(), (one.*instants).end(), (other.*instants).begin(), (other.*instants).end(),
-                 std::back_inserter(both));
-  axis = Axis(scale, 0, std::max(one.end, other.end), both, std::max(one.typical_flight, other.typical_flight));
+  if (screen != Screen::runs || compared.empty()) return;
+  // With room for the events of all runs.
+  std::vector<std::int64_t> all;
+  std::int64_t end = 1, flight = 0;
+  for (const RecordingPtr& run : compared) {
+    const std::vector<std::int64_t>& own = scale == Scale::compressed ? run->scene.beats : run->scene.points;
+    const std::vector<std::int64_t> others = std::exchange(all, {});
+    std::set_union(others.begin(), others.end(), own.begin(), own.end(), std::back_inserter(all));
+    end = std::max(end, run->scene.end);
+    flight = std::max(flight, run->scene.typical_flight);
+  }
+  axis = Axis(scale, 0, end, all, flight);
+}
+
+void Model::go_to(Screen next) {
+  if (next != Screen::run) stop_presenting();
+  const Screen before = std::exchange(screen, next);
+  if (!has_run() || (before != Screen::runs && next != Screen::runs)) return;
+  rebuild_axis();
+  fit_activity();
+}
+
+void Model::compare(std::vector<RecordingPtr> runs) {
+  compared = std::move(runs);
+  go_to(Screen::runs);
 }
 
 /// Another part of the same run.
@@ -92,8 +109,10 @@ void Model::keep_draft(const std::string& line) {
 
 void Model::fit_activity() {
   is_fit_due_ = false;
-  std::int64_t last = std::max(recording->scene.last_act, real.recording ? real.recording->scene.last_act : 0);
-  if (is_editing) {
+  std::int64_t last = recording->scene.last_act;
+  if (screen == Screen::runs) {
+    for (const RecordingPtr& run : compared) last = std::max(last, run->scene.last_act);
+  } else if (is_editing) {
     // Both ends of each fault are in reach, with room to drag them on.
     const std::vector<FaultSpec>& faults = recording->scenario.faults;
     const std::vector<TrueTime>& begins = recording->run.fault_begins;
@@ -111,6 +130,10 @@ void Model::show(RecordingPtr next) {
   keep_draft(std::exchange(draft, ""));
   side_effect.clear();
   ++openings;
+  screen = Screen::run;
+  experiment_file = nullptr;
+  compared.clear();
+  is_visiting = false;
   whole = nullptr;
   recording = std::move(next);
   previous = nullptr;
@@ -181,6 +204,7 @@ void Model::open_editor() {
   constexpr std::size_t crowd = 16;
   is_editing = !is_read_only();
   if (!is_editing) return;
+  go_to(Screen::run);
   shows_panels = true;
   is_presenting = false;
   if (recording) shows_all_lanes = recording->scene.lanes.size() < crowd;
@@ -195,6 +219,7 @@ void Model::begin_editing() {
 }
 
 void Model::present() {
+  go_to(Screen::run);
   is_presenting = true;
   is_playing = false;
   if (!has_run()) return;

@@ -34,10 +34,10 @@ struct Bookmark {
 
 /// What is asked of whoever may touch files and windows; done after the frame.
 struct Wish {
-  enum class Action : std::uint8_t { open, save_png, save_svg, save_text, list_lessons, quit, list_folder, open_course, open_next, open_previous };
+  enum class Action : std::uint8_t { open, save_png, save_svg, save_text, save_new, list_lessons, quit, list_folder, open_course, open_next, open_previous };
   Action kind{};
   std::string argument;  ///< a path
-  std::string text;      ///< save_text: what is written there
+  std::string text;      ///< save_text: what is written there; save_new: the same, but a name that is taken gets a number
   std::string note{};    ///< save_text: what the user should know about it
 };
 
@@ -55,6 +55,9 @@ struct RealRun {
 
 enum class Status : std::uint8_t { empty, loading, showing, failed };
 
+/// What fills the window: the open scenario's run, its experiment, or several runs on one time axis.
+enum class Screen : std::uint8_t { run, experiment, runs };
+
 struct Model {
   // What is shown.
   Status status = Status::empty;
@@ -63,8 +66,14 @@ struct Model {
   std::string problems;                         ///< failed: what is wrong with it, as the batch tool prints it
   RecordingPtr recording;                       ///< null until the first one is there
   RecordingPtr whole;                           ///< while its end is hidden: the run that `recording` begins; else null
-  RecordingPtr previous;                        ///< the run before the last edit, for Compare; may be null
+  RecordingPtr previous;                        ///< the run before the last edit; may be null
   RealRun real;                                 ///< until another scenario is shown
+  Json experiment_file;                         ///< the open file as it is written, if it has an experiment; else null
+  Screen screen = Screen::run;
+  std::vector<RecordingPtr> compared;           ///< those of Screen::runs
+  std::string chart;                            ///< the check or metric of Screen::experiment; empty: those of the file
+  std::string answer;                           ///< what those two screens say first
+  bool is_visiting = false;                     ///< the run is one of `compared`, and the open file is set aside
 
   // Where the reader is.
   Scale scale = Scale::linear;
@@ -137,6 +146,7 @@ struct Model {
 
   std::string catalogue;        ///< the folder of the stories
   std::vector<Lesson> lessons;  ///< those in it; empty until somebody wished for them
+  std::vector<Lesson> experiments;  ///< those beside it, likewise
   std::string course;           ///< the folder of lesson mode's course; empty: there is no lesson mode
   bool shows_course = false;    ///< instead of all else
   bool has_seen_course = false;
@@ -155,6 +165,9 @@ struct Model {
   /// The same scenario run again. Unless the user has moved the view, it fits the new run once the pointer is released.
   /// The run before becomes `previous`, unless a drag has only passed it.
   void replace(RecordingPtr next, bool continues_drag = false);
+  void go_to(Screen next);
+  /// Screen::runs, with all their activity in view.
+  void compare(std::vector<RecordingPtr> runs);
   /// Adds it to the earlier drafts, of which the newest twenty are kept.
   void keep_draft(const std::string& line);
   /// Opens the palette; with an action, to ask for its argument.

@@ -24,12 +24,13 @@ bool has_all_words(const std::string& text, const std::string& words) {
 std::vector<Offer> catalogue_offers(const Model& model) {
   std::vector<Offer> offers;
   offers.reserve(model.lessons.size());
-  for (const Lesson& lesson : model.lessons)
-    offers.push_back({.action = "file.open",
-                      .argument = lesson.file,
-                      .label = lesson.title,
-                      .detail = lesson.name,
-                      .keywords = lesson.chapter + ' ' + lesson.question + ' ' + lesson.lesson});
+  for (const std::vector<Lesson>* shipped : {&model.lessons, &model.experiments})
+    for (const Lesson& lesson : *shipped)
+      offers.push_back({.action = "file.open",
+                        .argument = lesson.file,
+                        .label = lesson.title,
+                        .detail = lesson.name,
+                        .keywords = lesson.chapter + ' ' + lesson.question + ' ' + lesson.lesson});
   return offers;
 }
 

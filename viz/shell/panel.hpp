@@ -70,6 +70,8 @@ class Panel {
   /// It needs no scenario, and so is there for a recorded run too.
   virtual bool reads_trace_only() const { return false; }
   virtual void add_actions(ActionList&) {}
+  /// Of a panel that fills the window, before any action. True: it has done what the action means there.
+  virtual bool takes_over(Model&, std::string_view /*action*/, const std::string& /*argument*/) { return false; }
   /// Between two frames, before drawing. May change the model.
   virtual void pump(Model&) {}
   /// While true the window keeps coming back soon, and scripts wait.

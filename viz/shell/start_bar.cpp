@@ -27,12 +27,13 @@ static void draw_start_bar(Ui& ui, const Area& area, bool has_two_rows) {
   struct Way {
     const char *mark, *action, *title, *text, *then = nullptr;
   };
-  constexpr std::array<Way, 4> ways = {
+  constexpr std::array<Way, 5> ways = {
       {{"start/learn", "course.open", "Learn", "Predict a failure, watch it, and fix it."},
        {"start/build", "scenario.new", "Build a scenario", "Pick a lock, and drag faults onto it."},
+       {"start/compare", "experiment.example", "Compare locks", "The same faults, over many runs."},
        {"start/choose", "choose.open", "Choose a TTL", "How many jobs a month run twice?"},
        {"start/test", "lua.new", "Test a lock", "Write it in Lua, and find a failure.", "panel.lab"}}};
-  const float columns = has_two_rows ? 2 : 4, high = area.height() * columns / 4;
+  const float columns = has_two_rows ? 3 : 5, high = area.height() / (has_two_rows ? 2.0F : 1.0F);
   const float gap = high / 10, wide = (area.width() - (columns + 1) * gap) / columns;
   Sheet sheet;
   Point at{area.left + gap, area.top};

@@ -28,8 +28,12 @@ class Toolbar {
   float draw() {
     ImGui::GetWindowDrawList()->AddRectFilled({area_.left, area_.top}, {area_.right, area_.bottom},
                                               packed(ui_.look.panel));
-    model_.is_scheduling() ? draw_by_hand() : model_.is_presenting ? draw_presenting() : draw_usual();
-    if (model_.shows_more && !model_.is_presenting) draw_more();
+    if (model_.screen != Screen::run) {
+      draw_experiment();
+    } else {
+      model_.is_scheduling() ? draw_by_hand() : model_.is_presenting ? draw_presenting() : draw_usual();
+      if (model_.shows_more && !model_.is_presenting) draw_more();
+    }
     return at_.y - area_.top + ui_.em(2.05F);
   }
 
@@ -137,6 +141,28 @@ class Toolbar {
     group(right, true);
   }
 
+  void draw_experiment() {
+    if (!has_threads) group({{"Lockstep", "home", "site.home", "The start page"}});
+    if (model_.screen == Screen::runs) {
+      group({{"\u25C0 Back", "compare/close", "compare.close", "Esc", true}});
+      group({{"Zoom in", "zoom-in", "view.zoom-in", "Ctrl and the wheel, or W. Drag to pan"},
+             {"Zoom out", "zoom-out", "view.zoom-out", "S"},
+             {"Fit", "fit", "view.fit", "Show the whole runs (Home)"}});
+      return;
+    }
+    group({{"\u25C0 Scenario", "experiment/close", "experiment.close",
+            "The timeline and editor of the scenario that the variants change"}});
+    if (model_.can_undo || model_.can_redo)
+      group({{"Undo", "undo", "lab.undo", "Undo the last edit (Ctrl+Z)", false, model_.can_undo},
+             {"Redo", "redo", "lab.redo", "Ctrl+Y", false, model_.can_redo}});
+    group({open(),
+           {"Save", "save", "scenario.save-as", "Save the experiment as a file, which lockstep sweep runs too"},
+           {"SVG", "experiment/svg", "export.svg", "Save the chart for a slide, as SVG (Ctrl+Shift+E)"},
+           {"PNG", "experiment/png", "experiment.png", "Save the chart for a slide, as PNG"},
+           share()},
+          true);
+  }
+
   void draw_usual() {
     const bool has_run = model_.has_run();
     if (!has_threads) group({{"Lockstep", "home", "site.home", "The start page"}});
@@ -144,6 +170,12 @@ class Toolbar {
     group({{"Present", "present", "present.toggle", "The stage fills the window, and a click injects a fault (F2)",
             true, has_run},
            by_hand()});
+    if (model_.is_visiting)
+      group({{"\u25C0 All runs", "compare/back", "panel.compare", "Back to the runs that this is one of", true}});
+    else
+      group({{"Experiment", "experiment", "experiment.open", "Compare locks and settings over many runs", false,
+              has_run && !model_.is_read_only()}});
+    if (model_.real.recording) group({{"Real run", "compare/real", "compare.real", "Both runs on one time axis"}});
     group({{"\u25C0", "previous", "cursor.previous", "Previous event (,)", false, has_run},
            play(),
            {"\u25B6", "next", "cursor.next", "Next event (.)", false, has_run}});

@@ -16,7 +16,7 @@ list(FILTER exports INCLUDE REGEX "^_(page|course|choose|lock)_")
 list(JOIN exports "," exports)
 
 set(imports ${PROJECT_SOURCE_DIR}/web/imports.js)
-file(GLOB_RECURSE catalogue CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/scenarios/*)
+file(GLOB_RECURSE catalogue CONFIGURE_DEPENDS ${PROJECT_SOURCE_DIR}/scenarios/* ${PROJECT_SOURCE_DIR}/experiments/*)
 set_target_properties(lockstep-web PROPERTIES OUTPUT_NAME lockstep RUNTIME_OUTPUT_DIRECTORY ${PROJECT_BINARY_DIR}/page
                                               LINK_DEPENDS "${imports};${catalogue}")
 target_link_options(lockstep-web PRIVATE
@@ -24,7 +24,7 @@ target_link_options(lockstep-web PRIVATE
   -sEXPORT_ES6 -sENVIRONMENT=web,worker -sDYNAMIC_EXECUTION=0
   -sEXPORTED_FUNCTIONS=${exports} -sEXPORTED_RUNTIME_METHODS=ccall,FS
   -sMIN_WEBGL_VERSION=2 -sMAX_WEBGL_VERSION=2 -sALLOW_MEMORY_GROWTH -sSTACK_SIZE=8MB
-  --preload-file=${PROJECT_SOURCE_DIR}/scenarios@/scenarios)
+  --preload-file=${PROJECT_SOURCE_DIR}/scenarios@/scenarios --preload-file=${PROJECT_SOURCE_DIR}/experiments@/experiments)
 # Where viz/shell/fonts.cpp looks for them.
 foreach(font opentype/inter/Inter-Regular.otf opentype/inter/Inter-SemiBold.otf
              truetype/jetbrains-mono/JetBrainsMono-Regular.ttf truetype/dejavu/DejaVuSans.ttf)

@@ -88,11 +88,14 @@ std::string BrowserPage::status() {
   if (model.status == Status::showing) {
     status["name"] = model.recording->scenario.name;
     status["title"] = title_of(model);
-    status["verdict"] = model.hides_end() ? "" : model.recording->conclusion;
+    status["verdict"] = model.screen != Screen::run ? model.answer
+                        : model.hides_end()         ? ""
+                                                    : model.recording->conclusion;
     status["digest"] = to_hex(model.whole_run()->trace().digest());
     status["cursor"] = model.cursor.at.ns();
     status["unsaved"] = model.has_unsaved_edits;
-    status["isOfCatalogue"] = model.shown_path.starts_with(catalogue);
+    status["isOfCatalogue"] =
+        model.shown_path.starts_with(catalogue) || model.shown_path.starts_with(experiments_beside(catalogue));
   }
   if (model.is_presenting) status["sentence"] = model.is_scheduling() ? model.sentence : app_.presenter().sentence();
   status["solved"] = model.is_puzzle_solved;

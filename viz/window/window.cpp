@@ -131,7 +131,7 @@ class Window {
       if (!options_.shows_course && !options_.shows_choose && !options_.presents && !options_.real.recording && is_first_visit())
         app.perform("tour.start");
       if (options_.shows_start) app.perform("start.open");
-      if (!options_.scenario.empty()) session.open(options_.scenario);
+      if (!options_.scenario.empty()) session.open(options_.scenario, options_.changes);
       app.model.shows_choose |= options_.shows_choose;
       loop(app, session);
       ImGui_ImplOpenGL3_Shutdown();

@@ -5,6 +5,7 @@
 #include <string>
 
 #include "sim/report/picture/look.hpp"
+#include "sim/scenario/variation.hpp"
 #include "viz/shell/model.hpp"
 #include "viz/story/picture_names.hpp"
 
@@ -12,6 +13,7 @@ namespace lockstep::viz {
 
 struct WindowOptions {
   std::string scenario;  ///< empty: nothing is open at first
+  std::vector<Change> changes;  ///< of --variant, --with and --seed
   std::string view;      ///< a view file
   std::string font;
   std::string catalogue;  ///< the folder of the lessons

@@ -36,6 +36,31 @@ test("the viewer's files take at most 4.5 MB gzipped", () => {
   assert.ok(bytes <= 4_500_000, `${bytes} bytes`);
 });
 
+test("an experiment fills in, has the native answer, leads to its runs, and is changed and saved", async () => {
+  const viewer = await newViewer();
+  await viewer.page.goto(browser.origin);
+  await viewer.page.getByRole("link", { name: "Compare locks" }).click();
+  await viewer.page.waitForFunction(() => globalThis.lockstep?.status().buttons.some(({ name }) => name === "experiment/stop"));
+  const assertNative = ({ verdict }, file) => {
+    assert.match(verdict, /^Two holders/);
+    const report = native("sweep", file).replace(/\s+/g, " ");
+    for (const sentence of verdict.split("\n")) assert.ok(report.includes(sentence), `${sentence}\n${report}`);
+  };
+  assertNative(await viewer.settle(), "locks-compared");
+  await viewer.page.screenshot({ path: artefact("experiment.png") });
+  assert.match((await viewer.click("experiment/chart/1/2")).verdict, /\nRedlock: Data corrupted/);
+  await viewer.click("compare/close");
+  const [picture] = await Promise.all([viewer.page.waitForEvent("download"), viewer.click("experiment/png")]);
+  assert.equal(readFileSync(await picture.path()).readUInt32BE(16), 1920);
+
+  await viewer.click("experiment/set-up");
+  const changed = await viewer.click("experiment/form/variant/Redlock");
+  await viewer.page.reload();
+  await viewer.page.waitForFunction(() => globalThis.lockstep !== undefined);
+  assert.equal((await viewer.settle()).verdict, changed.verdict);
+  assertNative(changed, await download(viewer));
+});
+
 test("edits survive a reload, Back, and a later visit", async () => {
   const viewer = await newViewer();
   const { digest: original } = await viewer.open(viewerAt("#overrun"));

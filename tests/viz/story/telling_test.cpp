@@ -2,7 +2,6 @@
 #include <catch2/catch_test_macros.hpp>
 
 #include "told_run.hpp"
-#include "viz/story/difference.hpp"
 #include "viz/story/filter.hpp"
 #include "sim/report/picture/reason.hpp"
 #include "sim/report/telling/narration.hpp"
@@ -205,21 +204,6 @@ TEST_CASE("a pattern of events is found with lengths and with the same client") 
   CHECK_FALSE(Pattern::parse("grant, then dance", ttl).complaint.empty());
   CHECK_FALSE(Pattern::parse("grant >", ttl).complaint.empty());
   CHECK_FALSE(Pattern::parse("", ttl).complaint.empty());
-}
-
-TEST_CASE("two runs of one story are the same; with another TTL the turn is named") {
-  const ToldRun before("gc-pause");
-  CHECK_FALSE(compare(before.told(), ToldRun("gc-pause").told()).fact);
-  Scenario longer = catalogue_scenario("gc-pause");
-  longer.algorithm.ttl = 200s;
-  const ToldRun after(longer);
-  const Difference difference = compare(before.told(), after.told());
-  REQUIRE(difference.fact);
-  REQUIRE(difference.turn_after);
-  CHECK(*difference.fact <= *difference.turn_after);
-  INFO(difference.first << '\n' << difference.turn);
-  CHECK(contains(difference.first, "first differ at"));
-  CHECK(contains(difference.turn, "whereas before"));
 }
 
 }  // namespace

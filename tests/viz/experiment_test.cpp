@@ -1,0 +1,324 @@
+// Experiments, by the names of the controls. The command line is the oracle.
+#include <fmt/format.h>
+
+#include <catch2/catch_test_macros.hpp>
+#include <filesystem>
+#include <fstream>
+#include <random>
+#include <sstream>
+
+#include "sim/program/common/command_line.hpp"
+#include "sim/program/common/commands.hpp"
+#include "sim/report/chart/chart.hpp"
+#include "sim/scenario/format/reader.hpp"
+#include "sim/scenario/link/link.hpp"
+#include "sim/sweep/engine/experiment.hpp"
+#include "tests/support/quick.hpp"
+#include "tests/viz/support.hpp"
+#include "viz/experiment/file_form.hpp"
+#include "viz/experiment/randomness.hpp"
+#include "viz/experiment/settings.hpp"
+#include "viz/experiment/variants.hpp"
+
+namespace lockstep::viz {
+namespace {
+
+/// With short forms and derived defaults, which the editor's form of it does not have.
+Json authors_experiment() {
+  return Json::parse(R"({
+    "title": "Workers", "duration": "40s", "nodes": {"count": 3},
+    "algorithm": {"name": "redlock", "ttl": "2s"}, "storage": {"name": "db"},
+    "populations": {"w": {"count": 2, "lock": "job", "think": {"exponential": "3s"}, "hold": "1s", "read_modify_write": "db"}},
+    "faults": [{"at": "30s", "crash": "n1", "for": "1s"}, {"rate": "1/min", "pause": "w", "for": "5s"}],
+    "experiment": {"runs": 30,
+      "variants": {"SETNX": {"/algorithm/name": "setnx", "/nodes/count": 1}, "Redlock": {"expect": {"never": ["two_holders"]}}},
+      "parameters": {"/populations/w/hold": ["500ms", "1s"], "/faults/1/for": "3s..6s/3s"},
+      "checks": ["two_holders"],
+      "expect": [{"at": {"/faults/1/for": "6s"}, "probability": {"two_holders": "< 95%"}}]}})");
+}
+
+std::vector<Json> printed_json(std::vector<std::string> words) {
+  std::stringstream out, err;
+  const Console console{.out = out, .err = err};
+  words.emplace_back("--json");
+  const int status = run_command_line(words, {.console = console, .program_folder = "", .commands = all_commands()});
+  INFO(err.str());
+  REQUIRE(status <= 1);
+  std::vector<Json> lines;
+  for (std::string line; std::getline(out, line);) lines.push_back(Json::parse(line));
+  return lines;
+}
+
+struct Researcher : Viewer {
+  explicit Researcher(const std::string& story = "", int width = 1366) : Viewer(story, width, 800) {
+    model().catalogue = std::string(LOCKSTEP_SOURCE_DIR) + "/scenarios";
+  }
+  void open_values(const Json& values, const std::string& name) {
+    std::ofstream(artefact(name)) << values;
+    open(artefact(name));
+  }
+  void act(const std::string& action, const std::string& argument = "") {
+    REQUIRE(perform(action, argument));
+    settle();
+  }
+  void push(const std::string& control) {
+    INFO(control << ": " << model().answer);
+    REQUIRE(click(control));
+    settle();
+  }
+  void choose(const std::string& control) { push("experiment/form/" + control); }
+  bool shows(const std::string& control) { return app().marks().find(control) != nullptr; }
+  Json save(const std::string& name) {
+    act("lab.save", artefact(name));
+    return read_values_of_file(artefact(name)).json.value();
+  }
+  /// By "POINT CHART".
+  std::map<std::string, std::string> tooltips() {
+    std::map<std::string, std::string> all;
+    for (const Offer& point : app().actions().find("experiment.point")->offers(model()))
+      all[point.argument] = point.label;
+    return all;
+  }
+  /// Returns the number of points at which some runs fail and others do not.
+  int check_against_sweep(const std::string& file, const std::string& check) {
+    act("experiment.show", check);
+    std::vector<Json> points = printed_json({"sweep", file});
+    std::erase_if(points, [](const Json& line) { return !line.contains("checks"); });
+    REQUIRE(tooltips().size() == points.size());
+    int mixed = 0;
+    for (const auto& [place, words] : tooltips()) {
+      const Json& point = points.at(std::stoul(place));
+      const Json found = point["checks"].value(check, Json::object());
+      const int hits = found.value("runs", 0), runs = point.at("runs");
+      INFO(words << '\n' << found);
+      if (hits == 0 && words.find("not exercised") != std::string::npos) continue;
+      CHECK(words.find(fmt::format("({} of {} runs;", hits, runs)) != std::string::npos);
+      if (hits > 0) CHECK(words.ends_with(chart::value_text(found.at("per_run").at("high"), MetricUnit::share) + ")."));
+      mixed += hits > 0 && hits < runs ? 1 : 0;
+    }
+    return mixed;
+  }
+};
+
+TEST_CASE("experiments that random clicks make show the numbers of lockstep sweep") {
+  std::mt19937 random(75);
+  const auto any_of = [&random](const std::vector<std::string>& all) { return all[random() % all.size()]; };
+  int mixed = 0;
+  Researcher user;
+  for (int i = 0; i < quick::or_full(3, 18); ++i) {
+    user.open(catalogue(any_of({"gc-pause", "overrun", "fencing", "redlock-calm"})));
+    user.push("experiment");
+    user.choose("runs/50");
+    user.choose("random/pauses");
+    user.choose("random/" + any_of({"crashes", "server", "starts", "delays"}));
+    user.choose("variant/" + any_of({"setnx", "redlock + fencing", "set-token + renewal"}));
+    if (i % 3 > 0) user.choose("add-ttl");
+    if (i % 3 > 1) {
+      user.choose("add-setting");
+      user.push("palette/" + user.app().actions().find("experiment.vary")->offers(user.model()).at(random() % 3).label);
+    }
+    const Json file = user.save("clicked.json");
+    INFO(file);
+    CHECK(std::ssize(experiment_part(file, "parameters")) == i % 3);
+    CHECK_FALSE(file["algorithm"].contains("owner_token"));
+    for (const char* check : {"mutual_exclusion", "data"})
+      mixed += user.check_against_sweep(artefact("clicked.json"), check);
+  }
+  CHECK(mixed >= 10);
+}
+
+TEST_CASE("a cell leads to a violating seed under each variant, to one of those runs, and back") {
+  for (const int width : {1366, 390}) {
+    Researcher user("", width);
+    user.open_values(authors_experiment(), "cells.json");
+    const Model& model = user.model();
+    CHECK(user.shows("experiment/expectation/failed"));
+    CHECK(user.shows("experiment/expectation/held"));
+    CHECK(user.check_against_sweep(artefact("cells.json"), "mutual_exclusion") >= 2);
+    user.act("experiment.runs", "31");
+    const auto before = user.tooltips();
+    user.push("experiment/chart/1/7");
+    REQUIRE(model.compared.size() == 2);
+    const std::uint64_t first_seed = model.compared[1]->run.seed;
+    user.push("compare/next");
+    const RecordingPtr clicked = model.compared[1];
+    CHECK(clicked->run.seed != first_seed);
+    CHECK(std::ranges::count(clicked->run.violations, Check::mutual_exclusion, &Violation::check) > 0);
+    for (const std::size_t i : {0U, 1U})
+      CHECK(printed_json({"run", artefact("cells.json"), "--variant", i == 0 ? "SETNX" : "Redlock", "--with",
+                          "/faults/1/for=6s", "--seed", std::to_string(clicked->run.seed)})
+                .front()
+                .at("digest") == to_hex(model.compared[i]->trace().digest()));
+    const Area upper = user.find("compare/run/0")->area, lower = user.find("compare/run/1")->area;
+    CHECK((upper.left == lower.left && upper.right == lower.right && upper.bottom < lower.top && lower.bottom < 800));
+    user.push("compare/open/1");
+    CHECK(user.shows("timeline"));
+    CHECK(model.recording == clicked);
+    user.push("compare/back");
+    user.push("compare/close");
+    CHECK(user.tooltips() == before);
+    CHECK(model.has_unsaved_edits);
+    CHECK(model.earlier_drafts.empty());
+
+    user.open(artefact("cells.json"), {{"/variant", "Redlock"}, {"/faults/1/for", "6s"}, {"/seed", clicked->run.seed}});
+    CHECK(user.shows("timeline"));
+    CHECK(model.trace().digest() == clicked->trace().digest());
+  }
+}
+
+TEST_CASE("edits, links, views and drafts keep an experiment as its author wrote it") {
+  Researcher user;
+  Json expected = authors_experiment();
+  user.open_values(expected, "authors.json");
+  CHECK(user.save("authors-saved.json") == expected);
+  user.push("experiment/close");
+  user.act("lab.set", "/duration=35s");
+  expected["duration"] = "35s";
+  CHECK(user.save("authors-saved.json") == expected);
+
+  user.push("experiment");
+  user.push("experiment/set-up");
+  user.choose("fault/0");
+  user.choose("vary/faults/0/for/6s");
+  user.act("experiment.show", "data");
+  const auto shown = user.tooltips();
+  CHECK(shown.size() == 4);
+  const std::string draft = user.model().draft;
+  user.act("view.link", artefact("authors.link"));
+  user.act("view.save", artefact("authors.view.json"));
+  const Json saved = user.save("authors-saved.json");
+  CHECK(saved["populations"] == expected["populations"]);
+  for (const std::string& way : {artefact("authors.link"), artefact("authors.view.json"), draft}) {
+    user.open(catalogue("overrun"));
+    user.open(way);
+    if (way == draft) user.act("experiment.show", "data");
+    CHECK(user.tooltips() == shown);
+    CHECK(Json::diff(user.save("authors-again.json"), saved).empty());
+  }
+}
+
+TEST_CASE("a variant stays true to its name when the scenario's lock is edited") {
+  Researcher user("gc-pause");
+  user.push("experiment");
+  CHECK_FALSE(user.model().has_unsaved_edits);
+  user.push("experiment/add-pauses");
+  CHECK_FALSE(user.shows("experiment/add-pauses"));
+  user.choose("variant/setnx");
+  user.push("experiment/close");
+  user.act("lock.set", "redlock");
+  user.act("lock.fencing");
+  const PlannedExperiment planned = plan_experiment(user.save("renamed.json"), "renamed.json");
+  REQUIRE(planned.points.size() == 3);
+  for (const SweepPoint& point : planned.points)
+    CHECK(point.variant ==
+          point.scenario.algorithm.name + (point.scenario.stores.at(0).checks_fencing_token ? " + fencing" : ""));
+}
+
+TEST_CASE("the form's variants of any scenario are valid, and keep its TTL and faults") {
+  for (const std::string& path :
+       quick::sample(scenarios_below(std::string(LOCKSTEP_SOURCE_DIR) + "/scenarios").files, 8)) {
+    INFO(path);
+    const Json written = editors_form(read_values_of_file(path).json.value(), path);
+    for (const Randomness& kind : kinds_of_randomness)
+      if (const Edit edit = with_randomness(written, kind.name, true); edit.scenario)
+        CHECK(has_randomness(editors_form(*edit.scenario, path), kind.name));
+    Json file = short_form(written, path);
+    CHECK(variable_settings(file, path).size() > 1);
+    const VariantMaker maker(file, path);
+    Json variants = maker.first_variants();
+    for (const char* name : {"setnx", "set-token + renewal", "redlock", "redlock + fencing", "zookeeper-queue"})
+      if (const MadeVariant made = maker.make(name); made.problem.empty()) variants[name] = made.overrides;
+    CHECK_FALSE(variants.empty());
+    file["experiment"]["variants"] = variants;
+    const PlannedExperiment planned = plan_experiment(file, path);
+    CHECK(planned.problems == std::vector<std::string>());
+    for (const SweepPoint& point : planned.points) {
+      const Json variant = editors_form(values_of_point(planned.plan, point), path);
+      CHECK(variant.value("faults", Json()).size() == written.value("faults", Json()).size());
+      if (const Json ttl = written["algorithm"].value("ttl", Json("forever")); ttl != "forever")
+        CHECK(variant["algorithm"].value("ttl", ttl) == ttl);
+    }
+  }
+}
+
+TEST_CASE("a population's fault reaches every member when their number varies") {
+  Researcher user;
+  Json scenario = authors_experiment();
+  scenario.erase("experiment");
+  user.open_values(scenario, "members.json");
+  user.act("experiment.runs", "1");
+  user.act("experiment.vary", "/populations/w/count=5");
+  const PlannedExperiment planned = plan_experiment(user.save("members-saved.json"), "members.json");
+  CHECK(editors_form(values_of_point(planned.plan, planned.points.at(0)), "members.json")["faults"][1]["stop"].size() ==
+        5);
+}
+
+TEST_CASE("a long experiment fills in, can be stopped, and its chart says that it is incomplete") {
+  Researcher user;
+  user.open_values(authors_experiment(), "long.json");
+  REQUIRE(user.perform("experiment.runs", "100000000"));
+  while (user.tooltips()["7 1"].find(" runs;") == std::string::npos) user.frames(1);
+  user.push("experiment/stop");
+  std::filesystem::current_path(LOCKSTEP_ARTEFACTS);
+  for (const char* name : {"long-two-holders.svg", "long-two-holders-2.svg", "long-two-holders.png"})
+    std::filesystem::remove(name);
+  for (const char* control : {"experiment/png", "experiment/svg", "experiment/svg"}) user.push(control);
+  std::stringstream svg;
+  svg << std::ifstream("long-two-holders-2.svg").rdbuf();
+  CHECK(svg.str().find("Only") != std::string::npos);
+  CHECK(std::filesystem::file_size("long-two-holders.png") > 10'000);
+}
+
+TEST_CASE("an invalid experiment shows its problems, and one in a link cannot name a file") {
+  Researcher user;
+  Json file = authors_experiment();
+  for (const char* wrong :
+       {"3", "[]", R"({"variants": {"a": 1}, "parameters": {"": 2, "/x": []}, "checks": [{}], "runs": -1})"}) {
+    file["experiment"] = Json::parse(wrong);
+    user.open_values(file, "invalid-experiment.json");
+    CHECK(user.shows("experiment/problems"));
+    user.push("experiment/set-up");
+    user.choose("variant/setnx");
+  }
+  for (const char* naming :
+       {R"({"variants": {"a": {"/algorithm/lua": "own.lua"}}})", R"({"parameters": {"/algorithm/lua": "own.lua,b"}})",
+        R"({"parameters": {"/faults/1/for": "{\"file\": \"own.csv\"}"}})"}) {
+    file["experiment"] = Json::parse(naming);
+    const EncodedLink link = encode_link({{"lockstep_view", 1}, {"scenario", file}});
+    if (link.fragment) user.open(*link.fragment);
+    CHECK((link.fragment ? user.model().problems : link.problem).find("names a file") != std::string::npos);
+  }
+}
+
+TEST_CASE("the first screen and the gallery lead to the shipped experiments") {
+  Researcher user;
+  user.act("start.open");
+  const auto opens = [&user](const std::string& control, const std::string& name) {
+    REQUIRE(user.click(control));
+    while (user.session().is_busy() && user.model().recording->scenario.name != name) user.frames(1);
+    user.frames(1);
+    while (user.session().is_busy()) user.press("Esc");
+    user.settle();
+    CHECK(user.model().recording->scenario.name == name);
+    CHECK(user.shows("experiment/chart"));
+  };
+  opens("start/compare", "locks-compared");
+  user.push("open");
+  opens("palette/ttl-against-pause", "ttl-against-pause");
+}
+
+TEST_CASE("a released script plots a slider, and sets it to a point with a failing seed") {
+  Researcher user("overrun");
+  user.act("lab.set", R"(/clients/alice/does/2/work={"uniform": ["1s", "14s"]})");
+  user.push("lab/algorithm.ttl/plot");
+  CHECK(user.tooltips().size() == 21);
+  user.push("lab/plot/12.6s");
+  CHECK(user.model().recording->scenario.algorithm.ttl == 12600ms);
+  CHECK_FALSE(user.model().recording->run.violations.empty());
+  CHECK_FALSE(has_experiment(user.save("plotted.json")));
+  user.push("lab/undo");
+  CHECK(user.model().recording->run.seed == 1);
+}
+
+}  // namespace
+}  // namespace lockstep::viz

@@ -1,0 +1,63 @@
+// Which runs are shown on one time axis: a seed under each variant of an experiment, or the open run and one other.
+#pragma once
+
+#include <optional>
+#include <string>
+#include <vector>
+
+#include "viz/panels/lab_panels.hpp"
+
+namespace lockstep::viz {
+
+struct ComparedRun {
+  std::string label;
+  Json scenario{};  ///< what is run, if there is no recording yet
+  RecordingPtr recording{};
+};
+
+struct ComparedRuns {
+  enum class Kind : std::uint8_t { variants, previous, real, other };
+
+  Kind kind = Kind::other;  ///< but for `variants`, the first run is the open one
+  std::string title{}, remark{};
+  std::vector<ComparedRun> runs{};
+  std::size_t focus = 0;  ///< the run that was asked for
+  CheckSet checks{};      ///< whose violation was asked for
+  std::string problem{};
+};
+
+class RunComparison {
+ public:
+  explicit RunComparison(LabDeskPtr lab) : lab_(std::move(lab)) {}
+
+  void add_actions(ActionList& list);
+  void pump(Model& model);
+  bool is_busy() const { return is_waiting_; }
+  /// Does the runs in the background, and then shows them.
+  void order(ComparedRuns runs);
+  void close(Model& model);
+
+  const ComparedRuns& shown() const { return shown_; }
+  /// Counts the times that runs were put on the screen.
+  std::uint64_t showings() const { return showings_; }
+
+ private:
+  void show(Model& model);
+  void show_beside(Model& model, ComparedRuns::Kind kind);
+  void order_beside(const std::string& title, const std::string& own_label, ComparedRun other);
+  void with_algorithm(Model& model, const std::string& name);
+  void with_seed(Model& model, const std::string& argument);
+  void open_run(Model& model, const std::string& argument);
+
+  LabDeskPtr lab_;
+  ComparedRuns shown_;
+  RealRun real_;  // while another run is visited
+  std::uint64_t openings_ = 0, showings_ = 0;
+  bool is_waiting_ = false;
+  Latest<ComparedRuns> worker_;
+};
+
+/// Nothing: the text is no whole number.
+std::optional<std::uint64_t> whole_number(const std::string& text);
+
+}  // namespace lockstep::viz

@@ -1,0 +1,138 @@
+#include "viz/experiment/file_form.hpp"
+
+#include <algorithm>
+#include <filesystem>
+
+#include "sim/scenario/format/reader.hpp"
+#include "sim/scenario/format/vocabulary.hpp"
+#include "sim/scenario/format/write.hpp"
+#include "viz/experiment/settings.hpp"
+#include "viz/experiment/variants.hpp"
+
+namespace lockstep::viz {
+namespace {
+
+/// Whatever the order of their keys, which a view's patch does not keep.
+bool is_same_json(const Json& one, const Json& other) { return Json::diff(one, other).empty(); }
+
+Json with_changes(Json filed, const Json& before, const Json& after) {
+  if (is_same_json(before, after)) return filed;
+  if (filed.is_array() && before.is_array() && after.is_array() && filed.size() == before.size()) {
+    Json list = Json::array();
+    for (std::size_t i = 0; i < after.size(); ++i) {
+      const auto same = static_cast<std::size_t>(
+          std::find_if(before.begin(), before.end(), [&](const Json& one) { return is_same_json(one, after[i]); }) -
+          before.begin());
+      if (after.size() == before.size())
+        list.push_back(with_changes(filed[i], before[i], after[i]));
+      else
+        list.push_back(same < filed.size() ? filed[same] : after[i]);
+    }
+    return list;
+  }
+  if (!filed.is_object() || !before.is_object() || !after.is_object()) return after;
+  for (const auto& member : before.items())
+    if (!after.contains(member.key())) filed.erase(member.key());
+  for (const auto& member : after.items())
+    if (const Json old = before.value(member.key(), Json()); !is_same_json(old, member.value())) {
+      Json changed = with_changes(filed.value(member.key(), Json()), old, member.value());
+      filed[member.key()] = std::move(changed);
+    }
+  return filed;
+}
+
+/// The editor lists a population's members. A fault has to name the population, to follow a count that varies.
+void name_populations(Json& scenario, const Json& meaning, const std::string& file) {
+  Json groups = scenario.value("populations", Json::object());
+  if (scenario.contains("jobs") && groups.is_object()) groups[std::string(job_workers)] = nullptr;
+  const Json faults = scenario.value("faults", Json::array());
+  for (std::size_t i = 0; i < faults.size(); ++i)
+    for (const auto& member : faults[i].items())
+      for (const auto& group : groups.items()) {
+        if (!member.value().is_array()) continue;
+        Json named = scenario;
+        named["faults"][i][member.key()] = group.key();
+        if (editors_form(named, file) == meaning) scenario = std::move(named);
+      }
+}
+
+/// "3 locks compared by TTL".
+std::string title_of_experiment(const Json& scenario) {
+  const Json variants = experiment_part(scenario, "variants"), parameters = experiment_part(scenario, "parameters");
+  std::string title = variants.size() > 1 ? std::to_string(variants.size()) + " locks compared"
+                      : variants.empty()  ? "Results"
+                                          : variants.begin().key();
+  const char* joint = " by ";
+  for (const auto& parameter : parameters.items())
+    if (parameter.key().starts_with('/'))
+      title += std::exchange(joint, " and ") + setting_title(scenario, parameter.key());
+  return title;
+}
+
+}  // namespace
+
+Json experiment_file_at(const std::string& path) {
+  std::error_code error;
+  if (!std::filesystem::is_regular_file(path, error)) return nullptr;  // a pipe cannot be read twice
+  const Json values = read_values_of_file(path).json.value_or(Json());
+  return values.contains("experiment") ? values : Json();
+}
+
+void copy_experiment(const Json& from, Json& to) {
+  if (!from.contains("experiment")) return;
+  to.erase("experiment");  // it comes last
+  to["experiment"] = from["experiment"];
+}
+
+Json editors_form(const Json& scenario, const std::string& file) {
+  const ReadResult read = read_scenario_json(scenario, file, directory_of(file));
+  if (!read.scenario) return nullptr;
+  Json written = to_json(*read.scenario);
+  copy_experiment(scenario, written);
+  return written;
+}
+
+Json short_form(Json edited, const std::string& file) {
+  for (const char* key : {"question", "source", "lesson", "exercise", "answer", "expect"}) edited.erase(key);
+  const Json meaning = editors_form(edited, file);
+  if (meaning.is_null()) return edited;
+  const auto drop_if_default = [&](const Json::json_pointer& at) {
+    Json shorter = edited;
+    shorter[at.parent_pointer()].erase(at.back());
+    if (editors_form(shorter, file) == meaning) edited = std::move(shorter);
+  };
+  for (const char* key : {"algorithm", "network", "storage", "bounds"}) {
+    const Json section = edited.value(key, Json());
+    if (!section.is_object()) continue;
+    for (const auto& member : section.items())
+      if (member.key() != "name" && member.key() != "ttl" && member.key() != "one_way_delay")
+        drop_if_default(Json::json_pointer() / key / member.key());
+  }
+  for (const char* key : {"/seed", "/bounds"}) drop_if_default(Json::json_pointer(key));
+  name_populations(edited, meaning, file);
+  copy_experiment(meaning, edited);
+  Json titled = {{"title", title_of_experiment(edited)}};
+  titled.update(edited);
+  return titled;
+}
+
+Json authors_form(const Json& filed, const Json& original, const Json& edited, const std::string& file) {
+  if (original == edited) return filed;
+  const Json meaning = editors_form(edited, file);
+  if (meaning.is_null()) return edited;
+  Json merged = with_changes(filed, original, edited);
+  if (editors_form(merged, file).is_null()) {
+    // A short form does not mix with the long one, so each changed section is taken whole.
+    for (const auto& section : edited.items())
+      if (section.value() != original.value(section.key(), Json())) merged[section.key()] = section.value();
+  }
+  // A default may follow a value that was changed, which it does not in the editor.
+  merged = with_changes(merged, editors_form(merged, file), meaning);
+  copy_experiment(edited, merged);
+  if (editors_form(merged, file) != meaning) merged = edited;
+  for (const char* key : {"lesson", "exercise", "answer"}) merged.erase(key);
+  if (merged.value("title", Json()) == title_of_experiment(filed)) merged["title"] = title_of_experiment(merged);
+  return merged;
+}
+
+}  // namespace lockstep::viz

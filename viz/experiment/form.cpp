@@ -1,0 +1,223 @@
+#include "viz/experiment/form.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+
+#include "algorithms/registry.hpp"
+#include "sim/input/units.hpp"
+#include "sim/scenario/value_list.hpp"
+#include "sim/sweep/engine/answer.hpp"
+#include "viz/editor/process_edits.hpp"
+#include "viz/experiment/file_form.hpp"
+#include "viz/experiment/randomness.hpp"
+#include "viz/experiment/variants.hpp"
+#include "viz/lab/hand.hpp"
+#include "viz/shell/controls.hpp"
+
+namespace lockstep::viz {
+namespace {
+
+std::string in_form(std::string_view group, std::string_view name) {
+  return fmt::format("experiment/form/{}/{}", group, name);
+}
+
+/// As --vary takes them.
+std::string values_text(const std::vector<Json>& values) {
+  std::string text;
+  for (const Json& value : values) text += (text.empty() ? "" : ", ") + label_of(value);
+  return text;
+}
+
+bool removable_line(Ui& ui, const std::string& name, const std::string& text, std::string_view hint) {
+  const bool is_removed = button(ui, name, "\u00D7");
+  ImGui::SameLine();
+  ui.words(text);
+  explain_item(ui, hint);
+  return is_removed;
+}
+
+/// With its rate and the distribution of its length, which decide the results.
+std::string fault_line(Json fault) {
+  std::string rest;
+  for (const std::string key : {"rate", "every", "for"}) {
+    if (!fault.contains(key) || (key == "for" && rest.empty() && fault[key].is_string())) continue;
+    rest += (key == "rate" ? ", " : ", " + key + ' ') + experiment::value_label(fault[key]);
+    fault.erase(key);
+  }
+  return describe_fault(fault) + rest;
+}
+
+void draw_measure_choices(const Json& file, Ui& ui) {
+  const auto title_of_measure = [](std::string name) {
+    if (const std::optional<std::size_t> hit = hit_named(name)) return capitalised(hit_title(*hit));
+    std::ranges::replace_if(
+        name, [](char c) { return c == '_' || c == '.'; }, ' ');
+    return capitalised(name);
+  };
+  std::vector<std::string> names = {"two_holders",         "data",    "stuck_lock", "availability",
+                                    "acquire_latency.p99", "messages"};
+  std::vector<std::string> chosen;
+  for (const char* key : {"checks", "metrics"})
+    for (const Json& name : experiment_part(file, key, Json::array())) {
+      chosen.push_back(title_of_measure(label_of(name)));
+      if (std::ranges::count(names, chosen.back(), title_of_measure) == 0) names.push_back(label_of(name));
+    }
+  ui.heading("Charts");
+  ToggleRow toggles(ui);
+  for (const std::string& name : names)
+    if (const std::string title = title_of_measure(name);
+        toggles.add(in_form("measure", name), title, std::ranges::count(chosen, title) > 0))
+      ui.ask("experiment.measure", name);
+}
+
+void draw_run_choices(const Json& file, Ui& ui) {
+  const Json runs = experiment_part(file, "runs", SweepPlan().runs);
+  std::vector<Json> choices = {runs, 50, 200, 1000, 10'000};
+  sort_values(choices);
+  ui.heading("Runs of each point, and their length");
+  ToggleRow toggles(ui);
+  for (const Json& choice : choices)
+    if (toggles.add(in_form("runs", choice.dump()), choice.dump(), choice == runs))
+      ui.ask("experiment.runs", choice.dump());
+  const Json length = format_duration(run_length(file));
+  choices = {length, "30s", "2min", "10min"};
+  sort_values(choices);
+  ToggleRow lengths(ui);
+  for (const Json& choice : choices)
+    if (lengths.add(in_form("length", label_of(choice)), label_of(choice), choice == length))
+      ui.ask("lab.set", "/duration=" + label_of(choice));
+}
+
+}  // namespace
+
+void ExperimentForm::prepare(const ExperimentDesk& desk) {
+  const std::string& path = desk.lab().file();
+  scenario_ = editors_form(desk.file(), path);
+  const VariantMaker maker(desk.file(), path);
+  locks_ = maker.locks();
+  problems_.clear();
+  for (const std::string& lock : locks_)
+    for (const std::string_view ending : variant_endings)
+      problems_[lock + std::string(ending)] = maker.make(lock + std::string(ending)).problem;
+  varied_.clear();
+  const std::vector<VariableSetting> settings = variable_settings(desk.file(), path);
+  const Json parameters = experiment_part(desk.file(), "parameters");
+  for (const auto& parameter : parameters.items()) {
+    const std::vector<Json> values = listed_values(parameter.value());
+    Varied varied{parameter.key(), setting_title(desk.file(), parameter.key()), values, values};
+    if (const auto known = std::ranges::find(settings, varied.pointer, &VariableSetting::pointer);
+        known != settings.end()) {
+      varied.offered.insert(varied.offered.end(), known->offered.begin(), known->offered.end());
+    }
+    sort_values(varied.offered);
+    if (constexpr std::size_t buttons_max = 24; varied.offered.size() > buttons_max) varied.offered.clear();
+    varied_.push_back(std::move(varied));
+  }
+}
+
+std::optional<std::string> ExperimentForm::text_field(const std::string& name, const std::string& text, Ui& ui) {
+  std::string buffer = text + std::string(512, '\0');
+  ui.fonts.ask_for(text + typed_);
+  ImGui::SetNextItemWidth(-1);
+  ImGui::PushStyleColor(ImGuiCol_FrameBg, vec(ui.look.ground));
+  ImGui::PushStyleVar(ImGuiStyleVar_FrameBorderSize, 1);
+  ImGui::InputText(("##" + name).c_str(), buffer.data(), buffer.size());
+  ImGui::PopStyleVar();
+  ImGui::PopStyleColor();
+  ui.mark(name);
+  if (ImGui::IsItemDeactivatedAfterEdit() && typed_ != text && !typed_.empty() &&
+      !compat::is_pressed(Key::escape, false))
+    return typed_;
+  if (ImGui::IsItemActive() && !ImGui::IsItemActivated()) typed_ = buffer.substr(0, buffer.find('\0'));
+  return std::nullopt;
+}
+
+void ExperimentForm::draw_locks(const Json& file, Ui& ui) const {
+  const Json variants = experiment_part(file, "variants");
+  ui.heading("Locks");
+  for (const auto& variant : variants.items())
+    if (!problems_.contains(variant.key()) &&
+        removable_line(ui, in_form("variant", variant.key()), variant.key(), compact_text(variant.value())))
+      ui.ask("experiment.variant", variant.key());
+  const float names = ImGui::GetContentRegionAvail().x - ui.em(11.6F);
+  for (const std::string& lock : locks_) {
+    ImGui::AlignTextToFramePadding();
+    ui.words(cut_to(ui.metrics, Face::text, lock, names));
+    if (const Algorithm* known = find_algorithm(lock)) explain_item(ui, fmt::format("{}: {}", lock, known->summary));
+    ImGui::SameLine(names);
+    ToggleRow toggles(ui);
+    for (const std::string_view ending : variant_endings) {
+      const std::string name = lock + std::string(ending), &problem = problems_.at(name);
+      const bool is_on = variants.contains(name);
+      ImGui::PushStyleVar(ImGuiStyleVar_Alpha, is_on || problem.empty() ? 1 : 0.35F);
+      if (toggles.add(in_form("variant", name), std::string(ending.empty() ? "plain" : ending.substr(3)), is_on))
+        ui.ask("experiment.variant", name);
+      ImGui::PopStyleVar();
+      explain_item(ui, problem);
+    }
+  }
+  if (button(ui, "experiment/form/add-lock", "Another lock\u2026")) ui.ask("experiment.variant");
+}
+
+void ExperimentForm::draw_varied(const Varied& varied, Ui& ui) {
+  const std::string group = "vary" + varied.pointer;
+  if (removable_line(ui, in_form(group, "remove"), varied.label, "")) ui.ask("experiment.vary", varied.pointer);
+  ToggleRow toggles(ui);
+  for (const Json& value : varied.offered) {
+    std::vector<Json> next = varied.values;
+    const bool is_on = std::erase(next, value) > 0;
+    if (!toggles.add(in_form(group, label_of(value)), experiment::value_label(value), is_on)) continue;
+    if (!is_on) next.push_back(value);
+    sort_values(next);
+    ui.ask("experiment.vary", varied.pointer + (next.empty() ? "" : '=' + values_text(next)));
+  }
+  if (const auto typed = text_field(in_form(group, "values"), values_text(varied.values), ui))
+    ui.ask("experiment.vary", varied.pointer + '=' + *typed);
+  if (!ImGui::IsItemActive()) explain_item(ui, "Type any values, or a range such as 1s..9s/2s");
+}
+
+void ExperimentForm::draw_settings(Ui& ui) {
+  ui.heading("Settings to vary");
+  for (const Varied& varied : varied_) draw_varied(varied, ui);
+  if (varied_.size() >= 2) return;
+  if (varied_.empty() || varied_.front().pointer != "/algorithm/ttl") {
+    if (button(ui, "experiment/form/add-ttl", "TTL")) ui.ask("experiment.vary", "/algorithm/ttl");
+    ImGui::SameLine();
+  }
+  if (button(ui, "experiment/form/add-setting", "Another setting\u2026")) ui.ask("experiment.vary");
+}
+
+void ExperimentForm::draw_randomness(Ui& ui) const {
+  if (scenario_.is_null()) return;
+  ui.heading("Random in each run");
+  ToggleRow toggles(ui);
+  for (const Randomness& kind : kinds_of_randomness)
+    if (toggles.add(in_form("random", kind.name), std::string(kind.label), has_randomness(scenario_, kind.name),
+                    kind.hint))
+      ui.ask("experiment.random", std::string(kind.name));
+  const Json faults = scenario_.value("faults", Json::array());
+  if (!faults.empty()) ui.heading("Faults");
+  for (std::size_t i = 0; i < faults.size(); ++i)
+    if (removable_line(ui, in_form("fault", std::to_string(i)), fault_line(faults[i]), compact_text(faults[i])))
+      ui.ask("fault.remove", std::to_string(i));
+}
+
+void ExperimentForm::draw(const ExperimentDesk& desk, Ui& ui) {
+  if (desk.file().is_null()) return;
+  if (std::exchange(version_, desk.version()) != desk.version()) prepare(desk);
+  ImGui::PushStyleVar(ImGuiStyleVar_ItemSpacing, {ui.em(0.3F), ui.em(0.22F)});
+  ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, {ui.em(0.4F), ui.em(0.2F)});
+  draw_locks(desk.file(), ui);
+  draw_settings(ui);
+  draw_randomness(ui);
+  draw_measure_choices(desk.file(), ui);
+  draw_run_choices(desk.file(), ui);
+  ui.heading("Title");
+  if (const auto title = text_field("experiment/form/title", label_of(desk.file().value("title", Json(""))), ui))
+    ui.ask("experiment.title", *title);
+  ImGui::Dummy({1, ui.em(0.5F)});
+  ImGui::PopStyleVar(2);
+}
+
+}  // namespace lockstep::viz

@@ -1,0 +1,283 @@
+#include "viz/experiment/variants.hpp"
+
+#include <algorithm>
+
+#include "algorithms/registry.hpp"
+#include "sim/input/units.hpp"
+#include "sim/scenario/format/reader.hpp"
+#include "sim/scenario/format/user_lock.hpp"
+#include "sim/scenario/link/untrusted.hpp"
+#include "sim/scenario/variant.hpp"
+#include "viz/experiment/file_form.hpp"
+#include "viz/experiment/settings.hpp"
+
+namespace lockstep::viz {
+namespace {
+
+/// Of all variants, where the scenario's lock has none.
+constexpr Duration common_ttl = std::chrono::seconds(10);
+
+bool expires(const LockOptions& lock) {
+  return find_algorithm(lock.name)->uses("ttl") && lock.ttl != LockOptions::no_ttl;
+}
+
+bool checks_any_token(const Scenario& scenario) {
+  return std::ranges::any_of(scenario.stores, &StoreSpec::checks_fencing_token);
+}
+
+std::string lock_of_variant(const std::string& name) { return name.substr(0, name.rfind(" + ")); }
+
+Json overridden(Json scenario, const Json& overrides) {
+  remove_experiment(scenario);
+  return apply_variant(overrides, scenario).problems.empty() ? scenario : Json();
+}
+
+/// Unless a holder raises the fence before it reads, its predecessor's late write is accepted and then overwritten.
+/// Each step keeps its index, since parameters point at steps.
+void fence_reads(const Json& steps, const std::string& pointer, bool is_on, Json& overrides) {
+  bool is_due = false;
+  for (std::size_t i = 0; steps.is_array() && i < steps.size(); ++i) {
+    const Json& step = steps[i];
+    const std::string here = pointer_to(pointer, i);
+    if (step.contains("loop")) fence_reads(step["loop"], here + "/loop", is_on, overrides);
+    if (step.contains("raise_fence") && !is_on) overrides[here] = {{"sleep", "0s"}};
+    if (step.contains("read") && is_on && is_due)
+      overrides[here] = {{"loop", Json::array({{{"raise_fence", step["read"]}}, step})}, {"times", 1}};
+    is_due = (is_due || step.contains("acquire")) && !step.contains("release") && !step.contains("raise_fence");
+  }
+}
+
+/// `members` has pointers as keys. Those into a fault that is gone are left out.
+Json with_faults_renumbered(const Json& members, const Json& before, const Json& after) {
+  if (!members.is_object()) return members;
+  const auto is_same = [](Json one, Json other) {
+    for (Json* fault : {&one, &other}) fault->erase("name");  // which a fault gets when it moves
+    return Json::diff(one, other).empty();
+  };
+  Json renumbered = Json::object();
+  for (const auto& member : members.items()) {
+    std::string key = member.key();
+    for (std::size_t i = 0; i < before.size(); ++i) {
+      const std::string fault = pointer_to("/faults", i);
+      if (!(member.key() + '/').starts_with(fault + '/')) continue;
+      const auto now =
+          std::find_if(after.begin(), after.end(), [&](const Json& one) { return is_same(one, before[i]); });
+      key = now == after.end()
+                ? ""
+                : pointer_to("/faults", static_cast<std::size_t>(now - after.begin())) + key.substr(fault.size());
+    }
+    if (!key.empty()) renumbered[key] = member.value();
+  }
+  return renumbered;
+}
+
+void follow_faults(Json& part, const Json& before, const Json& after) {
+  if (!part.is_structured()) return;
+  part = with_faults_renumbered(part, before, after);
+  for (const auto& member : part.items()) {
+    const std::size_t size = member.value().size();
+    follow_faults(member.value(), before, after);
+    if (member.key() == "at" && member.value().size() < size) member.value()["/faults"] = Json::array();  // no point
+  }
+}
+
+/// Leaves the expectation with the values that are still varied. False: it is about no point any more.
+bool narrow_expectation(Json& expectation, const Json& parameters) {
+  if (!expectation.contains("at")) return true;
+  for (const auto& selected : expectation["at"].items()) {
+    if (!parameters.contains(selected.key())) return false;
+    const std::vector<Json> varied = listed_values(parameters[selected.key()]);
+    std::vector<Json> values = listed_values(selected.value());
+    if (std::erase_if(values, [&](const Json& value) {
+          return std::ranges::count(varied, meaning_of(value), meaning_of) == 0;
+        }) > 0)
+      selected.value() = values;
+    if (values.empty()) return false;
+  }
+  return true;
+}
+
+/// Those of an experiment or variant.
+void narrow_expectations(Json& owner, const Json& parameters) {
+  if (!owner.contains("expect")) return;
+  Json& expect = owner["expect"];
+  for (std::size_t i = expect.is_array() ? expect.size() : 0; i-- > 0;)
+    if (!narrow_expectation(expect[i], parameters)) expect.erase(i);
+  if (expect.empty() || !narrow_expectation(expect, parameters)) owner.erase("expect");
+}
+
+}  // namespace
+
+Json experiment_part(const Json& scenario, const char* key, const Json& absent) {
+  if (!scenario.contains("experiment") || !scenario["experiment"].contains(key)) return absent;
+  const Json& part = scenario["experiment"][key];
+  return part.type() == absent.type() || (part.is_number() && absent.is_number()) ? part : absent;
+}
+
+VariantMaker::VariantMaker(Json scenario, std::string file)
+    : json_(std::move(scenario)),
+      file_(std::move(file)),
+      scenario_(read_scenario_json(json_, file_, directory_of(file_)).scenario),
+      own_lock_(scenario_ ? title_of_lock(scenario_->algorithm) : "") {}
+
+/// As the lock is usually deployed, and then with all servers that a fault may name.
+std::vector<Json> VariantMaker::server_choices(const Algorithm& lock) const {
+  const Scenario& scenario = scenario_.value();
+  const std::size_t count = scenario.nodes.size();
+  const bool is_same_service = lock.service == scenario.service;
+  const bool is_same_kind = is_same_service && lock.majority == find_algorithm(scenario.algorithm.name)->majority;
+  if (is_same_kind) return {Json::object()};
+  const std::size_t usual = lock.majority ? 5 : 1;
+  std::vector<Json> choices;
+  for (const std::size_t wanted : {usual, std::max(usual, count)}) {
+    if (is_same_service) choices.push_back(wanted == count ? Json::object() : Json{{"/nodes/count", wanted}});
+    choices.push_back({{"/nodes/service", lock.service}, {"/nodes/count", wanted}});
+    Json names = Json::array();
+    for (std::size_t i = 0; i < wanted; ++i)
+      names.push_back(i < count ? scenario.nodes[i].name : "n" + std::to_string(i + 1));
+    if (json_.contains("nodes") && json_["nodes"].contains("names"))
+      choices.push_back({{"/nodes/service", lock.service}, {"/nodes/count", nullptr}, {"/nodes/names", names}});
+    if (json_.value("nodes", Json()).is_number())
+      choices.push_back({{"/nodes", {{"service", lock.service}, {"count", wanted}}}});
+  }
+  return choices;
+}
+
+Json VariantMaker::lock_overrides(const Algorithm& lock) const {
+  Json overrides = {{"/algorithm/name", lock.name}};
+  const LockOptions& own = scenario_.value().algorithm;
+  if (lock.uses("ttl") && !(expires(own) && json_.value("algorithm", Json()).contains("ttl")))
+    overrides["/algorithm/ttl"] = format_duration(expires(own) ? own.ttl : common_ttl);
+  if (json_.contains("choices")) overrides["/choices"] = nullptr;
+  for (const std::string group : {"clients", "populations"}) {
+    if (!json_.contains(group)) continue;
+    for (const auto& client : json_[group].items())
+      if (client.value().contains("algorithm"))
+        overrides[pointer_to('/' + group, client.key()) + "/algorithm"] = nullptr;
+  }
+  return overrides;
+}
+
+/// Returns why not, or nothing.
+std::string VariantMaker::add_fencing(const Algorithm& lock, bool is_on, Json& overrides) const {
+  const Scenario& scenario = scenario_.value();
+  if (is_on && !lock.has_tokens && !lock.uses("fencing")) return "This lock has no fencing tokens.";
+  if (is_on && scenario.stores.empty()) return "No store could check the tokens: add a write step first.";
+  if (lock.uses("fencing") && (is_on || scenario.algorithm.fencing)) overrides["/algorithm/fencing"] = is_on;
+  for (std::size_t i = 0; i < scenario.stores.size(); ++i) {
+    const std::string check =
+        (json_.contains("stores") ? pointer_to("/stores", i) : "/storage") + "/checks_fencing_token";
+    const Json::json_pointer at(check);
+    if (is_on != (json_.contains(at) && json_[at] == true)) overrides[check] = is_on;
+  }
+  if (is_on && checks_any_token(scenario)) return "";  // fenced as its author has it
+  for (const std::string group : {"clients", "populations"}) {
+    if (!json_.contains(group)) continue;
+    for (const auto& client : json_[group].items())
+      if (client.value().contains("does"))
+        fence_reads(client.value()["does"], pointer_to('/' + group, client.key()) + "/does", is_on, overrides);
+  }
+  return "";
+}
+
+/// Leaves out the options and bounds that the lock refuses.
+MadeVariant VariantMaker::fitted(Json overrides) const {
+  for (;;) {
+    const ReadResult read = read_scenario_json(overridden(json_, overrides), file_, directory_of(file_));
+    if (read.scenario) return {.overrides = std::move(overrides)};
+    const std::string& place = read.problems.front().pointer;
+    const bool is_optional =
+        place.starts_with("/bounds/") || (place.starts_with("/algorithm/") && place != "/algorithm/ttl");
+    if (!is_optional || overrides.contains(place))
+      return {.problem = "It does not fit this scenario. " + first_problem(read.problems)};
+    overrides[place] = nullptr;
+  }
+}
+
+MadeVariant VariantMaker::make(const std::string& name) const {
+  if (!scenario_) return {.problem = "The scenario is invalid."};
+  const LockOptions& own = scenario_->algorithm;
+  const std::string lock_name = lock_of_variant(name), ending = name.substr(lock_name.size());
+  const Algorithm* lock = find_algorithm(lock_name == own_lock_ ? own.name : lock_name);
+  if (lock == nullptr || std::find(variant_endings.begin(), variant_endings.end(), ending) == variant_endings.end())
+    return {.problem = "There is no lock " + quote(name) + '.'};
+  Json overrides = lock_name == own_lock_ ? Json::object() : lock_overrides(*lock);
+  if (std::string problem = add_fencing(*lock, ending == variant_endings[1], overrides); !problem.empty())
+    return {.problem = std::move(problem)};
+  if (ending == variant_endings[2]) {
+    if (lock->stays_alive || lock->defaults.extension) return {.problem = "This lock renews by itself."};
+    if (!lock->uses("extension")) return {.problem = "This lock cannot renew."};
+    if (json_.value("algorithm", Json()).contains("extension"))
+      return {.problem = "This scenario renews in every variant."};
+    overrides["/algorithm/extension/every"] =
+        format_duration(std::chrono::ceil<std::chrono::milliseconds>((expires(own) ? own.ttl : common_ttl) / 4));
+  }
+  MadeVariant made;
+  for (const Json& servers : server_choices(*lock)) {
+    Json all = overrides;
+    all.update(servers);
+    // A parameter does not apply to a variant that sets it.
+    const Json varied = experiment_part(json_, "parameters");
+    for (const auto& parameter : varied.items())
+      if (parameter.key() == "/algorithm/ttl" || (parameter.key() == "/nodes/count" && lock->majority))
+        all.erase(parameter.key());
+    made = fitted(std::move(all));
+    if (made.problem.empty()) break;
+  }
+  return made;
+}
+
+std::optional<Json> VariantMaker::scenario_with(const std::string& lock) const {
+  MadeVariant made;
+  if (scenario_ && checks_any_token(*scenario_)) made = make(lock + std::string(variant_endings[1]));
+  if (made.overrides.is_null()) made = make(lock);
+  if (made.overrides.is_null()) return std::nullopt;
+  return overridden(json_, made.overrides);
+}
+
+std::vector<std::string> VariantMaker::locks() const {
+  std::vector<std::string> names = {"setnx", "set-token", "redlock"};
+  const auto add = [&names](const std::string& name) {
+    if (std::find(names.begin(), names.end(), name) == names.end()) names.push_back(name);
+  };
+  if (scenario_) add(own_lock_);
+  const Json variants = experiment_part(json_, "variants");
+  for (const auto& variant : variants.items())
+    if (const std::string lock = lock_of_variant(variant.key()); find_algorithm(lock) != nullptr) add(lock);
+  return names;
+}
+
+Json VariantMaker::first_variants() const {
+  Json variants = Json::object();
+  for (const std::string& name : {own_lock_, own_lock_ + std::string(variant_endings[1])})
+    if (MadeVariant made = make(name); made.problem.empty()) variants[name] = std::move(made.overrides);
+  return variants;
+}
+
+Json experiment_after_edit(const Json& before, const Json& after, const std::string& file) {
+  Json experiment = after.value("experiment", before.at("experiment"));
+  const Json written = editors_form(before, file), edited = editors_form(after, file);
+  if (written.is_null() || edited.is_null()) return experiment;
+  const Json old_faults = written.value("faults", Json::array()), faults = edited.value("faults", Json::array());
+  if (faults.size() < old_faults.size()) follow_faults(experiment, old_faults, faults);
+  Json next = after;
+  next["experiment"] = experiment;
+  const VariantMaker old_maker(before, file), maker(next, file);
+  const Json variants = experiment_part(next, "variants");
+  for (const auto& variant : variants.items()) {
+    if (!variant.value().is_object() || old_maker.make(variant.key()).overrides != variant.value()) continue;
+    if (MadeVariant made = maker.make(variant.key()); made.problem.empty())
+      experiment["variants"][variant.key()] = std::move(made.overrides);
+    else
+      experiment["variants"].erase(variant.key());
+  }
+  if (const Json parameters = experiment_part(next, "parameters");
+      parameters != experiment_part(before, "parameters")) {
+    narrow_expectations(experiment, parameters);
+    if (!variants.empty())
+      for (Json& variant : experiment["variants"]) narrow_expectations(variant, parameters);
+  }
+  return experiment;
+}
+
+}  // namespace lockstep::viz
