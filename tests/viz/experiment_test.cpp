@@ -245,6 +245,7 @@ TEST_CASE("a population's fault reaches every member when their number varies") 
   Researcher user;
   Json scenario = authors_experiment();
   scenario.erase("experiment");
+  scenario["populations"]["w"]["count"] = 3;  // the editor has fewer as single clients
   user.open_values(scenario, "members.json");
   user.act("experiment.runs", "1");
   user.act("experiment.vary", "/populations/w/count=5");
