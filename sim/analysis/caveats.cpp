@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <set>
 
+#include "sim/analysis/activity.hpp"
 #include "sim/analysis/near_misses.hpp"
 #include "sim/analysis/progress.hpp"
 #include "sim/check/conclusion.hpp"
@@ -51,6 +52,11 @@ class CaveatFinder {
     for (const std::string& sentence : unknown_stream_warnings(scenario_))
       add(CaveatKind::unused_choices, "", sentence);
     if (const auto sentence = unused_choices_warning(scenario_, run_)) add(CaveatKind::unused_choices, "", *sentence);
+    const TrueTime done = run_.violations.empty() ? end_of_activity(run_) : TrueTime::max();
+    for (std::size_t i = 0; i < std::min(scenario_.faults.size(), run_.fault_begins.size()); ++i)
+      if (run_.fault_begins[i] > done && run_.fault_begins[i] != TrueTime::max())
+        add(CaveatKind::late_fault, scenario_.faults[i].name,
+            fmt::format("fault {} began only after the clients were done", i + 1));
     if (harm_of(run_.violations) == Harm::data) return;
     const std::vector<NearMiss> all = near_misses(run_);
     for (const CaveatKind kind : near_miss_kinds) {

@@ -98,7 +98,7 @@ int merge_command(const MergeOptions& options, const CommandContext& context) {
   if (const std::optional<std::string> wrong = publish(*options.output, report, console)) return refuse(*wrong);
   SweepResults results(*options.output);
   results.add(report);
-  if (options.output->quiet && (plan->is_experiment() || options.output->strict)) console.out << results.findings();
+  console.out << results.closing(plan->is_experiment());
   return results.finish(console);
 }
 

@@ -1,6 +1,7 @@
 // `lockstep run`: scenarios in, verdicts out.
 #include "sim/kernel/lock_error.hpp"
 #include "sim/report/caveat_lines.hpp"
+#include "sim/scenario/format/experiment_keys.hpp"
 #include "sim/scenario/format/lessons.hpp"
 #include "sim/scenario/program_name.hpp"
 #include "sim/scenario/run.hpp"
@@ -156,6 +157,10 @@ class Printer {
     for (const analysis::Caveat& caveat : summary.caveats)
       if (!caveat.is_intended || options_.details)
         (options_.strict && !caveat.is_intended ? failures_ : caveats_).push_back(plain(summary.name + ": " + caveat_line(caveat)));
+    if (std::count(summary.warnings.begin(), summary.warnings.end(), experiment_note) > 0)
+      caveats_.push_back(plain(fmt::format("{}: {}", summary.name, experiment_note)));
+    else if (options_.strict && summary.expectations.empty())
+      caveats_.push_back(plain(summary.name + ": it expects nothing, so no violation makes it fail"));
     hint_.consider(summary);
     if (options_.json) {
       console_.out << json_line(summary, report_) << "\n";

@@ -384,12 +384,12 @@ int sweep_command(const SweepOptions& options, const CommandContext& context) {
       if (status != as_expected) return status;
     } catch (const RunError& stopped) {
       results.add_error(planned.plan.file, stopped.what());
-      results.finish(console);
-      throw;
+      refuse(stopped.what());
+      if (ranks) break;  // they are still at work
     }
   }
-  if (output.quiet && (plans.front().plan.is_experiment() || output.strict)) console.out << results.findings();
-  if (is_folder && !output.quiet && !output.json) console.out << results.table(console, found.files.size() - plans.size());
+  console.out << (is_folder && !output.quiet && !output.json ? results.table(console, found.files.size() - plans.size())
+                                                             : results.closing(plans.front().plan.is_experiment()));
   return results.finish(console);
 }
 

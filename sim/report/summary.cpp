@@ -128,6 +128,7 @@ Summary summarise(const Scenario& scenario, const Run& run) {
 
 Summary summarise_with_cause(const Scenario& scenario, const Run& run) {
   Summary summary = summarise(scenario, run);
+  warn_of(CaveatKind::late_fault, summary);
   for (const CaveatKind kind : near_miss_kinds) warn_of(kind, summary);
   summary.timeline = text_timeline(run);
   Cause cause;

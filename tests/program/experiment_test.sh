@@ -58,6 +58,28 @@ says text "some client never got the lock"
 sed 's/"duration"/"expect": {"caveats": ["ends_too_soon"]}, &/' short.json >declared.json
 sweep 0 declared.json --with /faults/0/for=50s --strict
 
+# Other ways to test nothing.
+write idle.json '"expect": {"numbers": {"violations.two_holders": "== 0"}}'
+sweep 1 idle.json --with /clients/bob=null --strict --out idle.csv
+says text "1 not exercised"
+grep -q ',mutual_exclusion,.*,false$' idle.csv || fail "the CSV does not mark the check"
+late='/faults=[{"at": "30s", "pause": "alice", "for": "5s"}]'
+sweep 1 idle.json --with "$late" --strict
+says text "never fired while a client was active"
+status 1 "$lockstep" run idle.json --with "$late" --strict
+says out "late_fault:"
+sweep 1 folder/good.json --with /algorithm/ttl=2s --strict
+sweep 1 gc-pauses --runs 5 --strict
+says text "none was checked"
+status 0 "$lockstep" run folder
+says out "good: A single run ignores"
+
+# An error in one variant's lock does not hide the other files' results.
+write error.json '"variants": {"mine": {"/algorithm/lua": ["function acquire() x.y() end", "function release() end"]}}'
+sweep 2 error.json folder
+says err "run error.json --variant mine --seed"
+says text "1 of 2 experiments as expected"
+
 write folder/vacuous.json '"variants": {"alone": {"/clients/bob": null}, "late": {"/faults/0/when/nth": 2}},
   "expect": {"never": ["mutual_exclusion"]}'
 sweep 0 folder --junit lax.xml

@@ -41,7 +41,10 @@ void SweepResults::add(const SweepReport& report) {
   for (const std::string& caveat : experiment::caveats_of(report))
     suite.cases.push_back({fmt::format("caveat {}", ++caveats),
                            output_.strict ? CaseOutcome::failure : CaseOutcome::skipped, caveat, "", "caveat"});
-  if (suite.cases.empty()) suite.cases.push_back({"runs"});
+  if (judged.empty() && !report.plan.rules.claim)
+    suite.cases.push_back({"expectations", output_.strict ? CaseOutcome::failure : CaseOutcome::skipped,
+                           R"(none was checked: a sweep checks only an "expect" inside of "experiment")", "",
+                           "caveat"});
   suites_.push_back(std::move(suite));
   std::string& answer = answers_.emplace_back(report.incomplete.empty() ? "" : report.incomplete + ' ');
   if (report.plan.is_experiment())
@@ -75,6 +78,14 @@ std::string SweepResults::table(const Console& console, std::size_t other_files)
   if (const std::string lines = findings(); !lines.empty()) page.append('\n' + lines);
   if (other_files > 0) page.raw(fmt::format("\nFiles without an experiment, which were not run: {}.", other_files));
   return page.take();
+}
+
+std::string SweepResults::closing(bool is_experiment) const {
+  const bool fails =
+      std::ranges::any_of(suites_, [](const junit::Suite& suite) { return has_outcome(suite, CaseOutcome::failure); });
+  if (!fails || output_.json) return "";
+  if (output_.quiet) return is_experiment || output_.strict ? findings() : "";
+  return output_.strict ? "\nFAILED under --strict:\n" + findings() : "";
 }
 
 std::string SweepResults::findings() const {

@@ -16,12 +16,15 @@ class SweepResults {
 
   /// A row for each experiment.
   std::string table(const Console& console, std::size_t other_files) const;
-  /// A line for each failure and caveat.
-  std::string findings() const;
+  /// Instead of that table: why the exit status is 1, where no report says so.
+  std::string closing(bool is_experiment) const;
   /// Writes the JUnit file, if one is asked for.
   ExitStatus finish(const Console& console) const;
 
  private:
+  /// A line for each failure and caveat.
+  std::string findings() const;
+
   const SweepOutput& output_;
   std::vector<junit::Suite> suites_;
   std::vector<std::string> answers_;  // of each suite

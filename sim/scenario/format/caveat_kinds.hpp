@@ -11,6 +11,7 @@ enum class CaveatKind : std::uint8_t {
   not_exercised,
   inconclusive,
   unfired_fault,
+  late_fault,
   no_grant,
   still_waiting,
   never_acquired,
@@ -32,10 +33,11 @@ struct CaveatWord {
 inline constexpr std::string_view check_subject = "CHECK";
 
 /// By CaveatKind.
-inline constexpr std::array<CaveatWord, 13> caveat_words = {{
+inline constexpr std::array<CaveatWord, 14> caveat_words = {{
     {"not_exercised", check_subject, "the run could not have violated a check of `never`"},
     {"inconclusive", check_subject, "a `probability` held, but its runs could not have violated the check"},
     {"unfired_fault", "FAULT", "a fault never fired"},
+    {"late_fault", "FAULT", "nothing was violated, and a fault began only after the clients were done"},
     {"no_grant", "", "no client acquired a lock"},
     {"still_waiting", "CLIENT", "a client is still waiting for a lock at the end"},
     {"never_acquired", "CLIENT", "a client was refused a lock and never got it"},

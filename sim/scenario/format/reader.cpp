@@ -10,6 +10,7 @@
 
 #include "sim/child/lock_command.hpp"
 #include "sim/scenario/format/choice_streams.hpp"
+#include "sim/scenario/format/experiment_keys.hpp"
 #include "sim/scenario/format/json_cursor.hpp"
 #include "sim/input/limits.hpp"
 #include "sim/scenario/format/reader_parts.hpp"
@@ -156,8 +157,7 @@ ReadResult read_values(const Json& json, std::string file, std::string base_dire
     read_faults(root, reading);
     read_expect(root, reading);
     read_choices(root, scenario);
-    if (root.take("experiment"))
-      reading.notes.insert("A single run ignores the file's experiment and its expectations: lockstep sweep runs them.");
+    if (root.take("experiment")) reading.notes.emplace(experiment_note);
     root.finish();
     check_rules(at, reading);
   }

@@ -90,12 +90,15 @@ void Pace::learn(std::uint64_t runs, double seconds) {
 Batch do_runs(const SweepPlan& plan, const SweepPoint& point, Stretch runs) {
   Batch batch{.runs = runs};
   RunOptions options{.until = plan.until, .changes = changes_of(point)};
-  for (std::uint64_t i = 0; i < runs.count; ++i) {
+  for (std::uint64_t i = 0; i < runs.count; ++i) try {
     const std::uint64_t replication = runs.first + i;
     options.seed = replication_seed(point.scenario.seed, replication);
     const Run one = run(point.scenario, options);
     if (i == 0) batch.first_digest = one.trace.digest();
     batch.tally.add(one, replication, point.questions, numbers_found(point.questions, one, point.scenario));
+  } catch (const RunError& error) {
+    if (!plan.is_experiment()) throw;
+    throw RunError(std::string(error.what()) + "\n  in: " + replay_command(plan, point, runs.first + i));
   }
   return batch;
 }

@@ -68,6 +68,8 @@ std::string words_of_keys(const std::vector<std::string>& steps, std::size_t fir
       // Which distribution it is says the scenario; its parameter says enough.
       if (!is_last || word != "exponential") continue;
       word = "mean";
+    } else if (i > 0 && steps[i - 1] == "uniform") {
+      word = word == "0" ? "minimum" : "maximum";
     } else if (word == "for") {
       word = "duration";
     } else if (word == "rate" || word == "every") {

@@ -4,6 +4,7 @@
 #include <map>
 #include <set>
 
+#include "sim/analysis/activity.hpp"
 #include "sim/check/conclusion.hpp"
 #include "sim/kernel/random.hpp"
 
@@ -83,8 +84,9 @@ void NumberTally::merge(const NumberTally& other) {
 void Tally::add(const Run& run, std::uint64_t replication, const std::vector<NumberQuestion>& questions,
                 const std::vector<FoundNumber>& found) {
   const RunMeasures measures(run);
-  const auto has_fired = [&run](std::uint64_t fault) {
-    return fault >= run.fault_begins.size() || run.fault_begins[static_cast<std::size_t>(fault)] != TrueTime::max();
+  const TrueTime done = runs > 0 && unfired_faults.empty() ? TrueTime() : end_of_activity(run);
+  const auto has_fired = [&run, done](std::uint64_t fault) {
+    return fault >= run.fault_begins.size() || run.fault_begins[static_cast<std::size_t>(fault)] <= done;
   };
   for (std::size_t fault = 0; runs == 0 && fault < run.fault_begins.size(); ++fault) unfired_faults.push_back(fault);
   std::erase_if(unfired_faults, has_fired);

@@ -182,6 +182,7 @@ MeasuredFigure figure_of(const SweepReport& report, std::span<const Measure> mea
       made.measures.push_back(measure);
     }
   std::string& footnote = made.figure.footnote;
+  if (count > 0 && made.figure.charts.front().form == chart::Form::heat_map) footnote += precision_of(report, measures);
   if (!doubt.empty()) footnote += doubt + " the check was not exercised.";
   for (const std::string& warning : warnings_about_runs(report, measures)) footnote += ' ' + warning;
   if (count > charts_max) footnote += fmt::format(" These are the first {} of {} charts.", charts_max, count);

@@ -49,6 +49,17 @@ std::string advice_on_runs(const Claim& claim, std::uint64_t hits, std::uint64_t
   return "";
 }
 
+/// The check whose violations a metric counts: that of "violations.stale_write".
+std::optional<std::size_t> check_behind(const std::string& metric) {
+  if (metric == "violations") return any_check;
+  if (metric == "lost_updates") return static_cast<std::size_t>(Check::lost_update);
+  for (const char* name : {"holders_max", "overlaps", "share.overlaps", "time_overlapped"})
+    if (metric == name) return static_cast<std::size_t>(Check::mutual_exclusion);
+  for (const std::string_view family : {"violations.", "longest.", "share."})
+    if (metric.starts_with(family)) return hit_named(metric.substr(family.size()));
+  return std::nullopt;
+}
+
 /// `question` is the index of its bound, if it has one.
 Judged judge_point(const SweepReport& report, std::size_t point, const ExperimentExpectation& expected,
                    std::size_t question) {
@@ -63,7 +74,9 @@ Judged judge_point(const SweepReport& report, std::size_t point, const Experimen
     return {"", Outcome::failed, fmt::format("true in {} of {} runs", figures.numbers[question].holds, figures.runs)};
   if (figures.finished == Finished::no)
     return {"", Outcome::undecided, fmt::format("only {} of {} runs are done", figures.runs, report.plan.runs)};
-  if (expected.kind == Kind::number) return {};
+  const std::optional<std::size_t> tested =
+      expected.kind == Kind::number ? check_behind(report.points[point].questions.at(question).metric) : expected.hit;
+  if (!tested) return {};
   if (expected.kind == Kind::probability) {
     const Decision decision = decide(expected.claim, check.runs, figures.runs);
     if (decision == Decision::no) return {"", Outcome::failed, seen, expected.claim.below ? command : ""};
@@ -71,7 +84,7 @@ Judged judge_point(const SweepReport& report, std::size_t point, const Experimen
       return {"", Outcome::undecided,
               seen + ", which does not decide it" + advice_on_runs(expected.claim, check.runs, figures.runs)};
   }
-  const std::string why = why_not_exercised(report, point, expected.hit);
+  const std::string why = why_not_exercised(report, point, *tested);
   return {"", why.empty() ? Outcome::held : Outcome::not_exercised, why};
 }
 

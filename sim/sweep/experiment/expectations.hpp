@@ -21,7 +21,7 @@ struct Judged {
   std::string command{};              ///< replays a run that breaks it; may be empty
   std::vector<std::size_t> points{};  ///< those that it is about
 
-  bool fails(bool is_strict) const { return outcome >= (is_strict ? Outcome::not_exercised : Outcome::undecided); }
+  bool fails(bool is_strict) const { return outcome >= (is_strict ? Outcome::left_out : Outcome::undecided); }
 };
 
 /// "held", "not exercised".

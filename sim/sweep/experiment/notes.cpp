@@ -107,7 +107,7 @@ std::vector<std::string> caveats_of(const SweepReport& report) {
     for (std::size_t fault = 0; fault < scenario.faults.size() && !is_declared("unfired_fault"); ++fault)
       if (std::ranges::binary_search(figures.unfired_faults, fault) && scenario.faults[fault].probability > 0 &&
           !is_declared("unfired_fault:" + scenario.faults[fault].name))
-        remarks.add(fmt::format("the fault /faults/{} never fired in any run.", fault), i);
+        remarks.add(fmt::format("the fault /faults/{} never fired while a client was active.", fault), i);
     // Any run ends somewhere. It matters if most runs that could have failed ended first.
     const std::uint64_t overlaps = figures.checks[static_cast<std::size_t>(Check::mutual_exclusion)].runs;
     if (!scenario.stores.empty() && figures.checks[data_check].runs == 0 && !is_declared("ends_too_soon") &&

@@ -69,6 +69,22 @@ std::string method_of(const SweepReport& report) {
                      each, percent(report.plan.confidence));
 }
 
+std::string precision_of(const SweepReport& report, std::span<const Measure> measures) {
+  double zero = 0, error = 0;
+  for (const Measure& measure : measures)
+    for (const PointFigures& point : report.figures) {
+      const std::optional<Estimate> share = measure.is_check ? point.checks[measure.index].per_run : std::nullopt;
+      if (!share) continue;
+      if (share->value == 0)
+        zero = std::max(zero, share->interval.high);
+      else
+        error = std::max({error, share->interval.high - share->value, share->value - share->interval.low});
+    }
+  std::string text = zero > 0 ? " 0 % of runs means below " + percent(zero) + '.' : "";
+  if (error > 0) text += fmt::format(" A share of runs may be off by {:.2g} percentage points.", error * 100);
+  return text;
+}
+
 std::string where(const SweepReport& report, const Points& points) {
   constexpr std::size_t parts_max = 4;
   if (points.size() == report.points.size())
@@ -117,7 +133,8 @@ std::string answer_about(const SweepReport& report, const Measure& measure) {
       return measure.is_check && least.value == 0 ? estimate(cell).value > 0
                                                   : estimate(cell).interval.low > least.interval.high;
     });
-    text = range_words(report, measure, {cells.begin(), rest}, true);
+    text = range_words(report, measure, {cells.begin(), rest},
+                       !measure.is_check || most.value > 0 || cells.size() < report.points.size());
     if (rest != cells.end()) {
       const bool names_them =
           report.plan.vary.empty() || cells.size() < report.points.size() || rest + 1 == cells.end();

@@ -13,7 +13,11 @@ std::string title_of(const SweepReport& report);
 /// "200 runs of 2 minutes for each variant, with the same seeds. Intervals have 95 % confidence."
 std::string method_of(const SweepReport& report);
 
-/// "Two holders: none with SETNX; 21 to 23 % of runs with Redlock and Fenced."
+/// For want of room for each interval: " 0 % of runs means below 0.92 %. A share of runs may be off by ..."; may be
+/// empty.
+std::string precision_of(const SweepReport& report, std::span<const Measure> measures);
+
+/// "Two holders: in no run with SETNX; 21 to 23 % of runs with Redlock and Fenced."
 std::string answer_about(const SweepReport& report, const Measure& measure);
 
 /// "with Redlock", "with TTL 20s and above", "at 7 of 25 points, such as ...". Empty for the only point.

@@ -113,23 +113,6 @@ void print_table(ResultTable table, std::size_t width, TextPage& page) {
   page.table(table.titles, table.rows, table.words);
 }
 
-/// What the intervals would show.
-std::string precision_of(const SweepReport& report, const std::vector<Measure>& measures) {
-  double zero = 0, error = 0;
-  for (const Measure& measure : measures)
-    for (const PointFigures& point : report.figures) {
-      const std::optional<Estimate> share = measure.is_check ? point.checks[measure.index].per_run : std::nullopt;
-      if (!share) continue;
-      if (share->value == 0)
-        zero = std::max(zero, share->interval.high);
-      else
-        error = std::max({error, share->interval.high - share->value, share->value - share->interval.low});
-    }
-  std::string text = zero > 0 ? " 0 % of runs means below " + percent(zero) + '.' : "";
-  if (error > 0) text += fmt::format(" A share of runs may be off by {:.2g} percentage points.", error * 100);
-  return text + " --details shows each interval.";
-}
-
 /// A violation in the worst cell of the first check that has any.
 std::string example_command(const SweepReport& report, const std::vector<Measure>& measures) {
   for (const Measure& measure : measures) {
@@ -169,7 +152,9 @@ std::string experiment_page(const Console& console, const SweepReport& report) {
   print_table(is_pivoted ? pivoted_table(report, measures) : table_by_point(report, measures, !console.is_brief),
               page_width_of(console), page);
   page.raw("");
-  page.paragraph(experiment::method_of(report) + (console.is_brief ? precision_of(report, measures) : ""));
+  page.paragraph(
+      experiment::method_of(report) +
+      (console.is_brief ? experiment::precision_of(report, measures) + " --details shows each interval." : ""));
   for (const std::string& note : experiment::notes_of(report, measures)) page.hanging("- ", note);
 
   bool has_heading = false, has_command = false;

@@ -64,7 +64,8 @@ std::string sweep_csv(const SweepReport& report) {
       ",runs,finished,decision,check,hits,violations,p,p_low,p_high,interval,confidence,per_grant,per_grant_low,"
       "per_grant_high,per_hour,per_hour_low,per_hour_high,grants,refusals,grants_per_s,wait_mean_ns,wait_p50_ns,"
       "wait_p90_ns,wait_p99_ns,wait_max_ns,obtainable,fairness,messages,requests,timeouts,messages_per_grant,in_vain,"
-      "busiest_server,first_seed,digest,mean,mean_low,mean_high\n";
+      "busiest_server,first_seed,digest,mean,mean_low,mean_high";
+  text += report.plan.is_experiment() ? ",exercised\n" : "\n";
   for (std::size_t i = 0; i < report.points.size(); ++i) {
     const PointFigures& point = report.figures[i];
     std::string front = csv_name(report.points[i].scenario.name) + fmt::format(",{}", i + 1);
@@ -91,14 +92,15 @@ std::string sweep_csv(const SweepReport& report) {
               csv_estimate(figures.per_acquisition) + "," + csv_estimate(figures.per_hour) + back + ",";
       if (!figures.examples.empty())
         text += fmt::format("{}", replication_seed(report.points[i].scenario.seed, figures.examples.front()));
-      text += fmt::format(",{},,,\n", to_hex(point.digest));
+      text += fmt::format(",{},,,", to_hex(point.digest));
+      text += report.plan.is_experiment() ? fmt::format(",{}\n", experiment::why_not_exercised(report, i, check).empty()) : "\n";
     }
     for (std::size_t q = 0; q < point.numbers.size(); ++q) {
       const NumberFigures& found = point.numbers[q];
       text += front + fmt::format(",{},{},,", csv_field(report.points[i].questions[q].text), found.holds) +
               csv_estimate(found.share) +
               fmt::format(",{},{},,,,,,", interval_name(report.plan), number(report.plan.confidence)) + back +
-              fmt::format(",,{},", to_hex(point.digest)) + csv_estimate(found.mean) + "\n";
+              fmt::format(",,{},", to_hex(point.digest)) + csv_estimate(found.mean) + (report.plan.is_experiment() ? ",\n" : "\n");
     }
   }
   return text;
