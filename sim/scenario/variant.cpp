@@ -32,7 +32,8 @@ void remove_foreign_keys(Json& object, const std::string& pointer, const ObjectS
   if (other == nullptr) return;
   const std::vector<const Setting*> kept = own == nullptr ? std::vector<const Setting*>() : keys_of(*own);
   for (const Setting* key : keys_of(*other))
-    if (std::ranges::count(kept, key->name, &Setting::name) == 0 && object.erase(std::string(key->name)) > 0)
+    if (std::none_of(kept.begin(), kept.end(), [&](const auto& each) { return each->name == key->name; }) &&
+        object.erase(std::string(key->name)) > 0)
       removed.push_back(pointer_to(pointer, key->name));
 }
 

@@ -48,9 +48,10 @@ std::optional<std::size_t> index_of(const std::string& step) {
 }
 
 bool is_known_key(std::string_view key) {
-  return std::ranges::any_of(all_objects(), [key](const ObjectSettings* object) {
-    return std::ranges::count(keys_of(*object), key, &Setting::name) > 0;
-  });
+  for (const ObjectSettings* object : all_objects())
+    for (const Setting* known : keys_of(*object))
+      if (known->name == key) return true;
+  return false;
 }
 
 std::string wrong_pointer(std::string_view text) {

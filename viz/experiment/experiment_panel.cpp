@@ -134,7 +134,8 @@ class ExperimentPanel final : public Panel {
             {"experiment.show", measure.name, capitalised(measure.title), measure.meaning, measure.name});
     const Metrics metrics(model.whole_run()->run, model.whole_run()->scenario);
     for (const Metric& metric : metrics.all())
-      if (std::ranges::count(measure_offers_, metric.name, &Offer::argument) == 0)
+      if (std::none_of(measure_offers_.begin(), measure_offers_.end(),
+                       [&](const auto& each) { return each.argument == metric.name; }))
         measure_offers_.push_back({"experiment.show", metric.name, metric.name, "mean over runs"});
     model.open_palette("experiment.show");
   }
@@ -174,8 +175,9 @@ class ExperimentPanel final : public Panel {
     const std::vector<experiment::Measure> measures = desk_.measures(model);
     std::string name = desk_.lab().saved_name().empty() ? model.recording->scenario.name : desk_.lab().saved_name();
     name += '-' + (measures.size() == 1 ? measures.front().title : "charts");
-    std::ranges::replace_if(
-        name, [](char c) { return std::string_view(" /<>=%").find(c) != std::string_view::npos; }, '-');
+    std::replace_if(
+        name.begin(), name.end(), [](char c) { return std::string_view(" /<>=%").find(c) != std::string_view::npos; },
+        '-');
     model.wishes.push_back({file.empty() ? Wish::Action::save_new : Wish::Action::save_text,
                             file.empty() ? name + ending : file,
                             picture(experiment::figure_of(results->report, measures).figure)});

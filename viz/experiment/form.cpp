@@ -51,8 +51,8 @@ std::string fault_line(Json fault) {
 void draw_measure_choices(const Json& file, Ui& ui) {
   const auto title_of_measure = [](std::string name) {
     if (const std::optional<std::size_t> hit = hit_named(name)) return capitalised(hit_title(*hit));
-    std::ranges::replace_if(
-        name, [](char c) { return c == '_' || c == '.'; }, ' ');
+    std::replace_if(
+        name.begin(), name.end(), [](char c) { return c == '_' || c == '.'; }, ' ');
     return capitalised(name);
   };
   std::vector<std::string> names = {"two_holders",         "data",    "stuck_lock", "availability",
@@ -61,13 +61,15 @@ void draw_measure_choices(const Json& file, Ui& ui) {
   for (const char* key : {"checks", "metrics"})
     for (const Json& name : experiment_part(file, key, Json::array())) {
       chosen.push_back(title_of_measure(label_of(name)));
-      if (std::ranges::count(names, chosen.back(), title_of_measure) == 0) names.push_back(label_of(name));
+      if (std::none_of(names.begin(), names.end(),
+                       [&](const auto& each) { return title_of_measure(each) == chosen.back(); }))
+        names.push_back(label_of(name));
     }
   ui.heading("Charts");
   ToggleRow toggles(ui);
   for (const std::string& name : names)
     if (const std::string title = title_of_measure(name);
-        toggles.add(in_form("measure", name), title, std::ranges::count(chosen, title) > 0))
+        toggles.add(in_form("measure", name), title, std::count(chosen.begin(), chosen.end(), title) > 0))
       ui.ask("experiment.measure", name);
 }
 
@@ -106,7 +108,8 @@ void ExperimentForm::prepare(const ExperimentDesk& desk) {
   for (const auto& parameter : parameters.items()) {
     const std::vector<Json> values = listed_values(parameter.value());
     Varied varied{parameter.key(), setting_title(desk.file(), parameter.key()), values, values};
-    if (const auto known = std::ranges::find(settings, varied.pointer, &VariableSetting::pointer);
+    if (const auto known = std::find_if(settings.begin(), settings.end(),
+                                        [&](const auto& each) { return each.pointer == varied.pointer; });
         known != settings.end()) {
       varied.offered.insert(varied.offered.end(), known->offered.begin(), known->offered.end());
     }

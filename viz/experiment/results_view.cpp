@@ -37,7 +37,8 @@ void ResultsView::pump(Model& model, const ExperimentDesk& desk) {
       for (const experiment::Measure& measure : measures_)
         answers_.push_back(experiment::answer_about(report, measure));
       judged_ = experiment::judge(report);
-      std::ranges::stable_sort(judged_, std::greater(), &experiment::Judged::outcome);
+      std::stable_sort(judged_.begin(), judged_.end(),
+                       [](const auto& a, const auto& b) { return a.outcome > b.outcome; });
       figure_ = experiment::figure_of(report, measures_);
       figure_.figure.heading.clear();
       notes_ = experiment::notes_of(report, measures_);
@@ -63,7 +64,8 @@ void ResultsView::draw_picker(const ExperimentDesk& desk, Ui& ui) const {
   if (chosen_.size() > 1 && toggles.add("experiment/show/all", "Together", !is_single))
     ui.ask("experiment.show", "all");
   std::vector<experiment::Measure> offered = chosen_;
-  if (is_single && std::ranges::count(offered, measures_.front()) == 0) offered.push_back(measures_.front());
+  if (is_single && std::count(offered.begin(), offered.end(), measures_.front()) == 0)
+    offered.push_back(measures_.front());
   for (const experiment::Measure& measure : offered)
     if (toggles.add("experiment/show/" + measure.name, capitalised(measure.title),
                     is_single && measure == measures_.front()))
@@ -84,7 +86,9 @@ void ResultsView::draw_answers(const ExperimentDesk& desk, Ui& ui) {
   for (const std::string& answer : answers_) ui.words(answer);
   if (!judged_.empty())
     ui.words(experiment::summary_of(judged_), Face::text, outcome_colour(judged_.front().outcome, ui.look));
-  if (results_->report.incomplete.empty() && std::ranges::all_of(results_->report.figures, &PointFigures::all_alike) &&
+  if (results_->report.incomplete.empty() &&
+      std::all_of(results_->report.figures.begin(), results_->report.figures.end(),
+                  [](const auto& each) { return each.all_alike; }) &&
       desk.lab().current_run() != nullptr && !has_randomness(desk.lab().branches().json(), "pauses")) {
     ImGui::AlignTextToFramePadding();
     ui.words("Every seed gives the same outcome.", Face::strong, ui.look.ink);

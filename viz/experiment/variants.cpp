@@ -22,7 +22,8 @@ bool expires(const LockOptions& lock) {
 }
 
 bool checks_any_token(const Scenario& scenario) {
-  return std::ranges::any_of(scenario.stores, &StoreSpec::checks_fencing_token);
+  return std::any_of(scenario.stores.begin(), scenario.stores.end(),
+                     [](const auto& each) { return each.checks_fencing_token; });
 }
 
 std::string lock_of_variant(const std::string& name) { return name.substr(0, name.rfind(" + ")); }
@@ -89,7 +90,8 @@ bool narrow_expectation(Json& expectation, const Json& parameters) {
     const std::vector<Json> varied = listed_values(parameters[selected.key()]);
     std::vector<Json> values = listed_values(selected.value());
     if (std::erase_if(values, [&](const Json& value) {
-          return std::ranges::count(varied, meaning_of(value), meaning_of) == 0;
+          return std::none_of(varied.begin(), varied.end(),
+                              [&](const auto& each) { return meaning_of(each) == meaning_of(value); });
         }) > 0)
       selected.value() = values;
     if (values.empty()) return false;

@@ -26,7 +26,7 @@ void add_variant_option(CLI::App& command, std::vector<std::string>& with) {
   const auto select = [&with](const std::string& name) {
     std::string text = std::string(variant_pointer) + '=';
     for (const char c : compact_text(Json(name))) text += c == ';' ? std::string("\\u003b") : std::string(1, c);
-    with.insert(std::ranges::find_if_not(with, [](const std::string& one) { return one.starts_with("/experiment"); }), text);
+    with.insert(std::find_if_not(with.begin(), with.end(), [](const std::string& one) { return one.starts_with("/experiment"); }), text);
   };
   command.add_option_function<std::string>("--variant", select, "Only this variant of the file's experiment")->type_name("NAME");
 }

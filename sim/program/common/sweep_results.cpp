@@ -18,7 +18,7 @@ namespace {
 using CaseOutcome = junit::Case::Outcome;
 
 bool has_outcome(const junit::Suite& suite, CaseOutcome outcome) {
-  return std::ranges::count(suite.cases, outcome, &junit::Case::outcome) > 0;
+  return std::any_of(suite.cases.begin(), suite.cases.end(), [&](const auto& each) { return each.outcome == outcome; });
 }
 
 }  // namespace
@@ -81,8 +81,8 @@ std::string SweepResults::table(const Console& console, std::size_t other_files)
 }
 
 std::string SweepResults::closing(bool is_experiment) const {
-  const bool fails =
-      std::ranges::any_of(suites_, [](const junit::Suite& suite) { return has_outcome(suite, CaseOutcome::failure); });
+  const bool fails = std::any_of(suites_.begin(), suites_.end(),
+                                 [](const junit::Suite& suite) { return has_outcome(suite, CaseOutcome::failure); });
   if (!fails || output_.json) return "";
   if (output_.quiet) return is_experiment || output_.strict ? findings() : "";
   return output_.strict ? "\nFAILED under --strict:\n" + findings() : "";
@@ -106,7 +106,8 @@ ExitStatus SweepResults::finish(const Console& console) const {
       return bad_input;
     }
   const auto has = [this](CaseOutcome outcome) {
-    return std::ranges::any_of(suites_, [outcome](const junit::Suite& suite) { return has_outcome(suite, outcome); });
+    return std::any_of(suites_.begin(), suites_.end(),
+                       [outcome](const junit::Suite& suite) { return has_outcome(suite, outcome); });
   };
   return has(CaseOutcome::error) ? bad_input : has(CaseOutcome::failure) ? expectation_failed : as_expected;
 }

@@ -78,7 +78,8 @@ Interval range_of(const Chart& chart) {
   }
   // On a scale that ends at its upper bound, no failure at all would look like many.
   const auto has_value = [](const Cell& cell) { return cell.estimate && cell.estimate->value != 0; };
-  if (chart.unit == MetricUnit::share && std::ranges::none_of(chart.cells, has_value)) range.high = 1;
+  if (chart.unit == MetricUnit::share && std::none_of(chart.cells.begin(), chart.cells.end(), has_value))
+    range.high = 1;
   return range;
 }
 

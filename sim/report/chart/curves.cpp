@@ -54,7 +54,8 @@ std::vector<float> column_places(const std::vector<double>& values, float left, 
   const auto places_on = [&](bool is_logarithmic) {
     const ChartScale scale(values.front(), values.back(), left, right, is_logarithmic);
     std::vector<float> places(values.size());
-    std::ranges::transform(values, places.begin(), [&scale](double value) { return static_cast<float>(scale(value)); });
+    std::transform(values.begin(), values.end(), places.begin(),
+                   [&scale](double value) { return static_cast<float>(scale(value)); });
     return places;
   };
   const bool is_geometric = values.size() > 2 && values.front() > 0 && values.back() >= 16 * values.front() &&
@@ -134,7 +135,8 @@ void paint_curves(const Chart& chart, const Area& area, const Canvas& canvas) {
   const ChartScale scale = value_scale(chart, bottom, area.top + legend_height(legend, em) + em * 0.6F);
   const std::vector<double> ticks = scale.ticks();
   std::vector<std::string> texts(ticks.size());
-  std::ranges::transform(ticks, texts.begin(), [&chart](double tick) { return value_text(tick, chart.unit); });
+  std::transform(ticks.begin(), ticks.end(), texts.begin(),
+                 [&chart](double tick) { return value_text(tick, chart.unit); });
   const float left = area.left + canvas.widest(texts, Face::small) + em * 0.4F;
   float free_below = area.bottom;
   for (std::size_t i = 0; i < ticks.size(); ++i) {

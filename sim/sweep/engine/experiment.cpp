@@ -18,7 +18,8 @@ std::vector<Variation> parameters_in_force(std::vector<Variation> parameters, co
   const auto of_file = static_cast<std::ptrdiff_t>(parameters.size());
   for (const Variation& variation : asked.vary) {
     const auto end = parameters.begin() + of_file;
-    if (const auto same = std::ranges::find(parameters.begin(), end, variation.pointer, &Variation::pointer);
+    if (const auto same =
+            std::find_if(parameters.begin(), end, [&](const auto& each) { return each.pointer == variation.pointer; });
         same != end)
       *same = variation;
     else
@@ -67,7 +68,7 @@ std::vector<std::size_t> points_beside(const std::vector<SweepPoint>& points, st
   std::vector<std::size_t> beside;
   for (std::size_t i = 0; i < points.size(); ++i)
     if ((beside.empty() || points[beside.back()].variant != points[i].variant) &&
-        std::ranges::equal(points[i].indices, points[point].indices, agrees))
+        std::equal(points[i].indices.begin(), points[i].indices.end(), points[point].indices.begin(), agrees))
       beside.push_back(i);
   return beside;
 }

@@ -37,7 +37,8 @@ std::optional<std::size_t> read_hit(const std::string& name, const JsonCursor& a
   std::vector<std::string> names;
   for (std::size_t hit = 0; hit < hits_in_use(); ++hit) {
     names.push_back(hit_name(hit));
-    std::ranges::replace(names.emplace_back(hit_title(hit)), ' ', '_');
+    std::string& title = names.emplace_back(hit_title(hit));
+    std::replace(title.begin(), title.end(), ' ', '_');
   }
   at.expected(R"(the name of a check, "data" or "any")", quote(name), suggest(name, names).value_or(""));
   return std::nullopt;
@@ -46,7 +47,7 @@ std::optional<std::size_t> read_hit(const std::string& name, const JsonCursor& a
 std::vector<std::size_t> read_hits(const std::optional<JsonCursor>& at) {
   std::vector<std::size_t> hits;
   for (const JsonCursor& name : each_of(at))
-    if (const auto hit = read_hit(label_of(name.value()), name); hit && std::ranges::count(hits, *hit) == 0)
+    if (const auto hit = read_hit(label_of(name.value()), name); hit && std::count(hits.begin(), hits.end(), *hit) == 0)
       hits.push_back(*hit);
   return hits;
 }
@@ -55,11 +56,12 @@ bool is_setting(const JsonCursor::Member& member) {
   const auto& [pointer, at] = member;
   if (!pointer.starts_with('/') || pointer.find('=') != std::string::npos) {
     std::string meant = '/' + pointer;
-    std::ranges::replace(meant, '.', '/');
+    std::replace(meant.begin(), meant.end(), '.', '/');
     if (at.is_object() && !at.value().empty()) meant += '/' + at.value().begin().key();
+    const std::vector<const Setting*> keys = keys_of(ObjectKind::scenario);
     const auto starts_it = [&meant](const Setting* key) { return covers('/' + std::string(key->name), meant); };
     at.expected(R"(a JSON pointer such as "/algorithm/ttl")", quote(pointer),
-                std::ranges::any_of(keys_of(ObjectKind::scenario), starts_it) ? meant : "");
+                std::any_of(keys.begin(), keys.end(), starts_it) ? meant : "");
   } else if (pointer == "/seed") {
     at.complain(R"(cannot vary: all points share their seeds, and "runs" says how many there are)");
   } else if (covers("/expect", pointer)) {
@@ -92,13 +94,15 @@ std::vector<Variation> read_selection(const std::optional<JsonCursor>& at, const
   for (const JsonCursor::Member& member : members_of(at, R"(an object such as {"/algorithm/ttl": "30s"})")) {
     std::optional<Variation> chosen = read_parameter(member);
     if (!chosen) continue;
-    const auto parameter = std::ranges::find(parameters, member.key, &Variation::pointer);
+    const auto parameter = std::find_if(parameters.begin(), parameters.end(),
+                                        [&](const auto& each) { return each.pointer == member.key; });
     if (parameter == parameters.end()) {
       member.value.complain(R"(is not one of "parameters")");
       continue;
     }
     for (const Json& value : chosen->values)
-      if (std::ranges::count(parameter->values, meaning_of(value), meaning_of) == 0)
+      if (std::none_of(parameter->values.begin(), parameter->values.end(),
+                       [&](const auto& each) { return meaning_of(each) == meaning_of(value); }))
         member.value.expected("one of the parameter's values", describe(value));
     selection.push_back(std::move(*chosen));
   }

@@ -164,7 +164,7 @@ std::string command_of(const SweepPlan& plan) {
   for (const Change& change : plan.changes) text += flag_of(change);
   const std::vector<Variation> of_file = experiment_of(plan).parameters;
   for (const Variation& variation : plan.vary)
-    if (std::ranges::count(of_file, variation.text, &Variation::text) == 0) text += " --vary " + shell_word(variation.text);
+    if (std::none_of(of_file.begin(), of_file.end(), [&](const auto& each) { return each.text == variation.text; })) text += " --vary " + shell_word(variation.text);
   for (const std::string& question : plan.questions) text += " --estimate " + shell_word(question);
   if (plan.until) text += " --until " + format_duration(*plan.until);
   if (plan.hit != any_check) text += " --check " + hit_name(plan.hit);

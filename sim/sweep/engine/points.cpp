@@ -55,9 +55,10 @@ class PointMaker {
     // An experiment's changes follow each variant's overrides. A plain sweep's are made already.
     for (const Change& change : plan.changes)
       if (plan.is_experiment() && change.pointer != variant_pointer && !covers("/experiment", change.pointer) &&
-          std::ranges::count(plan.vary, change.pointer, &Variation::pointer) == 0)
+          std::none_of(plan.vary.begin(), plan.vary.end(),
+                       [&](const auto& each) { return each.pointer == change.pointer; }))
         late_changes_.push_back(change);
-    locks_differ_ = has_variants_ || std::ranges::any_of(plan.vary, [](const Variation& variation) {
+    locks_differ_ = has_variants_ || std::any_of(plan.vary.begin(), plan.vary.end(), [](const Variation& variation) {
                       return covers(variation.pointer, "/algorithm/name") && variation.values.size() > 1;
                     });
   }
@@ -138,12 +139,15 @@ class PointMaker {
       for (const std::string& foreign : remove_foreign_settings(json)) {
         std::erase_if(point.changes, [&](const Change& change) { return covers(foreign, change.pointer); });
         const auto sets_it = [&](const Change& change) { return covers(change.pointer, foreign); };
-        if (before.contains(Json::json_pointer(foreign)) || std::ranges::any_of(point.changes, sets_it))
+        if (before.contains(Json::json_pointer(foreign)) ||
+            std::any_of(point.changes.begin(), point.changes.end(), sets_it))
           point.changes.push_back({foreign, nullptr});
-        if (std::ranges::count(point.not_applying, foreign) == 0) point.not_applying.push_back(foreign);
+        if (std::count(point.not_applying.begin(), point.not_applying.end(), foreign) == 0)
+          point.not_applying.push_back(foreign);
       }
     for (const Change& change : point.changes)
-      if (std::ranges::count(point.not_applying, change.pointer) == 0) used_.insert(change.pointer);
+      if (std::count(point.not_applying.begin(), point.not_applying.end(), change.pointer) == 0)
+        used_.insert(change.pointer);
     return problems;
   }
 
@@ -161,7 +165,7 @@ class PointMaker {
     std::vector<std::string> settings;
     for (std::size_t i = 0; i < plan_.vary.size(); ++i) {
       const auto hides_it = [&](const std::string& pointer) { return covers(pointer, plan_.vary[i].pointer); };
-      if (!plan_.is_experiment() || std::ranges::none_of(point.not_applying, hides_it)) {
+      if (!plan_.is_experiment() || std::none_of(point.not_applying.begin(), point.not_applying.end(), hides_it)) {
         settings.push_back(text_of(Change{plan_.vary[i].pointer, point.values[i]}));
         continue;
       }
@@ -172,7 +176,7 @@ class PointMaker {
     point.label = settings.empty() ? "the scenario" : fmt::to_string(fmt::join(settings, ", "));
     ReadResult made = problems.empty() ? read(json) : ReadResult{std::nullopt, problems};
     if (!made.scenario) {
-      if (plan_.is_experiment() && std::ranges::count(said_, made.problems) > 0) return;
+      if (plan_.is_experiment() && std::count(said_.begin(), said_.end(), made.problems) > 0) return;
       if (++wrong_points_ > problems_shown) return;
       std::string place = place_of(variant);
       if (!plan_.vary.empty()) place += fmt::format(", point {} of {} ({})", number + 1, combinations_, point.label);
@@ -190,12 +194,14 @@ class PointMaker {
   void refuse_unused_settings() {
     std::vector<std::string> pointers;
     for (const Change& change : late_changes_) pointers.push_back(change.pointer);
-    if (std::ranges::count(plan_.changes, variant_pointer, &Change::pointer) == 0)
+    if (std::none_of(plan_.changes.begin(), plan_.changes.end(),
+                     [&](const auto& each) { return each.pointer == variant_pointer; }))
       for (const Variation& variation : plan_.vary) pointers.push_back(variation.pointer);
     std::vector<Problem> problems;
     for (const std::string& pointer : pointers) {
       if (used_.contains(pointer)) continue;
-      const auto why = std::ranges::find(impossible_, pointer, &Problem::pointer);
+      const auto why = std::find_if(impossible_.begin(), impossible_.end(),
+                                    [&](const auto& each) { return each.pointer == pointer; });
       const char* reason =
           has_variants_ ? "applies to no variant: each lacks it or sets it itself" : "applies to none of these locks";
       problems.push_back(why != impossible_.end() ? *why : Problem{pointer, "", reason, ""});

@@ -97,7 +97,8 @@ void Tally::add(const Run& run, std::uint64_t replication, const std::vector<Num
   const auto outlives_its_lease = [&run](const Acquisition& one) {
     return one.why_ended == BeliefEnd::still_inside && one.granted && one.valid_to < run.trace.end();
   };
-  if (std::ranges::any_of(run.history.acquisitions(), outlives_its_lease)) ++cut_short;
+  const std::span<const Acquisition> attempts = run.history.acquisitions();
+  if (std::any_of(attempts.begin(), attempts.end(), outlives_its_lease)) ++cut_short;
 
   std::array<std::uint64_t, check_slots> hits{};
   for (const Violation& violation : run.violations) {
@@ -151,7 +152,7 @@ void Tally::add(const Run& run, std::uint64_t replication, const std::vector<Num
 void Tally::merge(const Tally& other) {
   if (runs == 0) unfired_faults = other.unfired_faults;
   if (other.runs > 0)
-    std::erase_if(unfired_faults, [&](std::uint64_t fault) { return !std::ranges::binary_search(other.unfired_faults, fault); });
+    std::erase_if(unfired_faults, [&](std::uint64_t fault) { return !std::binary_search(other.unfired_faults.begin(), other.unfired_faults.end(), fault); });
   runs += other.runs;
   cut_short += other.cut_short;
   unserved += other.unserved;

@@ -37,7 +37,9 @@ struct ParameterAxis {
     for (const Json& value : values)
       if (const std::optional<double> position = position_of(value, values.front())) positions.push_back(*position);
     const bool is_numeric = positions.size() == values.size();
-    if (is_numeric) std::ranges::stable_sort(order, {}, [&positions](std::size_t i) { return positions[i]; });
+    if (is_numeric)
+      std::stable_sort(order.begin(), order.end(),
+                       [&](const auto& a, const auto& b) { return positions[a] < positions[b]; });
     for (const std::size_t i : order) {
       axis.labels.push_back(value_label(values[i]));
       if (is_numeric) axis.positions.push_back(positions[i]);
@@ -63,8 +65,8 @@ class ChartMaker {
     }
     for (std::size_t point = 0; point < report.points.size(); ++point) {
       chart::Cell& cell = cells_.emplace_back(cell_at(point));
-      cell.colour =
-          static_cast<std::size_t>(std::ranges::find(variants_, report.points[point].variant) - variants_.begin());
+      cell.colour = static_cast<std::size_t>(
+          std::find(variants_.begin(), variants_.end(), report.points[point].variant) - variants_.begin());
       if (cell.estimate) blank_.darkest = std::max(blank_.darkest, std::fabs(cell.estimate->value));
     }
   }
@@ -120,7 +122,8 @@ class ChartMaker {
   /// The axis as it is, or with one place if it applies to none of these points.
   chart::Axis axis_for(const ParameterAxis& axis, const std::vector<std::size_t>& points) const {
     const auto applies = [&](std::size_t point) { return report_.points[point].has_parameter(axis.parameter); };
-    return std::ranges::any_of(points, applies) ? axis.axis : chart::Axis{axis.axis.title + " does not apply", {""}};
+    return std::any_of(points.begin(), points.end(), applies) ? axis.axis
+                                                              : chart::Axis{axis.axis.title + " does not apply", {""}};
   }
 
   std::vector<chart::Chart> heat_maps() const {
@@ -176,7 +179,8 @@ MeasuredFigure figure_of(const SweepReport& report, std::span<const Measure> mea
   for (const Measure& measure : measures)
     for (chart::Chart& chart : charts_of(report, measure)) {
       if (++count > charts_max) continue;
-      if (chart.form != chart::Form::bars && std::ranges::any_of(chart.cells, &chart::Cell::is_doubtful))
+      if (chart.form != chart::Form::bars &&
+          std::any_of(chart.cells.begin(), chart.cells.end(), [](const auto& each) { return each.is_doubtful; }))
         doubt = chart.form == chart::Form::curves ? " At a hollow dot" : " In a hatched cell";
       made.figure.charts.push_back(std::move(chart));
       made.measures.push_back(measure);

@@ -21,7 +21,8 @@ bool is_selected(const SweepPlan& plan, const SweepPoint& point, const std::vect
   for (const Variation& chosen : selection)
     for (std::size_t i = 0; i < plan.vary.size(); ++i)
       if (plan.vary[i].pointer == chosen.pointer && point.has_parameter(i) &&
-          std::ranges::count(chosen.values, meaning_of(point.values[i]), meaning_of) == 0)
+          std::none_of(chosen.values.begin(), chosen.values.end(),
+                       [&](const auto& each) { return meaning_of(each) == meaning_of(point.values[i]); }))
         return false;
   return true;
 }
@@ -34,7 +35,7 @@ std::string text_of(const ExperimentExpectation& expected, const SweepPlan& plan
                                                         : "probability of " + check + ' ' + expected.claim.text;
   for (const Variation& chosen : expected.at) {
     std::vector<std::string> labels(chosen.values.size());
-    std::ranges::transform(chosen.values, labels.begin(), value_label);
+    std::transform(chosen.values.begin(), chosen.values.end(), labels.begin(), value_label);
     text += fmt::format(" {} {} {}", &chosen == expected.at.data() ? "at" : "and",
                         title_of_setting(plan, chosen.pointer), fmt::join(labels, ", "));
   }
@@ -136,7 +137,8 @@ std::vector<Judged> judge(const SweepReport& report) {
           points.push_back(i);
       // The bounds are each point's last questions.
       const auto from_end =
-          file.bounds.end() - std::ranges::find(file.bounds, expected.bound, &ExperimentSpec::Question::text);
+          file.bounds.end() - std::find_if(file.bounds.begin(), file.bounds.end(),
+                                           [&](const auto& each) { return each.text == expected.bound; });
       const std::size_t question = report.points.front().questions.size() - static_cast<std::size_t>(from_end);
       Judged& judged = all.emplace_back(judge_points(report, points, expected, question));
       judged.text = (variant.empty() ? "" : variant + ": ") + text_of(expected, report.plan);
@@ -149,7 +151,9 @@ std::string summary_of(const std::vector<Judged>& judged) {
   std::vector<std::string> counts;
   for (const Outcome outcome :
        {Outcome::failed, Outcome::undecided, Outcome::not_exercised, Outcome::left_out, Outcome::held})
-    if (const auto count = std::ranges::count(judged, outcome, &Judged::outcome); count > 0)
+    if (const auto count =
+            std::count_if(judged.begin(), judged.end(), [&](const auto& each) { return each.outcome == outcome; });
+        count > 0)
       counts.push_back(fmt::format("{} {}", count, name_of(outcome)));
   return judged.empty() ? "" : fmt::format("Expectations: {}.", fmt::join(counts, ", "));
 }

@@ -15,15 +15,16 @@ namespace {
 
 Measure measure_of_question(const NumberQuestion& question, std::size_t index) {
   std::string title = question.metric;
-  std::ranges::replace_if(
-      title, [](char c) { return c == '_' || c == '.'; }, ' ');
+  std::replace_if(
+      title.begin(), title.end(), [](char c) { return c == '_' || c == '.'; }, ' ');
   title += question.text.substr(std::min(question.metric.size(), question.text.size()));
   if (question.bound) return {false, index, question.text, title, "share of runs", MetricUnit::share};
   return {false, index, question.text, title, "mean over runs", question.unit};
 }
 
 void add_once(std::vector<Measure>& measures, Measure measure) {
-  if (std::ranges::count(measures, measure.name, &Measure::name) == 0) measures.push_back(std::move(measure));
+  if (std::none_of(measures.begin(), measures.end(), [&](const auto& each) { return each.name == measure.name; }))
+    measures.push_back(std::move(measure));
 }
 
 /// "2.1 to 7.4 %": a unit that both ends have is written once.
@@ -84,7 +85,8 @@ std::string why_not_exercised(const SweepReport& report, std::size_t point, std:
   const std::size_t asked = hit == any_check ? static_cast<std::size_t>(Check::mutual_exclusion) : hit;
   const analysis::Basis basis{.observed = figures.observed, .asked = analysis::checks_named(hit_name(asked))};
   const std::vector<analysis::CheckVerdict> checks = analysis::verdict_of(report.points[point].scenario, basis).checks;
-  const bool has_held = std::ranges::count(checks, analysis::CheckStatus::held, &analysis::CheckVerdict::status) > 0;
+  const bool has_held = std::any_of(checks.begin(), checks.end(),
+                                    [&](const auto& each) { return each.status == analysis::CheckStatus::held; });
   return has_held || checks.empty() ? "" : checks.front().reason;
 }
 

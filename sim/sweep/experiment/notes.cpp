@@ -42,7 +42,8 @@ class Remarks {
 };
 
 bool is_finished(const SweepReport& report) {
-  return std::ranges::count(report.figures, Finished::no, &PointFigures::finished) == 0;
+  return std::none_of(report.figures.begin(), report.figures.end(),
+                      [&](const auto& each) { return each.finished == Finished::no; });
 }
 
 /// A variant or a parameter that changes nothing is usually a mistake in the file.
@@ -105,8 +106,8 @@ std::vector<std::string> caveats_of(const SweepReport& report) {
     if (figures.finished == Finished::no) continue;
     if (figures.acquisitions == 0 && !is_declared("no_grant")) remarks.add("no client acquired a lock in any run.", i);
     for (std::size_t fault = 0; fault < scenario.faults.size() && !is_declared("unfired_fault"); ++fault)
-      if (std::ranges::binary_search(figures.unfired_faults, fault) && scenario.faults[fault].probability > 0 &&
-          !is_declared("unfired_fault:" + scenario.faults[fault].name))
+      if (std::binary_search(figures.unfired_faults.begin(), figures.unfired_faults.end(), fault) &&
+          scenario.faults[fault].probability > 0 && !is_declared("unfired_fault:" + scenario.faults[fault].name))
         remarks.add(fmt::format("the fault /faults/{} never fired while a client was active.", fault), i);
     // Any run ends somewhere. It matters if most runs that could have failed ended first.
     const std::uint64_t overlaps = figures.checks[static_cast<std::size_t>(Check::mutual_exclusion)].runs;
@@ -139,7 +140,8 @@ std::vector<std::string> warnings_about_runs(const SweepReport& report, std::spa
         remarks.add("latency leaves out the acquires that never succeeded.", i);
     }
   remarks.append_to(warnings);
-  if (is_finished(report) && std::ranges::all_of(report.figures, &PointFigures::all_alike))
+  if (is_finished(report) &&
+      std::all_of(report.figures.begin(), report.figures.end(), [](const auto& each) { return each.all_alike; }))
     warnings.emplace_back("Every seed gave the same result, so these runs tested only one timing.");
   return warnings;
 }

@@ -22,15 +22,21 @@ std::string condition_for(const SweepReport& report, const Points& chosen, const
   for (std::size_t i = 0; i < report.plan.vary.size(); ++i) {
     std::set<Json> inside, outside;
     for (const std::size_t point : all)
-      (std::ranges::binary_search(chosen, point) ? inside : outside).insert(report.points[point].values[i]);
-    if (std::ranges::any_of(inside, [&](const Json& value) { return value.is_null() || outside.contains(value); }))
+      (std::binary_search(chosen.begin(), chosen.end(), point) ? inside : outside)
+          .insert(report.points[point].values[i]);
+    if (std::any_of(inside.begin(), inside.end(),
+                    [&](const Json& value) { return value.is_null() || outside.contains(value); }))
       continue;
     const std::string title = titles_of(report.plan)[i] + ' ';
     if (inside.size() == 1) return title + value_label(*inside.begin());
     const auto is_number = [](const Json& value) { return number_of(value).has_value(); };
-    if (!std::ranges::all_of(inside, is_number) || !std::ranges::all_of(outside, is_number)) continue;
-    const auto [low, high] = std::ranges::minmax_element(inside, {}, number_of);
-    const auto [other_low, other_high] = std::ranges::minmax_element(outside, {}, number_of);
+    if (!std::all_of(inside.begin(), inside.end(), is_number) ||
+        !std::all_of(outside.begin(), outside.end(), is_number))
+      continue;
+    const auto [low, high] = std::minmax_element(
+        inside.begin(), inside.end(), [&](const auto& a, const auto& b) { return number_of(a) < number_of(b); });
+    const auto [other_low, other_high] = std::minmax_element(
+        outside.begin(), outside.end(), [&](const auto& a, const auto& b) { return number_of(a) < number_of(b); });
     if (number_of(*other_high) < number_of(*low)) return title + value_label(*low) + " and above";
     if (number_of(*other_low) > number_of(*high)) return title + value_label(*high) + " and below";
   }
@@ -42,7 +48,7 @@ std::string range_words(const SweepReport& report, const Measure& measure, const
                         bool names_them) {
   Points points;
   for (const chart::Cell& cell : cells) points.push_back(cell.point);
-  std::ranges::sort(points);
+  std::sort(points.begin(), points.end());
   const std::string &least = cells.front().text, &most = cells.back().text;
   std::string text = least == most ? least : least + " to " + most;
   if (measure.is_check) text = cells.back().estimate.value_or(Estimate{}).value == 0 ? "in no run" : text + " of runs";
@@ -57,7 +63,8 @@ std::string title_of(const SweepReport& report) {
 }
 
 std::string method_of(const SweepReport& report) {
-  const auto [fewest, most] = std::ranges::minmax_element(report.figures, {}, &PointFigures::runs);
+  const auto [fewest, most] = std::minmax_element(report.figures.begin(), report.figures.end(),
+                                                  [&](const auto& a, const auto& b) { return a.runs < b.runs; });
   std::optional<Duration> length = length_of_run(report.points.front().scenario, report.plan.until);
   for (const SweepPoint& point : report.points)
     if (length != length_of_run(point.scenario, report.plan.until)) length.reset();
@@ -124,12 +131,13 @@ std::string answer_about(const SweepReport& report, const Measure& measure) {
     else if (report.figures[point].runs > 0)
       untested.push_back(point);
   }
-  std::ranges::stable_sort(cells, {}, [&](const chart::Cell& cell) { return estimate(cell).value; });
+  std::stable_sort(cells.begin(), cells.end(),
+                   [&](const auto& a, const auto& b) { return estimate(a).value < estimate(b).value; });
   std::string text;
   if (!cells.empty()) {
     // The lowest group has no violation, or intervals that overlap the lowest one: chance could explain their order.
     const Estimate least = estimate(cells.front()), most = estimate(cells.back());
-    const auto rest = std::ranges::find_if(cells, [&](const chart::Cell& cell) {
+    const auto rest = std::find_if(cells.begin(), cells.end(), [&](const chart::Cell& cell) {
       return measure.is_check && least.value == 0 ? estimate(cell).value > 0
                                                   : estimate(cell).interval.low > least.interval.high;
     });

@@ -119,7 +119,9 @@ std::string example_command(const SweepReport& report, const std::vector<Measure
     if (!measure.is_check || !report.seen(measure.index)) continue;
     const auto hits = [&measure](const PointFigures& point) { return point.checks[measure.index].runs; };
     const auto worst =
-        static_cast<std::size_t>(std::ranges::max_element(report.figures, {}, hits) - report.figures.begin());
+        static_cast<std::size_t>(std::max_element(report.figures.begin(), report.figures.end(),
+                                                  [&](const auto& a, const auto& b) { return hits(a) < hits(b); }) -
+                                 report.figures.begin());
     return fmt::format(
         "A run with {}:\n  {}", measure.title,
         replay_command(report.plan, report.points[worst], experiment::example_of(report, worst, measure)));
@@ -128,7 +130,7 @@ std::string example_command(const SweepReport& report, const std::vector<Measure
 }
 
 std::string escaped_table(std::string_view caption, ResultTable table) {
-  for (std::vector<std::string>& row : table.rows) std::ranges::transform(row, row.begin(), escaped);
+  for (std::vector<std::string>& row : table.rows) std::transform(row.begin(), row.end(), row.begin(), escaped);
   return html_table(caption, table.titles, table.rows, table.words);
 }
 

@@ -51,7 +51,7 @@ void add_experiment(const SweepReport& report, std::size_t point, const std::vec
       line["checks"][hit_name(check)]["exercised"] = experiment::why_not_exercised(report, point, check).empty();
   line["expectations"] = Json::array();
   for (const experiment::Judged& one : judged)
-    if (std::ranges::binary_search(one.points, point))
+    if (std::binary_search(one.points.begin(), one.points.end(), point))
       line["expectations"].push_back({{"text", one.text}, {"result", name_of(one.outcome)}, {"found", one.found}});
 }
 
