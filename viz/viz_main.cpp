@@ -205,8 +205,8 @@ int lockstep::viz::viewer_main(int argc, char** argv) {
   app.add_option("--view,--open", options.shot.view, "Open a saved view file")->type_name("FILE");
   app.add_option("--real", options.real, "Compare with this real run of the scenario, from lockstep confirm --out")
       ->type_name("FILE");
-  add_variant_option(app, options.run.with);
   app.add_option("--with", options.run.with, "Override a setting, such as /algorithm/ttl=5s; may be repeated")->type_name("/POINTER=VALUE")->allow_extra_args(false);
+  add_variant_option(app, options.run.with);
   app.add_option("--seed", options.run.seed, "Show the run with this seed")->type_name("N");
   app.add_option("--theme", options.theme, "dark or light")->type_name("NAME");
   app.add_option("--font", options.shot.font, "A font file to use instead of Inter")->type_name("FILE");

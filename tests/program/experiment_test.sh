@@ -41,6 +41,11 @@ says text "2 left out, 1 held"
 sweep 1 folder/good.json --with /algorithm/ttl=10s
 says text "sometimes data corrupted: found in none of 50 runs"
 
+# The answer draws no line between points whose intervals overlap.
+write slope.json '"parameters": {"/algorithm/ttl": "2s..4s/200ms"}, "checks": ["two_holders"]'
+sweep 0 slope.json
+says text "Two holders: from "
+
 # Too few runs establish no bound.
 write bound.json '"parameters": {"/algorithm/ttl": ["30s"]}, "expect": {"probability": {"data": "< 1%"}}'
 sweep 1 bound.json

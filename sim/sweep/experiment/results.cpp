@@ -135,18 +135,22 @@ std::string answer_about(const SweepReport& report, const Measure& measure) {
                    [&](const auto& a, const auto& b) { return estimate(a).value < estimate(b).value; });
   std::string text;
   if (!cells.empty()) {
-    // The lowest group has no violation, or intervals that overlap the lowest one: chance could explain their order.
+    // The lowest group has no violation, or ends at a gap between intervals: chance could explain any other split.
     const Estimate least = estimate(cells.front()), most = estimate(cells.back());
-    const auto rest = std::find_if(cells.begin(), cells.end(), [&](const chart::Cell& cell) {
-      return measure.is_check && least.value == 0 ? estimate(cell).value > 0
-                                                  : estimate(cell).interval.low > least.interval.high;
-    });
-    text = range_words(report, measure, {cells.begin(), rest},
-                       !measure.is_check || most.value > 0 || cells.size() < report.points.size());
+    const bool has_zero = measure.is_check && least.value == 0;
+    auto rest = cells.begin();
+    for (double high = least.interval.high; rest != cells.end(); high = std::max(high, estimate(*rest++).interval.high))
+      if (has_zero ? estimate(*rest).value > 0 : estimate(*rest).interval.low > high) break;
+    const bool is_all = cells.size() == report.points.size();
     if (rest != cells.end()) {
-      const bool names_them =
-          report.plan.vary.empty() || cells.size() < report.points.size() || rest + 1 == cells.end();
-      text += (names_them ? "; " : "; otherwise ") + range_words(report, measure, {rest, cells.end()}, names_them);
+      const bool names_them = report.plan.vary.empty() || !is_all || rest + 1 == cells.end();
+      text = range_words(report, measure, {cells.begin(), rest}, true) + (names_them ? "; " : "; otherwise ") +
+             range_words(report, measure, {rest, cells.end()}, names_them);
+    } else if (most.interval.low > least.interval.high) {
+      text = "from " + range_words(report, measure, {cells.front()}, true) + " to " +
+             range_words(report, measure, {cells.back()}, true);
+    } else {
+      text = range_words(report, measure, cells, !has_zero || !is_all);
     }
     if (cells.front().text != cells.back().text && most.interval.low <= least.interval.high)
       text += ". The intervals overlap";
