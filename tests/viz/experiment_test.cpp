@@ -101,7 +101,7 @@ struct Researcher : Viewer {
 };
 
 TEST_CASE("experiments that random clicks make show the numbers of lockstep sweep") {
-  std::mt19937 random(75);
+  std::mt19937 random(75);  // NOLINT(bugprone-random-generator-seed): the same clicks in every run
   const auto any_of = [&random](const std::vector<std::string>& all) { return all[random() % all.size()]; };
   int mixed = 0;
   Researcher user;
@@ -231,7 +231,8 @@ TEST_CASE("the form's variants of any scenario are valid, and keep its TTL and f
     CHECK_FALSE(variants.empty());
     file["experiment"]["variants"] = variants;
     const PlannedExperiment planned = plan_experiment(file, path);
-    CHECK(planned.problems == std::vector<std::string>());
+    CAPTURE(planned.problems);
+    CHECK(planned.problems.empty());
     for (const SweepPoint& point : planned.points) {
       const Json variant = editors_form(values_of_point(planned.plan, point), path);
       CHECK(variant.value("faults", Json()).size() == written.value("faults", Json()).size());

@@ -191,7 +191,7 @@ void ExperimentForm::draw_settings(Ui& ui) {
   if (button(ui, "experiment/form/add-setting", "Another setting\u2026")) ui.ask("experiment.vary");
 }
 
-void ExperimentForm::draw_randomness(Ui& ui) const {
+void ExperimentForm::draw_randomness(const Json& file, Ui& ui) const {
   if (scenario_.is_null()) return;
   ui.heading("Random in each run");
   ToggleRow toggles(ui);
@@ -199,7 +199,7 @@ void ExperimentForm::draw_randomness(Ui& ui) const {
     if (toggles.add(in_form("random", kind.name), std::string(kind.label), has_randomness(scenario_, kind.name),
                     kind.hint))
       ui.ask("experiment.random", std::string(kind.name));
-  const Json faults = scenario_.value("faults", Json::array());
+  const Json faults = file.value("faults", Json::array());
   if (!faults.empty()) ui.heading("Faults");
   for (std::size_t i = 0; i < faults.size(); ++i)
     if (removable_line(ui, in_form("fault", std::to_string(i)), fault_line(faults[i]), compact_text(faults[i])))
@@ -213,7 +213,7 @@ void ExperimentForm::draw(const ExperimentDesk& desk, Ui& ui) {
   ImGui::PushStyleVar(ImGuiStyleVar_FramePadding, {ui.em(0.4F), ui.em(0.2F)});
   draw_locks(desk.file(), ui);
   draw_settings(ui);
-  draw_randomness(ui);
+  draw_randomness(desk.file(), ui);
   draw_measure_choices(desk.file(), ui);
   draw_run_choices(desk.file(), ui);
   ui.heading("Title");

@@ -22,7 +22,7 @@ class ExperimentForm {
   void draw_locks(const Json& file, Ui& ui) const;
   void draw_varied(const Varied& varied, Ui& ui);
   void draw_settings(Ui& ui);
-  void draw_randomness(Ui& ui) const;
+  void draw_randomness(const Json& file, Ui& ui) const;
   /// The new text, once the user has left the field.
   std::optional<std::string> text_field(const std::string& name, const std::string& text, Ui& ui);
 

@@ -34,11 +34,15 @@ static void draw_start_bar(Ui& ui, const Area& area, bool has_two_rows) {
        {"start/choose", "choose.open", "Choose a TTL", "How many jobs a month run twice?"},
        {"start/test", "lua.new", "Test a lock", "Write it in Lua, and find a failure.", "panel.lab"}}};
   const float columns = has_two_rows ? 3 : 5, high = area.height() / (has_two_rows ? 2.0F : 1.0F);
-  const float gap = high / 10, wide = (area.width() - (columns + 1) * gap) / columns;
+  const float gap = high / 10;
+  float wide = (area.width() - (columns + 1) * gap) / columns;
   Sheet sheet;
   Point at{area.left + gap, area.top};
   for (const Way& way : ways) {
-    if (at.x + wide > area.right) at = {area.left + gap, at.y + high};
+    if (at.x + wide > area.right) {
+      at = {area.left + gap, at.y + high};
+      wide = (area.width() - 3 * gap) / 2;
+    }
     const Area card{at.x, at.y + gap / 2, at.x + wide, at.y + high - gap};
     at.x += wide + gap;
     ImGui::SetCursorScreenPos({card.left, card.top});
