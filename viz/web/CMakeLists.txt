@@ -2,9 +2,11 @@
 add_executable(lockstep-web choose_exports.cpp course_exports.cpp exports.cpp lock_exports.cpp page.cpp tasks.cpp)
 target_link_libraries(lockstep-web PRIVATE lockstep::viz)
 lockstep_optimise(-O2 lockstep-web)
-# For a smaller download. The time of a frame goes into the pictures, and not into these.
-lockstep_optimise(-Oz lockstep_viz lockstep_viz_lab)
-set_target_properties(lockstep_viz lockstep_viz_lab PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)  # they have another level
+# For a smaller download. The time of a frame goes into the pictures, that of a run into the simulator, and neither
+# into these.
+set(compact lockstep_viz lockstep_viz_lab lockstep_choose lockstep_experiment lockstep_report lockstep_teach)
+lockstep_optimise(-Oz ${compact})
+set_target_properties(${compact} PROPERTIES DISABLE_PRECOMPILE_HEADERS ON)  # they have another level
 
 set(exports)
 foreach(file exports.cpp course_exports.cpp choose_exports.cpp lock_exports.cpp)
