@@ -68,6 +68,10 @@ set_source_files_properties(viz/oracle/truth.cpp teach/schedule/network_truth.cp
 if(LOCKSTEP_HAS_IMGUI)
   lockstep_tests(viz LINKS lockstep::viz lockstep::other_commands)
   file(MAKE_DIRECTORY ${CMAKE_BINARY_DIR}/pictures)
+  add_test(NAME "viz: view passes on --variant together with --with"
+           COMMAND lockstep view ${PROJECT_SOURCE_DIR}/experiments/locks-compared.json --variant Redlok --with /duration=9s)
+  set_tests_properties("viz: view passes on --variant together with --with" PROPERTIES PASS_REGULAR_EXPRESSION "did you mean"
+                       TIMEOUT 60)
   target_compile_definitions(test-viz PRIVATE LOCKSTEP_ARTEFACTS="${CMAKE_BINARY_DIR}/pictures")
   # OpenGL draws what the rasteriser draws, and the real window works; each where there is what it takes.
   find_package(OpenGL QUIET COMPONENTS EGL OpenGL)

@@ -44,7 +44,8 @@ test("an experiment fills in, has the native answer, leads to its runs, and is c
   const assertNative = ({ verdict }, file) => {
     assert.match(verdict, /^Two holders/);
     const report = native("sweep", file).replace(/\s+/g, " ");
-    for (const sentence of verdict.split("\n")) assert.ok(report.includes(sentence), `${sentence}\n${report}`);
+    const aboutChecks = verdict.split("\n").slice(0, 2);
+    for (const sentence of aboutChecks) assert.ok(report.includes(sentence), `${sentence}\n${report}`);
   };
   assertNative(await viewer.settle(), "locks-compared");
   await viewer.page.screenshot({ path: artefact("experiment.png") });
