@@ -76,7 +76,7 @@ struct Work {
   ExportRun export_run = nullptr;  ///< if there is a format
   std::size_t jobs_each = 1;  ///< threads for the many runs that a "probability" takes
   std::function<bool()> is_interrupted;
-  bool finds_cause = false;
+  bool finds_cause = false, is_strict = false;
   std::optional<Json> values;  ///< of the one scenario of a full report, with the changes of --with
 
   void apply_exercise(const Scenario& scenario, const Run& run, FinishedRun& finished) const {
@@ -98,6 +98,9 @@ struct Work {
     if (format) finished.exported = export_run(scenario, run, *format, picture::Occasion::page);
     for (JudgedExpectation& judged : judge_probabilities(scenario, options, jobs_each, is_interrupted, finished.summary.caveats))
       finished.summary.expectations.push_back(std::move(judged));
+    if (is_strict && finished.summary.expectations.empty() && !ignores_experiment(finished.summary))
+      finished.summary.caveats.push_back(
+          analysis::caveat_about(scenario, CaveatKind::no_expectation, "", "it expects nothing, so no violation makes it fail"));
     finished.summary.wall_s = stopwatch.seconds();
     return finished;
   } catch (const RunError& error) {
@@ -157,10 +160,8 @@ class Printer {
     for (const analysis::Caveat& caveat : summary.caveats)
       if (!caveat.is_intended || options_.details)
         (options_.strict && !caveat.is_intended ? failures_ : caveats_).push_back(plain(summary.name + ": " + caveat_line(caveat)));
-    if (std::count(summary.warnings.begin(), summary.warnings.end(), experiment_note) > 0)
+    if (ignores_experiment(summary))
       caveats_.push_back(plain(fmt::format("{}: {}", summary.name, experiment_note)));
-    else if (options_.strict && summary.expectations.empty())
-      caveats_.push_back(plain(summary.name + ": it expects nothing, so no violation makes it fail"));
     hint_.consider(summary);
     if (options_.json) {
       console_.out << json_line(summary, report_) << "\n";
@@ -273,6 +274,7 @@ int run_command(const RunCommandOptions& options, const CommandContext& context)
   work->options = parsed.options;
   work->options.records_details = !options.trace.empty();
   work->jobs_each = scenarios->size() == 1 ? jobs : 1;
+  work->is_strict = options.strict;
   work->is_interrupted = context.is_interrupted;
   work->export_run = context.export_run;
   if (!options.trace.empty()) {

@@ -3,6 +3,7 @@
 
 #include "sim/analysis/caveats.hpp"
 #include "sim/report/summary.hpp"
+#include "sim/scenario/format/experiment_keys.hpp"
 
 namespace lockstep {
 
@@ -10,6 +11,10 @@ inline std::vector<analysis::Caveat> unintended_caveats(const Summary& summary) 
   std::vector<analysis::Caveat> caveats = summary.caveats;
   std::erase_if(caveats, [](const analysis::Caveat& one) { return one.is_intended; });
   return caveats;
+}
+
+inline bool ignores_experiment(const Summary& summary) {
+  return std::count(summary.warnings.begin(), summary.warnings.end(), experiment_note) > 0;
 }
 
 /// bob never acquired "job" ["never_acquired:bob"]

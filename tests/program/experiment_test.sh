@@ -58,6 +58,12 @@ sweep 1 bound.json
 write short.json '"expect": {"never": ["lease_overlap"]}'
 sweep 1 short.json --with /faults/0/for=50s --strict
 says text "longer runs may corrupt the data"
+sweep 1 short.json --with /faults/0/for/uniform/1=80s --strict
+says text "≥ "
+sweep 0 short.json --with /faults/0/for=50s --check data
+says text "Data corrupted: not exercised"
+status 1 "$lockstep" run short.json --with /experiment=null --strict
+says out no_expectation
 sweep 1 short.json --with /faults/0/for=50s --with /algorithm/ttl=45s --strict
 says text "some client never got the lock"
 sed 's/"duration"/"expect": {"caveats": ["ends_too_soon"]}, &/' short.json >declared.json

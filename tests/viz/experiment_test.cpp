@@ -197,6 +197,17 @@ TEST_CASE("edits, links, views and drafts keep an experiment as its author wrote
   }
 }
 
+TEST_CASE("a saved experiment expects what it showed, in runs that are long enough for its faults") {
+  Researcher user("redlock-pause-after-check");
+  user.push("experiment");
+  user.choose("runs/50");
+  user.choose("random/lengths");
+  const Json variants = user.save("guarded.json")["experiment"]["variants"];
+  CHECK(variants.at("redlock").at("expect") == Json::parse(R"({"sometimes": ["mutual_exclusion", "data"]})"));
+  CHECK(variants.at("redlock + fencing").at("expect").at("never") == Json::array({"data"}));
+  CHECK(printed_json({"sweep", artefact("guarded.json")}).at(0).at("caveats").empty());
+}
+
 TEST_CASE("a variant stays true to its name when the scenario's lock is edited") {
   Researcher user("gc-pause");
   user.push("experiment");

@@ -135,4 +135,12 @@ Json authors_form(const Json& filed, const Json& original, const Json& edited, c
   return merged;
 }
 
+void add_missing_expectations(Json& experiment, const Json& by_variant) {
+  if (!experiment.is_object() || experiment.contains("expect")) return;
+  for (const auto& [name, expect] : by_variant.items()) {
+    const Json::json_pointer owner = name.empty() ? Json::json_pointer() : Json::json_pointer("/variants") / name;
+    if (!expect.empty() && experiment.contains(owner)) experiment[owner].emplace("expect", Json(expect));
+  }
+}
+
 }  // namespace lockstep::viz

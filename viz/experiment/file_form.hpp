@@ -27,4 +27,7 @@ Json short_form(Json edited, const std::string& file);
 /// lesson and exercise.
 Json authors_form(const Json& filed, const Json& original, const Json& edited, const std::string& file);
 
+/// Gives each variant about which the experiment expects nothing its entry of `by_variant`.
+void add_missing_expectations(Json& experiment, const Json& by_variant);
+
 }  // namespace lockstep::viz

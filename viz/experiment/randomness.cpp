@@ -61,10 +61,12 @@ void spread_times(Json& scenario, std::string_view kind, bool is_on) {
   const auto length_of = [](const Json& text) {
     return parse_duration(text.get<std::string>()).value.value_or(Duration(0));
   };
+  Duration later{0};
   for (const Json::json_pointer& at : timed_objects(scenario, kind)) {
     const Json time = scenario[at].value(key, Json("0s"));
     if (is_on && time.is_string()) {
       const Duration fixed = length_of(time);
+      later = std::max(later, is_start ? lease : fixed);
       scenario[at][key] = {
           {"uniform", Json::array({is_start ? time : "0s", format_duration(fixed + (is_start ? lease : fixed))})}};
     } else if (!is_on && time.contains("uniform")) {
@@ -72,6 +74,8 @@ void spread_times(Json& scenario, std::string_view kind, bool is_on) {
       scenario[at][key] = format_duration(is_start ? low : (low + high) / 2);
     }
   }
+  // What ended within the run still does.
+  if (later > Duration(0)) scenario["duration"] = format_duration(run_length(scenario) + later);
 }
 
 }  // namespace

@@ -29,6 +29,7 @@ void ResultsView::pump(Model& model, const ExperimentDesk& desk) {
     measures_ = desk.measures(model);
     figure_ = {};
     answers_.clear();
+    observed_ = nullptr;
     painted_for_.clear();
     if (results_) {
       const SweepReport& report = results_->report;
@@ -36,6 +37,8 @@ void ResultsView::pump(Model& model, const ExperimentDesk& desk) {
       chosen_ = experiment::chosen_measures(report);
       for (const experiment::Measure& measure : measures_)
         answers_.push_back(experiment::answer_about(report, measure));
+      for (const std::string& variant : experiment::variant_names(report))
+        if (report.incomplete.empty()) observed_[variant] = experiment::observed_expectations(report, variant);
       judged_ = experiment::judge(report);
       std::stable_sort(judged_.begin(), judged_.end(),
                        [](const auto& a, const auto& b) { return a.outcome > b.outcome; });
@@ -46,6 +49,7 @@ void ResultsView::pump(Model& model, const ExperimentDesk& desk) {
         std::erase(notes_, in_footnote);
     }
   }
+  model.observed_expectations = observed_;
   model.answer = desk.runner().problems() + fmt::to_string(fmt::join(answers_, "\n"));
 }
 

@@ -27,6 +27,7 @@ class ResultsView {
   void draw_remarks(Ui& ui) const;
 
   ResultsPtr results_;
+  Json observed_;
   std::string chart_, lesson_;
   std::vector<experiment::Measure> chosen_, measures_;
   std::vector<std::string> answers_, notes_;

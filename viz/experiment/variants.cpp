@@ -267,8 +267,13 @@ Json experiment_after_edit(const Json& before, const Json& after, const std::str
   const VariantMaker old_maker(before, file), maker(next, file);
   const Json variants = experiment_part(next, "variants");
   for (const auto& variant : variants.items()) {
-    if (!variant.value().is_object() || old_maker.make(variant.key()).overrides != variant.value()) continue;
-    if (MadeVariant made = maker.make(variant.key()); made.problem.empty())
+    const auto made_by = [&variant](const VariantMaker& one) {
+      MadeVariant made = one.make(variant.key());
+      if (variant.value().contains("expect")) made.overrides["expect"] = variant.value()["expect"];
+      return made;
+    };
+    if (const MadeVariant old = made_by(old_maker); !old.problem.empty() || old.overrides != variant.value()) continue;
+    if (MadeVariant made = made_by(maker); made.problem.empty())
       experiment["variants"][variant.key()] = std::move(made.overrides);
     else
       experiment["variants"].erase(variant.key());

@@ -3,6 +3,7 @@
 #include "sim/scenario/format/write.hpp"
 #include "viz/editor/process_edits.hpp"
 #include "viz/editor/saved_forms.hpp"
+#include "viz/experiment/file_form.hpp"
 #include "viz/lab/view_file.hpp"
 #include "viz/panels/lab_panels.hpp"
 #include "viz/shell/palette.hpp"
@@ -39,8 +40,9 @@ const Json& linked_scenario(const Model& model, const LabDesk& lab) {
 }
 
 /// `saved`: what would be saved without an experiment. Its expectations count only where the author had some.
-RenewedScenario saved_experiment(const LabDesk& lab, const RenewedScenario& saved) {
+RenewedScenario saved_experiment(const Model& model, const LabDesk& lab, const RenewedScenario& saved) {
   Json json = lab.file_form(lab.branches().json());
+  if (model.screen == Screen::experiment) add_missing_expectations(json["experiment"], model.observed_expectations);
   if (!json.contains("expect") || changes_between(lab.branches().root(), lab.branches().json()) == 0) return {json};
   json["expect"] = saved.json.value("expect", Json::object());
   return {json, saved.note};
@@ -81,7 +83,7 @@ void save_scenario(Model& model, LabDesk& lab, const std::string& file) {
     saved = with_renewed_expectations(without_old_text(lab.branches().root(), saved.json), (run != nullptr ? *run : *model.recording).scenario,
                                       run != nullptr && !is_cut_short(*run) ? &run->run : nullptr);
   }
-  if (lab.branches().json().contains("experiment")) saved = saved_experiment(lab, saved);
+  if (lab.branches().json().contains("experiment")) saved = saved_experiment(model, lab, saved);
   const std::string path = file.empty() ? default_save_path(model, lab) : file;
   model.wishes.push_back({Wish::Action::save_text, path, file_text(saved.json), saved.note});
   lab.note_saved(path);

@@ -73,6 +73,7 @@ struct Model {
   std::vector<RecordingPtr> compared;           ///< those of Screen::runs
   std::string chart;                            ///< the check or metric of Screen::experiment; empty: those of the file
   std::string answer;                           ///< what those two screens say first
+  Json observed_expectations;                   ///< of that experiment, by variant; null until all its runs are done
   bool is_visiting = false;                     ///< the run is one of `compared`, and the open file is set aside
 
   // Where the reader is.

@@ -44,6 +44,7 @@ std::string junit_xml(const std::vector<Summary>& summaries, const std::string& 
       suite.cases.push_back({one.text, one.held ? junit::Case::Outcome::pass : junit::Case::Outcome::failure,
                              "expected " + one.text + ", but " + one.found,
                              one.found + "\n" + replay_command_of(summary, changes), "expectation"});
+    if (ignores_experiment(summary)) suite.cases.push_back({"experiment", junit::Case::Outcome::skipped, std::string(experiment_note)});
     // A scenario that expects nothing has at least run.
     if (suite.cases.empty()) suite.cases.push_back({"runs"});
     add_caveat_cases(suite, summary, changes);

@@ -73,7 +73,9 @@ void paint_heat_map(const Chart& chart, const Area& area, const Canvas& canvas) 
       const Colour ink = value == 0 ? look.quiet : picture::Look::ink_on(colour);
       canvas.out.sheet.fill(box, colour);
       if (cell.is_doubtful || !cell.estimate) canvas.out.sheet.hatch(box, look.faint.faded(0.4), em / 2);
-      if (has_values) canvas.label({x, y - (has_intervals ? em * 0.45F : 0)}, cell.text, Anchor::middle, face, ink);
+      if (has_values)
+        canvas.label({x, y - (has_intervals ? em * 0.45F : 0)}, cell.is_doubtful ? "?" : cell.text, Anchor::middle,
+                     face, ink);
       if (has_intervals) canvas.label({x, y + em * 0.55F}, cell.interval, Anchor::middle, Face::small, ink);
       canvas.mark(whole, cell);
     }

@@ -21,7 +21,8 @@ enum class CaveatKind : std::uint8_t {
   expired_lease,
   store_timeout,
   ineffective_setting,
-  unused_choices
+  unused_choices,
+  no_expectation
 };
 
 struct CaveatWord {
@@ -33,7 +34,7 @@ struct CaveatWord {
 inline constexpr std::string_view check_subject = "CHECK";
 
 /// By CaveatKind.
-inline constexpr std::array<CaveatWord, 14> caveat_words = {{
+inline constexpr std::array<CaveatWord, 15> caveat_words = {{
     {"not_exercised", check_subject, "the run could not have violated a check of `never`"},
     {"inconclusive", check_subject, "a `probability` held, but its runs could not have violated the check"},
     {"unfired_fault", "FAULT", "a fault never fired"},
@@ -50,6 +51,7 @@ inline constexpr std::array<CaveatWord, 14> caveat_words = {{
     {"ineffective_setting", "OPTION",
      "the server rejects or replaces an option of the lock, or a renewal comes after the TTL"},
     {"unused_choices", "", "the run did not use all of its `choices`"},
+    {"no_expectation", "", "only with `--strict`: the file has neither an expectation nor an experiment"},
 }};
 
 inline std::string_view name_of(CaveatKind kind) { return caveat_words.at(static_cast<std::size_t>(kind)).name; }

@@ -94,11 +94,6 @@ void Tally::add(const Run& run, std::uint64_t replication, const std::vector<Num
   const analysis::Observations seen(run);
   observed.merge(seen);
   if (seen.has(analysis::Observation::unserved_client)) ++unserved;
-  const auto outlives_its_lease = [&run](const Acquisition& one) {
-    return one.why_ended == BeliefEnd::still_inside && one.granted && one.valid_to < run.trace.end();
-  };
-  const std::span<const Acquisition> attempts = run.history.acquisitions();
-  if (std::any_of(attempts.begin(), attempts.end(), outlives_its_lease)) ++cut_short;
 
   std::array<std::uint64_t, check_slots> hits{};
   for (const Violation& violation : run.violations) {
@@ -106,6 +101,11 @@ void Tally::add(const Run& run, std::uint64_t replication, const std::vector<Num
     ++hits[any_check];
   }
   hits[data_check] = times_data_suffered(run);
+  const auto outlives_its_lease = [&run](const Acquisition& one) {
+    return one.why_ended == BeliefEnd::still_inside && one.granted && one.valid_to < run.trace.end();
+  };
+  const std::span<const Acquisition> attempts = run.history.acquisitions();
+  if (hits[data_check] == 0 && std::any_of(attempts.begin(), attempts.end(), outlives_its_lease)) ++cut_short;
   for (std::size_t i = 0; i < hits_in_use(); ++i) count(checks[i], hits[i], measures.acquisitions, replication);
 
   acquisitions += measures.acquisitions;

@@ -91,7 +91,7 @@ struct Tally {
   std::uint64_t lowest_outcome = UINT64_MAX, highest_outcome = 0;
   analysis::Observations observed{};
   std::vector<std::uint64_t> unfired_faults{};  ///< indices of those that fired in none of the runs, rising
-  std::uint64_t cut_short = 0;  ///< runs that ended with a holder in the critical section after its lease
+  std::uint64_t cut_short = 0;  ///< runs that ended with intact data, and an expired holder in the critical section
   std::uint64_t unserved = 0;   ///< runs in which a client tried, and never got a lock
 
   void add(const Run& run, std::uint64_t replication, const std::vector<NumberQuestion>& questions = {},

@@ -147,6 +147,20 @@ std::vector<Judged> judge(const SweepReport& report) {
   return all;
 }
 
+Json observed_expectations(const SweepReport& report, const std::string& variant) {
+  Json expect = Json::object();
+  for (const Measure& measure : chosen_measures(report)) {
+    bool is_violated = false, is_exercised = false;
+    for (std::size_t i = 0; i < report.points.size() && measure.is_check; ++i) {
+      if (report.points[i].variant != variant) continue;
+      is_violated |= report.figures[i].checks[measure.index].runs > 0;
+      is_exercised |= why_not_exercised(report, i, measure.index).empty();
+    }
+    if (is_exercised) expect[is_violated ? "sometimes" : "never"].push_back(measure.name);
+  }
+  return expect;
+}
+
 std::string summary_of(const std::vector<Judged>& judged) {
   std::vector<std::string> counts;
   for (const Outcome outcome :

@@ -29,6 +29,9 @@ std::string_view name_of(Judged::Outcome outcome);
 
 std::vector<Judged> judge(const SweepReport& report);
 
+/// An "expect" that the runs of a variant meet: never each chosen check that held, sometimes each that was violated.
+Json observed_expectations(const SweepReport& report, const std::string& variant);
+
 /// "Expectations: 1 failed, 3 held."; empty if there is none.
 std::string summary_of(const std::vector<Judged>& judged);
 

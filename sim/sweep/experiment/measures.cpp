@@ -4,8 +4,10 @@
 
 #include <algorithm>
 
+#include "sim/check/conclusion.hpp"
 #include "sim/report/table.hpp"
 #include "sim/sweep/engine/answer.hpp"
+#include "sim/sweep/engine/assumptions.hpp"
 #include "sim/sweep/engine/chart_text.hpp"
 #include "sim/sweep/engine/experiment_file.hpp"
 #include "sim/sweep/engine/place_words.hpp"
@@ -20,6 +22,14 @@ Measure measure_of_question(const NumberQuestion& question, std::size_t index) {
   title += question.text.substr(std::min(question.metric.size(), question.text.size()));
   if (question.bound) return {false, index, question.text, title, "share of runs", MetricUnit::share};
   return {false, index, question.text, title, "mean over runs", question.unit};
+}
+
+bool is_data_check(std::size_t hit) {
+  return hit == data_check || (hit < check_count && is_about_data(static_cast<Check>(hit)));
+}
+
+std::uint64_t overlapping_runs(const PointFigures& figures) {
+  return figures.checks[static_cast<std::size_t>(Check::mutual_exclusion)].runs;
 }
 
 void add_once(std::vector<Measure>& measures, Measure measure) {
@@ -78,9 +88,19 @@ std::vector<Measure> all_measures(const SweepReport& report) {
   return measures;
 }
 
+bool is_cut_short(const SweepReport& report, std::size_t point) {
+  const PointFigures& figures = report.figures[point];
+  const Scenario& scenario = report.points[point].scenario;
+  // Clients that work to the end are interrupted by any end. That matters only if few overlaps were seen to theirs.
+  return 10 * figures.cut_short > figures.runs && !scenario.stores.empty() &&
+         (!is_steady(scenario) || 2 * figures.cut_short > overlapping_runs(figures));
+}
+
 std::string why_not_exercised(const SweepReport& report, std::size_t point, std::size_t hit) {
   const PointFigures& figures = report.figures[point];
   if (figures.checks[hit].runs > 0) return "";
+  if (is_data_check(hit) && is_cut_short(report, point) && figures.cut_short >= overlapping_runs(figures))
+    return "the runs end before the expired holder has finished";
   // A long run can always show a stuck lock. That alone does not make "no violation" mean much.
   const std::size_t asked = hit == any_check ? static_cast<std::size_t>(Check::mutual_exclusion) : hit;
   const analysis::Basis basis{.observed = figures.observed, .asked = analysis::checks_named(hit_name(asked))};
@@ -133,6 +153,12 @@ chart::Cell cell_of(const SweepReport& report, std::size_t point, const Measure&
   }
   cell.is_doubtful = !doubt.empty();
   cell.text = chart::value_text(cell.estimate->value, measure.unit);
+  if (measure.is_check && !cell.is_doubtful && is_data_check(measure.index) && is_cut_short(report, point)) {
+    const std::uint64_t most = std::min(figures.runs, figures.checks[measure.index].runs + figures.cut_short);
+    cell.estimate->interval.high = interval_of(report.plan, most, figures.runs).high;
+    cell.text.insert(0, "\u2265 ");
+    basis += fmt::format(", and {} ended too soon to tell", figures.cut_short);
+  }
   cell.interval = cell.is_doubtful ? "not exercised" : interval_text(cell.estimate->interval, measure.unit);
   cell.tooltip += cell.is_doubtful ? fmt::format(" was not exercised: {}.", doubt)
                                    : fmt::format(" {} ({}; {} interval {}).", cell.text, basis,

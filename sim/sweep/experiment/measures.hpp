@@ -25,6 +25,10 @@ std::vector<Measure> chosen_measures(const SweepReport& report);
 /// SweepPlan::questions.
 std::vector<Measure> all_measures(const SweepReport& report);
 
+/// Whether so many runs of this point end before an expired holder has finished, that the share of runs with corrupted
+/// data is only a lower bound.
+bool is_cut_short(const SweepReport& report, std::size_t point);
+
 /// Empty if a run of this point could have violated the check.
 std::string why_not_exercised(const SweepReport& report, std::size_t point, std::size_t hit);
 

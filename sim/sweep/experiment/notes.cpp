@@ -4,6 +4,7 @@
 
 #include <algorithm>
 #include <map>
+#include <set>
 
 #include "sim/scenario/format/settings.hpp"
 #include "sim/scenario/format/warnings.hpp"
@@ -109,12 +110,9 @@ std::vector<std::string> caveats_of(const SweepReport& report) {
       if (std::binary_search(figures.unfired_faults.begin(), figures.unfired_faults.end(), fault) &&
           scenario.faults[fault].probability > 0 && !is_declared("unfired_fault:" + scenario.faults[fault].name))
         remarks.add(fmt::format("the fault /faults/{} never fired while a client was active.", fault), i);
-    // Any run ends somewhere. It matters if most runs that could have failed ended first.
-    const std::uint64_t overlaps = figures.checks[static_cast<std::size_t>(Check::mutual_exclusion)].runs;
-    if (!scenario.stores.empty() && figures.checks[data_check].runs == 0 && !is_declared("ends_too_soon") &&
-        2 * figures.cut_short > overlaps && 10 * figures.cut_short > figures.runs)
-      remarks.add("many runs end with an expired holder in the critical section, so longer runs may corrupt the data.",
-                  i);
+    if (is_cut_short(report, i) && !is_declared("ends_too_soon"))
+      remarks.add(
+          "many runs end before an expired holder has finished, so longer runs may corrupt the data more often.", i);
     if (figures.acquisitions > 0 && figures.checks[any_check].runs == 0 && 2 * figures.unserved > figures.runs &&
         !is_declared("never_acquired") && !is_declared("still_waiting"))
       remarks.add("in most runs some client never got the lock.", i);
@@ -134,8 +132,8 @@ std::vector<std::string> warnings_about_runs(const SweepReport& report, std::spa
       const NumberFigures& number = figures.numbers[measure.index];
       if (number.runs > 0 && number.runs < figures.runs && !number.share)
         remarks.add(measure.title + " leaves out the runs in which it has no value.", i);
-      const bool has_unserved =
-          figures.refusals > 0 || figures.checks[static_cast<std::size_t>(Check::stuck_lock)].runs > 0;
+      const bool has_unserved = figures.refusals > 0 || figures.unserved > 0 ||
+                                figures.checks[static_cast<std::size_t>(Check::stuck_lock)].runs > 0;
       if (measure.name.starts_with("acquire_latency") && has_unserved)
         remarks.add("latency leaves out the acquires that never succeeded.", i);
     }
@@ -166,6 +164,12 @@ std::vector<std::string> notes_of(const SweepReport& report, std::span<const Mea
     }
     for (const std::string& warning : warnings_of(point.scenario)) warnings.add(warning, i);
   }
+  const std::vector<Judged> judged = judge(report);
+  std::set<std::string> covered;
+  for (const Judged& one : judged)
+    for (const std::size_t point : one.points) covered.insert(report.points[point].variant);
+  for (std::size_t i = 0; i < report.points.size() && !covered.empty(); ++i)
+    if (!covered.contains(report.points[i].variant)) remarks.add("nothing is expected.", i);
   remarks.append_to(notes);
   warnings.append_to(notes, warnings_max);
   add_hidden_violations(report, measures, notes);
