@@ -3,12 +3,10 @@
 # What a run says, read from its trace: state at a moment, questions, causes, search.
 lockstep_library(viz_story OPTIMISE -O2 PARTS story LINKS lockstep::picture)
 # Editing a story and running it again: parameters, faults by hand, branches, seeds, odds, view files, lessons.
-set(experiment_model file_form randomness results settings variants)
-list(TRANSFORM experiment_model REPLACE ".+" "experiment/\\0.cpp")
-lockstep_library(viz_lab OPTIMISE -Og PARTS lab editor ${experiment_model} LINKS lockstep::teach lockstep::viz_story)
+lockstep_library(viz_lab OPTIMISE -Og PARTS lab editor editor/experiment LINKS lockstep::teach lockstep::viz_story)
 
 if(LOCKSTEP_HAS_IMGUI)
-  lockstep_library(viz OPTIMISE -O1 PARTS shell panels schedule experiment headless EXCEPT ${experiment_model}
+  lockstep_library(viz OPTIMISE -O1 PARTS shell panels schedule experiment headless
                    LINKS lockstep::viz_lab lockstep::teach imgui::imgui)
   if(TARGET stb::image_write)
     target_link_libraries(lockstep_viz PUBLIC stb::image_write)

@@ -15,10 +15,10 @@
 #include "sim/sweep/engine/experiment.hpp"
 #include "tests/support/quick.hpp"
 #include "tests/viz/support.hpp"
-#include "viz/experiment/file_form.hpp"
-#include "viz/experiment/randomness.hpp"
-#include "viz/experiment/settings.hpp"
-#include "viz/experiment/variants.hpp"
+#include "viz/editor/experiment/file_form.hpp"
+#include "viz/editor/experiment/randomness.hpp"
+#include "viz/editor/experiment/settings.hpp"
+#include "viz/editor/experiment/variants.hpp"
 
 namespace lockstep::viz {
 namespace {

@@ -7,8 +7,8 @@
 
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/link/untrusted.hpp"
+#include "viz/editor/experiment/variants.hpp"
 #include "viz/editor/lock_edits.hpp"
-#include "viz/experiment/variants.hpp"
 
 namespace lockstep::viz {
 namespace {

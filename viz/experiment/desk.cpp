@@ -5,8 +5,8 @@
 #include <algorithm>
 
 #include "sim/sweep/engine/seeds.hpp"
-#include "viz/experiment/settings.hpp"
-#include "viz/experiment/variants.hpp"
+#include "viz/editor/experiment/settings.hpp"
+#include "viz/editor/experiment/variants.hpp"
 
 namespace lockstep::viz {
 namespace {

@@ -5,8 +5,8 @@
 #pragma once
 
 #include "sim/sweep/experiment/measures.hpp"
+#include "viz/editor/experiment/results.hpp"
 #include "viz/experiment/comparison.hpp"
-#include "viz/experiment/results.hpp"
 
 namespace lockstep::viz {
 

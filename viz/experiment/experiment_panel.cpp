@@ -6,11 +6,11 @@
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/value_list.hpp"
 #include "sim/sweep/engine/answer.hpp"
+#include "viz/editor/experiment/variants.hpp"
 #include "viz/experiment/form.hpp"
 #include "viz/experiment/results_view.hpp"
 #include "viz/experiment/runs_view.hpp"
 #include "viz/experiment/slide.hpp"
-#include "viz/experiment/variants.hpp"
 #include "viz/shell/column.hpp"
 #include "viz/shell/controls.hpp"
 

@@ -8,10 +8,10 @@
 #include "sim/input/units.hpp"
 #include "sim/scenario/value_list.hpp"
 #include "sim/sweep/engine/answer.hpp"
+#include "viz/editor/experiment/file_form.hpp"
+#include "viz/editor/experiment/randomness.hpp"
+#include "viz/editor/experiment/variants.hpp"
 #include "viz/editor/process_edits.hpp"
-#include "viz/experiment/file_form.hpp"
-#include "viz/experiment/randomness.hpp"
-#include "viz/experiment/variants.hpp"
 #include "viz/lab/hand.hpp"
 #include "viz/shell/controls.hpp"
 

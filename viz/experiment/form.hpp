@@ -3,8 +3,8 @@
 
 #include <map>
 
+#include "viz/editor/experiment/settings.hpp"
 #include "viz/experiment/desk.hpp"
-#include "viz/experiment/settings.hpp"
 
 namespace lockstep::viz {
 

@@ -2,10 +2,10 @@
 #include <algorithm>
 
 #include "sim/scenario/value_list.hpp"
+#include "viz/editor/experiment/randomness.hpp"
+#include "viz/editor/experiment/settings.hpp"
+#include "viz/editor/experiment/variants.hpp"
 #include "viz/experiment/desk.hpp"
-#include "viz/experiment/randomness.hpp"
-#include "viz/experiment/settings.hpp"
-#include "viz/experiment/variants.hpp"
 
 namespace lockstep::viz {
 namespace {

@@ -7,7 +7,7 @@
 #include <cmath>
 
 #include "sim/sweep/engine/answer.hpp"
-#include "viz/experiment/randomness.hpp"
+#include "viz/editor/experiment/randomness.hpp"
 #include "viz/shell/controls.hpp"
 #include "viz/shell/draw_sheet.hpp"
 

@@ -2,9 +2,9 @@
 // the scenario as it is until a point is chosen.
 #include "sim/scenario/value_list.hpp"
 #include "sim/sweep/engine/seeds.hpp"
+#include "viz/editor/experiment/settings.hpp"
+#include "viz/editor/experiment/variants.hpp"
 #include "viz/experiment/desk.hpp"
-#include "viz/experiment/settings.hpp"
-#include "viz/experiment/variants.hpp"
 
 namespace lockstep::viz {
 namespace {

@@ -71,7 +71,7 @@ class LabDesk {
     saved_ = branches_.json();
   }
 
-  /// A version as an experiment's file has it: see viz/experiment/file_form.hpp.
+  /// A version as an experiment's file has it: see viz/editor/experiment/file_form.hpp.
   Json file_form(const Json& version) const;
   /// Counts the scenarios that were opened, but not the runs that were visited.
   std::uint64_t openings() const { return openings_; }

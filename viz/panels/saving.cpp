@@ -3,13 +3,13 @@
 #include "sim/scenario/format/write.hpp"
 #include "viz/editor/process_edits.hpp"
 #include "viz/editor/saved_forms.hpp"
-#include "viz/experiment/file_form.hpp"
+#include "viz/editor/experiment/file_form.hpp"
 #include "viz/lab/view_file.hpp"
 #include "viz/panels/lab_panels.hpp"
 #include "viz/shell/palette.hpp"
 #include "sim/report/telling/page_html.hpp"
 #include "viz/lab/edits.hpp"
-#include "viz/lab/view_link.hpp"
+#include "viz/editor/view_link.hpp"
 
 #include <imgui.h>
 

@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "sim/teach/stage/stage.hpp"
-#include "viz/lab/view_link.hpp"
+#include "viz/editor/view_link.hpp"
 #include "viz/shell/column.hpp"
 #include "viz/shell/draw_sheet.hpp"
 

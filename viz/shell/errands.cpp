@@ -17,10 +17,10 @@
 #include "sim/scenario/variant.hpp"
 #include "viz/editor/lock_edits.hpp"
 #include "viz/editor/process_edits.hpp"
-#include "viz/experiment/file_form.hpp"
+#include "viz/editor/experiment/file_form.hpp"
 #include "viz/lab/background.hpp"
 #include "viz/lab/view_file.hpp"
-#include "viz/lab/view_link.hpp"
+#include "viz/editor/view_link.hpp"
 
 namespace lockstep::viz {
 

@@ -6,7 +6,7 @@
 #include "sim/scenario/format/reader.hpp"
 #include "sim/teach/course/session.hpp"
 #include "sim/teach/stage/stage.hpp"
-#include "viz/lab/view_link.hpp"
+#include "viz/editor/view_link.hpp"
 #include "viz/web/browser.hpp"
 
 namespace lockstep::course {

@@ -1,4 +1,4 @@
-#include "viz/experiment/variants.hpp"
+#include "viz/editor/experiment/variants.hpp"
 
 #include <algorithm>
 
@@ -8,8 +8,8 @@
 #include "sim/scenario/format/user_lock.hpp"
 #include "sim/scenario/link/untrusted.hpp"
 #include "sim/scenario/variant.hpp"
-#include "viz/experiment/file_form.hpp"
-#include "viz/experiment/settings.hpp"
+#include "viz/editor/experiment/file_form.hpp"
+#include "viz/editor/experiment/settings.hpp"
 
 namespace lockstep::viz {
 namespace {

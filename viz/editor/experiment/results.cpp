@@ -1,4 +1,4 @@
-#include "viz/experiment/results.hpp"
+#include "viz/editor/experiment/results.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

@@ -1,4 +1,4 @@
-#include "viz/experiment/randomness.hpp"
+#include "viz/editor/experiment/randomness.hpp"
 
 #include <algorithm>
 

@@ -1,4 +1,4 @@
-#include "viz/experiment/file_form.hpp"
+#include "viz/editor/experiment/file_form.hpp"
 
 #include <algorithm>
 #include <filesystem>
@@ -6,8 +6,8 @@
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/format/vocabulary.hpp"
 #include "sim/scenario/format/write.hpp"
-#include "viz/experiment/settings.hpp"
-#include "viz/experiment/variants.hpp"
+#include "viz/editor/experiment/settings.hpp"
+#include "viz/editor/experiment/variants.hpp"
 
 namespace lockstep::viz {
 namespace {

@@ -1,4 +1,4 @@
-#include "viz/lab/view_link.hpp"
+#include "viz/editor/view_link.hpp"
 
 #include <filesystem>
 #include <fstream>
@@ -8,10 +8,10 @@
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/format/write.hpp"
 #include "sim/scenario/link/untrusted.hpp"
+#include "viz/editor/experiment/file_form.hpp"
+#include "viz/editor/experiment/settings.hpp"
+#include "viz/editor/experiment/variants.hpp"
 #include "viz/editor/saved_forms.hpp"
-#include "viz/experiment/file_form.hpp"
-#include "viz/experiment/settings.hpp"
-#include "viz/experiment/variants.hpp"
 
 namespace lockstep::viz {
 

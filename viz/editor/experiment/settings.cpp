@@ -1,4 +1,4 @@
-#include "viz/experiment/settings.hpp"
+#include "viz/editor/experiment/settings.hpp"
 
 #include <fmt/format.h>
 
@@ -11,7 +11,7 @@
 #include "sim/scenario/value_list.hpp"
 #include "sim/sweep/engine/experiment.hpp"
 #include "sim/sweep/engine/place_words.hpp"
-#include "viz/experiment/variants.hpp"
+#include "viz/editor/experiment/variants.hpp"
 
 namespace lockstep::viz {
 namespace {
