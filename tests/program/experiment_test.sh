@@ -69,6 +69,22 @@ says text "some client never got the lock"
 sed 's/"duration"/"expect": {"caveats": ["ends_too_soon"]}, &/' short.json >declared.json
 sweep 0 declared.json --with /faults/0/for=50s --strict
 
+# So does a rare one. It also hides a second holder, and a long wait.
+rarely() { sweep 1 "$@" --with /faults/0/for=50s --with /faults/0/probability=0.05 --runs 200 --strict; }
+write rare.json '"expect": {"never": ["data"]}'
+rarely rare.json
+says text "1 not exercised"
+rarely short.json --with /algorithm/ttl=45s
+says text "longer runs may show violations"
+write rare.json '"metrics": ["acquire_latency.max"], "expect": {"numbers": {"acquire_latency.max": "< 9s"}}'
+rarely rare.json --with /algorithm/ttl=45s
+says text "its wait is not counted"
+says text "leaves out clients that never got the lock"
+
+# A chart has the warnings about its settings.
+sweep 0 short.json --with /algorithm/extension/every=30s --out late.svg
+sed 's/<[^>]*>/ /g' late.svg | tr -s ' \n' ' ' | grep -q "before it is renewed" || fail "the chart has no warning"
+
 # Other ways to test nothing.
 write idle.json '"expect": {"numbers": {"violations.two_holders": "== 0"}}'
 sweep 1 idle.json --with /clients/bob=null --strict --out idle.csv

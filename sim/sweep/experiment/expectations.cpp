@@ -77,6 +77,10 @@ Judged judge_point(const SweepReport& report, std::size_t point, const Experimen
     return {"", Outcome::undecided, fmt::format("only {} of {} runs are done", figures.runs, report.plan.runs)};
   const std::optional<std::size_t> tested =
       expected.kind == Kind::number ? check_behind(report.points[point].questions.at(question).metric) : expected.hit;
+  if (expected.bound.starts_with("acquire_latency") && figures.unserved > 0 && figures.refusals == 0)
+    return {"", Outcome::not_exercised,
+            fmt::format("in {} of {} runs a client never got the lock, and its wait is not counted", figures.unserved,
+                        figures.runs)};
   if (!tested) return {};
   if (expected.kind == Kind::probability) {
     const Decision decision = decide(expected.claim, check.runs, figures.runs);

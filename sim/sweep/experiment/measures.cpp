@@ -91,9 +91,11 @@ std::vector<Measure> all_measures(const SweepReport& report) {
 bool is_cut_short(const SweepReport& report, std::size_t point) {
   const PointFigures& figures = report.figures[point];
   const Scenario& scenario = report.points[point].scenario;
-  // Clients that work to the end are interrupted by any end. That matters only if few overlaps were seen to theirs.
-  return 10 * figures.cut_short > figures.runs && !scenario.stores.empty() &&
-         (!is_steady(scenario) || 2 * figures.cut_short > overlapping_runs(figures));
+  const bool are_many = 10 * figures.cut_short > figures.runs;
+  const bool are_most_overlaps = 2 * figures.cut_short > overlapping_runs(figures);
+  // Clients that work to the end are interrupted by any end.
+  return !scenario.stores.empty() &&
+         (is_steady(scenario) ? are_many && are_most_overlaps : are_many || are_most_overlaps);
 }
 
 std::string why_not_exercised(const SweepReport& report, std::size_t point, std::size_t hit) {
@@ -153,7 +155,9 @@ chart::Cell cell_of(const SweepReport& report, std::size_t point, const Measure&
   }
   cell.is_doubtful = !doubt.empty();
   cell.text = chart::value_text(cell.estimate->value, measure.unit);
-  if (measure.is_check && !cell.is_doubtful && is_data_check(measure.index) && is_cut_short(report, point)) {
+  const bool is_lower_bound = is_cut_short(report, point) || (figures.cut_short > 0 && cell.estimate->value > 0 &&
+                                                              !is_steady(report.points[point].scenario));
+  if (measure.is_check && !cell.is_doubtful && is_data_check(measure.index) && is_lower_bound) {
     const std::uint64_t most = std::min(figures.runs, figures.checks[measure.index].runs + figures.cut_short);
     cell.estimate->interval.high = interval_of(report.plan, most, figures.runs).high;
     cell.text.insert(0, "\u2265 ");

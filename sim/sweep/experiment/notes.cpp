@@ -10,6 +10,7 @@
 #include "sim/scenario/format/warnings.hpp"
 #include "sim/scenario/variant.hpp"
 #include "sim/sweep/engine/answer.hpp"
+#include "sim/sweep/engine/assumptions.hpp"
 #include "sim/sweep/engine/place_words.hpp"
 #include "sim/sweep/experiment/results.hpp"
 
@@ -111,11 +112,14 @@ std::vector<std::string> caveats_of(const SweepReport& report) {
           scenario.faults[fault].probability > 0 && !is_declared("unfired_fault:" + scenario.faults[fault].name))
         remarks.add(fmt::format("the fault /faults/{} never fired while a client was active.", fault), i);
     if (is_cut_short(report, i) && !is_declared("ends_too_soon"))
-      remarks.add(
-          "many runs end before an expired holder has finished, so longer runs may corrupt the data more often.", i);
-    if (figures.acquisitions > 0 && figures.checks[any_check].runs == 0 && 2 * figures.unserved > figures.runs &&
-        !is_declared("never_acquired") && !is_declared("still_waiting"))
+      remarks.add("runs end before an expired holder has finished, so longer runs may corrupt the data more often.", i);
+    if (figures.acquisitions == 0 || figures.checks[any_check].runs > 0 || is_declared("never_acquired") ||
+        is_declared("still_waiting"))
+      continue;
+    if (2 * figures.unserved > figures.runs)
       remarks.add("in most runs some client never got the lock.", i);
+    else if (figures.unserved > 0 && !is_steady(scenario) && figures.refusals == 0)
+      remarks.add("some runs end before a client has got the lock, so longer runs may show violations.", i);
   }
   std::vector<std::string> caveats;
   remarks.append_to(caveats);
@@ -138,6 +142,11 @@ std::vector<std::string> warnings_about_runs(const SweepReport& report, std::spa
         remarks.add("latency leaves out the acquires that never succeeded.", i);
     }
   remarks.append_to(warnings);
+  constexpr std::size_t about_settings_max = 4;
+  Remarks about_settings(report);
+  for (std::size_t i = 0; i < report.points.size(); ++i)
+    for (const std::string& warning : warnings_of(report.points[i].scenario)) about_settings.add(warning, i);
+  about_settings.append_to(warnings, about_settings_max);
   if (is_finished(report) &&
       std::all_of(report.figures.begin(), report.figures.end(), [](const auto& each) { return each.all_alike; }))
     warnings.emplace_back("Every seed gave the same result, so these runs tested only one timing.");
@@ -145,10 +154,9 @@ std::vector<std::string> warnings_about_runs(const SweepReport& report, std::spa
 }
 
 std::vector<std::string> notes_of(const SweepReport& report, std::span<const Measure> measures) {
-  constexpr std::size_t warnings_max = 4;
   std::vector<std::string> notes = warnings_about_runs(report, measures);
   if (!report.provenance.empty()) notes.push_back(report.provenance);
-  Remarks remarks(report), warnings(report);
+  Remarks remarks(report);
   for (std::size_t i = 0; i < report.points.size(); ++i) {
     const SweepPoint& point = report.points[i];
     std::vector<std::string> settings;
@@ -162,7 +170,6 @@ std::vector<std::string> notes_of(const SweepReport& report, std::span<const Mea
       if (const std::string why = why_not_exercised(report, i, measure.index); !why.empty())
         remarks.add(fmt::format("\"{}\" was not exercised, since {}.", measure.title, why), i);
     }
-    for (const std::string& warning : warnings_of(point.scenario)) warnings.add(warning, i);
   }
   const std::vector<Judged> judged = judge(report);
   std::set<std::string> covered;
@@ -171,7 +178,6 @@ std::vector<std::string> notes_of(const SweepReport& report, std::span<const Mea
   for (std::size_t i = 0; i < report.points.size() && !covered.empty(); ++i)
     if (!covered.contains(report.points[i].variant)) remarks.add("nothing is expected.", i);
   remarks.append_to(notes);
-  warnings.append_to(notes, warnings_max);
   add_hidden_violations(report, measures, notes);
   if (is_finished(report)) add_settings_without_effect(report, notes);
   if (const Json own = report.plan.scenario.value("expect", Json::object()); own.size() > own.count("caveats"))

@@ -159,6 +159,13 @@ std::string answer_about(const SweepReport& report, const Measure& measure) {
     text += std::string(text.empty() ? "" : "; ") + (measure.is_check ? "not exercised" : "no value");
     if (untested.size() < report.points.size()) text += ' ' + where(report, untested);
   }
+  Points unserved;
+  for (std::size_t point = 0; point < report.points.size() && measure.name.starts_with("acquire_latency"); ++point)
+    if (report.figures[point].unserved > 0) unserved.push_back(point);
+  if (!unserved.empty()) {
+    text += ". That leaves out clients that never got the lock";
+    if (unserved.size() < report.points.size()) text += ' ' + where(report, unserved);
+  }
   return fmt::format("{}: {}.", capitalised(measure.title), text.empty() ? "no run yet" : text);
 }
 
