@@ -93,7 +93,7 @@ TEST_CASE("no command at all shows the help and is bad usage", "[command_line]")
 TEST_CASE("a mistyped command gets a suggestion", "[command_line]") {
   CHECK(call({"rnu"}).status == 2);
   CHECK(call({"rnu"}).err == "lockstep: \"rnu\" is not a command; did you mean \"run\"?\n");
-  CHECK_THAT(call({"fly"}).err, ContainsSubstring("lockstep: \"fly\" is not a command; expected one of: choose, run, "));
+  CHECK_THAT(call({"fly"}).err, ContainsSubstring("lockstep: \"fly\" is not a command; expected one of: view, run, "));
 }
 
 TEST_CASE("a mistyped option gets a suggestion", "[command_line]") {

@@ -158,10 +158,8 @@ chart::Cell cell_of(const SweepReport& report, std::size_t point, const Measure&
   const bool is_lower_bound = is_cut_short(report, point) || (figures.cut_short > 0 && cell.estimate->value > 0 &&
                                                               !is_steady(report.points[point].scenario));
   if (measure.is_check && !cell.is_doubtful && is_data_check(measure.index) && is_lower_bound) {
-    const std::uint64_t most = std::min(figures.runs, figures.checks[measure.index].runs + figures.cut_short);
-    cell.estimate->interval.high = interval_of(report.plan, most, figures.runs).high;
     cell.text.insert(0, "\u2265 ");
-    basis += fmt::format(", and {} ended too soon to tell", figures.cut_short);
+    basis += fmt::format("; {} more ended too soon to tell", figures.cut_short);
   }
   cell.interval = cell.is_doubtful ? "not exercised" : interval_text(cell.estimate->interval, measure.unit);
   cell.tooltip += cell.is_doubtful ? fmt::format(" was not exercised: {}.", doubt)
