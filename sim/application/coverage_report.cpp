@@ -1,0 +1,158 @@
+#include <fmt/ranges.h>
+
+#include <algorithm>
+#include <boost/algorithm/string/replace.hpp>
+#include <boost/algorithm/string/trim.hpp>
+#include <utility>
+
+#include "sim/application/leases.hpp"
+#include "sim/application/narration.hpp"
+#include "sim/application/report.hpp"
+#include "sim/kernel/phrases.hpp"
+#include "sim/report/plain_numbers.hpp"
+#include "sim/report/table.hpp"
+#include "sim/trace/abbreviated.hpp"
+
+namespace lockstep::application {
+namespace {
+
+std::string some_of(std::vector<std::string> phrases) {
+  constexpr std::size_t most = 3;
+  if (const std::size_t count = phrases.size(); count > most) {
+    phrases.resize(most);
+    phrases.push_back(fmt::format("{} more", count - most));
+  }
+  return in_a_row(phrases);
+}
+
+std::string faults_text(const Subject& subject, const Coverage& coverage) {
+  std::vector<std::string> kinds;
+  for (const auto& [kind, bound] : subject.test.menu) {
+    if (!coverage.faults.contains(kind)) continue;
+    std::string text = boost::replace_all_copy(std::string(name_of(kind)), "_", " ");
+    if (kind == Fault::Kind::pause) text += " up to " + length_text(subject.longest(kind));
+    Duration downtime = -1ns;
+    for (std::size_t i = 0; i < subject.test.processes.size() && kind == Fault::Kind::crash; ++i)
+      if (subject.test.processes[i].restarts) downtime = std::max(downtime, subject.lengths_of({kind, {i}}).second);
+    if (kind == Fault::Kind::crash)
+      text += downtime < 0ns ? " without restart" : " with restart within " + length_text(downtime);
+    kinds.push_back(std::move(text));
+  }
+  return in_a_row(kinds);
+}
+
+}  // namespace
+
+std::set<std::string> keys_of_check(const RunRecord& run) {
+  std::set<std::string> keys;
+  for (const Step& step : run.steps)
+    for (const Access& access : step.accesses) {
+      if (step.process != run.schedule.starts.size()) continue;
+      keys.insert(access.key);
+      if (access.key.starts_with(table_key(""))) keys.insert(row_locks_key(access.key.substr(table_key("").size())));
+    }
+  return keys;
+}
+
+std::string coverage_report(const Subject& subject, const RunRecord& plain, const Coverage& coverage,
+                            const std::vector<std::string>& uninspected) {
+  const Test& test = subject.test;
+  std::set<std::string> checked;
+  for (const std::string& key : keys_of_check(plain))
+    if (!key.starts_with(sql_key("")) || key.starts_with(table_key("")))
+      checked.insert(abbreviated(boost::trim_left_copy_if(key, std::logical_not()), 40));
+  std::string text = test.has_check ? "" : " There is no final check.";
+  for (const auto& [name, recorder] : test.recorders)
+    if (!coverage.effects.contains(name)) text += fmt::format(" No process ever called {}.", name);
+  if (plain.rejected_statement != none)
+    text += fmt::format(" Even without a fault, {} got {}.", plain.steps[plain.rejected_statement].place,
+                        plain.steps[plain.rejected_statement].reply);
+  for (const auto& [key, use] : coverage.keys)
+    if (use.is_claimed && use.expired == 0 && use.ttl > subject.longest(Fault::Kind::crash) &&
+        use.ttl <= lease_max + 1s && !test.menu.empty()) {
+      text += fmt::format(" No fault outlasted {0}: for that, use \"crash<={1}s,pause<={1}s\".", abbreviated(key, 40),
+                          use.ttl / 1s + 10);
+      break;
+    }
+  if (!coverage.has_write) text += " No process ever changed anything.";
+  text += '\n';
+  const auto line = [&text](std::string_view label, const std::string& words) {
+    for (const std::string& part : wrapped(words, 96))
+      text += fmt::format("  {:<11} {}\n", std::exchange(label, ""), part);
+  };
+  const auto tier = [&](Coverage::Tier one) {
+    if (coverage.runs[one] == 0 && !coverage.is_complete[one]) return std::string("not begun");
+    return counted(coverage.runs[one], "run") + (coverage.is_complete[one] ? "" : ", not complete");
+  };
+  const bool has_sql = plain.count(Step::Kind::statement) > 0,
+             has_redis = plain.count(Step::Kind::command) > 0 || !has_sql;
+  std::vector<std::string> requests;
+  if (has_redis) requests.push_back(counted(plain.count(Step::Kind::command), "command"));
+  if (has_sql) requests.push_back(counted(plain.count(Step::Kind::statement), "SQL statement"));
+  requests.push_back(counted(plain.count(Step::Kind::effect), "effect"));
+  line("Plain run",
+       fmt::format("{} in {}.{}", in_a_row(requests), short_time(static_cast<double>(plain.end.count())),
+                   checked.empty() ? "" : " The final check read " + some_of({checked.begin(), checked.end()}) + '.'));
+  line("Races", fmt::format("{}, by late starts and by delays of up to {}: {}.", counted(coverage.orders, "order"),
+                            length_text(jitter), tier(Coverage::races)));
+  if (const std::string faults = faults_text(subject, coverage); !faults.empty())
+    line("Faults", fmt::format("{}. At every step: {}. With other lengths and orders: {}.{}", faults,
+                               tier(Coverage::single), tier(Coverage::retimed),
+                               test.max_faults > 1
+                                   ? fmt::format(" Up to {} in a run: {}.", test.max_faults, tier(Coverage::several))
+                                   : ""));
+  line("Random", tier(Coverage::random) + '.');
+
+  std::vector<std::string> locks, claims, lasting, untested;
+  for (const auto& [key, use] : coverage.keys) {
+    const std::string name = abbreviated(key, 40);
+    if (subject.locks.contains(key))
+      locks.push_back(
+          fmt::format("{} (contended in {}, expired in {})", name, counted(use.contended, "run"), use.expired));
+    else if (use.is_claimed)
+      claims.push_back(name);
+    if (use.ttl > 0ns && use.expired == 0)
+      lasting.push_back(fmt::format("{} (TTL {})", name,
+                                    length_text(use.ttl > 10s ? std::chrono::round<std::chrono::seconds>(use.ttl)
+                                                              : (use.ttl + 5ms) / 10ms * 10ms)));
+  }
+  if (has_redis)
+    line("Locks", (locks.empty() ? "none recognised."
+                                 : some_of(locks) + " kept the obligations ownership, expiry and release.") +
+                      (claims.empty() ? "" : " Not judged as a lock: " + some_of(claims) + '.'));
+  using enum Fault::Kind;
+  for (const Fault::Kind kind : {crash, pause, disconnect, data_loss})
+    if (!coverage.faults.contains(kind) && (kind != data_loss || has_redis) &&
+        (kind != disconnect || !test.menu.contains(kind) || !coverage.faults.contains(failed_effect)))
+      untested.emplace_back(name_of(kind));
+  if (test.max_faults == 1 && !test.menu.empty()) untested.emplace_back("two faults in a run");
+  untested.emplace_back("clock skew and other times of day");
+  if (test.has_daemon())
+    untested.push_back("daemons beyond the duration of " +
+                       length_text(test.duration_of_daemons(!coverage.faults.empty() && !test.menu.empty())));
+  if (!lasting.empty()) untested.push_back("the expiry of " + some_of(lasting));
+  if (plain.hosts.size() > 1)
+    untested.push_back("separate servers for " + some_of({plain.hosts.begin(), plain.hosts.end()}));
+  if (has_sql)
+    untested.emplace_back("races within an SQL statement or function, other than at its waits and its commit");
+  if (has_sql && (plain.reads_timestamp || plain.lease > 0ns) && coverage.faults.contains(pause))
+    untested.push_back("the expiry of a lease in a table after more than " + length_text(subject.longest(pause)));
+  std::vector<std::string> reliable;
+  for (const auto& [name, recorder] : test.recorders)
+    if (!recorder.fails) reliable.push_back(name);
+  if (!reliable.empty()) untested.push_back("a failure of " + some_of(reliable) + " (the option fails)");
+  if (!plain.batches.empty())
+    untested.push_back("races between the statements that are sent together at " +
+                       some_of({plain.batches.begin(), plain.batches.end()}));
+  if (plain.merged_databases.size() > 1)
+    untested.push_back("separate databases for " +
+                       some_of({plain.merged_databases.begin(), plain.merged_databases.end()}));
+  if (!uninspected.empty())
+    untested.push_back("fakes in the memory of " + some_of(uninspected) + ", where the final check could not run");
+  if (coverage.too_long > 0)
+    untested.push_back(fmt::format("{} of over {} steps", counted(coverage.too_long, "run"), grouped(steps_max)));
+  line("Not tested", fmt::format("{}.", fmt::join(untested, "; ")));
+  return text;
+}
+
+}  // namespace lockstep::application
