@@ -3,6 +3,7 @@
 const { installAddons } = require("./addons");
 const { installExits, onUncaught } = require("./crashes");
 const { installLookup } = require("./dns");
+const { installFigures } = require("./figures");
 const { installGlobals } = require("./globals");
 const { installGuards } = require("./guards");
 const { installCreateRequire } = require("./modules");
@@ -15,6 +16,7 @@ const { installTime } = require("./time");
 /** @param {() => void} [installServices] replaces guards by what simulates more than Redis */
 function install(uncaughtListener = onUncaught, installServices = undefined) {
   installTime();
+  installFigures();
   installThreadPool();
   installAddons();
   installRandom();

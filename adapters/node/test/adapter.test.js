@@ -214,3 +214,18 @@ test("an ES module gets the virtual functions by name", async (t) => {
   assert.equal((await child.acquire()).wake_us, 7000);
   assert.match((await child.send("timer", {}, 7000)).error, /^lock\.mjs:3: ReferenceError/);
 });
+
+test("figures of CPU and memory follow only from virtual time", async (t) => {
+  const figures = async (ballast, us) => {
+    const child = await started(t, `async acquire() { globalThis.ballast = new Array(${ballast}).fill(1);
+      const [os, v8, fs, hooks] = ["os", "v8", "fs/promises", "perf_hooks"].map(require);
+      console.error(JSON.stringify([process.cpuUsage(), process.memoryUsage(), process.memoryUsage.rss(), process.resourceUsage(),
+        os.cpus(), os.freemem(), os.loadavg(), v8.getHeapStatistics(), v8.getHeapSpaceStatistics(), performance.eventLoopUtilization(),
+        hooks.monitorEventLoopDelay().mean, await fs.readFile("/proc/self/status", "utf8")])); }`);
+    assert.deepEqual((await child.acquire({}, us)).actions, [returned("no")]);
+    return JSON.parse((await child.finish()).stderr);
+  };
+  const early = await figures(1, 1e6);
+  assert.deepEqual(await figures(1e6, 1e6), early);
+  assert.ok((await figures(1, 2e6))[0].user > early[0].user);
+});
