@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/application/postgres/conflicts.hpp"
 #include "sim/kernel/random.hpp"
 
 namespace lockstep::application {
@@ -97,9 +98,27 @@ class Retimer {
       return schedule &&
              offer(*schedule, second.sent, random::mix(label_of(first)) + label_of(second) + way, race.reversed, true);
     };
+    if (first.commits_at_once) overlap(race);
     if (offer_it(delayed(first, gap), 0) || first.process == second.process) return;
     offer_it(moved(first, gap), 1);
     offer_it(moved(second, -gap), 2);
+  }
+
+  /// Puts the second step between an autocommit write and its commit. To a plain query, that is as before the write.
+  void overlap(const Race& race) {
+    const Step &first = run_.steps[race.first], &second = run_.steps[race.second];
+    if (!postgres::notices_uncommitted(second.accesses)) return;
+    const Duration gap = second.at - first.at;
+    const auto offer_it = [&](std::optional<Schedule> schedule, Duration delay) {
+      if (!schedule) return false;
+      schedule->faults.push_back(
+          {Fault::Kind::delay, {first.process, Point::Side::during, first.name, first.nth}, delay});
+      return offer(*schedule, second.sent, random::mix(label_of(first)) + label_of(second) + 3, random::mix(race.order),
+                   fault_ == none || presences_.size() > 2);
+    };
+    if (offer_it(run_.schedule, gap + 1us) || first.process == second.process) return;
+    offer_it(moved(first, gap - 1us), 2us);
+    offer_it(moved(second, 1us - gap), 2us);
   }
 
   std::optional<Schedule> delayed(const Step& late, Duration by) const {

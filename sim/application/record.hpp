@@ -51,6 +51,9 @@ struct Step {
   std::string details{};       ///< of an effect: all its arguments, in which masking.hpp looks for secrets
   std::size_t request = none;  ///< with `side`: where a delay puts off a continuation
   Point::Side side = Point::Side::before;
+  std::size_t transaction = none;  ///< of a statement or its continuation: the first step of that
+  bool commits_at_once = false;    ///< an autocommit write, whose commit a delay would make a continuation
+  std::string arguments{};         ///< of a command: `text` with its arguments uncut
 
   bool is_on_connection() const { return kind == Kind::command || kind == Kind::statement; }
   bool is_request() const { return is_on_connection() || kind == Kind::effect || kind == Kind::read; }

@@ -73,7 +73,7 @@ class Recorder:
         key = kwargs.get("idempotency_key")
         return {"do": "record", "recorder": self.name, "value": base64.b64encode(value.getvalue()).decode(),
                 "text": without_addresses(text)[:200], "details": without_addresses(text)[:20_000],
-                "key": None if key is None else repr(key)}
+                "key": None if key in (None, "", b"") else repr(key)}
 
     def _number(self, reply: dict[str, Any]) -> int:
         if reply.get("failed"):

@@ -9,11 +9,13 @@ namespace {
 
 // The user's objects have ids from 16384. A native function without arguments, such as uuid_generate_v4, uses no table.
 constexpr std::string_view catalog_query = R"(
-WITH relations AS (SELECT * FROM pg_class WHERE oid >= 16384 AND relkind IN ('r', 'p', 'v', 'm', 'f', 'S')),
+WITH RECURSIVE relations AS (SELECT * FROM pg_class WHERE oid >= 16384 AND relkind IN ('r', 'p', 'v', 'm', 'f', 'S')),
 functions AS (SELECT * FROM pg_proc WHERE oid >= 16384 AND prokind <> 'a'
               AND NOT (prolang IN (12, 13) AND (provolatile = 'i' OR pronargs = 0))),
 code AS (SELECT proname AS name, pg_get_functiondef(oid) AS source FROM functions
          UNION ALL SELECT relname, pg_get_viewdef(oid) FROM relations WHERE relkind = 'v'),
+defining AS (SELECT proname AS name FROM functions WHERE prosrc ~* '\m(create|alter|drop)\s'
+             UNION SELECT code.name FROM code JOIN defining ON strpos(lower(source), lower(defining.name)) > 0),
 uses AS (SELECT adrelid AS owner, refobjid AS used FROM pg_attrdef JOIN pg_depend ON objid = oid
          UNION ALL SELECT conrelid, refobjid FROM pg_constraint JOIN pg_depend ON objid = oid)
 SELECT 'table', relname, oid::name FROM relations
@@ -27,6 +29,14 @@ UNION ALL (SELECT 'column', relname, attname FROM relations JOIN pg_attribute ON
 UNION ALL SELECT 'opaque', proname, '' FROM functions
 UNION ALL SELECT 'stateful', name, '' FROM code
   WHERE EXISTS (SELECT FROM code WHERE source ~* 'advisory|nextval|setval|lock\s+table|(share|exclusive)\s+mode|listen\s|_backend\M')
+UNION ALL SELECT 'defining', name, '' FROM defining
+UNION ALL SELECT 'volatile', proname, '' FROM pg_proc
+  WHERE oid < 16384 AND provolatile = 'v' AND NOT 'internal'::regtype = ANY (proargtypes)
+  AND proname !~ '^pg_|random|^uuidv|^(clock_timestamp|timeofday|set_config|setseed)$'
+UNION ALL SELECT 'unnamed', '', '' FROM functions JOIN pg_depend ON refobjid = oid
+  WHERE prolang NOT IN (12, 13) AND provolatile <> 'i'
+  AND (classid IN ('pg_operator'::regclass, 'pg_cast'::regclass, 'pg_type'::regclass) OR objid IN
+       (SELECT oid FROM pg_constraint WHERE contypid <> 0 UNION ALL SELECT aggfnoid FROM pg_aggregate))
 UNION ALL SELECT CASE WHEN confupdtype IN ('a', 'r') AND confdeltype IN ('a', 'r') THEN 'key' ELSE 'cascade' END,
   parent.relname, child.relname
   FROM pg_constraint JOIN relations parent ON parent.oid = confrelid JOIN relations child ON child.oid = conrelid
@@ -67,6 +77,9 @@ Catalog read_catalog(GatedServer& server) {
     for (const auto& row : rows_of(server, database.first, catalog_query)) {
       const std::string &kind = row[0], name = lower(row[1]), other = lower(row[2]);
       catalog.sets_isolation |= kind == "isolation";
+      catalog.has_unnamed_calls |= kind == "unnamed";
+      if (kind == "defining") catalog.defining.insert(name);
+      if (kind == "volatile") catalog.volatile_builtins.insert(name);
       if (kind == "column") catalog.columns[name].push_back(other);
       if (kind == "opaque") catalog.opaque.insert(name);
       if (kind == "stateful") catalog.stateful.insert(name);

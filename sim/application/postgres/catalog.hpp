@@ -31,6 +31,12 @@ struct Catalog {
   std::set<std::string> opaque;
   /// Those that may also change something without a transaction id, as an advisory lock does.
   std::set<std::string> stateful;
+  /// Those that may also change the schema.
+  std::set<std::string> defining;
+  /// PostgreSQL's own volatile functions, which may read anything, as ts_stat does.
+  std::set<std::string> volatile_builtins;
+  /// An operator, cast, domain or aggregate calls a function that may use tables, so any query may.
+  bool has_unnamed_calls = false;
   bool sets_isolation = false;  ///< for a role or a database
   std::int64_t last_table_oid = 16383;
 };

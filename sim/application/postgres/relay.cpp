@@ -16,6 +16,7 @@ namespace lockstep::application::postgres {
 namespace {
 
 constexpr std::string_view commit_first = "Commit it, or use autocommit, before sim.explore().";
+constexpr std::string_view lookup_name = "LOOKUP";
 
 /// Whether a reset of the run's databases would not undo it.
 bool outlasts_run(const SqlStatement& statement) {
@@ -91,24 +92,51 @@ void Relay::describe(std::size_t connection, const ProcessAction& action, Step& 
   SqlSession& session = clients_.at(connection).session;
   Request& request = unsent_[action.step] = {session.read_request(action.sql), action.step};
   const std::vector<SqlStatement>& statements = request.sql.statements;
-  if (snapshot_ == nullptr || statements.empty()) return;
+  if (snapshot_ == nullptr || (statements.empty() && request.sql.bound.empty())) return;
   if (std::any_of(statements.begin(), statements.end(), outlasts_run))
     throw RunError(fmt::format("{}: `{}` would outlast its run, so only the test's setup can do that", step.place,
                                shortened(request.sql.sql, 60)));
   Footprint footprint = footprint_of(statements, snapshot_->catalog());
   const auto queries = std::count_if(statements.begin(), statements.end(), is_query);
+  const bool is_isolated = session.is_isolated || snapshot_->catalog().sets_isolation;
   // A transaction's snapshot is taken when its first query is parsed, whichever tables that names.
-  const bool takes_snapshot = (session.is_isolated || snapshot_->catalog().sets_isolation) && queries > 0 &&
+  const bool takes_snapshot = is_isolated && queries > 0 &&
                               (session.is_in_transaction || (request.sql.executes && !footprint.is_handshake));
-  if (!takes_snapshot && (footprint.is_handshake || !request.sql.executes)) return;
-  if (request.sql.executes) request.footprint = std::move(footprint);
-  request.footprint.is_opaque |= takes_snapshot;
+  if (takes_snapshot || (!footprint.is_handshake && request.sql.executes)) {
+    if (request.sql.executes) request.footprint = std::move(footprint);
+    request.footprint.is_opaque |= takes_snapshot || !request.sql.bound.empty();
+    step.name = request.sql.executes ? redis::upper_case(statements[0].words[0]) : "PREPARE";
+    make_statement(step, request.sql.sql);
+    if (queries > 1 && !run_.is_check(step.process)) run_.record.batches.insert(step.place);
+  } else if (!request.sql.bound.empty()) {
+    std::string sql;
+    for (const auto& portal : request.sql.bound) sql += (sql.empty() ? "" : "; ") + portal.second;
+    Footprint bound = footprint_of(statements_in(sql), snapshot_->catalog());
+    request.footprint = {.tables = std::move(bound.tables), .uses_schema = true, .is_opaque = bound.is_opaque || is_isolated, .is_handshake = false};
+    step.name = "BIND";
+    make_statement(step, "BIND " + sql);
+  } else if (looks_up_names(statements)) {
+    describe_lookup(request, step);
+  }
+}
+
+/// A driver's query for types, or the parsing of a statement, races only with a change of the schema. That may come
+/// later, so `finish` decides whether it is a step. It has its own name, so that the `nth` of no other depends on this.
+void Relay::describe_lookup(Request& request, Step& step) {
+  step.name = lookup_name;
+  request.footprint.is_opaque = request.sql.executes && schema_.calls_new_function(request.sql.statements);
+  const auto is_aimed_here = [&](const Fault& fault) { return fault.point.process == step.process && fault.point.step == lookup_name; };
+  if (request.footprint.is_opaque || std::any_of(run_.schedule.faults.begin(), run_.schedule.faults.end(), is_aimed_here))
+    make_statement(step, request.sql.sql);
+  else
+    lookups_[request.step] = request.sql.sql;
+}
+
+void Relay::make_statement(Step& step, std::string sql) {
   step.kind = Step::Kind::statement;
-  step.name = request.sql.executes ? redis::upper_case(statements[0].words[0]) : "PREPARE";
-  step.sql = request.sql.sql;
+  step.sql = std::move(sql);
   add_secrets(step.sql, snapshot_->catalog().columns, run_.record.secrets);
   step.text = shortened(brief_sql(step.sql), 2000);
-  if (queries > 1 && !run_.is_check(step.process)) run_.record.batches.insert(step.place);
 }
 
 void Relay::receive(std::size_t connection, const ProcessAction& action) {
@@ -175,8 +203,8 @@ bool Relay::submit(Client& client) {
   } else {
     Request& request = client.queue.front();
     if (std::exchange(request.is_submitted, true)) return false;
-    has_new_schema_ |= request.footprint.changes_schema;
-    request.footprint.is_opaque |= has_new_schema_ && !request.footprint.tables.empty();
+    schema_.follow(request.sql.statements, request.footprint);
+    if (!client.session.is_in_transaction) client.transaction = request.step;
     client.session.is_ready = false;
     client.backend->send(bytes = request.sql.bytes);
   }
@@ -190,9 +218,9 @@ void Relay::advance(Client& client, std::size_t& cause) {
   const bool has_request = !client.queue.empty();
   Request& request = has_request ? client.queue.front() : unasked;
   Turn turn;
-  if (request.footprint.has_query && !run_.is_check(client.opening.process))
-    turn.commit_delay_ns =
-        (commit_time + run_.planned(Fault::Kind::delay, Point::Side::during, request.step).value_or(0ns)).count();
+  if (request.step != none && !run_.is_check(client.opening.process))
+    turn.commit_delay_ns = ((request.footprint.has_query ? commit_time : 0ns) +
+         run_.planned(Fault::Kind::delay, Point::Side::during, request.step).value_or(0ns)).count();
   const Report& report = client.backend->report();
   const Wait earlier = report.wait;
   bool has_written = false;
@@ -254,10 +282,13 @@ void Relay::note_stretch(Client& client, Request& request, bool has_written, std
   if (request.sql.error_code.starts_with("42") && request.step != none && run_.record.rejected_statement == none)
     steps[run_.record.rejected_statement = request.step].reply = request.sql.result;
   run_.record.reads_timestamp |= request.sql.has_timestamp && !run_.is_check(client.opening.process);
+  if (lookups_.contains(request.step)) steps[request.step].reply = shortened(plain(request.sql.result), 200);
   if (!is_step && accesses.empty()) return;
 
   if (is_step && request.last_part == none && cause == request.step) {
     request.last_part = client.last_step = request.step;
+    steps[request.step].commits_at_once = has_written && session.is_ready && !session.is_in_transaction &&
+        request.sql.error_code.empty() && !request.footprint.ends_transaction;
   } else {
     Step part{.kind = Step::Kind::continuation,
               .process = client.opening.process,
@@ -280,6 +311,7 @@ void Relay::note_stretch(Client& client, Request& request, bool has_written, std
     if (cause == none) cause = request.last_part;
   }
   request.is_committing = wait == Wait::commit;
+  steps[request.last_part].transaction = client.transaction;
   steps[request.last_part].reply = wait == Wait::lock ? "waits for a lock"
                                    : wait == Wait::sleep || wait == Wait::commit
                                        ? ""
@@ -318,6 +350,11 @@ void Relay::save(InitialData& initial) {
 
 void Relay::finish() {
   if (!replica_) return;
+  if (schema_.has_any()) {
+    for (auto& [step, sql] : lookups_) make_statement(run_.record.steps[step], std::move(sql));
+    for (Step& step : run_.record.steps)
+      if (step.kind == Step::Kind::statement && step.name == lookup_name) step.accesses.push_back({schema_key()});
+  }
   for (Client* client : std::exchange(active_, {})) client->backend->terminate();
   snapshot_->give_back(std::move(replica_), databases_);
 }

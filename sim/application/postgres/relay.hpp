@@ -12,7 +12,8 @@
 
 namespace lockstep::application::postgres {
 
-/// A statement that both queries and writes, outside a transaction, takes so long to commit. So two can overlap.
+/// A statement that both queries and writes, outside a transaction, takes so long to commit. So two often overlap.
+/// Any other write commits at once, unless the schedule delays that.
 inline constexpr Duration commit_time = 50us;
 
 class Relay final : public Service {
@@ -29,7 +30,7 @@ class Relay final : public Service {
 
   /// A statement will go on by itself, although its client is gone.
   bool is_busy() const;
-  /// Frees the server for another run. Without this call it is stopped.
+  /// Completes the steps, and frees the server for another run. Without this call it is stopped.
   void finish();
 
  private:
@@ -47,11 +48,13 @@ class Relay final : public Service {
     std::deque<Request> queue{};
     Holdings holdings{};
     std::string unparsed{};
-    std::size_t last_step = none;
+    std::size_t last_step = none, transaction = none;
     bool is_open = true, has_hung_up = false, is_dormant = false;  // dormant: inherited, and not used yet
   };
 
   GatedServer& server();
+  void describe_lookup(Request& request, Step& step);
+  void make_statement(Step& step, std::string sql);
   void restore(Client& client, std::size_t step);
   void start_backend(Client& client, std::string& startup);
   void cancel(const Client& asking, std::int64_t pid);
@@ -75,7 +78,8 @@ class Relay final : public Service {
   std::set<std::uint32_t> databases_;
   std::set<Duration> timers_;
   std::uint64_t history_ = 0;
-  bool has_new_schema_ = false;
+  SchemaChanges schema_;
+  std::map<std::size_t, std::string> lookups_;  // by step, the SQL of those that are handshakes so far
 };
 
 }  // namespace lockstep::application::postgres

@@ -50,13 +50,15 @@ void SqlSession::read_columns(WireMessage description, Prepared& prepared) {
   }
 }
 
-void SqlSession::bind(WireMessage message) {
-  Portal& portal = portals_[std::string(message.text())];
+void SqlSession::bind(WireMessage message, SqlRequest& request) {
+  const std::string name(message.text());
+  Portal& portal = portals_[name];
   portal.prepared_name = message.text();
   const Prepared& prepared = prepared_[portal.prepared_name];
   const std::vector<std::int64_t> formats = message.integers(2);
   portal.sql = with_parameters(prepared.sql, value_texts(message, prepared.parameter_types, formats));
   portal.result_formats = message.integers(2);
+  request.bound[name] = portal.sql;
 }
 
 SqlRequest SqlSession::read_request(std::string bytes) {
@@ -80,11 +82,13 @@ SqlRequest SqlSession::read_request(std::string bytes) {
       request.prepared_name = message->text();
       prepared_[request.prepared_name] = {std::string(message->text()), message->integers(4)};
     } else if (type == 'B') {
-      bind(*message);
+      bind(*message, request);
     } else if (type == 'D' && message->bytes(1) == "S") {
       request.prepared_name = message->text();
     } else if (type == 'E') {
-      const Portal& portal = portals_[std::string(message->text())];
+      const std::string name(message->text());
+      const Portal& portal = portals_[name];
+      request.bound.erase(name);
       request.prepared_name = portal.prepared_name;
       request.result_formats = portal.result_formats;
       execute(prepared_[portal.prepared_name].sql, portal.sql);

@@ -16,6 +16,8 @@ struct SqlRequest {
   std::string sql{};  ///< with the values of its parameters
   std::string prepared_name{};
   std::vector<std::int64_t> result_formats{};
+  /// By portal: the statements that it binds but does not execute. Binding takes a query's snapshot.
+  std::map<std::string, std::string> bound{};
 
   // From its reply.
   std::string result{}, first_row{}, error_code{};
@@ -50,7 +52,7 @@ class SqlSession {
   };
 
   static void read_columns(WireMessage description, Prepared& prepared);
-  void bind(WireMessage message);
+  void bind(WireMessage message, SqlRequest& request);
 
   std::map<std::string, Prepared> prepared_;
   std::map<std::string, Portal> portals_;

@@ -167,6 +167,27 @@ std::vector<SqlStatement> statements_in(std::string_view sql) {
   return statements;
 }
 
+std::string first_function_in(std::string_view sql) {
+  std::string name;
+  for (const SqlToken& token : tokens_in(sql)) {
+    if (token.text == "(") return lower(name);
+    if (token.is_name()) name = token.name();
+  }
+  return "";
+}
+
+bool is_bare_call(std::string_view sql) {
+  std::string shape;  // outside parentheses, with n for a name
+  int depth = 0;
+  for (const SqlToken& token : tokens_in(sql)) {
+    const std::string text = lower(token.text);
+    if (depth == 0 && token.kind != SqlToken::Kind::space && text != "as")
+      shape += token.is_name() && !is_listed(text, "select not isnull notnull") ? "n" : text;
+    depth += depth_change(token);
+  }
+  return is_listed(shape, "selectn( selectn(n selectn.n( selectn.n(n");
+}
+
 void add_secrets(std::string_view sql, const ColumnNames& tables, Secrets& secrets) {
   std::vector<SqlToken> tokens = tokens_in(sql);
   std::erase_if(tokens, [](const SqlToken& token) { return token.kind == SqlToken::Kind::space; });

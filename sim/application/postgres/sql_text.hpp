@@ -23,6 +23,10 @@ struct SqlStatement {
 
 bool is_listed(std::string_view word, std::string_view list);
 std::vector<SqlStatement> statements_in(std::string_view sql);
+/// The name before the first parenthesis, in lower case: the function that a statement defines or calls first.
+std::string first_function_in(std::string_view sql);
+/// Whether it is `SELECT f(...)`, with at most a schema and an alias, so that its result is that of the function.
+bool is_bare_call(std::string_view sql);
 
 /// By table, in their order.
 using ColumnNames = std::map<std::string, std::vector<std::string>>;

@@ -28,7 +28,7 @@ function createRecorder(host, name, Failure) {
     let value, key;
     try {
       value = encode(args);
-      key = given === null ? undefined : encode(given);
+      key = given === null || given === "" ? undefined : encode(given);
     } catch (error) {
       return host.refuse(`${name} cannot record ${/** @type {Error} */ (error).message}: pass it data`);
     }
