@@ -9,6 +9,7 @@
 #include <sstream>
 #include <utility>
 
+#include "sim/application/differing_answers.hpp"
 #include "sim/kernel/lock_error.hpp"
 #include "sim/kernel/random.hpp"
 #include "sim/trace/abbreviated.hpp"
@@ -16,26 +17,12 @@
 namespace lockstep::application {
 namespace {
 
-std::string action_text(const Json& answer, std::size_t index) {
-  const Json actions = answer.value("actions", Json::array());
-  if (index >= actions.size())
-    return "waited" + (answer.contains("wake_us") ? " until " + answer["wake_us"].dump() + " us" : "");
-  const Json& action = actions[index];
-  std::string words = action.value("text", action.value("message", ""));
-  std::istringstream lines(action.value("bytes", ""));
-  for (std::string line; std::getline(lines, line);)
-    if (!line.starts_with('*') && !line.starts_with('$')) words += line;
-  return fmt::format("{} {} {}", action.value("do", ""), abbreviated(words, 120), action.value("at", ""));
-}
-
 [[noreturn]] void fail_to_repeat(std::string_view process, const Json& earlier, const Json& later) {
-  const Json one = earlier.value("actions", Json::array()), other = later.value("actions", Json::array());
-  const auto index =
-      static_cast<std::size_t>(std::mismatch(one.begin(), one.end(), other.begin(), other.end()).first - one.begin());
+  const auto [one, other] = differing_actions(earlier, later);
   throw RunError(fmt::format(
       "{} is not deterministic. After the same replies:\n  in one run: {}\n  in another: {}\n"
       "Take times and random numbers from the language, not from native code, and read no file that a run changes.",
-      process, action_text(earlier, index), action_text(later, index)));
+      process, one, other));
 }
 
 }  // namespace

@@ -5,6 +5,7 @@
 #include <fstream>
 #include <tuple>
 
+#include "sim/application/excerpts.hpp"
 #include "sim/application/races.hpp"
 #include "sim/input/units.hpp"
 #include "sim/kernel/phrases.hpp"
@@ -47,6 +48,12 @@ std::string fault_sentence(const Test& test, const Fault& fault, const std::stri
   return fmt::format("Redis restarts without its data {} {}", side, own);
 }
 
+Excerpt excerpt_of(const Step& step, std::string text, std::size_t columns) {
+  constexpr std::size_t more = 28, dots = 3;
+  const bool is_script = step.kind == Step::Kind::command && step.name.starts_with("EVAL");
+  return {std::move(text), columns - dots + (is_script ? more : 0), step.kind == Step::Kind::statement ? more : 0};
+}
+
 std::string time_text(Duration time) { return fmt::format("{}.{:04} s", time / 1s, time % 1s / 100us); }
 
 /// By the number of steps before them. A request that a fault of its process overtakes is told where it began too.
@@ -78,10 +85,30 @@ std::string length_text(Duration length) {
 }
 
 std::string request_text(const Step& step, const std::string& text, std::size_t columns) {
-  constexpr std::size_t end = 28;
-  if (step.kind != Step::Kind::statement) return shortened(text, columns);
-  if (text.size() <= columns + end) return text;
-  return shortened(text, columns) + text.substr(std::min(text.find(' ', text.size() - end), text.size()));
+  return distinct_excerpts({excerpt_of(step, text, columns)}).front();
+}
+
+RequestTexts distinct_texts(const std::vector<const Step*>& steps, std::size_t columns) {
+  std::vector<Excerpt> excerpts;
+  for (const Step* step : steps) {
+    const bool is_ambiguous = std::any_of(steps.begin(), steps.end(), [step](const Step* other) {
+      return other->text == step->text && (other->sql != step->sql || other->arguments != step->arguments);
+    });
+    excerpts.push_back(excerpt_of(
+        *step, is_ambiguous ? plain(step->sql) + escaped_bytes(step->arguments) : plain(step->text), columns));
+  }
+  std::vector<std::string> shown = distinct_excerpts(excerpts);
+  RequestTexts texts;
+  for (std::size_t i = 0; i < steps.size(); ++i) texts[steps[i]] = std::move(shown[i]);
+  return texts;
+}
+
+std::string escaped_bytes(std::string_view bytes) {
+  std::string text;
+  for (const char byte : bytes)
+    text +=
+        byte >= ' ' && byte <= '~' ? std::string(1, byte) : fmt::format("\\x{:02x}", static_cast<unsigned char>(byte));
+  return text;
 }
 
 std::string source_line(const std::string& place, std::size_t columns) {
@@ -123,15 +150,17 @@ std::string headline_of(const Test& test, const RunRecord& run) {
   return fmt::format("{} fails {}: {}", who, cause, shortened(plain(failure.message), 200));
 }
 
-std::vector<Sentence> schedule_sentences(const Test& test, const RunRecord& run) {
+std::vector<Sentence> schedule_sentences(const Test& test, const RunRecord& run, const RequestTexts& texts) {
   std::multimap<Duration, Sentence> timed;
   for (std::size_t i = 0; i < test.processes.size(); ++i)
     if (const Duration start = run.schedule.starts[i]; start > 0ns)
       timed.emplace(start, Sentence{fmt::format("{} starts at {}.", test.processes[i].name, length_text(start))});
   for (std::size_t i = 0; i < run.strikes.size(); ++i) {
     const Visit& visit = run.visits[run.strikes[i]];
-    const std::string request =
-        visit.step == none ? "" : request_text(run.steps[visit.step], plain(run.steps[visit.step].text), 48);
+    const Step* step = visit.step == none ? nullptr : &run.steps[visit.step];
+    const std::string request = step == nullptr        ? ""
+                                : texts.contains(step) ? texts.at(step)
+                                                       : request_text(*step, plain(step->text), 48);
     timed.emplace(visit.at, Sentence{fault_sentence(test, run.schedule.faults[i], request) + '.', visit.place});
   }
   std::vector<Sentence> sentences;
@@ -140,6 +169,27 @@ std::vector<Sentence> schedule_sentences(const Test& test, const RunRecord& run)
   if (run.schedule.seed != test.seed)
     sentences.push_back({fmt::format("The random numbers are those of seed {}.", run.schedule.seed)});
   return sentences;
+}
+
+ToldStep told_step(const Test& test, const RunRecord& run, const Step& step) {
+  ToldStep one{&step, time_text(step.at),
+               step.process == none                    ? "Redis"
+               : step.process == test.processes.size() ? "check"
+                                                       : test.processes[step.process].name,
+               plain(step.text)};
+  if (step.kind == Step::Kind::expiry) one.what = abbreviated(step.accesses[0].key, 40) + " expires";
+  if (step.kind == Step::Kind::fault) {
+    const auto kind =
+        static_cast<std::size_t>(std::find(kind_names.begin(), kind_names.end(), step.name) - kind_names.begin());
+    one.what = fault_verbs.at(kind);
+    if (step.name == name_of(Fault::Kind::data_loss))
+      one.who = "Redis";
+    else
+      one.place = run.visits[run.strikes[step.nth]].place;
+  }
+  if (step.answered > step.at) one.reply = " waits until " + time_text(step.answered);
+  if (!step.reply.empty()) one.reply += " -> " + step.reply;
+  return one;
 }
 
 std::vector<ToldStep> told_steps(const Test& test, const RunRecord& run) {
@@ -165,21 +215,9 @@ std::vector<ToldStep> told_steps(const Test& test, const RunRecord& run) {
       ++told[last_told[sort]].repeats;
       continue;
     }
-    ToldStep one{&step, time_text(step.at),
-                 step.process == none ? "Redis"
-                 : is_check           ? "check"
-                                      : test.processes[step.process].name,
-                 plain(step.text)};
-    if (step.kind == expiry) one.what = abbreviated(step.accesses[0].key, 40) + " expires";
-    if (step.kind == fault) {
-      const Fault::Kind kind = run.schedule.faults[step.nth].kind;
-      one.what = fault_verbs.at(static_cast<std::size_t>(kind));
-      if (kind == Fault::Kind::data_loss) one.who = "Redis";
-      if (one.what.empty()) continue;
-    }
+    ToldStep one = told_step(test, run, step);
+    if (step.kind == fault && one.what.empty()) continue;
     if (begun.contains(&step)) one.what += step.kind == effect && step.reply.empty() ? " takes effect" : " arrives";
-    if (step.answered > step.at) one.reply = " waits until " + time_text(step.answered);
-    if (!step.reply.empty()) one.reply += " -> " + step.reply;
     last_told[sort] = told.size();
     told.push_back(std::move(one));
   }

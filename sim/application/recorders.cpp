@@ -69,10 +69,11 @@ Json Recorders::record(const ProcessAction& request, Step& step) {
     return {{"failed", true}};
   }
   const Json key = request.fields.value("key", Json());
-  const std::size_t number = add_effect(effects_[step.name],
-                                        {request.fields.at("value"), run_.name_of(step.process),
-                                         key.is_null() || key == Json("") ? std::nullopt : std::optional(key.dump()), run_.wall()},
-                                        step);
+  const std::size_t number =
+      add_effect(effects_[step.name],
+                 {request.fields.at("value"), run_.name_of(step.process),
+                  key.is_null() || key == Json("") ? std::nullopt : std::optional(key.dump()), run_.wall()},
+                 step);
   Json fields = {{"number", number}};
   if (request.fields.value("first", false) && !step.accesses[0].writes)
     fields["value"] = effects_[step.name][number - 1].value;

@@ -4,21 +4,8 @@
 
 #include "sim/kernel/lock_error.hpp"
 #include "sim/services/redis/number.hpp"
-#include "sim/trace/abbreviated.hpp"
 
 namespace lockstep::application {
-namespace {
-
-/// A script appears without its source and number of keys.
-std::string text_of(const Command& command) {
-  std::string text = redis::upper_case(command[0]);
-  const std::size_t first = text.starts_with("EVAL") ? 3 : 1;
-  for (std::size_t i = first; i < command.size() && text.size() < 200; ++i)
-    text += ' ' + abbreviated(command[i], i == first ? 40 : 14);
-  return text;
-}
-
-}  // namespace
 
 void RedisService::open(const Opening& opening) {
   const std::uint64_t id = opening.is_inherited   ? redis_.open_like(opening.socket)
@@ -40,7 +27,7 @@ void RedisService::describe(std::size_t, const ProcessAction& request, Step& ste
   step.name = redis::upper_case(first[0]);
   step.can_block = can_block(first);
   for (const Command& command : request.commands) {
-    step.text += (step.text.empty() ? "" : "; ") + text_of(command);
+    texts_.add(command, step);
     run_.record.secrets.add_from_command(std::vector<std::string_view>(command.begin(), command.end()));
   }
 }

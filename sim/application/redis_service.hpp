@@ -1,6 +1,7 @@
 // Redis in a run: its connections, and its commands and expiries as steps.
 #pragma once
 
+#include "sim/application/command_text.hpp"
 #include "sim/application/service.hpp"
 
 namespace lockstep::application {
@@ -37,6 +38,7 @@ class RedisService final : public Service {
 
   RunContext& run_;
   Send send_;
+  CommandTexts texts_{run_.test.initial};
   ObservedRedis redis_;
   std::map<std::size_t, Client> clients_;
   std::map<std::uint64_t, std::size_t> connections_;  // by id

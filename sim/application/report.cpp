@@ -1,98 +1,107 @@
 #include "sim/application/report.hpp"
 
-#include <fmt/ranges.h>
+#include <fmt/format.h>
 
 #include <algorithm>
 #include <boost/algorithm/string/replace.hpp>
 #include <boost/algorithm/string/trim.hpp>
 #include <utility>
 
-#include "sim/application/leases.hpp"
-#include "sim/application/narration.hpp"
+#include "sim/application/excerpts.hpp"
+#include "sim/application/step_choice.hpp"
+#include "sim/application/step_relations.hpp"
 #include "sim/kernel/phrases.hpp"
-#include "sim/report/plain_numbers.hpp"
 #include "sim/report/table.hpp"
-#include "sim/trace/abbreviated.hpp"
 
 namespace lockstep::application {
 namespace {
 
 constexpr std::size_t step_lines = 14;
 
-/// Faults first, then effects and writes to what the final check reads, then what is near a fault or the failure.
-std::vector<ToldStep> most_telling(const std::vector<ToldStep>& all, const RunRecord& run) {
-  using enum Step::Kind;
-  std::vector<std::size_t> anchors;
-  for (std::size_t i = 0; i < all.size(); ++i)
-    if (const Step& step = *all[i].step;
-        all[i].is_remark || step.kind == fault || step.kind == resume || step.kind == start ||
-        std::any_of(run.strikes.begin(), run.strikes.end(), [&](std::size_t visit) {
-          return run.visits[visit].step == static_cast<std::size_t>(&step - run.steps.data());
-        }))
-      anchors.push_back(i);
-  if (run.failure->process < run.schedule.starts.size()) anchors.push_back(all.size());
-  if (anchors.empty()) anchors.push_back(0);
-  const bool shows_all_effects = std::count_if(all.begin(), all.end(), [](const ToldStep& one) {
-                                   return one.step->kind == effect;
-                                 }) <= std::ptrdiff_t{step_lines / 2};
-  const std::set<std::string> checked = keys_of_check(run);
-  const auto writes_checked = [&](const ToldStep& one) {
-    return std::any_of(one.step->accesses.begin(), one.step->accesses.end(),
-                       [&](const Access& access) { return access.changes_value && checked.contains(access.key); });
-  };
-  const bool shows_all_checked =
-      std::count_if(all.begin(), all.end(), writes_checked) <= std::ptrdiff_t{step_lines * 2 / 3};
-  std::set<std::pair<std::size_t, std::size_t>> ranked;
-  for (std::size_t i = 0; i < all.size(); ++i) {
-    std::size_t distance = none;
-    for (const std::size_t anchor : anchors) distance = std::min(distance, std::max(anchor, i) - std::min(anchor, i));
-    const Step& step = *all[i].step;
-    const bool writes = std::any_of(step.accesses.begin(), step.accesses.end(), std::mem_fn(&Access::writes));
-    if ((step.kind == effect && shows_all_effects) || (shows_all_checked && writes_checked(all[i]))) distance = 0;
-    const bool reads_checked = std::any_of(step.accesses.begin(), step.accesses.end(),
-                                           [&](const Access& access) { return checked.contains(access.key); });
-    std::size_t weight = !step.is_on_connection() && step.kind != continuation ? 1 : writes ? 3 : 4;
-    if (step.kind == statement) weight = reads_checked ? 1 : step.accesses.empty() ? 100 : weight;
-    ranked.emplace(distance * weight, i);
-  }
-  std::set<std::size_t> chosen;
-  for (auto next = ranked.begin(); next != ranked.end() && chosen.size() < step_lines; ++next)
-    chosen.insert(next->second);
-  std::vector<ToldStep> shown;
-  for (const std::size_t i : chosen) shown.push_back(all[i]);
-  return shown;
+/// In the order of time, and then those that the run lacks.
+std::vector<ToldStep> told_sides(const Test& test, const RunRecord& run, const Cause& cause) {
+  std::vector<ToldStep> told;
+  for (const std::size_t index : run.order)
+    if (std::any_of(cause.sides.begin(), cause.sides.end(),
+                    [index](const Cause::Side& side) { return side.index == index; }))
+      told.push_back(told_step(test, run, run.steps[index]));
+  for (const Cause::Side& side : cause.sides)
+    if (side.index == none) {
+      told.push_back(told_step(test, run, side.step));
+      told.back().time = "not done";
+      told.back().reply.clear();
+    }
+  return told;
 }
 
-std::string step_table(const Test& test, const RunRecord& run) {
-  std::vector<ToldStep> all = told_steps(test, run);
-  std::erase_if(all, [](const ToldStep& one) {
-    return one.step->kind == Step::Kind::exit || one.step->kind == Step::Kind::failure || one.what == "starts";
-  });
-  if (all.empty()) return "";
+std::vector<const Step*> steps_of(const std::vector<ToldStep>& told) {
+  std::vector<const Step*> steps;
+  for (const ToldStep& one : told) steps.push_back(one.step);
+  return steps;
+}
+
+std::string step_table(const RunRecord& run, const std::vector<ToldStep>& told, const RequestTexts& texts,
+                       std::size_t reply_columns) {
+  std::vector<std::string> places;
+  for (const ToldStep& one : told) places.push_back(one.place);
+  places = distinct_places(places);
   std::vector<std::array<std::string, 4>> rows;
   std::array<std::size_t, 3> widths{};
-  for (const ToldStep& one : most_telling(all, run)) {
-    rows.push_back({one.time, one.who, one.step->place.substr(one.step->place.rfind('/') + 1),
-                    request_text(*one.step, one.what, 52) +
-                        shortened(one.reply, one.step->answered == one.step->at ? 24 : 44) +
+  for (const ToldStep& one : told) {
+    const Step& step = *one.step;
+    std::string reply = one.reply;
+    // The line that would have a statement's reply may be left out.
+    if (reply.empty() && !one.is_remark && step.kind == Step::Kind::statement)
+      for (const std::size_t index : run.order)
+        if (&run.steps[index] == &step && !final_reply(run, index).empty() &&
+            std::none_of(told.begin(), told.end(),
+                         [index](const ToldStep& part) { return part.step->request == index; }))
+          reply = " -> " + final_reply(run, index);
+    rows.push_back({one.time, one.who, places[rows.size()],
+                    boost::replace_first_copy(one.what, plain(step.text), texts.at(&step)) +
+                        shortened(reply, reply_columns + (step.answered == step.at ? 0 : 20)) +
                         (one.repeats > 0 ? ", and " + counted(one.repeats, "repeat") : "")});
     for (std::size_t i = 0; i < widths.size(); ++i) widths[i] = std::max(widths[i], columns_of(rows.back()[i]));
   }
-  std::string text = rows.size() < all.size() ? fmt::format("Steps ({} of {})\n", rows.size(), all.size()) : "Steps\n";
+  std::string text;
   for (const auto& row : rows)
     text +=
         fmt::format("  {:>{}}  {:<{}}  {:<{}}  {}\n", row[0], widths[0], row[1], widths[1], row[2], widths[2], row[3]);
   return text;
 }
 
+std::string cause_section(const Test& test, const RunRecord& run, const Cause& cause) {
+  if (cause.sides.empty()) return "";
+  const std::vector<ToldStep> sides = told_sides(test, run, cause);
+  return fmt::format("{}\n{}  {}{}\n", cause.heading, step_table(run, sides, distinct_texts(steps_of(sides), 90), 44),
+                     cause.evidence, cause.evidence.ends_with('.') ? "" : ".");
+}
+
+std::string schedule_and_steps(const Test& test, const RunRecord& run, const Cause& cause) {
+  std::vector<ToldStep> all = told_steps(test, run);
+  std::erase_if(all, [](const ToldStep& one) {
+    return one.step->kind == Step::Kind::exit || one.step->kind == Step::Kind::failure || one.what == "starts";
+  });
+  const std::vector<ToldStep> shown = chosen_steps(all, run, cause, step_lines);
+  std::vector<const Step*> named = steps_of(shown);
+  for (const std::size_t visit : run.strikes)
+    if (run.visits[visit].step != none) named.push_back(&run.steps[run.visits[visit].step]);
+  const RequestTexts texts = distinct_texts(named, 52);
+
+  std::string text = "Schedule\n";
+  for (const auto& [sentence, place] : schedule_sentences(test, run, texts))
+    text += "  " + sentence + (place.empty() ? "\n" : fmt::format("\n    {}: {}\n", place, source_line(place)));
+  if (shown.empty()) return text;
+  text += shown.size() < all.size() ? fmt::format("Steps ({} of {})\n", shown.size(), all.size()) : "Steps\n";
+  return text + step_table(run, shown, texts, 24);
+}
+
 }  // namespace
 
-std::string failure_report(const Test& test, const RunRecord& run, const std::string& caveat) {
+std::string failure_report(const Test& test, const RunRecord& run, const std::string& caveat, const Cause& cause) {
   const Failure& failure = *run.failure;
-  std::string text = headline_of(test, run) + '\n' + caveat + "\nSchedule\n";
-  for (const auto& [sentence, place] : schedule_sentences(test, run))
-    text += "  " + sentence + (place.empty() ? "\n" : fmt::format("\n    {}: {}\n", place, source_line(place)));
-  text += step_table(test, run);
+  std::string text = headline_of(test, run) + '\n' + caveat + '\n' + cause_section(test, run, cause) +
+                     schedule_and_steps(test, run, cause);
   if (!failure.traceback.empty())
     text += (failure.kind == Failure::Kind::stuck ? "It waits at\n  " : "Traceback\n  ") +
             boost::replace_all_copy(boost::trim_right_copy(failure.traceback), "\n", "\n  ") + '\n';

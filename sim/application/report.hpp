@@ -1,12 +1,14 @@
 // What an application test says when it fails or passes.
 #pragma once
 
+#include "sim/application/cause.hpp"
 #include "sim/application/search.hpp"
 
 namespace lockstep::application {
 
 std::set<std::string> keys_of_check(const RunRecord& run);
-std::string failure_report(const Test& test, const RunRecord& run, const std::string& caveat = "");
+std::string failure_report(const Test& test, const RunRecord& run, const std::string& caveat = "",
+                           const Cause& cause = {});
 /// The rest of the first line, with what makes a pass doubtful, and then what was exercised.
 std::string coverage_report(const Subject& subject, const RunRecord& plain, const Coverage& coverage,
                             const std::vector<std::string>& uninspected);

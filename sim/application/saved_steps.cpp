@@ -74,7 +74,7 @@ class StepSaver {
     if (step.kind == failure || (told.is_remark && step.at != never)) return {};
     Json out = {
         {"kind", "remark"}, {"at_ns", (told.is_remark ? step.sent : step.at).count()}, {"process", step.process + 1}};
-    if (!step.place.empty()) out["source"] = source_at(step.place);
+    if (!told.place.empty()) out["source"] = source_at(told.place);
     if (told.is_remark || step.kind == exit) {
       out["text"] = told.what;
     } else if (step.is_request()) {

@@ -290,7 +290,8 @@ class Exploration {
     const auto command = [&](const std::string& text) {
       return boost::replace_all_copy(text, "{}", shell_word(saved));
     };
-    std::string report = failure_report(test_, run, session_.replay.empty() ? duration_caveat(run) : "") + note;
+    const Cause cause = session_.replay.empty() ? cause_of(subject_, run, within_budget(Cache::used)) : Cause();
+    std::string report = failure_report(test_, run, session_.replay.empty() ? duration_caveat(run) : "", cause) + note;
     report += unsaved ? "Not saved: " + *unsaved + '\n'
                       : fmt::format("Timeline  {}\nReplay    {}\n", timeline, command(test_.replay_command));
     Json result = verdict("failed", "");

@@ -93,7 +93,9 @@ Footprint footprint_of(const std::vector<SqlStatement>& statements, const Catalo
       footprint.unlocks_all |= statement.begins_with("unlisten");
     } else {
       footprint.is_stateful = true;
-      footprint.changes_schema |= !statement.begins_with("analyze cancel copy declare discard execute explain fetch listen lock move notify prepare refresh set truncate vacuum");
+      footprint.changes_schema |= !statement.begins_with(
+          "analyze cancel copy declare discard execute explain fetch listen lock move notify prepare refresh set "
+          "truncate vacuum");
     }
   }
   footprint.is_opaque |= footprint.is_stateful;
@@ -105,8 +107,9 @@ Footprint footprint_of(const std::vector<SqlStatement>& statements, const Catalo
     footprint.is_opaque = true;
     footprint.is_stateful |= !catalog.stateful.empty();
   }
-  footprint.returns_lock_result = footprint.advisory_calls == 1 && statements.size() == 1 && is_bare_call(statements[0].sql) &&
-      first_function_in(statements[0].sql).find("_advisory_") != std::string::npos;
+  footprint.returns_lock_result = footprint.advisory_calls == 1 && statements.size() == 1 &&
+                                  is_bare_call(statements[0].sql) &&
+                                  first_function_in(statements[0].sql).find("_advisory_") != std::string::npos;
   return footprint;
 }
 
@@ -135,7 +138,8 @@ void SchemaChanges::follow(const std::vector<SqlStatement>& statements, Footprin
     if (!statement.begins_with("create") || !statement.has("function") || statement.has("execute")) continue;
     functions_.insert(first_function_in(statement.sql));
     const std::string code = lower(statement.sql);
-    for (const char* sign : {"advisory", "nextval", "setval", "lock table", "share mode", "exclusive mode", "listen ", "_backend"})
+    for (const char* sign :
+         {"advisory", "nextval", "setval", "lock table", "share mode", "exclusive mode", "listen ", "_backend"})
       has_stateful_code_ |= code.find(sign) != std::string::npos;
   }
 }

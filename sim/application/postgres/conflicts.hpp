@@ -58,7 +58,7 @@ class SchemaChanges {
 struct Stretch {
   bool has_written = false, waits = false;
   bool has_failed = false, is_idle = false;  ///< idle: outside any transaction
-  bool is_false = false;  ///< its only result
+  bool is_false = false;                     ///< its only result
 };
 
 /// What one session will release or publish later.

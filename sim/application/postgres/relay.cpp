@@ -100,8 +100,8 @@ void Relay::describe(std::size_t connection, const ProcessAction& action, Step& 
   const auto queries = std::count_if(statements.begin(), statements.end(), is_query);
   const bool is_isolated = session.is_isolated || snapshot_->catalog().sets_isolation;
   // A transaction's snapshot is taken when its first query is parsed, whichever tables that names.
-  const bool takes_snapshot = is_isolated && queries > 0 &&
-                              (session.is_in_transaction || (request.sql.executes && !footprint.is_handshake));
+  const bool takes_snapshot =
+      is_isolated && queries > 0 && (session.is_in_transaction || (request.sql.executes && !footprint.is_handshake));
   if (takes_snapshot || (!footprint.is_handshake && request.sql.executes)) {
     if (request.sql.executes) request.footprint = std::move(footprint);
     request.footprint.is_opaque |= takes_snapshot || !request.sql.bound.empty();
@@ -112,7 +112,10 @@ void Relay::describe(std::size_t connection, const ProcessAction& action, Step& 
     std::string sql;
     for (const auto& portal : request.sql.bound) sql += (sql.empty() ? "" : "; ") + portal.second;
     Footprint bound = footprint_of(statements_in(sql), snapshot_->catalog());
-    request.footprint = {.tables = std::move(bound.tables), .uses_schema = true, .is_opaque = bound.is_opaque || is_isolated, .is_handshake = false};
+    request.footprint = {.tables = std::move(bound.tables),
+                         .uses_schema = true,
+                         .is_opaque = bound.is_opaque || is_isolated,
+                         .is_handshake = false};
     step.name = "BIND";
     make_statement(step, "BIND " + sql);
   } else if (looks_up_names(statements)) {
@@ -125,8 +128,11 @@ void Relay::describe(std::size_t connection, const ProcessAction& action, Step& 
 void Relay::describe_lookup(Request& request, Step& step) {
   step.name = lookup_name;
   request.footprint.is_opaque = request.sql.executes && schema_.calls_new_function(request.sql.statements);
-  const auto is_aimed_here = [&](const Fault& fault) { return fault.point.process == step.process && fault.point.step == lookup_name; };
-  if (request.footprint.is_opaque || std::any_of(run_.schedule.faults.begin(), run_.schedule.faults.end(), is_aimed_here))
+  const auto is_aimed_here = [&](const Fault& fault) {
+    return fault.point.process == step.process && fault.point.step == lookup_name;
+  };
+  if (request.footprint.is_opaque ||
+      std::any_of(run_.schedule.faults.begin(), run_.schedule.faults.end(), is_aimed_here))
     make_statement(step, request.sql.sql);
   else
     lookups_[request.step] = request.sql.sql;
@@ -220,7 +226,8 @@ void Relay::advance(Client& client, std::size_t& cause) {
   Turn turn;
   if (request.step != none && !run_.is_check(client.opening.process))
     turn.commit_delay_ns = ((request.footprint.has_query ? commit_time : 0ns) +
-         run_.planned(Fault::Kind::delay, Point::Side::during, request.step).value_or(0ns)).count();
+                            run_.planned(Fault::Kind::delay, Point::Side::during, request.step).value_or(0ns))
+                               .count();
   const Report& report = client.backend->report();
   const Wait earlier = report.wait;
   bool has_written = false;
@@ -242,6 +249,7 @@ void Relay::advance(Client& client, std::size_t& cause) {
     std::erase(active_, &client);
     active_.push_back(&client);
     history_ = random::mix(history_ + static_cast<std::uint64_t>(run_.now().count()) + client.opening.connection);
+    if (report.wait == Wait::commit) history_ = random::mix(history_);
     if (!reply.empty()) require_same_reply(request, reply);
   }
   if (client.is_open && (!has_request || request.step != none || has_ended))
@@ -288,7 +296,7 @@ void Relay::note_stretch(Client& client, Request& request, bool has_written, std
   if (is_step && request.last_part == none && cause == request.step) {
     request.last_part = client.last_step = request.step;
     steps[request.step].commits_at_once = has_written && session.is_ready && !session.is_in_transaction &&
-        request.sql.error_code.empty() && !request.footprint.ends_transaction;
+                                          request.sql.error_code.empty() && !request.footprint.ends_transaction;
   } else {
     Step part{.kind = Step::Kind::continuation,
               .process = client.opening.process,

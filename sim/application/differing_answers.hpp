@@ -1,0 +1,13 @@
+// In words, how two answers of a process to the same events differ.
+#pragma once
+
+#include <array>
+
+#include "sim/input/json_text.hpp"
+
+namespace lockstep::application {
+
+/// The first action that differs, as each has it, with the differing part and the place.
+std::array<std::string, 2> differing_actions(const Json& one, const Json& other);
+
+}  // namespace lockstep::application
