@@ -7,13 +7,17 @@ import builtins
 import gc
 import weakref
 from concurrent.futures import Future
+from contextlib import suppress
+from itertools import compress
 from threading import Thread
-from typing import Any
+from types import WrapperDescriptorType
+from typing import Any, Iterator
 
 from .patching import is_library_class, real_id
 from .process import Running, loader
 
 _KNOWN_TO_GC = 1 << 14
+_bases = vars(type)["__mro__"].__get__
 # Instances from the import that defined their class. They may be keys of a dictionary already.
 _hashed_by_address: dict[int, object] = {}
 
@@ -52,22 +56,35 @@ def _repr(self: object) -> str:
     return f"<{type(self).__module__}.{type(self).__qualname__} object at {_id(self):#x}>"
 
 
+def _set_if_default(kind: type, name: str, method: object) -> bool:
+    """Runs no code of a metaclass. A native one, as that of ctypes, may have its own way to set, or none."""
+    if type.__getattribute__(kind, name) is vars(object)[name]:
+        for setter in (vars(metaclass).get("__setattr__") for metaclass in _bases(type(kind))):
+            if isinstance(setter, WrapperDescriptorType):
+                with suppress(TypeError, AttributeError):
+                    setter(kind, name, method)
+                    return True
+    return False
+
+
 def hide_in_new_classes() -> None:
     objects = gc.get_objects()
-    kinds = set(map(type, objects))
-    metaclasses = {kind for kind in kinds if issubclass(kind, type)}
+    types = list(map(type, objects))
+    kinds = dict(zip(addresses := list(map(real_id, types)), types))  # a class need not be hashable
+
+    def instances(wanted: set[int]) -> Iterator[Any]:
+        return compress(objects, map(wanted.__contains__, addresses))
+
     rehashed = set()
-    for kind in [found for found in objects if type(found) in metaclasses and is_library_class(found)]:
-        if vars(kind).get("_is_protocol"):  # it has no instances, and a further method would be demanded of others
-            continue
-        if kind.__repr__ is object.__repr__:
-            type.__setattr__(kind, "__repr__", _repr)
-        if kind.__hash__ is object.__hash__ and kind.__flags__ & _KNOWN_TO_GC:
-            rehashed.add(kind)
-    for kind in rehashed:
-        type.__setattr__(kind, "__hash__", numbered_hash)
-    if in_use := {kind for kind in kinds if not rehashed.isdisjoint(kind.__mro__)}:
-        _hashed_by_address.update({real_id(found): found for found in objects if type(found) in in_use})
+    for kind in instances({address for address, kind in kinds.items() if issubclass(kind, type)}):
+        with suppress(Exception):  # of a metaclass
+            # A protocol has no instances, and a further method would be demanded of others.
+            if is_library_class(kind) and not vars(kind).get("_is_protocol"):
+                _set_if_default(kind, "__repr__", _repr)
+                if kind.__flags__ & _KNOWN_TO_GC and _set_if_default(kind, "__hash__", numbered_hash):
+                    rehashed.add(real_id(kind))
+    if in_use := {address for address, kind in kinds.items() if not rehashed.isdisjoint(map(real_id, _bases(kind)))}:
+        _hashed_by_address.update({real_id(found): found for found in instances(in_use)})
 
 
 def install() -> None:

@@ -6,6 +6,7 @@ import re
 import sys
 import sysconfig
 import traceback
+from types import FrameType
 from typing import Any, Callable, NoReturn
 
 from . import channel
@@ -48,8 +49,8 @@ def describe(error: BaseException) -> str:
     return f"{_place(traceback.extract_tb(error.__traceback__))}{type(error).__name__}: {error}"
 
 
-def place_of_caller() -> str:
-    return _place(traceback.extract_stack())
+def place_of_caller(frame: FrameType | None = None) -> str:
+    return _place(traceback.extract_stack(frame))
 
 
 def refuse(text: str) -> NoReturn:

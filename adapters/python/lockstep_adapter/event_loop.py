@@ -8,7 +8,9 @@ from asyncio.selector_events import BaseSelectorEventLoop
 from typing import Any, Callable
 
 from .addresses import numbered_hash
+from .errors import REDIS_ONLY, refusing
 from .exits import end_by
+from .guards import refuse_child
 from .native_state import next_number
 from .patching import replace
 from .polling import Selector
@@ -35,6 +37,14 @@ class Loop(BaseSelectorEventLoop):
         """Other threads interrupt the selector instead."""
 
     _close_self_pipe = _make_self_pipe
+    create_unix_connection = vars(asyncio.SelectorEventLoop)["create_unix_connection"]
+    create_unix_server = refusing(f"a real socket is not allowed (bind). {REDIS_ONLY}")
+
+    async def _make_subprocess_transport(self, *args: object, **kwargs: object) -> None:
+        refuse_child("asyncio")
+
+    _make_read_pipe_transport = _make_write_pipe_transport = refusing(
+        f"waiting for a real file descriptor is not allowed. {REDIS_ONLY}")
 
     def _write_to_self(self) -> None:
         self._waiter.interrupt()

@@ -9,7 +9,7 @@ from contextlib import contextmanager
 from typing import Any, Iterator
 
 from .channel import IS_APPLICATION
-from .errors import REDIS_ONLY, refuse, refusing
+from .errors import REDIS_ONLY, fail, place_of_caller, refuse, refusing
 from .patching import replace
 
 _NODES = "sim.redis_url" if IS_APPLICATION else "the client's nodes"
@@ -17,6 +17,7 @@ _CHILD = "a child process is not allowed: " + ("use sim.processes(), or sim.reco
                                                else "it would run outside virtual time")
 _SOCKET = f"a real socket is not allowed: connect to {_NODES}. {REDIS_ONLY}"
 _DNS = f"a DNS query is not allowed: connect to {_NODES} by name. {REDIS_ONLY}"
+_GEVENT = "gevent cannot be simulated: its event loop runs in real time"
 
 # These open their sockets in native code, out of sight of the other guards.
 NATIVE_CLIENTS = {
@@ -56,11 +57,12 @@ def lifted() -> Iterator[None]:
 
 
 def guard_module(name: str, module: Any) -> None:
-    loop = refusing("gevent cannot be simulated: its event loop runs in real time")
-    if name == "gevent.hub":
-        replace(module.Hub, __init__=loop)
+    if name == "gevent.hub":  # it runs when a greenlet first waits
+        replace(module.Hub, run=lambda hub: fail(place_of_caller(hub.parent.gr_frame) + _GEVENT))
+        if not IS_APPLICATION:  # all clients would share one
+            replace(module.Hub, __init__=refusing(_GEVENT))
     if name == "gevent.monkey":
-        replace(module, patch_all=loop)
+        replace(module, patch_all=refusing(_GEVENT))
     if name == "ctypes.util":  # it asks ldconfig, which has the same answer for all
         replace(module, find_library=lifted()(module.find_library))
     if name == "psycopg" and name in NATIVE_CLIENTS:

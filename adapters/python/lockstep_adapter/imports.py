@@ -3,12 +3,20 @@
 import functools
 import sys
 from types import ModuleType
-from typing import Any, Callable
+from typing import Any, Callable, TypeVar
 
 from . import addresses, event_loop, guards
 from .memory import Memory
 from .patching import is_standard, replace
 from .process import Running, loader
+
+Function = TypeVar("Function", bound=Callable[..., Any])
+
+
+def part_of_importlib(function: Function) -> Function:
+    """Python leaves the frames of this file name out of an import's traceback, and of a warning's `stacklevel`."""
+    function.__code__ = function.__code__.replace(co_filename="<frozen importlib._bootstrap>")
+    return function
 
 
 def adjust(name: str, module: ModuleType) -> None:
@@ -29,13 +37,14 @@ def intercept(around: Callable[[str, Callable[[], Any]], Any]) -> None:
     bootstrap: Any = sys.modules["_frozen_importlib"]
     real = bootstrap._find_and_load_unlocked
 
+    @part_of_importlib
     def load(name: str, *args: object, **kwargs: object) -> Any:
         if (module := real(name, *args, **kwargs)) is not None:
             adjust(name, module)
         return module
 
-    bootstrap._find_and_load_unlocked = lambda name, *args, **kwargs: around(
-        name, functools.partial(load, name, *args, **kwargs))
+    bootstrap._find_and_load_unlocked = part_of_importlib(lambda name, *args, **kwargs: around(
+        name, functools.partial(load, name, *args, **kwargs)))
     for name, module in list(sys.modules.items()):
         adjust(name, module)
 
@@ -43,6 +52,7 @@ def intercept(around: Callable[[str, Callable[[], Any]], Any]) -> None:
 def install(memory: Memory) -> None:
     depth = 0
 
+    @part_of_importlib
     def as_loader(name: str, load: Callable[[], Any]) -> Any:
         nonlocal depth
         process, modules = Running.process, len(sys.modules)

@@ -11,6 +11,8 @@ from .patching import replace
 from .process import Running
 from .sockets import FIRST_DESCRIPTOR, lent_descriptors
 
+real_poll = select.poll
+
 
 def _descriptor(file: Any) -> int:
     descriptor: int = file if isinstance(file, int) else file.fileno()

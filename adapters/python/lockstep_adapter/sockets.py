@@ -69,7 +69,7 @@ class VirtualSocket:
     def connect(self, address: tuple[str, int] | str) -> None:
         host, port = (host_name(address[0]), address[1]) if isinstance(address, tuple) else (None, None)
         _check_address(host, port, f"{host}:{port}" if host is not None else str(address))
-        self._peer = (str(host), int(port or 0))
+        self._peer = (str(host), 5432 if is_postgres(address) else int(port or 0))
         owner = Running.process
         if self._owner is not owner:  # created at import
             self._owner = owner

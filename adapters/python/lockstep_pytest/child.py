@@ -16,6 +16,7 @@ from types import FrameType, GeneratorType
 from typing import Any, Callable, Generator, NoReturn
 
 import pytest
+from _pytest.config import ConftestImportFailure
 from _pytest.runner import runtestprotocol
 
 from lockstep_adapter import errors, guards, sockets
@@ -23,13 +24,13 @@ from lockstep_adapter.channel import Message
 from lockstep_adapter.patching import replace
 from lockstep_adapter.process import IMPORT_AS, Running
 
-from . import debugger, native_sockets, postgres
+from . import debugger, django_tests, native_sockets, postgres, start_up, step_places
 from .assertions import assertions_after
 from .databases import Databases
 from .forks import Forks
 from .imports import Imports
 from .overlay import Overlay
-from .places import is_own, own_place
+from .places import failure, is_own, own_place
 from .process import ApplicationProcess
 from .sharing import Sharing
 from .simulation import NoVerdict
@@ -37,7 +38,7 @@ from .simulation import NoVerdict
 # What the user's pytest does for the whole session.
 _SWITCHED_OFF = {"numprocesses": 0, "dist": "no", "tx": [], "xmlpath": None, "usepdb": False, "trace": False,
                  "lf": False, "stepwise": False, "collectonly": False, "cacheclear": False, "log_file": os.devnull,
-                 "lockstep_replay": None}
+                 "lockstep_replay": None, "block_network": False}
 
 _AFTER_EXPLORE = ("This assertion follows sim.explore(), so no process can change its outcome. "
                   "Move it into a function under @sim.at_end, or add the comment `lockstep: ignore`.")
@@ -55,7 +56,9 @@ class Child:
         self._order = order
         self._own = os.path.join(order["folder"], f"{zlib.crc32(IMPORT_AS.encode()):x}")
         self._overlay = Overlay(f"{self._own}-{os.readlink('/proc/self')}.files", order["session_start"])
-        self._imports.listeners += [self._databases.on_import, self._overlay.on_import, postgres.on_import]
+        self._start_up = start_up.StartUp(self.process, native_sockets.confine())
+        self._imports.listeners += [self._databases.on_import, self._overlay.on_import, postgres.on_import,
+                                    start_up.on_import]
         for name, module in list(sys.modules.items()):
             self._databases.on_import(name, module)
             self._overlay.on_import(name, module)
@@ -65,6 +68,7 @@ class Child:
         self._reports: list[pytest.TestReport] = []
         self._explorations = 0
         self._has_replayed = False
+        self._has_only_cleaned_up = False
         self._requests_when_explored: int | None = None
 
     def run(self) -> None:
@@ -72,8 +76,20 @@ class Child:
         end = arguments.index("--") if "--" in arguments else len(arguments)
         own = ["--capture=sys", *(["--no-cov"] if self._order["has_coverage"] else [])]
         self._overlay.install()
-        status = pytest.main([*arguments[:end], *own, *arguments[end:]], plugins=[self, self._overlay])
+        try:
+            status = pytest.main([*arguments[:end], *own, *arguments[end:]],
+                                 plugins=[self, self._overlay, self._start_up])
+        except (Exception, SystemExit) as error:
+            self._fail(error)
+        if self._start_up.error:
+            self._fail(self._start_up.error)
         errors.fail(f"pytest has ended with status {status} before the test. LOCKSTEP_LOCK_OUTPUT=1 shows why")
+
+    def _fail(self, error: BaseException) -> NoReturn:
+        if isinstance(error, ConftestImportFailure):
+            error = error.__cause__ or error
+        self.process.end(failure(error))
+        self.process.halt()
 
     def _warn(self, place: str, message: str) -> None:
         """At once, since a refusal may end this process."""
@@ -103,6 +119,7 @@ class Child:
                 prepare = partial(debugger.attach, self.process, order["terminal"], order["pdb"])
                 self._has_replayed = True
             test_files = {str(self._items[order["test"]].path), caller.f_code.co_filename}
+            step_places.test_files.update(test_files)
             for frame in self._frames_that_go_on(caller):
                 for line in assertions_after(frame):
                     self._warn(f"{frame.f_code.co_filename}:{line}", _AFTER_EXPLORE)
@@ -142,6 +159,11 @@ class Child:
             self.process.fail(call.excinfo.value)
             self.process.halt()
 
+    def pytest_exception_interact(self, call: pytest.CallInfo[None], report: object) -> None:
+        """Nobody reads the reports of a repeated setup. A subtest may fail as it did in the first."""
+        if IMPORT_AS and call.excinfo and type(report) is pytest.TestReport:
+            self._fail(call.excinfo.value)
+
     def pytest_runtest_logreport(self, report: pytest.TestReport) -> None:
         self._reports.append(report)
 
@@ -149,11 +171,7 @@ class Child:
     def pytest_cmdline_main(self, config: pytest.Config) -> Generator[None, Any, None]:
         vars(config.option).update(_SWITCHED_OFF, basetemp=self._own)
         config.args = [self._order["file"]]
-        self.process.may_listen = True  # a plugin may start a server for the workers of xdist
         yield
-
-    def pytest_collection(self) -> None:
-        self.process.may_listen = False
 
     def pytest_itemcollected(self, item: pytest.Item) -> None:
         self._items[item.nodeid.partition("::")[2]] = item
@@ -161,6 +179,14 @@ class Child:
     def pytest_collectreport(self, report: pytest.CollectReport) -> None:
         if report.failed:
             self._errors.append(report.longreprtext)
+
+    def _notice_tear_down(self, case: Any) -> None:
+        """To pytest, unittest's tearDown and cleanups are a part of the test. They may use the servers, as fixtures."""
+        def tear_down(instance: object, real: Any = case._callTearDown) -> None:
+            self._has_only_cleaned_up = self._requests_when_explored == self.process.requests
+            real(instance)
+
+        case._callTearDown = tear_down
 
     @pytest.hookimpl(trylast=True)
     def pytest_runtest_call(self, item: pytest.Item) -> None:
@@ -172,7 +198,7 @@ class Child:
             raise NoVerdict("No verdict: the test must call sim.explore(), after all that it declares.", pytrace=False)
         if self._order["replayed"] and not self._has_replayed:
             raise NoVerdict(f"No verdict: the test no longer makes the search {self._order['replayed']}.", False)
-        if self._requests_when_explored != self.process.requests:
+        if self._requests_when_explored != self.process.requests and not self._has_only_cleaned_up:
             raise NoVerdict("No verdict: after sim.explore(), Redis has the initial data again. "
                             "Check the result of each run under @sim.at_end.", pytrace=False)
 
@@ -182,9 +208,12 @@ class Child:
         if self._errors or test and test not in self._items:
             errors.fail("\n".join(self._errors) or f"{test} has another name each time that it is collected")
         self.process.on_connect = lambda server: None
+        self._start_up.end()
         self._overlay.begin_test()
         if test:
-            postgres.let_django_commit(self._items[test])
+            django_tests.let_commit(self._items[test])
+            if hasattr(case := getattr(self._items[test], "cls", None), "_callTearDown"):
+                self._notice_tear_down(case)
             setup, *others = runtestprotocol(self._items[test], log=False)
             self._reports = [setup, *self._reports, *others]  # with those of subtests
         reports = [config.hook.pytest_report_to_serializable(config=config, report=report) for report in self._reports]

@@ -180,7 +180,7 @@ class Forks:
             return None
 
     def _result_of(self, function: Callable[[], object]) -> object:
-        self.process.main = getcurrent()
+        self.process.main = self.process.main_thread = getcurrent()
         result: Any = function()
         if inspect.isgenerator(result) or inspect.isasyncgen(result):
             errors.fail(f"{result.__name__} is a generator, so its code has not run: iterate over it")

@@ -4,6 +4,7 @@ import http.client
 import inspect
 import json
 from functools import partial
+from operator import itemgetter
 from typing import Any
 
 import h11
@@ -16,6 +17,12 @@ from lockstep_adapter.sockets import VirtualSocket
 from .http_recorder import HttpRecorder, request_of
 from .process import ApplicationProcess
 from .recorder import decoded
+
+_parameters = itemgetter(0, 1, 3)  # a request without its headers
+# As Stripe answers.
+_KEY_IN_USE = (400, {"error": {
+    "type": "idempotency_error",
+    "message": "Keys for idempotent requests can only be used with the same parameters they were first used with."}})
 
 
 def _response(result: Any) -> tuple[int, bytes, dict[str, str]]:
@@ -65,7 +72,7 @@ class HttpConnection:
             self._process.refuse(f"{self._service} speaks only HTTP/1.1, without WebSockets")
         parts = (method, target, headers, bytes(self._body))
         action = self._service.recorder.action(parts, {})
-        key = headers.get("idempotency-key")
+        key = headers.get("idempotency-key") or None
         shown_key = f" key={key}" if key else ""
         action.update(text=f"{method} {target}{shown_key} {self._body[:200].decode(errors='replace')}".strip(),
                       key=key if self._service.idempotent else None, first=True)
@@ -76,7 +83,8 @@ class HttpConnection:
             return self._client.on_closed()
         first = decoded(reply["value"])[0] if "value" in reply else parts  # with this idempotency key
         try:
-            result = self._service.failure_status if reply.get("failed") else self._handle(first, reply["number"])
+            result = (self._service.failure_status if reply.get("failed") else
+                      _KEY_IN_USE if _parameters(first) != _parameters(parts) else self._handle(first, reply["number"]))
         except (AssertionError, pytest.fail.Exception) as error:
             return self._process.fail(error)
         except BaseException as error:

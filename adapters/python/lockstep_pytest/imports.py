@@ -12,7 +12,7 @@ from typing import Any, Callable
 
 from lockstep_adapter import addresses
 from lockstep_adapter.errors import is_own_file
-from lockstep_adapter.imports import intercept
+from lockstep_adapter.imports import intercept, part_of_importlib
 from lockstep_adapter.patching import is_standard
 from lockstep_adapter.process import IMPORT_AS, Process, loader
 from lockstep_adapter.randomness import DRAW_NO_IDENTITY
@@ -71,6 +71,7 @@ class Imports:
     def _traces(self) -> object:
         return self.draws, self._own, self.process.requests, self.process.storage.get("thread")
 
+    @part_of_importlib
     def _import(self, name: str, load: Callable[[], Any]) -> Any:
         process = self.process
         if self._allowed is not None and name not in self._allowed:

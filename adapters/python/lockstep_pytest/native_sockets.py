@@ -5,6 +5,7 @@ import errno
 import os
 import socket
 import sys
+from pathlib import Path
 from select import POLLIN, POLLOUT
 from typing import Any, cast
 
@@ -120,6 +121,11 @@ def install() -> bool:
     except ValueError:
         return False
     slot.value = ctypes.cast(_handler, ctypes.c_void_p).value
-    if confine := getattr(ctypes.CDLL(None), "lockstep_confine", None):  # since version 0.7.0
-        confine()
     return True
+
+
+def confine() -> bool:
+    """Returns whether the kernel now refuses all other connections, also those of child processes."""
+    if function := getattr(ctypes.CDLL(None), "lockstep_confine", None):  # since version 0.7.0
+        function()
+    return bool(function) and "Seccomp:\t2" in Path("/proc/self/status").read_text()

@@ -4,6 +4,7 @@ from __future__ import annotations  # it is also loaded by a pytest that is too 
 
 import os
 import re
+import unittest
 from typing import Any, Generator, Literal
 
 import pytest
@@ -39,11 +40,14 @@ def _child(config: pytest.Config) -> Any:
 
 
 @pytest.fixture
-def sim(pytestconfig: pytest.Config) -> Simulation:
+def sim(pytestconfig: pytest.Config, request: pytest.FixtureRequest) -> Simulation:
     """Runs functions as processes on a simulated Redis, and searches for races and faults that break them."""
     if not _child(pytestconfig):
         pytest.fail("`sim` must be a parameter of the test or of one of its fixtures", pytrace=False)
-    return Simulation(_child(pytestconfig))
+    simulation = Simulation(_child(pytestconfig))
+    if isinstance(request.instance, unittest.TestCase) and not hasattr(request.instance, "sim"):
+        setattr(request.instance, "sim", simulation)  # its methods take no fixtures
+    return simulation
 
 
 class _CollectedInSimulation(pytest.Item):

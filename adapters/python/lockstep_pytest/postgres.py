@@ -1,4 +1,4 @@
-"""What drivers and pytest-django need to use the test's PostgreSQL."""
+"""What drivers need to use the test's PostgreSQL."""
 
 from __future__ import annotations
 
@@ -6,8 +6,6 @@ import os
 import sys
 from importlib.util import find_spec
 from typing import Any
-
-import pytest
 
 POSTGRES_URL = "postgresql://lockstep@lockstep:5432/lockstep"
 _DRIVERS = ("psycopg", "psycopg2", "asyncpg", "pg8000")
@@ -32,14 +30,3 @@ def on_import(name: str, module: Any) -> None:
     for kind in (module.Connection, module.AsyncConnection) if name == "psycopg" else ():
         if defaults := getattr(getattr(kind, "wait", None), "__defaults__", None):
             kind.wait.__defaults__ = tuple(3600.0 if value == 0.1 else value for value in defaults)
-
-
-def let_django_commit(item: pytest.Item) -> None:
-    """By default pytest-django keeps a test in one transaction, which no other process could see."""
-    marker = item.get_closest_marker("django_db")
-    if not {"pytest_django", "django.db"} <= sys.modules.keys() or not sys.modules["django.conf"].settings.configured:
-        return
-    if (marker or "_django_db_helper" in getattr(item, "fixturenames", ())) and any(
-            connection.vendor == "postgresql" for connection in sys.modules["django.db"].connections.all()):
-        options = {name: value for name, value in (marker.kwargs if marker else {}).items() if name != "transaction"}
-        item.add_marker(pytest.mark.django_db(True, *(marker.args[1:] if marker else ()), **options), append=False)

@@ -7,6 +7,7 @@ import sys
 import traceback
 import zlib
 from contextlib import contextmanager
+from itertools import chain
 from typing import Any, Callable, Iterator, NamedTuple, NoReturn
 
 from greenlet import getcurrent, greenlet
@@ -18,6 +19,7 @@ from lockstep_adapter.session import deliver
 from lockstep_adapter.sockets import VirtualSocket, is_postgres
 
 from . import loops, places
+from .step_places import outwards, step_place
 
 
 class Handling(NamedTuple):
@@ -34,6 +36,7 @@ class ApplicationProcess(Process):
         self.is_setup = True
         self.requests = 0
         self.main: Any = None  # the greenlet or coroutine of its function
+        self.main_thread: greenlet | None = None
         self.last_actions: list[Message] = []  # sent just before its end
         self.on_check: Callable[[], object] = lambda: None
         self.after_event: Callable[[], object] = lambda: None
@@ -81,8 +84,10 @@ class ApplicationProcess(Process):
         if (wake_us := self.wake_us()) is None:
             return {}
         task = next(task for task, (_, deadline_us) in self._waits.items() if deadline_us == wake_us)
-        return {"wake_us": wake_us,
-                "wake_at": places.own_place(task.gr_frame) or places.innermost(places.awaiting(self.main))}
+        place = places.own_place(task.gr_frame)
+        if not place and task is self.main_thread:  # in its event loop
+            place = places.innermost(places.awaiting(self.main))
+        return {"wake_us": wake_us, "wake_at": place}
 
     def _main_frames(self) -> list[Any]:
         """Or those of a thread that keeps the process alive."""
@@ -151,7 +156,7 @@ class ApplicationProcess(Process):
         return await reply
 
     def request(self, action: Message, on_reply: Callable[[Message], object]) -> None:
-        self.actions.append({**action, **self.origin(action["do"] == "read"), "call": self.requests})
+        self.actions.append({**action, **self.origin(action["do"]), "call": self.requests})
         self._calls[self.requests] = on_reply
 
     def end(self, action: Message) -> None:
@@ -237,17 +242,18 @@ class ApplicationProcess(Process):
         drawn: Process = self.imports[-1].identity() if self.imports else self
         return drawn
 
-    def origin(self, only_reads: bool = False) -> Message:
+    def origin(self, action: str = "write") -> Message:
         """A task without code of the user's counts as part of the one that has created it."""
-        if not only_reads and (handling := self.handling()):
+        if action != "read" and (handling := self.handling()):
             self.refuse(f"the handler of {handling.recorder} would crash and pause with its caller, so it can have no "
                         "effects of its own: compute the response from the request and the recorder's `calls`")
         self.requests += 1
         task = asyncio.current_task() if asyncio._get_running_loop() else None
         outermost = task and getattr(task.get_coro(), "cr_frame", None)
-        place = places.own_place(sys._getframe(2), outermost and outermost.f_back)
-        if not place and (waiting := getcurrent().parent) and waiting.parent:  # as under SQLAlchemy's asyncio
-            place = places.own_place(waiting.gr_frame, outermost and outermost.f_back)
+        frames = outwards(sys._getframe(2), outermost and outermost.f_back)
+        if (waiting := getcurrent().parent) and waiting.parent:  # as under SQLAlchemy's asyncio
+            frames = chain(frames, outwards(waiting.gr_frame, outermost and outermost.f_back))
+        place = step_place(frames, may_be_library=action == "write")
         if not place and hasattr(task, "origin"):
             return dict(getattr(task, "origin"))
         return {"at": place, "thread": zlib.crc32(task.get_name().encode()) if task else self.thread - MAIN_THREAD}
