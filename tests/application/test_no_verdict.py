@@ -17,7 +17,7 @@ from lockstep_pytest import NoVerdict
 @pytest.mark.parametrize("act", [
     lambda sim: socket.create_connection(("127.0.0.1", 9)),
     lambda sim: subprocess.run(["true"]),
-    lambda sim: open("ledger.txt", "a"),
+    lambda sim: io.FileIO("ledger.txt", "a"),
     lambda sim: sqlite3.connect("ledger.db"),
     lambda sim: sim.redis.pfadd("visitors", 1),
 ], ids="socket child file sqlite command".split())

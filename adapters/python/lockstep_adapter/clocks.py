@@ -7,7 +7,7 @@ from datetime import date, datetime, timezone, tzinfo
 from typing import Callable
 
 from .patching import replace
-from .process import Running
+from .process import Process, Running
 
 # No real monotonic clock reads 0, which libraries take for "not started".
 UPTIME_US = 86_400_000_000
@@ -15,20 +15,26 @@ UPTIME_US = 86_400_000_000
 _real_strftime = time.strftime
 
 
+def _reader() -> Process:
+    if (process := Running.process).imports:
+        process.imports[-1].reads_clock = True
+    return process
+
+
 def _wall_ns() -> int:
-    return Running.process.wall_us * 1000
+    return _reader().wall_us * 1000
 
 
 def _monotonic_ns() -> int:
-    return (UPTIME_US + Running.process.monotonic_us) * 1000
+    return (UPTIME_US + _reader().monotonic_us) * 1000
 
 
 def _wall() -> float:
-    return Running.process.wall_us / 1e6
+    return _reader().wall_us / 1e6
 
 
 def _monotonic() -> float:
-    return (UPTIME_US + Running.process.monotonic_us) / 1e6
+    return (UPTIME_US + _reader().monotonic_us) / 1e6
 
 
 def _clock_ns(clock: int) -> int:

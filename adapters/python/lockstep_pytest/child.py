@@ -11,6 +11,7 @@ import socket
 import sys
 import traceback
 import zlib
+from contextlib import closing
 from functools import partial
 from types import FrameType, GeneratorType
 from typing import Any, Callable, Generator, NoReturn
@@ -24,11 +25,14 @@ from lockstep_adapter.channel import Message
 from lockstep_adapter.patching import replace
 from lockstep_adapter.process import IMPORT_AS, Running
 
-from . import debugger, django_tests, native_sockets, postgres, start_up, step_places
+from . import debugger, django_caches, django_tests, native_sockets, postgres, start_up, step_places
 from .assertions import assertions_after
 from .databases import Databases
+from .file_sharing import FileSharing
 from .forks import Forks
 from .imports import Imports
+from .journal import Journal
+from .migrations import Migrations
 from .overlay import Overlay
 from .places import failure, is_own, own_place
 from .process import ApplicationProcess
@@ -58,7 +62,8 @@ class Child:
         self._overlay = Overlay(f"{self._own}-{os.readlink('/proc/self')}.files", order["session_start"])
         self._start_up = start_up.StartUp(self.process, native_sockets.confine())
         self._imports.listeners += [self._databases.on_import, self._overlay.on_import, postgres.on_import,
-                                    start_up.on_import]
+                                    start_up.on_import, partial(django_caches.on_import, self.process),
+                                    Migrations(self.process, self._overlay, order).on_import]
         for name, module in list(sys.modules.items()):
             self._databases.on_import(name, module)
             self._overlay.on_import(name, module)
@@ -123,20 +128,37 @@ class Child:
             for frame in self._frames_that_go_on(caller):
                 for line in assertions_after(frame):
                     self._warn(f"{frame.f_code.co_filename}:{line}", _AFTER_EXPLORE)
-            forks = Forks(self.process, self._imports, self._databases, functions, checks,
-                          Sharing(caller, functions, [*checks, *handlers]), test_files, bool(order["replayed"]),
-                          prepare, self._raise_soft_failure)
-            stop = forks.start(path := f"{self._own}-{os.readlink('/proc/self')}-{self._explorations}")
             stem = re.sub(r"[\W_]+", "_", order["test"].removeprefix("test_"), flags=re.ASCII)[:32].strip("_")
-            result = self.process.call({
+            identity_at = self._imports.identity_at()
+            action = {
                 "do": "explore", "test": name, "file": f".lockstep/{stem}-{zlib.crc32(name.encode()) >> 12:05x}",
                 "replay": "pytest --lockstep-replay={}", "confirm": "lockstep confirm {} --lock-command pytest",
-                "check": bool(checks), "forks": path, "draws_identity": self._imports.draws_identity,
+                "check": bool(checks), "draws_identity": bool(identity_at), "identity_at": identity_at,
                 "inspects": True, **declared,
-            })["result"]
-            stop()
+            }
+            result = self._search(action, partial(
+                Forks, self.process, self._imports, self._databases, functions, checks,
+                Sharing(caller, functions, [*checks, *handlers]), test_files, bool(order["replayed"]), prepare,
+                self._raise_soft_failure, self._overlay))
         self._requests_when_explored = self.process.requests
         return result
+
+    def _search(self, action: Message, forks: Callable[[FileSharing, Journal | None], Forks]) -> Message:
+        """If it breaks off after the user's modules were imported in advance, that may be why, so it begins again."""
+        def attempt(number: int, own_imports: Journal | None) -> Message:
+            path = f"{self._own}-{os.readlink('/proc/self')}-{self._explorations}-{number}"
+            stop = forks(sharing, own_imports).start(path)
+            result: Message = self.process.call({**action, "forks": path})["result"]
+            stop()
+            return result
+
+        common = os.path.join(self._order["folder"], f"search-{self._explorations}")  # also to repeated setups
+        with closing(Journal(common + ".accesses")) as accesses, closing(Journal(common + ".own")) as own_imports:
+            sharing = FileSharing(self.process, accesses, self._own)
+            result = attempt(1, None if self._order["replayed"] else own_imports)
+            if result["outcome"] == "error" and not result["runs"] and own_imports.news() and not sharing.problem():
+                result = attempt(2, None)
+            return {**result, "outcome": "error", "report": problem} if (problem := sharing.problem()) else result
 
     def _frames_that_go_on(self, caller: FrameType) -> list[FrameType]:
         """The user's frames around `explore`, and those of the fixtures that have a teardown."""

@@ -2,10 +2,7 @@
 
 import _signal
 import asyncio
-import errno
 import gc
-import os
-import sys
 import threading
 import traceback
 from concurrent.futures import Future
@@ -16,14 +13,12 @@ from _pytest.assertion import rewrite
 
 from lockstep_adapter import channel
 from lockstep_adapter.errors import refuse
-from lockstep_adapter.patching import is_standard, replace
+from lockstep_adapter.patching import replace
 
 from . import places
 from .process import ApplicationProcess
 
 _BUSY_SECONDS, _BLOCKED_SECONDS = 10, 5
-_FILE_CHANGES = ("os.remove", "os.rename", "fcntl.flock", "fcntl.lockf")
-_SHARED_TOOLS = ("logging", "tempfile", "pdb", "importlib._bootstrap_external", "_pytest.assertion.rewrite")
 
 _unread: dict[object, BaseException] = {}
 _last_seen: list[float] = []
@@ -70,31 +65,7 @@ def _track_pool_errors() -> None:
             exception=partialmethod(read, Future.exception))
 
 
-def _changed_file(event: str, arguments: tuple[Any, ...]) -> object:
-    if event == "open":
-        is_written = arguments[2] & (os.O_WRONLY | os.O_RDWR) and not isinstance(arguments[0], int)
-        return is_written and not os.fsdecode(arguments[0]).startswith("/dev/") and arguments[0]
-    return event in _FILE_CHANGES and arguments[0]
-
-
-def _is_of_library(file: Any) -> bool:
-    """A library's own settings, such as a telemetry id, which it does without in a read-only container."""
-    if not isinstance(file, (str, os.PathLike)) or not str(file).startswith(os.path.expanduser("~/.config")):
-        return False
-    return not any(map(places.is_own, [frame for frame, _ in places.callers()
-                                       if not is_standard(frame.f_globals.get("__name__"))][-1:]))
-
-
 def install(process: ApplicationProcess) -> None:
-    def audit(event: str, arguments: tuple[Any, ...]) -> None:
-        if _is_of_library(arguments[0] if event == "os.mkdir" else _changed_file(event, arguments)):
-            raise OSError(errno.EROFS, "Read-only file system", arguments[0])
-        if (file := _changed_file(event, arguments)) and not any(
-                frame.f_globals.get("__name__") in _SHARED_TOOLS and frame.f_code.co_name != "exec_module"
-                for frame, _ in traceback.walk_stack(None)):
-            refuse(f"writing to the file {file} cannot be simulated, since all runs would share it: "
-                   "use sim.recorder() in its place")
-
     def on_thread_error(arguments: Any) -> None:
         if not isinstance(arguments.exc_value, SystemExit):
             process.fail(arguments.exc_value)
@@ -105,7 +76,6 @@ def install(process: ApplicationProcess) -> None:
         process.halt()
 
     _track_pool_errors()
-    sys.addaudithook(audit)
     threading.excepthook = on_thread_error
     replace(rewrite, _format_explanation=explain, _check_if_assertion_pass_impl=lambda: False)
     _signal.signal(_signal.SIGVTALRM, lambda *_: refuse(

@@ -1,4 +1,4 @@
-"""Forks the setup for each connection of Lockstep, and runs a process of the test or its final check in the fork."""
+"""Runs a process of the test, or its final check, in each fork of the setup."""
 
 import _signal
 import _socket
@@ -17,14 +17,21 @@ from typing import Any, Callable, NoReturn
 
 from greenlet import getcurrent
 
-from lockstep_adapter import addresses, channel, errors, guards
+from lockstep_adapter import addresses, errors, guards
 from lockstep_adapter.patching import replace
 
 from . import findings, loops
 from .assertions import Observer
 from .databases import Databases
+from .file_sharing import FileSharing
+from .fork_server import ForkServer
 from .imports import Imports
+from .journal import Journal
+from .open_files import OpenFiles
+from .overlay import Overlay
 from .places import is_own
+from .private_files import PrivateFiles
+from .private_tree import PrivateTree
 from .process import ApplicationProcess
 from .sharing import Sharing
 
@@ -43,6 +50,9 @@ class Forks:
     is_replay: bool
     prepare: Callable[[], object]
     before_exit: Callable[[], object]
+    overlay: Overlay
+    file_sharing: FileSharing
+    own_imports: Journal | None  # gets an entry once a server has imported any of the user's modules; None forbids that
 
     def start(self, path: str) -> Callable[[], None]:
         """Returns what stops it."""
@@ -56,7 +66,7 @@ class Forks:
             server = os.fork()
         if server == 0:
             try:
-                self._serve(listener, os.open(path + ".imports", os.O_RDWR | os.O_CREAT | os.O_APPEND))
+                self._serve(listener, path)
             except BaseException as error:
                 errors.fail(errors.describe(error))
 
@@ -67,59 +77,56 @@ class Forks:
 
         return stop
 
-    def _serve(self, listener: Any, imported: int) -> NoReturn:
+    def _serve(self, listener: Any, path: str) -> NoReturn:
         _signal.signal(_signal.SIGCHLD, _signal.SIG_IGN)
         asyncio._set_running_loop(None)
         asyncio.set_event_loop(None)
+        self._server = ForkServer(self.imports, Journal(path + ".imports"), self.own_imports,
+                                  self.file_sharing.catch_up, self._begin)
+        with self.overlay.bypassed():
+            self._tree = PrivateTree(path + ".private", self.overlay)
+            self._open_files = OpenFiles(self._tree, self.file_sharing)
         self.prepare()
         findings.install(self.process)
+        (files := PrivateFiles(self._tree, self.file_sharing, self.overlay)).install()
+        self.imports.file_writes = lambda: files.writes
         self.databases.start_guarding()
         self.imports.listeners.append(self.sharing.add_module)
         gc.disable()
         gc.freeze()
-        offset, known = 0, set[str]()
-        while True:
-            try:
-                connection = listener._accept()[0]
-            except OSError:
-                channel.exit_now(0)
-            news = os.pread(imported, os.fstat(imported).st_size - offset, offset).rpartition(b"\n")[0]
-            offset += len(news)
-            if not known.issuperset(names := news.decode().split()):
-                known.update(names)
-                self.imports.preload(names)
-                addresses.hide_in_new_classes()
-                gc.freeze()
-            self.imports.shared.clear()
-            with guards.lifted():
-                is_fork = os.fork() == 0
-            if is_fork:
-                channel.move_to(connection)
-                self._begin(imported)
-            os.close(connection)
+        self._server.serve(lambda: int(listener._accept()[0]))
 
-    def _begin(self, imported: int) -> NoReturn:
+    def _begin(self) -> NoReturn:
         process = self.process
         event = process.begin_as_fork()
         context = contextvars.copy_context()
-        is_check = False
+        self.file_sharing.begin()
+        with self.overlay.bypassed():
+            self._tree.begin()
+            self._open_files.reopen()
 
         def start_check(is_inspected: bool = True) -> None:
-            nonlocal is_check
-            is_check = self.databases.allows_memory = True
+            self.databases.allows_memory = True
+            if is_inspected:
+                self.file_sharing.end()
             process.spawn(lambda: context.copy().run(self._run, partial(self._check, is_inspected)))
 
         def after_event() -> None:
             findings.restart_busy_timer()
-            if self.imports.shared and not process.imports:
-                os.write(imported, f"{' '.join(self.imports.shared)}\n".encode())
-                self.imports.shared.clear()
-            is_due = process.has_ended or self.sharing.size < _WATCHED_AT_EACH_EVENT
-            if not is_check and is_due and (name := self.sharing.changed()):
+            if not process.imports and process.role == event["role"]:
+                self._server.report(event)
+            if process.role == "check":
+                return
+            self._open_files.note_writes(process.name)
+            if (process.has_ended or self.sharing.size < _WATCHED_AT_EACH_EVENT) and (name := self.sharing.changed()):
                 errors.fail(f"{process.name} has changed `{name}`, but processes share no memory, so nobody would see "
                             "it. Use sim.recorder() or Redis. If it is that process's own state, create it there.")
 
-        process.after_event, process.on_check = after_event, start_check
+        def after_run() -> None:
+            with self.overlay.bypassed():
+                self._tree.discard()
+
+        process.after_event, process.on_check, process.after_run = after_event, start_check, after_run
         findings.restart_busy_timer()
         if not self.is_replay:  # which may stand in a debugger
             findings.watch_for_blocking(process)

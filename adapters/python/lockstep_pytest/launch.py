@@ -11,6 +11,7 @@ import sys
 import tempfile
 import time
 from contextlib import ExitStack
+from functools import cache
 from pathlib import Path
 from typing import Any, NamedTuple
 
@@ -51,6 +52,12 @@ def _temporary_folder(stack: ExitStack) -> tuple[Path, int]:
     return Path(folder), remover.stdin.fileno()
 
 
+@cache
+def _session_folder(config: pytest.Config) -> Path:
+    config.add_cleanup((stack := ExitStack()).close)
+    return _temporary_folder(stack)[0]
+
+
 def launch(config: pytest.Config, file: Path, test: str, replay: str | None) -> Launched:
     try:
         command = [find_program(), "application"]
@@ -75,7 +82,9 @@ def launch(config: pytest.Config, file: Path, test: str, replay: str | None) -> 
         order = {"arguments": list(map(str, config.invocation_params.args)), "path": list(map(str, sys.path)),
                  "file": os.path.relpath(file, here), "test": test, "folder": str(folder), "terminal": terminal,
                  "replayed": replay and saved_test(replay), "pdb": config.getoption("usepdb", False),
-                 "session_start": _SESSION_START, "has_coverage": bool(config.getoption("cov_source", None))}
+                 "session_start": _SESSION_START, "has_coverage": bool(config.getoption("cov_source", None)),
+                 "session_folder": str(_session_folder(config)), "reuse_db": config.getoption("reuse_db", False),
+                 "create_db": config.getoption("create_db", False)}
         environment = {name: value for name, value in os.environ.items() if not name.startswith("PYTEST_XDIST")}
         environment.update(LOCKSTEP_PYTEST=json.dumps(order), PYTHONHASHSEED="0", REDIS_URL=REDIS_URL)
         # Outside the terminal's session, a debugger in any process may read from it.

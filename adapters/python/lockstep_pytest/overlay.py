@@ -7,15 +7,18 @@ sees under the file's name. New files are real, and so is what is appended to a 
 
 import builtins
 import errno
+import glob
 import io
 import logging.handlers
 import math
 import os
 import pathlib
 import shutil
-from contextlib import suppress
+import sys
+import tempfile
+from contextlib import contextmanager, suppress
 from functools import update_wrapper
-from typing import Any, Callable, Generator, Literal
+from typing import Any, Callable, Generator, Iterator, Literal
 
 import pytest
 
@@ -25,6 +28,7 @@ Use = Literal["read", "create", "edit", "replace"]
 # The use of each leading argument.
 _OS_FUNCTIONS: dict[str, tuple[Use, ...]] = {
     **dict.fromkeys(["stat", "lstat", "access", "listdir", "scandir", "chmod", "utime", "readlink"], ("read",)),
+    **dict.fromkeys(["chdir", "chown", "statvfs", "getxattr", "listxattr", "setxattr"], ("read",)),
     **dict.fromkeys(["remove", "unlink", "rmdir"], ("replace",)),
     **dict.fromkeys(["rename", "replace"], ("edit", "replace")),
     **dict.fromkeys(["link", "symlink"], ("read", "create")),
@@ -43,7 +47,7 @@ def _uses_by_flags(path: object = None, flags: int = 0, *args: object, **kwargs:
             else "create" if flags & os.O_APPEND else "edit",)
 
 
-def _is_within(path: str, places: set[str]) -> bool:
+def is_within(path: str, places: set[str]) -> bool:
     while path and path not in places:
         path = path.rpartition("/")[0]
     return bool(path)
@@ -58,6 +62,10 @@ class _Redirected:
 
     def __call__(self, *args: Any, **kwargs: Any) -> Any:
         __tracebackhide__ = True
+        if self._overlay.is_bypassed:
+            return self._real(*args, **kwargs)
+        if self._overlay.in_process and self._real.__name__ != "connect":
+            return self._overlay.in_process(self._real, *args, **kwargs)
         uses = self._uses(*args, **kwargs) if callable(self._uses) else self._uses
         paths = [self._overlay.path_for(path, use, kwargs.get("dir_fd", kwargs.get(folder)))
                  for path, use, folder in zip(args, uses, ("src_dir_fd", "dst_dir_fd"))]
@@ -71,14 +79,30 @@ class _Redirected:
         shutil.move(paths[0], paths[1])  # the copies are on another file system
 
 
+def _rebind(functions: list[_Redirected]) -> None:
+    """Where the standard library has kept one under a name of its own, or as a default argument."""
+    def new(value: object) -> Any:
+        return next((function for function in functions if function._real is value), value)
+
+    for module in filter(None, map(sys.modules.get, ["bz2", "tarfile", "tokenize"])):
+        vars(module).update({name: new(value) for name, value in vars(module).items()})
+    for method in vars(getattr(tempfile, "_TemporaryFileCloser")).values():
+        if getattr(method, "__defaults__", None):
+            method.__defaults__ = tuple(map(new, method.__defaults__))
+    for name in ("lstat", "scandir"):  # Python 3.13
+        if real := getattr(globber := getattr(glob, "_StringGlobber", None), name, None):
+            setattr(globber, name, staticmethod(new(real)))
+
+
 class Overlay:
     def __init__(self, copies: str, session_start: float) -> None:
-        self._copies = copies
+        self.copies = os.path.realpath(copies)
+        self.in_process: Callable[..., Any] | None = None  # gets all calls of a simulated process
         self._session_start = session_start
         self._protects_since = 0.0  # the files that have changed since then
         self._copied: set[str] = set()
         self._own = {os.path.realpath(os.path.dirname(copies)), "/proc"}
-        self._is_busy = False
+        self.is_bypassed = False
 
     def install(self) -> None:
         functions = {name: _Redirected(self, getattr(os, name), uses) for name, uses in _OS_FUNCTIONS.items()}
@@ -89,10 +113,22 @@ class Overlay:
         vars(builtins)["open"] = vars(io)["open"] = functions["open"] = _Redirected(self, open, _uses_by_mode)
         if accessor := getattr(pathlib, "_normal_accessor", None):  # Python 3.10
             vars(accessor).update(functions)
+        _rebind([*functions.values(), vars(os)["open"]])
         self._protect_logs()
 
+    @contextmanager
+    def bypassed(self) -> Iterator[None]:
+        before, self.is_bypassed = self.is_bypassed, True
+        try:
+            yield
+        finally:
+            self.is_bypassed = before
+
+    def located(self, path: str) -> str:
+        return self.copies + path if self._copied and is_within(path, self._copied) else path
+
     def _protect_logs(self) -> None:
-        """Simulated processes may log. Each would rotate or truncate the real file again, in every run."""
+        """Each application test would rotate or truncate the session's file again."""
         real_open = logging.FileHandler._open
 
         def open_log(handler: logging.FileHandler) -> Any:
@@ -110,29 +146,26 @@ class Overlay:
             module.connect = module.dbapi2.connect = _Redirected(self, module.connect, ("create",))
 
     def path_for(self, given: Any, use: Use, folder: int | None) -> Any:
-        if self._is_busy or use == "read" and not self._copied or not isinstance(given, (str, bytes, os.PathLike)):
+        if use == "read" and not self._copied or not isinstance(given, (str, bytes, os.PathLike)):
             return given
-        self._is_busy = True
-        try:
+        with self.bypassed():
             named = os.path.join("" if folder is None else f"/proc/self/fd/{folder}", os.fsdecode(given))
             parent, name = os.path.split(os.path.normpath(named))
             path = os.path.normpath(os.path.join(os.path.realpath(parent), name))
-            if use != "read" and not _is_within(path, self._copied) and not _is_within(path, self._own):
+            if use != "read" and not is_within(path, self._copied) and not is_within(path, self._own):
                 self._prepare(path, use)
-            return self._copies + path if _is_within(path, self._copied) else given
-        finally:
-            self._is_busy = False
+            return self.copies + path if is_within(path, self._copied) else given
 
     def _prepare(self, path: str, use: Use) -> None:
         with suppress(FileNotFoundError):  # the session may remove it at any time
             if not os.path.lexists(path):
                 self._own.add(path)
             elif use != "create" and (os.stat(path).st_ctime >= self._protects_since
-                                      or os.path.isdir(self._copies + path)):  # a folder with a copied file
+                                      or os.path.isdir(self.copies + path)):  # a folder with a copied file
                 self._copy(path, use)
 
     def _copy(self, path: str, use: Use) -> None:
-        copy = self._copies + path
+        copy = self.copies + path
         os.makedirs(os.path.dirname(copy), exist_ok=True)
         if os.path.isdir(path) and not os.path.islink(path):
             shutil.copytree(path, copy, symlinks=True, dirs_exist_ok=True, ignore=lambda folder, names: [

@@ -33,13 +33,14 @@ class Handling(NamedTuple):
 class ApplicationProcess(Process):
     def __init__(self) -> None:
         super().__init__("setup", 0, [])
-        self.is_setup = True
+        self.role = "setup"  # or "process", or "check"
         self.requests = 0
         self.main: Any = None  # the greenlet or coroutine of its function
         self.main_thread: greenlet | None = None
         self.last_actions: list[Message] = []  # sent just before its end
         self.on_check: Callable[[], object] = lambda: None
         self.after_event: Callable[[], object] = lambda: None
+        self.after_run: Callable[[], object] = lambda: None
         self.on_error: Callable[[BaseException], object] = lambda error: None
         self.on_connect: Callable[[str], object] = lambda server: None  # also if that is then refused
         self.http_servers: dict[tuple[str, int | None], Callable[[VirtualSocket], Callable[[bytes], None]]] = {}
@@ -52,6 +53,10 @@ class ApplicationProcess(Process):
         self._parked_tasks: list[Callable[[], object]] = []
         self._parked_waits: dict[greenlet, Any] = {}
 
+    @property
+    def is_setup(self) -> bool:
+        return self.role == "setup"
+
     def serve(self) -> NoReturn:
         channel.send({"protocol": 1, "isolated": True})
         while True:
@@ -62,7 +67,7 @@ class ApplicationProcess(Process):
             elif kind in ("recorded", "records", "explored"):
                 self._calls.pop(event.get("call") or max(self._calls))(event)
             elif kind == "check":
-                self._become("check", event["seed"])
+                self._become("check", "check", event["seed"])
                 self._has_stopped_threads = True
                 self.on_check()
             elif kind == "stuck":
@@ -76,7 +81,9 @@ class ApplicationProcess(Process):
             self.actions = []
 
     def _next_event(self) -> Message:
-        event = next(self._events, None) or channel.exit_now(0)
+        if not (event := next(self._events, None)):
+            self.after_run()
+            channel.exit_now(0)
         self.monotonic_us, self.wall_us = event.get("monotonic_us", 0), event.get("wall_us", 0)
         return event
 
@@ -118,7 +125,7 @@ class ApplicationProcess(Process):
         """Returns the event `start`."""
         self._events = channel.events()
         event = self._next_event()
-        self._become(event["name"], event["seed"])
+        self._become(event["role"], event["name"], event["seed"])
         if event["role"] == "process":
             self._unpark_threads()
         return event
@@ -128,9 +135,9 @@ class ApplicationProcess(Process):
         self._waits |= self._parked_waits
         self._parked_tasks, self._parked_waits = [], {}
 
-    def _become(self, name: str, seed: int) -> None:
+    def _become(self, role: str, name: str, seed: int) -> None:
         """A new process with this memory, and without threads."""
-        self.is_setup, self.has_ended, self.actions, self._alarm_us = False, False, [], math.inf
+        self.role, self.has_ended, self.actions, self._alarm_us = role, False, [], math.inf
         self.name, self.seed = name, seed
         self.pid = 2 + self.seed % 4194300
         self.random.seed(self.seed)

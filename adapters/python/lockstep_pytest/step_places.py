@@ -4,9 +4,9 @@ import ast
 import linecache
 import os
 import re
-from functools import cache
+import textwrap
 from inspect import CO_VARARGS
-from types import FrameType
+from types import CodeType, FrameType
 from typing import Iterator
 
 from lockstep_adapter.patching import is_standard
@@ -17,9 +17,17 @@ from .places import is_own, place
 _CLIENTS = frozenset("""aiopg aioredis anyio asgiref async_timeout asyncpg coredis databases ddtrace django django_redis
     factory flask_sqlalchemy opentelemetry peewee pg8000 playhouse pony psycopg psycopg2 psycopg_pool redis sentry_sdk
     sqlalchemy sqlmodel tortoise valkey wrapt""".split())
-_TAKES_COMMAND = re.compile(r"_*(exec|fetch|query|raw$|scalar|send_command)")
+_TAKES_COMMAND = re.compile(r"_*(exec|(fetch_?(row|val|one|all)?|query|raw|scalars?|send_command)$)")
+_WRAPPER_LINES_MAX = 60
 
 test_files: set[str] = set()
+# By function, the lines that only pass a command on. A fork reports the news, so that later ones need not parse it.
+wrappers: dict[str, list[int]] = {}
+news: dict[str, list[int]] = {}
+
+
+def _takes_command(call: ast.Call) -> bool:
+    return bool(call.args and _TAKES_COMMAND.match(getattr(call.func, "attr", getattr(call.func, "id", ""))))
 
 
 def _passes_on(call: ast.Call, parameters: set[str]) -> bool:
@@ -31,32 +39,36 @@ def _passes_on(call: ast.Call, parameters: set[str]) -> bool:
             return node.func.id in ("getattr", "text") and is_given(node.args[-1])
         return isinstance(node, ast.Name) and node.id in parameters
 
-    name = getattr(call.func, "attr", getattr(call.func, "id", ""))
     if not call.args or not is_given(first := call.args[0]):
         return False
     spreads = isinstance(first, ast.Starred) or isinstance(call.func, ast.Name) and isinstance(
         call.args[-1], ast.Starred)
-    return spreads or is_given(call.func) or bool(_TAKES_COMMAND.match(name))
+    return spreads or all(map(is_given, [call.func, *call.args])) or _takes_command(call)
 
 
-@cache
-def _is_wrapper(file: str, line: int, parameters: tuple[str, ...]) -> bool:
-    """Parses only the statement at that line, since each fork does this again."""
-    text = ""
-    for more in linecache.getlines(file)[line - 1:line + 8]:
-        text = f"{text}\n{more}".strip()
+def _wrapper_lines(file: str, code: CodeType) -> list[int]:
+    """A function with a command of its own has none."""
+    parameters = set(code.co_varnames[:code.co_argcount + code.co_kwonlyargcount + bool(code.co_flags & CO_VARARGS)])
+    first, last = code.co_firstlineno, max(line or 0 for *_, line in code.co_lines())
+    for closing in range(4 if parameters and last - first < _WRAPPER_LINES_MAX else 0):  # lines of brackets
         try:
-            tree = ast.parse(text + " pass" * text.endswith(":"))
+            tree = ast.parse(textwrap.dedent("".join(linecache.getlines(file)[first - 1:last + closing])))
         except (SyntaxError, ValueError):
             continue
-        return any(isinstance(node, ast.Call) and _passes_on(node, set(parameters)) for node in ast.walk(tree))
-    return False
+        calls = {node: _passes_on(node, parameters) for node in ast.walk(tree) if isinstance(node, ast.Call)}
+        if any(_takes_command(call) and not passes_on for call, passes_on in calls.items()):
+            break
+        return [first + line for call in calls if calls[call] for line in range(call.lineno - 1, call.end_lineno or 0)]
+    return []
 
 
 def _only_passes_on(frame: FrameType) -> bool:
-    code, line = frame.f_code, frame.f_lineno
-    parameters = code.co_varnames[:code.co_argcount + code.co_kwonlyargcount + bool(code.co_flags & CO_VARARGS)]
-    return bool(parameters and line) and _is_wrapper(code.co_filename, line, parameters)
+    code = frame.f_code
+    if code.co_name.startswith("<"):  # a lambda or a comprehension
+        return False
+    if (key := f"{code.co_filename}:{code.co_firstlineno}:{code.co_name}") not in wrappers:
+        wrappers[key] = news[key] = _wrapper_lines(code.co_filename, code)
+    return frame.f_lineno in wrappers[key]
 
 
 def _is_of_library(frame: FrameType) -> bool:

@@ -1,8 +1,6 @@
 import psycopg
 import pytest
 
-from lockstep_pytest import Simulation
-
 
 @pytest.fixture
 def connect(sim):
@@ -22,13 +20,3 @@ def connect(sim):
 @pytest.fixture
 def sql(connect):
     return connect()
-
-
-@pytest.fixture
-def another(sim):
-    """Gives a `sim` without processes, so that several searches share one start of pytest and initdb."""
-    def another():
-        sim._child.declare()
-        return Simulation(sim._child)
-
-    return another

@@ -41,6 +41,7 @@ async def with_async_psycopg(url, read):
 
 async def with_asyncpg(url, read):
     async with asyncpg.create_pool(url, min_size=2, ssl="prefer") as pool, pool.acquire() as db, db.transaction():
+        await (await asyncpg.connect(host="/socket/folder", user="anyone")).close()
         await db.execute("UPDATE t SET n = $1", await db.fetchval(read) + 1)
 
 

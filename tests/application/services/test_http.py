@@ -55,7 +55,7 @@ def test_handler_and_idempotency(sim):
 
     def worker():
         start = time.time()
-        one, two, again = (requests.post(URL, json=time.time(), headers={"Idempotency-Key": key}) for key in "aba")
+        one, two, again = (requests.post(URL, json=key, headers={"Idempotency-Key": key}) for key in "aba")
         assert (two.status_code, two.headers["x-key"], two.json()["earlier"]) == (201, "b", 1)
         assert one.json() == again.json() and one.json()["id"] != two.json()["id"]
         with pytest.raises(requests.Timeout):
@@ -63,9 +63,13 @@ def test_handler_and_idempotency(sim):
         assert time.time() - start == pytest.approx(7, abs=0.1)
         for _ in range(2):
             requests.post("https://careless.example", headers={"Idempotency-Key": "a"})
+            requests.post(URL, headers={"Idempotency-Key": ""})
+        for method, url, body in [("PUT", URL, "a"), ("POST", URL + "/1", "a"), ("POST", URL, "other")]:
+            refusal = requests.request(method, url, json=body, headers={"Idempotency-Key": "a"})
+            assert (refusal.status_code, refusal.json()["error"]["type"]) == (400, "idempotency_error")
 
     sim.processes(worker)
-    sim.at_end(lambda: (len(api.calls), len(careless.log)) == (3, 2))
+    sim.at_end(lambda: (len(api.calls), len(careless.log)) == (5, 2))
     assert sim.explore("", max_runs=2).runs == 2
 
 

@@ -1,0 +1,98 @@
+"""Notices that a test relies on a file to carry something between processes, although each has its own files.
+
+A fork knows nothing of its run, so this compares the accesses of all runs.
+"""
+
+import linecache
+import os
+import sys
+import traceback
+from collections import defaultdict
+from typing import Literal, NamedTuple
+
+from lockstep_adapter import errors
+
+from . import places
+from .journal import Journal
+from .process import ApplicationProcess
+
+# "creates" is for folders, and "changes" and "lists" are for the names in a folder.
+Verb = Literal["writes", "removes", "creates", "changes", "reads", "looks for", "lists", "locks"]
+
+_READS = ("reads", "looks for")
+_NOTICED_BY = {"writes": _READS, "removes": _READS, "creates": _READS, "changes": ("lists",), "locks": ("locks",)}
+# What these find out does not reach the application.
+_TOOLS = ("logging.", "loguru.", "importlib.metadata.", "importlib_metadata.", "pkgutil.", "linecache.", "pdb.")
+_CHECK = "the final check"
+
+
+class _Access(NamedTuple):
+    name: str
+    seed: int  # which differs after a restart
+    verb: Verb
+    path: str
+
+
+class FileSharing:
+    def __init__(self, process: ApplicationProcess, journal: Journal, temporary: str) -> None:
+        """`temporary` is the folder of tmp_path, which each repeated setup has for itself."""
+        self._process = process
+        self._journal = journal
+        self._prefixes = [os.path.join(os.path.realpath(folder), "") for folder in (temporary, os.getcwd())]
+        self._places: defaultdict[str, dict[_Access, str]] = defaultdict(dict)  # by path
+        self._who: tuple[str, int] | None = None
+
+    def begin(self) -> None:
+        self._who = (_CHECK, 0) if self._process.role == "check" else (self._process.name, self._process.seed)
+
+    def end(self) -> None:
+        self._who = None
+
+    def catch_up(self) -> None:
+        for *fields, place in self._journal.news():
+            access = _Access(*fields)
+            self._places[access.path].setdefault(access, place)
+
+    def note(self, verb: Verb, path: str) -> None:
+        if not self._who or self._who[0] == _CHECK and verb in ("writes", "removes", "changes"):
+            return
+        path = path.removeprefix(self._prefixes[0]).removeprefix(self._prefixes[1])
+        if (access := _Access(*self._who, verb, path)) not in self._places[path] and not _is_exempt(verb):
+            self._journal.add([*access, places.own_place(sys._getframe())])
+            self.catch_up()
+            if problem := self._problem_of(path, is_final=False):
+                errors.fail(problem)
+
+    def problem(self) -> str | None:
+        """After the search."""
+        self.catch_up()
+        return next(filter(None, (self._problem_of(path, is_final=True) for path in sorted(self._places))), None)
+
+    def _problem_of(self, path: str, is_final: bool) -> str | None:
+        """Any process may create a folder that it misses, but only the end shows that one never does."""
+        accesses = self._places[path]
+        for one in sorted(accesses):
+            for other in sorted(accesses) if one.verb in _NOTICED_BY and one.name != _CHECK else ():
+                if other.verb in _NOTICED_BY[one.verb] and other[:2] != one[:2] and (
+                        one.verb != "creates" or is_final and other._replace(verb="creates") not in accesses):
+                    first, second = (f" at {accesses[access]}" * bool(accesses[access]) for access in (one, other))
+                    reader = "after a restart it" if other.name == one.name else other.name
+                    return (f"No verdict: {one.name} {one.verb} {path}{first}, and {reader} {other.verb} it{second}. "
+                            "But each process has files of its own, which end with it.\nUse Redis, PostgreSQL or "
+                            "sim.recorder() in the place of the file. If each may have its own, as of a cache, add the "
+                            "comment `lockstep: ignore` to that line or to one that calls it.")
+        return None
+
+
+def _is_exempt(verb: Verb) -> bool:
+    """A tool may call the application, as a decorator does, so only the frames within the user's code count for one."""
+    may_be_tool = verb not in ("writes", "creates")
+    for frame, line in traceback.walk_stack(sys._getframe()):
+        if places.is_own(frame):
+            may_be_tool = False
+            if "lockstep: ignore" in linecache.getline(frame.f_code.co_filename, line):
+                return True
+        elif may_be_tool and (f"{frame.f_globals.get('__name__')}.".startswith(_TOOLS)
+                              or frame.f_code.co_name == "realpath"):
+            return True
+    return False

@@ -1,0 +1,53 @@
+# The start of an application test: what plugins may do, its errors, and when it is repeated for each process.
+# shellcheck disable=SC2086 # $pytest is a command
+. "$(dirname "$0")/support.sh"
+. "$here/adapters_support.sh"
+needs_runtime newest
+rm -rf .lockstep ./*.py once
+echo '[pytest]' >pytest.ini
+
+# starts STATUS TOP BODY: with a line at the top of the test file, and one in the test.
+starts() {
+  : >setups.txt
+  cat >test_start.py <<TEST
+import os, subprocess, uuid
+$2
+def test_start(sim):
+    open("setups.txt", "a").write("setup\n")
+    $3
+    sim.processes(sim.redis.incr, "n", count=2)
+    sim.explore("", max_runs=3)
+TEST
+  status "$1" $pytest test_start.py
+}
+is_repeated() { [ "$(wc -l <setups.txt)" -gt 1 ]; }
+
+cat >conftest.py <<'PLUGIN'
+import socket, subprocess
+def pytest_configure():
+    assert subprocess.run("sleep 0.1; echo v1", shell=True, capture_output=True, timeout=60).stdout == b"v1\n"
+    assert socket.getaddrinfo("localhost", None) and socket.gethostbyname("localhost") == "127.0.0.1"
+PLUGIN
+starts 0 '' pass
+starts 1 '' 'subprocess.run("true")'
+says out "a child process is not allowed"
+
+for hook in 'if True' 'def pytest_addoption()' 'def pytest_configure()' 'def pytest_collection_modifyitems()'; do
+  printf 'import sys\n%s:\n    if "lockstep_adapter" in sys.modules: raise KeyError("real cause")\n' "$hook" >conftest.py
+  starts 1 '' pass
+  says out "KeyError: 'real cause'"
+  says out "conftest.py:3"
+done
+rm conftest.py
+
+starts 0 'BOOT_ID = uuid.uuid4().hex' pass
+! is_repeated || fail "an unused value has repeated the setup"
+starts 0 'BOOT_ID = os.environ.setdefault("ID", uuid.uuid4().hex)' pass
+is_repeated || fail "a value in the environment is the same for all processes"
+echo 'from test_start import BOOT_ID' >imported_later.py
+starts 1 'BOOT_ID = uuid.uuid4().hex' 'open("once", "x")'
+says out FileExistsError
+says out "test_start.py:2"
+starts 1 'TENANT = uuid.uuid4().hex' 'sim.redis.set(TENANT, 1)'
+says out "No verdict"
+says out "test_start.py:2"
