@@ -18,7 +18,7 @@ class Header(ctypes.Structure):
 
 class Unhashable(type):
     def __eq__(cls, other: object) -> bool:
-        raise TypeError
+        return cls is other
 
     def __setattr__(cls, name: str, value: object) -> None:
         raise TypeError

@@ -85,6 +85,7 @@ def hide_in_new_classes() -> None:
                     rehashed.add(real_id(kind))
     if in_use := {address for address, kind in kinds.items() if not rehashed.isdisjoint(map(real_id, _bases(kind)))}:
         _hashed_by_address.update({real_id(found): found for found in instances(in_use)})
+    objects.clear()  # it holds its own cell, and would keep everything alive
 
 
 def install() -> None:

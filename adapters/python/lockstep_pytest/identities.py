@@ -1,12 +1,14 @@
 """Whether a value that an import has drawn can matter. If so, the setup must be repeated for each process."""
 
 import ast
+import gc
 import linecache
 import os
 import re
 import sys
 import uuid
 from contextlib import suppress
+from types import CellType
 from typing import Any, Iterator, NamedTuple
 
 from lockstep_adapter.errors import is_own_file
@@ -40,8 +42,10 @@ def _constant(draw: Draw) -> str | None:
         return None
     names: dict[str, Any] = getattr(sys.modules.get(draw.module), "__dict__", {})
     name, alone = targets[0].id, {"": object()}
-    is_plain = type(names.get(name)) in (str, bytes, int, float, uuid.UUID)
-    return name if is_plain and sys.getrefcount(names[name]) == sys.getrefcount(alone[""]) else None
+    if type(names.get(name)) not in (str, bytes, int, float, uuid.UUID):
+        return None
+    cells = sum(type(one) is CellType for one in gc.get_referrers(names[name]))  # left by pytest's search for fixtures
+    return name if sys.getrefcount(names[name]) - cells == sys.getrefcount(alone[""]) else None
 
 
 def _sources(draw: Draw) -> Iterator[str]:

@@ -134,7 +134,7 @@ def pytest_runtest_protocol(item: pytest.Item, nextitem: pytest.Item | None) -> 
             print(report.capstdout, end="")
         item.ihook.pytest_runtest_logreport(report=report)
     for place, message in dict.fromkeys((doubt["at"], doubt["message"]) for doubt in doubts):
-        warn(config, item.nodeid, place, message)
+        warn(config, item.nodeid, place or f"{item.path}:{(item.location[1] or 0) + 1}", message)
     if config.getoption("usepdb", False) and not config.option.lockstep_replay and results and "saved" in results[-1]:
         launch(config, item.path, name, results[-1]["saved"])
     item.ihook.pytest_runtest_logfinish(nodeid=item.nodeid, location=item.location)

@@ -64,6 +64,10 @@ def _has_client(value: object, depth: int = 3) -> bool:
         _has_client(member, depth - 1) for member in _attributes(value).values())
 
 
+def _is_path(kind: type) -> bool:
+    return any("__fspath__" in vars(base) for base in kind.__mro__)
+
+
 def _is_same(one: object, other: object) -> bool:
     return one is other or type(one) in _VALUES and type(other) in _VALUES and one == other
 
@@ -129,7 +133,7 @@ class Sharing:
         elif kind in (io.StringIO, io.BytesIO):
             if named:
                 self._watch(name, lambda: [value.closed or value.getvalue()])
-        elif not _has_client(value, depth=0) and not issubclass(kind, (logging.Logger, os.PathLike)):
+        elif not _has_client(value, depth=0) and not issubclass(kind, logging.Logger) and not _is_path(kind):
             self._follow_object(name, value, named)
 
     def _follow_function(self, function: FunctionType, named: Names) -> None:
