@@ -37,7 +37,7 @@ export interface Recorder<Call = any> {
 export interface HttpOptions extends Omit<RecorderOptions, "fails"> {
   /** Whether a request may fail, before or after it took effect: with a closed connection, or with this status. */
   fails?: boolean | number;
-  /** Requests with the same Idempotency-Key header count once, and get the same response. */
+  /** Requests with the same Idempotency-Key header count once, and get the same response, or 400 if they differ. */
   idempotent?: boolean;
 }
 
@@ -77,6 +77,8 @@ export interface ExploreOptions {
   seed?: number;
   /** Packages that keep no state. Like the Redis clients, they are evaluated once for all processes. */
   shared?: string[];
+  /** Whether the processes run the test file's hooks before the test. By default they do in Vitest and Jest, but not in node:test. */
+  hooks?: boolean;
 }
 
 export interface Result {
@@ -89,7 +91,7 @@ export interface Result {
   saved?: string;
   timeline?: string;
   confirmed?: boolean;
-  /** Assertions of the final check that read nothing simulated. `at` is `path:line`. */
+  /** Reasons to doubt the result. `at` is `path:line`, or empty for the search as a whole. */
   warnings: { at: string; message: string }[];
 }
 

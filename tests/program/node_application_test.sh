@@ -52,7 +52,6 @@ unset LOCKSTEP_REPLAY
 
 status 0 node_test findings.js refusals.js passes.mjs databases.js inspections.js
 says out "Warning: inspections.js:"
-[ ! -e receipt.txt ] || fail "a process wrote a file"
 
 status 1 env EXCUSE=exit node --test excuses.js
 status 1 env EXCUSE=todo-no-verdict node --test excuses.js

@@ -86,6 +86,8 @@ isolates() {
 isolates "node --test" --test-name-pattern t.after
 isolates "vitest run --no-cache" -t cleanupAll cleanupEach onTestFinished aroundEach aroundAll fixture
 isolates "jest --runInBand" -t
+passes env "REDIS_URL=$COUNTED_REDIS_URL" jest --runInBand simulated.test.js
+counts_connections 0 0 "a hook in the simulated processes"
 # ioredis connects only after the test file has been imported.
 echo 'const redis = new (require("ioredis"))(process.env.COUNTED_REDIS_URL); afterAll(() => redis.disconnect());' >late.js
 echo 'require("lockstep-adapter/test").test("application", require("./support").body);' >late.test.js

@@ -21,12 +21,13 @@ merged() { "$@" 2>&1; }
 
 for run in "vitest run" "jest --runInBand"; do
   rm -rf .lockstep
+  cp "mocks.${run%% *}.ts" mocks.test.ts
   status 1 merged $run
-  grep -Eq 'Tests:? .* 2 passed' out || fail "expected 2 tests to pass: $(cat out)"
+  grep -Eq 'Tests:? .* 4 passed' out || fail "expected 4 tests to pass: $(cat out)"
   for line in seats.ts:16 seats.ts:17 seats.ts:18 seats.test.ts:14 "Warning: seats.test.ts:16"; do says out "$line"; done
-  says out "mistakes.test.ts:13: beforeEach() does not run"
+  says out "mistakes.test.ts:13: afterEach() does not run"
   if [ -n "${LOCKSTEP_EXHAUSTIVE:-}" ]; then
-    says out "doMock() is not simulated"
+    says out "useFakeTimers() is not simulated"
     says out 'changes "send"'
     says out "mistakes.test.ts:29"
     says out "toMatchSnapshot() does not work"

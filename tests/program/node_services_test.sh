@@ -14,14 +14,14 @@ for name in package.json src test; do cp -R "$node_examples/postgres/$name" .; d
 cp "$source_folder"/adapters/node/test/application/* .
 node_test() { node --test --test-reporter=tap "$@"; }
 
-status 0 node_test http.js postgres.js
+status 0 node_test http.js postgres.js idioms.js
 status 1 node_test real-database.js
 says out "# pass 2"
 says out "SQL is used in the test's body"
 says out "a real connection is used in the test's body"
 
 if [ -n "${LOCKSTEP_EXHAUSTIVE:-}" ]; then
-  for runtime in oldest newest; do status 0 "$runtimes/node-$runtime/bin/node" --test http.js postgres.js; done
+  for runtime in oldest newest; do status 0 "$runtimes/node-$runtime/bin/node" --test http.js postgres.js idioms.js; done
 else
   sed -i 's/explore({ faults: "[^"]*"/&, ...(version === "fixed" \&\& { faults: "", maxRuns: 5 })/' test/*
 fi

@@ -15,7 +15,7 @@ const { loader, running } = require("./process");
  * @property {(event: Event) => boolean} handle an event that is not for a timer or socket; false if it is unknown
  * @property {(event: Event) => import("./protocol").Answer} answer
  * @property {() => void} reset
- * @property {(event: Event) => Event[]} [prelude] events to handle before this one, whose answers are dropped
+ * @property {(event: Event) => Event[]} [expand] the events to handle for this one. Only the last one is answered
  */
 
 const realSetImmediate = setImmediate;
@@ -76,7 +76,7 @@ class EventLoop {
   #next() {
     if (this.#queue.length === 0) {
       const event = receive() ?? exit(0);
-      this.#queue = [...(this.#handler.prelude?.(event) ?? []), event];
+      this.#queue = this.#handler.expand?.(event) ?? [event];
     }
     return /** @type {Event} */ (this.#queue.shift());
   }

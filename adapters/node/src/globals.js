@@ -31,8 +31,20 @@ class Globals {
   #fetch = initial.fetch;
   /** @type {unknown[]} */
   #dispatchers = [];
+  /** @type {{owner: object, key: PropertyKey, other?: PropertyDescriptor}[]} `other` is the property that is not in place now */
+  kept = [];
+
+  #swapKept() {
+    for (const property of this.kept) {
+      const { owner, key, other } = property;
+      property.other = Object.getOwnPropertyDescriptor(owner, key);
+      if (other) Reflect.defineProperty(owner, key, other);
+      else Reflect.deleteProperty(owner, key);
+    }
+  }
 
   save() {
+    this.#swapKept();
     this.#dispatchers = dispatcherKeys.map((key) => Reflect.get(globalThis, key));
     this.#fetch = globalThis.fetch;
     this.#events = emitter._events;
@@ -52,7 +64,19 @@ class Globals {
     emitter._events = this.#events;
     emitter._eventsCount = this.#eventsCount;
     for (const [key, property] of this.#added.splice(0)) Object.defineProperty(globalThis, key, property);
+    this.#swapKept();
   }
+}
+
+/**
+ * From now on, only the running process sees what it does to this property.
+ * @type {<T extends object>(owner: T, key: PropertyKey) => T}
+ */
+function keepForProcess(owner, key) {
+  const { kept } = (running.process.globals ??= new Globals());
+  const isNew = Object(owner) === owner && !kept.some((property) => property.owner === owner && property.key === key);
+  if (isNew) kept.push({ owner, key, other: Object.getOwnPropertyDescriptor(owner, key) });
+  return owner;
 }
 
 /** @param {Process} next */
@@ -106,4 +130,4 @@ function installGlobals(onUncaught) {
   }
 }
 
-module.exports = { Globals, asLoader, disableStorages, installGlobals, switchTo };
+module.exports = { Globals, asLoader, disableStorages, installGlobals, keepForProcess, switchTo };

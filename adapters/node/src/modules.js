@@ -16,7 +16,22 @@ function namespaceFor({ exports, namespace }, { compiled }) {
   return unwraps ? exports : namespace;
 }
 
+/** @type {(namespace: object, other: Instance) => void} */
+function exportAll(namespace, other) {
+  for (const name of Object.keys(other.namespace)) {
+    if (name !== "default" && !(name in namespace)) Object.defineProperty(namespace, name, { enumerable: true, get: () => other.namespace[name] });
+  }
+}
+
+/** @param {Instance} instance */
+function withNamespace(instance) {
+  instance.namespace ??= { ...instance.exports, default: instance.exports };
+  return instance;
+}
+
 class Modules {
+  /** @type {{find(importer: Source, specifier: string, way: "require" | "import"): Instance | undefined} | undefined} */
+  mocks;
   /** @type {Record<string, Instance>} */
   #cache = Object.create(null);
   /** @type {Instance | undefined} */
@@ -33,13 +48,28 @@ class Modules {
     return this.load(this.#entry).evaluated;
   }
 
+  /** Each module is evaluated again when it is next needed. */
+  forget() {
+    for (const file of Object.keys(this.#cache)) delete this.#cache[file];
+  }
+
+  /** @param {Source} source */
+  requireActual(source) {
+    const { exports, namespace } = this.load(source);
+    if (source.compiled.kind !== "module") return exports;
+    return "module.exports" in namespace ? namespace["module.exports"] : namespace;
+  }
+
+  /** @param {Source} source */
+  importActual(source) {
+    return withNamespace(this.load(source));
+  }
+
   /** @param {Source} source */
   requireFrom(source) {
     const require = (/** @type {string} */ specifier) => {
-      const wanted = source.resolve(specifier, "require");
-      const { exports, namespace } = this.load(wanted);
-      if (wanted.compiled.kind !== "module") return exports;
-      return "module.exports" in namespace ? namespace["module.exports"] : namespace;
+      const mock = this.mocks?.find(source, specifier, "require");
+      return mock ? mock.exports : this.requireActual(source.resolve(specifier, "require"));
     };
     const { resolve, extensions } = source.nativeRequire;
     return Object.assign(require, { resolve, extensions, cache: this.#cache, main: this.#main });
@@ -49,17 +79,15 @@ class Modules {
   #importFrom(source) {
     return async (/** @type {string | URL} */ specifier) => {
       await undefined; // The importer ends first.
-      const instance = this.#import(source.resolve(String(specifier), "import"));
+      const instance = this.#import(source, String(specifier));
       await instance.evaluated;
       return namespaceFor(instance, source);
     };
   }
 
-  /** @param {Source} source */
-  #import(source) {
-    const instance = this.load(source);
-    instance.namespace ??= { ...instance.exports, default: instance.exports };
-    return instance;
+  /** @type {(importer: Source, specifier: string) => Instance} */
+  #import(importer, specifier) {
+    return withNamespace(this.mocks?.find(importer, specifier, "import") ?? this.load(importer.resolve(specifier, "import")));
   }
 
   /**
@@ -102,7 +130,7 @@ class Modules {
   #runModule(source, { evaluate, requests, isLenient }) {
     const { url, file: filename, folder: dirname } = source;
     const resolve = (/** @type {string} */ specifier) => source.resolve(specifier, "import").url;
-    /** @type {Instance & {imports: object[], meta: object}} */
+    /** @type {Instance & {imports: object[], meta: object, hoisted?: () => Promise<void> | void}} */
     const module = { imports: [], meta: { url, filename, dirname, resolve, main: source === this.#entry } };
     this.#cache[filename] = module;
     if (isLenient) Object.assign(module.meta, { env: process.env });
@@ -111,17 +139,18 @@ class Modules {
     steps.next();
     const { namespace } = module;
     if ("default" in namespace && !("__esModule" in namespace)) Object.defineProperty(namespace, "__esModule", { value: true });
-    const waits = [];
-    for (const { specifier, exportsAll } of requests) {
-      const other = this.#import(source.resolve(specifier, "import"));
-      module.imports.push(namespaceFor(other, source));
-      if (other.evaluated) waits.push(other.evaluated);
-      for (const name of exportsAll ? Object.keys(other.namespace) : []) {
-        if (name === "default" || name in namespace) continue;
-        Object.defineProperty(namespace, name, { enumerable: true, get: () => other.namespace[name] });
+    const run = () => {
+      const waits = [];
+      for (const { specifier, exportsAll } of requests) {
+        const other = this.#import(source, specifier);
+        module.imports.push(namespaceFor(other, source));
+        if (exportsAll) exportAll(namespace, other);
+        if (exportsAll) other.evaluated?.then(() => exportAll(namespace, other), () => {}); // Only then does a mock know its names.
+        if (other.evaluated) waits.push(other.evaluated);
       }
-    }
-    const last = waits.length > 0 ? Promise.all(waits).then(() => steps.next()) : steps.next();
+      return waits.length > 0 ? Promise.all(waits).then(() => steps.next()) : steps.next();
+    };
+    const last = module.hoisted?.()?.then(run) ?? run();
     if (last instanceof Promise) module.evaluated = last;
     return module;
   }

@@ -28,6 +28,8 @@ class Process {
   onServe;
   /** The calls of `randomBytes` so far. */
   draws = 0;
+  /** @type {((size: number) => string | undefined) | undefined} replaces `nextDraw` for bytes that all processes get alike */
+  commonDraw;
   /** Whether what would end the whole search ends only this process. */
   isTentative = false;
 
@@ -55,7 +57,7 @@ class Process {
 
   /** @param {number} size */
   randomBytes(size) {
-    return createHash("shake128", { outputLength: size }).update(this.nextDraw()).digest();
+    return createHash("shake128", { outputLength: size }).update(this.commonDraw?.(size) ?? this.nextDraw()).digest();
   }
 
   /** The text from which the next random bytes follow. */

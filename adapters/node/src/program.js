@@ -1,10 +1,14 @@
 // Finds the program `lockstep`.
 "use strict";
-const { spawnSync } = require("node:child_process");
 const { createHash } = require("node:crypto");
-const fs = require("node:fs");
 const os = require("node:os");
 const path = require("node:path");
+const { builtIn } = require("./application/runners/detect");
+
+/** @type {typeof import("node:child_process")} */
+const { spawnSync } = builtIn("node:child_process");
+/** @type {typeof import("node:fs")} */
+const fs = builtIn("node:fs");
 
 /** Where the sources are after an install from a git URL. */
 const root = path.resolve(__dirname, "../../..");

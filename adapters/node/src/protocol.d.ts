@@ -48,6 +48,7 @@ export type Event =
   | Start
   | (ClientEvent & (Call | Recorded | Records))
   | (ClientEvent & { event: "stuck" | "explored" })
+  | (ClientEvent & { event: "resume" }) // the adapter's own: see application/hooks/recording.js
   | (ClientEvent & { event: "check"; seed: number })
   | (ClientEvent & { event: "timer" })
   | (ClientEvent & { event: "connected" | "closed"; socket: number })

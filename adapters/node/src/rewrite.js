@@ -109,7 +109,7 @@ function rewriteModule(source) {
     }
     edits.push([node.start, "declaration" in node && node.declaration ? node.declaration.start : node.end, ";"]);
   }
-  const head = `with (${getters(imports)}) return ${awaits ? "async " : ""}function* () { "use strict";`;
+  const head = `with (${getters(imports)}) return ${awaits ? "async " : ""}function* () { "use strict"; if (typeof $hoisted === "function") $module.hoisted = $hoisted;`;
   return { requests, code: `${head} $module.namespace = ${getters(exports.sort())}; yield; ${edited(source, edits)}\n}` };
 }
 

@@ -20,6 +20,7 @@ const { rewriteModule, rewriteScript } = require("./rewrite");
  * How a test runner treats the user's own files. Where it gives no answer, the rules of Node.js apply.
  * @typedef {object} Toolchain
  * @property {(file: string) => {code: string, isModule: boolean} | undefined} compile
+ * @property {(code: string) => string} hoist
  * @property {(specifier: string, importer: string, way: "require" | "import") => string | undefined} resolve
  */
 
@@ -167,8 +168,9 @@ class Source {
   #compile() {
     try {
       const isOwn = !/\/node_modules\/|\.json$/.test(this.file);
-      return compile(this.file, isOwn ? (code) => (this.code = this.instrument(code)) : this.instrument);
+      return compile(this.file, isOwn ? (code) => (this.code = this.instrument(toolchain?.hoist(code) ?? code)) : this.instrument);
     } catch (error) {
+      if (error instanceof SyntaxError) error.message += `, in ${/^\/.*:\d+$/m.exec(error.stack ?? "")?.[0] ?? this.file}`;
       if (!/\.[cm]?tsx?$/.test(this.file)) throw error;
       if (toolchain) fail(`${this.file} cannot be compiled for the simulated processes: ${error}`);
       fail(`${this.file} cannot be compiled for each client: ${error}\nRun it with tsx and without a top-level await${wording.insteadOfCompiling}`);

@@ -12,4 +12,6 @@ const unknownHost = (host, port) =>
 const outsideProcess = (what) =>
   `${what} is used in the test's body, which every process repeats: move it into sim.setup(), sim.processes() or sim.atEnd()`;
 
-module.exports = { otherServices, outsideProcess, unknownHost };
+const simulatedHooks = "Only the test file's hooks before a test also run in the simulation, and those of node:test only with explore({ hooks: true })";
+
+module.exports = { otherServices, outsideProcess, simulatedHooks, unknownHost };

@@ -9,8 +9,7 @@ const { ownFrames, sitesOf } = require("./frames");
 /** @typedef {{process: object, parent?: Cause, frames?: Frame[]}} Cause it has a stack too, which is read only if needed */
 
 const key = Symbol("cause");
-/** The hook's own callers take up to four. */
-const framesPerCause = 10;
+const framesPerCause = 32;
 /** @type {WeakSet<object>} */
 const tracedProcesses = new WeakSet();
 /** @type {Frame[] | undefined} */
@@ -44,8 +43,10 @@ function issuer() {
   let frames = given ?? ownFrames();
   const visited = [];
   for (let cause = currentCause(); cause && frames.length === 0; cause = cause.parent) {
-    frames = cause.frames ?? ownFrames(sitesOf(cause));
+    const sites = cause.frames ? [] : sitesOf(cause);
+    frames = cause.frames ?? ownFrames(sites);
     visited.push(cause);
+    if (sites.length === framesPerCause) break; // The user's line may be cut off, and the parent would give an earlier one.
   }
   for (const cause of visited) Object.assign(cause, { frames, parent: undefined });
   return frames;

@@ -2,7 +2,8 @@
 "use strict";
 const { fail } = require("../errors");
 
-/** @typedef {{parent?: Suite, depth: number, deferred: (() => unknown)[], hook?: string}} Suite */
+/** @typedef {(test: string) => unknown} Hook */
+/** @typedef {{parent?: Suite, depth: number, deferred: (() => unknown)[], refusal?: string, beforeAll?: Hook[], beforeEach?: Hook[]}} Suite */
 
 class Collector {
   /** @type {Suite} */
@@ -50,8 +51,13 @@ class Collector {
   }
 
   /** @param {string} refusal for the tests of the current suite */
-  onHook(refusal) {
-    this.#suite.hook ??= refusal;
+  refuseSuite(refusal) {
+    this.#suite.refusal ??= refusal;
+  }
+
+  /** @type {(kind: "beforeAll" | "beforeEach", hook: Hook) => void} */
+  onHook(kind, hook) {
+    (this.#suite[kind] ??= []).push(hook);
   }
 
   /** @param {Suite} parent */
@@ -63,11 +69,15 @@ class Collector {
     }
   }
 
-  /** The test's body, once the file has been evaluated. */
+  /** The test's body and the hooks before it, once the file has been evaluated. */
   async find() {
     await this.#enterDeferred(this.#suite);
-    for (let suite = this.#found?.suite; suite; suite = suite.parent) if (suite.hook) fail(suite.hook);
-    return this.#found?.body;
+    const suites = [];
+    for (let suite = this.#found?.suite; suite; suite = suite.parent) suites.unshift(suite);
+    for (const { refusal } of suites) if (refusal) fail(refusal);
+    const { names, hooks: areWanted } = this.#selection;
+    const hooks = areWanted ? [...suites.flatMap((suite) => suite.beforeAll ?? []), ...suites.flatMap((suite) => suite.beforeEach ?? [])] : [];
+    return { body: this.#found?.body, hooks: hooks.map((hook) => () => hook(names[names.length - 1])) };
   }
 }
 

@@ -27,6 +27,12 @@ function watchAssertions(testFile) {
 }
 
 function installExit() {
+  process.stderr.write = new Proxy(process.stderr.write, {
+    apply(write, self, args) {
+      if (!String(args[0]).startsWith("(node:")) currentProcess()?.onOutput(String(args[0])); // Node.js gives a warning only in its first run.
+      return Reflect.apply(write, self, args);
+    },
+  });
   process.exit = (code) => {
     const current = currentProcess() ?? refuse("process.exit() is called while a shared package loads");
     current.exit(code ?? process.exitCode);

@@ -5,7 +5,7 @@ const { findSourceMap } = require("node:module");
 const path = require("node:path");
 const { fileURLToPath } = require("node:url");
 
-/** @typedef {{file: string, line: number, column: number, name: string | null}} Frame */
+/** @typedef {{file: string, line: number, column: number, name: string | null, compiledLine?: number}} Frame */
 
 const adapter = path.dirname(__dirname) + path.sep;
 const project = process.cwd() + path.sep;
@@ -47,7 +47,7 @@ function toFrame(site) {
 function beforeCompiling(frame) {
   /** @type {{originalLine?: number, originalColumn?: number} | undefined} */
   const entry = (sourceMaps.get(frame.file) ?? findSourceMap(`${frame.file}.cjs`))?.findEntry(frame.line - 1, frame.column - 1);
-  return entry?.originalLine === undefined ? frame : { ...frame, line: entry.originalLine + 1, column: (entry.originalColumn ?? 0) + 1 };
+  return entry?.originalLine === undefined ? frame : { ...frame, compiledLine: frame.line, line: entry.originalLine + 1, column: (entry.originalColumn ?? 0) + 1 };
 }
 
 /**
@@ -96,6 +96,12 @@ function trackErrors() {
 /** @param {unknown} error */
 const originOf = (error) => (error instanceof Error && error.stack && origins.get(error)) || [];
 
+/** @param {unknown} error that may have arisen in a package, where a traceback does not look */
+function libraryOriginOf(error) {
+  const [, place = ""] = /^ +at .*\((.*):\d+\)$/m.exec(Object(error).stack) ?? [];
+  return place.includes("/node_modules/") ? `It was thrown at ${shorten(place)}.\n` : "";
+}
+
 /**
  * Gives an error that arose outside the user's code the frames of the call that it rejects.
  * @param {unknown} error
@@ -124,4 +130,4 @@ function sourceLine({ file, line }) {
 const traceback = (frames) =>
   frames.map((frame) => `at ${frame.name ? `${frame.name} (${lineOf([frame])})` : lineOf([frame])}\n  ${sourceLine(frame)}`).join("\n");
 
-module.exports = { attribute, callSites, framesOutside, insertions, lineAt, lineOf, originOf, ownFrames, shorten, sitesOf, sourceMaps, traceback, trackErrors };
+module.exports = { attribute, callSites, framesOutside, insertions, libraryOriginOf, lineAt, lineOf, originOf, ownFrames, shorten, sitesOf, sourceMaps, traceback, trackErrors };

@@ -1,6 +1,5 @@
 // Runs `lockstep application` for one call of explore().
 "use strict";
-const { spawn } = require("node:child_process");
 const { createHash } = require("node:crypto");
 const { once } = require("node:events");
 const path = require("node:path");
@@ -8,6 +7,10 @@ const { findProgram } = require("../program");
 const { isPostgresUrl, postgresUrl, redisUrl } = require("./addresses");
 const { releaseInspector } = require("./debugger");
 const { plainError } = require("./results");
+const { builtIn } = require("./runners/detect");
+
+/** @type {typeof import("node:child_process")} */
+const { spawn } = builtIn("node:child_process");
 
 /** @typedef {import("../../test").Result} Result */
 /**
@@ -18,6 +21,8 @@ const { plainError } = require("./results");
  * @property {number} occurrence among the tests with these names, from 1
  * @property {Result[]} earlier the results of the test's earlier searches
  * @property {string[]} shared
+ * @property {boolean} hooks whether those before the test run
+ * @property {string} notes the address of the search's Notes
  * @property {ReturnType<typeof import("./sim").outline>} outline
  * @property {object} explore the other fields of that action
  * @property {{name: string, compiler: import("./runners/compiler-server").Address, globals: boolean}} [runner] Vitest or Jest

@@ -1,4 +1,4 @@
-// Leads each connection of a simulated process to Redis, PostgreSQL or a host of sim.http(), and refuses any other.
+// Leads each connection of a simulated process to Redis, PostgreSQL, its own servers or a host of sim.http(), and refuses any other.
 "use strict";
 const http = require("node:http");
 const https = require("node:https");
@@ -14,6 +14,7 @@ const { issuer, issuing } = require("./causes");
 const { HttpSocket, forgetConnections } = require("./http/connection");
 const { installFetch } = require("./http/fetch");
 const { refuseInHandler } = require("./http/handler");
+const { connectToOwn, installOwnServers, isLoopback } = require("./own-servers");
 const { PostgresSocket } = require("./postgres/socket");
 const { currentProcess } = require("./process");
 
@@ -29,9 +30,13 @@ function socketTo(address, isTls) {
   if (database && isTls) refuse(`TLS is not allowed: ${otherServices}`);
   if (database === "redis") return new VirtualSocket(current.hosts[0], 6379);
   if (database === "postgres") return new PostgresSocket(current);
+  const isLocal = isLoopback(host) || host === current.name.toLowerCase();
+  const own = address.path ? current.servers.get(address.path) : isLocal && current.servers.get(port);
+  if (own) return isTls ? refuse("TLS to a process's own server is not simulated: listen with node:http") : connectToOwn(own, port);
   if (address.path) refuse(`a real socket to ${address.path} is not allowed: ${otherServices}`);
   const name = net.isIPv6(host) ? `[${host}]` : host;
-  const service = current.httpServices.get(`${name}:${port}`) ?? current.httpServices.get(name) ?? refuse(unknownHost(name, port));
+  const service = current.httpServices.get(`${name}:${port}`) ?? current.httpServices.get(name);
+  if (!service) refuse(unknownHost(name, port) + (isLocal ? ". A server of the application is reached only by the process that has started it" : ""));
   return new HttpSocket(host, port, isTls, service, current);
 }
 
@@ -73,6 +78,7 @@ function installNetwork() {
   forbid(require("node:http2"), /^connect$/, "HTTP is not allowed in version 2: sim.http() speaks HTTP/1.1. Otherwise use sim.recorder()");
   forbid(globalThis, /^WebSocket$/, "HTTP is not allowed (%s): sim.http() answers only plain requests. Otherwise use sim.recorder()");
   installFetch();
+  installOwnServers();
 }
 
 /** The requests that a run has left unanswered would stay in Node.js for ever. */

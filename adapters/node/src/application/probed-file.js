@@ -12,6 +12,7 @@ class ProbedFile extends Source {
   /** @param {string} original */
   instrument = (original) => {
     const { code, sites } = addProbes(original);
+    void Source.of(this.file).compiled; // wrappers.js reads its code.
     this.#original = original;
     this.sites = sites;
     return code;

@@ -7,6 +7,7 @@ const { Databases } = require("./databases");
 const { attribute, lineOf, originOf, ownFrames, traceback } = require("./frames");
 const { currentHandler, refuseInHandler } = require("./http/handler");
 const { CommandSplitter, connectionCommands } = require("./resp");
+const { lineOfStep } = require("./wrappers");
 
 /** @typedef {import("./frames").Frame} Frame */
 
@@ -36,6 +37,12 @@ function messageOf(error) {
   return stripVTControlCharacters(`${type}: ${error.message}`).trim();
 }
 
+/** @type {(error: any, depth?: number) => string[]} */
+function reasonsOf(error, depth = 0) {
+  const causes = [error?.cause, ...(error instanceof AggregateError ? error.errors.slice(0, 3) : [])].filter((cause) => cause instanceof Error && depth < 4);
+  return causes.flatMap((cause) => [`Caused by ${messageOf(cause)}`, traceback(originOf(cause)), ...reasonsOf(cause, depth + 1)]);
+}
+
 const jestDiff = /^- Expected/m;
 
 /**
@@ -58,6 +65,12 @@ class ApplicationProcess extends Process {
   portOfAnyHost = 6379;
   /** @type {Map<string, import("./http/service").HttpService>} by "host" or "host:port" */
   httpServices = new Map();
+  /** @type {Map<number | string, import("node:net").Server>} its own, by port or path */
+  servers = new Map();
+  /** @type {import("./files/overlay").Overlay | undefined} */
+  files;
+  /** What it has last printed at one instant. */
+  #output = { text: "", atUs: -1 };
   /** @type {Frame[]} where the user's code was last seen */
   lastFrames = [];
   /** The commands, statements and calls of recorders so far. */
@@ -115,7 +128,7 @@ class ApplicationProcess extends Process {
       const command = unsent.find(({ key }) => key === args[1]) ?? unsent.at(0);
       if (command) command.socket = socket;
       if (!connectionCommands.has(name)) this.countRequest();
-      this.actions.push({ do: "write", socket, bytes, at: lineOf(command?.frames ?? this.seenAt(ownFrames())) });
+      this.actions.push({ do: "write", socket, bytes, at: lineOfStep(command?.frames ?? this.seenAt(ownFrames())) });
     }
   }
 
@@ -124,7 +137,7 @@ class ApplicationProcess extends Process {
     if (request.do === "record" || request.recorder !== currentHandler()?.recorder) refuseInHandler(`the recorder "${request.recorder}"`);
     const call = this.countRequest();
     const frames = this.seenAt(issuer());
-    this.actions.push({ ...request, call, at: lineOf(frames) });
+    this.actions.push({ ...request, call, at: lineOfStep(frames) });
     return new Promise((resolve) => this.#calls.set(call, { frames, resolve }));
   }
 
@@ -162,14 +175,24 @@ class ApplicationProcess extends Process {
     this.databases.refuseIfWrite(error, frames);
     const text = messageOf(error);
     const summary = summaryOf(Object(error), text);
-    const { cause } = Object(error);
-    const reason = cause instanceof Error ? [`Caused by ${messageOf(cause)}`, traceback(originOf(cause))] : [];
-    this.#fail(summary, frames, [summary.length > 200 || jestDiff.test(text) ? text : "", ...reason, hint]);
+    this.#fail(summary, frames, [summary.length > 200 || jestDiff.test(text) ? text : "", ...reasonsOf(error), hint]);
+  }
+
+  /** @param {string} text */
+  onOutput(text) {
+    const atUs = this.timers.nowUs;
+    this.#output = { text: (atUs === this.#output.atUs ? this.#output.text.slice(-4000) : "") + text, atUs };
+  }
+
+  /** A program that cannot start usually logs the exception before it exits. */
+  get #lastOutput() {
+    const lines = stripVTControlCharacters(this.#output.text).split("\n").filter((line) => line.trim() && !/^\s+at (.*\/node_modules\/|[^/]*$)/.test(line));
+    return lines.length > 0 ? ["Its last output:", ...lines.slice(-20).map((line) => `  ${line.slice(0, 300)}`)] : [];
   }
 
   /** @param {string} reason */
   crash(reason) {
-    this.#fail(reason, ownFrames());
+    this.#fail(reason, ownFrames(), this.#lastOutput);
   }
 
   exit(code = this.exitCode) {

@@ -1,7 +1,10 @@
 "use strict";
-const { existsSync, readFileSync, realpathSync } = require("node:fs");
 const path = require("node:path");
 const { plainError } = require("./results");
+const { builtIn } = require("./runners/detect");
+
+/** @type {typeof import("node:fs")} */
+const { existsSync, readFileSync, realpathSync } = builtIn("node:fs");
 
 /**
  * The failure that LOCKSTEP_REPLAY names.

@@ -1,11 +1,13 @@
-// What one simulated process does: the test file, the test's body up to explore(), and then its own functions.
+// What one simulated process does: the test file, its hooks, the test's body up to explore(), and then its own functions.
 "use strict";
 const { fail, refuse } = require("../errors");
 const { asLoader } = require("../globals");
-const { outsideProcess } = require("./advice");
+const { outsideProcess, simulatedHooks } = require("./advice");
 const { traceCauses } = require("./causes");
 const { Collector } = require("./collector");
-const { lineOf } = require("./frames");
+const { Overlay } = require("./files/overlay");
+const { libraryOriginOf, lineOf } = require("./frames");
+const { HookRecording } = require("./hooks/recording");
 const { handlerAdvice } = require("./http/handler");
 const { Inspection } = require("./inspection");
 const { ApplicationProcess, currentProcess } = require("./process");
@@ -15,7 +17,11 @@ const { Sim, outline } = require("./sim");
 
 /** @typedef {import("./sim").Plan} Plan */
 
-const repeatable = "It must not depend on hooks, other tests, the time or random numbers";
+const repeatable = "It must not depend on setup files, other tests, the time or random numbers";
+
+/** @param {string} name */
+const addsProperties = (name) =>
+  `This function adds properties to "${name}", which the rest of the test cannot see. If they are a library's defaults, that is harmless: pass it a copy.`;
 
 class Role {
   refuse = refuse;
@@ -41,14 +47,17 @@ class Role {
 
   /**
    * @param {import("../protocol").Start} start
-   * @param {import("./launch").Selection} selection
+   * @param {{selection: import("./launch").Selection, notes: import("./notes").Notes, fileUses: import("./files/uses").FileUses}} search
    * @param {import("./probed-file").ProbedFile} [probed] in an inspection run
    */
-  constructor(start, selection, probed) {
+  constructor(start, { selection, notes, fileUses }, probed) {
     this.process = new ApplicationProcess(start);
     this.collector = new Collector(selection);
     this.file = selection.file;
-    this.state = new SharedState(selection.file);
+    this.hooks = new HookRecording(this.process, start.role === "setup", notes);
+    const restarts = start.role === "process" && selection.outline.groups[start.group ?? 0].restart !== false;
+    this.files = this.process.files = new Overlay((kind, path) => probed || fileUses.add(kind, path, { ...start, life: restarts ? start.seed : 0 }));
+    this.state = new SharedState(selection.file, (name) => notes.add("warning", { at: lineOf(this.#declaredAt), message: addsProperties(name) }));
     this.#probed = probed;
     this.#start = start;
     this.#selection = selection;
@@ -59,12 +68,14 @@ class Role {
     this.process.modules = modules;
     try {
       await modules.start();
-      const body = await this.collector.find();
+      const { body, hooks } = await this.collector.find();
       if (!body) fail(`a simulated process did not find the test "${this.#selection.names.join(" > ")}". ${repeatable}`);
+      if (hooks.length > 0) await this.hooks.run(hooks);
+      else this.hooks.end();
       await body(new Sim(this));
       if (!this.#plan) fail(`the test did not reach sim.explore() in a simulated process. ${repeatable}`);
     } catch (error) {
-      this.process.onError(error, undefined, "Every process repeats the imports and the test's body, without hooks such as beforeEach.");
+      this.process.onError(error, undefined, `${libraryOriginOf(error)}Every process repeats the imports and the test's body. ${simulatedHooks}.`);
     }
   }
 
@@ -105,6 +116,7 @@ class Role {
     const handlers = [...this.process.httpServices.values()].map(({ handler }) => handler);
     if (!this.#probed) this.state.watch(workers, checks, handlers);
     this.process.databases.protect(role === "setup");
+    this.files.hasStarted = true;
     this.#earlierTimers = this.process.timerLines;
     this.#drawsAtStart = this.process.draws;
     if (role === "check") return this.#check(plan);

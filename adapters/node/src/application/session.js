@@ -13,13 +13,16 @@ const { issuer } = require("./causes");
 const { observeClients } = require("./clients");
 const { waitForDebugger } = require("./debugger");
 const { installDeclarations } = require("./declarations");
-const { installFileGuards } = require("./files");
+const { installFilePromises, installFiles } = require("./files/install");
+const { FileUses } = require("./files/uses");
 const { installExit, onUncaught, watchAssertions } = require("./findings");
 const { lineOf, trackErrors } = require("./frames");
+const { HookRecording } = require("./hooks/recording");
 const { exposeLateUses } = require("./instrument");
 const { idleProbe } = require("./inspection");
 const { confineAddons } = require("./native-sockets");
 const { installNetwork, resetNetwork } = require("./network");
+const { Notes } = require("./notes");
 const { ApplicationModules } = require("./packages");
 const { guardNativeDrivers } = require("./postgres/native");
 const { observePg } = require("./postgres/pg");
@@ -50,11 +53,14 @@ class ApplicationSession {
   #resetMocks = () => {};
   #selection;
   #probed;
+  #search;
 
   /** @param {import("./launch").Selection} selection */
   constructor(selection) {
     this.#selection = selection;
     this.#probed = new ProbedFile(selection.file);
+    const notes = new Notes(selection.notes);
+    this.#search = { selection, notes, fileUses: new FileUses(notes) };
   }
 
   get #role() {
@@ -67,9 +73,10 @@ class ApplicationSession {
     reserveStandardStreams();
     if (runner) this.#resetMocks = await require("./runners/stand-in").installStandIn(runner, file, () => this.#role.collector);
     confineAddons();
+    installFiles();
     simulation.install(onUncaught, installNetwork);
     guardNativeDrivers(refuse);
-    installFileGuards();
+    installFilePromises();
     installExit();
     installDeclarations(() => this.#role.collector);
     syncBuiltinESMExports();
@@ -93,7 +100,7 @@ class ApplicationSession {
   create(start) {
     const { inspectorPort } = this.#selection;
     if (inspectorPort !== undefined && start.role !== "setup") waitForDebugger(inspectorPort); // The setup has a child of its own.
-    const role = new Role(start, this.#selection, start.inspect ? this.#probed : undefined);
+    const role = new Role(start, this.#search, start.inspect ? this.#probed : undefined);
     this.#roles.set(role.process, role);
     this.#clients.set(start.client, role);
     return role.process;
@@ -103,9 +110,10 @@ class ApplicationSession {
    * A worker learns only at its end that it is inspected. It then lives its life again, with probes.
    * @param {Event} event
    */
-  prelude(event) {
+  expand(event) {
+    if (event.event === "start") return HookRecording.eventsFor(event, this.#search.notes);
     const events = (event.event === "check" && this.#clients.get(event.client)?.events) || [];
-    return events.map((past) => (past.event === "start" ? { ...past, inspect: true } : past));
+    return [...events.map((past) => (past.event === "start" ? { ...past, inspect: true } : past)), event];
   }
 
   reset() {
@@ -124,6 +132,9 @@ class ApplicationSession {
         this.#role.run(new ApplicationModules(entry, this.#selection.shared, this.#role.state));
         return true;
       }
+      case "resume":
+        this.#role.hooks.resume();
+        return true;
       case "check":
         this.#role.checkInOwnMemory(event.seed);
         return true;
@@ -150,7 +161,7 @@ class ApplicationSession {
       this.#role.process.exitCode = process.exitCode;
       process.exitCode = undefined;
     }
-    return event.event === "explored" ? { actions: [{ do: "exit" }] } : this.#role.answer();
+    return event.event === "explored" ? { actions: [{ do: "exit" }] } : this.#role.hooks.onAnswer(event, this.#role.answer());
   }
 }
 

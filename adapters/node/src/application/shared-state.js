@@ -21,6 +21,8 @@ const { Sim } = require("./sim");
  * @property {boolean} [waits]
  */
 
+/** @typedef {{read: () => unknown, initial: unknown[]}} Given a value that an object has had from the start */
+
 const maxDepth = 6;
 
 /** @param {any} value */
@@ -31,6 +33,12 @@ const isConnection = (value) => isObject(value) && ("sendCommand" in value || is
 
 /** @param {any} value */
 const isData = (value) => Array.isArray(value) || ArrayBuffer.isView(value) || [Object.prototype, null].includes(Object.getPrototypeOf(value));
+
+/** @param {any} value */
+const isPlain = (value) => isObject(value) && Object.getPrototypeOf(value) === Object.prototype && !isConnection(value);
+
+/** @type {(one: unknown[], other: unknown[]) => boolean} */
+const areSame = (one, other) => one.length === other.length && one.every((item, index) => Object.is(item, other[index]));
 
 /** @type {(value: object) => boolean} */
 const hasPrivate = (value) => Boolean(value) && (/\.#/.test(String(value.constructor)) || hasPrivate(Object.getPrototypeOf(value)));
@@ -93,16 +101,21 @@ class SharedState {
   #roots = [];
   /** @type {{target: Function, self: unknown, reader: Reader}[]} */
   #entered = [];
-  /** @type {Set<{place: Place, reader: Reader, initial: unknown[]}>} */
+  /** @type {Set<{place: Place, reader: Reader, initial: unknown[], given?: Given[]}>} */
   #watched = new Set();
   /** @type {Map<Source, unknown>} */
   #exports = new Map();
   /** @type {{source: Source, follow: () => void}[]} uses of modules that are not loaded yet */
   #pending = [];
   #testFile;
+  #onCompleted;
 
-  /** @param {string} testFile */
-  constructor(testFile) {
+  /**
+   * @param {string} testFile
+   * @param {(name: string) => void} onCompleted for an object that only gains properties, as options do when a library adds its defaults
+   */
+  constructor(testFile, onCompleted) {
+    this.#onCompleted = onCompleted;
     this.#testFile = testFile;
   }
 
@@ -132,18 +145,30 @@ class SharedState {
   findChange() {
     forgetInternals();
     for (const watch of this.#watched) {
-      const { place, reader, initial } = watch;
+      const { place, reader, initial, given = [] } = watch;
       const value = place.read();
       if (isConnection(value)) this.#watched.delete(watch); // Reading a variable is slow.
       const now = this.#flatten(value, reader);
-      if (now.length === initial.length && now.every((item, index) => Object.is(item, initial[index]))) continue;
+      if (areSame(now, initial)) continue;
       // A service that connects lazily can only be recognized now.
       const readers = new Set(this.#roots);
       for (const { callees } of readers) for (const callee of callees) if (!isService(callee)) readers.add(callee);
-      if (readers.has(reader) && !(holdsConnection(value) && !isReadWhole(value) && !isData(value))) return place.name;
-      this.#watched.delete(watch);
+      if (!readers.has(reader) || (holdsConnection(value) && !isReadWhole(value) && !isData(value))) {
+        this.#watched.delete(watch);
+        continue;
+      }
+      if (given.length === 0 || given.some((member) => !areSame(this.#flatten(member.read(), reader), member.initial))) return place.name;
+      this.#onCompleted(place.name);
+      watch.initial = now;
     }
     return undefined;
+  }
+
+  /** @type {(read: () => any, reader: Reader, depth?: number) => Given[]} */
+  #givenIn(read, reader, depth = 0) {
+    const value = read();
+    if (isPlain(value) && depth < maxDepth) return Object.keys(value).flatMap((key) => this.#givenIn(() => memberOf(read(), key), reader, depth + 1));
+    return value === undefined ? [] : [{ read, initial: this.#flatten(value, reader) }];
   }
 
   /** @param {unknown} value */
@@ -221,7 +246,7 @@ class SharedState {
     const isLazy = (value ?? null) === null && assigned.includes(place.name.replace(/.*\./, ""));
     if (isLazy || isConnection(value)) return;
     const initial = this.#flatten(value, reader);
-    this.#watched.add({ place, reader, initial });
+    this.#watched.add({ place, reader, initial, given: isPlain(value) && !reader.isHandler ? this.#givenIn(place.read, reader) : [] });
     if (typeof value === "function") this.#enter(value, owner, reader);
     else for (const item of initial) if (this.#isTestCode(item)) this.#enter(item, undefined, reader);
   }

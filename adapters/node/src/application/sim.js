@@ -15,7 +15,7 @@ const { createRecorder } = require("./recorder");
  * @property {unknown} [redis] the client of `sim.redis`
  * @property {(text: string) => never} refuse
  * @property {(request: import("../protocol").RecorderRequest) => Promise<any>} request
- * @property {(plan: Plan, options: object, shared: string[]) => Promise<import("../../test").Result>} explore
+ * @property {(plan: Plan, options: object, own: {shared: string[], hooks?: boolean}) => Promise<import("../../test").Result>} explore
  * @property {(address: string, service: HttpService) => void} [serve]
  * @property {() => boolean} isExploring
  */
@@ -132,14 +132,15 @@ class Sim {
   /** @param {import("../../test").ExploreOptions} options */
   explore(options = {}) {
     const durations = ["duration", "timeout", "budget"];
-    this.#validate("explore", options, ["faults", "maxFaults", ...durations, "maxRuns", "ignoreLocks", "seed", "shared"]);
-    const { shared = [], ...others } = options;
+    this.#validate("explore", options, ["faults", "maxFaults", ...durations, "maxRuns", "ignoreLocks", "seed", "shared", "hooks"]);
+    const { shared = [], hooks, ...others } = options;
+    if (typeof (hooks ?? false) !== "boolean") this.#host.refuse("the option hooks is true or false");
     if (!Array.isArray(shared)) this.#host.refuse("the option shared is an array of package names");
     const entries = Object.entries(others).map(([name, value]) => [
       name.replace(/[A-Z]/, "_$&").toLowerCase(),
       durations.includes(name) ? inSeconds(value) : value,
     ]);
-    return this.#host.explore(this.#plan, Object.fromEntries(entries), shared);
+    return this.#host.explore(this.#plan, Object.fromEntries(entries), { shared, hooks });
   }
 
   /**

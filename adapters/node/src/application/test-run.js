@@ -3,7 +3,9 @@ const { setInterval } = require("node:timers");
 const { outsideProcess } = require("./advice");
 const { warnOfAddons } = require("./isolation/addons");
 const { identify, launch } = require("./launch");
+const { Notes } = require("./notes");
 const { mistake, plainError, unwrap } = require("./results");
+const { runnerName } = require("./runners/detect");
 const { Sim, outline } = require("./sim");
 const { BodyContext, asRunner } = require("./test-context");
 
@@ -91,11 +93,12 @@ class TestRun {
   }
 
   /** @type {import("./sim").Host["explore"]} */
-  async explore(plan, options, shared) {
+  async explore(plan, options, { shared, hooks = runnerName !== "node:test" }) {
     const { id, ...test } = this.#test;
     const search = this.#results.length + 1;
     const identity = identify(search > 1 ? `${id} > explore #${search}` : id, test.names[test.names.length - 1], this.#runner.command(test.file));
-    const selection = { ...test, earlier: this.#results, shared, outline: outline(plan), explore: { ...identity, options } };
+    const notes = new Notes();
+    const selection = { ...test, earlier: this.#results, shared, hooks, notes: notes.address, outline: outline(plan), explore: { ...identity, options } };
     const size = Object.values(plan).flat().length;
     this.#unexploredPlan = () => Object.values(plan).flat().length > size;
     this.#isExploring = true;
@@ -104,15 +107,16 @@ class TestRun {
     let result;
     try {
       result = await asRunner(() => this.#runner.serving((runner) => launch({ ...selection, runner }, replay?.file, this.#abort.signal)));
+      result.warnings = [...(result.warnings ?? []).map(withAwaitHint), ...notes.all("warning"), ...(this.#runner.warnings?.splice(0) ?? [])];
     } catch (error) {
       if (this.#abort.signal.aborted) return new Promise(() => {}); // The test has failed already.
       throw (this.#mistake ??= /** @type {Error} */ (error));
     } finally {
       this.#isExploring = false;
+      notes.close();
     }
     this.#results.push(result);
-    result.warnings = [...(result.warnings ?? []).map(withAwaitHint), ...(this.#runner.warnings?.splice(0) ?? [])];
-    this.#context.show(result.warnings.map(({ at, message }) => `Warning: ${at}: ${message}`));
+    this.#context.show(result.warnings.flatMap(({ at, message }) => `Warning: ${at || identity.test}: ${message}`.trimEnd().split("\n")));
     this.#context.show(unwrap(result).report.split("\n").filter(Boolean));
     return result;
   }

@@ -91,8 +91,39 @@ for (const failure of [true, 503]) {
 
 test("a repeated key is answered from the first request, and the report has the response", async (sim) => {
   sim.http("bank.invalid", ({ body }) => `paid ${body}`, { idempotent: true });
-  sim.processes(async () => assert.fail(`${await pay("5")}, ${await pay("7")}`));
+  sim.processes(async () => assert.fail(`${await pay("5")}, ${await pay("5")}`));
   await fails(sim.explore(few), "paid 5, paid 5", "200 paid 5");
+});
+
+test("a repeated key with another request gets 400, and an empty key is none", async (sim) => {
+  const bank = sim.http("bank.invalid", { idempotent: true });
+  const send = (key, { to = url, ...rest } = {}) => fetch(to, { method: "POST", headers: { "Idempotency-Key": key }, body: "5", ...rest });
+  sim.processes(async () => {
+    const body = new FormData();
+    body.set("amount", "5");
+    for (const request of [["a"], ["a"], [""], [""], ["b", { body }], ["b", { body }]]) assert.equal((await send(...request)).status, 200);
+    for (const change of [{ body: "7" }, { method: "PUT" }, { to: `${url}/1` }, { to: `${url}?a` }]) {
+      const response = await send("a", change);
+      assert.deepEqual([response.status, (await response.json()).error.type], [400, "idempotency_error"]);
+    }
+  });
+  sim.atEnd(async () => assert.equal((await bank.calls()).length, 4));
+  await sim.explore(few);
+});
+
+test("a request from deep inside a package has its true line, or none", async (sim) => {
+  const code = "const post = (depth) => (depth > 0 ? post(depth - 1) : new Promise((resolve) => setImmediate(() => resolve(fetch(url))))); return post(depth)";
+  const sdk = require("node:vm").compileFunction(code, ["url", "depth"], { filename: "/node_modules/sdk/index.js" });
+  sim.http("bank.invalid");
+  sim.processes(async () => {
+    await null; // earlier
+    await sdk(url, 100);
+    await sdk(url, 15); // deep
+    assert.fail();
+  });
+  const search = sim.explore(few);
+  await fails(search, marked(__filename, "deep"));
+  await assert.rejects(search, ({ message }) => !message.includes(marked(__filename, "earlier")));
 });
 
 test("a repeated key that gets 503 again is refused", async (sim) => {

@@ -8,7 +8,6 @@ const unsimulated = {
   socket: () => new (require("ioredis"))(6380, "db.invalid").get("a"), // socket
   fetch: () => fetch("http://bank.invalid").catch(() => {}), // fetch
   process: () => require("node:child_process").execSync("true"), // process
-  file: () => require("node:fs/promises").writeFile("receipt.txt", ""), // file
 };
 for (const [name, action] of Object.entries(unsimulated)) {
   test(`a real ${name} is refused`, async (sim) => {

@@ -10,11 +10,11 @@ describe("with a hook", () => {
     sim.processes(() => sim.redis.get("a"));
     await sim.explore(once);
   });
-  beforeEach(() => {});
+  afterEach(() => expect(1).toBe(1));
 });
 
-test("a module's mock", exhaustive, async (sim) => {
-  sim.processes(() => mocker.doMock("./src/redis"));
+test("fake timers", exhaustive, async (sim) => {
+  sim.processes(() => mocker.useFakeTimers());
   await sim.explore(once);
 });
 

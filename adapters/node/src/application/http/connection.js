@@ -10,6 +10,9 @@ const { issuer, issuing } = require("../causes");
 /** @type {Set<Duplex & {parser?: {close(): void}}>} both ends of the run's connections */
 const ends = new Set();
 
+/** @param {Duplex} end */
+const trackEnd = (end) => void ends.add(end);
+
 class HttpSocket extends VirtualSocket {
   /** Where the request was issued. */
   frames = issuer();
@@ -90,4 +93,4 @@ function forgetConnections() {
   ends.clear();
 }
 
-module.exports = { HttpSocket, forgetConnections };
+module.exports = { HttpSocket, forgetConnections, trackEnd };

@@ -37,6 +37,20 @@ function toRequest({ method, url, headers, body }, number) {
 /** @type {(status: number, value?: unknown) => Reply} */
 const jsonReply = (status, value = {}) => ({ status, headers: [["content-type", "application/json"]], body: JSON.stringify(value) });
 
+/** As Stripe answers. */
+const keyInUse = jsonReply(400, {
+  error: { type: "idempotency_error", message: "Keys for idempotent requests can only be used with the same parameters they were first used with." },
+});
+
+/**
+ * What must be the same under one idempotency key. A client draws a new boundary for each multipart body.
+ * @param {Received} received
+ */
+function parametersOf({ method, url, headers, body }) {
+  const [, boundary] = /^multipart\/.*\bboundary="?([^";]+)/i.exec(headers["content-type"] ?? "") ?? [];
+  return `${method} ${url} ${boundary ? body.replaceAll(boundary, "") : body}`;
+}
+
 class HttpService {
   #host;
   #options;
@@ -67,7 +81,8 @@ class HttpService {
       this.#host.request({ do: "record", recorder: name, value: encode(received), text, key, first: true }),
     );
     const failure = typeof fails === "number" ? jsonReply(fails) : undefined;
-    const reply = failed ? failure : await this.#handle(toRequest(first ? decode(first) : received, number));
+    const original = first ? decode(first) : received;
+    const reply = failed ? failure : parametersOf(original) === parametersOf(received) ? await this.#handle(toRequest(original, number)) : keyInUse;
     if (!reply) return undefined;
     const { status, body } = reply;
     if (first && [429, 503].includes(status)) {

@@ -4,6 +4,7 @@
 // long as it runs, and each runner keeps ordinary tests from running at that time.
 "use strict";
 const { setImmediate, setTimeout } = require("node:timers");
+const { simulatedHooks } = require("../advice");
 const { HookContext, currentHook } = require("../test-context");
 const { warnOfAddons } = require("./addons");
 const { rest, wake } = require("./background");
@@ -36,7 +37,7 @@ const noteAnswer = () => void answered++;
 /** @param {string} what a hook has asked for in vain */
 function withhold(what) {
   withheld++;
-  warn(`the hooks of an application test reach no server, so ${what} had no effect. Move such hooks into a describe() of ordinary tests`);
+  warn(`the hooks of an application test reach no server, so ${what} had no effect in the test runner. ${simulatedHooks}`);
 }
 
 /** @param {string} what */
@@ -48,7 +49,7 @@ function refusal(what) {
 /** @param {string} outcome */
 function excuse(outcome) {
   hasExcused = true;
-  warn(`the application test goes on, although without its server a hook ${outcome}`);
+  warn(`the application test goes on, although without its server in the test runner a hook ${outcome}`);
 }
 
 /** Lets the handshakes and requests of earlier code end. */
@@ -68,7 +69,7 @@ async function drain() {
 }
 
 /**
- * A hook may depend on a real reply. That is no fault of the application test, whose processes run no hooks.
+ * A hook may depend on a real reply. That is no fault of the application test, whose processes have simulated servers.
  * @param {() => unknown} hook
  * @returns {Promise<unknown>}
  */
@@ -119,9 +120,6 @@ function runHook(audience, hook) {
   return new HookContext(false).runInAsyncScope(hook);
 }
 
-/** @type {(hook: (done: (error?: unknown) => void) => unknown) => Promise<void>} */
-const untilDone = (hook) => new Promise((resolve, reject) => void hook((error) => (error ? reject(error) : resolve())));
-
 module.exports = {
   audienceOf,
   isInIsolatedHook,
@@ -133,6 +131,5 @@ module.exports = {
   runApplicationTest,
   runHook,
   runIsolated,
-  untilDone,
   withhold,
 };

@@ -14,6 +14,8 @@ const versionResult = [
   shortMessage("D", "\0\x01\0\0\0\x0fPostgreSQL 15.0"),
   shortMessage("C", "SELECT 1\0"),
 ].join("");
+/** postgres.js asks for them once for each connection, and leaves an error unhandled, which would fail the whole run. */
+const arrayTypes = /\btyparray\s+from pg_catalog\.pg_type\b/;
 const transactionBounds = /(?:^|;)\s*(?:(BEGIN|START)|COMMIT|ABORT|END(?=\s*;?\s*$)|ROLLBACK(?!\s+TO))\b/gi;
 const settings = /^\s*((SET\s+(?!LOCAL|TRANSACTION|CONSTRAINTS)[^;]*|SELECT\s+set_config\([^;()]*\)\s*)(;\s*|$))+$/i;
 
@@ -57,7 +59,7 @@ class Postgres {
       return { bytes, kind: settings.test(text) ? "setting" : "data", reply: (hadFailed ? "" : result) + readyForQuery };
     }
     // The client would keep a named statement, or the description that it awaits after a Flush, for use with the real server.
-    this.#hasFailed ||= type === "H" || (mayFail && type === "P" && bytes[5] !== "\0");
+    this.#hasFailed ||= type === "H" || (mayFail && type === "P" && bytes[5] !== "\0" && !arrayTypes.test(bytes));
     return { bytes, kind: "data", reply: this.#hasFailed && !hadFailed ? errorResponse : "" };
   }
 

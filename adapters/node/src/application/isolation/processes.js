@@ -1,11 +1,14 @@
 // Another process or thread has sockets of its own, as in execSync("psql -c 'TRUNCATE orders'").
 "use strict";
-const { ChildProcess } = require("node:child_process");
 const { basename } = require("node:path");
 const { runInThisContext } = require("node:vm");
 const { currentBody } = require("../test-context");
 const { isInIsolatedHook, refusal } = require("./hooks");
 const { warn } = require("./warnings");
+const { builtIn } = require("../runners/detect");
+
+/** @type {typeof import("node:child_process")} */
+const { ChildProcess } = builtIn("node:child_process");
 
 function guardProcesses() {
   const realProcess = runInThisContext("process"); // Jest gives a test file a copy.

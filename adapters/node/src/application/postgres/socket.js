@@ -1,8 +1,8 @@
 "use strict";
 const { VirtualSocket } = require("../../sockets");
 const { issuer, traceCauses } = require("../causes");
-const { lineOf } = require("../frames");
 const { refuseInHandler } = require("../http/handler");
+const { lineOfStep } = require("../wrappers");
 const { MessageSplitter, endsStatement } = require("./messages");
 
 /** A connection to PostgreSQL, which knows the statements that it waits for. A notice or notification ends no wait. */
@@ -10,6 +10,8 @@ class PostgresSocket extends VirtualSocket {
   #sent = new MessageSplitter("client");
   #received = new MessageSplitter("server");
   #asksForEncryption = false;
+  /** @type {import("../frames").Frame[] | undefined} of a statement that is sent in parts, as when its client first asks for the types */
+  #unfinished;
   #process;
 
   /** @param {import("../process").ApplicationProcess} process */
@@ -31,13 +33,16 @@ class PostgresSocket extends VirtualSocket {
     const process = this.#process;
     refuseInHandler("SQL");
     if (process.isTentative && !process.sockets.has(socket)) return process.crash("its connection is still in use");
-    const frames = process.seenAt(issuer());
-    for (const type of this.#sent.push(chunk)) {
+    const types = [...this.#sent.push(chunk)];
+    // The stack of a batch belongs to only one of its statements.
+    const frames = process.seenAt(types.slice(0, -1).some(endsStatement) ? [] : (this.#unfinished ?? issuer()));
+    this.#unfinished = types.at(-1) === "H" && !types.includes("E") && types.includes("P") ? frames : undefined;
+    for (const type of types) {
       this.#asksForEncryption = type === "encryption";
       if (type === "startup" || endsStatement(type)) this.waits.push({ frames });
       if (type === "Q" || type === "E") process.countRequest();
     }
-    const [last, bytes, at] = [process.actions.at(-1), chunk.toString("latin1"), lineOf(frames)];
+    const [last, bytes, at] = [process.actions.at(-1), chunk.toString("latin1"), lineOfStep(frames)];
     if (last?.do === "write" && last.socket === socket && last.at === at) last.bytes += bytes;
     else process.actions.push({ do: "write", socket, bytes, at });
   }

@@ -8,7 +8,7 @@ const { shorten, sourceMaps } = require("../frames");
 /**
  * @param {import("./compiler-server").Address} address
  * @param {string[]} substituted modules that are no files here
- * @returns {import("../../sources").Toolchain}
+ * @returns {Omit<import("../../sources").Toolchain, "hoist">}
  */
 function connectToCompiler(address, substituted) {
   const { port1, port2: port } = new MessageChannel();

@@ -1,7 +1,6 @@
 // Which test runner has loaded the adapter. Variables of the environment would be inherited from one that started another.
 "use strict";
 /* global jest */
-const { existsSync, realpathSync } = require("node:fs");
 
 /** @type {any} Jest gives this to each module that it loads */
 // @ts-expect-error It is declared only there.
@@ -9,6 +8,10 @@ const jestObject = typeof jest === "undefined" ? undefined : jest;
 
 /** @type {"node:test" | "Vitest" | "Jest"} */
 const runnerName = "__vitest_worker__" in globalThis ? "Vitest" : jestObject?.requireActual ? "Jest" : "node:test";
+
+/** @type {(name: string) => any} a module of Node.js, even if the test file has given it to jest.mock() */
+const builtIn = (name) => (runnerName === "Jest" ? jestObject.requireActual(name) : require(name));
+const { existsSync, realpathSync } = builtIn("node:fs");
 
 /** Under node:test the program is the test file. If it is a package's, that runner would not notice a failure. */
 function refuseOtherRunners() {
@@ -20,4 +23,4 @@ function refuseOtherRunners() {
   );
 }
 
-module.exports = { jestObject, refuseOtherRunners, runnerName };
+module.exports = { builtIn, jestObject, refuseOtherRunners, runnerName };

@@ -1,8 +1,8 @@
 // Finds which tests each hook of Jest runs for, in the state of jest-circus.
 "use strict";
-const { isGeneratorFunction } = require("node:util/types");
+const { callAsJest } = require("../hooks/call");
 const { wake } = require("../isolation/background");
-const { audienceOf, patienceMs, runHook, untilDone } = require("../isolation/hooks");
+const { audienceOf, patienceMs, runHook } = require("../isolation/hooks");
 const { warn } = require("../isolation/warnings");
 const { longestTimeout, replayTest } = require("./framework");
 
@@ -30,29 +30,13 @@ function runsOrdinaryTest(entry) {
   return state.testNamePattern?.test(namesOf(entry).join(" ")) ?? true;
 }
 
-/**
- * Jest takes a function with a callback, a generator of promises, or any other.
- * @type {(hook: Function, self: unknown) => Promise<unknown>}
- */
-async function call(hook, self) {
-  if (hook.length > 0) return untilDone((done) => hook.call(self, done));
-  const result = hook.call(self);
-  if (!isGeneratorFunction(hook)) return result;
-  let step = result.next();
-  while (!step.done) {
-    const awaited = Array.isArray(step.value) ? Promise.all(step.value) : Promise.resolve(step.value);
-    step = await awaited.then((value) => result.next(value), (error) => result.throw(error));
-  }
-  return step.value;
-}
-
 /** @type {(hook: Hook, block: Entry) => void} */
 function guard(hook, block) {
   const { fn, timeout, type } = hook;
   const audience = () => (type.endsWith("All") ? audienceOf(true, runsOrdinaryTest(block)) : audienceOf(isOfLockstep(state.currentlyRunningTest), false));
   /** @this {unknown} */
   function guarded() {
-    return runHook(audience(), () => call(fn, this));
+    return runHook(audience(), () => callAsJest(fn, this));
   }
   Object.defineProperties(hook, {
     fn: { get: () => (audience() === "ordinary" ? fn : guarded) },

@@ -2,8 +2,9 @@
 "use strict";
 const { AsyncResource, createHook } = require("node:async_hooks");
 const { setImmediate, setTimeout } = require("node:timers");
+const { untilDone } = require("../hooks/call");
 const { serve } = require("../isolation/background");
-const { audienceOf, patienceMs, runHook, untilDone } = require("../isolation/hooks");
+const { audienceOf, patienceMs, runHook } = require("../isolation/hooks");
 const { warn } = require("../isolation/warnings");
 
 /** @typedef {any} Test a test, a suite, a hook, or the root */

@@ -1,9 +1,12 @@
 // Stands in for Vitest or Jest in a simulated process. Matchers and mock functions are the runner's own.
 "use strict";
-const { refuse, wording } = require("../../errors");
+const { wording } = require("../../errors");
 const { Source, useToolchain } = require("../../sources");
+const { callAsJest } = require("../hooks/call");
 const { connectToCompiler } = require("./compiler-client");
 const { watched } = require("./expect");
+const { hoistMocks } = require("./hoisting");
+const { createJest, createVi } = require("./mockers");
 const { importPackage, requirePackage } = require("./project");
 
 /** @typedef {() => import("../collector").Collector} CurrentCollector */
@@ -46,35 +49,22 @@ function describer(onSuite) {
 }
 
 /**
- * A hook that only tidies up is harmless. Any other would prepare or check the wrong process.
+ * A hook that only tidies up is not needed. One that checks would look at the wrong process.
  * @param {CurrentCollector} collector
+ * @param {(hook: Function, name: string) => unknown} call
  */
-function hooks(collector) {
+function hooks(collector, call) {
   /** @param {string} name */
   const hook = (name) => (/** @type {Function} */ action) => {
+    if (name === "beforeAll" || name === "beforeEach") return collector().onHook(name, (test) => call(action, test));
     const isAfter = name.startsWith("after");
     if (isAfter && !/\b(expect|assert)/.test(String(action))) return;
-    collector().onHook(
+    collector().refuseSuite(
       `${wording.place()}${name}() does not run in the simulated processes: move its code into ` +
-        `${isAfter ? "sim.atEnd()" : "sim.setup() or the test's body"}, or the hook into a describe() without application tests`,
+        `${isAfter ? "sim.atEnd()" : "beforeEach()"}, or the hook into a describe() without application tests`,
     );
   };
   return Object.fromEntries(["before", "after", "around"].flatMap((when) => [`${when}All`, `${when}Each`]).map((name) => [name, hook(name)]));
-}
-
-/** @type {(name: string, mocker: any, others: object) => object} `vi` or `jest` */
-function utilities(name, mocker, others) {
-  /** @type {Record<string | symbol, unknown>} */
-  const known = { mocked: (/** @type {unknown} */ value) => value, ...others };
-  for (const method of ["fn", "spyOn", "isMockFunction"]) known[method] = mocker[method].bind(mocker);
-  /** @param {string} method */
-  const refusal = (method) => () => {
-    let advice = "leave it out of files with application tests";
-    if (/^(do|unstable_|set)?mock/i.test(method)) advice = "keep the real module, and use sim.http(), sim.postgresUrl or sim.recorder() for its effects";
-    if (/Time|^wait/.test(method)) advice = "time is simulated already, so use setTimeout";
-    refuse(`${name}.${method}() is not simulated: ${advice}`);
-  };
-  return new Proxy(known, { get: (_, key) => known[key] ?? (typeof key === "string" ? refusal(key) : undefined) });
 }
 
 /** @param {string} file @param {CurrentCollector} collector */
@@ -83,23 +73,22 @@ async function vitest(file, collector) {
   Object.defineProperty(globalThis, "__vitest_worker__", { value: { filepath: file, config: {}, environment: { name: "node" } } });
   const { assert, chai, expect, expectTypeOf, assertType, vi: mocker } = await importPackage(file, "vitest");
   const describe = describer((declare) => collector().defer(declare));
-  const vi = utilities("vi", mocker, {
-    setConfig() {},
-    hoisted: (/** @type {Function} */ create) => create(),
-    stubEnv: (/** @type {string} */ name, /** @type {string} */ value) => (value === undefined ? delete process.env[name] : (process.env[name] = value)),
-  });
+  const vi = await createVi(file, mocker);
   const api = { assert: watched(assert, file), assertType, chai, describe, expect: watched(expect, file), expectTypeOf, suite: describe, vi, vitest: vi };
-  return { module: "vitest", mocker, api };
+  const afterTest = { onTestFinished() {}, onTestFailed() {} };
+  /** @type {(hook: Function, name: string) => unknown} */
+  const call = (hook, name) => hook({ task: { name, meta: {} }, expect: api.expect, signal: new AbortController().signal, ...afterTest });
+  return { module: "vitest", mocker: vi, api: { ...api, ...afterTest, ...hooks(collector, call) }, reset: () => mocker.restoreAllMocks() };
 }
 
 /** @param {string} file @param {CurrentCollector} collector */
 function jest(file, collector) {
   const { expect } = requirePackage(file, "jest", "@jest/core", "jest-snapshot", "expect");
-  const mocker = new (requirePackage(file, "jest", "@jest/core", "jest-runtime", "jest-mock").ModuleMocker)(globalThis);
+  const mocker = createJest(file);
   const describe = describer((declare) => collector().enter(declare));
   const aliases = { fdescribe: describe, xdescribe: describe, fit: ignored, xit: ignored, xtest: ignored };
-  const api = { describe, expect: watched(expect, file), jest: utilities("jest", mocker, { setTimeout() {}, retryTimes() {} }), ...aliases };
-  return { module: "@jest/globals", mocker, api };
+  const api = { describe, expect: watched(expect, file), jest: mocker, ...aliases, ...hooks(collector, (hook) => callAsJest(hook, {})) };
+  return { module: "@jest/globals", mocker, api, reset() {} };
 }
 
 /**
@@ -110,12 +99,13 @@ function jest(file, collector) {
  * @returns {Promise<() => void>} forgets the mocks of a run
  */
 async function installStandIn({ name, compiler, globals }, file, collector) {
-  const { module, mocker, api } = await (name === "Vitest" ? vitest : jest)(file, collector);
-  const exports = { ...api, ...hooks(collector), test: ignored, it: ignored };
+  const { module, mocker, api, reset } = await (name === "Vitest" ? vitest : jest)(file, collector);
+  const exports = { ...api, test: ignored, it: ignored };
   Source.of(module).substitute(exports);
-  useToolchain(connectToCompiler(compiler, [module]));
+  useToolchain({ ...connectToCompiler(compiler, [module]), hoist: hoistMocks });
+  Object.defineProperty(globalThis, "$mocker", { value: mocker });
   for (const [key, value] of globals ? Object.entries(exports) : []) Object.defineProperty(globalThis, key, { value, writable: true, configurable: true });
-  return () => mocker.restoreAllMocks();
+  return reset;
 }
 
 module.exports = { installStandIn };

@@ -1,8 +1,11 @@
 // Compiles one file with the project's own TypeScript and the nearest tsconfig.json.
 "use strict";
-const { readFileSync } = require("node:fs");
 const path = require("node:path");
 const { requirePackage } = require("./project");
+const { builtIn } = require("./detect");
+
+/** @type {typeof import("node:fs")} */
+const { readFileSync } = builtIn("node:fs");
 
 /** @type {(ts: typeof import("typescript"), file: string) => import("typescript").CompilerOptions} */
 function optionsFor(ts, file) {

@@ -1,0 +1,2 @@
+export const price = () => 100;
+export const tax = 2;
