@@ -3,8 +3,8 @@
 . "$(dirname "$0")/support.sh"
 . "$here/adapters_support.sh"
 needs_runtime newest
-rm -rf .lockstep ./*.py once
-echo '[pytest]' >pytest.ini
+rm -rf .lockstep ./*.py once index
+printf '[pytest]\npythonpath = site-packages\n' >pytest.ini
 
 # starts STATUS TOP BODY: with a line at the top of the test file, and one in the test.
 starts() {
@@ -39,6 +39,10 @@ for hook in 'if True' 'def pytest_addoption()' 'def pytest_configure()' 'def pyt
   says out "conftest.py:3"
 done
 rm conftest.py
+
+mkdir -p site-packages index
+printf 'import uuid\ndef add(): open(f"index/{uuid.uuid4().hex}", "x")\n' >site-packages/indexing.py
+for _ in 1 2; do starts 0 'import indexing' 'indexing.add(); assert len(os.listdir("index")) == 1'; done
 
 starts 0 'BOOT_ID = uuid.uuid4().hex' pass
 ! is_repeated || fail "an unused value has repeated the setup"

@@ -68,6 +68,7 @@ class Child:
             self._databases.on_import(name, module)
             self._overlay.on_import(name, module)
         self.process.on_connect = self._warn_of_connection
+        self.process.on_draw_in_setup = self._overlay.random_names.note_draw
         self._items: dict[str, pytest.Item] = {}
         self._errors: list[str] = []
         self._reports: list[pytest.TestReport] = []

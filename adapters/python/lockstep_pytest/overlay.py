@@ -22,6 +22,8 @@ from typing import Any, Callable, Generator, Iterator, Literal
 
 import pytest
 
+from .random_names import RandomNames
+
 # What a call does to the file: "edit" needs its content, and "replace" does not.
 Use = Literal["read", "create", "edit", "replace"]
 
@@ -98,6 +100,7 @@ class Overlay:
     def __init__(self, copies: str, session_start: float) -> None:
         self.copies = os.path.realpath(copies)
         self.in_process: Callable[..., Any] | None = None  # gets all calls of a simulated process
+        self.random_names = RandomNames()
         self._session_start = session_start
         self._protects_since = 0.0  # the files that have changed since then
         self._copied: set[str] = set()
@@ -152,6 +155,9 @@ class Overlay:
             named = os.path.join("" if folder is None else f"/proc/self/fd/{folder}", os.fsdecode(given))
             parent, name = os.path.split(os.path.normpath(named))
             path = os.path.normpath(os.path.join(os.path.realpath(parent), name))
+            if use != "read" and not is_within(path, {*self._copied, os.path.dirname(self.copies)}) and (
+                    self.random_names.needs_private_folder(path)):
+                self._copy(os.path.dirname(path), use)
             if use != "read" and not is_within(path, self._copied) and not is_within(path, self._own):
                 self._prepare(path, use)
             return self.copies + path if is_within(path, self._copied) else given

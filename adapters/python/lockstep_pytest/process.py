@@ -41,6 +41,7 @@ class ApplicationProcess(Process):
         self.on_check: Callable[[], object] = lambda: None
         self.after_event: Callable[[], object] = lambda: None
         self.after_run: Callable[[], object] = lambda: None
+        self.on_draw_in_setup: Callable[[], object] = lambda: None
         self.on_error: Callable[[BaseException], object] = lambda error: None
         self.on_connect: Callable[[str], object] = lambda server: None  # also if that is then refused
         self.http_servers: dict[tuple[str, int | None], Callable[[VirtualSocket], Callable[[bytes], None]]] = {}
@@ -246,6 +247,8 @@ class ApplicationProcess(Process):
     def identity(self) -> Process:
         if not self.imports and (handling := self.handling()):
             return handling.identity
+        if self.is_setup and not self.imports:
+            self.on_draw_in_setup()
         drawn: Process = self.imports[-1].identity() if self.imports else self
         return drawn
 
