@@ -128,6 +128,7 @@ def test_file_between_processes(another: Another, tmp_path: Path) -> None:
         (lambda path: os.rename(tempfile.mkstemp()[1], path), Path.read_text),
         (lambda path: print(file=ledger), lambda path: Path(ledger.name).read_text()),
         (lambda path: os.remove(ledger.name), lambda path: os.remove(ledger.name)),
+        (lambda path: write(path, "a"), lambda path: (write(path, "w"), path.read_text())),
         (lock, lock),
     ]:
         for reader in ("receiver", "the final check"):

@@ -16,11 +16,13 @@ from . import places
 from .journal import Journal
 from .process import ApplicationProcess
 
-# "creates" is for folders, and "changes" and "lists" are for the names in a folder.
-Verb = Literal["writes", "removes", "creates", "changes", "reads", "looks for", "lists", "locks"]
+# "creates" is for folders, and "changes" and "lists" are for the names in a folder. A process "rereads" a file
+# whose whole content it has written.
+Verb = Literal["writes", "removes", "creates", "changes", "reads", "rereads", "looks for", "lists", "locks"]
 
 _READS = ("reads", "looks for")
-_NOTICED_BY = {"writes": _READS, "removes": _READS, "creates": _READS, "changes": ("lists",), "locks": ("locks",)}
+_NOTICED_BY = {"writes": (*_READS, "rereads"), "removes": _READS, "creates": _READS, "changes": ("lists",),
+               "locks": ("locks",)}
 # What these find out does not reach the application.
 _TOOLS = ("logging.", "loguru.", "importlib.metadata.", "importlib_metadata.", "pkgutil.", "linecache.", "pdb.")
 _CHECK = "the final check"
@@ -29,6 +31,7 @@ _CHECK = "the final check"
 class _Access(NamedTuple):
     name: str
     seed: int  # which differs after a restart
+    function: int
     verb: Verb
     path: str
 
@@ -40,10 +43,11 @@ class FileSharing:
         self._journal = journal
         self._prefixes = [os.path.join(os.path.realpath(folder), "") for folder in (temporary, os.getcwd())]
         self._places: defaultdict[str, dict[_Access, str]] = defaultdict(dict)  # by path
-        self._who: tuple[str, int] | None = None
+        self._who: tuple[str, int, int] | None = None
 
-    def begin(self) -> None:
-        self._who = (_CHECK, 0) if self._process.role == "check" else (self._process.name, self._process.seed)
+    def begin(self, function: int) -> None:
+        process = self._process
+        self._who = (_CHECK, 0, -1) if process.role == "check" else (process.name, process.seed, function)
 
     def end(self) -> None:
         self._who = None
@@ -69,12 +73,20 @@ class FileSharing:
         return next(filter(None, (self._problem_of(path, is_final=True) for path in sorted(self._places))), None)
 
     def _problem_of(self, path: str, is_final: bool) -> str | None:
-        """Any process may create a folder that it misses, but only the end shows that one never does."""
         accesses = self._places[path]
+
+        def may_be_own(one: _Access, other: _Access) -> bool:
+            """Each may create a folder that it misses, or reread a scratch file. The end shows if one never does."""
+            if one.verb != "creates" and other.verb != "rereads":
+                return False
+            if one.verb == "writes" and one.function == other.function:  # a failure may have come before its turn
+                return True
+            wanted = (other.name, "creates") if one.verb == "creates" else (one.name, "rereads")
+            return not is_final or any((access.name, access.verb) == wanted for access in accesses)
+
         for one in sorted(accesses):
             for other in sorted(accesses) if one.verb in _NOTICED_BY and one.name != _CHECK else ():
-                if other.verb in _NOTICED_BY[one.verb] and other[:2] != one[:2] and (
-                        one.verb != "creates" or is_final and other._replace(verb="creates") not in accesses):
+                if other.verb in _NOTICED_BY[one.verb] and other[:2] != one[:2] and not may_be_own(one, other):
                     first, second = (f" at {accesses[access]}" * bool(accesses[access]) for access in (one, other))
                     reader = "after a restart it" if other.name == one.name else other.name
                     return (f"No verdict: {one.name} {one.verb} {path}{first}, and {reader} {other.verb} it{second}. "

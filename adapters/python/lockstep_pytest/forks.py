@@ -100,7 +100,7 @@ class Forks:
         process = self.process
         event = process.begin_as_fork()
         context = contextvars.copy_context()
-        self.file_sharing.begin()
+        self.file_sharing.begin(event["group"])
         with self.overlay.bypassed():
             self._tree.begin()
             self._open_files.reopen()

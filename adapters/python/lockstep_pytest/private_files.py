@@ -81,7 +81,7 @@ class PrivateFiles:
         self.writes = 0
         self._tree, self._sharing, self._overlay = tree, sharing, overlay
         self._written: set[str] = set()
-        self._replaced: set[str] = set()  # so that no other process could have a part in their content
+        self._replaced: set[str] = set()  # with all their content
 
     def install(self) -> None:
         real = getattr(tempfile, "_sanitize_params")
@@ -182,6 +182,8 @@ class PrivateFiles:
     def _note_read(self, verb: Verb, path: str) -> None:
         if not is_within(path, self._replaced):
             self._sharing.note(verb, path)
+        elif verb == "reads":
+            self._sharing.note("rereads", path)
 
     def _note_write(self, verb: Verb, path: str, changes_folder: bool) -> None:
         self._written.add(path)
