@@ -53,6 +53,16 @@ unset LOCKSTEP_REPLAY
 status 0 node_test findings.js refusals.js passes.mjs databases.js inspections.js
 says out "Warning: inspections.js:"
 
+# A warning about a whole search has its test in the place of a line.
+cat >warns.sh <<'PROGRAM'
+#!/bin/sh
+echo '{"outcome": "passed", "report": "No failure.", "warnings": [{"at": "", "message": "Nothing was written."}]}'
+PROGRAM
+chmod +x warns.sh
+echo 'require("lockstep-adapter/test").test("idle", (sim) => sim.explore());' >idle.js
+status 0 env LOCKSTEP_PROGRAM=./warns.sh node --test idle.js
+says out "Warning: idle.js > idle: Nothing was written."
+
 status 1 env EXCUSE=exit node --test excuses.js
 status 1 env EXCUSE=todo-no-verdict node --test excuses.js
 says out "not an expected failure"

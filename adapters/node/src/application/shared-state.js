@@ -63,10 +63,10 @@ const propertyOf = (value, key) => (value ? (Object.getOwnPropertyDescriptor(val
 function memberOf(value, key) {
   if (!isObject(value)) return undefined;
   if (key.startsWith("#")) return internalsOf(value)[key];
-  const property = propertyOf(value, key);
-  if (!property?.get) return property?.value;
-  const isExport = "__esModule" in value || !Object.getPrototypeOf(value) || codeOf(property.get).startsWith("()");
   try {
+    const property = propertyOf(value, key);
+    if (!property?.get) return property?.value;
+    const isExport = "__esModule" in value || !Object.getPrototypeOf(value) || codeOf(property.get).startsWith("()");
     return isExport ? value[key] : property.get;
   } catch {
     return undefined; // It is not initialized yet.

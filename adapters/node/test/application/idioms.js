@@ -58,7 +58,7 @@ test("a race behind each process's own server is found, at the line that calls a
     const [response] = await once(http.request({ port: server.address().port, method: "POST" }).end("5"), "response");
     assert.equal(await text(response), "OK");
     assert.equal(await (await fetch("http://localhost:3000", { method: "POST", body: "5" })).text(), "OK");
-    await once(server.close(), "close");
+    await new Promise((resolve) => server.close(resolve));
   }
   sim.processes(client, { count: 2 });
   sim.atEnd(async () => assert.equal(await sim.redis.get("balance"), "20"));
