@@ -2,6 +2,7 @@
 
 #include <utility>
 
+#include "sim/application/postgres/conflicts.hpp"
 #include "sim/application/races.hpp"
 #include "sim/application/step_relations.hpp"
 #include "sim/kernel/lock_error.hpp"
@@ -271,6 +272,7 @@ class CauseFinder {
     const Step& step = run.steps[index];
     if (step.kind == Step::Kind::expiry) return "the expiry";
     const std::string owner = subject_.test.processes[step.process].name + "'s ";
+    if (step.name == postgres::lookup_name) return owner + plain(step.text.substr(0, step.text.find(' ')));
     if (step.is_on_connection()) return owner + step.name;
     if (step.is_request()) return owner + (step.kind == Step::Kind::effect ? "call of " : "read of ") + step.name;
     if (step.kind != Step::Kind::continuation) return "the data loss";
@@ -278,7 +280,7 @@ class CauseFinder {
            (step.place.empty() || step.request == none ? "connection" : run.steps[step.request].name);
   }
 
-  /// The step of the failed run that stands for this one. Its `nth` may differ, and so may a time in its text.
+  /// The step of the failed run that stands for this one. Either its `nth` may differ, or a value in its text.
   std::size_t counterpart(const RunRecord& run, std::size_t index) const {
     const Step& step = run.steps[index];
     const auto of_same_line = [&step](const RunRecord& in) {
@@ -291,14 +293,20 @@ class CauseFinder {
       return by_text;
     };
     auto there = of_same_line(run), here = of_same_line(failed_);
+    if (!there.contains(step.text)) return none;
     const StepList &twins = there[step.text], &found = here[step.text];
     const auto nth = static_cast<std::size_t>(std::find(twins.begin(), twins.end(), index) - twins.begin());
     if (nth < found.size()) return found[nth];
-    StepList changed;
+    here.erase(step.text);
+    StepList missing;
+    for (const auto& [text, steps] : there)
+      if (!here.contains(text)) missing.push_back(steps[0]);
     for (const auto& [text, steps] : here)
-      if (!there.contains(text)) changed.push_back(steps[0]);
-    std::sort(changed.begin(), changed.end());
-    return changed.empty() ? none : by_likeness(failed_, changed, step).front();
+      if (const Step& changed = failed_.steps[steps[0]]; !there.contains(text) &&
+                                                         (changed.nth == step.nth || there.size() == 1) &&
+                                                         by_likeness(run, missing, changed).front() == index)
+        return steps[0];
+    return none;
   }
 
   /// A commit comes with the statement that it publishes.

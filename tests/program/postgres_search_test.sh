@@ -8,7 +8,7 @@ rm -rf .lockstep reduced unreduced
 mkdir reduced unreduced
 services=$source_folder/tests/application/services
 
-step $pytest "$services/test_isolation.py"
+step $pytest "$services/test_isolation.py" "$services/test_windows.py::test_each_window"
 
 for case in races:5 crashes:1; do
   export LOCKSTEP_SEEDS="${case#*:}"

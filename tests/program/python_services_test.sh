@@ -6,7 +6,7 @@ needs_runtime newest
 needs_postgres
 rm -rf .lockstep
 services=$source_folder/tests/application/services
-step env LOCKSTEP_SEEDS=2 $pytest "$services" -k 'not (anomalies or digest or crashes)'
+step env LOCKSTEP_SEEDS=2 $pytest "$services" -k 'not (anomalies or digest or crashes or each_window)'
 
 export LOCKSTEP_POSTGRES="$newest_postgres"
 pytest="$pytest -p pytest_django.plugin"

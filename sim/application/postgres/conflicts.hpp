@@ -36,6 +36,8 @@ struct Footprint {
 Footprint footprint_of(const std::vector<SqlStatement>& statements, const Catalog& catalog);
 /// For what is no step otherwise: whether it looks at more than its session's settings.
 bool looks_up_names(const std::vector<SqlStatement>& statements);
+/// Of its step, in a Point.
+inline constexpr std::string_view lookup_name = "LOOKUP";
 /// What such a lookup reads, and a change of the schema writes.
 inline std::string schema_key() { return sql_key("schema"); }
 /// Whether a step with these accesses can tell that another session has written and not yet committed.

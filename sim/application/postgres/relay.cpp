@@ -16,7 +16,6 @@ namespace lockstep::application::postgres {
 namespace {
 
 constexpr std::string_view commit_first = "Commit it, or use autocommit, before sim.explore().";
-constexpr std::string_view lookup_name = "LOOKUP";
 
 /// Whether a reset of the run's databases would not undo it.
 bool outlasts_run(const SqlStatement& statement) {

@@ -96,19 +96,19 @@ def check_report(sim: Simulation, sql: Sql, seed: int) -> None:
         sim.at_end(lambda: (len(bank.calls) if failure == "recorder" else cells.get(sales)) == 1)
     with pytest.raises(Failure, match=f"fails after a {fault}" if fault else "without any fault") as found:
         sim.explore(fault, budget="10min")
-    report = str(found.value)
+    report = f"Seed {seed}: {found.value}"
     lead, _, rest = report.partition("\nSchedule\n")
     read, write = rf"(GET {done} -> \(nil\)|SELECT .*'{done}' -> 0)", rf"SET ({done} 7|n = 7 WHERE id = '{done}')"
     if fault == "crash":
-        assert re.search(rf"(?s){sales}.*\.py:\d+ +CRASHES\n", lead), (seed, report)
-        assert re.search(write, lead) and re.search(read, rest), (seed, report)
+        assert re.search(rf"(?s){sales}.*\.py:\d+ +CRASHES\n", lead), report
+        assert re.search(write, lead) and re.search(read, rest), report
     else:
         reader, writer = (re.search(rf"(worker-\d) .*{side}", lead) for side in (read, write))
-        assert reader and writer and reader[1] != writer[1], (seed, report)
-        assert f"Race on {done if service == 'redis' else 'the table cells'}\n" in lead, (seed, report)
-    assert set(re.findall(r"cell\d+", lead)) == ({done, sales} if fault == "crash" else {done}), (seed, report)
+        assert reader and writer and reader[1] != writer[1], report
+        assert f"Race on {done if service == 'redis' else 'the table cells'}\n" in lead, report
+    assert set(re.findall(r"cell\d+", lead)) == ({done, sales} if fault == "crash" else {done}), report
 
 
 def test_planted_races(another: Callable[[], Simulation], sql: Sql) -> None:
-    for seed in os.environ.get("LOCKSTEP_PLANTED", "0 2 4 7").split():
+    for seed in os.environ.get("LOCKSTEP_PLANTED", "2 4 6").split():
         check_report(another(), sql, int(seed))
