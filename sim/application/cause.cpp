@@ -38,6 +38,31 @@ std::size_t step_at(const RunRecord& run, const Point& point) {
 
 Point point_before(const Step& step) { return {step.process, Point::Side::before, step.name, step.nth}; }
 
+/// The first position in `requests`, and each before which no process has a lock that a later one of them releases.
+StepList cuts_without_locks(const RunRecord& run, const StepList& requests) {
+  std::map<std::pair<std::size_t, std::string>, std::size_t> claims;  // by process and key
+  std::map<std::size_t, std::size_t> first_writes;                    // by transaction
+  StepList releases(requests.size());
+  for (std::size_t i = 0; i < requests.size(); ++i) {
+    const Step& step = run.steps[requests[i]];
+    if (step.transaction != none && changes_data(step))
+      releases[first_writes.emplace(step.transaction, i).first->second] = i;
+    for (const Access& access : step.accesses) {
+      const std::pair lock(step.process, access.key);
+      if (access.writes && !access.exists && claims.contains(lock))
+        releases[claims.extract(lock).mapped()] = i;
+      else if (access.writes && (access.claims || access.key == sql_key("advisory")))
+        claims.emplace(lock, i);
+    }
+  }
+  StepList cuts;
+  for (std::size_t i = 0, locked_until = 0; i < requests.size(); ++i) {
+    if (i == 0 || i > locked_until) cuts.push_back(i);
+    locked_until = std::max(locked_until, releases[i]);
+  }
+  return cuts;
+}
+
 std::string keys_text(const std::set<std::string>& keys) {
   constexpr std::size_t most = 3;
   std::set<std::string> names;
@@ -159,8 +184,13 @@ class CauseFinder {
               with_hold(schedule, {Fault::Kind::pause, point_before(step), std::exchange(lengths[step.process], 0ns)});
       return schedule;
     };
-    const auto pass = last_pass(requests.size(), [&](std::size_t from) { return held_from(from, holds); });
+    // Who is held back with a lock may hold the others back too, so that a trial fails for another reason.
+    const StepList free = cuts_without_locks(failed_, requests);
+    auto pass = last_pass(free.size(), [&](std::size_t i) { return held_from(free[i], holds); });
     if (!pass) return std::nullopt;
+    const std::size_t fails = pass->trial + 1 < free.size() ? free[pass->trial + 1] : requests.size();
+    pass = boundary([&](std::size_t from) { return held_from(from, holds); }, {free[pass->trial], std::move(pass->run)},
+                    fails);
     return race_of(requests[pass->trial], pass->run, [&](Duration length) {
       std::vector<Duration> lengths = holds;
       lengths[failed_.steps[requests[pass->trial]].process] = length;
