@@ -49,6 +49,7 @@ class ForkServer:
             self._imports.repeatable.clear()
 
     def serve(self, accept: Callable[[], int]) -> NoReturn:
+        step_places.classify_modules()
         while True:
             try:
                 connection = accept()
@@ -86,6 +87,7 @@ class ForkServer:
         self._imports.repeatable.clear()
         self._imports.preload(names, self._installed)
         addresses.hide_in_new_classes()
+        step_places.classify_modules()
         gc.freeze()
 
     def _server_for(self, connection: int) -> Any:

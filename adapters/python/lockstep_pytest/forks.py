@@ -101,9 +101,10 @@ class Forks:
         event = process.begin_as_fork()
         context = contextvars.copy_context()
         self.file_sharing.begin(event["group"])
-        with self.overlay.bypassed():
-            self._tree.begin()
-            self._open_files.reopen()
+        self._tree.begin()
+        if self._open_files.files:
+            with self.overlay.bypassed():
+                self._open_files.reopen()
 
         def start_check(is_inspected: bool = True) -> None:
             self.databases.allows_memory = True
@@ -122,11 +123,7 @@ class Forks:
                 errors.fail(f"{process.name} has changed `{name}`, but processes share no memory, so nobody would see "
                             "it. Use sim.recorder() or Redis. If it is that process's own state, create it there.")
 
-        def after_run() -> None:
-            with self.overlay.bypassed():
-                self._tree.discard()
-
-        process.after_event, process.on_check, process.after_run = after_event, start_check, after_run
+        process.after_event, process.on_check, process.after_run = after_event, start_check, self._tree.discard
         findings.restart_busy_timer()
         if not self.is_replay:  # which may stand in a debugger
             findings.watch_for_blocking(process)

@@ -15,7 +15,9 @@ class Journal:
 
     def news(self) -> list[Any]:
         """The entries since the last call, also one's own."""
-        data = os.pread(self._file, os.lseek(self._file, 0, os.SEEK_END) - self._offset, self._offset)
+        if not (size := os.lseek(self._file, 0, os.SEEK_END) - self._offset):
+            return []
+        data = os.pread(self._file, size, self._offset)
         self._offset += data.rfind(b"\n") + 1
         return [json.loads(line) for line in data.split(b"\n")[:-1]]
 

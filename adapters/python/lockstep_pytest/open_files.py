@@ -45,23 +45,23 @@ class _OpenFile:
 class OpenFiles:
     def __init__(self, tree: PrivateTree, sharing: FileSharing) -> None:
         self._sharing = sharing
-        self._files: list[_OpenFile] = []
+        self.files: list[_OpenFile] = []
         self._unchanged: list[_OpenFile] = []
         descriptors = {one.fileno() for one in gc.get_objects() if type(one) is io.FileIO and not one.closed}
         for descriptor in sorted(descriptors - {0, 1, 2}):
             with suppress(OSError):
                 if stat.S_ISREG(os.fstat(descriptor).st_mode):
-                    self._files.append(_OpenFile(descriptor, tree))
+                    self.files.append(_OpenFile(descriptor, tree))
 
     def reopen(self) -> None:
-        for file in self._files:
+        for file in self.files:
             file.reopen()
-        self._unchanged = [file for file in self._files if file.is_writable]
+        self._unchanged = [file for file in self.files if file.is_writable]
 
     def note_writes(self, name: str) -> None:
         for file in [file for file in self._unchanged if file.has_changed()]:
             self._unchanged.remove(file)
-            if any(other.is_readable and other.path == file.path for other in self._files):
+            if any(other.is_readable and other.path == file.path for other in self.files):
                 errors.fail(f"No verdict: {name} writes {file.path}, which the test has opened for reading too. But "
                             "each process has files of its own. Use sim.recorder(), or open the file in the process.")
             self._sharing.note("writes", file.path)

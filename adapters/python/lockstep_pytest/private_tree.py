@@ -37,7 +37,8 @@ class PrivateTree:
 
     def discard(self) -> None:
         if self._folder:
-            shutil.rmtree(self._folder, ignore_errors=True)
+            with self._overlay.bypassed():
+                shutil.rmtree(self._folder, ignore_errors=True)
 
     def is_private(self, path: str) -> bool:
         return is_within(path, self._private)

@@ -4,14 +4,16 @@ import ast
 import linecache
 import os
 import re
+import sys
 import textwrap
 from inspect import CO_VARARGS
-from types import CodeType, FrameType
+from types import CodeType, FrameType, ModuleType
 from typing import Iterator
 
+from lockstep_adapter.errors import is_own_file
 from lockstep_adapter.patching import is_standard
 
-from .places import is_own, place
+from .places import place
 
 # They send, or trace, whatever their caller asks for.
 _CLIENTS = frozenset("""aiopg aioredis anyio asgiref async_timeout asyncpg coredis databases ddtrace django django_redis
@@ -20,6 +22,7 @@ _CLIENTS = frozenset("""aiopg aioredis anyio asgiref async_timeout asyncpg cored
 _TAKES_COMMAND = re.compile(r"_*(exec|(fetch_?(row|val|one|all)?|query|raw|scalars?|send_command)$)")
 _WRAPPER_LINES_MAX = 60
 
+_kinds: dict[str, str] = {}  # by file
 test_files: set[str] = set()
 # By function, the lines that only pass a command on. A fork reports the news, so that later ones need not parse it.
 wrappers: dict[str, list[int]] = {}
@@ -71,10 +74,17 @@ def _only_passes_on(frame: FrameType) -> bool:
     return frame.f_lineno in wrappers[key]
 
 
-def _is_of_library(frame: FrameType) -> bool:
-    module = str(frame.f_globals.get("__name__"))
-    return "-packages/" in frame.f_code.co_filename and not is_standard(module) and (
-        module.partition(".")[0] not in _CLIENTS)
+def _classify(file: str, module: object) -> str:
+    is_library = "-packages/" in file and not is_standard(module) and str(module).partition(".")[0] not in _CLIENTS
+    _kinds[file] = "own" if is_own_file(file) and not file.startswith("<") else "library" if is_library else "other"
+    return _kinds[file]
+
+
+def classify_modules() -> None:
+    """Before the forks, each of which would do it again."""
+    for module in list(sys.modules.values()):
+        if type(module) is ModuleType and isinstance(file := vars(module).get("__file__"), str) and file not in _kinds:
+            _classify(file, vars(module).get("__name__"))
 
 
 def _is_of_test(frame: FrameType) -> bool:
@@ -91,10 +101,11 @@ def step_place(frames: Iterator[FrameType], may_be_library: bool) -> str:
     """If only the test calls an installed package, that package is the code under test. Empty without any of these."""
     own, inner = None, []
     for frame in frames:
-        if not is_own(frame):
+        kind = _kinds.get(file := frame.f_code.co_filename) or _classify(file, frame.f_globals.get("__name__"))
+        if kind == "library":
             inner.append(frame)
-        elif not _only_passes_on(own := frame):
+        elif kind == "own" and not _only_passes_on(own := frame):
             break
-    if may_be_library and (not own or _is_of_test(own)):
-        own = next((frame for frame in inner if _is_of_library(frame) and not _only_passes_on(frame)), own)
+    if inner and may_be_library and (not own or _is_of_test(own)):
+        own = next((frame for frame in inner if not _only_passes_on(frame)), own)
     return place(own.f_code.co_filename, own.f_lineno) if own else ""
