@@ -111,7 +111,7 @@ def test_findings(another, connect, sql):
 def test_no_verdict(another, sql):
     sql("CREATE TABLE t (n int)")
     for prepare, work, message in [
-        ("", lambda: sql("SELECT txid_current()"), r"conftest.py:\d+: PostgreSQL's reply to .* does not repeat"),
+        ("", lambda: sql("SELECT txid_current()"), r"test_server.py:\d+: PostgreSQL's reply to .* does not repeat"),
         ("", lambda: sql("CREATE DATABASE d"), "would outlast its run"),
         ("", lambda: psycopg.connect("host=db sslmode=require"), "has no TLS"),
         ("", lambda: psycopg.connect("host=/nonexistent port=6432"), "port 6432"),
