@@ -36,6 +36,13 @@ void derive_timeout(const Algorithm& algorithm, LockOptions& options) {
   options.node_timeout = Duration(static_cast<std::int64_t>(timeout));
 }
 
+/// Of {"every": "ttl/3"}.
+void derive_renewal_interval(LockOptions& options) {
+  if (!options.extension || options.extension->every >= Duration(0)) return;
+  if (options.ttl == LockOptions::no_ttl) return options.extension.reset();
+  options.extension->every = std::chrono::ceil<std::chrono::milliseconds>(std::max(options.ttl / 3, Duration(1)));
+}
+
 void complain_of_unused(ObjectCursor& object, const Algorithm& algorithm) {
   for (const Setting* key : keys_of(ObjectKind::algorithm)) {
     if (key->name == "name" || !object.has(key->name) || algorithm.uses(key->name)) continue;
@@ -76,6 +83,7 @@ void read_own_algorithm(const Reading::OwnAlgorithm& own, Reading& reading) {
   complain_of_unused(object, *algorithm);
   read_settings(object, algorithm->settings, &options, reading);
   if (!says_timeout) derive_timeout(*algorithm, options);
+  derive_renewal_interval(options);
   if (options.ttl == LockOptions::no_ttl) {  // there is nothing to extend, whatever the others do
     options.extension.reset();
     options.renewal = algorithm->defaults.renewal;
@@ -115,6 +123,7 @@ void read_common_algorithm(ObjectCursor& root, Reading& reading) {
   const bool says_timeout = object.has("node_timeout");
   read_settings(object, algorithm != nullptr ? algorithm->settings : lock_settings, &options, reading);
   if (algorithm != nullptr && !says_timeout) derive_timeout(*algorithm, options);
+  derive_renewal_interval(options);
   if (options.wait) reading.demands.confirmations = options.wait->replicas;
   read_place(object, reading);
 }

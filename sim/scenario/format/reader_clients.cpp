@@ -216,8 +216,12 @@ std::vector<Step> short_form(ObjectCursor& object, Reading& reading, Script& scr
   std::optional<std::string> register_used;
   if (const auto at = object.take("read_modify_write")) {
     register_used = resolve_register(*at, reading);
-    if (register_used) add(StepKind::read, *register_used, {});
   }
+  if (const auto fence = object.take("raise_fence"); fence && fence->boolean().value_or(false)) {
+    if (!object.has("read_modify_write")) fence->complain("needs \"read_modify_write\"");
+    if (register_used) add(StepKind::raise_fence, *register_used, {});
+  }
+  if (register_used) add(StepKind::read, *register_used, {});
   if (const auto hold = object.take("hold")) {
     if (const auto duration = read_distribution(*hold, reading)) add(StepKind::work, "", *duration);
   }
@@ -279,7 +283,7 @@ void read_population(const JsonCursor& at, const std::optional<std::string>& key
   }
   Script script;
   const auto does = object.take("does");
-  const std::vector<std::string> short_keys = {"lock", "think", "hold", "read_modify_write"};
+  const std::vector<std::string> short_keys = {"lock", "think", "hold", "read_modify_write", "raise_fence"};
   const std::vector<std::string> present = object.present(short_keys);
   if (does && !present.empty()) {
     for (const std::string& short_key : present)

@@ -85,6 +85,11 @@ std::optional<std::vector<std::string>> resolve(const JsonCursor& at, Roles role
         return site->second;
       }
     }
+    if (name == "nodes" && process == reading.processes.end() && eligible(Role::node, roles) && !reading.scenario.nodes.empty()) {
+      std::vector<std::string> names;
+      for (const NodeSpec& node : reading.scenario.nodes) names.push_back(node.name);
+      return names;
+    }
   }
   if (at.problems().count() >= limits::problems) {
     at.problems().add({});

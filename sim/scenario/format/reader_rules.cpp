@@ -98,6 +98,8 @@ void check_client(const JsonCursor& client, const Scenario& scenario, const Lock
                   "the old node");
   const Algorithm* algorithm = find_algorithm(lock.name);
   if (algorithm != nullptr && json.contains("does")) check_steps(member("does"), *algorithm, lock);
+  if (algorithm != nullptr && json.value("raise_fence", Json()) == true && !lock.fencing && !algorithm->has_tokens)
+    member("raise_fence").complain(std::string(needs_token));
 }
 
 void check_clients(const JsonCursor& root, const Reading& reading) {

@@ -108,6 +108,7 @@ constexpr Setting population_keys[] = {
     {"hold", Shape::distribution, "\"0s\"", "short form: time in the critical section"},
     {"read_modify_write", Shape::register_, "",
      "short form: the register that is read at the start of the critical section and written at its end"},
+    {"raise_fence", Shape::flag, "false", "short form: raise that register's fence before the read; needs fencing tokens"},
     {"algorithm", Shape::own_algorithm, "as in /algorithm", own_algorithm_text},
     included(client_settings),
 };
