@@ -57,7 +57,11 @@ sweep 1 bound.json
 # A pause that outlasts the run leaves the data intact.
 write short.json '"expect": {"never": ["lease_overlap"]}'
 sweep 1 short.json --with /faults/0/for=50s --strict
+says text "miss violations that a duration of 80s shows"
+sweep 1 short.json --with /faults/0/for=50h --strict
 says text "longer runs may corrupt the data"
+# Fencing holds in the longer runs too, so these are long enough.
+sweep 0 short.json --with /faults/0/for=50s --with /algorithm/fencing=true --with /storage/checks_fencing_token=true --strict
 sweep 1 short.json --with /faults/0/for/uniform/1=80s --strict
 says text "≥ "
 sweep 0 short.json --with /faults/0/for=50s --check data
@@ -80,6 +84,20 @@ write rare.json '"metrics": ["acquire_latency.max"], "expect": {"numbers": {"acq
 rarely rare.json --with /algorithm/ttl=45s
 says text "its wait is not counted"
 says text "leaves out clients that never got the lock"
+
+# Each run that misses a violation is counted: with the advised duration, as many have one.
+write rare.json '"checks": ["data"], "expect": {"probability": {"data": "< 60%"}}'
+sweep 1 rare.json --with /faults/0/for/uniform/1=200s --strict
+all=$(($(sed 's/.*found in \([0-9]*\) of 50 runs, but in \([0-9]*\) more.*/\1 + \2/' text)))
+sweep 1 rare.json --with /faults/0/for/uniform/1=200s --with "/duration=$(sed 's/.*a duration of \([^ ]*\) shows.*/\1/' text)"
+says text "found in $all of 50 runs"
+
+# A chart names its faults.
+sweep 0 short.json --vary /faults/0/for=1s,3s --out faults.svg
+says faults.svg "Faults: pause alice (varied length)."
+says faults.svg ">pause length<"
+sweep 0 short.json --vary /faults/0/for/uniform/1=2s,3s
+says text "maximum pause length"
 
 # A chart has the warnings about its settings.
 sweep 0 short.json --with /algorithm/extension/every=30s --out late.svg

@@ -9,6 +9,7 @@
 #include <thread>
 
 #include "sim/report/progress.hpp"
+#include "sim/sweep/engine/longer_run.hpp"
 #include "sim/sweep/engine/seeds.hpp"
 
 namespace lockstep {
@@ -96,6 +97,7 @@ Batch do_runs(const SweepPlan& plan, const SweepPoint& point, Stretch runs) {
     const Run one = run(point.scenario, options);
     if (i == 0) batch.first_digest = one.trace.digest();
     batch.tally.add(one, replication, point.questions, numbers_found(point.questions, one, point.scenario));
+    if (plan.is_experiment()) count_longer_run(point.scenario, one, batch.tally);
   } catch (const RunError& error) {
     if (!plan.is_experiment()) throw;
     throw RunError(std::string(error.what()) + "\n  in: " + replay_command(plan, point, runs.first + i));

@@ -89,7 +89,7 @@ PointFigures figures_of(const SweepPlan& plan, const PointResult& result) {
   figures.digest = tally.digest;
   figures.observed = tally.observed;
   figures.unfired_faults = tally.unfired_faults;
-  figures.cut_short = tally.cut_short;
+  figures.after_end = tally.after_end;
   figures.unserved = tally.unserved;
   figures.outcomes = tally.outcomes;
   figures.all_alike = tally.runs > 1 && tally.lowest_outcome == tally.highest_outcome;

@@ -53,7 +53,8 @@ struct PointFigures {
   bool all_alike = false;  ///< several runs, and all came out the same
   analysis::Observations observed{};
   std::vector<std::uint64_t> unfired_faults{};
-  std::uint64_t cut_short = 0, unserved = 0;  ///< see Tally
+  AfterEnd after_end{};
+  std::uint64_t unserved = 0;  ///< see Tally
 };
 
 inline constexpr std::array<std::string_view, 4> latency_names = {"p50", "p90", "p99", "max"};

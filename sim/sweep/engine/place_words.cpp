@@ -109,10 +109,39 @@ std::string words_of_setting(const std::string& pointer, const Json& value, cons
   return "with " + place + " " + plain(axis_label(value));
 }
 
+std::string axis_title(const std::string& pointer, const Json& scenario) {
+  const std::vector<std::string> steps = keys_in(pointer);
+  for (std::size_t i = steps.size(), end = pointer.size(); i-- > 2;) {
+    end = pointer.rfind('/', end - 1);
+    if (const std::string statistic = words_of_keys(steps, i); is_family(steps[i]) && !statistic.empty())
+      return statistic + ' ' + axis_title(pointer.substr(0, end), scenario);
+  }
+  if (steps.size() == 3 && steps[0] == "populations" && (steps[2] == "hold" || steps[2] == "think")) return steps[2] + " time of " + steps[1];
+  if (steps.size() == 3 && steps[0] == "populations" && steps[2] == "count")
+    return scenario.value("populations", Json()).size() == 1 && !scenario.contains("clients") ? "clients" : "clients in " + steps[1];
+  const auto kind_of = [&scenario](const std::string& number) {
+    const std::string words = words_of_fault(scenario, number), kind = words.substr(0, words.find(' '));
+    return kind == "stop" ? "pause" : kind == "step_clock" ? "clock jump" : keys_in('/' + kind).front();
+  };
+  const std::string kind = steps.size() == 3 && steps[0] == "faults" ? kind_of(steps[1]) : "";
+  if (kind.empty()) return words_of_place(pointer, scenario);
+  constexpr std::pair<std::string_view, std::string_view> nouns[] = {
+      {"for", "length"}, {"at", "time"}, {"by", "size"}, {"every", "interval"}, {"times", "factor"}, {"after", "delay"}};
+  std::string title = kind + ' ' + steps[2];
+  for (const auto& [key, noun] : nouns)
+    if (key == steps[2]) title = kind + ' ' + std::string(noun);
+  for (std::size_t i = 0; i < scenario["faults"].size(); ++i) {
+    if (std::to_string(i) == steps[1] || kind_of(std::to_string(i)) != kind) continue;
+    const std::string words = words_of_fault(scenario, steps[1]);
+    return title + " of" + (words.find(' ') == std::string::npos ? " fault " + steps[1] : words.substr(words.find(' ')));
+  }
+  return title;
+}
+
 std::string title_of_setting(const SweepPlan& plan, const std::string& pointer) {
   if (plan.experiment.contains("labels") && plan.experiment["labels"].contains(pointer))
     return plain(axis_label(plan.experiment["labels"][pointer]));
-  return plain(words_of_place(pointer, plan.scenario));
+  return plain(plan.is_experiment() ? axis_title(pointer, plan.scenario) : words_of_place(pointer, plan.scenario));
 }
 
 std::vector<std::string> titles_of(const SweepPlan& plan) {

@@ -14,7 +14,10 @@ std::string words_of_place(const std::string& pointer, const Json& scenario);
 /// "with lease 5s", "without fencing tokens".
 std::string words_of_setting(const std::string& pointer, const Json& value, const Json& scenario);
 
-/// The experiment's label for it, or else words_of_place().
+/// For an experiment's axis: "mean pause length", "crash rate", or else words_of_place().
+std::string axis_title(const std::string& pointer, const Json& scenario);
+
+/// The experiment's label for it, or else one of the above.
 std::string title_of_setting(const SweepPlan& plan, const std::string& pointer);
 
 /// What each varied parameter is called, all different.

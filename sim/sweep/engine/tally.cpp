@@ -101,11 +101,6 @@ void Tally::add(const Run& run, std::uint64_t replication, const std::vector<Num
     ++hits[any_check];
   }
   hits[data_check] = times_data_suffered(run);
-  const auto outlives_its_lease = [&run](const Acquisition& one) {
-    return one.why_ended == BeliefEnd::still_inside && one.granted && one.valid_to < run.trace.end();
-  };
-  const std::span<const Acquisition> attempts = run.history.acquisitions();
-  if (hits[data_check] == 0 && std::any_of(attempts.begin(), attempts.end(), outlives_its_lease)) ++cut_short;
   for (std::size_t i = 0; i < hits_in_use(); ++i) count(checks[i], hits[i], measures.acquisitions, replication);
 
   acquisitions += measures.acquisitions;
@@ -154,7 +149,9 @@ void Tally::merge(const Tally& other) {
   if (other.runs > 0)
     std::erase_if(unfired_faults, [&](std::uint64_t fault) { return !std::binary_search(other.unfired_faults.begin(), other.unfired_faults.end(), fault); });
   runs += other.runs;
-  cut_short += other.cut_short;
+  for (std::size_t hit = 0; hit < hit_count; ++hit) after_end.violations[hit] += other.after_end.violations[hit];
+  after_end.length_ns = std::max(after_end.length_ns, other.after_end.length_ns);
+  after_end.unfinished += other.after_end.unfinished;
   unserved += other.unserved;
   observed.merge(other.observed);
   for (std::size_t i = 0; i < hits_in_use(); ++i) {

@@ -63,6 +63,16 @@ static_assert(hit_count == first_user_check);
 /// With the registered checks, which follow.
 inline std::size_t hits_in_use() { return hit_count + check_numbers().size() - check_count; }
 
+/// What an experiment's runs show if their last holders may finish: longer_run.hpp.
+struct AfterEnd {
+  std::array<std::uint64_t, hit_count> violations{};  ///< by check: runs that violate it only then
+  std::uint64_t length_ns = 0;   ///< of a run that shows them all
+  std::uint64_t unfinished = 0;  ///< runs with intact data, whose expired holder did not finish even then
+
+  std::uint64_t of(std::size_t hit) const { return hit < hit_count ? violations[hit] : 0; }
+  friend bool operator==(const AfterEnd&, const AfterEnd&) = default;
+};
+
 struct Tally {
   std::uint64_t runs = 0;
   CheckTable<CheckTally, hit_count> checks;
@@ -91,7 +101,7 @@ struct Tally {
   std::uint64_t lowest_outcome = UINT64_MAX, highest_outcome = 0;
   analysis::Observations observed{};
   std::vector<std::uint64_t> unfired_faults{};  ///< indices of those that fired in none of the runs, rising
-  std::uint64_t cut_short = 0;  ///< runs that ended with intact data, and an expired holder in the critical section
+  AfterEnd after_end{};
   std::uint64_t unserved = 0;   ///< runs in which a client tried, and never got a lock
 
   void add(const Run& run, std::uint64_t replication, const std::vector<NumberQuestion>& questions = {},

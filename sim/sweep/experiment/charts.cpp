@@ -173,7 +173,7 @@ std::vector<chart::Chart> charts_of(const SweepReport& report, const Measure& me
 
 MeasuredFigure figure_of(const SweepReport& report, std::span<const Measure> measures) {
   constexpr std::size_t charts_max = 64;
-  MeasuredFigure made{{title_of(report), method_of(report)}, {}};
+  MeasuredFigure made{{title_of(report), faults_of(report) + ' ' + method_of(report)}, {}};
   std::size_t count = 0;
   std::string doubt;
   for (const Measure& measure : measures)

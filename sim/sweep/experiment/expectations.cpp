@@ -77,7 +77,7 @@ Judged judge_point(const SweepReport& report, std::size_t point, const Experimen
     return {"", Outcome::undecided, fmt::format("only {} of {} runs are done", figures.runs, report.plan.runs)};
   const std::optional<std::size_t> tested =
       expected.kind == Kind::number ? check_behind(report.points[point].questions.at(question).metric) : expected.hit;
-  if (expected.bound.starts_with("acquire_latency") && figures.unserved > 0 && figures.refusals == 0)
+  if (counts_only_grants(expected.bound) && figures.unserved > 0 && figures.refusals == 0)
     return {"", Outcome::not_exercised,
             fmt::format("in {} of {} runs a client never got the lock, and its wait is not counted", figures.unserved,
                         figures.runs)};
@@ -88,6 +88,10 @@ Judged judge_point(const SweepReport& report, std::size_t point, const Experimen
     if (decision == Decision::undecided)
       return {"", Outcome::undecided,
               seen + ", which does not decide it" + advice_on_runs(expected.claim, check.runs, figures.runs)};
+    if (const std::uint64_t more = figures.after_end.of(expected.hit);
+        ends_too_soon(report, point, expected.hit) &&
+        decide(expected.claim, check.runs + more, figures.runs) != decision)
+      return {"", Outcome::not_exercised, fmt::format("{}, but in {} more after their end", seen, more)};
   }
   const std::string why = why_not_exercised(report, point, *tested);
   return {"", why.empty() ? Outcome::held : Outcome::not_exercised, why};
@@ -149,20 +153,6 @@ std::vector<Judged> judge(const SweepReport& report) {
       judged.points = std::move(points);
     }
   return all;
-}
-
-Json observed_expectations(const SweepReport& report, const std::string& variant) {
-  Json expect = Json::object();
-  for (const Measure& measure : chosen_measures(report)) {
-    bool is_violated = false, is_exercised = false;
-    for (std::size_t i = 0; i < report.points.size() && measure.is_check; ++i) {
-      if (report.points[i].variant != variant) continue;
-      is_violated |= report.figures[i].checks[measure.index].runs > 0;
-      is_exercised |= why_not_exercised(report, i, measure.index).empty();
-    }
-    if (is_exercised) expect[is_violated ? "sometimes" : "never"].push_back(measure.name);
-  }
-  return expect;
 }
 
 std::string summary_of(const std::vector<Judged>& judged) {

@@ -29,7 +29,8 @@ std::string_view name_of(Judged::Outcome outcome);
 
 std::vector<Judged> judge(const SweepReport& report);
 
-/// An "expect" that the runs of a variant meet: never each chosen check that held, sometimes each that was violated.
+/// An "expect" that the runs of a variant meet: never a chosen check where it held, sometimes one that was violated,
+/// and a probability where it was violated clearly less often than with another variant.
 Json observed_expectations(const SweepReport& report, const std::string& variant);
 
 /// "Expectations: 1 failed, 3 held."; empty if there is none.

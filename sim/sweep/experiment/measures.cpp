@@ -28,10 +28,6 @@ bool is_data_check(std::size_t hit) {
   return hit == data_check || (hit < check_count && is_about_data(static_cast<Check>(hit)));
 }
 
-std::uint64_t overlapping_runs(const PointFigures& figures) {
-  return figures.checks[static_cast<std::size_t>(Check::mutual_exclusion)].runs;
-}
-
 void add_once(std::vector<Measure>& measures, Measure measure) {
   if (std::none_of(measures.begin(), measures.end(), [&](const auto& each) { return each.name == measure.name; }))
     measures.push_back(std::move(measure));
@@ -88,21 +84,20 @@ std::vector<Measure> all_measures(const SweepReport& report) {
   return measures;
 }
 
-bool is_cut_short(const SweepReport& report, std::size_t point) {
+bool ends_too_soon(const SweepReport& report, std::size_t point, std::size_t hit) {
   const PointFigures& figures = report.figures[point];
-  const Scenario& scenario = report.points[point].scenario;
-  const bool are_many = 10 * figures.cut_short > figures.runs;
-  const bool are_most_overlaps = 2 * figures.cut_short > overlapping_runs(figures);
-  // Clients that work to the end are interrupted by any end.
-  return !scenario.stores.empty() &&
-         (is_steady(scenario) ? are_many && are_most_overlaps : are_many || are_most_overlaps);
+  const std::uint64_t missed = figures.after_end.of(hit) + (is_data_check(hit) ? figures.after_end.unfinished : 0);
+  // Where work goes on for ever, runs of any length miss a few violations.
+  return missed > (works_for_ever(report.points[point].scenario) ? figures.checks[hit].runs : 0);
 }
+
+bool counts_only_grants(std::string_view metric) { return metric.starts_with("acquire_latency"); }
 
 std::string why_not_exercised(const SweepReport& report, std::size_t point, std::size_t hit) {
   const PointFigures& figures = report.figures[point];
   if (figures.checks[hit].runs > 0) return "";
-  if (is_data_check(hit) && is_cut_short(report, point) && figures.cut_short >= overlapping_runs(figures))
-    return "the runs end before the expired holder has finished";
+  if (figures.after_end.of(hit) > 0) return "the runs end just before it happens";
+  if (ends_too_soon(report, point, hit)) return "the runs end before the expired holder has finished";
   // A long run can always show a stuck lock. That alone does not make "no violation" mean much.
   const std::size_t asked = hit == any_check ? static_cast<std::size_t>(Check::mutual_exclusion) : hit;
   const analysis::Basis basis{.observed = figures.observed, .asked = analysis::checks_named(hit_name(asked))};
@@ -155,11 +150,10 @@ chart::Cell cell_of(const SweepReport& report, std::size_t point, const Measure&
   }
   cell.is_doubtful = !doubt.empty();
   cell.text = chart::value_text(cell.estimate->value, measure.unit);
-  const bool is_lower_bound = is_cut_short(report, point) || (figures.cut_short > 0 && cell.estimate->value > 0 &&
-                                                              !is_steady(report.points[point].scenario));
-  if (measure.is_check && !cell.is_doubtful && is_data_check(measure.index) && is_lower_bound) {
+  if (measure.is_check && !cell.is_doubtful && ends_too_soon(report, point, measure.index)) {
     cell.text.insert(0, "\u2265 ");
-    basis += fmt::format("; {} more ended too soon to tell", figures.cut_short);
+    if (const std::uint64_t more = figures.after_end.of(measure.index); more > 0)
+      basis += fmt::format("; {} more after their end", more);
   }
   cell.interval = cell.is_doubtful ? "not exercised" : interval_text(cell.estimate->interval, measure.unit);
   cell.tooltip += cell.is_doubtful ? fmt::format(" was not exercised: {}.", doubt)

@@ -25,9 +25,11 @@ std::vector<Measure> chosen_measures(const SweepReport& report);
 /// SweepPlan::questions.
 std::vector<Measure> all_measures(const SweepReport& report);
 
-/// Whether so many runs of this point end before an expired holder has finished, that the share of runs with corrupted
-/// data is only a lower bound.
-bool is_cut_short(const SweepReport& report, std::size_t point);
+/// Whether the check's share is only a lower bound, because runs end just before they violate it.
+bool ends_too_soon(const SweepReport& report, std::size_t point, std::size_t hit);
+
+/// Whether the metric is measured at a grant, and so leaves out the clients that never get one.
+bool counts_only_grants(std::string_view metric);
 
 /// Empty if a run of this point could have violated the check.
 std::string why_not_exercised(const SweepReport& report, std::size_t point, std::size_t hit);

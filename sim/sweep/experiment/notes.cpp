@@ -6,6 +6,7 @@
 #include <map>
 #include <set>
 
+#include "sim/input/units.hpp"
 #include "sim/scenario/format/settings.hpp"
 #include "sim/scenario/format/warnings.hpp"
 #include "sim/scenario/variant.hpp"
@@ -101,6 +102,12 @@ std::vector<std::string> caveats_of(const SweepReport& report) {
   const auto is_declared = [&declared](const std::string& name) {
     return std::find(declared.begin(), declared.end(), name) != declared.end();
   };
+  std::uint64_t length_ns = 0;
+  for (const PointFigures& figures : report.figures) length_ns = std::max(length_ns, figures.after_end.length_ns);
+  const std::string missed = "runs end before a holder has finished, and miss violations that a duration of " +
+                             format_duration(Duration(static_cast<std::int64_t>(length_ns))) + " shows.";
+  const std::string unfinished =
+      "runs end long before an expired holder finishes, so longer runs may corrupt the data.";
   Remarks remarks(report);
   for (std::size_t i = 0; i < report.points.size(); ++i) {
     const PointFigures& figures = report.figures[i];
@@ -111,8 +118,8 @@ std::vector<std::string> caveats_of(const SweepReport& report) {
       if (std::binary_search(figures.unfired_faults.begin(), figures.unfired_faults.end(), fault) &&
           scenario.faults[fault].probability > 0 && !is_declared("unfired_fault:" + scenario.faults[fault].name))
         remarks.add(fmt::format("the fault /faults/{} never fired while a client was active.", fault), i);
-    if (is_cut_short(report, i) && !is_declared("ends_too_soon"))
-      remarks.add("runs end before an expired holder has finished, so longer runs may corrupt the data more often.", i);
+    for (std::size_t hit = 0; hit < hit_count && !is_declared("ends_too_soon"); ++hit)
+      if (ends_too_soon(report, i, hit)) remarks.add(figures.after_end.of(hit) > 0 ? missed : unfinished, i);
     if (figures.acquisitions == 0 || figures.checks[any_check].runs > 0 || is_declared("never_acquired") ||
         is_declared("still_waiting"))
       continue;
@@ -138,7 +145,7 @@ std::vector<std::string> warnings_about_runs(const SweepReport& report, std::spa
         remarks.add(measure.title + " leaves out the runs in which it has no value.", i);
       const bool has_unserved = figures.refusals > 0 || figures.unserved > 0 ||
                                 figures.checks[static_cast<std::size_t>(Check::stuck_lock)].runs > 0;
-      if (measure.name.starts_with("acquire_latency") && has_unserved)
+      if (counts_only_grants(measure.name) && has_unserved)
         remarks.add("latency leaves out the acquires that never succeeded.", i);
     }
   remarks.append_to(warnings);

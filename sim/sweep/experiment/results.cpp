@@ -79,9 +79,9 @@ std::string method_of(const SweepReport& report) {
 std::string precision_of(const SweepReport& report, std::span<const Measure> measures) {
   double zero = 0, error = 0;
   for (const Measure& measure : measures)
-    for (const PointFigures& point : report.figures) {
-      const std::optional<Estimate> share = measure.is_check ? point.checks[measure.index].per_run : std::nullopt;
-      if (!share) continue;
+    for (std::size_t point = 0; point < report.points.size() && measure.is_check; ++point) {
+      const std::optional<Estimate> share = report.figures[point].checks[measure.index].per_run;
+      if (!share || !why_not_exercised(report, point, measure.index).empty()) continue;
       if (share->value == 0)
         zero = std::max(zero, share->interval.high);
       else
@@ -160,7 +160,7 @@ std::string answer_about(const SweepReport& report, const Measure& measure) {
     if (untested.size() < report.points.size()) text += ' ' + where(report, untested);
   }
   Points unserved;
-  for (std::size_t point = 0; point < report.points.size() && measure.name.starts_with("acquire_latency"); ++point)
+  for (std::size_t point = 0; point < report.points.size() && counts_only_grants(measure.name); ++point)
     if (report.figures[point].unserved > 0) unserved.push_back(point);
   if (!unserved.empty()) {
     text += ". That leaves out clients that never got the lock";

@@ -12,6 +12,8 @@ std::string title_of(const SweepReport& report);
 
 /// "200 runs of 2 minutes for each variant, with the same seeds. Intervals have 95 % confidence."
 std::string method_of(const SweepReport& report);
+/// "Faults: pause each worker (2/min, varied length)."
+std::string faults_of(const SweepReport& report);
 
 /// For want of room for each interval: " 0 % of runs means below 0.92 %. A share of runs may be off by ..."; may be
 /// empty.

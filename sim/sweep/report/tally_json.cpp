@@ -1,4 +1,5 @@
 // A tally as JSON and back: what a journal keeps and what ranks send each other.
+#include "sim/sweep/engine/plan.hpp"
 #include "sim/sweep/engine/tally.hpp"
 
 namespace lockstep {
@@ -89,6 +90,9 @@ Json json_of(const Tally& tally) {
   for (const NumberTally& number : tally.numbers)
     numbers.push_back(Json::array(
         {number.runs, number.holds, to_text(number.above), to_text(number.below), to_text(number.squares)}));
+  Json after_end = Json::object();
+  for (std::size_t hit = 0; hit < hit_count; ++hit)
+    if (tally.after_end.of(hit) > 0) after_end[hit_name(hit)] = tally.after_end.of(hit);
   return {{"runs", tally.runs},
           {"checks", checks},
           {"acquisitions", tally.acquisitions},
@@ -117,7 +121,9 @@ Json json_of(const Tally& tally) {
           {"highest_outcome", tally.highest_outcome},
           {"observed", tally.observed.bits()},
           {"unfired_faults", tally.unfired_faults},
-          {"cut_short", tally.cut_short},
+          {"after_end", after_end},
+          {"longer_ns", tally.after_end.length_ns},
+          {"unfinished", tally.after_end.unfinished},
           {"unserved", tally.unserved}};
 }
 
@@ -177,7 +183,12 @@ std::optional<Tally> tally_from(const Json& json) {
   if (json.contains("observed")) tally.observed = analysis::Observations(fields.whole(json.at("observed")));
   if (const Json* faults = json.contains("unfired_faults") ? fields.array("unfired_faults") : nullptr)
     for (const Json& fault : *faults) tally.unfired_faults.push_back(fields.whole(fault));
-  if (json.contains("cut_short")) fields.read("cut_short", tally.cut_short);
+  if (const auto after_end = json.find("after_end"); after_end != json.end()) {
+    for (std::size_t hit = 0; hit < hit_count; ++hit)
+      if (after_end->contains(hit_name(hit))) tally.after_end.violations[hit] = fields.whole(after_end->at(hit_name(hit)));
+    fields.read("longer_ns", tally.after_end.length_ns);
+    fields.read("unfinished", tally.after_end.unfinished);
+  }
   if (json.contains("unserved")) fields.read("unserved", tally.unserved);
   if (!fields.good()) return std::nullopt;
   return tally;

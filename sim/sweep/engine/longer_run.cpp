@@ -1,0 +1,79 @@
+#include "sim/sweep/engine/longer_run.hpp"
+
+#include <algorithm>
+
+#include "sim/check/conclusion.hpp"
+#include "sim/sweep/engine/assumptions.hpp"
+
+namespace lockstep {
+namespace {
+
+bool is_inside_at_end(const Acquisition& one) { return one.granted && one.why_ended == BeliefEnd::still_inside; }
+
+/// Indices of acquisitions. Any end interrupts clients that work for ever, so theirs count only if they are overdue:
+/// expired, or longer than half the run.
+std::vector<std::size_t> interrupted_holders(const Scenario& scenario, const Run& ended) {
+  std::vector<std::size_t> holders;
+  const std::span<const Acquisition> all = ended.history.acquisitions();
+  const TrueTime end = ended.trace.end();
+  for (std::size_t i = 0; i < all.size(); ++i)
+    if (is_inside_at_end(all[i]) &&
+        (all[i].valid_to < end || all[i].granted.at.ns() < end.ns() / 2 || !works_for_ever(scenario)))
+      holders.push_back(i);
+  return holders;
+}
+
+bool is_about_safety(Check check) {
+  return is_about_data(check) || check == Check::mutual_exclusion || check == Check::lease_overlap;
+}
+
+/// The numbers of the checks that the run violates up to that fact.
+CheckSet violated_by(const Run& one, std::size_t last_fact) {
+  CheckSet hits;
+  for (const Violation& violation : one.violations) {
+    if (violation.fact > last_fact || !is_about_safety(violation.check)) continue;
+    hits[static_cast<std::size_t>(violation.check)] = hits[any_check] = true;
+    if (is_about_data(violation.check)) hits[data_check] = true;
+  }
+  return hits;
+}
+
+}  // namespace
+
+void count_longer_run(const Scenario& scenario, const Run& ended, Tally& tally) {
+  const std::vector<std::size_t> holders = interrupted_holders(scenario, ended);
+  if (holders.empty()) return;
+  CheckSet known = violated_by(ended, SIZE_MAX), found;
+  if (known[data_check] && works_for_ever(scenario)) return;
+  known[any_check] = !ended.violations.empty();
+
+  Scenario longer = scenario;
+  const Duration length = ended.trace.end() - TrueTime();
+  const std::uint64_t events_max = 4 * ended.counters.events + 2000;
+  bool is_unfinished = true;
+  for (const int times : {2, 8, 64}) try {
+      if (length > Duration::max() / 256) break;
+      longer.duration = length * times;
+      const Run again = run(longer, {.seed = ended.seed, .defers_digest = true});
+      std::size_t last_fact = works_for_ever(scenario) ? 0 : SIZE_MAX;
+      bool is_inside = is_unfinished = false;
+      for (const std::size_t holder : holders) {
+        if (holder >= again.history.acquisitions().size()) continue;
+        const Acquisition& one = again.history.acquisitions()[holder];
+        last_fact = std::max(last_fact, one.belief_ended.fact);
+        is_inside |= is_inside_at_end(one);
+        is_unfinished |= is_inside_at_end(one) && one.valid_to < again.trace.end();
+      }
+      found = violated_by(again, last_fact) & ~known;
+      if (!is_inside || again.counters.events > events_max) break;
+    } catch (const TooMuchWork&) {
+      break;
+    }
+
+  AfterEnd& after = tally.after_end;
+  for (std::size_t hit = 0; hit < after.violations.size(); ++hit) after.violations[hit] += found[hit] ? 1U : 0U;
+  if (found.any()) after.length_ns = std::max(after.length_ns, static_cast<std::uint64_t>(longer.duration.count()));
+  if (is_unfinished && !(known | found)[data_check] && !scenario.stores.empty()) ++after.unfinished;
+}
+
+}  // namespace lockstep
