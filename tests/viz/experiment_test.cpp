@@ -208,6 +208,44 @@ TEST_CASE("a saved experiment expects what it showed, in runs that are long enou
   CHECK(printed_json({"sweep", artefact("guarded.json")}).at(0).at("caveats").empty());
 }
 
+TEST_CASE("an experiment made by clicks has time to finish, and its renewals and crashes follow each point") {
+  Researcher user("fencing");
+  user.push("new");
+  user.act("client.add");
+  user.push("experiment");
+  for (const char* control : {"runs/50", "variant/redlock + renewal", "random/server", "random/pauses", "add-ttl"})
+    user.choose(control);
+  const PlannedExperiment planned = plan_experiment(user.save("clicked.json"), "clicked.json");
+  int renewing = 0;
+  for (const SweepPoint& point : planned.points) {
+    const LockOptions& lock = point.scenario.algorithm;
+    CHECK(point.scenario.faults.at(0).processes.size() == (lock.name == "redlock" ? 5 : 1));
+    if (lock.extension && std::chrono::abs(lock.extension->every - lock.ttl / 3) < 1ms) ++renewing;
+  }
+  CHECK(renewing >= 4);
+  for (const Json& point : printed_json({"sweep", artefact("clicked.json")})) CHECK(point.at("caveats").empty());
+}
+
+TEST_CASE("a saved experiment fails without its fix, also if that helps only in part") {
+  Json values = authors_experiment();
+  values["faults"].erase(0);
+  values["experiment"] = {{"runs", 60}, {"checks", Json::array({"data"})}};
+  values["experiment"]["parameters"]["/populations/w/hold"] = Json::array({"1s", "3s"});
+  Researcher user;
+  user.open_values(values, "partial.json");
+  for (const char* variant : {"redlock", "redlock + renewal", "redlock + fencing"})
+    user.act("experiment.variant", variant);
+  Json saved = user.save("partial-saved.json");
+  CHECK(saved["experiment"]["variants"]["redlock + fencing"]["expect"] == Json::parse(R"({"never": ["data"]})"));
+  const auto fails = [&saved] {
+    std::ofstream(artefact("partial-saved.json")) << saved;
+    return Json(printed_json({"sweep", artefact("partial-saved.json")})).dump().find("\"failed\"") != std::string::npos;
+  };
+  CHECK_FALSE(fails());
+  REQUIRE(saved["experiment"]["variants"]["redlock + renewal"].erase("/algorithm/extension/every") == 1);
+  CHECK(fails());
+}
+
 TEST_CASE("a variant stays true to its name when the scenario's lock is edited") {
   Researcher user("gc-pause");
   user.push("experiment");

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "sim/sweep/engine/seeds.hpp"
+#include "viz/editor/experiment/randomness.hpp"
 #include "viz/editor/experiment/settings.hpp"
 #include "viz/editor/experiment/variants.hpp"
 
@@ -108,6 +109,7 @@ Json ExperimentDesk::with_part(const char* key, const Json& value) const {
 void ExperimentDesk::set_part(const char* key, const Json& value) {
   Json version = lab_->branches().json();
   version["experiment"] = with_part(key, value)["experiment"];
+  if (std::string_view(key) == "parameters") version = with_time_to_finish(std::move(version), lab_->file());
   proposal_ = edited_ = nullptr;
   if (version != lab_->branches().json()) lab_->edit(std::move(version), std::string("the experiment's ") + key);
   refresh();

@@ -60,8 +60,12 @@ void set_runs(ExperimentDesk& desk, Model& model, const std::string& argument) {
 }
 
 void toggle_randomness(ExperimentDesk& desk, Model& model, const std::string& kind) {
-  desk.lab().apply(
-      model, [&](const Json& scenario) { return with_randomness(scenario, kind, !has_randomness(scenario, kind)); });
+  desk.lab().apply(model, [&](const Json& scenario) {
+    const bool is_on = !has_randomness(scenario, kind);
+    Edit edit = with_randomness(scenario, kind, is_on);
+    if (edit.scenario && is_on) edit.scenario = with_time_to_finish(*edit.scenario, desk.lab().file());
+    return edit;
+  });
 }
 
 void set_title(ExperimentDesk& desk, Model& model, const std::string& title) {

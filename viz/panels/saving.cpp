@@ -42,8 +42,10 @@ const Json& linked_scenario(const Model& model, const LabDesk& lab) {
 /// `saved`: what would be saved without an experiment. Its expectations count only where the author had some.
 RenewedScenario saved_experiment(const Model& model, const LabDesk& lab, const RenewedScenario& saved) {
   Json json = lab.file_form(lab.branches().json());
+  const Json before = json["experiment"];
   if (model.screen == Screen::experiment) add_missing_expectations(json["experiment"], model.observed_expectations);
-  if (!json.contains("expect") || changes_between(lab.branches().root(), lab.branches().json()) == 0) return {json};
+  const std::string note = json["experiment"] == before ? "" : "it expects what the charts show";
+  if (!json.contains("expect") || changes_between(lab.branches().root(), lab.branches().json()) == 0) return {json, note};
   json["expect"] = saved.json.value("expect", Json::object());
   return {json, saved.note};
 }

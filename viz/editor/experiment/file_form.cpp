@@ -45,24 +45,29 @@ Json with_changes(Json filed, const Json& before, const Json& after) {
 void name_populations(Json& scenario, const Json& meaning, const std::string& file) {
   Json groups = scenario.value("populations", Json::object());
   if (scenario.contains("jobs") && groups.is_object()) groups[std::string(job_workers)] = nullptr;
+  if (groups.is_object()) groups["nodes"] = nullptr;
   const Json faults = scenario.value("faults", Json::array());
   for (std::size_t i = 0; i < faults.size(); ++i)
     for (const auto& member : faults[i].items())
       for (const auto& group : groups.items()) {
-        if (!member.value().is_array()) continue;
+        // The only server is "nodes" too, but only a fault that was written so has that in its name.
+        if (group.key() == "nodes" ? !faults[i].value("name", "").starts_with(member.key() + " nodes")
+                                   : !member.value().is_array())
+          continue;
         Json named = scenario;
         named["faults"][i][member.key()] = group.key();
         if (editors_form(named, file) == meaning) scenario = std::move(named);
       }
 }
 
-/// "3 locks compared by TTL".
+/// "redlock and redlock + fencing, by TTL".
 std::string title_of_experiment(const Json& scenario) {
   const Json variants = experiment_part(scenario, "variants"), parameters = experiment_part(scenario, "parameters");
-  std::string title = variants.size() > 1 ? std::to_string(variants.size()) + " locks compared"
+  std::string title = variants.size() > 2 ? std::to_string(variants.size()) + " locks compared"
                       : variants.empty()  ? "Results"
                                           : variants.begin().key();
-  const char* joint = " by ";
+  if (variants.size() == 2) title += " and " + (++variants.begin()).key();
+  const char* joint = ", by ";
   for (const auto& parameter : parameters.items())
     if (parameter.key().starts_with('/'))
       title += std::exchange(joint, " and ") + setting_title(scenario, parameter.key());
@@ -130,6 +135,7 @@ Json authors_form(const Json& filed, const Json& original, const Json& edited, c
   merged = with_changes(merged, editors_form(merged, file), meaning);
   copy_experiment(edited, merged);
   if (editors_form(merged, file) != meaning) merged = edited;
+  name_populations(merged, meaning, file);
   for (const char* key : {"lesson", "exercise", "answer"}) merged.erase(key);
   if (merged.value("title", Json()) == title_of_experiment(filed)) merged["title"] = title_of_experiment(merged);
   return merged;

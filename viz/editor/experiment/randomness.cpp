@@ -3,7 +3,12 @@
 #include <algorithm>
 
 #include "sim/input/units.hpp"
+#include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/format/vocabulary.hpp"
+#include "sim/scenario/value_list.hpp"
+#include "sim/sweep/engine/assumptions.hpp"
+#include "viz/editor/experiment/settings.hpp"
+#include "viz/editor/experiment/variants.hpp"
 #include "viz/editor/process_edits.hpp"
 #include "viz/editor/system_edits.hpp"
 #include "viz/lab/hand.hpp"
@@ -21,6 +26,7 @@ std::string_view kind_of_random_fault(const Json& scenario, const Json& fault) {
   if (!fault.contains("rate")) return "";
   if (fault.contains("pause") || fault.contains("stop")) return "pauses";
   if (!fault.contains("crash")) return "";
+  if (fault["crash"] == "nodes") return "server";
   const std::vector<std::string> nodes = node_names(scenario);
   return std::find(nodes.begin(), nodes.end(), fault["crash"].front().get<std::string>()) != nodes.end() ? "server"
                                                                                                          : "crashes";
@@ -31,14 +37,12 @@ Json random_fault(const Json& scenario, std::string_view kind) {
   for (const ClientEntry& client : clients_in(scenario)) clients.push_back(client.name);
   if (scenario.contains("jobs")) clients.push_back(job_workers);
   if (clients.size() == 1) clients = Json(clients.front());
-  const Duration lease = typical_lease(scenario), between = kind == "pauses" ? 3 * lease : run_length(scenario);
+  const Duration lease = typical_lease(scenario), between = kind == "pauses" ? 3 * lease : 6 * lease;
   const bool is_frequent = between <= std::chrono::minutes(1);
   const auto count = std::max<std::int64_t>(1, std::chrono::minutes(is_frequent ? 1 : 60) / between);
   const std::string rate = std::to_string(count) + (is_frequent ? "/min" : "/h");
   if (kind == "pauses") return {{"rate", rate}, {"pause", clients}, {"for", {{"exponential", format_duration(lease)}}}};
-  return {{"rate", rate},
-          {"crash", kind == "server" ? Json(node_names(scenario).front()) : clients},
-          {"for", format_duration(lease / 10)}};
+  return {{"rate", rate}, {"crash", kind == "server" ? Json("nodes") : clients}, {"for", format_duration(lease / 10)}};
 }
 
 /// The objects whose member "starts" or "for" is meant.
@@ -79,6 +83,26 @@ void spread_times(Json& scenario, std::string_view kind, bool is_on) {
 }
 
 }  // namespace
+
+Json with_time_to_finish(Json scenario, const std::string& file) {
+  using namespace std::chrono_literals;
+  const std::optional<Scenario> read = read_scenario_json(scenario, file, directory_of(file)).scenario;
+  if (!read || works_for_ever(*read)) return scenario;
+  Duration longest = duration_at(scenario.at("algorithm"), "ttl").value_or(0s);
+  if (longest == LockOptions::no_ttl) longest = 0s;
+  for (const FaultSpec& fault : read->faults)
+    if (fault.lasts) longest = std::max(longest, fault.lasts->quantile(0.9999));
+  const Json parameters = experiment_part(scenario, "parameters");
+  for (const auto& parameter : parameters.items())
+    for (const Json& value : listed_values(parameter.value())) {
+      const Duration length = std::min<Duration>(parse_duration(label_of(value)).value.value_or(0s), 1h);
+      longest = std::max(longest, parameter.key().ends_with("/exponential") ? 10 * length : length);
+    }
+  for (const Duration round : {Duration(30s), Duration(2min), Duration(10min), Duration(1h)})
+    if (run_length(scenario) / 3 < longest && run_length(scenario) < round)
+      scenario["duration"] = format_duration(round);
+  return scenario;
+}
 
 bool has_randomness(const Json& scenario, std::string_view name) {
   if (name == "delays") return latency_in(scenario) != latency_choices.front().name;

@@ -65,7 +65,7 @@ std::string label_of_setting(const Parameter& one, const Json& scenario) {
   const bool is_of_all_nodes = one.pointer.starts_with("/nodes/") && !one.pointer.starts_with("/nodes/override/");
   if (is_clock(one) || one.pointer.find("/does/") != std::string::npos)
     return (is_of_all_nodes ? "all servers" : one.group) + ": " + one.label;
-  return words_of_place(one.pointer, scenario);
+  return axis_title(one.pointer, scenario);
 }
 
 }  // namespace
@@ -101,7 +101,7 @@ std::vector<VariableSetting> variable_settings(const Json& scenario, const std::
     const std::string rate = label_of(faults[i].value("rate", Json())), pointer = pointer_to("/faults", i) + "/rate";
     if (parse_rate(rate))
       settings.push_back(
-          {pointer, words_of_place(pointer, scenario), rate, rates_around(rate, wide), rates_around(rate, narrow)});
+          {pointer, axis_title(pointer, scenario), rate, rates_around(rate, wide), rates_around(rate, narrow)});
   }
   // Most questions are about the TTL, the faults, the network and the servers.
   for (const char* first : {"/nodes/wall_clock/", "/nodes/count", "/network/", "/faults/"})
@@ -112,7 +112,7 @@ std::vector<VariableSetting> variable_settings(const Json& scenario, const std::
 
 std::string setting_title(const Json& scenario, const std::string& pointer) {
   if (!pointer.starts_with('/')) return pointer;
-  return label_of(experiment_part(scenario, "labels").value(pointer, Json(words_of_place(pointer, scenario))));
+  return label_of(experiment_part(scenario, "labels").value(pointer, Json(axis_title(pointer, scenario))));
 }
 
 std::vector<Json> values_along(const Parameter& slider) {

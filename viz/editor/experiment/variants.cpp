@@ -175,9 +175,13 @@ std::string VariantMaker::add_fencing(const Algorithm& lock, bool is_on, Json& o
   if (is_on && checks_any_token(scenario)) return "";  // fenced as its author has it
   for (const std::string group : {"clients", "populations"}) {
     if (!json_.contains(group)) continue;
-    for (const auto& client : json_[group].items())
-      if (client.value().contains("does"))
-        fence_reads(client.value()["does"], pointer_to('/' + group, client.key()) + "/does", is_on, overrides);
+    for (const auto& client : json_[group].items()) {
+      const std::string pointer = pointer_to('/' + group, client.key());
+      if (client.value().contains("does")) fence_reads(client.value()["does"], pointer + "/does", is_on, overrides);
+      if (client.value().contains("read_modify_write") &&
+          (client.value().value("raise_fence", Json()) == true) != is_on)
+        overrides[pointer + "/raise_fence"] = is_on;
+    }
   }
   return "";
 }
@@ -211,8 +215,7 @@ MadeVariant VariantMaker::make(const std::string& name) const {
     if (!lock->uses("extension")) return {.problem = "This lock cannot renew."};
     if (json_.value("algorithm", Json()).contains("extension"))
       return {.problem = "This scenario renews in every variant."};
-    overrides["/algorithm/extension/every"] =
-        format_duration(std::chrono::ceil<std::chrono::milliseconds>((expires(own) ? own.ttl : common_ttl) / 4));
+    overrides["/algorithm/extension/every"] = "ttl/3";
   }
   MadeVariant made;
   for (const Json& servers : server_choices(*lock)) {
