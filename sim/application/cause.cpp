@@ -106,7 +106,7 @@ class CauseFinder {
 
   std::optional<RunRecord> passing(const Schedule& schedule) const try {
     if (settings_.should_stop()) return std::nullopt;
-    RunRecord run = subject_.run(schedule, settings_);
+    RunRecord run = subject_.try_out(schedule, settings_);
     const auto is_breach = [](const RunRecord& one) { return one.failure->kind == Failure::Kind::obligation; };
     if (run.is_cut_short || (run.failure && (!is_breach(run) || is_breach(failed_)))) return std::nullopt;
     return run;

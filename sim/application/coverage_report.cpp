@@ -41,6 +41,28 @@ std::string faults_text(const Subject& subject, const Coverage& coverage) {
   return in_a_row(kinds);
 }
 
+std::string horizon_text(const Subject& subject, const Coverage& coverage) {
+  const Test& test = subject.test;
+  const MeasuredLease& lease = coverage.lease;
+  std::vector<std::string> sentences;
+  if (lease.writes > 0)
+    sentences.push_back(fmt::format(
+        "Looked {} ahead after a crash at {}{}: {}.", length_text(horizon), counted(lease.writes, "write"),
+        lease.is_complete ? "" : ", not complete",
+        lease.length > 0ns ? "recovery takes up to " + length_text(lease.length) : "no late recovery was seen"));
+  if (test.lease < lease.length)
+    sentences.emplace_back("The test's assertions depend on time, and cannot wait for that.");
+  if (test.has_daemon())
+    sentences.push_back(
+        fmt::format("Daemons ran for {}{}.", length_text(test.duration),
+                    lease.writes == 0 ? "" : ", or " + length_text(test.duration_of_daemons(true)) + " after a fault"));
+  if (test.lease >= 1min) sentences.emplace_back("Idle time was skipped.");
+  if (coverage.failing_duration)
+    sentences.push_back("With a duration of " + length_text(*coverage.failing_duration) +
+                        ", the test fails without any fault.");
+  return fmt::format("{}", fmt::join(sentences, " "));
+}
+
 }  // namespace
 
 std::set<std::string> keys_of_check(const RunRecord& run) {
@@ -55,7 +77,7 @@ std::set<std::string> keys_of_check(const RunRecord& run) {
 }
 
 std::string coverage_report(const Subject& subject, const RunRecord& plain, const Coverage& coverage,
-                            const std::vector<std::string>& uninspected) {
+                            const std::vector<std::string>& uninspected, const std::string& time) {
   const Test& test = subject.test;
   std::set<std::string> checked;
   for (const std::string& key : keys_of_check(plain))
@@ -68,8 +90,8 @@ std::string coverage_report(const Subject& subject, const RunRecord& plain, cons
     text += fmt::format(" Even without a fault, {} got {}.", plain.steps[plain.rejected_statement].place,
                         plain.steps[plain.rejected_statement].reply);
   for (const auto& [key, use] : coverage.keys)
-    if (use.is_claimed && use.expired == 0 && use.ttl > subject.longest(Fault::Kind::crash) &&
-        use.ttl <= lease_max + 1s && !test.menu.empty()) {
+    if (use.is_claimed && use.expired == 0 && use.ttl > subject.longest(Fault::Kind::crash) && use.ttl <= 15min + 1s &&
+        !test.menu.empty()) {
       text += fmt::format(" No fault outlasted {0}: for that, use \"crash<={1}s,pause<={1}s\".", abbreviated(key, 40),
                           use.ttl / 1s + 10);
       break;
@@ -93,8 +115,9 @@ std::string coverage_report(const Subject& subject, const RunRecord& plain, cons
   line("Plain run",
        fmt::format("{} in {}.{}", in_a_row(requests), short_time(static_cast<double>(plain.end.count())),
                    checked.empty() ? "" : " The final check read " + some_of({checked.begin(), checked.end()}) + '.'));
-  line("Races", fmt::format("{}, by late starts and by delays of up to {}: {}.", counted(coverage.orders, "order"),
-                            length_text(jitter), tier(Coverage::races)));
+  line("Races", fmt::format("{}, by late starts and by delays of up to {}. One at a time: {}. Several: {}.",
+                            counted(coverage.orders, "order"), length_text(jitter), tier(Coverage::reordered),
+                            tier(Coverage::races)));
   if (const std::string faults = faults_text(subject, coverage); !faults.empty())
     line("Faults", fmt::format("{}. At every step: {}. With other lengths and orders: {}.{}", faults,
                                tier(Coverage::single), tier(Coverage::retimed),
@@ -102,6 +125,7 @@ std::string coverage_report(const Subject& subject, const RunRecord& plain, cons
                                    ? fmt::format(" Up to {} in a run: {}.", test.max_faults, tier(Coverage::several))
                                    : ""));
   line("Random", tier(Coverage::random) + '.');
+  if (const std::string words = horizon_text(subject, coverage); !words.empty()) line("Horizon", words);
 
   std::vector<std::string> locks, claims, lasting, untested;
   for (const auto& [key, use] : coverage.keys) {
@@ -135,8 +159,8 @@ std::string coverage_report(const Subject& subject, const RunRecord& plain, cons
     untested.push_back("separate servers for " + some_of({plain.hosts.begin(), plain.hosts.end()}));
   if (has_sql)
     untested.emplace_back("races within an SQL statement or function, other than at its waits and its commit");
-  if (has_sql && (plain.reads_timestamp || plain.lease > 0ns) && coverage.faults.contains(pause))
-    untested.push_back("the expiry of a lease in a table after more than " + length_text(subject.longest(pause)));
+  if (coverage.faults.contains(pause) && coverage.lease.length > subject.longest(pause))
+    untested.push_back("the expiry of a lease during a pause of more than " + length_text(subject.longest(pause)));
   std::vector<std::string> reliable;
   for (const auto& [name, recorder] : test.recorders)
     if (!recorder.fails) reliable.push_back(name);
@@ -152,7 +176,30 @@ std::string coverage_report(const Subject& subject, const RunRecord& plain, cons
   if (coverage.too_long > 0)
     untested.push_back(fmt::format("{} of over {} steps", counted(coverage.too_long, "run"), grouped(steps_max)));
   line("Not tested", fmt::format("{}.", fmt::join(untested, "; ")));
+  if (!time.empty()) line("Time", time);
   return text;
+}
+
+std::vector<std::string> doubts_about_pass(const Test& test, const Coverage& coverage, const std::string& limit) {
+  std::vector<std::string> doubts;
+  if (!coverage.is_complete[Coverage::reordered])
+    doubts.push_back(
+        fmt::format("This test passed, but {} ended the search before each single reordering was tried.", limit));
+  if (!coverage.has_write)
+    doubts.emplace_back("This test passed, but no process wrote anything in any run. Does the code swallow an error?");
+  if (!coverage.lease.is_complete)
+    doubts.emplace_back(
+        "This test passed, but the time to recover from a crash could not be measured after each write.");
+  if (test.lease < coverage.lease.length && !test.has_own_duration)
+    doubts.push_back(fmt::format(
+        "This test passed, but its runs end before a recovery of up to {}, since its assertions depend on time.",
+        length_text(coverage.lease.length)));
+  if (coverage.failing_duration && !test.has_own_duration)
+    doubts.push_back(fmt::format(
+        "This test passed, but with a duration of {} it fails without any fault. Set the option duration to the time "
+        "that its assertions are meant for.",
+        length_text(*coverage.failing_duration)));
+  return doubts;
 }
 
 }  // namespace lockstep::application

@@ -31,7 +31,7 @@ std::string values_at(const std::map<std::string, std::string>& values, const st
 
 /// A check that cannot run in that memory, as when a stopped thread holds a mutex, gives only its first assertions.
 Inspection::View Inspection::view(const Schedule& schedule, std::size_t process, bool is_varied) const try {
-  RunSettings settings = settings_;
+  RunSettings settings = subject_.skipping(schedule, settings_);
   settings.varies_check = is_varied;
   settings.inspected = process;
   RunRecord run = run_test(subject_.test, schedule, subject_.adapter, settings);

@@ -1,70 +1,183 @@
 #include "sim/application/leases.hpp"
 
 #include <algorithm>
-#include <cmath>
-#include <cstdlib>
-#include <ctime>
 
-#include "sim/kernel/ascii.hpp"
+#include "sim/application/idle_time.hpp"
+#include "sim/kernel/lock_error.hpp"
 
 namespace lockstep::application {
 namespace {
 
-Duration as_lease(double seconds) {
-  return std::abs(seconds) <= std::chrono::duration<double>(lease_max + 1s).count()
-             ? std::chrono::seconds(std::llround(std::abs(seconds)))
-             : 0s;
+constexpr std::array<Duration, 16> lease_lengths = {20s,   30s,   1min,  2min,  3min,  5min,   7min, 10min,
+                                                    15min, 20min, 30min, 45min, 75min, 150min, 5h,   horizon};
+
+struct WritesOfKind {
+  Duration first = never;
+  std::size_t count = 0;
+};
+using WritesByKind = std::map<std::uint64_t, WritesOfKind>;
+
+/// Those that come so long after the run's fault, or after its start. Their times count from there too.
+WritesByKind writes_after(Duration wait, const RunRecord& run) {
+  const Duration begin = run.strikes.empty() ? 0ns : run.visits[run.strikes.front()].at;
+  WritesByKind writes;
+  for (const Step& step : run.steps)
+    if (const std::uint64_t kind = kind_of_write(step); kind != 0 && step.at >= begin + wait && step.at <= run.end)
+      writes[kind] = {std::min(writes[kind].first, step.at - begin), writes[kind].count + 1};
+  return writes;
 }
 
-/// Of the text after a quote, as in '5 minutes', '0:05:00' or '2023-11-14 22:18:20.5'.
-double seconds_in_literal(const std::string& text, Duration wall) {
-  std::tm parts{};
-  for (const char* format : {"%F %T", "%Ft%T"})
-    if (const char* rest = strptime(text.c_str(), format, &parts))
-      return static_cast<double>(timegm(&parts)) + (*rest == '.' ? std::strtod(rest, nullptr) : 0) -
-             std::chrono::duration<double>(wall).count();
-  if (strptime(text.c_str(), "0:%M:%S'", &parts) != nullptr || strptime(text.c_str(), "00:%M:%S'", &parts) != nullptr)
-    return parts.tm_min * 60 + parts.tm_sec;
-  char* end = nullptr;
-  const double number = std::strtod(text.c_str() + (text.starts_with("0 days ") ? 7 : 0), &end);
-  std::string_view unit = trimmed(end);
-  unit = unit.substr(0, unit.find('\''));
-  return postgres::is_listed(unit, "m min mins minute minutes")   ? number * 60
-         : postgres::is_listed(unit, "s sec secs second seconds") ? number
-                                                                  : 0;
-}
+class LeaseMeter {
+ public:
+  LeaseMeter(const Subject& subject, const RunRecord& plain, RunSettings settings)
+      : subject_(subject), plain_(plain), test_(subject.test), settings_(std::move(settings)) {
+    test_.has_check = false;
+    test_.has_own_duration = true;
+    test_.timeout = horizon;
+    test_.menu.clear();  // with the user's bounds
+    settings_.skips_from = 0ns;
+  }
+
+  MeasuredLease take() {
+    std::set<std::pair<std::size_t, std::uint64_t>> tried;
+    std::set<const Step*> requests;
+    for (const Step& part : plain_.steps) {
+      const std::uint64_t kind = kind_of_write(part);
+      if (kind == 0 || part.process >= test_.processes.size()) continue;
+      const Step& step = part.is_request() ? part : plain_.steps[part.request];
+      if (!step.is_request() || !tried.emplace(test_.processes[step.process].group, kind).second ||
+          !requests.insert(&step).second)
+        continue;
+      const Point point{step.process, Point::Side::after, step.name, step.nth};
+      ++found_.writes;
+      if (test_.has_daemon()) {
+        wait_for_daemons({Fault::Kind::crash, point, 100ms});
+        if (step.kind == Step::Kind::effect && test_.recorders.contains(step.name) && test_.recorders[step.name].fails)
+          wait_for_daemons({Fault::Kind::failed_effect, point});
+      }
+      start_late(point);
+    }
+    found_.length = test_.lease;
+    return found_;
+  }
+
+ private:
+  RunRecord run(std::vector<Fault> faults, Duration duration, RunSettings::Restarts restarts) try {
+    Schedule schedule = test_.plain_schedule();
+    schedule.faults = std::move(faults);
+    test_.duration = duration;
+    settings_.restarts = restarts;
+    RunRecord record{.is_cut_short = true};
+    if (!settings_.should_stop()) record = run_test(test_, schedule, subject_.adapter, settings_);
+    ++found_.runs;
+    found_.is_complete &= !record.is_cut_short;
+    return record;
+  } catch (const RunError&) {  // the test need not allow these restarts
+    found_.is_complete = false;
+    return {.is_cut_short = true};
+  }
+
+  /// To the first length that is not too short.
+  void raise_lease(const std::function<bool(Duration)>& is_too_short) {
+    if (test_.lease > 0ns && !is_too_short(test_.lease)) return;
+    const auto last = lease_lengths.end() - 1;
+    test_.lease = *std::partition_point(std::upper_bound(lease_lengths.begin(), last, test_.lease), last, is_too_short);
+  }
+
+  void wait_for_daemons(const Fault& fault) {
+    constexpr Duration soon = 9s;
+    WritesByKind late = writes_after(soon, run({fault}, horizon, RunSettings::Restarts::crashed));
+    if (late.empty()) return;
+    if (!periodic_) periodic_ = writes_after(soon, run({}, horizon + 1min, RunSettings::Restarts::crashed));
+    std::erase_if(late, [this](const auto& one) { return periodic_->contains(one.first); });
+    if (late.empty()) return;
+    Duration recovered{0};
+    for (const auto& one : late) recovered = std::max(recovered, one.second.first);
+    // A skip may pass a deadline by far, so shorter runs narrow it down. It also fires timers early, hence the margin.
+    raise_lease([&](Duration lease) {
+      const Duration duration = lease - lease / 8;
+      if (duration >= recovered || duration < recovered / 4) return duration < recovered;
+      const WritesByKind made = writes_after(soon, run({fault}, duration, RunSettings::Restarts::crashed));
+      return std::any_of(late.begin(), late.end(), [&](const auto& one) { return !made.contains(one.first); });
+    });
+  }
+
+  WritesByKind writes_of_restart(const Point& point, Duration downtime) {
+    return writes_after(downtime, run({{Fault::Kind::crash, point, downtime}}, 10s, RunSettings::Restarts::all));
+  }
+
+  /// The kinds that a restart after `lease` has more of.
+  std::set<std::uint64_t> writes_beyond(WritesByKind soon, const Point& point, Duration lease) {
+    std::set<std::uint64_t> kinds;
+    for (const auto& [kind, writes] : writes_of_restart(point, lease + 10s))
+      if (writes.count > soon[kind].count && (soon[kind].count == 0 || !test_.has_daemon())) kinds.insert(kind);
+    return kinds;
+  }
+
+  Duration usual_downtime() const {
+    return Subject{test_, subject_.adapter, subject_.locks}.longest(Fault::Kind::crash);
+  }
+
+  /// What time alone adds, since the process has done its work before it crashes.
+  const std::set<std::uint64_t>& scheduled_writes(std::size_t process) {
+    const auto [known, is_new] = scheduled_.try_emplace(process);
+    const auto last = std::find_if(plain_.visits.rbegin(), plain_.visits.rend(),
+                                   [process](const Visit& visit) { return visit.point.process == process; });
+    if (is_new) known->second = writes_beyond(writes_of_restart(last->point, usual_downtime()), last->point, horizon);
+    return known->second;
+  }
+
+  void start_late(const Point& point) {
+    const Duration usual = usual_downtime();
+    if (usual >= horizon) return;
+    const WritesByKind soon = writes_of_restart(point, usual);
+    for (const auto& [kind, writes] : soon)
+      if (!test_.has_daemon() && writes.first > 2 * (usual + plain_.end))
+        raise_lease([waited = writes.first](Duration lease) { return lease < waited; });
+    const auto is_too_short = [&](Duration lease) {
+      if (lease + 10s <= usual) return true;
+      const std::set<std::uint64_t> more = writes_beyond(soon, point, lease);
+      return std::all_of(more.begin(), more.end(),
+                         [&](std::uint64_t kind) { return scheduled_writes(point.process).contains(kind); });
+    };
+    if (!is_too_short(horizon)) raise_lease(is_too_short);
+  }
+
+  const Subject& subject_;
+  const RunRecord& plain_;
+  Test test_;
+  RunSettings settings_;
+  MeasuredLease found_;
+  std::optional<WritesByKind> periodic_;
+  std::map<std::size_t, std::set<std::uint64_t>> scheduled_;  // by process
+};
 
 }  // namespace
 
-Duration lease_in(const Command& command) {
-  const std::string name = lower(command[0]);
-  const bool has_idle_time = command.size() > 4 && (name == "xclaim" || name == "xautoclaim" ||
-                                                    (name == "xpending" && lower(command[3]) == "idle"));
-  return has_idle_time ? as_lease(std::strtod(command[4].c_str(), nullptr) / 1000) : 0s;
+MeasuredLease measure_lease(const Subject& subject, const RunRecord& plain, const RunSettings& settings) {
+  if (subject.test.menu.empty() || subject.test.max_faults == 0) return {};
+  return LeaseMeter(subject, plain, settings).take();
 }
 
-Duration lease_in(const std::string& sql, Duration wall) {
-  Duration longest{0};
-  for (std::size_t at = 0; (at = sql.find('\'', at)) != std::string::npos;)
-    longest = std::max(longest, as_lease(seconds_in_literal(lower(sql.substr(++at, 40)), wall)));
-  return longest;
+Duration expiry_of_evidence(const Test& test, const RunRecord& plain) {
+  Duration first = never;
+  if (!test.has_daemon() || test.has_own_duration) return first;
+  for (const Step& step : plain.steps)
+    for (const Access& access : step.accesses)
+      if (step.process == test.processes.size()) first = std::min(first, access.deadline);
+  return first;
 }
 
-Duration lease_of(const Test& test, const RunRecord& plain) {
-  if (!plain.reads_timestamp || test.has_daemon()) return plain.lease;
-  std::map<std::size_t, std::size_t> sleeps;
-  std::map<std::pair<std::size_t, std::string>, std::size_t> sleeps_at_first;
-  for (const Visit& visit : plain.visits) {
-    const std::size_t process = visit.point.process;
-    if (visit.step == none)
-      ++sleeps[process];
-    else if (visit.point.side == Point::Side::before && plain.steps[visit.step].kind == Step::Kind::statement &&
-             postgres::is_listed(visit.point.step, "SELECT INSERT UPDATE WITH") &&
-             sleeps_at_first.try_emplace({process, visit.place + visit.point.step}, sleeps[process]).first->second <
-                 sleeps[process])
-      return plain.lease;
-  }
-  return lease_max;
+std::optional<Duration> failing_duration(const Subject& subject, const RunSettings& settings) try {
+  const auto passes = [&](Duration duration, bool skips = true) {
+    return duration <= subject.test.duration ||
+           !subject.run_for(duration, subject.test.plain_schedule(), settings, skips).failure;
+  };
+  if (!subject.test.has_daemon() || passes(horizon)) return std::nullopt;
+  const Duration duration = *std::partition_point(lease_lengths.begin(), lease_lengths.end() - 1, passes);
+  return passes(duration, false) ? std::nullopt : std::optional(duration);
+} catch (const RunError&) {  // from code that the test's own runs need not reach
+  return std::nullopt;
 }
 
 }  // namespace lockstep::application

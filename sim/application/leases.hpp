@@ -1,20 +1,31 @@
-// Leases that no key's TTL shows: the idle time after which a stream's entry is claimed, and a deadline in a table.
-// By default, faults and daemons outlast the longest that the plain run names. A wrong guess only makes them longer.
+// How long the system takes to recover from a crash. A deadline may be a TTL, a score, a column or a constant in the
+// code, so it is measured. A process is crashed after each kind of write, and there is a lease if
+//
+// - a process that keeps polling makes a write late that it does not make late without the crash, or
+// - a process that starts much later makes more writes than one that starts soon, unless it also does so when the
+//   crash comes after all work.
+//
+// By default, faults and daemons outlast the longest lease.
 #pragma once
 
-#include "sim/application/record.hpp"
+#include "sim/application/subject.hpp"
 
 namespace lockstep::application {
 
-/// A longer time is more often a retention period, and would make runs that poll too long.
-inline constexpr Duration lease_max = 15min;
+struct MeasuredLease {
+  Duration length{0};      ///< an upper bound; zero: there is none within `horizon`
+  std::size_t writes = 0;  ///< after which a crash was tried
+  std::size_t runs = 0;
+  bool is_complete = true;  ///< false: some run was cut short
+};
 
-// Zero: it names none.
-Duration lease_in(const Command& command);
-/// An interval, or the distance of a timestamp from `wall`.
-Duration lease_in(const std::string& sql, Duration wall);
-/// A process that reads a timestamp may compare it with any length itself. That counts as `lease_max`, unless processes
-/// poll the database.
-Duration lease_of(const Test& test, const RunRecord& plain);
+MeasuredLease measure_lease(const Subject& subject, const RunRecord& plain, const RunSettings& settings);
+
+/// A duration up to `horizon` with which the run without faults fails, as when a check counts the turns of a periodic
+/// job.
+std::optional<Duration> failing_duration(const Subject& subject, const RunSettings& settings);
+
+/// When the first key expires that the final check has read, in a test whose daemons would run on for a lease.
+Duration expiry_of_evidence(const Test& test, const RunRecord& plain);
 
 }  // namespace lockstep::application

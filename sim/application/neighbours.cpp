@@ -244,7 +244,29 @@ std::vector<Neighbour> with_further_fault(const Subject& subject, const RunRecor
                              label + (step == none ? order.signature : order.prefix[step])});
         }
       }
+  // Runs that wait for a lease are slow, so the likeliest faults go first.
+  if (subject.test.lease > 0ns)
+    std::stable_partition(found.begin(), found.end(), [&](const Neighbour& one) {
+      return subject.test.recorders.contains(one.schedule.faults.back().point.step);
+    });
   return found;
+}
+
+std::optional<Schedule> staggered_schedule(const Subject& subject, const RunRecord& plain,
+                                           const RunSettings& settings) {
+  Schedule staggered = plain.schedule, shifted = plain.schedule;
+  for (std::size_t i = 0; i < staggered.starts.size(); ++i) {
+    if (!subject.test.processes[i].start) staggered.starts[i] = static_cast<int>(i) * 1ms;
+    shifted.starts[i] += 1ms;
+  }
+  if (staggered == plain.schedule) return std::nullopt;
+  const auto content_of = [](const RunRecord& run) {
+    std::uint64_t sum = 0;
+    for (const Step& step : run.steps) sum += step.process < run.schedule.starts.size() ? step.content : 0;
+    return sum;
+  };
+  if (content_of(subject.replay(shifted, settings)) == content_of(plain)) return std::nullopt;
+  return staggered;
 }
 
 Schedule random_schedule(const Subject& subject, const RunRecord& plain, std::uint64_t number) {

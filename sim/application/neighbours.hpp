@@ -12,15 +12,20 @@ namespace lockstep::application {
 
 struct Neighbour {
   Schedule schedule;
-  std::uint64_t label = 0;  ///< of the kind of change and the source lines, so the turns of a loop share it
-  std::uint64_t goal = 0;   ///< a hash of the state that it is to reach; zero: not known
-  bool can_miss = false;    ///< a reversal has reached its goal only if the run shows it
+  std::uint64_t label = 0;    ///< of the kind of change and the source lines, so the turns of a loop share it
+  std::uint64_t goal = 0;     ///< a hash of the state that it is to reach; zero: not known
+  bool can_miss = false;      ///< a reversal has reached its goal only if the run shows it
+  bool is_staggered = false;  ///< it descends from staggered_schedule()
 };
 
 std::vector<Neighbour> retimed(const Subject& subject, const RunRecord& run, const PartialOrder& order);
 std::vector<Neighbour> with_further_fault(const Subject& subject, const RunRecord& run, const PartialOrder& order);
 /// Whether its last fault has its greatest length.
 bool has_longest_fault(const Subject& subject, const RunRecord& run);
+
+/// Processes that start together read the same millisecond, so ids from a clock hide a race. Here each starts a
+/// millisecond after the last. Nothing if no request depends on the clock, or the test fixes the starts.
+std::optional<Schedule> staggered_schedule(const Subject& subject, const RunRecord& plain, const RunSettings& settings);
 
 /// With another seed, and with starts, delays and faults anywhere in the plain run.
 Schedule random_schedule(const Subject& subject, const RunRecord& plain, std::uint64_t number);

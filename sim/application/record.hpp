@@ -54,6 +54,7 @@ struct Step {
   std::size_t transaction = none;  ///< of a statement or its continuation: the first step of that
   bool commits_at_once = false;    ///< an autocommit write, whose commit a delay would make a continuation
   std::string arguments{};         ///< of a command: `text` with its arguments uncut
+  std::uint64_t content = 0;       ///< a hash of all that a request says
 
   bool is_on_connection() const { return kind == Kind::command || kind == Kind::statement; }
   bool is_request() const { return is_on_connection() || kind == Kind::effect || kind == Kind::read; }
@@ -101,8 +102,8 @@ struct RunRecord {
   std::set<std::string> batches;                    ///< the places that send several statements as one step
   std::map<std::size_t, std::size_t> declined_tls;  ///< by process: its request for TLS, until it goes on without
   std::size_t rejected_statement = none;            ///< the first with a syntax error or an unknown name
-  Duration lease{0};                                ///< the longest that a process has named: leases.hpp
-  bool reads_timestamp = false;                     ///< a process, from PostgreSQL
+  bool has_skipped = false;                         ///< idle_time.hpp
+  std::set<std::string> hints;                      ///< of the adapter, for a failure's report
   std::uint64_t digest = 0;
   std::string difference;  ///< between a real Redis and the model
   Secrets secrets;         ///< those whose names the texts of the steps may lack

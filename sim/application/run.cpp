@@ -7,7 +7,7 @@
 #include <utility>
 
 #include "sim/application/connections.hpp"
-#include "sim/application/leases.hpp"
+#include "sim/application/idle_time.hpp"
 #include "sim/application/narration.hpp"
 #include "sim/application/recorders.hpp"
 #include "sim/child/protocol.hpp"
@@ -49,6 +49,7 @@ class Runner {
 
  private:
   using Side = Point::Side;
+  using Restarts = RunSettings::Restarts;
 
   /// What the inspected process leaves to the final check.
   struct Memory {
@@ -82,6 +83,7 @@ class Runner {
                                                 test_.duration_of_daemons(record_.schedule.fault_count() > 0) +
                                                 (run_.has_messages_in_flight() ? 1s : 0s)
                                           : never;
+      if (settings_.skips_from && limit != never) skip_idle_time(limit, *settings_.skips_from);
       if (now() > limit || !run_.simulator.step(TrueTime(limit))) {
         if (now() < limit) run_.simulator.run_until(TrueTime(limit));
         if (awaited != nullptr) report_stuck(*awaited);
@@ -89,6 +91,17 @@ class Runner {
       }
       record_.is_cut_short |= record_.steps.size() + timers_ > steps_max || settings_.should_stop();
     }
+  }
+
+  void skip_idle_time(Duration limit, Duration from) {
+    if (processes_.back().starts > 0 || (now() >= calm_from_ && now() < calm_from_ + from)) return;
+    if (const auto change = changes_.lower_bound(now()); change != changes_.end()) limit = std::min(limit, *change);
+    const Duration skip = idle_time_.skippable(record_, now(), limit, !run_.has_messages_in_flight());
+    if (skip == 0ns) return;
+    record_.has_skipped = true;
+    skipped_to_ = now() + skip;
+    for (ProcessState& process : processes_)
+      run_.at(skipped_to_ + static_cast<int>(process.number) * 10us, [this, &process] { go_on(process); });
   }
 
   void report_stuck(ProcessState& process) {
@@ -124,6 +137,7 @@ class Runner {
   void start_after(ProcessState& process, Duration wait) {
     process.is_due = true;
     calm_from_ = std::max(calm_from_, now() + wait);
+    changes_.insert(now() + wait);
     run_.at(now() + wait, [this, &process] { start(process); });
   }
 
@@ -134,7 +148,9 @@ class Runner {
     const std::size_t restarts = process.starts++;
     process.is_due = false;
     const bool has_memory = is_check(process) && memory_;
-    process.life = Life{.conversation = has_memory ? memory_->conversation : conversations_.add(name, restarts)};
+    // A new identity may cost a whole setup, which a restart that the test lacks is not worth.
+    const std::size_t identity = restarts > 0 && test_.processes[process.number].restarts ? restarts : 0;
+    process.life = Life{.conversation = has_memory ? memory_->conversation : conversations_.add(name, identity)};
     process.life->last_heard[0] = {record_.steps.size()};
     run_.note({.kind = Step::Kind::start,
                .process = process.number,
@@ -190,7 +206,7 @@ class Runner {
 
   /// Until it waits. After a pause it reads what has arrived before it looks at its timers.
   void go_on(ProcessState& process) {
-    while (process.life && !process.life->is_paused && !is_over()) {
+    while (process.life && !process.life->is_paused && !is_over() && now() >= skipped_to_) {
       Life& life = *process.life;
       if (!life.actions.pending.empty()) {
         act(process);
@@ -244,6 +260,7 @@ class Runner {
     const ProcessAction action = std::move(life.actions.pending.front());
     life.actions.pending.pop_front();
     const Json& fields = action.fields;
+    for (const std::string hint : fields.value("hints", Json::array())) record_.hints.insert(printable(hint));
     if (action.is_request()) {
       record_.steps[action.step].sent = now();
       record_.steps[action.step].sent_after = record_.order.size();
@@ -260,7 +277,9 @@ class Runner {
       record_.secrets.add_from_text(fields.value("details", ""));
     } else if (action.kind == "assertion") {
       record_.assertions.push_back({fields.at("at"), fields.at("values"), fields.at("reads")});
-    } else if (action.kind == "exit") {
+    } else if (action.kind == "hint") {
+      record_.hints.insert(printable(fields.value("text", "")));
+    } else if (action.kind == "exit" || (action.kind == "fail" && settings_.restarts != Restarts::as_declared)) {
       run_.note({.kind = Step::Kind::exit,
                  .process = process.number,
                  .text = "ends",
@@ -292,9 +311,9 @@ class Runner {
     action.step = record_.steps.size();
     Step step{.process = process.number, .place = action.fields.value("at", ""), .thread = thread};
     action.kind == "write" ? connections_.describe(process, action, step) : Recorders::describe(action, step);
-    if (!is_check(process))
-      record_.lease = std::max(
-          record_.lease, action.commands.empty() ? lease_in(step.sql, run_.wall()) : lease_in(action.commands[0]));
+    step.content = random::hash_of_parts({step.sql, action.fields.value("value", "")});
+    for (const Command& command : action.commands)
+      for (const std::string& word : command) step.content = random::mix(step.content) + random::hash(word);
     step.nth = ++process.counts[step.name];
     auto& last_heard = process.life->last_heard;
     // A new thread may know all that the others do.
@@ -316,7 +335,7 @@ class Runner {
       connections_.postgres().save(initial);
       return initial;
     };
-    if (const std::optional<Json> result = settings_.explore(action, save))
+    if (const std::optional<Json> result = settings_.explore(action, record_, save))
       process.life->inbox.push_back({R"("event":"explored","result":)" + compact_text(*result)});
     else
       record_.is_cut_short = true;
@@ -344,6 +363,7 @@ class Runner {
     record_.strikes.push_back(record_.visits.size() - 1);
     if (fault.kind == Fault::Kind::delay) return;
     calm_from_ = std::max(calm_from_, now() + fault.length);
+    changes_.insert(now() + fault.length);
     Step& step = run_.note({.kind = Step::Kind::fault,
                             .process = process.number,
                             .name = std::string(name_of(fault.kind)),
@@ -351,7 +371,9 @@ class Runner {
                             .causes = run_.last_step_of(process.number)});
     if (fault.kind == Fault::Kind::crash) {
       end_life(process);
-      if (test_.processes[process.number].restarts) start_after(process, fault.length);
+      if (test_.processes[process.number].restarts || settings_.restarts != Restarts::as_declared)
+        start_after(process, fault.length);
+      if (settings_.restarts == Restarts::all) run_.at(now() + fault.length, [this] { restart_ended(); });
     } else if (fault.kind == Fault::Kind::pause) {
       process.life->is_paused = true;
       run_.at(now() + fault.length, [this, &process] { resume(process); });
@@ -359,6 +381,11 @@ class Runner {
       step.accesses = connections_.redis().lose_data();
       connections_.reset_all_to(connections_.redis());
     }
+  }
+
+  void restart_ended() {
+    for (std::size_t i = 0; i < test_.processes.size(); ++i)
+      if (!processes_[i].life && !processes_[i].is_due) start_after(processes_[i], static_cast<int>(i + 1) * 10us);
   }
 
   void resume(ProcessState& process) {
@@ -390,6 +417,9 @@ class Runner {
   std::size_t timers_ = 0;
   Duration calm_from_{0};  // all have started, and no fault lasts
   Duration last_exit_{0};
+  IdleTime idle_time_;
+  Duration skipped_to_{0};
+  std::set<Duration> changes_;  // the starts and the ends of faults, which no skip passes
 };
 
 }  // namespace

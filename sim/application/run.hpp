@@ -14,8 +14,15 @@ struct RunSettings {
   std::size_t inspected = none;
   /// Changes what may differ between two final checks anyway: their random numbers, and the server's statistics.
   bool varies_check = false;
+  /// Idle time is skipped (idle_time.hpp) from so long after the last start or fault on, and while a fault lasts.
+  std::optional<Duration> skips_from{};
+  /// To measure a lease: after a crash its process restarts whatever the test says, or so do all that have ended. A
+  /// failure then ends only its own process.
+  enum class Restarts : std::uint8_t { as_declared, crashed, all } restarts = Restarts::as_declared;
   /// If given, the only process is the setup. Gives the result of its `explore`, or nothing to end the run there.
-  std::function<std::optional<Json>(const Json& action, const std::function<InitialData()>& save)> explore{};
+  std::function<std::optional<Json>(const Json& action, const RunRecord& so_far,
+                                    const std::function<InitialData()>& save)>
+      explore{};
   postgres::Installation* postgres = nullptr;  ///< with `explore`
 };
 

@@ -15,6 +15,8 @@ namespace lockstep::application {
 inline constexpr Duration latency = 250us;
 /// The requests of one process may be late by so much in total, without a fault.
 inline constexpr Duration jitter = 50ms;
+/// How far Lockstep looks for a recovery.
+inline constexpr Duration horizon = 6h;
 inline constexpr Duration never = Duration::max();
 
 /// A place in a process, such as "after its 2nd GET". It names no line, so it survives an edit of the source.

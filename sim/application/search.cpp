@@ -10,6 +10,7 @@
 namespace lockstep::application {
 namespace {
 
+constexpr std::size_t turn_size = 8, first_races = 64;
 constexpr std::size_t batch_size = 32, queue_max = 100'000, random_runs = 64, samples_max = 8;
 /// The user's own assertion says more than a broken obligation, so the search goes on for so many runs.
 constexpr std::uint64_t runs_after_breach = 300;
@@ -48,17 +49,24 @@ class Search {
         use.is_claimed |= access.claims;
         if (access.deadline != never) use.ttl = std::max(use.ttl, access.deadline - step.at);
       }
-    take(Coverage::races, {plain, partial_order_of(subject_.test, plain)});
+    starts_[0] = plain.schedule.starts;
+    take(Coverage::reordered, {plain, partial_order_of(subject_.test, plain)});
+    if (const auto staggered = is_over() ? std::nullopt : staggered_schedule(subject_, plain, {.should_stop = [this] {
+                                                                               return settings_.should_stop(false);
+                                                                             }})) {
+      starts_[1] = staggered->starts;
+      enqueue(Coverage::reordered, {.schedule = *staggered, .is_staggered = true});
+    }
     for (std::uint64_t i = 0; i < random_runs; ++i) enqueue(Coverage::random, {random_schedule(subject_, plain, i)});
-    // A failure that needs no fault should be found as such.
-    while (!queues_[Coverage::races].empty() && coverage_.all_runs() < 2 * batch_size && !is_over())
-      run_some(Coverage::races);
+    while (!has_all_single_changes() && !is_over()) run_single_changes();
     while (queued() > 0 && !is_over())
-      for (const Tier tier : {Coverage::races, Coverage::single, Coverage::retimed, Coverage::single, Coverage::several,
-                              Coverage::single, Coverage::retimed, Coverage::random})
-        if (!is_over() && (tier <= Coverage::single || queues_[Coverage::single].empty())) run_some(tier);
+      for (const Tier tier :
+           {Coverage::races, Coverage::retimed, Coverage::several, Coverage::retimed, Coverage::random})
+        if (!is_over()) run_some(tier, batch_size);
+    if (failed_ && failed_->schedule.fault_count() > 0) look_for_failure_without_fault();
     auto& is_complete = coverage_.is_complete;
     for (std::size_t tier = 0; tier < Coverage::tiers; ++tier) is_complete[tier] &= queues_[tier].empty();
+    is_complete[Coverage::races] &= is_complete[Coverage::reordered];
     is_complete[Coverage::retimed] &= is_complete[Coverage::races] && is_complete[Coverage::single];
     is_complete[Coverage::several] &= is_complete[Coverage::retimed];
     return std::move(failed_);
@@ -69,7 +77,7 @@ class Search {
   struct Done {
     RunRecord run;
     PartialOrder order{};
-    bool is_stopped = false;
+    bool is_stopped = false, is_staggered = false;
   };
 
   std::size_t queued() const {
@@ -81,23 +89,60 @@ class Search {
     if (failed_ &&
         (failed_->failure->kind != Failure::Kind::obligation || coverage_.all_runs() > failed_at_ + runs_after_breach))
       return true;
-    return coverage_.all_runs() >= subject_.test.max_runs || settings_.should_stop(queues_[Coverage::single].empty());
+    return coverage_.all_runs() >= subject_.test.max_runs || settings_.should_stop(has_all_single_changes());
+  }
+
+  bool has_all_single_changes() const {
+    return queues_[Coverage::single].empty() && queues_[Coverage::reordered].empty();
+  }
+  std::uint64_t runs_without_fault() const {
+    return coverage_.runs[Coverage::reordered] + coverage_.runs[Coverage::races];
+  }
+
+  /// Only the faults are needed for a verdict, so they get what `max_runs` leaves for them, and later the greater
+  /// share.
+  void run_single_changes() {
+    const std::uint64_t left = subject_.test.max_runs - coverage_.all_runs(), faults = queues_[Coverage::single].size();
+    const std::uint64_t reorderings = faults == 0 ? batch_size : turn_size;
+    run_some(Coverage::reordered, left < faults ? reorderings : std::min(reorderings, left - faults));
+    if (!is_over())
+      run_some(Coverage::single,
+               runs_without_fault() < first_races && !queues_[Coverage::reordered].empty() ? turn_size : batch_size);
+  }
+
+  /// A failure that needs no fault should be found as such.
+  void look_for_failure_without_fault() {
+    std::optional<RunRecord> with_fault = std::exchange(failed_, std::nullopt);
+    for (const Tier tier : {Coverage::reordered, Coverage::races})
+      while (!queues_[tier].empty() && runs_without_fault() < first_races && !is_over() && !settings_.should_stop(true))
+        run_some(tier, turn_size);
+    if (!failed_ || !failed_->failure || failed_->failure->kind == Failure::Kind::obligation)
+      failed_ = std::move(with_fault);
+  }
+
+  bool is_single_reordering(const Neighbour& next) const {
+    const std::vector<Duration>&usual = starts_[next.is_staggered ? 1 : 0], &starts = next.schedule.starts;
+    std::map<Duration, std::size_t> moved_by;
+    std::size_t together = 0;
+    for (std::size_t i = 0; i < starts.size(); ++i) together = std::max(together, ++moved_by[starts[i] - usual[i]]);
+    return next.schedule.faults.size() + starts.size() - together <= 1;
   }
 
   void enqueue(Tier tier, Neighbour neighbour) {
     if (reached_.contains(neighbour.goal) || !planned_.insert(hash_of(neighbour.schedule)).second) return;
     auto& queue = queues_[tier];
     const std::size_t delays = neighbour.schedule.faults.size() - neighbour.schedule.fault_count();
-    const std::size_t rank = uses_[neighbour.label]++ + (tier == Coverage::races ? 0 : delays);
+    const std::size_t rank =
+        uses_[neighbour.label]++ + (tier == Coverage::races || tier == Coverage::reordered ? 0 : delays);
     queue.emplace(rank, std::move(neighbour));
     if (queue.size() <= queue_max) return;
     queue.erase(std::prev(queue.end()));
     coverage_.is_complete[tier] = false;
   }
 
-  void run_some(Tier tier) {
-    const bool has_all_single_faults = queues_[Coverage::single].empty();
-    const std::size_t size = std::min<std::uint64_t>(batch_size, subject_.test.max_runs - coverage_.all_runs());
+  void run_some(Tier tier, std::uint64_t most) {
+    const bool is_deeper = has_all_single_changes();
+    const std::size_t size = std::min<std::uint64_t>(most, subject_.test.max_runs - coverage_.all_runs());
     std::vector<Neighbour> batch;
     std::set<std::uint64_t> goals;
     auto& queue = queues_[tier];
@@ -114,10 +159,11 @@ class Search {
     run_batch<Done>(
         batch.size(), settings_.jobs,
         [&](std::size_t i) {
-          const auto should_stop = [&] { return first_failure < i || settings_.should_stop(has_all_single_faults); };
+          const auto should_stop = [&] { return first_failure < i || settings_.should_stop(is_deeper); };
           if (should_stop()) return Done{.is_stopped = true};
           Done done{subject_.run(batch[i].schedule, {.should_stop = should_stop})};
           done.is_stopped = done.run.is_cut_short && should_stop();
+          done.is_staggered = batch[i].is_staggered;
           done.order = partial_order_of(subject_.test, done.run);
           if (done.run.failure && done.run.failure->kind != Failure::Kind::obligation && subject_.admits(done.run))
             first_failure = std::min(first_failure.load(), i);
@@ -148,16 +194,22 @@ class Search {
       failed_at_ = coverage_.all_runs();
     }
     if (tier == Coverage::random) return;
-    for (const Race& race : done.order.races) reached_.insert(race.order);
-    if (!signatures_.insert(done.order.signature + (has_longest_fault(subject_, run) ? 1 : 0)).second) return;
+    // The same order is another state where the clocks read differently.
+    const std::uint64_t salt = done.is_staggered ? 2 : 0;
+    for (const Race& race : done.order.races) reached_.insert(race.order + salt);
+    if (!signatures_.insert(done.order.signature + salt + (has_longest_fault(subject_, run) ? 1 : 0)).second) return;
     const std::size_t faults = run.schedule.fault_count();
     const Tier own = faults == 0 ? Coverage::races : faults == 1 ? Coverage::retimed : Coverage::several;
-    coverage_.orders += faults == 0 ? 1 : 0;
+    coverage_.orders += faults == 0 && !done.is_staggered ? 1 : 0;
     coverage_.is_complete[own] &= done.order.is_whole;
     for (Neighbour& next : retimed(subject_, run, done.order)) {
       if (next.can_miss && (own == Coverage::races || subject_.test.processes.size() > 2)) next.goal = 0;
-      enqueue(own, std::move(next));
+      next.is_staggered = done.is_staggered;
+      // What deeper runs find is deeper too, so that the single reorderings come to an end.
+      const bool is_single = tier == Coverage::reordered && is_single_reordering(next);
+      enqueue(is_single ? Coverage::reordered : own, std::move(next));
     }
+    if (done.is_staggered) return;
     for (Neighbour& next : with_further_fault(subject_, run, done.order)) {
       const std::uint64_t goal = std::exchange(next.goal, 0);
       if (reached_.insert(goal).second || is_plain)
@@ -181,8 +233,9 @@ class Search {
     for (const std::size_t index : run.order) {
       const Step& step = run.steps[index];
       if (step.at > run.end) break;
-      coverage_.has_write |= step.is_request() && std::any_of(step.accesses.begin(), step.accesses.end(),
-                                                              std::mem_fn(&Access::changes_value));
+      coverage_.has_write |=
+          step.process < run.schedule.starts.size() &&
+          std::any_of(step.accesses.begin(), step.accesses.end(), std::mem_fn(&Access::changes_value));
       if (step.kind == Step::Kind::effect) counters.insert(&coverage_.effects[step.name]);
       for (const Access& access : step.accesses)
         if (const auto key = coverage_.keys.find(access.key); key != coverage_.keys.end()) {
@@ -202,6 +255,7 @@ class Search {
   std::set<std::uint64_t> planned_, reached_, signatures_, replies_;
   std::optional<RunRecord> failed_;
   std::uint64_t failed_at_ = 0;
+  std::array<std::vector<Duration>, 2> starts_;  // of the plain and the staggered schedule
 };
 
 }  // namespace

@@ -1,15 +1,17 @@
 // The search of an application test. Each run with a new partial order (races.hpp) adds its neighbours (neighbours.hpp)
 // to a queue, until none is left. A change at lines where it has been tried least goes first, so a loop cannot use up
-// the budget. The runs and their order are the same for any number of threads.
+// the budget. Single reorderings and single faults take turns, before anything deeper. The runs and their order are the
+// same for any number of threads.
 #pragma once
 
-#include "sim/application/subject.hpp"
+#include "sim/application/leases.hpp"
 
 namespace lockstep::application {
 
 struct Coverage {
-  /// Single faults strike the plain run. Retimed ones are all other runs with one fault.
-  enum Tier : std::uint8_t { races, single, retimed, several, random, tiers };
+  /// A single reordering is one delay or late start, and races are all other runs without a fault. Single faults strike
+  /// the plain run, and retimed ones are all other runs with one fault.
+  enum Tier : std::uint8_t { reordered, single, races, retimed, several, random, tiers };
   struct KeyUse {
     Duration ttl{0};
     std::uint64_t contended = 0, expired = 0;  ///< runs
@@ -27,6 +29,8 @@ struct Coverage {
   std::map<std::string, std::uint64_t> effects;  ///< the runs that called each recorder
   /// The first few runs after the plain one in which a line got a new kind of reply, and so may take a new branch.
   std::vector<Schedule> samples;
+  MeasuredLease lease;
+  std::optional<Duration> failing_duration;  ///< leases.hpp
 
   std::uint64_t all_runs() const;
   bool is_all_complete() const;
@@ -35,7 +39,7 @@ struct Coverage {
 struct SearchSettings {
   std::size_t jobs = 1;
   /// Called on any thread.
-  std::function<bool(bool has_all_single_faults)> should_stop;
+  std::function<bool(bool has_all_single_changes)> should_stop;
   std::function<void(std::uint64_t runs, std::size_t queued)> progress;
 };
 

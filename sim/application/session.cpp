@@ -1,7 +1,6 @@
 #include "sim/application/session.hpp"
 
 #include <algorithm>
-#include <atomic>
 #include <boost/algorithm/string/replace.hpp>
 #include <filesystem>
 #include <ostream>
@@ -12,6 +11,7 @@
 #include "sim/application/narration.hpp"
 #include "sim/application/report.hpp"
 #include "sim/application/saved_failure.hpp"
+#include "sim/application/setup.hpp"
 #include "sim/kernel/lock_error.hpp"
 #include "sim/kernel/phrases.hpp"
 #include "sim/report/progress.hpp"
@@ -23,38 +23,25 @@ namespace {
 using Cache = Conversations::Cache;
 constexpr Duration usual_budget = 30s, longest_usual_budget = 5min;
 
-/// A replay may stand in a debugger.
-std::chrono::seconds patience_of(const Session& session) { return session.replay.empty() ? 60s : 24h; }
-
-void run_setup(Adapter& adapter, const Session& session, decltype(RunSettings::explore) explore) {
-  Test setup;
-  setup.processes = {{.name = "setup"}};
-  setup.timeout = 24h;
-  const RunRecord run = run_test(setup, setup.plain_schedule(), adapter,
-                                 {.cache = Cache::unused,
-                                  .should_stop = session.is_interrupted,
-                                  .explore = std::move(explore),
-                                  .postgres = session.postgres});
-  if (run.failure)
-    throw RunError(
-        fmt::format("the test's setup {}\n{}",
-                    run.failure->kind == Failure::Kind::stuck ? "does not end" : "failed: " + run.failure->message,
-                    run.failure->traceback));
-  if (run.is_cut_short && run.steps.size() > steps_max)
-    throw RunError(fmt::format("the test's setup has over {} commands", steps_max));
+/// For a warning, which needs one: the last that a step has, and so usually the final check's.
+std::string place_of_test(const RunRecord& plain) {
+  const auto last =
+      std::find_if(plain.steps.rbegin(), plain.steps.rend(), [](const Step& step) { return !step.place.empty(); });
+  return last == plain.steps.rend() ? "explore:0" : last->place;
 }
 
 /// One call of `explore`.
 class Exploration {
  public:
-  Exploration(const Session& session, const Json& action, const InitialData& initial, const std::vector<Json>& earlier)
+  Exploration(const Session& session, const Json& action, const InitialData& initial, const FirstSetup& setup)
       : session_(session),
-        earlier_(earlier),
+        setups_(session, setup, action.value("identity_at", "")),
+        setup_seconds_(setup.seconds),
         test_(read_test(action)),
-        adapter_{session.command, patience_of(session)} {
+        adapter_{session.command, patience_after(setup, session)} {
     test_.initial = initial;
     if (action.value("draws_identity", false))
-      adapter_.forks = [this](const std::string& identity) { return forks_as(identity); };
+      adapter_.forks = [this](const std::string& identity) { return setups_.forks_as(identity); };
     else if (action.contains("forks"))
       adapter_.forks = [path = action["forks"].get<std::string>()](const std::string&) { return path; };
   }
@@ -62,25 +49,6 @@ class Exploration {
   Json result() { return session_.replay.empty() ? explore() : replay(); }
 
  private:
-  /// Repeats the setup up to this call.
-  std::string forks_as(const std::string& identity) {
-    std::unique_lock guard(mutex_);
-    OwnSetup& own = own_setups_[identity];
-    guard.unlock();
-    const std::lock_guard starting(own.mutex);
-    if (!own.path.empty()) return own.path;
-    own.adapter.command = fmt::format("export LOCKSTEP_IMPORT_AS={}; {}", shell_word(identity), session_.command);
-    std::size_t calls = 0;
-    const Stopwatch stopwatch;
-    run_setup(own.adapter, session_, [&](const Json& action, const auto&) -> std::optional<Json> {
-      if (calls < earlier_.size()) return earlier_[calls++];
-      own.path = action.at("forks");
-      return std::nullopt;
-    });
-    seconds_in_setups_ += stopwatch.seconds();
-    return own.path;
-  }
-
   /// To wait for a lock's expiry is not to be stuck.
   void set_locks(const SeenLocks& locks) {
     subject_.locks = locks;
@@ -89,12 +57,12 @@ class Exploration {
       if (!test_.has_own_timeout) test_.timeout = std::max(test_.timeout, 2 * entry.second.time_to_expiry());
   }
 
-  Duration budget(bool has_all_single_faults) const {
-    return test_.budget.value_or(has_all_single_faults ? usual_budget : longest_usual_budget);
+  Duration budget(bool has_all_single_changes) const {
+    return test_.budget.value_or(has_all_single_changes ? usual_budget : longest_usual_budget);
   }
   bool is_spent(Duration budget) const {
     return session_.is_interrupted() ||
-           stopwatch_.seconds() - seconds_in_setups_ > std::chrono::duration<double>(budget).count();
+           stopwatch_.seconds() - setups_.seconds() - lease_seconds_ > std::chrono::duration<double>(budget).count();
   }
   RunSettings within_budget(Cache cache) const {
     return {.cache = cache, .should_stop = [this] { return is_spent(budget(false)); }};
@@ -115,9 +83,9 @@ class Exploration {
     const SavedFailure saved = read_saved_failure(session_.replay, test_);
     if (!saved.misfit.empty()) throw RunError(session_.replay + ": " + saved.misfit);
     test_.lease = saved.lease;
-    set_locks(saved.lacks_keys ? locks_in(test_, subject_.run(test_.plain_schedule(), unlimited(Cache::unused)))
+    set_locks(saved.lacks_keys ? locks_in(test_, subject_.replay(test_.plain_schedule(), unlimited(Cache::unused)))
                                : saved.locks);
-    const RunRecord run = subject_.run(saved.schedule, unlimited(Cache::unused));
+    const RunRecord run = subject_.replay(saved.schedule, unlimited(Cache::unused));
     coverage_.runs[Coverage::single] = 1;
     coverage_.digest = run.digest;
     if (run.failure) return failed(run, "");
@@ -139,15 +107,42 @@ class Exploration {
     return run;
   }
 
+  /// Finds out what much more time would change. This has a budget of its own.
+  void look_ahead(const RunRecord& plain) {
+    const Stopwatch stopwatch;
+    const double in_setups = setups_.seconds();
+    coverage_.lease = measure_lease(subject_, plain, within_budget(Cache::used));
+    test_.lease = coverage_.lease.length;
+    if (test_.max_runs > 1 && (!test_.has_own_duration || test_.lease > 0ns))
+      coverage_.failing_duration = failing_duration(subject_, within_budget(Cache::used));
+    // A pause and the recovery after it would last so long that time alone decides the test.
+    if (std::min(coverage_.failing_duration.value_or(never), expiry_of_evidence(test_, plain)) <= 3 * test_.lease)
+      test_.lease = 0ns;
+    set_locks(subject_.locks);
+    lease_seconds_ = stopwatch.seconds() - (setups_.seconds() - in_setups);
+  }
+
+  /// Of a slow search.
+  std::string time_text() const {
+    const double in_runs = stopwatch_.seconds() - setups_.seconds() - lease_seconds_;
+    if (setup_seconds_ + stopwatch_.seconds() < 20) return "";
+    return fmt::format("{:.0f} s for the setup{}, {:.0f} s to look ahead, and {:.0f} s for the runs ({:.2g} s each).{}",
+                       setup_seconds_, setups_.cost_text(), lease_seconds_, in_runs,
+                       in_runs / static_cast<double>(std::max<std::uint64_t>(coverage_.all_runs(), 1)),
+                       in_runs > 0.2 * static_cast<double>(coverage_.all_runs())
+                           ? " Each run repeats what the processes import and prepare, so do that before explore."
+                           : "");
+  }
+
   Json explore() {
     const Schedule schedule = test_.plain_schedule();
-    RunRecord plain = subject_.run(schedule, within_budget(Cache::compared));
-    test_.lease = lease_of(test_, plain);
+    RunRecord plain = subject_.replay(schedule, within_budget(Cache::compared));
     set_locks(locks_in(test_, plain));
-    if (!plain.is_cut_short) plain = subject_.run(schedule, within_budget(Cache::compared));
+    if (!plain.is_cut_short) plain = subject_.replay(schedule, within_budget(Cache::compared));
     if (plain.failure && plain.failure->kind != Failure::Kind::obligation) return failed(plain, "");
     require_substance(plain);
     inspection_.inspect(schedule);
+    look_ahead(plain);
     if (std::optional<RunRecord> again = saved_failure())
       return failed(shrink(subject_, std::move(*again), within_budget(Cache::used)),
                     "This is the saved failure, which is tried first.\n");
@@ -156,7 +151,7 @@ class Exploration {
     progress.end_after(std::chrono::duration<double>(budget(true)).count());
     std::optional<RunRecord> found =
         search(subject_, plain,
-               {session_.jobs, [this](bool has_all_single_faults) { return is_spent(budget(has_all_single_faults)); },
+               {session_.jobs, [this](bool has_all_single_changes) { return is_spent(budget(has_all_single_changes)); },
                 [&progress](std::uint64_t runs, std::size_t queued) { progress.show(runs, runs + queued, ""); }},
                coverage_);
     if (found) return failed(shrink(subject_, std::move(*found), within_budget(Cache::used)), "");
@@ -168,7 +163,7 @@ class Exploration {
     }
     const std::string limit =
         coverage_.all_runs() >= test_.max_runs ? test_.option_name("max_runs")
-        : is_spent(budget(has_verdict))
+        : is_spent(budget(has_verdict && coverage_.is_complete[Coverage::reordered]))
             ? (test_.budget ? "the budget of " + length_text(*test_.budget) : "the default budget")
             : "the limit on a run's steps";
     const std::string runs = counted(coverage_.all_runs(), "run");
@@ -178,7 +173,10 @@ class Exploration {
         : coverage_.is_all_complete() ? fmt::format("No failure in {}, which are all that were planned.", runs)
                                       : fmt::format("No failure in {}, but {} ended the search.", runs, limit);
     Json result = verdict(has_verdict ? "passed" : "error",
-                          answer + coverage_report(subject_, plain, coverage_, inspection_.unseen()));
+                          answer + coverage_report(subject_, plain, coverage_, inspection_.unseen(), time_text()));
+    if (has_verdict)
+      for (const std::string& doubt : doubts_about_pass(test_, coverage_, limit))
+        result["warnings"].push_back({{"at", place_of_test(plain)}, {"message", doubt}});
     if (plain.rejected_statement != none)
       if (const Step& step = plain.steps[plain.rejected_statement]; !step.place.empty())
         result["warnings"].push_back(
@@ -235,7 +233,7 @@ class Exploration {
   /// Why the failure does not repeat with new processes, from what `file` holds; empty if it does.
   std::string replay_problem(const RunRecord& run, const std::optional<std::string>& file) try {
     const SavedFailure saved = file ? read_saved_failure(*file, test_) : SavedFailure{run.schedule, subject_.locks, ""};
-    const RunRecord again = Subject{test_, adapter_, saved.lacks_keys ? subject_.locks : saved.locks}.run(
+    const RunRecord again = Subject{test_, adapter_, saved.lacks_keys ? subject_.locks : saved.locks}.replay(
         saved.schedule, unlimited(Cache::compared));
     if (!again.failure) return "It does not fail.";
     return again.failure->is_like(*run.failure) ? "" : "It fails in another way: " + headline_of(test_, again);
@@ -246,22 +244,25 @@ class Exploration {
   /// The final check may miss only what a daemon was still going to do, and a fault may only have prolonged the run.
   std::string duration_caveat(const RunRecord& run) try {
     if (!test_.has_daemon()) return "";
-    Test longer = test_;
+    const RunSettings settings = within_budget(Cache::used);
     const Duration duration = test_.duration_of_daemons(run.schedule.fault_count() > 0);
-    longer.has_own_duration = true;
     if (run.failure->process != test_.processes.size()) {
       if (run.end <= test_.duration || run.schedule.fault_count() == 0) return "";
-      longer.duration = std::chrono::ceil<std::chrono::seconds>(run.end + test_.duration);
-      const RunRecord calm = run_test(longer, test_.plain_schedule(), adapter_, within_budget(Cache::used));
+      const Duration longer = std::chrono::ceil<std::chrono::seconds>(run.end + test_.duration);
+      const RunRecord calm = subject_.run_for(longer, test_.plain_schedule(), settings, false);
       if (!calm.failure || !calm.failure->is_like(*run.failure)) return "";
-      return fmt::format("With a duration of {}, that line also fails without any fault.\n",
-                         length_text(longer.duration));
+      return fmt::format("With a duration of {}, that line also fails without any fault.\n", length_text(longer));
     }
-    longer.duration = duration + std::max<Duration>(subject_.longest(Fault::Kind::crash), 1min);
-    const RunRecord again = run_test(longer, run.schedule, adapter_, within_budget(Cache::used));
-    if (again.failure || again.is_cut_short) return "";
-    return fmt::format("Daemons were stopped after the duration of {}. With a duration of {}, this schedule passes.\n",
-                       length_text(duration), length_text(longer.duration));
+    const auto passes = [&](Duration longer, bool skips) {
+      const RunRecord again = subject_.run_for(longer, run.schedule, settings, skips);
+      return !again.failure && !again.is_cut_short;
+    };
+    for (const Duration more : {Duration(1min), Duration(5min), Duration(30min), horizon})
+      if (passes(duration + more, true) && passes(duration + more, false))
+        return fmt::format(
+            "Daemons were stopped after the duration of {}. With a duration of {}, this schedule passes.\n",
+            length_text(duration), length_text(duration + more));
+    return "";
   } catch (const RunError&) {
     return "";
   }
@@ -291,7 +292,9 @@ class Exploration {
       return boost::replace_all_copy(text, "{}", shell_word(saved));
     };
     const Cause cause = session_.replay.empty() ? cause_of(subject_, run, within_budget(Cache::used)) : Cause();
-    std::string report = failure_report(test_, run, session_.replay.empty() ? duration_caveat(run) : "", cause) + note;
+    std::string caveat = session_.replay.empty() ? duration_caveat(run) : "";
+    for (const std::string& hint : run.hints) caveat += hint + '\n';
+    std::string report = failure_report(test_, run, caveat, cause) + note;
     report += unsaved ? "Not saved: " + *unsaved + '\n'
                       : fmt::format("Timeline  {}\nReplay    {}\n", timeline, command(test_.replay_command));
     Json result = verdict("failed", "");
@@ -308,7 +311,7 @@ class Exploration {
 
   std::string confirm(const RunRecord& simulated, Json& result) const try {
     const std::unique_ptr<RealRedis> server = session_.start_redis();
-    const RunRecord real = subject_.run(
+    const RunRecord real = subject_.replay(
         simulated.schedule, {.cache = Cache::unused, .should_stop = session_.is_interrupted, .real = server.get()});
     // Obligations are judged on the model's keys, which stand for the real ones only if all replies agree.
     const bool is_same = real.failure && real.failure->is_like(*simulated.failure) &&
@@ -321,23 +324,15 @@ class Exploration {
     return fmt::format("Not confirmed: {}\n", error.what());
   }
 
-  struct OwnSetup {
-    std::mutex mutex;
-    Adapter adapter;
-    std::string path;
-  };
-
   const Session& session_;
-  const std::vector<Json>& earlier_;
+  RepeatedSetups setups_;
+  double setup_seconds_, lease_seconds_ = 0;  // the budget is for the search
   Stopwatch stopwatch_;
-  std::atomic<double> seconds_in_setups_ = 0;  // the budget is for the search
   Test test_;
   Adapter adapter_;
   Subject subject_{test_, adapter_};
   Inspection inspection_{subject_, unlimited(Cache::used)};
   Coverage coverage_;
-  std::mutex mutex_;
-  std::map<std::string, OwnSetup> own_setups_;
 };
 
 }  // namespace
@@ -358,11 +353,16 @@ std::vector<Json> run_session(const Session& session) {
                 {"digest", ""},
                 {"warnings", Json::array()}});
   };
-  Adapter adapter{session.command, patience_of(session)};
+  Adapter adapter{session.command};
+  const Stopwatch stopwatch;
+  double in_searches = 0;
   try {
-    run_setup(adapter, session, [&](const Json& action, const auto& save) {
+    run_setup(adapter, session, [&](const Json& action, const RunRecord& so_far, const auto& save) {
       try {
-        return add(Exploration(session, action, save(), results).result());
+        const FirstSetup setup{so_far, results, stopwatch.seconds() - in_searches};
+        Json result = Exploration(session, action, save(), setup).result();
+        in_searches = stopwatch.seconds() - setup.seconds;
+        return add(std::move(result));
       } catch (const RunError& error) {
         return add_error(error);
       }

@@ -43,7 +43,7 @@ class Shrinker {
  private:
   bool fails(const Schedule& schedule) {
     if (!subject_.admits(schedule) || settings_.should_stop()) return false;
-    RunRecord run = subject_.run(subject_.from_zero(schedule), settings_);
+    RunRecord run = subject_.try_out(subject_.from_zero(schedule), settings_);
     if (!run.failure || !run.failure->is_like(*best_.failure) || !subject_.admits(run)) return false;
     best_ = std::move(run);
     return true;
@@ -52,7 +52,7 @@ class Shrinker {
   void attempt(const std::function<void(Schedule&)>& edit) {
     Schedule schedule = best_.schedule;
     edit(schedule);
-    fails(schedule);
+    if (schedule != best_.schedule) fails(schedule);
   }
 
   /// A pause that is no longer than jitter is a race.
@@ -94,7 +94,17 @@ class Shrinker {
 }  // namespace
 
 RunRecord shrink(const Subject& subject, RunRecord failed, const RunSettings& settings) {
-  return Shrinker(subject, std::move(failed), settings).take();
+  RunRecord best = Shrinker(subject, failed, settings).take();
+  if (!best.has_skipped) return best;
+  // After a skip a lease is noticed at once, so the shortest fault may be too short without one.
+  for (int tries = 0; tries < 2 && best.schedule != failed.schedule; ++tries) {
+    RunRecord exact = subject.replay(best.schedule, settings);
+    if (exact.failure && failed.failure && exact.failure->is_like(*failed.failure) && subject.admits(exact))
+      return exact;
+    for (Fault& fault : best.schedule.faults)
+      if (fault.length > 10s) fault.length = std::min(2 * fault.length, subject.lengths_of(fault).second);
+  }
+  return failed;
 }
 
 }  // namespace lockstep::application

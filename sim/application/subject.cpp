@@ -2,12 +2,59 @@
 
 #include <algorithm>
 
+#include "sim/kernel/lock_error.hpp"
+
 namespace lockstep::application {
 
-RunRecord Subject::run(const Schedule& schedule, const RunSettings& settings) const {
+RunRecord Subject::replay(const Schedule& schedule, const RunSettings& settings) const {
   RunRecord record = run_test(test, schedule, adapter, settings);
   if (!record.failure && !record.is_cut_short) record.failure = broken_obligation(test, locks, record);
   return record;
+}
+
+RunSettings Subject::skipping(const Schedule& schedule, RunSettings settings) const {
+  if (test.lease >= 1min && schedule.fault_count() > 0)
+    settings.skips_from = test.has_own_duration ? test.duration : 0ns;
+  return settings;
+}
+
+RunRecord Subject::try_out(const Schedule& schedule, const RunSettings& settings) const {
+  RunRecord record = replay(schedule, skipping(schedule, settings));
+  if (!test.has_own_duration && record.schedule.fault_count() > 0 && recovers(record, settings))
+    record.failure = broken_obligation(test, locks, record);
+  record.is_cut_short |= record.failure && test.has_daemon() && settings.should_stop();
+  if (record.is_cut_short) record.failure.reset();
+  return record;
+}
+
+RunRecord Subject::run(const Schedule& schedule, const RunSettings& settings) const {
+  RunRecord record = try_out(schedule, settings);
+  if (!record.failure || !record.has_skipped) return record;
+  return replay(schedule, settings);
+}
+
+RunRecord Subject::run_for(Duration duration, const Schedule& schedule, RunSettings settings, bool skips) const {
+  Test longer = test;
+  longer.duration = duration;
+  longer.has_own_duration = true;
+  if (skips) settings.skips_from = test.duration;
+  return run_test(longer, schedule, adapter, settings);
+}
+
+bool Subject::recovers(const RunRecord& failed, const RunSettings& settings) const try {
+  if (!test.has_daemon() || !failed.failure || failed.failure->process != test.processes.size()) return false;
+  const RunRecord longer = run_for(horizon, failed.schedule, settings, true);
+  if (longer.failure || longer.is_cut_short) return false;
+  std::set<std::string> checked;
+  for (const Step& step : failed.steps)
+    for (const Access& access : step.accesses)
+      if (step.process == test.processes.size()) checked.insert(access.key);
+  return std::none_of(longer.steps.begin(), longer.steps.end(), [&](const Step& step) {
+    return step.kind == Step::Kind::expiry && step.at > failed.end && step.at <= longer.end &&
+           (checked.contains(step.accesses.at(0).key) || checked.contains(every_key));
+  });
+} catch (const RunError&) {  // from code that the test's own runs need not reach
+  return false;
 }
 
 Duration Subject::longest(Fault::Kind kind) const {

@@ -11,8 +11,19 @@ struct Subject {
   Adapter& adapter;
   SeenLocks locks{};
 
-  /// A run that is also held to the locks' obligations.
+  /// Lets a run with a fault skip idle time, if the test has a long lease.
+  RunSettings skipping(const Schedule& schedule, RunSettings settings) const;
+  /// Exactly as the schedule says, and held to the locks' obligations.
+  RunRecord replay(const Schedule& schedule, const RunSettings& settings) const;
+  /// With those skips. A final check that fails after a fault counts only if the daemons do
+  /// not recover within the horizon.
+  RunRecord try_out(const Schedule& schedule, const RunSettings& settings) const;
+  /// The same, but a run that fails has skipped no time.
   RunRecord run(const Schedule& schedule, const RunSettings& settings) const;
+  /// With another duration for the daemons.
+  RunRecord run_for(Duration duration, const Schedule& schedule, RunSettings settings, bool skips) const;
+  /// Whether the final check that has failed passes at the horizon, and not because the keys that it reads expire.
+  bool recovers(const RunRecord& failed, const RunSettings& settings) const;
 
   /// The user's bound for pauses or restarts, or else 30 s, or 10 s more than the longest TTL of a lock or lease.
   Duration longest(Fault::Kind kind) const;

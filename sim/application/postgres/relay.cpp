@@ -288,7 +288,6 @@ void Relay::note_stretch(Client& client, Request& request, bool has_written, std
   const bool is_step = request.step != none && steps[request.step].is_request();
   if (request.sql.error_code.starts_with("42") && request.step != none && run_.record.rejected_statement == none)
     steps[run_.record.rejected_statement = request.step].reply = request.sql.result;
-  run_.record.reads_timestamp |= request.sql.has_timestamp && !run_.is_check(client.opening.process);
   if (lookups_.contains(request.step)) steps[request.step].reply = shortened(plain(request.sql.result), 200);
   if (!is_step && accesses.empty()) return;
 

@@ -127,7 +127,6 @@ void SqlSession::read_reply(WireMessage message, SqlRequest& request, Secrets& s
   } else if (message.type == 'T') {
     read_columns(message, prepared);
   } else if (message.type == 'D' && request.rows++ == 0) {
-    request.has_timestamp = std::any_of(prepared.column_types.begin(), prepared.column_types.end(), is_timestamp);
     std::vector<std::string> texts;
     for (const auto& text : value_texts(message, prepared.column_types, request.result_formats))
       texts.push_back(text.value_or("?"));

@@ -22,7 +22,7 @@ struct SqlRequest {
   // From its reply.
   std::string result{}, first_row{}, error_code{};
   std::size_t rows = 0;
-  bool is_parsed = false, has_timestamp = false;
+  bool is_parsed = false;
 };
 
 /// A copy describes a connection that a forked process has inherited.

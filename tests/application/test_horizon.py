@@ -1,0 +1,140 @@
+"""Queues whose lease no command names, with default options."""
+import os
+import random
+import time
+
+import pytest
+from lockstep_pytest import Failure
+
+LEASES = [random.Random(seed).randrange(40, 200 * 8 ** (seed % 3))
+          for seed in range(6 if "LOCKSTEP_COSTLY" in os.environ else 1)]
+CLAIM = """if tonumber(redis.call('get', 'due') or 1e18) > tonumber(ARGV[1]) then return 0 end
+           redis.call('set', 'due', ARGV[2]) return 1"""
+costly = pytest.mark.skipif("LOCKSTEP_COSTLY" not in os.environ, reason="in the exhaustive test application_horizon")
+
+
+def words(result):
+    return " ".join(result.report.split())
+
+
+def queue(sim, lease, key=None, poll=None, **options):
+    mail = sim.recorder("mail")
+
+    def worker():
+        while True:
+            if sim.redis.eval(CLAIM, 0, int(time.time()), int(time.time()) + lease):
+                mail.record(idempotency_key=key)
+                sim.redis.delete("due")
+            if not poll:
+                return
+            time.sleep(poll)
+
+    sim.redis.set("due", 0)
+    sim.processes(worker, daemon=bool(poll), **options)
+    return mail
+
+
+@pytest.mark.parametrize("lease", LEASES)
+def test_job_runs_twice_after_its_lease(sim, lease):
+    mail = queue(sim, lease, poll=2, restart=1)
+    sim.at_end(lambda: len(mail.calls) <= 1)
+    with pytest.raises(Failure, match="after a crash"):
+        sim.explore()
+
+
+@pytest.mark.parametrize("lease", LEASES)
+def test_job_is_recovered_after_its_lease(sim, lease):
+    mail = queue(sim, lease, key="job", poll=2, restart=1)
+    sim.at_end(lambda: len(mail.calls) == 1)
+    assert "recovery takes up to" in words(sim.explore(max_runs=40))
+
+
+@costly
+@pytest.mark.parametrize("lease, poll", [(70, 2), (400, None)])
+def test_pause_outlasts_the_lease(sim, lease, poll):
+    mail = queue(sim, lease, poll=poll, count=2)
+    sim.at_end(lambda: len(mail.calls) <= 1)
+    with pytest.raises(Failure, match="after a pause"):
+        sim.explore("pause")
+
+
+@costly
+def test_job_that_is_never_recovered(sim):
+    mail = queue(sim, 10 ** 6, poll=2, restart=1)
+    sim.at_end(lambda: len(mail.calls) == 1)
+    with pytest.raises(Failure, match="after a crash"):
+        sim.explore()
+
+
+@costly
+def test_skip_is_no_fault(sim):
+    def watchdog():
+        while True:
+            before = time.time()
+            time.sleep(1)
+            assert time.time() - before < 2
+
+    mail = queue(sim, 100, key="job", poll=2, restart=1)
+    sim.processes(watchdog, daemon=True, start=0)
+    sim.at_end(lambda: len(mail.calls) == 1)
+    assert "Idle time was skipped" in words(sim.explore("crash", max_runs=20))
+
+
+@costly
+def test_period_of_a_job_is_no_lease(sim):
+    mail = sim.recorder()
+    sim.processes(lambda: sim.redis.set("sent", 1, nx=True, ex=300) and mail.record(), count=2, restart=True)
+    sim.at_end(lambda: len(mail.calls) <= 1)
+    assert "no late recovery" in words(sim.explore(max_runs=60))
+
+
+def test_check_that_more_time_fails(sim):
+    def ticker():
+        while True:
+            sim.redis.incr("ticks")
+            time.sleep(4)
+
+    sim.processes(ticker, daemon=True)
+    sim.at_end(lambda: int(sim.redis.get("ticks")) <= 4)
+    assert "With a duration of 20 s, the test fails" in words(sim.explore("", max_runs=2))
+
+
+@costly
+def test_expiry_of_the_evidence_is_no_recovery(sim):
+    def worker():
+        if not sim.redis.exists("done"):
+            sim.redis.pipeline().incr("sent").expire("sent", 600).execute()
+            sim.redis.set("done", 1)
+        sim.redis.blpop("jobs")
+
+    sim.processes(worker, daemon=True, restart=1)
+    sim.at_end(lambda: int(sim.redis.get("sent") or 0) <= 1)
+    with pytest.raises(Failure, match="after a crash"):
+        sim.explore("crash")
+
+
+@costly
+def test_run_does_not_outlast_the_evidence(sim):
+    queue(sim, 900, poll=2, restart=1)
+    sim.redis.set("count", 0, ex=600)
+    sim.at_end(lambda: int(sim.redis.get("count") or 0) == 0)
+    assert "cannot wait for that" in words(sim.explore("crash", max_runs=15))
+
+
+def test_race_between_ids_from_the_clock(sim):
+    def bill():
+        name = int(time.time() * 1000)
+        if not sim.redis.scard("invoices"):
+            sim.redis.sadd("invoices", name)
+
+    sim.processes(bill, count=2)
+    sim.at_end(lambda: sim.redis.scard("invoices") == 1)
+    with pytest.raises(Failure, match="without any fault"):
+        sim.explore("", max_runs=12)
+
+
+def test_races_do_not_starve_faults(sim):
+    sim.processes(lambda: [sim.redis.incr("n") for _ in range(6)], count=3)
+    sim.at_end(lambda: sim.redis.get("n") == "18")
+    with pytest.raises(Failure, match="after a crash"):
+        sim.explore("crash", max_runs=12)
