@@ -2,6 +2,7 @@
 
 #include <algorithm>
 
+#include "sim/analysis/failure.hpp"
 #include "sim/check/conclusion.hpp"
 #include "sim/sweep/engine/assumptions.hpp"
 
