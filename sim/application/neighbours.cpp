@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/application/postgres/conflicts.hpp"
+#include "sim/application/step_relations.hpp"
 #include "sim/kernel/random.hpp"
 
 namespace lockstep::application {
@@ -61,6 +62,24 @@ bool can_strike(Fault::Kind kind, const Visit& visit, const RunRecord& run) {
       break;
   }
   return side == Side::before;
+}
+
+/// A plain write commits late, yet no step notices. Such a run is like one without that delay, and leads nowhere new.
+bool has_idle_commit_delay(const RunRecord& run) {
+  for (std::size_t i = 0; i < run.strikes.size(); ++i) {
+    const Fault& fault = run.schedule.faults[i];
+    if (fault.kind != Fault::Kind::delay || fault.point.side != Point::Side::during) continue;
+    const std::size_t write = run.visits[run.strikes[i]].step;
+    for (auto next = std::find(run.order.begin(), run.order.end(), write); next != run.order.end(); ++next) {
+      const Step& step = run.steps[*next];
+      if (step.request == write && step.side == Point::Side::during && step.at == run.steps[write].at + fault.length)
+        return true;
+      if (*next != write && postgres::notices_uncommitted(step.accesses) &&
+          !conflicting_keys(step, run.steps[write]).empty())
+        break;
+    }
+  }
+  return false;
 }
 
 class Retimer {
@@ -212,6 +231,7 @@ bool has_longest_fault(const Subject& subject, const RunRecord& run) {
 }
 
 std::vector<Neighbour> retimed(const Subject& subject, const RunRecord& run, const PartialOrder& order) {
+  if (has_idle_commit_delay(run)) return {};
   return Retimer(subject, run, order).take();
 }
 
