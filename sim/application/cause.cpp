@@ -63,6 +63,12 @@ StepList cuts_without_locks(const RunRecord& run, const StepList& requests) {
   return cuts;
 }
 
+bool changes_data_or_ttl(const Step& step) {
+  return std::any_of(step.accesses.begin(), step.accesses.end(), [](const Access& access) {
+    return access.changes_value || (access.writes && access.deadline != access.deadline_before);
+  });
+}
+
 std::string keys_text(const std::set<std::string>& keys) {
   constexpr std::size_t most = 3;
   std::set<std::string> names;
@@ -256,7 +262,7 @@ class CauseFinder {
     for (std::size_t i = 0; i < calm->visits.size(); ++i)
       if (const Visit& visit = calm->visits[i]; visit.point.process == crash.point.process &&
                                                 visit.point.side == Point::Side::before &&
-                                                changes_data(calm->steps[visit.step]))
+                                                changes_data_or_ttl(calm->steps[visit.step]))
         (i < failed_.strikes[fault_] ? earlier : later).push_back(visit.step);
     std::reverse(earlier.begin(), earlier.end());
     const auto edge = [&](const StepList& writes, Point::Side side) {
@@ -365,7 +371,7 @@ class CauseFinder {
 }  // namespace
 
 Cause cause_of(const Subject& subject, const RunRecord& failed, const RunSettings& settings) {
-  return CauseFinder(subject, failed, settings).take();
+  return CauseFinder(subject, failed, for_trials_near(failed, settings)).take();
 }
 
 }  // namespace lockstep::application

@@ -65,24 +65,15 @@ std::string horizon_text(const Subject& subject, const Coverage& coverage) {
 
 }  // namespace
 
-std::set<std::string> keys_of_check(const RunRecord& run) {
-  std::set<std::string> keys;
-  for (const Step& step : run.steps)
-    for (const Access& access : step.accesses) {
-      if (step.process != run.schedule.starts.size()) continue;
-      keys.insert(access.key);
-      if (access.key.starts_with(table_key(""))) keys.insert(row_locks_key(access.key.substr(table_key("").size())));
-    }
-  return keys;
-}
-
 std::string coverage_report(const Subject& subject, const RunRecord& plain, const Coverage& coverage,
                             const std::vector<std::string>& uninspected, const std::string& time) {
   const Test& test = subject.test;
   std::set<std::string> checked;
-  for (const std::string& key : keys_of_check(plain))
-    if (!key.starts_with(sql_key("")) || key.starts_with(table_key("")))
-      checked.insert(abbreviated(boost::trim_left_copy_if(key, std::logical_not()), 40));
+  for (const Step& step : plain.steps)
+    for (const Access& access : step.accesses)
+      if (const std::string& key = access.key;
+          step.process == test.processes.size() && (!key.starts_with(sql_key("")) || key.starts_with(table_key(""))))
+        checked.insert(abbreviated(boost::trim_left_copy_if(key, std::logical_not()), 40));
   std::string text = test.has_check ? "" : " There is no final check.";
   for (const auto& [name, recorder] : test.recorders)
     if (!coverage.effects.contains(name)) text += fmt::format(" No process ever called {}.", name);

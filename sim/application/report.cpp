@@ -18,6 +18,11 @@ namespace {
 
 constexpr std::size_t step_lines = 14;
 
+std::string place_with_source(const std::string& place) {
+  const std::string source = source_line(place);
+  return source.empty() ? place : place + ": " + source;
+}
+
 /// In the order of time, and then those that the run lacks.
 std::vector<ToldStep> told_sides(const Test& test, const RunRecord& run, const Cause& cause) {
   std::vector<ToldStep> told;
@@ -90,10 +95,21 @@ std::string schedule_and_steps(const Test& test, const RunRecord& run, const Cau
 
   std::string text = "Schedule\n";
   for (const auto& [sentence, place] : schedule_sentences(test, run, texts))
-    text += "  " + sentence + (place.empty() ? "\n" : fmt::format("\n    {}: {}\n", place, source_line(place)));
+    text += "  " + sentence + (place.empty() ? "\n" : "\n    " + place_with_source(place) + '\n');
   if (shown.empty()) return text;
   text += shown.size() < all.size() ? fmt::format("Steps ({} of {})\n", shown.size(), all.size()) : "Steps\n";
   return text + step_table(run, shown, texts, 24);
+}
+
+std::string advice_on_wait(const RunRecord& run, std::size_t process) {
+  const auto last = std::find_if(run.steps.rbegin(), run.steps.rend(), [process](const Step& step) {
+    return step.process == process && step.is_request() && step.at != never;
+  });
+  if (last != run.steps.rend() && last->kind == Step::Kind::command)
+    for (const Access& access : last->accesses)
+      if (access.claims && access.existed && access.deadline == never)
+        return fmt::format("It last asked for {}, which is taken and has no TTL.\n", shortened(plain(access.key), 60));
+  return "If it may take longer, raise the option timeout. If it need not end, make it a daemon.\n";
 }
 
 }  // namespace
@@ -106,12 +122,11 @@ std::string failure_report(const Test& test, const RunRecord& run, const std::st
     text += (failure.kind == Failure::Kind::stuck ? "It waits at\n  " : "Traceback\n  ") +
             boost::replace_all_copy(boost::trim_right_copy(failure.traceback), "\n", "\n  ") + '\n';
   else if (!failure.place.empty())
-    text += fmt::format("At\n  {}: {}\n", failure.place, source_line(failure.place));
+    text += "At\n  " + place_with_source(failure.place) + '\n';
   text += '\n';
   if (failure.kind == Failure::Kind::obligation)
     text += "If this key is no lock, list it in the option " + test.option_name("ignore_locks") + ".\n";
-  if (failure.kind == Failure::Kind::stuck)
-    text += "If it may take longer, raise the option timeout. If it need not end, make it a daemon.\n";
+  if (failure.kind == Failure::Kind::stuck) text += advice_on_wait(run, failure.process);
   const bool has_timed_out = failure.message.starts_with("TimeoutError") ||
                              std::any_of(run.remarks.begin(), run.remarks.end(),
                                          [](const Step& remark) { return remark.name == "TimeoutError"; });

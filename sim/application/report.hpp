@@ -6,7 +6,6 @@
 
 namespace lockstep::application {
 
-std::set<std::string> keys_of_check(const RunRecord& run);
 std::string failure_report(const Test& test, const RunRecord& run, const std::string& caveat = "",
                            const Cause& cause = {});
 /// The rest of the first line, with what makes a pass doubtful, and then what was exercised.

@@ -22,6 +22,7 @@ namespace {
 
 using Cache = Conversations::Cache;
 constexpr Duration usual_budget = 30s, longest_usual_budget = 5min;
+constexpr Duration longest_budget_with_lease = 15min;  // each run with a fault waits for the recovery
 
 /// For a warning, which needs one: the last that a step has, and so usually the final check's.
 std::string place_of_test(const RunRecord& plain) {
@@ -58,7 +59,8 @@ class Exploration {
   }
 
   Duration budget(bool has_all_single_changes) const {
-    return test_.budget.value_or(has_all_single_changes ? usual_budget : longest_usual_budget);
+    const Duration most = test_.lease >= 1min ? longest_budget_with_lease : longest_usual_budget;
+    return test_.budget.value_or(has_all_single_changes ? usual_budget : most);
   }
   bool is_spent(Duration budget) const {
     return session_.is_interrupted() ||
@@ -126,12 +128,13 @@ class Exploration {
   std::string time_text() const {
     const double in_runs = stopwatch_.seconds() - setups_.seconds() - lease_seconds_;
     if (setup_seconds_ + stopwatch_.seconds() < 20) return "";
+    const char* advice = test_.duration_of_daemons(true) > test_.duration && test_.has_daemon()
+                             ? " Each run with a fault waits for the recovery, so a shorter lease is faster."
+                             : " Each run repeats what the processes import and prepare, so do that before explore.";
     return fmt::format("{:.0f} s for the setup{}, {:.0f} s to look ahead, and {:.0f} s for the runs ({:.2g} s each).{}",
                        setup_seconds_, setups_.cost_text(), lease_seconds_, in_runs,
                        in_runs / static_cast<double>(std::max<std::uint64_t>(coverage_.all_runs(), 1)),
-                       in_runs > 0.2 * static_cast<double>(coverage_.all_runs())
-                           ? " Each run repeats what the processes import and prepare, so do that before explore."
-                           : "");
+                       in_runs > 0.2 * static_cast<double>(coverage_.all_runs()) ? advice : "");
   }
 
   Json explore() {

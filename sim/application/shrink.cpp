@@ -94,7 +94,7 @@ class Shrinker {
 }  // namespace
 
 RunRecord shrink(const Subject& subject, RunRecord failed, const RunSettings& settings) {
-  RunRecord best = Shrinker(subject, failed, settings).take();
+  RunRecord best = Shrinker(subject, failed, for_trials_near(failed, settings)).take();
   if (!best.has_skipped) return best;
   // After a skip a lease is noticed at once, so the shortest fault may be too short without one.
   for (int tries = 0; tries < 2 && best.schedule != failed.schedule; ++tries) {

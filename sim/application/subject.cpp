@@ -18,6 +18,11 @@ RunSettings Subject::skipping(const Schedule& schedule, RunSettings settings) co
   return settings;
 }
 
+RunSettings for_trials_near(const RunRecord& failed, RunSettings settings) {
+  if (failed.failure && failed.failure->kind == Failure::Kind::stuck) settings.skips_from = 1min;
+  return settings;
+}
+
 RunRecord Subject::try_out(const Schedule& schedule, const RunSettings& settings) const {
   RunRecord record = replay(schedule, skipping(schedule, settings));
   if (!test.has_own_duration && record.schedule.fault_count() > 0 && recovers(record, settings))

@@ -39,4 +39,7 @@ struct Subject {
   Schedule from_zero(Schedule schedule) const;
 };
 
+/// A process that does not end would poll until the timeout in each trial, so these skip idle time.
+RunSettings for_trials_near(const RunRecord& failed, RunSettings settings);
+
 }  // namespace lockstep::application

@@ -203,9 +203,10 @@ def test_write_to_a_database(sim, tmp_path, name):
 
 def test_failure_that_does_not_repeat(sim, tmp_path):
     marks = os.open(tmp_path / "marks", os.O_WRONLY | os.O_CREAT | os.O_APPEND)
+    began = time.time()
 
     def worker():
-        if sim.redis.incr("n") == 2:
+        if sim.redis.incr("n") == 2 and time.time() < began + 5:  # not in the runs that look for a lease
             os.write(marks, b"x")
             assert os.fstat(marks).st_size > 1
 

@@ -44,6 +44,18 @@ def test_race_of_threads(sim: Simulation) -> None:
     assert re.search(r'Race on n\n.*GET n -> \(nil\)\n.*SET n 1 -> OK\n.*where it got "1"', report_of(sim))
 
 
+def test_crash_before_the_ttl_is_set(sim: Simulation) -> None:
+    def worker() -> None:
+        while not sim.redis.setnx("lock", 1):
+            time.sleep(2)
+        sim.redis.expire("lock", 5)
+        sim.redis.delete("lock")
+
+    sim.processes(worker, restart=1)
+    with pytest.raises(Failure, match=r"not done .* EXPIRE lock 5\n(.|\n)*lock, which is taken and has no TTL"):
+        sim.explore("crash")
+
+
 def test_what_does_not_repeat_is_shown(sim: Simulation) -> None:
     sim.processes(lambda: sim.redis.hset("n", "x" * 300, "load=" + open("/dev/urandom", "rb").read(8).hex()))
     with pytest.raises(NoVerdict) as found:
