@@ -56,7 +56,13 @@ std::string horizon_text(const Subject& subject, const Coverage& coverage) {
     sentences.push_back(
         fmt::format("Daemons ran for {}{}.", length_text(test.duration),
                     lease.writes == 0 ? "" : ", or " + length_text(test.duration_of_daemons(true)) + " after a fault"));
-  if (test.lease >= 1min) sentences.emplace_back("Idle time was skipped.");
+  if (lease.needs_each_poll)
+    sentences.emplace_back("Recovery needs each poll, so the search skipped no idle time.");
+  else if (lease.exact_for > 0ns)
+    sentences.push_back("A crash left writes undone, also when each poll was made for " +
+                        length_text(lease.exact_for / 1s * 1s) + ". Beyond that, idle time was skipped.");
+  else if (test.skips_idle_time() || lease.has_skipped)
+    sentences.emplace_back("Idle time was skipped.");
   if (coverage.failing_duration)
     sentences.push_back("With a duration of " + length_text(*coverage.failing_duration) +
                         ", the test fails without any fault.");

@@ -27,6 +27,8 @@ WritesByKind writes_after(Duration wait, const RunRecord& run) {
   return writes;
 }
 
+WritesByKind all_writes(const RunRecord& run) { return writes_after(-run.end, run); }
+
 class LeaseMeter {
  public:
   LeaseMeter(const Subject& subject, const RunRecord& plain, RunSettings settings)
@@ -57,11 +59,18 @@ class LeaseMeter {
       }
       start_late(point);
     }
+    if (unrecovered_ && (unrecovered_->follows_effect || test_.lease == 0ns)) make_each_poll(*unrecovered_);
     found_.length = test_.lease;
     return found_;
   }
 
  private:
+  struct Unrecovered {
+    Fault fault;
+    bool follows_effect = false;
+    WritesByKind made;
+  };
+
   RunRecord run(std::vector<Fault> faults, Duration duration, RunSettings::Restarts restarts) try {
     Schedule schedule = test_.plain_schedule();
     schedule.faults = std::move(faults);
@@ -70,7 +79,8 @@ class LeaseMeter {
     RunRecord record{.is_cut_short = true};
     if (!settings_.should_stop()) record = run_test(test_, schedule, subject_.adapter, settings_);
     ++found_.runs;
-    found_.is_complete &= !record.is_cut_short;
+    found_.is_complete &= !record.is_cut_short || !settings_.skips_from;
+    found_.has_skipped |= record.has_skipped;
     return record;
   } catch (const RunError&) {  // the test need not allow these restarts
     found_.is_complete = false;
@@ -86,11 +96,12 @@ class LeaseMeter {
 
   void wait_for_daemons(const Fault& fault) {
     constexpr Duration soon = 9s;
-    WritesByKind late = writes_after(soon, run({fault}, horizon, RunSettings::Restarts::crashed));
-    if (late.empty()) return;
-    if (!periodic_) periodic_ = writes_after(soon, run({}, horizon + 1min, RunSettings::Restarts::crashed));
+    const RunRecord crashed = run({fault}, horizon, RunSettings::Restarts::crashed);
+    WritesByKind late = writes_after(soon, crashed);
+    if (!late.empty() && !periodic_)
+      periodic_ = writes_after(soon, run({}, horizon + 1min, RunSettings::Restarts::crashed));
     std::erase_if(late, [this](const auto& one) { return periodic_->contains(one.first); });
-    if (late.empty()) return;
+    if (late.empty()) return note_undone_work(fault, crashed);
     Duration recovered{0};
     for (const auto& one : late) recovered = std::max(recovered, one.second.first);
     // A skip may pass a deadline by far, so shorter runs narrow it down. It also fires timers early, hence the margin.
@@ -100,6 +111,31 @@ class LeaseMeter {
       const WritesByKind made = writes_after(soon, run({fault}, duration, RunSettings::Restarts::crashed));
       return std::any_of(late.begin(), late.end(), [&](const auto& one) { return !made.contains(one.first); });
     });
+  }
+
+  /// Keeps the crash that is likeliest to repeat an effect.
+  void note_undone_work(const Fault& fault, const RunRecord& crashed) {
+    Unrecovered one{fault, test_.recorders.contains(fault.point.step), all_writes(crashed)};
+    if (!crashed.has_skipped || fault.kind != Fault::Kind::crash || (unrecovered_ && unrecovered_->follows_effect))
+      return;
+    for (const auto& [kind, writes] : all_writes(plain_))
+      if (one.made[kind].count < writes.count) unrecovered_ = one;
+  }
+
+  void make_each_poll(Unrecovered skipped) {
+    settings_.skips_from.reset();
+    settings_.most_steps = 20'000;
+    const RunRecord exact = run({skipped.fault}, 2h, RunSettings::Restarts::crashed);
+    found_.exact_for = exact.end;
+    WritesByKind due = all_writes(plain_), made;
+    Duration recovered{0};
+    for (const Step& step : exact.steps)
+      if (const std::uint64_t kind = kind_of_write(step); kind != 0 && step.at <= exact.end &&
+                                                          ++made[kind].count > skipped.made[kind].count &&
+                                                          made[kind].count <= std::max<std::size_t>(due[kind].count, 1))
+        recovered = std::max(recovered, step.at);
+    found_.needs_each_poll = recovered > 0ns;
+    if (found_.needs_each_poll) raise_lease([recovered](Duration lease) { return lease < recovered; });
   }
 
   WritesByKind writes_of_restart(const Point& point, Duration downtime) {
@@ -149,6 +185,7 @@ class LeaseMeter {
   RunSettings settings_;
   MeasuredLease found_;
   std::optional<WritesByKind> periodic_;
+  std::optional<Unrecovered> unrecovered_;
   std::map<std::size_t, std::set<std::uint64_t>> scheduled_;  // by process
 };
 

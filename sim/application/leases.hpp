@@ -5,6 +5,9 @@
 // - a process that starts much later makes more writes than one that starts soon, unless it also does so when the
 //   crash comes after all work.
 //
+// These runs skip idle time, and so miss a recovery on every 300th poll or in one minute of the hour. If a crash seems
+// to leave work undone, one more run therefore makes each poll.
+//
 // By default, faults and daemons outlast the longest lease.
 #pragma once
 
@@ -16,7 +19,10 @@ struct MeasuredLease {
   Duration length{0};      ///< an upper bound; zero: there is none within `horizon`
   std::size_t writes = 0;  ///< after which a crash was tried
   std::size_t runs = 0;
-  bool is_complete = true;  ///< false: some run was cut short
+  bool has_skipped = false;
+  Duration exact_for{0};         ///< the length of the run that made each poll
+  bool needs_each_poll = false;  ///< only that run recovered
+  bool is_complete = true;       ///< false: some run was cut short
 };
 
 MeasuredLease measure_lease(const Subject& subject, const RunRecord& plain, const RunSettings& settings);

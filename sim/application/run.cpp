@@ -83,13 +83,14 @@ class Runner {
                                                 test_.duration_of_daemons(record_.schedule.fault_count() > 0) +
                                                 (run_.has_messages_in_flight() ? 1s : 0s)
                                           : never;
-      if (settings_.skips_from && limit != never) skip_idle_time(limit, *settings_.skips_from);
+      if (settings_.skips_from && limit != never && now() >= settings_.exact_until)
+        skip_idle_time(limit, *settings_.skips_from);
       if (now() > limit || !run_.simulator.step(TrueTime(limit))) {
         if (now() < limit) run_.simulator.run_until(TrueTime(limit));
         if (awaited != nullptr) report_stuck(*awaited);
         return;
       }
-      record_.is_cut_short |= record_.steps.size() + timers_ > steps_max || settings_.should_stop();
+      record_.is_cut_short |= record_.steps.size() + timers_ > settings_.most_steps || settings_.should_stop();
     }
   }
 

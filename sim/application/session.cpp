@@ -115,6 +115,7 @@ class Exploration {
     const double in_setups = setups_.seconds();
     coverage_.lease = measure_lease(subject_, plain, within_budget(Cache::used));
     test_.lease = coverage_.lease.length;
+    test_.needs_each_poll = coverage_.lease.needs_each_poll;
     if (test_.max_runs > 1 && (!test_.has_own_duration || test_.lease > 0ns))
       coverage_.failing_duration = failing_duration(subject_, within_budget(Cache::used));
     // A pause and the recovery after it would last so long that time alone decides the test.
@@ -265,7 +266,7 @@ class Exploration {
         return fmt::format(
             "Daemons were stopped after the duration of {}. With a duration of {}, this schedule passes.\n",
             length_text(duration), length_text(duration + more));
-    return "";
+    return fmt::format("Daemons were stopped after the duration of {}.\n", length_text(duration));
   } catch (const RunError&) {
     return "";
   }

@@ -13,7 +13,7 @@ RunRecord Subject::replay(const Schedule& schedule, const RunSettings& settings)
 }
 
 RunSettings Subject::skipping(const Schedule& schedule, RunSettings settings) const {
-  if (test.lease >= 1min && schedule.fault_count() > 0)
+  if (test.skips_idle_time() && schedule.fault_count() > 0)
     settings.skips_from = test.has_own_duration ? test.duration : 0ns;
   return settings;
 }
@@ -48,7 +48,9 @@ RunRecord Subject::run_for(Duration duration, const Schedule& schedule, RunSetti
 
 bool Subject::recovers(const RunRecord& failed, const RunSettings& settings) const try {
   if (!test.has_daemon() || !failed.failure || failed.failure->process != test.processes.size()) return false;
-  const RunRecord longer = run_for(horizon, failed.schedule, settings, true);
+  RunSettings continued = settings;
+  if (!failed.has_skipped) continued.exact_until = failed.end + (test.needs_each_poll ? test.lease : 0ns);
+  const RunRecord longer = run_for(horizon, failed.schedule, continued, true);
   if (longer.failure || longer.is_cut_short) return false;
   std::set<std::string> checked;
   for (const Step& step : failed.steps)

@@ -1,4 +1,6 @@
 """Queues whose lease no command names, with default options."""
+import contextlib
+import itertools
 import os
 import random
 import time
@@ -56,6 +58,29 @@ def test_pause_outlasts_the_lease(sim, lease, poll):
     sim.at_end(lambda: len(mail.calls) <= 1)
     with pytest.raises(Failure, match="after a pause"):
         sim.explore("pause")
+
+
+@costly
+@pytest.mark.parametrize("key", [None, "job"])
+@pytest.mark.parametrize("reaps", [lambda poll: poll % 150 == 0, lambda _: time.gmtime().tm_min == 40],
+                         ids=["counted", "hourly"])
+def test_recovery_that_a_skip_would_miss(sim, reaps, key):
+    mail = sim.recorder()
+
+    def worker():
+        for poll in itertools.count(1):
+            if reaps(poll):
+                sim.redis.rpoplpush("active", "jobs")
+            if sim.redis.rpoplpush("jobs", "active"):
+                mail.record(idempotency_key=key)
+                sim.redis.delete("active")
+            time.sleep(5)
+
+    sim.redis.rpush("jobs", 1)
+    sim.processes(worker, daemon=True, restart=1)
+    sim.at_end(lambda: len(mail.calls) == 1 if key else len(mail.calls) <= 1)
+    with contextlib.nullcontext() if key else pytest.raises(Failure, match="after a crash"):
+        assert "Recovery needs each poll" in words(sim.explore("crash", max_runs=12))
 
 
 @costly
