@@ -246,6 +246,14 @@ class CauseFinder {
       cause.evidence += ", where it got " + shortened(plain(reply), 40);
     add_side(cause, failed_, early, second);
     add_side(cause, passed, rival, first);
+    // A commit publishes all tables of its transaction, and the statements that are shown tell which of them matters.
+    std::set<std::string> keys = conflicting_keys(first, second);
+    std::erase_if(keys, [&](const std::string& key) {
+      return std::none_of(cause.sides.begin(), cause.sides.end(), [&](const Cause::Side& side) {
+        return side.step.is_request() && side.step.name != "COMMIT" && data_of(side.step).contains(key);
+      });
+    });
+    if (!keys.empty()) cause.heading = "Race on " + keys_text(keys);
     return cause;
   }
 

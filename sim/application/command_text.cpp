@@ -17,7 +17,8 @@ std::string_view without_leading(std::string_view text, std::string_view signs) 
 /// Empty: it has neither a comment nor a command.
 std::string script_title(std::string_view source) {
   constexpr std::size_t columns = 40;
-  if (without_leading(source, " \t\r\n").starts_with("--")) {
+  const bool has_licence = lower(source.substr(0, 200)).find("copyright") != std::string::npos;
+  if (!has_licence && without_leading(source, " \t\r\n").starts_with("--")) {
     const std::string_view comment = without_leading(source, " \t\r\n-[=*");
     return abbreviated(comment.substr(0, std::min(comment.find_first_of("\r\n"), comment.find("]]"))), columns);
   }

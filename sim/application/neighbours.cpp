@@ -199,10 +199,12 @@ class Retimer {
     const Fault& fault = run_.schedule.faults[fault_];
     const Duration begin = begin_of(fault_);
     Duration next = begin + fault.length;  // when its process acts again
+    const Step* resumed = nullptr;
     for (const std::size_t index : run_.order)
       if (const Step& step = run_.steps[index];
           step.is_request() && step.process == fault.point.process && step.at >= next) {
         next = step.at;
+        resumed = &step;
         break;
       }
     for (const std::size_t index : run_.order) {
@@ -210,7 +212,9 @@ class Retimer {
       if (step.at <= begin || step.at >= next || order_.is_repeat[index] || step.accesses.empty()) continue;
       Schedule schedule = run_.schedule;
       schedule.faults[fault_].length -= next - step.at - 1us;
-      offer(std::move(schedule), step.at, label_of(step), random::mix(order_.prefix[index]));
+      if (offer(std::move(schedule), step.at, label_of(step), random::mix(order_.prefix[index])))
+        found_.back().is_aimed = fault.kind == Fault::Kind::pause && step.at > begin + jitter && resumed != nullptr &&
+                                 changes_data(step) && !conflicting_keys(step, *resumed).empty();
     }
   }
 
@@ -233,6 +237,32 @@ bool has_longest_fault(const Subject& subject, const RunRecord& run) {
 std::vector<Neighbour> retimed(const Subject& subject, const RunRecord& run, const PartialOrder& order) {
   if (has_idle_commit_delay(run)) return {};
   return Retimer(subject, run, order).take();
+}
+
+std::vector<Neighbour> with_single_delay(const Subject& subject, const RunRecord& run, const PartialOrder& order) {
+  std::vector<Neighbour> found;
+  const std::vector<Fault>& faults = run.schedule.faults;
+  if (faults.size() > 1 || run.schedule.fault_count() > 0) return found;
+  const auto end = run.order.begin() + static_cast<std::ptrdiff_t>(std::min(run.order.size(), ordered_steps_max));
+  for (auto first = run.order.begin(); first != end; ++first) {
+    const Step& late = run.steps[*first];
+    const Point point{late.process, Point::Side::before, late.name, late.nth};
+    if (!late.is_request() || late.process >= run.schedule.starts.size() ||
+        (faults.empty() ? order.is_repeat[*first] : faults[0].point != point))
+      continue;
+    for (auto second = first + 1; second != end && run.steps[*second].at <= std::min(late.at + jitter, run.end);
+         ++second) {
+      const Step& rival = run.steps[*second];
+      if (rival.process == late.process || order.is_repeat[*second] || conflicting_keys(late, rival).empty()) continue;
+      Schedule schedule = run.schedule;
+      if (faults.empty()) schedule.faults.push_back({Fault::Kind::delay, point, 0ns});
+      schedule.faults[0].length += rival.at - late.at + 1us;
+      if (subject.admits(schedule))
+        found.push_back({std::move(schedule), random::mix(random::mix(label_of(late)) + label_of(rival))});
+      break;
+    }
+  }
+  return found;
 }
 
 std::vector<Neighbour> with_further_fault(const Subject& subject, const RunRecord& run, const PartialOrder& order) {

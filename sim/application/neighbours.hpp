@@ -16,9 +16,13 @@ struct Neighbour {
   std::uint64_t goal = 0;     ///< a hash of the state that it is to reach; zero: not known
   bool can_miss = false;      ///< a reversal has reached its goal only if the run shows it
   bool is_staggered = false;  ///< it descends from staggered_schedule()
+  bool is_aimed = false;      ///< a pause ends just after a write to what its process is about to use
 };
 
 std::vector<Neighbour> retimed(const Subject& subject, const RunRecord& run, const PartialOrder& order);
+/// With one delay, which puts a request after the next conflicting step of another process: each request of a run
+/// without faults, or again the one that is late. Reversing races reaches those orders only with several delays.
+std::vector<Neighbour> with_single_delay(const Subject& subject, const RunRecord& run, const PartialOrder& order);
 std::vector<Neighbour> with_further_fault(const Subject& subject, const RunRecord& run, const PartialOrder& order);
 /// Whether its last fault has its greatest length.
 bool has_longest_fault(const Subject& subject, const RunRecord& run);

@@ -10,7 +10,7 @@
 namespace lockstep::application {
 namespace {
 
-constexpr std::size_t turn_size = 8, first_races = 64;
+constexpr std::size_t turn_size = 8, first_races = 64, aimed_per_line = 4;
 constexpr std::size_t batch_size = 32, queue_max = 100'000, random_runs = 64, samples_max = 8;
 /// The user's own assertion says more than a broken obligation, so the search goes on for so many runs.
 constexpr std::uint64_t runs_after_breach = 300;
@@ -59,6 +59,7 @@ class Search {
     }
     for (std::uint64_t i = 0; i < random_runs; ++i) enqueue(Coverage::random, {random_schedule(subject_, plain, i)});
     while (!has_all_single_changes() && !is_over()) run_single_changes();
+    while (!has_minimum() && !is_over()) run_some(Coverage::races, turn_size);
     while (queued() > 0 && !is_over())
       for (const Tier tier :
            {Coverage::races, Coverage::retimed, Coverage::several, Coverage::retimed, Coverage::random})
@@ -66,6 +67,7 @@ class Search {
     if (failed_ && failed_->schedule.fault_count() > 0) look_for_failure_without_fault();
     auto& is_complete = coverage_.is_complete;
     for (std::size_t tier = 0; tier < Coverage::tiers; ++tier) is_complete[tier] &= queues_[tier].empty();
+    coverage_.untried_faults = queues_[Coverage::single].size();
     is_complete[Coverage::races] &= is_complete[Coverage::reordered];
     is_complete[Coverage::retimed] &= is_complete[Coverage::races] && is_complete[Coverage::single];
     is_complete[Coverage::several] &= is_complete[Coverage::retimed];
@@ -89,12 +91,18 @@ class Search {
     if (failed_ &&
         (failed_->failure->kind != Failure::Kind::obligation || coverage_.all_runs() > failed_at_ + runs_after_breach))
       return true;
-    return coverage_.all_runs() >= subject_.test.max_runs || settings_.should_stop(has_all_single_changes());
+    return coverage_.all_runs() >= subject_.test.max_runs || settings_.should_stop(has_minimum());
   }
 
   bool has_all_single_changes() const {
-    return queues_[Coverage::single].empty() && queues_[Coverage::reordered].empty();
+    return queues_[Coverage::single].empty() && queues_[Coverage::reordered].empty() && aimed_pauses() == 0;
   }
+  /// What the default budget grows for.
+  bool has_minimum() const {
+    return has_all_single_changes() &&
+           (queues_[Coverage::races].empty() || coverage_.runs[Coverage::races] >= first_races);
+  }
+  std::uint64_t aimed_pauses() const { return queues_[Coverage::retimed].count(0); }
   std::uint64_t runs_without_fault() const {
     return coverage_.runs[Coverage::reordered] + coverage_.runs[Coverage::races];
   }
@@ -108,6 +116,8 @@ class Search {
     if (!is_over())
       run_some(Coverage::single,
                runs_without_fault() < first_races && !queues_[Coverage::reordered].empty() ? turn_size : batch_size);
+    if (queues_[Coverage::single].empty() && !is_over())
+      run_some(Coverage::retimed, std::min<std::uint64_t>(aimed_pauses(), batch_size));
   }
 
   /// A failure that needs no fault should be found as such.
@@ -134,14 +144,15 @@ class Search {
     const std::size_t delays = neighbour.schedule.faults.size() - neighbour.schedule.fault_count();
     const std::size_t rank =
         uses_[neighbour.label]++ + (tier == Coverage::races || tier == Coverage::reordered ? 0 : delays);
-    queue.emplace(rank, std::move(neighbour));
+    const bool goes_first = neighbour.is_aimed && rank < aimed_per_line;
+    queue.emplace(goes_first ? 0 : rank + 1, std::move(neighbour));
     if (queue.size() <= queue_max) return;
     queue.erase(std::prev(queue.end()));
     coverage_.is_complete[tier] = false;
   }
 
   void run_some(Tier tier, std::uint64_t most) {
-    const bool is_deeper = has_all_single_changes();
+    const bool is_deeper = has_minimum();
     const std::size_t size = std::min<std::uint64_t>(most, subject_.test.max_runs - coverage_.all_runs());
     std::vector<Neighbour> batch;
     std::set<std::uint64_t> goals;
@@ -197,6 +208,7 @@ class Search {
     // The same order is another state where the clocks read differently.
     const std::uint64_t salt = done.is_staggered ? 2 : 0;
     for (const Race& race : done.order.races) reached_.insert(race.order + salt);
+    if (tier == Coverage::reordered) plan_single_delays(done);
     if (!signatures_.insert(done.order.signature + salt + (has_longest_fault(subject_, run) ? 1 : 0)).second) return;
     const std::size_t faults = run.schedule.fault_count();
     const Tier own = faults == 0 ? Coverage::races : faults == 1 ? Coverage::retimed : Coverage::several;
@@ -205,6 +217,7 @@ class Search {
     for (Neighbour& next : retimed(subject_, run, done.order)) {
       if (next.can_miss && (own == Coverage::races || subject_.test.processes.size() > 2)) next.goal = 0;
       next.is_staggered = done.is_staggered;
+      next.is_aimed &= tier == Coverage::single;
       // What deeper runs find is deeper too, so that the single reorderings come to an end.
       const bool is_single = tier == Coverage::reordered && is_single_reordering(next);
       enqueue(is_single ? Coverage::reordered : own, std::move(next));
@@ -214,6 +227,23 @@ class Search {
       const std::uint64_t goal = std::exchange(next.goal, 0);
       if (reached_.insert(goal).second || is_plain)
         enqueue(is_plain ? Coverage::single : faults == 0 ? Coverage::retimed : Coverage::several, std::move(next));
+    }
+  }
+
+  void plan_single_delays(const Done& done) {
+    const Schedule& schedule = done.run.schedule;
+    if (schedule.starts != starts_[done.is_staggered ? 1 : 0]) return;
+    // Copies of one function reach the same state.
+    std::uint64_t state = done.order.signature + (done.is_staggered ? 1 : 0);
+    for (const Fault& fault : schedule.faults)
+      state = random::mix(state + random::hash(fault.point.step) + fault.point.nth) +
+              subject_.test.processes[fault.point.process].group;
+    if (const std::size_t process = schedule.faults.empty() ? none : schedule.faults[0].point.process;
+        delayed_.emplace(state, process).first->second != process)
+      return;
+    for (Neighbour& next : with_single_delay(subject_, done.run, done.order)) {
+      next.is_staggered = done.is_staggered;
+      enqueue(Coverage::reordered, std::move(next));
     }
   }
 
@@ -251,7 +281,7 @@ class Search {
   const SearchSettings& settings_;
   Coverage& coverage_;
   std::array<std::multimap<std::size_t, Neighbour>, Coverage::tiers> queues_;
-  std::map<std::uint64_t, std::size_t> uses_;
+  std::map<std::uint64_t, std::size_t> uses_, delayed_;
   std::set<std::uint64_t> planned_, reached_, signatures_, replies_;
   std::optional<RunRecord> failed_;
   std::uint64_t failed_at_ = 0;

@@ -23,6 +23,7 @@ struct Coverage {
   std::uint64_t orders = 0;    ///< without a fault
   std::uint64_t too_long = 0;  ///< runs
   std::uint64_t digest = 0;
+  std::uint64_t untried_faults = 0;  ///< single ones that were never begun
   bool has_write = false;
   std::map<Fault::Kind, std::uint64_t> faults;   ///< the runs that each has struck
   std::map<std::string, KeyUse> keys;            ///< of the plain run
@@ -39,7 +40,7 @@ struct Coverage {
 struct SearchSettings {
   std::size_t jobs = 1;
   /// Called on any thread.
-  std::function<bool(bool has_all_single_changes)> should_stop;
+  std::function<bool(bool has_minimum)> should_stop;
   std::function<void(std::uint64_t runs, std::size_t queued)> progress;
 };
 

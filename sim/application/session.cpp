@@ -58,9 +58,9 @@ class Exploration {
       if (!test_.has_own_timeout) test_.timeout = std::max(test_.timeout, 2 * entry.second.time_to_expiry());
   }
 
-  Duration budget(bool has_all_single_changes) const {
+  Duration budget(bool has_minimum) const {
     const Duration most = test_.lease >= 1min ? longest_budget_with_lease : longest_usual_budget;
-    return test_.budget.value_or(has_all_single_changes ? usual_budget : most);
+    return test_.budget.value_or(has_minimum ? usual_budget : most);
   }
   bool is_spent(Duration budget) const {
     return session_.is_interrupted() ||
@@ -155,7 +155,7 @@ class Exploration {
     progress.end_after(std::chrono::duration<double>(budget(true)).count());
     std::optional<RunRecord> found =
         search(subject_, plain,
-               {session_.jobs, [this](bool has_all_single_changes) { return is_spent(budget(has_all_single_changes)); },
+               {session_.jobs, [this](bool has_minimum) { return is_spent(budget(has_minimum)); },
                 [&progress](std::uint64_t runs, std::size_t queued) { progress.show(runs, runs + queued, ""); }},
                coverage_);
     if (found) return failed(shrink(subject_, std::move(*found), within_budget(Cache::used)), "");
@@ -172,8 +172,12 @@ class Exploration {
             : "the limit on a run's steps";
     const std::string runs = counted(coverage_.all_runs(), "run");
     const std::string answer =
-        !has_verdict
-            ? fmt::format("No verdict: {} ended the search after {}, before each single fault was tried.", limit, runs)
+        !has_verdict ? fmt::format("No verdict: {} ended the search after {}, before each single fault was tried.{}",
+                                   limit, runs,
+                                   coverage_.all_runs() < test_.max_runs
+                                       ? ""
+                                       : fmt::format(" That needs {} runs.",
+                                                     1 + coverage_.runs[Coverage::single] + coverage_.untried_faults))
         : coverage_.is_all_complete() ? fmt::format("No failure in {}, which are all that were planned.", runs)
                                       : fmt::format("No failure in {}, but {} ended the search.", runs, limit);
     Json result = verdict(has_verdict ? "passed" : "error",

@@ -30,6 +30,12 @@ class StepChooser {
       add_stale_reads();
       add_predecessors();
     }
+    add_overtaking_steps();
+    // How a statement that has waited ends.
+    for (const std::size_t part : latest([](const Step& step) { return !step.reply.empty(); }))
+      if (const auto row = rows_.find(run_.steps[part].request);
+          row != rows_.end() && chosen_.contains(row->second) && !run_.steps[row->first].reply.empty())
+        add(part);
     std::vector<ToldStep> shown;
     for (const std::size_t row : chosen_) shown.push_back(all_[row]);
     return shown;
@@ -79,7 +85,27 @@ class StepChooser {
     using enum Step::Kind;
     add_first(latest([](const Step& step) { return step.kind == fault || step.kind == resume || step.kind == start; }),
               count_);
-    for (const std::size_t visit : run_.strikes) add(run_.visits[visit].step);
+    for (const std::size_t strike : run_.strikes) {
+      const Visit& visit = run_.visits[strike];
+      add(visit.step);
+      if (visit.point.side == Point::Side::during)
+        add_first(latest([&](const Step& step) { return step.request == visit.step; }), 1);
+    }
+  }
+
+  /// What others did to the data of a request while that was late.
+  void add_overtaking_steps() {
+    for (std::size_t i = 0; i < run_.strikes.size(); ++i) {
+      const Visit& visit = run_.visits[run_.strikes[i]];
+      if (run_.schedule.faults[i].kind != Fault::Kind::delay) continue;
+      const Step& late = run_.steps[visit.step];
+      const Duration begin = late.sent + latency, end = begin + run_.schedule.faults[i].length;
+      add_first(latest([&](const Step& step) {
+                  return step.is_request() && step.process != late.process && step.at >= begin && step.at <= end &&
+                         shares_data(step, late);
+                }),
+                3);
+    }
   }
 
   /// The last requests of who has failed, and the writes that those have read.

@@ -158,6 +158,23 @@ def test_race_between_ids_from_the_clock(sim):
         sim.explore("", max_runs=12)
 
 
+def test_one_late_request_comes_before_anything_deeper(sim):
+    def early():
+        sim.redis.set("seen", sim.redis.get("n") or 0)
+        sim.redis.incrby("n", 0)
+
+    def late():
+        time.sleep(0.01)
+        for _ in range(6):
+            sim.redis.incr("n")
+
+    sim.processes(early, start=0)
+    sim.processes(late, start=0)
+    sim.at_end(lambda: sim.redis.get("seen") != "4")
+    with pytest.raises(Failure, match="without any fault"):
+        sim.explore("", max_runs=11)
+
+
 def test_races_do_not_starve_faults(sim):
     sim.processes(lambda: [sim.redis.incr("n") for _ in range(6)], count=3)
     sim.at_end(lambda: sim.redis.get("n") == "18")
