@@ -1,0 +1,10 @@
+# The published packages of docs/reported-bugs.md get their verdicts with default options. It needs PyPI and npm.
+. "$(dirname "$0")/support.sh"
+. "$here/adapters_support.sh"
+needs_node
+needs_runtime oldest
+needs_postgres
+not_under_sanitizers
+[ -x "$source_folder/build/runtimes/node-newest/bin/node" ] || exit 77
+
+"$python" "$source_folder/tests/corpus/run.py" --work .
