@@ -40,6 +40,8 @@ for hook in 'if True' 'def pytest_addoption()' 'def pytest_configure()' 'def pyt
 done
 rm conftest.py
 
+starts 0 'import tempfile; tempfile.NamedTemporaryFile().close(); tempfile.TemporaryFile().close()' pass
+
 mkdir -p site-packages index
 printf 'import uuid\ndef add(): open(f"index/{uuid.uuid4().hex}", "x")\n' >site-packages/indexing.py
 for _ in 1 2; do starts 0 'import indexing' 'indexing.add(); assert len(os.listdir("index")) == 1'; done

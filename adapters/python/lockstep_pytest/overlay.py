@@ -39,6 +39,8 @@ _OS_FUNCTIONS: dict[str, tuple[Use, ...]] = {
 
 
 def _uses_by_mode(file: object = None, mode: str = "r", *args: object, **kwargs: object) -> tuple[Use, ...]:
+    if kwargs.get("opener"):  # which calls os.open, and for a temporary file gets only its folder
+        return ("read",)
     return ("replace" if "w" in mode else "create" if "r" not in mode else "edit" if "+" in mode else "read",)
 
 
@@ -171,6 +173,8 @@ class Overlay:
                 self._copy(path, use)
 
     def _copy(self, path: str, use: Use) -> None:
+        if is_within(self.copies, {path}):
+            raise PermissionError(errno.EPERM, "Lockstep keeps its own files in this folder", path)
         copy = self.copies + path
         os.makedirs(os.path.dirname(copy), exist_ok=True)
         if os.path.isdir(path) and not os.path.islink(path):
