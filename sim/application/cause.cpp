@@ -120,6 +120,18 @@ class CauseFinder {
     return std::nullopt;
   }
 
+  bool fails_otherwise(const Schedule& schedule) const try {
+    const auto without_values = [](std::string message) {
+      std::erase_if(message, [](char c) { return c < 'g'; });  // also hexadecimal ones
+      return message;
+    };
+    const std::optional<Failure> other = subject_.try_out(schedule, settings_).failure;
+    return other && (!other->is_like(*failed_.failure) ||
+                     without_values(other->message) != without_values(failed_.failure->message));
+  } catch (const RunError&) {
+    return false;
+  }
+
   /// A trial that passes next to one that fails.
   Pass boundary(const Trial& trial, Pass pass, std::size_t fails) const {
     while (std::max(pass.trial, fails) - std::min(pass.trial, fails) > 1) {
@@ -236,13 +248,23 @@ class CauseFinder {
     if (rivals.empty()) return std::nullopt;
     const auto just_after = [&](std::size_t i) { return held_for(passed.steps[rivals[i]].at - first.at + 1us); };
     const auto pass = rivals.size() > 1 ? first_pass(rivals.size(), just_after) : std::nullopt;
-    const std::size_t rival = pass ? rivals[pass->trial] : by_likeness(passed, rivals, first).front();
+    std::size_t rival = pass ? rivals[pass->trial] : by_likeness(passed, rivals, first).front();
+    // A step that this run never reached may belong to a second bug behind this one.
+    bool hides_other = false;
+    if (pass && counterpart(passed, rival) == none) {
+      std::size_t done = pass->trial;
+      while (done > 0 && counterpart(passed, rivals[done - 1]) == none) --done;
+      hides_other = done > 0 && fails_otherwise(just_after(done - 1));
+      if (hides_other) rival = rivals[done - 1];
+    }
 
     const Step& second = passed.steps[rival];
     Cause cause{"Race on " + keys_text(conflicting_keys(first, second)),
-                fmt::format("It did not fail in a run with {} after {}", title(failed_, early), title(passed, rival)),
+                fmt::format("It {} in a run with {} after {}", hides_other ? "failed in another way" : "did not fail",
+                            title(failed_, early), title(passed, rival)),
                 {}};
-    if (const std::string& reply = final_reply(passed, late); !reply.empty() && reply != final_reply(failed_, early))
+    if (const std::string& reply = final_reply(passed, late);
+        !hides_other && !reply.empty() && reply != final_reply(failed_, early))
       cause.evidence += ", where it got " + shortened(plain(reply), 40);
     add_side(cause, failed_, early, second);
     add_side(cause, passed, rival, first);

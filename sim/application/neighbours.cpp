@@ -212,9 +212,11 @@ class Retimer {
       if (step.at <= begin || step.at >= next || order_.is_repeat[index] || step.accesses.empty()) continue;
       Schedule schedule = run_.schedule;
       schedule.faults[fault_].length -= next - step.at - 1us;
-      if (offer(std::move(schedule), step.at, label_of(step), random::mix(order_.prefix[index])))
-        found_.back().is_aimed = fault.kind == Fault::Kind::pause && step.at > begin + jitter && resumed != nullptr &&
-                                 changes_data(step) && !conflicting_keys(step, *resumed).empty();
+      std::uint64_t shared = 0;  // in the label, since one line may send all commands
+      if (fault.kind == Fault::Kind::pause && step.at > begin + jitter && resumed != nullptr && changes_data(step))
+        for (const std::string& key : conflicting_keys(step, *resumed)) shared += random::hash(key);
+      if (offer(std::move(schedule), step.at, label_of(step) + shared, random::mix(order_.prefix[index])))
+        found_.back().is_aimed = shared != 0;
     }
   }
 

@@ -22,6 +22,8 @@ class StepChooser {
     add_what_failure_saw();
     for (const Cause::Side& side : cause.sides) add_uses_like(side.step, 2);
     for (const Cause::Side& side : cause.sides) add_claims_around(side.index);
+    for (const Cause::Side& side : cause.sides) add_write_after_read(side.index);
+    add_expiries_in_pauses();
     add_last_effects(cause);
     add_remarks();
     // An order of effects is only how an earlier race shows.
@@ -90,6 +92,42 @@ class StepChooser {
       add(visit.step);
       if (visit.point.side == Point::Side::during)
         add_first(latest([&](const Step& step) { return step.request == visit.step; }), 1);
+    }
+  }
+
+  /// What its process did with the answer, and the same write by another.
+  void add_write_after_read(std::size_t index) {
+    if (index == none || !run_.steps[index].is_request() || changes_data(run_.steps[index])) return;
+    const Step& read = run_.steps[index];
+    const StepList writes = latest([&](const Step& step) {
+      return step.is_request() && step.process == read.process && step.at > read.at && changes_data(step);
+    });
+    if (writes.empty()) return;
+    add(writes.back());
+    add_first(latest([&](const Step& step) {
+                return step.process != read.process && step.text == run_.steps[writes.back()].text;
+              }),
+              1);
+  }
+
+  /// With the paused process's next request that misses the key.
+  void add_expiries_in_pauses() {
+    for (std::size_t i = 0; i < run_.strikes.size(); ++i) {
+      const Fault& fault = run_.schedule.faults[i];
+      if (fault.kind != Fault::Kind::pause) continue;
+      const Duration begin = run_.visits[run_.strikes[i]].at, end = begin + fault.length;
+      StepList expiries = latest(
+          [&](const Step& step) { return step.kind == Step::Kind::expiry && step.at > begin && step.at <= end; });
+      expiries.resize(std::min<std::size_t>(expiries.size(), 2));
+      for (const std::size_t expiry : expiries) {
+        const StepList uses = latest([&](const Step& step) {
+          return step.process == fault.point.process && step.at >= run_.steps[expiry].at &&
+                 shares_data(step, run_.steps[expiry]);
+        });
+        if (uses.empty()) continue;
+        add(expiry);
+        add(uses.back());
+      }
     }
   }
 

@@ -56,6 +56,19 @@ def test_crash_before_the_ttl_is_set(sim: Simulation) -> None:
         sim.explore("crash")
 
 
+def test_race_that_hides_another(sim: Simulation) -> None:
+    def migrate() -> None:
+        exists, is_done = sim.redis.mget("table", "done")
+        assert exists or sim.redis.setnx("table", 1)
+        if not is_done:
+            sim.redis.incr("price")
+            sim.redis.set("done", 1)
+
+    sim.processes(migrate, count=2)
+    sim.at_end(lambda: sim.redis.get("price") == "1")
+    assert re.search(r"Race on table\n.*MGET.*\n.*SETNX.*\n.*failed in another way", report_of(sim))
+
+
 def test_what_does_not_repeat_is_shown(sim: Simulation) -> None:
     sim.processes(lambda: sim.redis.hset("n", "x" * 300, "load=" + open("/dev/urandom", "rb").read(8).hex()))
     with pytest.raises(NoVerdict) as found:
