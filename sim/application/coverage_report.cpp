@@ -184,6 +184,9 @@ std::vector<std::string> doubts_about_pass(const Test& test, const Coverage& cov
         fmt::format("This test passed, but {} ended the search before each single reordering was tried.", limit));
   if (!coverage.has_write)
     doubts.emplace_back("This test passed, but no process wrote anything in any run. Does the code swallow an error?");
+  if (coverage.omits_delayed_work)
+    doubts.emplace_back(
+        "This test passed, but its runs end before the daemons have done their delayed work. Set the option duration.");
   if (!coverage.lease.is_complete)
     doubts.emplace_back(
         "This test passed, but the time to recover from a crash could not be measured after each write.");

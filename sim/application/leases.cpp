@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/application/idle_time.hpp"
+#include "sim/application/step_relations.hpp"
 #include "sim/kernel/lock_error.hpp"
 
 namespace lockstep::application {
@@ -18,11 +19,12 @@ struct WritesOfKind {
 using WritesByKind = std::map<std::uint64_t, WritesOfKind>;
 
 /// Those that come so long after the run's fault, or after its start. Their times count from there too.
-WritesByKind writes_after(Duration wait, const RunRecord& run) {
+WritesByKind writes_after(Duration wait, const RunRecord& run, Duration from = 0ns) {
   const Duration begin = run.strikes.empty() ? 0ns : run.visits[run.strikes.front()].at;
   WritesByKind writes;
   for (const Step& step : run.steps)
-    if (const std::uint64_t kind = kind_of_write(step); kind != 0 && step.at >= begin + wait && step.at <= run.end)
+    if (const std::uint64_t kind = kind_of_write(step);
+        kind != 0 && step.at >= std::max(begin + wait, from) && step.at <= run.end)
       writes[kind] = {std::min(writes[kind].first, step.at - begin), writes[kind].count + 1};
   return writes;
 }
@@ -38,6 +40,7 @@ class LeaseMeter {
     test_.timeout = horizon;
     test_.menu.clear();  // with the user's bounds
     settings_.skips_from = 0ns;
+    if (subject.test.has_delayed_work()) settings_.exact_until = plain.end;
   }
 
   MeasuredLease take() {
@@ -74,7 +77,7 @@ class LeaseMeter {
   RunRecord run(std::vector<Fault> faults, Duration duration, RunSettings::Restarts restarts) try {
     Schedule schedule = test_.plain_schedule();
     schedule.faults = std::move(faults);
-    test_.duration = duration;
+    test_.duration = std::max(duration, settings_.exact_until);
     settings_.restarts = restarts;
     RunRecord record{.is_cut_short = true};
     if (!settings_.should_stop()) record = run_test(test_, schedule, subject_.adapter, settings_);
@@ -94,12 +97,12 @@ class LeaseMeter {
     test_.lease = *std::partition_point(std::upper_bound(lease_lengths.begin(), last, test_.lease), last, is_too_short);
   }
 
+  WritesByKind late_writes(const RunRecord& run) const { return writes_after(9s, run, settings_.exact_until); }
+
   void wait_for_daemons(const Fault& fault) {
-    constexpr Duration soon = 9s;
     const RunRecord crashed = run({fault}, horizon, RunSettings::Restarts::crashed);
-    WritesByKind late = writes_after(soon, crashed);
-    if (!late.empty() && !periodic_)
-      periodic_ = writes_after(soon, run({}, horizon + 1min, RunSettings::Restarts::crashed));
+    WritesByKind late = late_writes(crashed);
+    if (!late.empty() && !periodic_) periodic_ = late_writes(run({}, horizon + 1min, RunSettings::Restarts::crashed));
     std::erase_if(late, [this](const auto& one) { return periodic_->contains(one.first); });
     if (late.empty()) return note_undone_work(fault, crashed);
     Duration recovered{0};
@@ -108,7 +111,7 @@ class LeaseMeter {
     raise_lease([&](Duration lease) {
       const Duration duration = lease - lease / 8;
       if (duration >= recovered || duration < recovered / 4) return duration < recovered;
-      const WritesByKind made = writes_after(soon, run({fault}, duration, RunSettings::Restarts::crashed));
+      const WritesByKind made = late_writes(run({fault}, duration, RunSettings::Restarts::crashed));
       return std::any_of(late.begin(), late.end(), [&](const auto& one) { return !made.contains(one.first); });
     });
   }
@@ -190,6 +193,32 @@ class LeaseMeter {
 };
 
 }  // namespace
+
+Duration end_of_delayed_work(const Subject& subject, const RunRecord& plain, const RunSettings& settings) try {
+  const Test& test = subject.test;
+  if (!test.has_daemon() || !test.has_check || test.has_own_duration) return 0ns;
+  Step check;
+  for (const Step& step : plain.steps)
+    if (step.process == test.processes.size())
+      check.accesses.insert(check.accesses.end(), step.accesses.begin(), step.accesses.end());
+  const auto last_change = [&](Duration duration, bool skips) {
+    const RunRecord run = subject.run_for(duration, plain.schedule, settings, skips);
+    Duration last{0};
+    if (run.is_cut_short || run.end < duration) return last;
+    for (const Step& step : run.steps)
+      if (step.process < test.processes.size() && step.at > plain.end && step.at <= run.end &&
+          kind_of_write(step) != 0 && shares_data(step, check))
+        last = std::max(last, step.at);
+    return last;
+  };
+  // Each skip doubles the time, so a chain of delays seems much longer than it is.
+  const Duration skipped = last_change(horizon, true);
+  if (skipped == 0ns || skipped > horizon / 2) return 0ns;
+  const Duration exact = last_change(std::min(skipped + 10s, 2 * delayed_work_max), false);
+  return exact > 0ns ? exact : skipped > delayed_work_max ? skipped : 0ns;
+} catch (const RunError&) {  // from code that the test's own runs need not reach
+  return 0ns;
+}
 
 MeasuredLease measure_lease(const Subject& subject, const RunRecord& plain, const RunSettings& settings) {
   if (subject.test.menu.empty() || subject.test.max_faults == 0) return {};

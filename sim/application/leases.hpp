@@ -25,6 +25,12 @@ struct MeasuredLease {
   bool is_complete = true;       ///< false: some run was cut short
 };
 
+/// When the daemons last change what the final check reads, without any fault, as for a job that is delayed by a
+/// minute. Zero if they have done so within the duration, or go on for ever.
+Duration end_of_delayed_work(const Subject& subject, const RunRecord& plain, const RunSettings& settings);
+/// Each run makes each poll until then.
+inline constexpr Duration delayed_work_max = 15min;
+
 MeasuredLease measure_lease(const Subject& subject, const RunRecord& plain, const RunSettings& settings);
 
 /// A duration up to `horizon` with which the run without faults fails, as when a check counts the turns of a periodic

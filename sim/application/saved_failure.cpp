@@ -37,6 +37,7 @@ class FailureReader {
     read_locks("/locks", false);
     if (root_.contains("binary_locks")) read_locks("/binary_locks", true);
     if (root_.contains("lease")) saved_.lease = duration("/lease", 24h);
+    if (root_.contains("duration")) saved_.duration = duration("/duration", 24h);
     Duration left = longest;
     for (const Duration start : saved_.schedule.starts) left = std::min(left, longest - start);
     for (std::size_t i = 0, count = get("/faults", Json::array(), "a list").size(); i < count; ++i) {
@@ -138,6 +139,7 @@ std::string saved_failure_text(const Test& test, const SeenLocks& locks, const S
       file["binary_locks"][boost::algorithm::hex_lower(key)] = fields;
   }
   if (test.lease > 0ns) file["lease"] = format_duration(test.lease);
+  if (test.has_delayed_work()) file["duration"] = format_duration(test.duration);
   if (!steps.is_null()) file["run"] = std::move(steps);
   return file.dump(2, ' ', false, Json::error_handler_t::replace) + '\n';
 }

@@ -10,7 +10,7 @@ struct SavedFailure {
   Schedule schedule;
   SeenLocks locks;     ///< so that a replay under a debugger is a single run
   std::string misfit;  ///< why it is not one of this test as that is now; empty: it is
-  Duration lease{0};
+  Duration lease{0}, duration = Test::usual_duration;
   bool lacks_keys = false;  ///< some keys of `locks` are not the true ones
 };
 

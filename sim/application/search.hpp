@@ -31,6 +31,7 @@ struct Coverage {
   /// The first few runs after the plain one in which a line got a new kind of reply, and so may take a new branch.
   std::vector<Schedule> samples;
   MeasuredLease lease;
+  bool omits_delayed_work = false;
   std::optional<Duration> failing_duration;  ///< leases.hpp
 
   std::uint64_t all_runs() const;

@@ -85,6 +85,7 @@ class Exploration {
     const SavedFailure saved = read_saved_failure(session_.replay, test_);
     if (!saved.misfit.empty()) throw RunError(session_.replay + ": " + saved.misfit);
     test_.lease = saved.lease;
+    if (!test_.has_own_duration) test_.duration = saved.duration;
     set_locks(saved.lacks_keys ? locks_in(test_, subject_.replay(test_.plain_schedule(), unlimited(Cache::unused)))
                                : saved.locks);
     const RunRecord run = subject_.replay(saved.schedule, unlimited(Cache::unused));
@@ -107,6 +108,15 @@ class Exploration {
     RunRecord run = subject_.run(saved.schedule, within_budget(Cache::compared));
     if (!run.failure || !subject_.admits(run)) return std::nullopt;
     return run;
+  }
+
+  /// Returns whether the duration has grown.
+  bool wait_for_delayed_work(const RunRecord& plain) {
+    const Duration end = test_.max_runs > 1 ? end_of_delayed_work(subject_, plain, within_budget(Cache::used)) : 0ns;
+    if (end == 0ns) return false;
+    coverage_.omits_delayed_work = end > delayed_work_max + 1min || expiry_of_evidence(test_, plain) < 3 * end;
+    if (!coverage_.omits_delayed_work) test_.duration += std::chrono::ceil<std::chrono::seconds>(end);
+    return !coverage_.omits_delayed_work;
   }
 
   /// Finds out what much more time would change. This has a budget of its own.
@@ -143,6 +153,8 @@ class Exploration {
     RunRecord plain = subject_.replay(schedule, within_budget(Cache::compared));
     set_locks(locks_in(test_, plain));
     if (!plain.is_cut_short) plain = subject_.replay(schedule, within_budget(Cache::compared));
+    if (!plain.failure && !plain.is_cut_short && wait_for_delayed_work(plain))
+      plain = subject_.replay(schedule, within_budget(Cache::compared));
     if (plain.failure && plain.failure->kind != Failure::Kind::obligation) return failed(plain, "");
     require_substance(plain);
     inspection_.inspect(schedule);
@@ -270,7 +282,8 @@ class Exploration {
         return fmt::format(
             "Daemons were stopped after the duration of {}. With a duration of {}, this schedule passes.\n",
             length_text(duration), length_text(duration + more));
-    return fmt::format("Daemons were stopped after the duration of {}.\n", length_text(duration));
+    return fmt::format("Daemons were stopped after the duration of {}{}.\n", length_text(duration),
+                       test_.has_delayed_work() ? ", which includes their delayed work" : "");
   } catch (const RunError&) {
     return "";
   }

@@ -169,6 +169,7 @@ class StepChooser {
     for (const std::size_t claim :
          latest([&](const Step& step) { return step.process == inside.process && step.at <= inside.at; }))
       for (const Access& access : run_.steps[claim].accesses) {
+        if (access.key == sql_key("advisory") && run_.steps[claim].name == "SELECT") return add(claim);
         if (!access.claims || access.existed) continue;
         const StepList ends = latest([&](const Step& step) {
           return std::any_of(step.accesses.begin(), step.accesses.end(), [&](const Access& other) {

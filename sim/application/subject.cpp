@@ -14,7 +14,7 @@ RunRecord Subject::replay(const Schedule& schedule, const RunSettings& settings)
 
 RunSettings Subject::skipping(const Schedule& schedule, RunSettings settings) const {
   if (test.skips_idle_time() && schedule.fault_count() > 0)
-    settings.skips_from = test.has_own_duration ? test.duration : 0ns;
+    settings.skips_from = test.has_own_duration || test.has_delayed_work() ? test.duration : 0ns;
   return settings;
 }
 

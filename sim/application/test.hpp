@@ -60,7 +60,8 @@ struct Test {
 
   std::map<Fault::Kind, std::optional<Duration>> menu;  ///< with the user's bounds
   std::size_t max_faults = 1;
-  Duration duration = 10s, timeout = 10min;
+  static constexpr Duration usual_duration = 10s;
+  Duration duration = usual_duration, timeout = 10min;
   Duration lease{0};             ///< leases.hpp
   bool needs_each_poll = false;  ///< to recover
   std::optional<Duration> budget;
@@ -71,6 +72,7 @@ struct Test {
   /// As the test's language spells it: max_runs or maxRuns.
   std::string option_name(std::string option) const;
   bool has_daemon() const;
+  bool has_delayed_work() const { return !has_own_duration && duration > usual_duration; }
   bool skips_idle_time() const { return lease >= 1min && !needs_each_poll; }
   Duration duration_of_daemons(bool has_fault) const {
     return has_fault && !has_own_duration ? duration + lease : duration;

@@ -84,6 +84,17 @@ def test_recovery_that_a_skip_would_miss(sim, reaps, key):
 
 
 @costly
+@pytest.mark.parametrize("key", [None, "job"])
+@pytest.mark.parametrize("delay, lease", [(60, 200), (250, 45)])
+def test_delayed_job(sim, delay, lease, key):
+    mail = queue(sim, lease, key, poll=2, restart=1)
+    sim.redis.set("due", int(time.time()) + delay)
+    sim.at_end(lambda: len(mail.calls) <= 1)
+    with contextlib.nullcontext() if key else pytest.raises(Failure, match="(?s)after a crash.*delayed work"):
+        assert "recovery takes up to" in words(sim.explore("crash", max_runs=20))
+
+
+@costly
 def test_job_that_is_never_recovered(sim):
     mail = queue(sim, 10 ** 6, poll=2, restart=1)
     sim.at_end(lambda: len(mail.calls) == 1)
