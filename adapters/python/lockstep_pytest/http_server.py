@@ -3,8 +3,8 @@
 import http.client
 import inspect
 import json
+import re
 from functools import partial
-from operator import itemgetter
 from typing import Any
 
 import h11
@@ -18,11 +18,17 @@ from .http_recorder import HttpRecorder, request_of
 from .process import ApplicationProcess
 from .recorder import decoded
 
-_parameters = itemgetter(0, 1, 3)  # a request without its headers
 # As Stripe answers.
 _KEY_IN_USE = (400, {"error": {
     "type": "idempotency_error",
     "message": "Keys for idempotent requests can only be used with the same parameters they were first used with."}})
+
+
+def _parameters(request: tuple[Any, ...]) -> object:
+    """What must be the same under one idempotency key. A client draws a new boundary for each multipart body."""
+    method, target, headers, body = request
+    boundary = re.match(r'multipart/.*\bboundary="?([^";]+)', headers.get("content-type", ""), re.IGNORECASE)
+    return method, target, body.replace(boundary[1].encode("latin-1"), b"") if boundary else body
 
 
 def _response(result: Any) -> tuple[int, bytes, dict[str, str]]:

@@ -73,6 +73,18 @@ def test_handler_and_idempotency(sim):
     assert sim.explore("", max_runs=2).runs == 2
 
 
+def test_upload_is_retried_with_a_new_boundary(sim):
+    api = sim.http("files.example", idempotent=True)
+
+    def worker():
+        assert [requests.post("https://files.example", files={"a": text}, headers={"Idempotency-Key": "a"}).status_code
+                for text in ("one", "one", "two")] == [200, 200, 400]
+
+    sim.processes(worker)
+    sim.at_end(lambda: len(api.calls) == 1)
+    sim.explore("", max_runs=1)
+
+
 def test_retry_after_a_failure(another):
     def worker(url, error):
         try:
