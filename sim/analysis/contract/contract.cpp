@@ -9,6 +9,7 @@
 #include "algorithms/command/requests.hpp"
 #include "algorithms/registry.hpp"
 #include "algorithms/user/user_locks.hpp"
+#include "sim/analysis/contract/lua_code.hpp"
 #include "sim/analysis/contract/suite.hpp"
 #include "sim/analysis/programs.hpp"
 #include "sim/analysis/waits.hpp"
@@ -109,7 +110,7 @@ class Prober {
                                  (row_.uses("check_elapsed") && (row_.defaults.check_elapsed || lock_.check_elapsed)));
     contract_.may_linger = row_.uses("at_least") || (scenario_.jobs && scenario_.jobs->lock_at_least_for);
     const LuaSource* script = lua_source_of(lock_);
-    if (script != nullptr && script->text.find("local terms") != std::string::npos)
+    if (script != nullptr && has_lua_code(script->text, "local terms"))
       contract_.warnings.emplace_back("the script has a local named terms. To declare terms, leave out \"local\".");
     contract_.can_extend = script != nullptr ? describe_lua(*script).has_extend
                            : is_external_    ? lock_.extension.has_value()
@@ -222,8 +223,8 @@ class Prober {
 
   void learn_renewal() {
     // A watchdog that never starts is a mistake, and not a lock without renewal.
-    if (const LuaSource* script = lua_source_of(lock_); script != nullptr && !terms_.renews && !contract_.can_extend &&
-                                                        script->text.find("renewed(") != std::string::npos)
+    if (const LuaSource* script = lua_source_of(lock_);
+        script != nullptr && !terms_.renews && !contract_.can_extend && has_lua_code(script->text, "renewed("))
       terms_.renews = true;
     const bool is_users = is_external_ || row_.factory != nullptr;
     const bool is_certain =

@@ -9,6 +9,7 @@
 
 #include "algorithms/registry.hpp"
 #include "algorithms/user/user_locks.hpp"
+#include "sim/analysis/contract/lua_code.hpp"
 #include "sim/input/units.hpp"
 #include "sim/kernel/phrases.hpp"
 #include "sim/report/breach_lines.hpp"
@@ -170,7 +171,7 @@ std::string_view hint_for(const Finding& finding, const analysis::Contract& cont
     return "a lock that is not meant to be nested declares the term reentrant = false";
   const LuaSource* script = lua_source_of(lock);
   if (broken == renewal && finding.breach->lacks_loss_signal &&
-      (script == nullptr || script->text.find("lost(") == std::string::npos))
+      (script == nullptr || !analysis::has_lua_code(script->text, "lost(")))
     return "a lock that promises no signal declares the term loss_signal = false";
   return "";
 }
