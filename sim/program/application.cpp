@@ -50,7 +50,7 @@ int confirm_saved_failure(const std::string& path, const std::string& runner, co
 
 Action add_application(CLI::App& app, const CommandContext& context) {
   CLI::App* command =
-      app.add_subcommand("application", "Search an application test; pytest and node --test start this");
+      app.add_subcommand("application", "Search an application test for pytest, Vitest, Jest or node --test");
   command->footer("Examples:\n  pytest examples/python/application");
   const Console& console = context.console;
   const auto session = std::make_shared<application::Session>(application::Session{

@@ -23,7 +23,7 @@ constexpr const char* program_examples =
     "Examples:\n"
     "  lockstep view                                           the viewer\n"
     "  lockstep run                                            the whole catalogue, as a table\n"
-    "  lockstep run redlock-pause-after-check                  the full report of one scenario\n"
+    "  lockstep run redlock-pause-after-check                  the verdict of one scenario\n"
     "  lockstep export redlock-pause-after-check --out p.svg   its timeline\n"
     "  lockstep sweep locks-compared                           an experiment with four locks\n"
     "  lockstep sweep gc-pauses --vary /algorithm/ttl=5s,30s   violation rates, with intervals\n"
