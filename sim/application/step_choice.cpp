@@ -7,6 +7,11 @@
 namespace lockstep::application {
 namespace {
 
+bool waits_for_lock(const Step& step) {
+  return step.is_request() && std::any_of(step.accesses.begin(), step.accesses.end(),
+                                          [](const Access& access) { return access.key == sql_key("waits"); });
+}
+
 class StepChooser {
  public:
   StepChooser(const std::vector<ToldStep>& all, const RunRecord& run, std::size_t count)
@@ -20,6 +25,7 @@ class StepChooser {
     for (const Cause::Side& side : cause.sides) add(side.index);
     add_faults();
     add_what_failure_saw();
+    add_first(latest(waits_for_lock), 2);  // both sides of a deadlock
     for (const Cause::Side& side : cause.sides) add_uses_like(side.step, 2);
     for (const Cause::Side& side : cause.sides) add_claims_around(side.index);
     for (const Cause::Side& side : cause.sides) add_write_after_read(side.index);

@@ -141,7 +141,10 @@ void Relay::make_statement(Step& step, std::string sql) {
   step.kind = Step::Kind::statement;
   step.sql = std::move(sql);
   add_secrets(step.sql, snapshot_->catalog().columns, run_.record.secrets);
-  step.text = shortened(brief_sql(step.sql), 2000);
+  const std::string brief = brief_sql(step.sql);
+  step.text = shortened(brief, 2000);
+  if (const std::size_t locks = brief.rfind(" FOR UPDATE"); locks != std::string::npos && locks >= step.text.size())
+    step.text += shortened(brief.substr(locks), 40);
 }
 
 void Relay::receive(std::size_t connection, const ProcessAction& action) {
