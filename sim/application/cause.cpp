@@ -98,7 +98,11 @@ class CauseFinder {
     std::optional<Cause> cause = race_of_processes();
     if (!cause) cause = crash_window();
     if (!cause) cause = race_within_process();
-    return cause && !settings_.should_stop() ? *cause : Cause();
+    if (!cause && fails_in_sequence())
+      cause = Cause{"", "It also fails if the processes run one after another, so it needs no race between them.", {}};
+    if (settings_.should_stop())
+      cause = Cause{"", "The budget ended before the steps that decide this failure were found.", {}};
+    return cause.value_or(Cause());
   }
 
  private:
@@ -128,6 +132,23 @@ class CauseFinder {
     const std::optional<Failure> other = subject_.try_out(schedule, settings_).failure;
     return other && (!other->is_like(*failed_.failure) ||
                      without_values(other->message) != without_values(failed_.failure->message));
+  } catch (const RunError&) {
+    return false;
+  }
+
+  bool fails_in_sequence() const try {
+    Schedule schedule = subject_.test.plain_schedule();
+    if (fault_ != none || schedule.starts.size() < 2 || subject_.test.has_daemon() ||
+        failed_.failure->process != schedule.starts.size())
+      return false;
+    const Duration turn = 2 * failed_.end + jitter;
+    for (std::size_t i = 0; i < schedule.starts.size(); ++i) schedule.starts[i] = static_cast<int>(i) * turn;
+    const RunRecord run = subject_.replay(schedule, settings_);
+    return run.failure && run.failure->is_like(*failed_.failure) && run.failure->message == failed_.failure->message &&
+           std::none_of(run.steps.begin(), run.steps.end(), [&](const Step& step) {
+             return step.kind == Step::Kind::exit && step.process < schedule.starts.size() &&
+                    step.at > schedule.starts[step.process] + turn;
+           });
   } catch (const RunError&) {
     return false;
   }

@@ -15,7 +15,7 @@ struct Cause {
     Step step{};
   };
 
-  std::string heading, evidence;  ///< the latter says which run has passed
+  std::string heading, evidence;  ///< the latter says which run has passed, or why no race is named
   std::vector<Side> sides;        ///< empty: nothing was found
 };
 

@@ -76,7 +76,7 @@ std::string step_table(const RunRecord& run, const std::vector<ToldStep>& told, 
 }
 
 std::string cause_section(const Test& test, const RunRecord& run, const Cause& cause) {
-  if (cause.sides.empty()) return "";
+  if (cause.sides.empty()) return cause.evidence.empty() ? "" : cause.evidence + '\n';
   const std::vector<ToldStep> sides = told_sides(test, run, cause);
   return fmt::format("{}\n{}  {}{}\n", cause.heading, step_table(run, sides, distinct_texts(steps_of(sides), 90), 44),
                      cause.evidence, cause.evidence.ends_with('.') ? "" : ".");

@@ -63,8 +63,8 @@ class Exploration {
     return test_.budget.value_or(has_minimum ? usual_budget : most);
   }
   bool is_spent(Duration budget) const {
-    return session_.is_interrupted() ||
-           stopwatch_.seconds() - setups_.seconds() - lease_seconds_ > std::chrono::duration<double>(budget).count();
+    return session_.is_interrupted() || stopwatch_.seconds() - setups_.seconds() - uncounted_seconds_ >
+                                            std::chrono::duration<double>(budget).count();
   }
   RunSettings within_budget(Cache cache) const {
     return {.cache = cache, .should_stop = [this] { return is_spent(budget(false)); }};
@@ -132,18 +132,18 @@ class Exploration {
     if (std::min(coverage_.failing_duration.value_or(never), expiry_of_evidence(test_, plain)) <= 3 * test_.lease)
       test_.lease = 0ns;
     set_locks(subject_.locks);
-    lease_seconds_ = stopwatch.seconds() - (setups_.seconds() - in_setups);
+    uncounted_seconds_ = stopwatch.seconds() - (setups_.seconds() - in_setups);
   }
 
   /// Of a slow search.
   std::string time_text() const {
-    const double in_runs = stopwatch_.seconds() - setups_.seconds() - lease_seconds_;
+    const double in_runs = stopwatch_.seconds() - setups_.seconds() - uncounted_seconds_;
     if (setup_seconds_ + stopwatch_.seconds() < 20) return "";
     const char* advice = test_.duration_of_daemons(true) > test_.duration && test_.has_daemon()
                              ? " Each run with a fault waits for the recovery, so a shorter lease is faster."
                              : " Each run repeats what the processes import and prepare, so do that before explore.";
     return fmt::format("{:.0f} s for the setup{}, {:.0f} s to look ahead, and {:.0f} s for the runs ({:.2g} s each).{}",
-                       setup_seconds_, setups_.cost_text(), lease_seconds_, in_runs,
+                       setup_seconds_, setups_.cost_text(), uncounted_seconds_, in_runs,
                        in_runs / static_cast<double>(std::max<std::uint64_t>(coverage_.all_runs(), 1)),
                        in_runs > 0.2 * static_cast<double>(coverage_.all_runs()) ? advice : "");
   }
@@ -312,6 +312,7 @@ class Exploration {
     const auto command = [&](const std::string& text) {
       return boost::replace_all_copy(text, "{}", shell_word(saved));
     };
+    uncounted_seconds_ = stopwatch_.seconds() - setups_.seconds();  // the cause has a budget of its own
     const Cause cause = session_.replay.empty() ? cause_of(subject_, run, within_budget(Cache::used)) : Cause();
     std::string caveat = session_.replay.empty() ? duration_caveat(run) : "";
     for (const std::string& hint : run.hints) caveat += hint + '\n';
@@ -347,7 +348,7 @@ class Exploration {
 
   const Session& session_;
   RepeatedSetups setups_;
-  double setup_seconds_, lease_seconds_ = 0;  // the budget is for the search
+  double setup_seconds_, uncounted_seconds_ = 0;  // the budget is for the search
   Stopwatch stopwatch_;
   Test test_;
   Adapter adapter_;

@@ -69,6 +69,12 @@ def test_race_that_hides_another(sim: Simulation) -> None:
     assert re.search(r"Race on table\n.*MGET.*\n.*SETNX.*\n.*failed in another way", report_of(sim))
 
 
+def test_failure_without_a_race(sim: Simulation) -> None:
+    sim.processes(sim.redis.incr, "uses", count=2)
+    sim.at_end(lambda: sim.redis.get("uses") == "1")
+    assert "needs no race" in report_of(sim)
+
+
 def test_what_does_not_repeat_is_shown(sim: Simulation) -> None:
     sim.processes(lambda: sim.redis.hset("n", "x" * 300, "load=" + open("/dev/urandom", "rb").read(8).hex()))
     with pytest.raises(NoVerdict) as found:
