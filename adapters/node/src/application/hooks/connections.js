@@ -32,21 +32,29 @@ class RecordedConnections {
     });
   }
 
-  /** One that still waits, as for a blocking command, is lost: its client connects again. */
+  /**
+   * One that still waits, as for a blocking command, is lost: its client connects again.
+   * @returns {Promise<unknown>} once the subscriptions are back, which the hooks have awaited
+   */
   resume() {
+    const subscribed = [];
     for (const [id, connection] of this.#connections) {
       const socket = this.#process.sockets.get(id);
       if (!socket || socket.connecting || socket.awaitsReply) {
         this.#connections.delete(id);
         socket?.onClosed();
       } else if (connection.session.isListening) {
-        this.#open(id, connection);
+        subscribed.push(new Promise((resolve) => {
+          socket.once("close", resolve);
+          this.#open(id, connection, () => resolve(undefined));
+        }));
       }
     }
+    return Promise.all(subscribed);
   }
 
-  /** @type {(id: number, connection: Connection) => Action[]} */
-  #open(id, connection) {
+  /** @type {(id: number, connection: Connection, onOpen?: () => void) => Action[]} */
+  #open(id, connection, onOpen) {
     const { connect, session } = connection;
     const socket = this.#process.sockets.get(id);
     /** @type {Action[]} */
@@ -57,6 +65,7 @@ class RecordedConnections {
       this.#connections.delete(id);
       this.#due.push(...held);
       socket.onData = onData;
+      onOpen?.();
     };
     this.#due.push(connect);
     socket.onConnected = () => {

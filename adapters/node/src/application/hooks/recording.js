@@ -120,8 +120,7 @@ class HookRecording {
     if (!this.#onResumed) fail(`the hooks take longer in ${name} than in the setup, whose replies they get. ${advice}`);
     for (const timer of timers.pending) timer.dueUs += timers.nowUs - this.#lastUs;
     this.#phase = "live";
-    this.#connections.resume();
-    this.#onResumed();
+    this.#onResumed(this.#connections.resume());
   }
 
   /** @type {(event: Event, answer: Answer) => Answer} */
