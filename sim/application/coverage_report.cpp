@@ -64,7 +64,7 @@ std::string horizon_text(const Subject& subject, const Coverage& coverage) {
   else if (test.skips_idle_time() || lease.has_skipped)
     sentences.emplace_back("Idle time was skipped.");
   if (coverage.failing_duration)
-    sentences.push_back("With a duration of " + length_text(*coverage.failing_duration) +
+    sentences.push_back("With a duration of " + length_text(coverage.failing_duration->duration) +
                         ", the test fails without any fault.");
   return fmt::format("{}", fmt::join(sentences, " "));
 }
@@ -196,9 +196,9 @@ std::vector<std::string> doubts_about_pass(const Test& test, const Coverage& cov
         length_text(coverage.lease.length)));
   if (coverage.failing_duration && !test.has_own_duration)
     doubts.push_back(fmt::format(
-        "This test passed, but with a duration of {} it fails without any fault. Set the option duration to the time "
-        "that its assertions are meant for.",
-        length_text(*coverage.failing_duration)));
+        "This test passed, but with a duration of {} it fails without any fault ({}). If that is no bug, set the "
+        "option duration.",
+        length_text(coverage.failing_duration->duration), abbreviated(coverage.failing_duration->message, 120)));
   return doubts;
 }
 

@@ -101,6 +101,7 @@ class LeaseMeter {
 
   void wait_for_daemons(const Fault& fault) {
     const RunRecord crashed = run({fault}, horizon, RunSettings::Restarts::crashed);
+    found_.is_complete &= crashed.end >= horizon || !crashed.has_ignored_failure;
     WritesByKind late = late_writes(crashed);
     if (!late.empty() && !periodic_) periodic_ = late_writes(run({}, horizon + 1min, RunSettings::Restarts::crashed));
     std::erase_if(late, [this](const auto& one) { return periodic_->contains(one.first); });
@@ -234,14 +235,18 @@ Duration expiry_of_evidence(const Test& test, const RunRecord& plain) {
   return first;
 }
 
-std::optional<Duration> failing_duration(const Subject& subject, const RunSettings& settings) try {
-  const auto passes = [&](Duration duration, bool skips = true) {
+std::optional<LateFailure> failing_duration(const Subject& subject, const RunSettings& settings) try {
+  const auto passes = [&](Duration duration) {
     return duration <= subject.test.duration ||
-           !subject.run_for(duration, subject.test.plain_schedule(), settings, skips).failure;
+           !subject.run_for(duration, subject.test.plain_schedule(), settings, true).failure;
   };
   if (!subject.test.has_daemon() || passes(horizon)) return std::nullopt;
   const Duration duration = *std::partition_point(lease_lengths.begin(), lease_lengths.end() - 1, passes);
-  return passes(duration, false) ? std::nullopt : std::optional(duration);
+  if (duration <= subject.test.duration) return std::nullopt;
+  const std::optional<Failure> failure =
+      subject.run_for(duration, subject.test.plain_schedule(), settings, false).failure;
+  if (!failure) return std::nullopt;
+  return LateFailure{duration, failure->message, failure->process == subject.test.processes.size()};
 } catch (const RunError&) {  // from code that the test's own runs need not reach
   return std::nullopt;
 }

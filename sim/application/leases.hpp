@@ -33,9 +33,15 @@ inline constexpr Duration delayed_work_max = 15min;
 
 MeasuredLease measure_lease(const Subject& subject, const RunRecord& plain, const RunSettings& settings);
 
+struct LateFailure {
+  Duration duration{0};
+  std::string message;
+  bool is_of_check = false;
+};
+
 /// A duration up to `horizon` with which the run without faults fails, as when a check counts the turns of a periodic
 /// job.
-std::optional<Duration> failing_duration(const Subject& subject, const RunSettings& settings);
+std::optional<LateFailure> failing_duration(const Subject& subject, const RunSettings& settings);
 
 /// When the first key expires that the final check has read, in a test whose daemons would run on for a lease.
 Duration expiry_of_evidence(const Test& test, const RunRecord& plain);

@@ -102,6 +102,7 @@ struct RunRecord {
   std::set<std::string> batches;                    ///< the places that send several statements as one step
   std::map<std::size_t, std::size_t> declined_tls;  ///< by process: its request for TLS, until it goes on without
   std::size_t rejected_statement = none;            ///< the first with a syntax error or an unknown name
+  bool has_ignored_failure = false;                 ///< RunSettings::restarts
   bool has_skipped = false;                         ///< idle_time.hpp
   std::set<std::string> hints;                      ///< of the adapter, for a failure's report
   std::uint64_t digest = 0;

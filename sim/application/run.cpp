@@ -285,6 +285,7 @@ class Runner {
                  .process = process.number,
                  .text = "ends",
                  .causes = run_.last_step_of(process.number)});
+      record_.has_ignored_failure |= action.kind == "fail";
       if (!is_daemon(process)) last_exit_ = now();
       life.actions.pending.clear();
       keep_memory(process);

@@ -32,7 +32,7 @@ struct Coverage {
   std::vector<Schedule> samples;
   MeasuredLease lease;
   bool omits_delayed_work = false;
-  std::optional<Duration> failing_duration;  ///< leases.hpp
+  std::optional<LateFailure> failing_duration;  ///< leases.hpp
 
   std::uint64_t all_runs() const;
   bool is_all_complete() const;

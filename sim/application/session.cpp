@@ -128,8 +128,10 @@ class Exploration {
     test_.needs_each_poll = coverage_.lease.needs_each_poll;
     if (test_.max_runs > 1 && (!test_.has_own_duration || test_.lease > 0ns))
       coverage_.failing_duration = failing_duration(subject_, within_budget(Cache::used));
+    const std::optional<LateFailure>& late = coverage_.failing_duration;
     // A pause and the recovery after it would last so long that time alone decides the test.
-    if (std::min(coverage_.failing_duration.value_or(never), expiry_of_evidence(test_, plain)) <= 3 * test_.lease)
+    if (std::min(late && late->is_of_check ? late->duration : never, expiry_of_evidence(test_, plain)) <=
+        3 * test_.lease)
       test_.lease = 0ns;
     set_locks(subject_.locks);
     uncounted_seconds_ = stopwatch.seconds() - (setups_.seconds() - in_setups);

@@ -31,6 +31,7 @@ class StepChooser {
     for (const Cause::Side& side : cause.sides) add_write_after_read(side.index);
     add_expiries_in_pauses();
     add_last_effects(cause);
+    for (const Cause::Side& side : cause.sides) add_later_writes(side.index);
     add_remarks();
     // An order of effects is only how an earlier race shows.
     if (std::none_of(cause.sides.begin(), cause.sides.end(),
@@ -99,6 +100,17 @@ class StepChooser {
       if (visit.point.side == Point::Side::during)
         add_first(latest([&](const Step& step) { return step.request == visit.step; }), 1);
     }
+  }
+
+  /// What others did to the data that a process had written before a fault.
+  void add_later_writes(std::size_t index) {
+    if (index == none || run_.schedule.fault_count() == 0 || !changes_data(run_.steps[index])) return;
+    const Step& write = run_.steps[index];
+    add_first(latest([&](const Step& step) {
+                return step.is_request() && step.process != write.process && step.at > write.at && changes_data(step) &&
+                       shares_data(step, write);
+              }),
+              3);
   }
 
   /// What its process did with the answer, and the same write by another.

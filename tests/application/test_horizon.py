@@ -95,6 +95,17 @@ def test_delayed_job(sim, delay, lease, key):
 
 
 @costly
+def test_daemon_that_fails_later_ends_the_look_ahead(sim):
+    def worker():
+        sim.redis.incr("started")
+        sim.redis.blpop("jobs", 40)
+        raise KeyError("no job")
+
+    sim.processes(worker, daemon=True, restart=1)
+    assert "at 1 write, not complete" in words(sim.explore("crash", max_runs=8))
+
+
+@costly
 def test_job_that_is_never_recovered(sim):
     mail = queue(sim, 10 ** 6, poll=2, restart=1)
     sim.at_end(lambda: len(mail.calls) == 1)
