@@ -233,14 +233,14 @@ class Search {
   void plan_single_delays(const Done& done) {
     const Schedule& schedule = done.run.schedule;
     if (schedule.starts != starts_[done.is_staggered ? 1 : 0]) return;
-    // Copies of one function reach the same state.
+    // Copies of one function reach the same state. So does a longer delay, if the rival waits for the late request.
     std::uint64_t state = done.order.signature + (done.is_staggered ? 1 : 0);
-    for (const Fault& fault : schedule.faults)
-      state = random::mix(state + random::hash(fault.point.step) + fault.point.nth) +
-              subject_.test.processes[fault.point.process].group;
-    if (const std::size_t process = schedule.faults.empty() ? none : schedule.faults[0].point.process;
-        delayed_.emplace(state, process).first->second != process)
-      return;
+    for (const std::size_t strike : done.run.strikes) {
+      const auto& [point, at, step, place] = done.run.visits[strike];
+      state = random::mix(state + random::hash(point.step) + point.nth) + subject_.test.processes[point.process].group;
+      state = random::mix(state) + done.order.prefix[step];
+    }
+    if (!delayed_.insert(state).second) return;
     for (Neighbour& next : with_single_delay(subject_, done.run, done.order)) {
       next.is_staggered = done.is_staggered;
       enqueue(Coverage::reordered, std::move(next));
@@ -281,8 +281,8 @@ class Search {
   const SearchSettings& settings_;
   Coverage& coverage_;
   std::array<std::multimap<std::size_t, Neighbour>, Coverage::tiers> queues_;
-  std::map<std::uint64_t, std::size_t> uses_, delayed_;
-  std::set<std::uint64_t> planned_, reached_, signatures_, replies_;
+  std::map<std::uint64_t, std::size_t> uses_;
+  std::set<std::uint64_t> planned_, reached_, signatures_, replies_, delayed_;
   std::optional<RunRecord> failed_;
   std::uint64_t failed_at_ = 0;
   std::array<std::vector<Duration>, 2> starts_;  // of the plain and the staggered schedule
