@@ -1,3 +1,4 @@
+// Looks for calls and declarations in the text of a Lua lock.
 #pragma once
 
 #include <string_view>
