@@ -1,6 +1,7 @@
 // What can go wrong, as plain data: when, what, whom, for how long.
 #pragma once
 
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -34,6 +35,19 @@ enum class FaultKind : std::uint8_t {
 
 /// The kinds that only one service knows are named in its folder; no two services share a number.
 constexpr FaultKind service_fault(std::uint8_t number) { return static_cast<FaultKind>(128 + number); }
+
+/// One occurrence of a fault, with what was drawn for it. A fault with `every` or `rate` has many.
+struct FaultOccurrence {
+  std::size_t fault = 0;  ///< its index
+  TrueTime at{};
+  std::optional<Duration> lasts{};
+  std::vector<ProcessId> processes{};
+
+  friend bool operator==(const FaultOccurrence&, const FaultOccurrence&) = default;
+};
+
+/// Asked before each occurrence. False omits it, which shifts no draw: later occurrences keep their times.
+using FaultFilter = std::function<bool(const FaultOccurrence&)>;
 
 class Server;
 

@@ -114,11 +114,13 @@ void FaultInjector::begin(const Action& action) {
   const Fault& fault = armed.fault;
   std::optional<Duration> lasts;
   if (happens) {
-    armed.first_begin = std::min(armed.first_begin, simulator_->now());
     if (fault.lasts) lasts = armed.lengths.duration(*fault.lasts);
     if (fault.kind == FaultKind::slew_clock)
       lasts = Duration(static_cast<std::int64_t>(static_cast<double>(fault.by.count()) /
                                                  (static_cast<double>(fault.rate) * 1e-9)));
+  }
+  if (happens && (!filter_ || filter_({action.fault, simulator_->now(), lasts, action.processes}))) {
+    armed.first_begin = std::min(armed.first_begin, simulator_->now());
     std::vector<std::uint32_t> lives;
     for (ProcessId process : action.processes)
       lives.push_back(begin_one(action.fault, process, lasts.value_or(Duration(0))));

@@ -26,6 +26,7 @@ class FaultInjector : public Recorder::Watcher {
                 std::vector<Server*> servers);
 
   void add(Fault fault);
+  void set_filter(FaultFilter filter) { filter_ = std::move(filter); }
   /// Whether any fault waits for a fact, so that facts must be shown to this watcher.
   bool watches() const { return !watching_.empty(); }
 
@@ -84,6 +85,7 @@ class FaultInjector : public Recorder::Watcher {
   std::vector<Process*> processes_;
   std::vector<Server*> servers_;
   EventKind kind_;
+  FaultFilter filter_;
   std::vector<Armed> faults_;
   std::vector<Action> actions_;
   std::vector<std::uint32_t> free_actions_;

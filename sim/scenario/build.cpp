@@ -395,11 +395,30 @@ void BuiltWorld::Parts::add_faults() {
   world.add_faults(std::move(faults));
 }
 
+namespace {
+
+std::size_t injected_copies(const FaultSpec& spec) {
+  return spec.rate ? std::max<std::size_t>(spec.processes.size(), 1) : 1;
+}
+
+}  // namespace
+
+void BuiltWorld::filter_faults(FaultFilter filter) {
+  const std::vector<FaultSpec>& specs = parts_->scenario.faults;
+  if (specs.empty()) return;
+  std::vector<std::size_t> spec_of;
+  for (std::size_t i = 0; i < specs.size(); ++i) spec_of.insert(spec_of.end(), injected_copies(specs[i]), i);
+  parts_->world.faults().set_filter([filter = std::move(filter), spec_of](FaultOccurrence occurrence) {
+    occurrence.fault = spec_of[occurrence.fault];
+    return filter(occurrence);
+  });
+}
+
 std::vector<TrueTime> BuiltWorld::fault_begins() const {
   const std::vector<FaultSpec>& specs = parts_->scenario.faults;
   std::vector<TrueTime> begins(specs.size(), TrueTime::max());
   for (std::size_t i = 0, added = 0; i < specs.size(); ++i)
-    for (std::size_t copies = specs[i].rate ? std::max<std::size_t>(specs[i].processes.size(), 1) : 1; copies > 0; --copies)
+    for (std::size_t copies = injected_copies(specs[i]); copies > 0; --copies)
       begins[i] = std::min(begins[i], parts_->world.faults().first_begin(added++));
   return begins;
 }

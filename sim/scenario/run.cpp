@@ -84,6 +84,7 @@ Run simulate(const Scenario& scenario, const RunOptions& options, bool has_user_
 
   BuiltWorld built(scenario, result.seed, true, options.oracle);
   World& world = built.world();
+  if (options.fault_filter) built.filter_faults(options.fault_filter);
   if (options.defers_digest) world.trace().defer_digest();
   if (options.records_details) world.recorder().switch_details_on();
   const TrueTime end(options.until ? std::min(*options.until, scenario.duration) : scenario.duration);

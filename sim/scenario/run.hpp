@@ -48,6 +48,7 @@ struct RunOptions {
   std::uint64_t events_max = static_cast<std::uint64_t>(limits::events);  ///< more of them end it with TooMuchWork
   bool records_details = false;        ///< for pictures: sim/trace/detail.hpp
   bool defers_digest = false;  ///< for a run whose digest is seldom asked for
+  FaultFilter fault_filter{};  ///< sees each occurrence of the scenario's faults, and may omit it
 };
 
 /// A run that grew beyond the limits, though the estimate of its scenario was below. What it says names the scenario, and

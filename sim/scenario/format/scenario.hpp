@@ -288,6 +288,7 @@ struct Scenario : Deployment {
   Expectations expect;
   std::vector<Choice> choices;  ///< recorded answers
   ReaderNotes notes;
+  bool is_counterexample = false;  ///< "counterexample": written by a search, so reports also judge the lock's contract
 
   /// The lock as this client has it.
   const LockOptions& algorithm_of(const ClientSpec& client) const {
