@@ -310,7 +310,7 @@ TEST_CASE("a long experiment fills in, can be stopped, and its chart says that i
   REQUIRE(user.perform("experiment.runs", "100000000"));
   while (user.tooltips()["7 1"].find(" runs;") == std::string::npos) user.frames(1);
   user.push("experiment/stop");
-  std::filesystem::current_path(LOCKSTEP_ARTEFACTS);
+  std::filesystem::current_path(artefact(""));
   for (const char* name : {"long-two-holders.svg", "long-two-holders-2.svg", "long-two-holders.png"})
     std::filesystem::remove(name);
   for (const char* control : {"experiment/png", "experiment/svg", "experiment/svg"}) user.push(control);

@@ -23,7 +23,7 @@ class Dice {
 };
 
 void check_random_events(int events) {
-  std::filesystem::current_path(LOCKSTEP_ARTEFACTS);  // what it saves, under whatever name, goes there
+  std::filesystem::current_path(artefact(""));  // what it saves, under whatever name, goes there
   Viewer viewer("redlock-pause-after-check", 1000, 700);
   Dice dice(20261121);
   const char* stories[] = {"redlock-clock-jump", "redlock-restart-without-persistence", "overrun",

@@ -1,6 +1,9 @@
 // A viewer without a window for tests, with the catalogue at hand.
 #pragma once
 
+#include <catch2/interfaces/catch_interfaces_capture.hpp>
+#include <cctype>
+#include <filesystem>
 #include <string>
 
 #include "sim/scenario/format/catalogue.hpp"
@@ -13,8 +16,14 @@ inline std::string catalogue(const std::string& name) {
   return story_named(name, std::string(LOCKSTEP_SOURCE_DIR) + "/scenarios").value();
 }
 
-/// Pictures for people to look at.
-inline std::string artefact(const std::string& name) { return std::string(LOCKSTEP_ARTEFACTS) + "/" + name; }
+/// Pictures for people to look at, and saved files. Tests run in parallel, so each has its own folder.
+inline std::string artefact(const std::string& name) {
+  std::string folder = LOCKSTEP_ARTEFACTS "/";
+  for (const unsigned char letter : Catch::getResultCapture().getCurrentTestName())
+    folder += std::isalnum(letter) != 0 ? static_cast<char>(letter) : '-';
+  std::filesystem::create_directories(folder);
+  return folder + "/" + name;
+}
 
 struct Viewer : Robot {
   explicit Viewer(const std::string& story = "redlock-pause-after-check", int width = 1400, int height = 900,

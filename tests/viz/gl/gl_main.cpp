@@ -74,8 +74,8 @@ int main() {
   viewer.frames(2);
   const Image software = viewer.picture();
   const Image hardware = draw_with_gl(Look(viewer.model().theme).ground);
-  write_png(software, artefact("drawn-by-rasteriser.png"));
-  write_png(hardware, artefact("drawn-by-opengl.png"));
+  write_png(software, LOCKSTEP_ARTEFACTS "/drawn-by-rasteriser.png");
+  write_png(hardware, LOCKSTEP_ARTEFACTS "/drawn-by-opengl.png");
   const double share = difference(software, hardware, 48);
   std::cout << "pixels that differ: " << share * 100 << " %\n";
   ImGui_ImplOpenGL3_Shutdown();
