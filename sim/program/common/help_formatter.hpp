@@ -30,6 +30,7 @@ class HelpFormatter final : public CLI::Formatter {
   std::string make_option(const CLI::Option* option, bool is_positional) const override {
     const std::string indent(get_column_width(), ' '), description = make_option_desc(option);
     std::string row = "  " + make_option_name(option, is_positional) + make_option_opts(option);
+    row = row.substr(0, row.find(" " + get_label("Excludes") + ":"));  // the error names a conflict when there is one
     if (!description.empty()) row += row.size() < indent.size() ? indent.substr(row.size()) : '\n' + indent;
     for (const char c : description) row += c == '\n' ? c + indent : std::string(1, c);
     return row + '\n';
