@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <tuple>
 
+#include "sim/check/jobs.hpp"
 #include "sim/check/words.hpp"
 #include "sim/check/violation_text.hpp"
 
@@ -44,6 +45,29 @@ std::vector<Gap> gaps_in(const History& history, Duration bound) {
     if (history.is_lock(Resource(lock))) look(lock, history.end().at, SIZE_MAX, TrueTime::max());
   std::sort(gaps.begin(), gaps.end());
   return gaps;
+}
+
+/// Workers that come late for a job that is done are refused once each, on purpose, and do not want the lock afterwards.
+/// `jobs`: by lock, then in order.
+bool only_refuses_done_job(const StuckLock& stuck, const std::vector<JobRecord>& jobs, const History& history, Duration bound) {
+  auto next = std::partition_point(jobs.begin(), jobs.end(), [&stuck](const JobRecord& job) {
+    return std::tie(job.lock, job.due.at) <= std::tie(stuck.lock, stuck.refused_until);
+  });
+  const auto is_done = [&stuck](const JobRecord& job) {
+    const auto is_earlier = [&stuck](const JobRun& run) { return run.is_done && run.ended.at <= stuck.begin; };
+    return job.lock == stuck.lock && std::any_of(job.runs.begin(), job.runs.end(), is_earlier);
+  };
+  next = std::find_if_not(next, jobs.end(), is_done);  // a fast clock begins a job before it is due
+  if (next == jobs.begin() || !is_done(*std::prev(next))) return false;
+  if (next != jobs.end() && next->lock == stuck.lock && next->runs.empty() && next->due.at <= stuck.end) return false;
+  const std::span<const Acquisition> all = history.acquisitions();
+  std::vector<ProcessId> refused;
+  auto one = std::partition_point(all.begin(), all.end(), [&](auto& old) { return stuck.begin - old.started.at > bound; });
+  for (; one != all.end() && one->started.at < stuck.refused_until; ++one)
+    if (one->resource == stuck.lock && one->refused && one->refused.at > stuck.begin && one->refused.at - one->started.at <= bound)
+      refused.push_back(one->client);
+  std::sort(refused.begin(), refused.end());
+  return refused == stuck.clients;
 }
 
 }  // namespace
@@ -90,7 +114,13 @@ std::vector<StuckLock> stuck_locks(const History& history, Duration bound) {
 
 void check_stuck_lock(const Trace& trace, const History& history, Duration bound, std::vector<Violation>& violations) {
   if (history.end().at - TrueTime() <= bound) return;
+  std::vector<JobRecord> jobs;
   for (StuckLock& stuck : stuck_locks(history, bound)) {
+    if (jobs.empty()) {
+      jobs = jobs_of(trace, history);
+      std::stable_sort(jobs.begin(), jobs.end(), [](const JobRecord& a, const JobRecord& b) { return a.lock < b.lock; });
+    }
+    if (only_refuses_done_job(stuck, jobs, history, bound)) continue;
     const Duration lasted = stuck.end - stuck.begin;
     violations.push_back({.check = Check::stuck_lock,
                           .at = stuck.begin,
