@@ -249,6 +249,7 @@ class ExploreCommand {
       write(report.file_of_incident(i), file_text(to_json(result.incidents[i].scenario)));
     write(arguments_.junit, report.junit_xml());
     console_.out << (arguments_.json ? report.json_lines() : report.text(brief_unless(arguments_.details, console_)));
+    if (arguments_.json && arguments_.details) console_.out << report.json_line_of_pass();
     if (arguments_.json) console_.err << plain(fmt::format("{}", fmt::join(report.summary(), " "))) << "\n";
     console_.err << report.incidents_text();
     if (!result.incidents.empty() && result.incidents.front().is_defect) return defect;
@@ -305,7 +306,8 @@ Action add_explore(CLI::App& app, const CommandContext& context) {
   CLI::Option* out =
       command->add_option("--out", arguments->out, "Save the counterexamples there; replay saved ones first")
           ->type_name("DIR");
-  CLI::Option* json = command->add_flag("--json", arguments->json, "One JSON object per cause and line");
+  CLI::Option* json = command->add_flag("--json", arguments->json,
+                                        "One JSON object per cause and line; with --details, also one for a pass");
   CLI::Option* junit =
       command->add_option("--junit", arguments->junit, "Also write the result as JUnit XML")->type_name("OUT.xml");
   arguments->run = add_run_options(*command);

@@ -138,7 +138,7 @@ Summary summarise_with_cause(const Scenario& scenario, const Run& run) {
     summary.brief_cause = describe_briefly(run.trace, cause);
   }
   // A contract takes further runs, which a child process with its output and side effects gets only for a reason.
-  const bool is_suspected = !run.violations.empty() || scenario.title.starts_with(analysis::counterexample_title);
+  const bool is_suspected = !run.violations.empty() || scenario.is_counterexample;
   const bool shows_only_breach = is_suspected && run.violations.empty();
   if (run.is_real || !(find_algorithm(scenario.algorithm.name)->terms_are_declared || shows_only_breach) ||
       (scenario.algorithm.name == command_algorithm && !is_suspected))

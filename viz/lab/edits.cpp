@@ -55,7 +55,8 @@ std::vector<std::string> describe_edits(const Json& original, const Json& edited
   const bool has_fault_edits = !edits.empty();
   if (before.value("choices", Json()) != after.value("choices", Json())) edits.emplace_back("other random choices");
   for (Json* const scenario : {&before, &after}) {
-    for (const char* key : {"title", "question", "lesson", "source", "exercise", "answer", "expect", "choices"})
+    for (const char* key :
+         {"title", "counterexample", "question", "lesson", "source", "exercise", "answer", "expect", "choices"})
       scenario->erase(key);
     if (has_fault_edits) scenario->erase("faults");
   }

@@ -34,7 +34,7 @@ namespace {
 
 /// Whether the two differ in more than their texts.
 bool is_other_run(Json one, Json other) {
-  for (const char* key : {"title", "question", "lesson", "exercise", "answer", "expect"}) {
+  for (const char* key : {"title", "counterexample", "question", "lesson", "exercise", "answer", "expect"}) {
     one.erase(key);
     other.erase(key);
   }

@@ -123,7 +123,8 @@ std::size_t changes_between(const Json& before, const Json& after) {
   std::size_t count = 0;
   for (const Json& step : Json::diff(before, after)) {
     const std::string& path = step.at("path").get_ref<const std::string&>();
-    if (path != "/seed" && path != "/title" && path != "/question" && path != "/lesson" && !path.starts_with("/experiment")) ++count;
+    if (path != "/seed" && path != "/title" && path != "/counterexample" &&
+        path != "/question" && path != "/lesson" && !path.starts_with("/experiment")) ++count;
   }
   return count;
 }

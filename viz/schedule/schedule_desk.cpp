@@ -43,7 +43,8 @@ void add_message_row(std::vector<MessageRow>& rows, const stage::Scope& scope, c
 /// What a puzzle fixes.
 Json settings_but_faults(const Scenario& scenario) {
   Json values = to_json(scenario);
-  for (const char* key : {"faults", "title", "question", "source", "lesson", "exercise", "answer", "expect"})
+  for (const char* key :
+       {"faults", "title", "counterexample", "question", "source", "lesson", "exercise", "answer", "expect"})
     values.erase(key);
   return values;
 }

@@ -41,8 +41,8 @@ Cause with_breach_of_script(const Cause& cause, const Scenario& scenario, const 
 Verdict verdict_with_breach(const Scenario& scenario, const Run& run) {
   Verdict verdict = verdict_of(scenario, run);
   // An exercise is graded by its own obligations.
-  const bool is_judged = scenario.title.starts_with(counterexample_title) ||
-                         (lua_source_of(scenario.algorithm) != nullptr && scenario.exercise.empty());
+  const bool is_judged =
+      scenario.is_counterexample || (lua_source_of(scenario.algorithm) != nullptr && scenario.exercise.empty());
   if (!verdict.passed() || run.is_real || !is_judged) return verdict;
   if (const std::optional<Breach> breach = first_breach(contract_of(scenario), scenario, run)) {
     verdict.caveats.push_back(fmt::format("The lock breaks the obligation {}", name_of(breach->obligation)));

@@ -78,6 +78,7 @@ void LockJudge::on_call(const Fact& fact) {
   if (fact.kind == FactKind::acquire_started) return begin(fact);
   Call* call = find(fact.acquisition);
   if (call == nullptr) return;
+  if (call->state == Call::State::waiting) measure_free_wait();
   const bool is_held = call->state == Call::State::held;
   if (fact.kind == FactKind::granted || (fact.kind == FactKind::extended && is_held)) claim(*call, fact);
   if (fact.kind == FactKind::extension_failed && is_held) judge_failed_renewal(*call, fact);
@@ -101,6 +102,7 @@ void LockJudge::begin(const Fact& fact) {
     call.arrived = done->second.arrived;
   // A client that leaves at its lease's expiry sends no release.
   std::erase_if(calls_, [&](const Call& other) { return other.client == call.client && other.is_abandoned; });
+  end_excuses();
   bool is_alone = true;
   for (Call& other : calls_) {
     other.is_uncontended = other.is_uncontended && is_reentry(other);
@@ -111,7 +113,7 @@ void LockJudge::begin(const Fact& fact) {
   }
   keys_.remove_expired(hearing_.index, fact.at);
   const bool is_settled = changed_ == TrueTime() || !calls_.empty() || fact.at - changed_ > contract_.grace;
-  call.is_uncontended = is_alone && is_settled && has_room_for(call) && !has_refused_ && !contract_.may_linger &&
+  call.is_uncontended = is_alone && is_settled && has_room_for(call) && !refused_ && !contract_.may_linger &&
                         conditions_.has_only_crashed_servers() && conditions_.calm_since() <= fact.at &&
                         (conditions_.is_faultless() || changed_ == TrueTime() || keys_.present().empty());
   if (is_reentry(call)) call.is_uncontended = has_room_for(call) && conditions_.is_faultless();
@@ -146,7 +148,7 @@ void LockJudge::claim(Call& call, const Fact& fact) {
   call.is_sure =
       call.is_stated || (ends && (contract_.is_on_redis ? calm <= before.since : calm < fact.at - contract_.grace));
   if (is_grant) changed_ = fact.at;
-  if (is_grant && hearing_.last_doubt[call.client.value] > call.began) excused_.insert(call.client);
+  if (is_grant && hearing_.last_doubt[call.client.value] > call.began) with_late_requests_.insert(call.client);
   if (is_grant && follows_key()) judge_grant(call);
   if (!is_grant && contract_.key == Contract::Key::on_each_node) judge_renewal(call, before);
   if (!is_grant && contract_.key == Contract::Key::head_of_queue)
@@ -275,10 +277,14 @@ void LockJudge::judge_validity(const Call& call, PooledVector<const LockKey*> ke
 }
 
 void LockJudge::judge_order(const Call& call) {
-  if (!contract_.fair || contract_.permits > 1 || !conditions_.is_faultless()) return;
+  if (!contract_.fair || contract_.permits > 1) return;
+  const bool is_disturbed =
+      !conditions_.is_faultless() &&
+      (conditions_.has_fault_in_force() || hearing_.reaches(conditions_.calm_since(), busy_since_) ||
+       hearing_.reaches(conditions_.wrong_clock_until(), busy_since_));
   for (const Call& other : calls_)
     if (other.state == Call::State::waiting && other.began_at + contract_.grace < call.arrived &&
-        (other.others_max == 0 || call.others_max == 0))
+        (other.others_max == 0 || call.others_max == 0) && !hearing_.excuses(Excuse::lost_place, is_disturbed))
       return hearing_.blame(
           Obligation::fairness, last_request(call),
           fmt::format("{} was granted the lock at {}, although {} had waited {} longer, since {}",
@@ -324,8 +330,8 @@ void LockJudge::finish(const Call& call, const Fact& fact) {
     hearing_.blame(Obligation::availability, done.request,
                    fmt::format("{} was refused at {}, although {} and nobody else was waiting",
                                hearing_.name_of(client), hearing_.cite_present(), cite_room_for(call)));
-  if (is_refused && (done.is_in_doubt || conditions_.calm_since() > call.began_at)) excused_.insert(client);
-  has_refused_ = has_refused_ || is_refused;
+  if (is_refused && (done.is_in_doubt || conditions_.calm_since() > call.began_at)) with_late_requests_.insert(client);
+  if (is_refused) refused_ = fact.at;
   if (!is_refused) changed_ = fact.at;
   std::erase_if(calls_, [&fact](const Call& other) { return other.id == fact.acquisition; });
   if (std::none_of(calls_.begin(), calls_.end(), [client](const Call& other) { return other.client == client; }))
@@ -336,6 +342,7 @@ void LockJudge::on_key(const Fact& fact, std::size_t request) {
   using Kind = LockKeys::Change::Kind;
   const LockKeys::Change change = keys_.apply(fact, hearing_.index, request);
   if (!change.actor || change.kind == Kind::none || !follows_key()) return;
+  SIM_ASSERT(change.key != nullptr, "a change has its key");
   const LockKey& key = *change.key;
   const std::string_view actor = hearing_.name_of(change.actor);
   const auto where = [&] { return key.node ? fmt::format(" on {}", hearing_.name_of(key.node)) : ""; };
@@ -392,6 +399,7 @@ void LockJudge::judge_own_deletion(const LockKey& key, std::size_t request) {
 }
 
 void LockJudge::on_fault(const Fact& fact) {
+  measure_free_wait();
   for (Call& call : calls_)
     if (fact.kind != FactKind::message_lost && fact.kind != FactKind::message_sent) call.is_uncontended = false;
   if (fact.kind == FactKind::memory_lost) keys_.lose_all_on(fact.process, hearing_.index, fact.at);

@@ -5,6 +5,7 @@
 
 #include "sim/analysis/waits.hpp"
 #include "sim/services/list/services.hpp"
+#include "sim/services/list/words.hpp"
 
 namespace lockstep::analysis {
 namespace {
@@ -18,15 +19,38 @@ bool has_served(const Trace& trace, TrueTime by, ProcessId node) {
   return first != trace.facts().end() && first->at <= by;
 }
 
+/// By the codes of Redis's protocol: the server cannot serve, whatever the client does.
+bool is_outage(std::string_view error) {
+  constexpr std::array<std::string_view, 10> codes = {"READONLY", "MOVED",      "ASK", "CLUSTERDOWN", "NOREPLICAS",
+                                                      "LOADING",  "MASTERDOWN", "OOM", "BUSY",        "TRYAGAIN"};
+  return std::find(codes.begin(), codes.end(), error.substr(0, error.find(' '))) != codes.end();
+}
+
+/// Scripts and real libraries get Redis's errors as text, without a ReplyError.
+bool has_text_of_outage(const Fact& reply, const Trace& trace) {
+  if (reply.outcome != Outcome::no || reply.value <= 0 || !words_of(reply.operation).has_payload) return false;
+  const std::string text = trace.payload(reply.value).text();
+  return text.starts_with('-') && is_outage(std::string_view(text).substr(1));
+}
+
+bool tells_of_outage(const Fact& reply, const Trace& trace) {
+  const auto error = static_cast<ReplyError>(reply.extra);
+  if (error == ReplyError::none) return has_text_of_outage(reply, trace);
+  const bool lacks_consensus = reply.outcome == Outcome::unknown && error != ReplyError::closed;
+  return lacks_consensus || is_outage(name_of(error));
+}
+
 }  // namespace
 
 Conditions::Conditions(const Contract& contract, const Scenario& scenario, const Run& run)
     : contract_(contract),
       trace_(run.trace),
+      is_on_simulated_redis_(contract.is_on_redis && !run.is_real),
       usual_delay_(delay_of_links({}, scenario.network)),
       clocks_(2 * (trace_.processes().size() + 1)),
       earlier_wall_clocks_(trace_.processes().size() + 1),
       has_clock_(clocks_.size()),
+      is_wrong_(clocks_.size()),
       running_since_(trace_.processes().size() + 1),
       in_flight_until_(running_since_.size()) {
   for (std::size_t i = 0; i < std::min(scenario.faults.size(), run.fault_begins.size()); ++i) {
@@ -50,7 +74,8 @@ bool Conditions::is_changed_by(const Fact& fact) const {
   if (!service_faults_.empty() && service_faults_.back().begin <= fact.at) return true;
   switch (fact.kind) {
     case message_sent:  // a server's error, such as LOADING or READONLY
-      return fact.outcome != Outcome::none && fact.extra != 0 && trace_.role_of(fact.process) == Role::node;
+      return fact.outcome != Outcome::none && trace_.role_of(fact.process) == Role::node &&
+             (fact.extra != 0 || (is_on_simulated_redis_ && has_text_of_outage(fact, trace_)));
     case monotonic_clock_set:
     case wall_clock_set:
     case stopped:
@@ -93,14 +118,14 @@ void Conditions::apply(const Fact& fact) {
     case wall_clock_set:
       return set_clock(fact);
     case message_sent:
-      return delay(fact, now_);
+      return note_error(fact);
     case message_lost:
       return delay(fact, fact.value == 0 ? now_ : TrueTime(Duration(fact.extra)));
     case crashed:
       for (const FactKind halt : {stopped, slow_command_began}) faults_.erase({halt, who, {}, 0});
       running_since_[who.value] = now_;
-      if (fact.value == 1 || (is_client && has_fault_in_force()))  // its peers get no reset
-        calm_since_ = std::max(calm_since_, now_ + contract_.tcp_keep_alive);
+      if (is_power_loss(fact) || (is_client && has_fault_in_force()))  // its peers get no reset
+        keep_alive_until_ = now_ + contract_.tcp_keep_alive;
       (is_client ? has_crashed_client_ : has_crashed_server_) = true;
       return set({crashed, who, {}, 0}, !is_client, now_);
     case restarted:
@@ -130,12 +155,13 @@ void Conditions::apply(const Fact& fact) {
       break;
     case role_changed:
     case elected:  // where servers agree on each write, a new leader has them all
-      has_lost_data_ = has_lost_data_ || contract_.is_on_redis;
+      if (contract_.is_on_redis) lost_data_at_ = now_;
       calm_since_ = std::max(calm_since_, now_);
       break;
     default:
-      has_lost_data_ = has_lost_data_ || ((fact.kind != data_loaded || fact.extra > 0) &&
-                                          has_served(trace_, now_, contract_.voters > 1 ? who : ProcessId()));
+      if ((fact.kind != data_loaded || fact.extra > 0) &&
+          has_served(trace_, now_, contract_.voters > 1 ? who : ProcessId()))
+        lost_data_at_ = now_;
       calm_since_ = std::max(calm_since_, now_);
       if (fact.kind == memory_lost) return;  // part of a crash
   }
@@ -148,9 +174,16 @@ void Conditions::set(const Fault& fault, bool is_in_force, TrueTime now) {
   if (is_in_force) return void(faults_.try_emplace(fault, InForce{node, now_}));
   const auto ended = faults_.extract(fault);
   calm_since_ = std::max(calm_since_, in_flight_until_[node.value]);
-  // Clients back off, so they may reconnect as much later as the outage has lasted.
-  const bool is_outage = std::get<0>(fault) == FactKind::crashed || std::get<0>(fault) == FactKind::link_cut;
-  if (ended && is_outage) calm_since_ = std::max(calm_since_, now + (now - ended.mapped().since));
+  const bool disconnects = std::get<0>(fault) == FactKind::crashed || std::get<0>(fault) == FactKind::link_cut;
+  if (ended && disconnects) backoff_until_ = std::max(backoff_until_, now + (now - ended.mapped().since));
+}
+
+void Conditions::note_error(const Fact& reply) {
+  if (node_among(reply.process, reply.peer) && is_impaired(reply.process)) return;
+  has_other_fault_ = true;
+  if (last_error_ <= calm_since_ || now_ - last_error_ > contract_.patience) first_error_ = now_;
+  last_error_ = now_;
+  if (now_ - first_error_ <= contract_.patience || tells_of_outage(reply, trace_)) errors_until_ = now_;
 }
 
 void Conditions::delay(const Fact& fact, TrueTime until) {
@@ -174,8 +207,12 @@ void Conditions::set_clock(const Fact& fact) {
   if (is_wall) earlier_wall_clocks_[fact.process.value] = clocks_[index];
   clocks_[index] = ClockSegment(now_, reading, fact.extra);
   has_clock_[index] = true;
-  if (is_first && is_wall && !first_wall_reading_) first_wall_reading_ = reading;
-  if (fact.extra != 0 || step > 0s || (is_first && is_wall && reading != first_wall_reading_)) has_true_clocks_ = false;
+  if (is_wall && !first_wall_reading_) first_wall_reading_ = reading - now_.since_zero();
+  const bool is_wrong = fact.extra != 0 || (is_wall && reading - now_.since_zero() != first_wall_reading_);
+  const bool was_wrong = is_wrong_[index];
+  is_wrong_[index] = is_wrong;
+  wrong_clocks_ += (is_wrong ? 1 : 0) - (was_wrong ? 1 : 0);
+  if (is_wrong || was_wrong || step > 0s) wrong_clock_until_ = wrong_clocks_ > 0 ? TrueTime::max() : now_ + step;
   if (step == 0s && (!changes_rate || (is_first && std::abs(fact.extra) <= harmless_drift))) return;
   set({fact.kind, fact.process, {}, 0}, std::abs(fact.extra) > harmless_drift, now_ + step);
   has_other_fault_ = true;
@@ -190,13 +227,24 @@ bool Conditions::is_impaired(ProcessId node) const {
   return std::any_of(faults_.begin(), faults_.end(), [node](const auto& fault) { return fault.second.node == node; });
 }
 
-TrueTime Conditions::calm_since() const {
-  if (faults_.empty()) return calm_since_;
-  if (contract_.quorum() == contract_.voters) return TrueTime::max();
+bool Conditions::has_quorum() const {
+  if (faults_.empty() || contract_.quorum() == contract_.voters) return faults_.empty();
   std::set<ProcessId> nodes;
   for (const auto& [fault, in_force] : faults_) nodes.insert(in_force.node);
-  return nodes.contains(ProcessId()) || nodes.size() + contract_.quorum() > contract_.voters ? TrueTime::max()
-                                                                                             : calm_since_;
+  return !nodes.contains(ProcessId()) && nodes.size() + contract_.quorum() <= contract_.voters;
+}
+
+std::array<std::pair<Excuse, TrueTime>, 4> Conditions::ends() const {
+  return {{{Excuse::fault, has_quorum() ? calm_since_ : TrueTime::max()},
+           {Excuse::backoff, backoff_until_},
+           {Excuse::dead_connection, keep_alive_until_},
+           {Excuse::server_error, errors_until_}}};
+}
+
+TrueTime Conditions::calm_since() const {
+  TrueTime latest{};
+  for (const auto& [excuse, end] : ends()) latest = std::max(latest, end);
+  return latest;
 }
 
 }  // namespace lockstep::analysis

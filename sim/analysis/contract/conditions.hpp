@@ -3,11 +3,13 @@
 
 #include <tuple>
 
-#include "sim/analysis/contract/contract.hpp"
+#include "sim/analysis/contract/excuse.hpp"
 #include "sim/analysis/contract/pooled.hpp"
 #include "sim/kernel/clock_segment.hpp"
 
 namespace lockstep::analysis {
+
+inline bool is_power_loss(const Fact& fact) { return fact.kind == FactKind::crashed && fact.value == 1; }
 
 class Conditions {
  public:
@@ -28,6 +30,8 @@ class Conditions {
   /// future. A quorum lock has to do without a minority of its nodes, so their faults count only when they begin and
   /// end.
   TrueTime calm_since() const;
+  /// The excuses of which that is the latest end.
+  std::array<std::pair<Excuse, TrueTime>, 4> ends() const;
   bool is_impaired(ProcessId node) const;
   bool has_fault_in_force() const { return !faults_.empty(); }
   /// From when on the process has not been paused; TrueTime::max(): it is.
@@ -38,8 +42,10 @@ class Conditions {
   bool is_faultless() const { return has_only_paused_clients() && !has_paused_client_; }
   bool has_only_crashed_clients() const { return !has_crashed_server_ && !has_paused_client_ && !has_other_fault_; }
   bool has_only_crashed_servers() const { return !has_crashed_client_ && !has_paused_client_ && !has_other_fault_; }
-  bool has_true_clocks() const { return has_true_clocks_; }
-  bool has_lost_data() const { return has_lost_data_; }
+  /// Nothing: none has been wrong. TrueTime::max(): one still is.
+  std::optional<TrueTime> wrong_clock_until() const { return wrong_clock_until_; }
+  std::optional<TrueTime> lost_data_at() const { return lost_data_at_; }
+  bool has_lost_data() const { return lost_data_at_.has_value(); }
 
  private:
   /// The kind of fact that began it, its process and peer, and a number that tells those of one link apart.
@@ -52,21 +58,26 @@ class Conditions {
   void set(const Fault& fault, bool is_in_force, TrueTime now);
   void set_clock(const Fact& fact);
   void delay(const Fact& fact, TrueTime until);
+  void note_error(const Fact& reply);
+  bool has_quorum() const;
   ProcessId node_among(ProcessId a, ProcessId b) const;
 
   const Contract& contract_;
   const Trace& trace_;
+  bool is_on_simulated_redis_;
   Duration usual_delay_;
   PooledVector<ClockSegment> clocks_, earlier_wall_clocks_;
-  PooledVector<bool> has_clock_;
+  PooledVector<bool> has_clock_, is_wrong_;
+  int wrong_clocks_ = 0;
   std::optional<Duration> first_wall_reading_;
   PooledMap<Fault, InForce> faults_;
   PooledMap<std::pair<ProcessId, ProcessId>, Duration> link_delays_;
   PooledVector<TimeSpan> service_faults_;  // which only their service knows
   PooledVector<TrueTime> running_since_, in_flight_until_;
-  TrueTime now_{}, calm_since_{};
+  TrueTime now_{}, calm_since_{}, backoff_until_{}, keep_alive_until_{};
+  TrueTime first_error_{}, last_error_{}, errors_until_{};  // of the present series
   bool has_crashed_client_ = false, has_crashed_server_ = false, has_paused_client_ = false, has_other_fault_ = false;
-  bool has_true_clocks_ = true, has_lost_data_ = false;
+  std::optional<TrueTime> wrong_clock_until_, lost_data_at_;
 };
 
 }  // namespace lockstep::analysis

@@ -101,6 +101,7 @@ void word_events(Breach& breach, const Run& run) {
 
 std::string Hearing::cite(std::size_t fact) {
   if (fact == no_fact) return "";
+  SIM_ASSERT(fact < run.trace.facts().size(), "evidence is an event of the run");
   cited.insert(fact);
   return brief_words_of(run.trace.facts()[fact].at, brief_times);
 }

@@ -53,31 +53,38 @@ std::size_t expiry_since(const Hearing& hearing, std::size_t since) {
 }  // namespace
 
 void LockJudge::judge_exclusion(const Call& call) {
-  if (!conditions_.has_true_clocks() || conditions_.has_lost_data()) return;
-  const auto counts = [this](const Call& one) {
-    if (!is_valid(one)) return false;
-    if (one.is_stated) return true;
-    if (contract_.key == Contract::Key::on_each_node) return false;  // its key tells better
-    const bool is_in_time = contract_.renews || hearing_.now - one.since < contract_.ttl - contract_.grace;
-    return (conditions_.has_only_crashed_clients() && is_in_time) ||
-           (one.is_sure && hearing_.now - one.since < contract_.ttl - contract_.grace &&
-            hearing_.read(one.client, one.clock) + contract_.grace < one.until);
+  const auto is_recent = [this](const Call& one) { return hearing_.now - one.since < contract_.ttl - contract_.grace; };
+  const auto is_certain = [&](const Call& one) {
+    return one.is_stated || conditions_.has_only_crashed_clients() ||
+           (one.is_sure && is_recent(one) && hearing_.read(one.client, one.clock) + contract_.grace < one.until);
   };
-  if (!counts(call)) return;
-  PooledVector<ProcessId> others;
-  bool is_barred = false;
-  const Call* earlier = nullptr;
+  bool needs_certainty = false;
+  // Of a lease without a stated validity, a key on Redis tells better.
+  const auto counts = [&](const Call& one) {
+    return is_valid(one) && (!needs_certainty || is_certain(one)) &&
+           (one.is_stated || (contract_.key != Contract::Key::on_each_node && (contract_.renews || is_recent(one))));
+  };
+  PooledVector<const Call*> others;  // one for each client
+  const auto has_too_many = [&] {
+    others.clear();
+    if (!counts(call)) return false;
+    for (const Call& other : calls_)
+      if (other.client != call.client && counts(other) &&
+          std::none_of(others.begin(), others.end(), [&](const Call* one) { return one->client == other.client; }))
+        others.push_back(&other);
+    return std::ssize(others) > call.others_max ||
+           std::any_of(others.begin(), others.end(), [](const Call* one) { return one->others_max == 0; });
+  };
+  if (!has_too_many() || hearing_.excuses_by_clock(busy_since_) || hearing_.excuses_by_lost_data(busy_since_)) return;
+  needs_certainty = !hearing_.denied[static_cast<std::size_t>(Excuse::unnoticed_expiry)];
+  if (hearing_.excuses(Excuse::unnoticed_expiry, !has_too_many())) return;
+  SIM_ASSERT(!others.empty(), "a lock admits at least one holder");
+  const Call* const earlier = others.back();
   std::size_t full_since = 0, first_claim = no_fact;
-  for (const Call& other : calls_) {
-    if (other.client == call.client || !counts(other) || std::count(others.begin(), others.end(), other.client) > 0)
-      continue;
-    others.push_back(other.client);
-    earlier = &other;
-    full_since = std::max(full_since, record_of(other).granted.fact);
-    first_claim = std::min(first_claim, other.claimed);
-    is_barred = is_barred || other.others_max == 0;
+  for (const Call* other : others) {
+    full_since = std::max(full_since, record_of(*other).granted.fact);
+    first_claim = std::min(first_claim, other->claimed);
   }
-  if (earlier == nullptr || (!is_barred && std::ssize(others) <= call.others_max)) return;
   const bool is_renewed = hearing_.run.trace.facts()[earlier->claimed].kind == FactKind::extended;
   const std::string holders = others.size() > 1
                                   ? fmt::format("{} others", others.size())

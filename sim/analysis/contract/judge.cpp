@@ -23,8 +23,9 @@ bool is_about_key(FactKind kind) {
 
 class RunJudge {
  public:
-  RunJudge(const Contract& contract, const Scenario& scenario, const Run& run, ObligationSet waived)
-      : hearing_{contract, scenario, run, waived, Conditions(contract, scenario, run)}, trace_(run.trace) {
+  RunJudge(const Contract& contract, const Scenario& scenario, const Run& run, ObligationSet waived,
+           ExcuseSet denied = {})
+      : hearing_{contract, scenario, run, waived, Conditions(contract, scenario, run), denied}, trace_(run.trace) {
     hearing_.last_request.assign(trace_.processes().size() + 1, no_fact);
     hearing_.last_doubt.assign(trace_.processes().size() + 1, 0);
     hearing_.requests.reserve(64);
@@ -35,7 +36,7 @@ class RunJudge {
         violations_.emplace(one.fact, &one);
   }
 
-  std::optional<Breach> judge(std::vector<TrueTime> brief_times = {}) {
+  Judgement judge(std::vector<TrueTime> brief_times = {}) {
     hearing_.brief_times = std::move(brief_times);
     const std::span<const Fact> facts = trace_.facts();
     for (std::size_t& i = hearing_.index; i < facts.size() && !hearing_.breach; ++i) {
@@ -44,7 +45,7 @@ class RunJudge {
       for (; !violations_.empty() && violations_.begin()->first <= i; violations_.erase(violations_.begin()))
         judge_violation(*violations_.begin()->second);
     }
-    return std::move(hearing_.breach);
+    return {std::move(hearing_.breach), hearing_.used, hearing_.longest_free_wait};
   }
 
  private:
@@ -195,7 +196,11 @@ class RunJudge {
     written_.clear();
   }
 
-  std::string token_order_text(const Violation& violation) {
+  /// With a wrong clock, a lock cannot know that its key was gone when it drew the token.
+  void judge_token_order(const Violation& violation) {
+    const bool is_stale = hearing_.has_stale_grant || hearing_.contract.key == Contract::Key::none;
+    const bool is_added = hearing_.scenario.algorithm.fencing && !hearing_.contract.states_validity;  // by the scenario
+    if (!hearing_.contract.is_exclusive() || (is_stale && is_added)) return;
     const History& history = hearing_.run.history;
     const Acquisition& later = *history.find(trace_.facts()[violation.fact].acquisition);
     const Acquisition* earlier = &later;
@@ -203,12 +208,19 @@ class RunJudge {
       if (&one != &later && one.granted && one.client == violation.clients.back() && one.resource == later.resource &&
           one.fencing >= later.fencing && (earlier == &later || one.counts_from < earlier->counts_from))
         earlier = &one;
-    return fmt::format("{} was granted {} at {} with fencing token {}, which is not larger than token {} of {}'s {}",
-                       hearing_.name_of(later.client), quoted(trace_, later.resource),
-                       hearing_.cite(later.granted.fact), later.fencing.value, earlier->fencing.value,
-                       hearing_.name_of(earlier->client),
-                       earlier->granted < later.granted ? "grant at " + hearing_.cite(earlier->granted.fact)
-                                                        : "earlier grant, whose acquire had not yet returned");
+    const TrueTime began = std::min(earlier->started, later.started).at;
+    if (hearing_.excuses_by_lost_data(began) || (is_stale && hearing_.excuses_by_clock(began))) return;
+    std::string what =
+        fmt::format("{} was granted {} at {} with fencing token {}, which is not larger than token {} of {}'s {}",
+                    hearing_.name_of(later.client), quoted(trace_, later.resource), hearing_.cite(later.granted.fact),
+                    later.fencing.value, earlier->fencing.value, hearing_.name_of(earlier->client),
+                    earlier->granted < later.granted ? "grant at " + hearing_.cite(earlier->granted.fact)
+                                                     : "earlier grant, whose acquire had not yet returned");
+    const std::size_t drawn = hearing_.last_request[violation.clients.front().value];
+    hearing_.cite(drawn);
+    if (lowered_counter_ != no_fact)
+      what += "; a request sent at " + hearing_.cite(lowered_counter_) + " had lowered or deleted a counter";
+    hearing_.blame(Obligation::fencing, lowered_counter_ != no_fact ? lowered_counter_ : drawn, std::move(what));
   }
 
   /// The keys of a read-write lock are not followed, but a writer's is its own. One that has expired may be removed.
@@ -227,27 +239,13 @@ class RunJudge {
                                hearing_.cite(violation.fact)));
   }
 
-  /// With a wrong clock, a lock cannot know that its key was gone when it drew the token.
   void judge_violation(const Violation& violation) {
-    const Conditions& conditions = hearing_.conditions;
     hearing_.lock = Resource();
     if (violation.check == Check::foreign_release) return judge_writers_key(violation);
-    if (violation.check != Check::token_order) {
-      hearing_.cite(violation.fact);
-      return hearing_.blame(Obligation::no_crash, no_fact,
-                            violation.text.substr(0, violation.text.find_last_not_of('.') + 1));
-    }
-    const bool is_stale = hearing_.has_stale_grant || hearing_.contract.key == Contract::Key::none;
-    const bool is_added = hearing_.scenario.algorithm.fencing && !hearing_.contract.states_validity;  // by the scenario
-    if (conditions.has_lost_data() || !hearing_.contract.is_exclusive() ||
-        (is_stale && (is_added || !conditions.has_true_clocks())))
-      return;
-    std::string what = token_order_text(violation);
-    const std::size_t drawn = hearing_.last_request[violation.clients.front().value];
-    hearing_.cite(drawn);
-    if (lowered_counter_ != no_fact)
-      what += "; a request sent at " + hearing_.cite(lowered_counter_) + " had lowered or deleted a counter";
-    hearing_.blame(Obligation::fencing, lowered_counter_ != no_fact ? lowered_counter_ : drawn, std::move(what));
+    if (violation.check == Check::token_order) return judge_token_order(violation);
+    SIM_ASSERT(is_client_crash(violation.check), "no other check is an obligation");
+    hearing_.cite(violation.fact);
+    hearing_.blame(Obligation::no_crash, no_fact, violation.text.substr(0, violation.text.find_last_not_of('.') + 1));
   }
 
   Hearing hearing_;
@@ -296,7 +294,12 @@ std::size_t Hearing::last_request_about_lock(ProcessId client) const {
 
 std::optional<Breach> first_breach(const Contract& contract, const Scenario& scenario, const Run& run,
                                    ObligationSet waived) {
-  return contract.applies ? RunJudge(contract, scenario, run, waived).judge() : std::nullopt;
+  return judgement_of(contract, scenario, run, waived).breach;
+}
+
+Judgement judgement_of(const Contract& contract, const Scenario& scenario, const Run& run, ObligationSet waived,
+                       ExcuseSet denied) {
+  return contract.applies ? RunJudge(contract, scenario, run, waived, denied).judge() : Judgement();
 }
 
 std::string describe_briefly(const Breach& breach, const Contract& contract, const Scenario& scenario, const Run& run) {
@@ -304,7 +307,7 @@ std::string describe_briefly(const Breach& breach, const Contract& contract, con
   for (const std::size_t fact : breach.evidence)
     if (fact < run.trace.facts().size()) times.push_back(run.trace.facts()[fact].at);
   const ObligationSet others = ~ObligationSet().set(static_cast<std::size_t>(breach.obligation));
-  const std::optional<Breach> again = RunJudge(contract, scenario, run, others).judge(std::move(times));
+  const std::optional<Breach> again = RunJudge(contract, scenario, run, others).judge(std::move(times)).breach;
   return again && again->fact == breach.fact ? again->what : breach.what;
 }
 

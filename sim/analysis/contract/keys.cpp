@@ -3,6 +3,8 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/kernel/assert.hpp"
+
 namespace lockstep::analysis {
 
 ProcessId LockKeys::actor_of(const Fact& fact) const {
@@ -129,6 +131,7 @@ void LockKeys::end(ProcessId node, std::size_t index, TrueTime now) {
   const auto entry = present_.extract(node);
   if (!entry) return;
   LockKey& key = *entry.mapped();
+  SIM_ASSERT(key.node == node && key.created <= index, "a key ends on its own server, after it was created");
   key.ended_at = std::min(now, end_of(key));
   key.ended = std::min(key.ended, index);
 }

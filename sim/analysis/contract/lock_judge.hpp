@@ -3,10 +3,16 @@
 
 #include <set>
 
-#include "sim/analysis/contract/judge.hpp"
 #include "sim/analysis/contract/keys.hpp"
+#include "sim/kernel/assert.hpp"
 
 namespace lockstep::analysis {
+
+/// A wait that has lasted longer than its limit.
+struct Overdue {
+  TrueTime since;
+  Duration limit;
+};
 
 /// What the locks of one run share.
 struct Hearing {
@@ -15,6 +21,8 @@ struct Hearing {
   const Run& run;
   ObligationSet waived;
   Conditions conditions;
+  ExcuseSet denied{}, used{};
+  Duration longest_free_wait{0};
   std::size_t index = 0;  ///< of the present fact
   TrueTime now{};
   Resource lock{};  ///< that is being judged
@@ -39,6 +47,16 @@ struct Hearing {
   std::string cite_present() { return cite(index); }
   /// `request`: the index of its fact, or no_fact.
   void blame(Obligation obligation, std::size_t request, std::string what);
+
+  // excuse.cpp. Each returns whether the breach is excused, and then notes the excuse as used.
+  bool excuses(Excuse excuse, bool applies);
+  /// Counts the wait from the excuse's end.
+  bool postpones(Excuse excuse, Overdue& wait, TrueTime end);
+  bool postpones_until_calm(Overdue& wait);
+  bool excuses_by_clock(TrueTime began);
+  bool excuses_by_lost_data(TrueTime began);
+  /// Whether a lock need not have recovered by then from something with this end.
+  bool reaches(std::optional<TrueTime> end, TrueTime then) const { return end && then - *end <= contract.patience; }
 };
 
 class LockJudge {
@@ -124,10 +142,18 @@ class LockJudge {
   bool has_room_for(const Call& call) const;
   std::string cite_room_for(const Call& call);
   const LockKey* blocking_key(const Call& call) const;
-  bool is_split_by_scenario(const Call& call, TrueTime since) const;
+  bool has_live_key() const;
+  bool outlasts(const LockKey& key, TrueTime due) const;
+  void measure_free_wait();
   void judge_holder(const Call& call);
   void judge_waiter(const Call& call);
   void judge_leftover(const LockKey& key);
+
+  // excuse.cpp
+  bool is_split_by_scenario(const Call& call, TrueTime since) const;
+  bool excuses_wait(const Call& call, Overdue wait);
+  bool excuses_leftover(const LockKey& key, const Done& done);
+  void end_excuses();
 
   Hearing& hearing_;
   const Contract& contract_;
@@ -137,9 +163,9 @@ class LockJudge {
   PooledMap<ProcessId, Done> done_;
   TrueTime changed_{};  // when a client last got or gave up the lock
   TrueTime judged_{};
-  bool has_refused_ = false;
-  std::set<ProcessId>
-      excused_;  // an acquire of theirs had a request without a reply, which may create a key at any time
+  TrueTime busy_since_{};  // the last acquire that found the lock unused, and recovered from all faults
+  std::optional<TrueTime> refused_;
+  std::set<ProcessId> with_late_requests_;  // an acquire of theirs had no reply, and may still create a key
 };
 
 }  // namespace lockstep::analysis

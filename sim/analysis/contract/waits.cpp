@@ -6,22 +6,10 @@
 #include "algorithms/user/user_locks.hpp"
 #include "sim/analysis/contract/lock_judge.hpp"
 #include "sim/check/words.hpp"
-#include "sim/input/limits.hpp"
 #include "sim/services/list/words.hpp"
 
 namespace lockstep::analysis {
 namespace {
-
-/// An etcd that has lost its data counts revisions anew, so a watch from an old revision sees nothing.
-bool watches_lost_revision(const Hearing& hearing, ProcessId client, std::size_t since) {
-  bool watches = false, is_lost = false;
-  for (const Fact& fact : hearing.run.trace.facts().first(hearing.index).subspan(since)) {
-    is_lost = is_lost || fact.kind == FactKind::memory_lost;
-    watches = watches || (fact.kind == FactKind::message_sent && fact.process == client &&
-                          words_of(fact.operation).also == "Watch");
-  }
-  return watches && is_lost;
-}
 
 /// The request that the client sent last, unless it has heard from a server since.
 std::size_t open_request_of(const Hearing& hearing, ProcessId client, std::size_t since) {
@@ -32,23 +20,6 @@ std::size_t open_request_of(const Hearing& hearing, ProcessId client, std::size_
     if (facts[i].kind == FactKind::message_delivered || facts[i].kind == FactKind::request_timed_out) break;
   }
   return no_fact;
-}
-
-/// Its server has lost power. An idle etcd client finds out by TCP keep-alive, after Linux's two hours.
-bool has_dead_watch(const Hearing& hearing, ProcessId client, std::size_t since) {
-  const Fact* watch = nullptr;
-  bool is_dead = false;
-  for (const Fact& fact : hearing.run.trace.facts().first(hearing.index).subspan(since)) {
-    if (fact.kind == FactKind::message_sent && words_of(fact.operation).also == "Watch" && fact.process == client) {
-      watch = &fact;
-      is_dead = false;
-    } else if (watch != nullptr && fact.process == watch->peer) {
-      if (fact.kind == FactKind::crashed && fact.value == 1) is_dead = true;
-      if (fact.kind == FactKind::message_sent && fact.peer == client && (is_dead || fact.operation == watch->operation))
-        watch = nullptr;
-    }
-  }
-  return watch != nullptr && is_dead;
 }
 
 /// The first request for the lock since this fact that got no result, and so may have left a key.
@@ -108,6 +79,26 @@ const LockKey* LockJudge::blocking_key(const Call& call) const {
   return nullptr;
 }
 
+bool LockJudge::has_live_key() const {
+  const auto is_live = [this](const auto& one) { return keys_.end_of(*one.second) > hearing_.now; };
+  return std::any_of(keys_.present().begin(), keys_.present().end(), is_live);
+}
+
+bool LockJudge::outlasts(const LockKey& key, TrueTime due) const {
+  return due < hearing_.now && keys_.end_of(key) > due + contract_.ttl / 20;
+}
+
+/// Of the oldest waiter. A writer that gives up may make room for a reader.
+void LockJudge::measure_free_wait() {
+  if (!conditions_.is_faultless()) return;
+  const auto call =
+      std::find_if(calls_.begin(), calls_.end(), [](auto& one) { return one.state == Call::State::waiting; });
+  if (call == calls_.end()) return;
+  const Duration wait =
+      hearing_.now - std::max({call->since, changed_, contract_.shared ? refused_.value_or(changed_) : changed_});
+  if (wait > hearing_.longest_free_wait && has_room_for(*call)) hearing_.longest_free_wait = wait;
+}
+
 /// Needs: has_room_for().
 std::string LockJudge::cite_room_for(const Call& call) {
   hearing_.cite(record_of(call).started.fact);
@@ -117,25 +108,13 @@ std::string LockJudge::cite_room_for(const Call& call) {
                              hearing_.last_doubt[hearing_.run.trace.facts()[release].process.value] > 0))
     hearing_.cite(release);
   const auto holds = [](const Call& other) { return other.state == Call::State::held; };
-  const auto is_live = [this](const auto& one) { return keys_.end_of(*one.second) > hearing_.now; };
-  const bool is_free = follows_key() && std::none_of(keys_.present().begin(), keys_.present().end(), is_live);
+  const bool is_free = follows_key() && !has_live_key();
   // Those who shared the lock may have left during the wait.
   if (std::none_of(calls_.begin(), calls_.end(), holds) && (call.others_max == 0 || changed_ <= call.since))
     return is_free ? "the lock was free" : "no client held the lock";
   return contract_.is_exclusive()       ? "it held the reentrant lock"
          : call.others_max == INT64_MAX ? "no writer held the lock"
                                         : "a permit was free";
-}
-
-/// Clients that have split the remaining nodes between them meet again and again if the scenario has them retry after
-/// a constant delay. For a TTL, a key on a node that has failed may still make a majority.
-bool LockJudge::is_split_by_scenario(const Call& call, TrueTime since) const {
-  const auto is_rival = [&call](const Call& other) {
-    return other.client != call.client && other.state == Call::State::waiting;
-  };
-  const auto had_quorum = [&](const Call& one) { return one.had_quorum - since > contract_.ttl; };
-  return conditions_.has_fault_in_force() && hearing_.scenario.algorithm.retry_delay.is_constant() &&
-         std::any_of(calls_.begin(), calls_.end(), is_rival) && std::none_of(calls_.begin(), calls_.end(), had_quorum);
 }
 
 void LockJudge::judge_holder(const Call& call) {
@@ -160,24 +139,24 @@ void LockJudge::judge_holder(const Call& call) {
         Obligation::renewal, request(),
         fmt::format("{}'s lease, {}, expired without any fault, although the lock renews", client, cite_claim(call)));
   }
+  Overdue wait{std::max(lapse, call.since), contract_.ttl};
+  if (hearing_.breach || !contract_.loss_signal || hearing_.now - wait.since <= wait.limit) return;
   // A lease that has no end leaves its holder nothing but the signal, so that must also come in a partition.
-  const TrueTime able =
-      is_endless && conditions_.has_true_clocks() ? conditions_.running_since(call.client) : conditions_.calm_since();
-  if (!hearing_.breach && contract_.loss_signal && able < hearing_.now &&
-      hearing_.now - std::max({lapse, able, call.since}) > contract_.ttl) {
-    hearing_.blame(
-        Obligation::renewal, request(),
-        fmt::format("{} lost its lease, {}, and had not been told {} after the loss", client, cite_claim(call),
-                    words_of(std::max({lapse, able, call.since}) + contract_.ttl - lapse)));
-    if (hearing_.breach) hearing_.breach->lacks_loss_signal = true;
-  }
+  if (is_endless && !conditions_.wrong_clock_until()
+          ? hearing_.postpones(Excuse::fault, wait, conditions_.running_since(call.client))
+          : hearing_.postpones_until_calm(wait))
+    return;
+  hearing_.blame(Obligation::renewal, request(),
+                 fmt::format("{} lost its lease, {}, and had not been told {} after the loss", client, cite_claim(call),
+                             words_of(wait.since + wait.limit - lapse)));
+  if (hearing_.breach) hearing_.breach->lacks_loss_signal = true;
 }
 
 void LockJudge::judge_waiter(const Call& call) {
   const bool waits = call.state == Call::State::waiting;
   const Duration prompt = std::max<Duration>(contract_.ttl / 2, 4s) + contract_.grace;
   const bool is_slow = waits && call.is_uncontended && conditions_.is_faultless() && hearing_.now - call.since > prompt;
-  TrueTime since = waits ? std::max(call.since, changed_) : call.since;
+  const TrueTime since = waits ? std::max(call.since, changed_) : call.since;
   if (!is_slow && hearing_.now - since <= contract_.patience) return;
   const std::string_view client = hearing_.name_of(call.client);
   if (is_slow)
@@ -185,29 +164,8 @@ void LockJudge::judge_waiter(const Call& call) {
         Obligation::availability, last_request(call),
         fmt::format("{} asked at {} and was not granted the lock within {}, although {}", client,
                     hearing_.cite(record_of(call).started.fact), words_of(prompt), cite_room_for(call)));
-  since = std::max(since, conditions_.calm_since());
-  if (waits ? !has_room_for(call) || is_split_by_scenario(call, since) : conditions_.has_fault_in_force()) return;
-  // A key that a fault has left behind is there until it expires.
-  for (const auto& [node, key] : keys_.present()) {
-    if (!waits || !follows_key()) break;
-    if (const TrueTime end = keys_.end_of(*key);
-        end != TrueTime::max() && hearing_.run.trace.facts()[key->written].at < since)
-      since = std::max(since, end - contract_.ttl);
-  }
-  // A replica may need Redis's repl-timeout to notice that its link is dead.
-  if (contract_.replicas > 0 && !conditions_.has_only_crashed_clients() && since < hearing_.now) since += 60s;
-  // A request that a fault has lost is awaited for its timeout, of which the patience covers one TTL.
-  if (const Duration timeout = hearing_.scenario.algorithm.node_timeout;
-      timeout > contract_.ttl && timeout <= limits::duration && !conditions_.is_faultless() && since < hearing_.now)
-    since += timeout;
-  if (since >= hearing_.now || hearing_.now - since <= contract_.patience) return;
-  // A cluster that has lost an acknowledged delete has that key again, for as long as its session lives.
-  const bool may_have_restored_key = !contract_.is_on_redis && hearing_.scenario.nodes.size() > 1;
-  if (waits && conditions_.has_lost_data() &&
-      (may_have_restored_key || watches_lost_revision(hearing_, call.client, call.began)))
-    return;
+  if ((waits && !has_room_for(call)) || excuses_wait(call, {since, contract_.patience})) return;
   const std::size_t open = open_request_of(hearing_, call.client, call.began);
-  if (has_dead_watch(hearing_, call.client, call.began)) return;
   const char* reach = conditions_.has_fault_in_force() ? "a majority could be reached" : "no fault was in force";
   if (!waits)
     return hearing_.blame(
@@ -243,19 +201,11 @@ void LockJudge::judge_waiter(const Call& call) {
   hearing_.blame(Obligation::availability, key->created_by, std::move(what));
 }
 
-/// On Redis a key expires, so only an undisturbed call has to remove it. A session keeps its key alive.
 void LockJudge::judge_leftover(const LockKey& key) {
   const auto found = done_.find(key.owner);
   if (found == done_.end() || key.is_copy || contract_.may_linger) return;
   const Done& done = found->second;
-  const TrueTime calm = conditions_.calm_since();
-  const bool is_excused = excused_.contains(key.owner);
-  const bool is_undisturbed = calm <= done.began_at && !done.is_in_doubt && !is_excused &&
-                              !done.awaited.contains(key.node) && conditions_.has_true_clocks() &&
-                              key.asked_for >= done.began && !conditions_.is_impaired(key.node);
-  if (calm >= hearing_.now || (!is_undisturbed && (contract_.is_on_redis || is_excused))) return;
-  const TrueTime due = is_undisturbed ? done.at + contract_.grace : std::max(done.at, calm) + contract_.patience;
-  if (due >= hearing_.now || keys_.end_of(key) <= due + contract_.ttl / 20) return;
+  if (!outlasts(key, done.at + contract_.grace) || excuses_leftover(key, done)) return;
   hearing_.cite(key.created);
   hearing_.cite(key.created_by);
   const PooledVector<const LockKey*> own = keys_.of_client(key.owner, done.began);

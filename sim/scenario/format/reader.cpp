@@ -13,6 +13,7 @@
 #include "sim/scenario/format/experiment_keys.hpp"
 #include "sim/scenario/format/json_cursor.hpp"
 #include "sim/input/limits.hpp"
+#include "sim/scenario/format/counterexample.hpp"
 #include "sim/scenario/format/reader_parts.hpp"
 #include "sim/input/units.hpp"
 #include "sim/scenario/format/user_lock.hpp"
@@ -44,6 +45,8 @@ void read_head(ObjectCursor& root, Scenario& scenario) {
   if (const auto at = root.take("lesson")) scenario.lesson = read_lines(*at);
   if (const auto at = root.take("exercise")) scenario.exercise = read_lines(*at);
   if (const auto at = root.take("answer")) scenario.answer = at->text().value_or("");
+  scenario.is_counterexample = is_title_of_counterexample(scenario.title);
+  if (const auto at = root.take("counterexample")) scenario.is_counterexample = at->boolean().value_or(false);
   if (const auto at = root.take("seed")) scenario.seed = at->natural(0, UINT64_MAX).value_or(1);
   if (const auto at = root.take("duration")) {
     if (const auto duration = at->positive_duration()) {

@@ -32,6 +32,8 @@ constexpr Setting scenario_keys[] = {
     {"fault_model", Shape::text, "the scenario's faults",
      "further faults that a fix must tolerate, as for explore --faults: \"pause<=5s,crash\". If the goal has \"sometimes\", the faults that the student may add"},
     {"max_faults", Shape::natural, "1", "how many faults of \"fault_model\" strike in one run: 1 or 2"},
+    {"counterexample", Shape::flag, "whether the title begins with \"Counterexample for\"",
+     "a search saved this scenario, so its report also names a broken obligation of the lock"},
     {"seed", Shape::seed, "1",
      "the random seed; the same seed reproduces the run exactly"},
     {"duration", Shape::positive_duration, "60s", "length of the run, in simulated true time"},

@@ -7,6 +7,7 @@
 #include "sim/scenario/format/fault_names.hpp"
 #include "sim/input/units.hpp"
 #include "sim/scenario/format/user_lock.hpp"
+#include "sim/scenario/format/counterexample.hpp"
 #include "sim/scenario/format/write_parts.hpp"
 
 namespace lockstep {
@@ -41,6 +42,8 @@ void write_head(const Scenario& scenario, Json& root) {
   if (!scenario.lesson.empty()) append(root, "lesson", scenario.lesson);
   if (!scenario.exercise.empty()) append(root, "exercise", scenario.exercise);
   if (!scenario.answer.empty()) append(root, "answer", scenario.answer);
+  if (scenario.is_counterexample || is_title_of_counterexample(scenario.title))
+    append(root, "counterexample", scenario.is_counterexample);
   append(root, "seed", scenario.seed);
   append(root, "duration", duration(scenario.duration));
   if (scenario.shuffle_ties) append(root, "ties", word(tie_words(), 1));

@@ -2,8 +2,10 @@
 #include <fmt/format.h>
 
 #include <algorithm>
+#include <utility>
 
 #include "algorithms/user/user_locks.hpp"
+#include "sim/analysis/contract/excuse.hpp"
 #include "sim/analysis/metrics.hpp"
 #include "sim/analysis/needed_faults.hpp"
 #include "sim/analysis/waits.hpp"
@@ -230,21 +232,29 @@ void drop_unfinished_breaches(Result& result) {
   });
 }
 
+void count_pass(const analysis::Judgement& judgement, Result& tally) {
+  for (std::size_t i = 0; i < judgement.excuses.size(); ++i)
+    if (judgement.excuses[i]) ++tally.excuses[std::string(analysis::excuse_names.at(i))];
+  tally.longest_free_wait = std::max(tally.longest_free_wait.value_or(0s), judgement.longest_free_wait);
+}
+
 }  // namespace
 
-std::vector<Finding> Judging::findings_in(const Scenario& scenario, const Run& run) const {
+std::vector<Finding> Judging::findings_in(const Scenario& scenario, const Run& run, Result* tally) const {
   std::vector<Finding> findings = explore::findings_in(scenario, run, options);
   if (contract == nullptr) return findings;
   if (!findings.empty() && findings.front().scenario.duration > scenario.duration) {
     const Scenario& longer = findings.front().scenario;
-    return findings_in(longer, lockstep::run(longer));
+    return findings_in(longer, lockstep::run(longer), tally);
   }
   for (Finding& finding : findings) finding.blame = scenario.faults.empty() ? Blame::scenario : Blame::shared;
   if (options.only_expectations) return findings;
   std::optional<analysis::Breach> breach;
   auto damage = findings.end();
   for (analysis::ObligationSet passed = waived;; passed.set(static_cast<std::size_t>(breach->obligation))) {
-    breach = analysis::first_breach(*contract, scenario, run, passed);
+    analysis::Judgement judgement = analysis::judgement_of(*contract, scenario, run, passed);
+    breach = std::exchange(judgement.breach, {});
+    if (!breach && tally != nullptr) count_pass(judgement, *tally);
     if (!breach) return findings;
     damage = std::find_if(findings.begin(), findings.end(), [&](const Finding& one) {
       return one.is_violation && !one.only_blocks && analysis::is_damage_of(*breach, one.failure, run);
@@ -364,6 +374,7 @@ void finish(Result& result, const Scenario& scenario, const Options& options) {
                     finding.expectation                       ? finding.expectation->text
                     : finding.breach && !finding.is_violation ? name_of(finding.breach->obligation)
                                                               : title_of(finding.failure.check, finding.mechanism()));
+    finding.scenario.is_counterexample = true;
     finding.scenario.question.clear();
     if (of_suite == nullptr) finding.scenario.source.clear();
   }

@@ -16,8 +16,9 @@ struct Judging {
   const analysis::Contract* contract = nullptr;  ///< nullptr: every failure counts as the lock's own
   analysis::ObligationSet waived{};
 
-  /// The first broken obligation with its damage, and the failures that came before it.
-  std::vector<Finding> findings_in(const Scenario& scenario, const Run& run) const;
+  /// The first broken obligation with its damage, and the failures that came before it. `tally` gets the run's excuses
+  /// and its wait for a free lock.
+  std::vector<Finding> findings_in(const Scenario& scenario, const Run& run, Result* tally = nullptr) const;
   /// The same finding in a run of this scenario.
   std::optional<Finding> reproduce(const Finding& finding, const Scenario& scenario) const;
 };

@@ -10,6 +10,7 @@
 #include "algorithms/registry.hpp"
 #include "algorithms/user/user_locks.hpp"
 #include "sim/analysis/contract/lua_code.hpp"
+#include "sim/check/words.hpp"
 #include "sim/input/units.hpp"
 #include "sim/kernel/phrases.hpp"
 #include "sim/report/breach_lines.hpp"
@@ -157,6 +158,17 @@ std::vector<std::string> omissions_of(const Exploration& search, const analysis:
   return lines;
 }
 
+/// What limits the news that no obligation was broken.
+std::vector<std::string> allowances_of(const Result& result) {
+  if (!result.longest_free_wait || result.own_failures() > 0) return {};
+  std::vector<std::string> counts;
+  counts.reserve(result.excuses.size());
+  for (const auto& [name, runs] : result.excuses) counts.push_back(fmt::format("{} {}", plain(name), runs));
+  return {counts.empty() ? "No run needed an excuse." : fmt::format("Runs excused: {}.", fmt::join(counts, ", ")),
+          fmt::format("Longest wait for a free lock without a fault: {}.",
+                      words_of(Duration(std::chrono::round<std::chrono::milliseconds>(*result.longest_free_wait))))};
+}
+
 /// What else than the lock's code may be wrong.
 std::string_view hint_for(const Finding& finding, const analysis::Contract& contract) {
   using enum analysis::Obligation;
@@ -297,6 +309,7 @@ void write_scope(TextPage& page, const Exploration& search, const analysis::Verd
     page.hanging("Contract: ", contract.text() + (contract.key == analysis::Contract::Key::none
                                                       ? "; judged by what its clients see, not by its keys"
                                                       : ""));
+    for (const std::string& line : allowances_of(result)) page.paragraph(line);
   } else if (search.options.compares && result.reference.empty() &&
              (result.violations() > 0 || search.options.has_suite)) {
     page.hanging("Contract: ", "no contract fits these clients and their lock, so every failure counts");
@@ -327,6 +340,7 @@ std::vector<std::string> Report::summary() const {
     lines.insert(lines.end(), {timing_text(search.result), coverage_text(search.result)});
   if (std::string rest = remaining_text(search.result, seconds); !rest.empty()) lines.push_back(std::move(rest));
   for (std::string& line : omissions_of(search, found)) lines.push_back(std::move(line));
+  for (std::string& line : allowances_of(search.result)) lines.push_back(std::move(line));
   return lines;
 }
 
@@ -428,6 +442,13 @@ std::string Report::json_lines() const {
     lines += compact_text(line) + "\n";
   }
   return lines;
+}
+
+std::string Report::json_line_of_pass() const {
+  const Result& result = search.result;
+  if (!result.longest_free_wait || result.own_failures() > 0) return "";
+  return compact_text({{"excuses", result.excuses}, {"longest_free_wait_ns", result.longest_free_wait->count()}}) +
+         "\n";
 }
 
 std::string Report::incidents_text() const {

@@ -30,6 +30,8 @@ struct Report {
   std::string findings_text(const Console& console) const;
   /// One line for each cause of a violation.
   std::string json_lines() const;
+  /// One line with what the contract let pass; empty: the lock has a failure of its own, or was not judged.
+  std::string json_line_of_pass() const;
   /// The runs without a verdict, with their input; empty: there are none.
   std::string incidents_text() const;
   /// A failed test case for each cause, an error for each incident, and a case for each number of faults.

@@ -138,6 +138,8 @@ void Result::merge(Result other) {
   common.add(other.common);
   random.add(other.random);
   used |= other.used;
+  for (const auto& [name, count] : other.excuses) excuses[name] += count;
+  longest_free_wait = std::max(longest_free_wait, other.longest_free_wait);
 }
 
 void Result::sort() {

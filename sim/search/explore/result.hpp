@@ -2,6 +2,7 @@
 #pragma once
 
 #include <cstdint>
+#include <map>
 #include <string>
 #include <vector>
 
@@ -98,6 +99,9 @@ struct Result {
   analysis::Usages used{};
   analysis::ObligationSet waived{};
   bool is_judged = false;  ///< by the contract; journals before 0.5.0 have the judgement of their release
+  std::map<std::string, std::uint64_t> excuses{};  ///< of the contract, by name: the runs in which it averted a breach
+  /// For a free lock, before any fault. Nothing: no run was judged, or the journal is from before 0.7.0.
+  std::optional<Duration> longest_free_wait{};
 
   /// Of the suite, that the finding comes from; nullptr: the scenario's own.
   const analysis::Program* program_of(const Finding& finding) const;

@@ -126,7 +126,7 @@ class Search {
         base_(program.scenario),
         judging_{options_, result_.is_judged ? &program.contract : nullptr, result_.waived},
         base_run_(run(base_)),
-        known_(judging_.findings_in(base_, base_run_)),
+        known_(judging_.findings_in(base_, base_run_, options_.shard.k == 1 ? &result_ : nullptr)),
         targets_(base_, base_run_.trace, options_.menu),
         retiming_(base_, base_run_, options_.timing, options_.menu),
         classes_(client_classes(base_, options_.menu)),

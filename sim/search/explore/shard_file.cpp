@@ -113,6 +113,9 @@ Exploration read_shard(const Json& json) {
   result.is_judged = search.value("is_judged", false);
   result.waived = search.value("waived", 0ULL);
   result.used = json.value("used", 0ULL);
+  result.excuses = json.value("excuses", result.excuses);
+  if (json.contains("longest_free_wait_ns"))
+    result.longest_free_wait = Duration(json.at("longest_free_wait_ns").get<std::int64_t>());
   result.random = coverage_from(json.value("random", json_of(Coverage())));
   result.warnings = search.value("warnings", result.warnings);
   shard.options.has_suite = search.value("suite", false);
@@ -184,6 +187,8 @@ std::string shard_text(const Exploration& shard, const std::string& engine) {
                {"retimed", json_of(result.retimed)},
                {"findings", Json::array()},
                {"incidents", Json::array()}};
+  if (result.longest_free_wait)
+    json.update({{"excuses", result.excuses}, {"longest_free_wait_ns", result.longest_free_wait->count()}});
   if (result.common.parents > 0) json["common"] = json_of(result.common);
   for (const NumberExpectation& one : shard.options.expectations) json["search"]["expectations"].push_back(one.text);
   if (shard.options.against) {

@@ -70,7 +70,7 @@ class Judge {
       outcome_.result.observed.merge(analysis::Observations(*outcome.run));
       const Judging judging = setup_.judging != nullptr ? *setup_.judging : Judging{setup_.options};
       if (judging.contract != nullptr) outcome_.result.used |= analysis::usages_in(*outcome.run);
-      for (Finding& finding : judging.findings_in(scenario, *outcome.run)) {
+      for (Finding& finding : judging.findings_in(scenario, *outcome.run, &outcome_.result)) {
         const bool is_harmless = finding.only_blocks || (finding.breach && !finding.is_violation);
         outcome.survives = outcome.survives && (is_harmless || is_known(finding));
         outcome.course = random::mix(outcome.course + static_cast<std::uint64_t>(finding.failure.mechanism) * 2 +

@@ -140,7 +140,7 @@ std::optional<SweepPlan> plan_from(const Json& json) {
 std::string behaviour_key(const Json& scenario, const std::string& base_directory, bool with_seed) {
   Json behaviour = scenario;
   if (behaviour.is_object()) {
-    for (const char* key : {"$schema", "title", "question", "source", "lesson", "expect"}) behaviour.erase(key);
+    for (const char* key : {"$schema", "title", "counterexample", "question", "source", "lesson", "expect"}) behaviour.erase(key);
     if (!with_seed) behaviour.erase("seed");
   }
   std::uint64_t hash = random::hash(compact_text(behaviour));

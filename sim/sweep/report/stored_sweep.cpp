@@ -9,8 +9,8 @@ namespace lockstep {
 namespace {
 
 Json without_prose(Json scenario) {
-  for (const char* key : {"$schema", "title", "question", "source", "lesson", "exercise", "answer", "expect", "goal",
-                          "may_change", "fault_model", "max_faults"}) {
+  for (const char* key : {"$schema", "title", "counterexample", "question", "source", "lesson", "exercise", "answer",
+                          "expect", "goal", "may_change", "fault_model", "max_faults"}) {
     scenario.erase(key);
   }
   return scenario;

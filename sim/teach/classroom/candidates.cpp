@@ -9,14 +9,25 @@
 #include <set>
 
 #include "algorithms/user/user_locks.hpp"
+#include "sim/scenario/format/counterexample.hpp"
+#include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/format/settings.hpp"
 #include "sim/scenario/link/link.hpp"
-#include "sim/teach/grade/as_graded.hpp"
 
 namespace lockstep::grading {
 namespace {
 
 enum class Likelihood : std::uint8_t { none, other_json, starter, aside, answer };
+
+/// A scenario, or a view file with one.
+bool holds_counterexample(const std::string& text) {
+  Problems unreadable;
+  const Json file = parse_json(text, unreadable).value_or(Json());
+  const Json& scenario = file.contains("scenario") ? file["scenario"] : file;
+  if (scenario.contains("counterexample")) return scenario["counterexample"] == true;
+  return scenario.contains("title") && scenario["title"].is_string() &&
+         is_title_of_counterexample(scenario["title"].get<std::string>());
+}
 
 Likelihood likelihood_of(const Exercise& exercise, const HandedFile& handed) {
   if (!may_be_text(handed.path) || is_zip_name(handed.path) || handed.place.back().empty()) return Likelihood::none;
@@ -31,7 +42,7 @@ Likelihood likelihood_of(const Exercise& exercise, const HandedFile& handed) {
     const std::string& file = exercise.scenario.file;
     if (std::filesystem::path(file).filename() == name && (starter != nullptr || text == text_of({.path = file})))
       return Likelihood::other_json;
-    return boost::contains(text, '"' + std::string(counterexample_title)) ? Likelihood::aside : Likelihood::answer;
+    return holds_counterexample(text) ? Likelihood::aside : Likelihood::answer;
   }
   if (!is_json && has_link(text)) return boost::istarts_with(name, "readme") ? Likelihood::aside : Likelihood::answer;
   return boost::iends_with(name, ".json") ? Likelihood::other_json : Likelihood::none;

@@ -10,9 +10,9 @@
 namespace lockstep::grading {
 namespace {
 
-constexpr std::array<std::string_view, 13> without_effect = {
-    "/$schema", "/title", "/question",   "/source",      "/lesson",     "/exercise",          "/answer",
-    "/expect",  "/goal",  "/may_change", "/fault_model", "/max_faults", "/algorithm/lua_name"};
+constexpr std::array<std::string_view, 14> without_effect = {
+    "/$schema", "/title", "/question",   "/source",      "/lesson",     "/exercise",           "/answer",
+    "/expect",  "/goal",  "/may_change", "/fault_model", "/max_faults", "/algorithm/lua_name", "/counterexample"};
 
 bool is_free(const std::string& pointer, const Exercise& exercise) {
   const auto covers = [&pointer](std::string_view allowed) {

@@ -14,8 +14,7 @@ namespace {
 
 bool is_counterexample(const Exercise& exercise, const Scenario& scenario) {
   const auto has_marks = [](const Scenario& one) {
-    return one.title.starts_with(counterexample_title) ||
-           std::any_of(one.faults.begin(), one.faults.end(), explore::is_injected);
+    return one.is_counterexample || std::any_of(one.faults.begin(), one.faults.end(), explore::is_injected);
   };
   const bool may_add_faults = !exercise.is_fix && may_be_changed(exercise, "/faults");
   return has_marks(scenario) && !has_marks(exercise.scenario) && !may_add_faults;

@@ -23,6 +23,7 @@ namespace {
 /// For the student, so without the answer.
 Json counterexample_of(Scenario scenario) {
   scenario.title = std::string(counterexample_title) + scenario.name;
+  scenario.is_counterexample = true;
   scenario.question = scenario.lesson = scenario.exercise = scenario.answer = "";
   scenario.expect = {};
   return to_json(scenario);
