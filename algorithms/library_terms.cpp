@@ -24,6 +24,17 @@ constexpr std::string_view keepalive_note =
 constexpr Waiting java_lock = {endless_wait, "if (!lock.tryLock()) return;", "lock.lock();  // waits",
                                "if (!lock.tryLock({wait_ms}, TimeUnit.MILLISECONDS)) return;"};
 
+constexpr LibrarySetting hangfire_timeout = {"timeoutInSeconds timeoutSec", Means::waits, 1s};
+constexpr Waiting hangfire_wait = {.skips = "[DisableConcurrentExecution(0), AutomaticRetry(Attempts = 0)]",
+                                   .times_out = "[DisableConcurrentExecution({wait_s})]"};
+constexpr std::string_view hangfire_calls =
+    "DisableConcurrentExecution(timeoutInSeconds) DisableConcurrentExecution(_,timeoutSec)";
+constexpr std::string_view hangfire_assumes =
+    "that no run is retried after its wait (AutomaticRetry), or outlasts InvisibilityTimeout";
+constexpr std::string_view sidekiq_options =
+    "queue retry lock=until_executed lock=while_executing lock=until_and_while_executing "
+    "unique=until_executed unique=while_executing unique=until_and_while_executing";
+
 constexpr Waiting retrying(int retries, Duration delay, Duration jitter, std::string_view code) {
   return {retries * delay, code, code, code, delay, jitter, true};
 }
@@ -47,7 +58,7 @@ constexpr LibraryTerms shedlock_terms(std::string_view name, std::string_view va
           .manages_lock = true,
           .wait_sign = "\"It's locked\" at DEBUG",
           .language = "Java",
-          .marks = variant.empty() ? "" : "usingDbTime",
+          .marks = variant.empty() ? "SchedulerLock" : "SchedulerLock usingDbTime",
           .cron_dialect = "spring"};
 }
 
@@ -57,7 +68,7 @@ constexpr LibraryTerms shedlock_on_redis() {
   terms.differs = "Its release may have no owner check, and its holder is not told of a loss.";
   terms.hides_token = true;
   terms.on_redis = "";
-  terms.marks = "RedisLockProvider JedisLockProvider";
+  terms.marks = "SchedulerLock RedisLockProvider JedisLockProvider";
   return terms;
 }
 
@@ -99,7 +110,8 @@ constexpr auto library_rows = std::to_array<LibraryTerms>({
      .waiting = {endless_wait, "if not lock.acquire(blocking=False): return", "lock.acquire(blocking=True)",
                  "if not lock.acquire(blocking_timeout={wait_s}): return"},
      .language = "Python",
-     .calls = "lock(_,timeout) Lock(_,_,timeout)"},
+     .calls = "lock(_,timeout) Lock(_,_,timeout) acquire()",
+     .as_simulated = "thread_local"},
     {.prefix = "spring-lock",
      .set_ttl = "new RedisLockRegistry(factory, key, {ttl_ms})  // expireAfter",
      .set_renewal = "registry.setRenewalTaskScheduler(scheduler);",
@@ -133,7 +145,9 @@ constexpr auto library_rows = std::to_array<LibraryTerms>({
      .library = "laravel-scheduler",
      .settings = {{{"withoutOverlapping expiresAt", Means::ttl, 1min, 24h}, {"onOneServer", Means::once_per_tick}}},
      .manages_lock = true,
-     .language = "PHP"},
+     .language = "PHP",
+     .as_simulated = "command call exec description runInBackground evenInMaintenanceMode sendOutputTo appendOutputTo "
+                     "emailOutputTo emailOutputOnFailure before after onSuccess onFailure"},
     {.prefix = "sidekiq-unique-jobs",
      .timer = 10min,
      .library = "sidekiq",
@@ -144,7 +158,7 @@ constexpr auto library_rows = std::to_array<LibraryTerms>({
      .wait_sign = "the reflection lock_failed, and the lock's age in the web UI",
      .language = "Ruby",
      .marks = "sidekiq_options",
-     .as_simulated = "until_executed while_executing until_and_while_executing"},
+     .as_simulated = sidekiq_options},
     {.prefix = "redsync",
      .set_ttl = "rs.NewMutex(name, redsync.WithExpiry({ttl_ms} * time.Millisecond))",
      .set_renewal = "every {renew_s} s: mutex.ExtendContext(ctx)",
@@ -169,7 +183,8 @@ constexpr auto library_rows = std::to_array<LibraryTerms>({
      .language = "JavaScript",
      .marks = "redlock.acquire redlock.using",
      .calls = "acquire(_,duration) lock(_,duration) using(_,duration,_) using(_,duration)",
-     .renewing_call = "using extend"},
+     .renewing_call = "using extend",
+     .as_simulated = "driftFactor retryJitter"},
     {.prefix = "redlock-rb",
      .set_ttl = "info = manager.lock(key, {ttl_ms})",
      .set_renewal = "every {renew_s} s: manager.lock(key, {ttl_ms}, extend: info, extend_only_if_locked: true)",
@@ -301,8 +316,10 @@ constexpr auto library_rows = std::to_array<LibraryTerms>({
      .loss_sign = "\"is still active but was recovered by another instance\"",
      .language = "Java",
      .cron_dialect = "quartz",
-     .as_simulated = "isClustered JobStoreTX JobStoreCMT instanceName tablePrefix driverDelegateClass dataSource",
-     .assumes = "a clustered store, and @DisallowConcurrentExecution if a run can reach the next tick"},
+     .as_simulated = "threadCount isClustered=true class=JobStoreTX class=JobStoreCMT job-store-type=jdbc instanceName "
+                     "tablePrefix driverDelegateClass dataSource",
+     .assumes = "a clustered store, no requestsRecovery unless you gave it, and @DisallowConcurrentExecution if a run "
+                "can reach the next tick"},
     {.prefix = "sql-row",
      .set_ttl = "expires_at = now() + interval '{ttl_s} seconds'",
      .set_renewal = "every {renew_s} s: UPDATE expires_at WHERE the owner is still you"},
@@ -332,7 +349,7 @@ constexpr auto library_rows = std::to_array<LibraryTerms>({
      .manages_lock = true,
      .redelivers = true,
      .language = "Ruby",
-     .as_simulated = "until_executed while_executing until_and_while_executing"},
+     .as_simulated = sidekiq_options},
     {.prefix = "liquibase",
      .set_renewal = "",
      .library = "liquibase",
@@ -356,57 +373,63 @@ constexpr auto library_rows = std::to_array<LibraryTerms>({
     {.prefix = "hangfire",
      .set_ttl = idle_setting,
      .note = keepalive_note,
+     .fires_once = true,
      .ttl_unit = 1s,
      .belongs_to_session = true,
      .library = "hangfire",
-     .settings = {idle_timeout},
+     .settings = {idle_timeout, hangfire_timeout},
      .model = "sql-advisory",
-     .differs =
-         "That fits SQL Server; for PostgreSQL say hangfire-postgres. The argument of DisableConcurrentExecution "
-         "is a wait, not a TTL. Its keep-alive query is left out.",
+     .differs = "That fits SQL Server; for PostgreSQL say hangfire-postgres. Its keep-alive query is left out.",
      .on_redis = "hangfire-redis",
      .manages_lock = true,
      .redelivers = true,
      .wait_sign = "DistributedLockTimeoutException",
+     .waiting = hangfire_wait,
      .language = "C#",
      .marks = "DisableConcurrentExecution",
-     .calls = "DisableConcurrentExecution(_)",
+     .calls = hangfire_calls,
      .usual_servers = "sqlserver",
-     .as_simulated = "timeoutInSeconds",
-     .assumes = "SQL Server as the storage (--servers)",
+     .as_simulated = "Attempts",
+     .assumes = hangfire_assumes,
      .on_postgres = "hangfire-postgres"},
     shedlock_on_redis(),
     {.prefix = "hangfire-postgres",
      .set_ttl = "DistributedLockTimeout = TimeSpan.FromSeconds({ttl_s})",
      .set_renewal = "",
-     .note = "Keep InvisibilityTimeout above the longest job too, or set UseSlidingInvisibilityTimeout.",
+     .note = "Set InvisibilityTimeout above the longest job too, or set UseSlidingInvisibilityTimeout.",
+     .fires_once = true,
      .library = "hangfire-postgres",
-     .settings = {{{"DistributedLockTimeout", Means::ttl, 0s, 10min}}},
+     .settings = {{{"DistributedLockTimeout", Means::ttl, 0s, 10min}, hangfire_timeout}},
      .model = "sql-row",
      .differs = "Hangfire goes by the waiter's clock and releases without an owner check, so it can fail more often.",
      .manages_lock = true,
      .redelivers = true,
      .wait_sign = "PostgreSqlDistributedLockException",
+     .waiting = hangfire_wait,
      .language = "C#",
      .marks = "UsePostgreSql PostgreSqlStorage",
-     .calls = "DisableConcurrentExecution(_)",
-     .as_simulated = "timeoutInSeconds"},
+     .calls = hangfire_calls,
+     .as_simulated = "Attempts",
+     .assumes = hangfire_assumes},
     {.prefix = "hangfire-redis",
      .set_ttl = "nothing: its TTL of 30 s is fixed",
      .set_renewal = "",
+     .fires_once = true,
      .renewals_per_ttl = 2,
      .library = "hangfire-redis",
-     .settings = {{{"", Means::ttl, 0s, 30s}}},
+     .settings = {{{"", Means::ttl, 0s, 30s}, hangfire_timeout}},
      .model = "set-token",
      .differs = "That fits the open-source StackExchange storage. A job is also run again after InvisibilityTimeout.",
      .manages_lock = true,
      .redelivers = true,
      .always_renews = true,
      .loss_sign = "\"Unable to extend a distributed lock\"",
+     .waiting = hangfire_wait,
      .language = "C#",
      .marks = "UseRedisStorage RedisStorage",
-     .calls = "DisableConcurrentExecution(_)",
-     .as_simulated = "timeoutInSeconds"},
+     .calls = hangfire_calls,
+     .as_simulated = "Attempts",
+     .assumes = hangfire_assumes},
     {.prefix = "patroni",
      .set_ttl = "ttl: {ttl_s}\nloop_wait: {renew_s}\nretry_timeout: {deadline_s}",
      .note = "With failsafe_mode, a primary that reaches all members outlasts an outage of the store.",
@@ -446,10 +469,10 @@ constexpr auto library_rows = std::to_array<LibraryTerms>({
     {.prefix = "celery",
      .set_ttl = "once = {{'timeout': {ttl_s}}}  # or LOCK_EXPIRE",
      .set_renewal = "",
-     .note = "Keep the broker's visibility_timeout above the longest task, or the task is delivered again.",
+     .note = "Set the broker's visibility_timeout above the longest task, or the task is delivered again.",
      .ttl_unit = 1s,
      .library = "celery",
-     .settings = {{{"timeout default_timeout LOCK_EXPIRE", Means::ttl, 1s, 1h}}},
+     .settings = {{{"timeout default_timeout ONCE_DEFAULT_TIMEOUT LOCK_EXPIRE", Means::ttl, 1s, 1h}}},
      .model = "set-blind-del",
      .differs = "Celery has no lock: this is celery-once's or the cookbook's. celery-once counts from the enqueue, so "
                 "add the time in the queue to the job duration. For RedBeat say redis-py and the shape leader.",
@@ -457,7 +480,9 @@ constexpr auto library_rows = std::to_array<LibraryTerms>({
      .redelivers = true,
      .wait_sign = "AlreadyQueued",
      .language = "Python",
-     .marks = "QueueOnce"},
+     .marks = "QueueOnce",
+     .calls = "task() shared_task()",
+     .as_simulated = "base bind queue keys graceful max_retries ONCE_REDIS_URL"},
     {.prefix = "distributedlock",
      .set_ttl = "options.Expiry(TimeSpan.FromSeconds({ttl_s}))",
      .set_renewal = "options.ExtensionCadence(TimeSpan.FromSeconds({renew_s}))",

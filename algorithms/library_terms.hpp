@@ -117,11 +117,11 @@ struct LibraryTerms {
   std::string_view language = {};  ///< empty: any
   std::string_view marks = {};     ///< parts of names by which its code is recognised
   /// Its calls with positional arguments, as `name(parameter,...)`. A parameter is a setting, `waits`, `blocks`, the
-  /// `unit` of the others, or `_`. A last `setting=value` is implied by the call.
+  /// `unit` of the others, or `_`. A last `setting=value` is implied by the call. `name()` has only keywords.
   std::string_view calls = {};
   std::string_view cron_dialect = {}, usual_servers = {};
   std::string_view renewing_call{};  ///< with which the lock renews, unlike its model
-  std::string_view as_simulated{};   ///< names and values of settings that leave the lock as its model has it
+  std::string_view as_simulated{};   ///< options, as `name` or `name=value`, that leave the lock as its model has it
   std::string_view assumes{};        ///< what its model needs and no input says, to follow "This assumes"
   std::string_view on_postgres{};    ///< as `on_redis`
 

@@ -110,6 +110,7 @@ std::string blocked_words(const Findings& findings) { return findings.blocked ? 
 
 void join_answer(Advice& advice) {
   std::vector<std::string> parts = advice.warnings;
+  for (const AnswerLine& line : advice.simulated) parts.push_back(line.text);
   for (const AnswerLine& line : advice.opening) {
     const bool is_price = line.label == "Price";
     parts.push_back(is_price ? "Price: " + line.text : line.text);

@@ -34,7 +34,7 @@ struct PossibleCause {
 };
 
 struct Advice {
-  std::string answer;              ///< `warnings`, `opening` and `caveats` as one text
+  std::string answer;              ///< `warnings`, `simulated`, `opening` and `caveats` as one text
   std::vector<Findings> findings;  ///< the best lock first
   std::vector<std::string> reasons;  ///< one for each of them
   std::string sensitive;           ///< which assumption matters most
@@ -57,6 +57,7 @@ struct Advice {
   bool is_kept = false;
   std::vector<std::string> minor_caveats{};  ///< those of `caveats` that the short answer leaves out
   std::string doubt{};  ///< why there is no verdict
+  std::vector<AnswerLine> simulated{};  ///< the system, and the code that was not read; before `opening`
 };
 
 /// Sets `answer` from its parts.

@@ -48,6 +48,8 @@ std::string advice_html(const AdvicePage& page) {
   const Advice& advice = page.advice;
   std::string out = markup::html_head("Which lock?", advice_style);
   for (const std::string& warning : advice.warnings) out += "<p>" + escaped(warning) + "</p>\n";
+  for (const AnswerLine& line : advice.simulated)
+    out += fmt::format("<p><strong>{}.</strong> {}</p>\n", line.label, escaped(line.text));
   for (const AnswerLine& line : advice.opening)
     out += &line == &advice.opening.front()
                ? "<h1>" + escaped(line.text) + "</h1>\n"

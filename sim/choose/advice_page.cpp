@@ -139,6 +139,7 @@ std::string advice_text(const Console& console, const AdvicePage& page, bool all
   const std::size_t width = std::min(page_columns, console.width.value_or(page_columns));
   TextPage out(console, width);
   for (const std::string& warning : advice.warnings) out.append(paragraph(warning, width));
+  for (const AnswerLine& line : advice.simulated) out.append(paragraph(line.text, width, fmt::format("{:<8}", line.label)));
   for (const AnswerLine& line : advice.opening) {
     std::string text = paragraph(line.text, width, fmt::format("{:<8}", line.label));
     text.pop_back();

@@ -9,6 +9,8 @@
 #include "sim/choose/caveats.hpp"
 #include "sim/choose/library_settings.hpp"
 #include "sim/choose/quantities.hpp"
+#include "sim/choose/timetable.hpp"
+#include "sim/input/units.hpp"
 #include "sim/kernel/phrases.hpp"
 #include "sim/report/plain_numbers.hpp"
 #include "sim/sweep/engine/answer.hpp"
@@ -213,6 +215,10 @@ std::string skipped_ticks(const JobSystem& system, const Findings& found) {
 
 std::string objection(const JobSystem& system, const Findings& present) {
   if (!present.recovery) return "But after its holder crashes, nobody ever gets the lock again: it is orphaned.";
+  if (const Duration backlog = backlog_per_tick(system, present.option); backlog > 0s)
+    return fmt::format("But runs queue faster than they end: the backlog grows by at least {} a day{}.",
+                       about(scaled(24h, ratio(backlog, system.jobs))),
+                       present.option.waits == endless_wait ? "" : ", until their waits time out");
   if (!recovers_in_time(system, present))
     return fmt::format("Recovery takes {}, above your limit of {}.", recovery_words(present),
                        setting_words(system.recover_within.value_or(0s)));
@@ -290,30 +296,15 @@ bool leads_with_ttl(const JobSystem& system, const Changes& changes) {
   return system.has_guessed_ttl && title_of(changes.advised->option) == title_of(changes.present->option);
 }
 
-/// No parser follows pasted text, so only the settings that were read can earn a verdict.
-std::string unread_words(const JobSystem& system) {
-  if (!system.unread_code) return system.unused_settings.empty() ? "" : "The unused settings may undo that.";
-  std::vector<std::string> names = *system.unread_code;
-  if (const std::size_t count = names.size(); count > 6) {
-    names.resize(5);
-    names.push_back(fmt::format("{} more", count - 5));
-  }
-  return sentences(
-      {"The code was not checked: all hosts must take the same lock, and do the work, up to its commit, "
-       "only while they hold it.",
-       names.empty() ? "" : fmt::format("Not read: {}.", in_a_row(names))});
-}
-
 std::string model_words(const Option& option) {
   const std::string_view assumed = terms_of(option).assumes;
   return assumed.empty() ? "" : fmt::format("This assumes {}.", assumed);
 }
 
-std::string keep_words(const JobSystem& system, const Findings& present) {
-  const std::string unread = unread_words(system);
-  return sentences({fmt::format("Keep {}{}.", unread.empty() ? "the lock as it is" : "the lock's settings",
-                                present.skipped > 0 ? ", if you accept the skipped runs" : ""),
-                    model_words(present.option), unread});
+std::string target_words(const JobSystem& system, const Findings& found) {
+  const bool misses = found.doubled.value > system.target();
+  if (system.tolerates_none() || (!misses && !meets_target(system, found))) return "";  // the objection follows
+  return fmt::format("That {} the target of {} a month.", misses ? "misses" : "meets", count_words(system.target()));
 }
 
 std::string host_start_words(const JobSystem& system, const Option& option) {
@@ -326,21 +317,19 @@ std::string host_start_words(const JobSystem& system, const Option& option) {
 
 bool is_overloaded(const Findings& found) { return found.load && !found.load->wait_p50; }
 
-/// Any setting of a lock can turn it off, so one is kept only if all that it was given are understood.
+/// Any setting of a lock can turn it off, so there is good news only if all were understood.
 std::string doubt_of(const JobSystem& system, const Changes& changes) {
   if (!system.doubt.empty() || system.unused_settings.empty() || changes.advised != changes.present ||
       is_overloaded(*changes.present) || !lack_of_advice(system, changes).empty())
     return system.doubt;
-  return fmt::format(
-      "what was simulated needs no change, but {} may decide it. If all hosts still hold the same lock during the "
-      "work, ask again without {}.",
-      in_a_row(system.unused_settings), system.unused_settings.size() > 1 ? "them" : "it");
+  return unread_doubt(system.unused_settings);
 }
 
 std::vector<AnswerLine> opening_for(const JobSystem& system, const Changes& changes, const Advice& advice) {
   const Findings &present = *changes.present, &advised = *changes.advised;
   const AnswerLine today{
-      "Today", sentences({diagnosis(system, present), objection(system, present), skipped_ticks(system, present),
+      "Today", sentences({diagnosis(system, present), target_words(system, present), objection(system, present),
+                          skipped_ticks(system, present),
                           present.doubled.value < 0.01 ? host_start_words(system, present.option) : ""})};
   if (!advice.doubt.empty()) return {{"Today", "Unknown."}, {"Change", "No verdict: " + advice.doubt}};
   const std::string lack = lack_of_advice(system, changes);
@@ -354,43 +343,18 @@ std::vector<AnswerLine> opening_for(const JobSystem& system, const Changes& chan
     Findings unknown{.option = present.option, .doubled = advised.doubled, .skipped = advised.skipped};
     unknown.option.ttl = 0s;
     return {{"Choose", capitalised(action_words(unknown.option, advised.option)) + "."},
-            {"Then", sentences({diagnosis(system, chosen), skipped_ticks(system, chosen), missed})},
+            {"Then", sentences({diagnosis(system, chosen), missed.empty() ? target_words(system, chosen) : missed,
+                                skipped_ticks(system, chosen)})},
             price(price_words(system, unknown, advised))};
   }
   if (&advised == &present)
     return {today,
-            {"Change", missed.empty() ? keep_words(system, present) : missed},
+            {"Change",
+             missed.empty() ? sentences({"None for the simulated system.", model_words(present.option)}) : missed},
             price(blocking_words(system, advised))};
-  return {
-      today,
-      {"Change", sentences({gain_words(present, advised), missed, model_words(advised.option), unread_words(system)})},
-      price(price_words(system, present, advised))};
-}
-
-/// Quartz's number depends on a setting of each job, which users seldom know to name.
-std::string recovery_setting_words(const JobSystem& system, const Option& option) {
-  const LibrarySetting* setting = terms_of(option).setting(LibrarySetting::Means::recovers);
-  if (setting == nullptr || system.shape != Workload::scheduled || system.is_given("recovers")) return "";
-  JobSystem recovering = system;
-  recovering.shape = Workload::jobs;
-  const Tried tried = try_options(recovering, {option}, {.effort = 500});
-  return tried.findings.empty() ? ""
-                                : fmt::format(
-                                      "With {0}=true, a job is run again when its node misses a check-in: {1}. Say so "
-                                      "to be advised for that.",
-                                      setting->name(), per_month(tried.findings.front().doubled));
-}
-
-/// Where the TTL is the library's default, or a guess.
-std::string ttl_words(const JobSystem& system, const Option& option) {
-  if (system.has_guessed_ttl)
-    return fmt::format("You gave no TTL, so {} is guessed: give yours (--ttl) for today's number.",
-                       setting_words(option.ttl));
-  const LibrarySetting* own = setting_for_key(option, "ttl");
-  if (own == nullptr || system.is_given("ttl") || option.may_overlap || !algorithm_of(option).uses("ttl")) return "";
-  if (const LibrarySetting* limit = terms_of(option).setting(LibrarySetting::Means::ttl_limit)) own = limit;
-  return fmt::format("This is for the default of {}: {}.", own->name(),
-                     has_ttl(option) ? setting_words(option.ttl) : "the lock never expires");
+  return {today,
+          {"Change", sentences({gain_words(present, advised), missed, model_words(advised.option)})},
+          price(price_words(system, present, advised))};
 }
 
 std::string renewal_only_words(const Changes& changes) {
@@ -402,7 +366,7 @@ std::string renewal_only_words(const Changes& changes) {
 
 std::string comparison_words(const JobSystem& system, const Changes& changes, const Advice& advice) {
   if (advice.is_partial) return "The comparison with other services is incomplete.";
-  if (changes.own == nullptr || changes.other_lock == changes.advised) return "";
+  if (!system.doubt.empty() || changes.own == nullptr || changes.other_lock == changes.advised) return "";
   if (changes.other_lock != nullptr) return "You do not need another service.";
   const Duration limit = comparison_limit(system, *changes.own);
   const bool has_peer = std::any_of(advice.searched.begin(), advice.searched.end(), [&](const Findings& found) {
@@ -524,7 +488,6 @@ std::string shared_key_words(const JobSystem& system) {
 std::vector<std::string> what_to_measure(const JobSystem& system, const Changes& changes) {
   const Findings& present = leads_with_ttl(system, changes) ? *changes.advised : *changes.present;
   const Findings& advised = *changes.advised;
-  const bool lacks_rate = system.shape != Workload::leader && !system.is_given("jobs");
   // A number near zero has no cause of its own, and a pooler's duplicates need no guess.
   const bool is_one = main_cause(present) == main_cause(advised) || present.doubled.value < 0.01 ||
                       guess_words(system, present, "") == guess_words(system, advised, "");
@@ -532,8 +495,7 @@ std::vector<std::string> what_to_measure(const JobSystem& system, const Changes&
   return {is_pooled ? "" : guess_words(system, present, is_one ? "This" : "Today's number"),
           is_one && !is_pooled
               ? ""
-              : guess_words(system, advised, advised.doubled.value > 0 ? "What remains" : "The advice"),
-          lacks_rate ? "The job rate (--jobs) is a guess." : "", rival_words(system, present)};
+              : guess_words(system, advised, advised.doubled.value > 0 ? "What remains" : "The advice")};
 }
 
 std::vector<std::string> caveats(const JobSystem& system, const Changes& changes) {
@@ -546,20 +508,8 @@ std::vector<std::string> caveats(const JobSystem& system, const Changes& changes
 }  // namespace
 
 std::string assumed_words(const JobSystem& system, const Findings& found) {
-  std::vector<std::string> parts;
   const Guess* guess = system.pooled ? nullptr : main_guess(system, found);
-  if (system.has_guessed_ttl && found.option.is_present) parts.emplace_back("a guessed TTL");
-  if (main_cause(found) == Cause::waiting && !system.is_given("waits"))
-    parts.emplace_back("the library's default for --waits");
-  if (guess != nullptr) parts.emplace_back(guess->what);
-  if (found.doubled.value >= 0.01 && system.shape != Workload::leader && !system.is_given("jobs"))
-    parts.emplace_back("a guessed job rate");
-  if (found.doubled.value >= 0.01 && system.shape == Workload::jobs && !system.recovers)
-    parts.emplace_back("two workers trying each job");
-  if (const LibrarySetting* recovers = terms_of(found.option).setting(LibrarySetting::Means::recovers);
-      recovers != nullptr && system.shape == Workload::scheduled && !system.is_given("recovers"))
-    parts.push_back(fmt::format("{} off", recovers->name()));
-  return parts.empty() ? "" : " (with " + in_a_row(parts) + ")";
+  return guess == nullptr ? "" : fmt::format(" (with {})", guess->what);
 }
 
 std::string recovery_words(const Findings& found) { return found.recovery ? about(*found.recovery) : "never"; }
@@ -613,14 +563,12 @@ void write_answer(const JobSystem& system, const Changes& changes, Advice& advic
   advice.warnings = {advice.is_partial ? "Interrupted: this is what is known so far." : "", input_warnings(system),
                      zero_words(system, present)};
   advice.caveats = {
-      reading_words(system, present.option),
+      system.remarks.contains("jobs") ? fmt::format("The schedule is {}.", system.remarks.at("jobs")) : "",
       terms.model.empty() ? "" : fmt::format("{} is simulated as {}. {}", terms.library, terms.model, terms.differs),
-      ttl_words(system, present.option)};
+      system.has_guessed_ttl ? "Give your TTL (--ttl) for today's number." : ""};
+  advice.simulated = simulated_lines(system, present.option);
   if (system.symptom != Symptom::none) {
     advice.opening.clear();
-    if (system.has_guessed_ttl)
-      advice.caveats.back() =
-          fmt::format("You gave no TTL: the conditions are for a guess of {}.", setting_words(system.ttl));
   } else if (!advice.doubt.empty()) {
     advice.opening = opening_for(system, changes, advice);
   } else if (is_overloaded(present)) {
@@ -639,12 +587,16 @@ void write_answer(const JobSystem& system, const Changes& changes, Advice& advic
     const bool stays_leader = system.shape == Workload::leader && changes.watching != nullptr;
     std::vector<std::string> more = {
         has_advice && !advice.is_partial ? slow_recovery_words(system, changes) : "",
-        recovery_setting_words(system, present.option),
         load_words(system, present),
         tail_words(system, is_known ? present : *changes.advised),
         is_known ? failover_words(present) : "",
         main_cause(present) == Cause::waiting
             ? "A repeated run is harmless only if it checks under the lock that its tick is done."
+            : "",
+        can_wait(system, present.option) && can_overrun(present.option) && present.repeated > system.target() &&
+                !system.is_given("hold_at_least")
+            ? fmt::format("If your code leaves the lock to expire, add --hold-at-least {}.",
+                          format_duration(present.option.ttl))
             : "",
         step_down_words(advice),
         is_known ? renewal_only_words(changes) : "",
@@ -676,7 +628,7 @@ std::vector<AdviceStep> steps_for(const JobSystem& system, const Changes& change
   if (!advice.doubt.empty() || (advice.is_partial && !meets_target(system, *changes.advised))) advised = nullptr;
   std::vector<AdviceStep> steps = {
       {"keep",
-       fmt::format("{}: {}{}{}; {}.", advice.doubt.empty() ? "Keep it" : "As simulated", per_month(present.doubled),
+       fmt::format("As simulated: {}{}{}; {}.", per_month(present.doubled),
                    present.skipped > 0 ? fmt::format(", and {} skipped runs", count_words(present.skipped)) : "",
                    lacks_headroom(system, present.option) ? ", without headroom" : "", blocking_words(system, present)),
        advised == &present}};

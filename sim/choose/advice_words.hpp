@@ -16,7 +16,7 @@ std::vector<AdviceStep> steps_for(const JobSystem& system, const Changes& change
 std::string cause_words(const JobSystem& system, const Findings& found);
 /// Which guessed input its number mostly rests on, and what to measure; empty: none.
 std::string guess_words(const JobSystem& system, const Findings& found, std::string_view subject);
-/// " (with guessed pauses and a rival for every job)": what scales its number, if the user has not said it.
+/// " (with guessed pauses)": what scales its number, if the user has not said it.
 std::string assumed_words(const JobSystem& system, const Findings& found);
 /// "31 s", "never".
 std::string recovery_words(const Findings& found);

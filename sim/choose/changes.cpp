@@ -5,6 +5,7 @@
 #include <tuple>
 
 #include "sim/choose/quantities.hpp"
+#include "sim/choose/timetable.hpp"
 
 namespace lockstep::choose {
 namespace {
@@ -120,7 +121,7 @@ bool loses_runs(const JobSystem& system, const Findings& found) {
 
 bool is_acceptable(const JobSystem& system, const Findings& found) {
   return recovers_in_time(system, found) && found.survives_outage && !loses_runs(system, found) &&
-         found.race.value_or("").empty();
+         backlog_per_tick(system, found.option) == 0s && found.race.value_or("").empty();
 }
 
 Duration longest_job(const JobSystem& system) {

@@ -19,8 +19,8 @@ using std::chrono::local_days;
 using std::chrono::local_seconds;
 using Fields = std::vector<std::string>;
 
-enum class Dialect : std::uint8_t { spring, quartz, aws, vixie };
-constexpr std::array<std::string_view, 4> dialect_names = {"spring", "quartz", "aws", "unix"};
+enum class Dialect : std::uint8_t { spring, quartz, aws, vixie, robfig, celery };
+constexpr std::array<std::string_view, 6> dialect_names = {"spring", "quartz", "aws", "unix", "kubernetes", "celery"};
 constexpr std::string_view month_names = "JAN FEB MAR APR MAY JUN JUL AUG SEP OCT NOV DEC";
 constexpr std::string_view weekday_names = "SUN MON TUE WED THU FRI SAT";
 constexpr local_days first_day(std::chrono::year(2027) / 1 / 1);
@@ -44,7 +44,7 @@ bool is_field(std::string word) {
   boost::to_upper(word);
   for (const std::string_view names : {month_names, weekday_names})
     for (std::size_t i = 0; i < names.size(); i += 4) boost::replace_all(word, names.substr(i, 3), "1");
-  return !word.empty() && word != "-" && word.find_first_not_of("0123456789*?/,-#LW") == std::string::npos;
+  return !word.empty() && word[0] != '-' && word.find_first_not_of("0123456789*?/,-#LW") == std::string::npos;
 }
 
 bool is_any(const std::string& field) { return field == "*" || field == "?"; }
@@ -134,8 +134,12 @@ std::vector<local_days> days_of(const Fields& fields, Dialect dialect) {
     by_date.push_back(day_of_month_test(item));
   for (const std::string& item : fields_in(is_any(fields[5]) ? "*" : fields[5], ","))
     by_weekday.push_back(weekday_test(item, dialect));
-  const bool either_will_do =
-      dialect == Dialect::vixie && !is_any(fields[3].substr(0, 1)) && !is_any(fields[5].substr(0, 1));
+  // Unix cron looks only at a field's first character. For robfig/cron, a star with a step restricts the days.
+  const auto restricts = [dialect](const std::string& field) {
+    return dialect == Dialect::vixie ? !is_any(field.substr(0, 1))
+                                     : dialect == Dialect::robfig && !is_any(field) && field != "*/1";
+  };
+  const bool either_will_do = restricts(fields[3]) && restricts(fields[5]);
   std::vector<local_days> days;
   for (int i = 0; i < expanded_days; ++i) {
     const local_days at = first_day + std::chrono::days(i);
@@ -197,7 +201,7 @@ CronSchedule expanded(const Fields& fields, Dialect dialect, const TimeZone& zon
 /// With the second in front; empty: the dialect has no such form.
 Fields in_dialect(Fields fields, Dialect dialect) {
   const std::size_t count = fields.size();
-  if (count != 6 && !(count == 5 && dialect == Dialect::vixie) && !(count == 7 && dialect == Dialect::quartz))
+  if (count != 6 && !(count == 5 && dialect >= Dialect::vixie) && !(count == 7 && dialect == Dialect::quartz))
     return {};
   if (count == 5 || dialect == Dialect::aws) fields.insert(fields.begin(), "0");
   const bool needs_mark = dialect == Dialect::aws || (dialect == Dialect::quartz && count == 6);
@@ -220,7 +224,7 @@ CronText parts_of_cron(std::string text) {
              (parts.fields.size() >= 5 && parts.zone.empty() && !is_field(word)))
       parts.zone = word.substr(word.find('=') + 1);
     else if (!macro_of(word).empty())
-      parts.fields = fields_in(macro_of(word));
+      parts.fields = fields_in((parts.dialect == "spring" ? "0 " : "") + macro_of(word));
     else
       parts.fields.push_back(boost::to_upper_copy(word));
   }
@@ -279,7 +283,8 @@ Typed<CronSchedule> read_cron(const std::string& text, std::string_view likely) 
   for (std::size_t i = 0; i < dialect_names.size(); ++i) try {
       const auto dialect = static_cast<Dialect>(i);
       const Fields fields = in_dialect(parts.fields, dialect);
-      if (fields.empty() || (!parts.dialect.empty() && parts.dialect != dialect_names.at(i))) continue;
+      if (fields.empty() || (parts.dialect.empty() ? dialect > Dialect::vixie : parts.dialect != dialect_names.at(i)))
+        continue;
       CronSchedule schedule = expanded(fields, dialect, zone.value_or(TimeZone()));
       if (!zone) schedule.remark = ", without daylight saving time";
       if (fields.size() == 7 && fields[6] != "*") schedule.remark += ", in any year";

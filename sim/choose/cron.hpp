@@ -1,4 +1,4 @@
-// The times at which a cron expression fires, in the dialects of Unix, Spring, Quartz and AWS.
+// The times at which a cron expression fires, in the dialects of Unix, Spring, Quartz, AWS, Kubernetes and Celery.
 #pragma once
 
 #include <string>

@@ -11,8 +11,8 @@ const LibraryTerms& terms_in(const JobSystem& system);
 /// "forever", "never", "none" and the like, as a TTL.
 bool says_forever(std::string_view text);
 
-/// The one library that the "settings" of `values` point to; empty: none, or several.
-std::string_view library_with_settings(const Json& values);
+/// Sets the "lock" of `values` to the library that its "settings" point to, or asks which it is.
+void recognise_library(Json& values, JobSystem& system);
 
 /// Replaces the "settings" of `values` by the keys that say the same, and marks those as given.
 void read_library_settings(Json& values, JobSystem& system, std::vector<Problem>& problems);

@@ -190,7 +190,7 @@ Json system_with(Json values, const JobSystem& system, const Option& option) {
   if (option.deadline) values["renew_deadline"] = format_duration(*option.deadline);
   if (!system.is_given("polls") && system.shape != Workload::hot_key && system.polls != JobSystem().polls)
     values["polls"] = format_duration(system.polls);  // the default of today's library
-  if (system.is_out_of_phase()) values["phase"] = "own";
+  if (system.is_out_of_phase() || values.contains("phase")) values["phase"] = system.is_out_of_phase() ? "own" : "same";
   if (terms_of(option).setting(Means::recovers) == nullptr) values.erase("recovers");
   if (option.renew) values["renew"] = format_duration(*option.renew);
   if (option.has_fixed_lease) values["renew"] = "never";

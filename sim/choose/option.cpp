@@ -69,7 +69,7 @@ bool holds_by_itself(const Option& option) {
   return !key.empty() && algorithm_of(option).uses(key);
 }
 bool can_wait(const JobSystem& system, const Option& option) {
-  return system.shape == Workload::scheduled && !terms_of(option).manages_lock;
+  return system.shape == Workload::scheduled && (!terms_of(option).manages_lock || terms_of(option).setting(Means::waits) != nullptr);
 }
 
 Duration retry_delay_of(const Option& option) { return option.retry_delay.value_or(terms_of(option).waiting.retry_delay); }

@@ -3,10 +3,12 @@
 #include <fmt/format.h>
 
 #include <boost/algorithm/string.hpp>
+#include <functional>
 #include <map>
 #include <set>
 
 #include "sim/choose/cron.hpp"
+#include "sim/input/problem.hpp"
 #include "sim/input/units.hpp"
 
 namespace lockstep::choose {
@@ -57,95 +59,79 @@ std::string cron_of_frequency(const std::string& name) {
   return unit == units.end() ? "" : boost::replace_first_copy(unit->second, "/N", step);
 }
 
-bool speaks_of_time(const std::string& name) {
-  const std::vector<std::string> words = words_of_name(name.substr(name.rfind('.') + 1));
-  return std::any_of(words.begin(), words.end(), [](const std::string& word) {
-    return is_named(
-        "timeout ttl expire expires expiry expiration lease after for delay interval wait duration period time "
-        "deadline threshold seconds secs ms millis minutes hours frequency",
-        word);
+bool has_duration(const NamedValue& named, bool needs_unit) {
+  std::vector<std::string> values = named.is_call ? positional_arguments(named.value) : std::vector{named.value};
+  if (values.size() > 1) values.push_back(values[values.size() - 2] + ' ' + values.back());  // 5, SECONDS
+  return std::any_of(values.begin(), values.end(), [needs_unit](const std::string& one) {
+    return duration_in_code(one, 0s).value > 0s || (!needs_unit && duration_in_code(one, 1s).value > 1s);
   });
-}
-
-/// No lock depends on these, whatever their values.
-bool is_harmless(const std::string& name) {
-  return is_named(
-      "name key port db database version id priority initialDelay timeUnit zone timeZone driftFactor WithDriftFactor "
-      "queue retry bind base keys graceful retryJitter max_retries threadCount replicas print println exit if for "
-      "while range async function func fn",
-      name);
-}
-
-/// It turns clustering off, or names a store that each host has for itself.
-bool keeps_lock_on_host(const NamedValue& named) {
-  const std::vector<std::string> words = words_of_name(named.name);
-  const auto has_word = [&words](std::string_view any) {
-    return std::any_of(words.begin(), words.end(), [any](const std::string& word) { return is_named(any, word); });
-  };
-  return (has_word("clustered clustering") && boost::iequals(named.value, "false")) ||
-         (has_word("store cache") && is_named("RAMJobStore memory array file", named.value));
 }
 
 class SettingsPicker {
  public:
-  SettingsPicker(const std::vector<NamedValue>& names, const LibraryTerms& terms) : names_(names), terms_(terms) {}
+  using Names = std::set<const NamedValue*>;
+
+  SettingsPicker(const std::vector<NamedValue>& names, const LibraryTerms& terms) : names_(names), terms_(terms) {
+    for (const NamedValue& named : names_) {
+      if (named.is_call) found_.is_code = true;
+      if (has_mark(named.name)) own_.insert(&named);
+      if (named.is_call && (has_mark(named.name) || !signatures_of(named).empty())) lock_calls_.insert(&named);
+    }
+    for (const NamedValue& named : names_)
+      if (!read_.contains(&named) && !read_setting(named) && named.is_call) read_call(named);
+    found_.has_lock = !own_.empty() || !lock_calls_.empty();
+  }
+
+  /// Whether the text has a mark or a setting of the library.
+  bool names_library() const { return !own_.empty(); }
+  Names recognised() const {
+    Names all = own_;
+    all.insert(read_calls_.begin(), read_calls_.end());
+    return all;
+  }
 
   PastedSettings pick() {
-    std::vector<const NamedValue*> others;
-    std::size_t read_to = 0;
-    for (const NamedValue& named : names_) {
-      if (named.begin < read_to) continue;
-      if (read_schedule(named) || read_setting(named) || is_as_simulated(named) ||
-          (is_harmless(named.name) && !named.is_call && !named.is_annotation)) {
-        read_to = named.end;
-        read_at_.push_back(named.begin);
-        if (!is_harmless(named.name)) settings_at_.push_back(named.begin);
-      } else if (!read_call(named) && (named.is_annotation || !is_harmless(named.name))) {
-        others.push_back(&named);
-      }
-    }
-    const bool is_list = std::none_of(names_.begin(), names_.end(), [](auto& one) { return one.is_call; });
+    for (const NamedValue& named : names_) read_schedule(named);
+    found_.tasks = std::max(found_.tasks, std::ssize(found_.schedules));
     for (const NamedValue& named : names_)
+      if (named.is_call && named.chained_to == 0) check_chain(named);
+    for (const NamedValue& named : names_) {
       if (named.is_call && is_named(terms_.renewing_call, named.name)) found_.renewing_call = named.name;
-    if (const auto local = std::find_if(names_.begin(), names_.end(), keeps_lock_on_host); local != names_.end())
-      found_.local_store = local->name + '=' + local->value;
-    found_.is_code = !is_list;
-    found_.tasks = std::max<std::ptrdiff_t>(
-        std::ssize(found_.schedules), std::count_if(names_.begin(), names_.end(), [this](auto& one) {
-          return one.is_call && !is_definition(one) &&
-                 (is_named("Scheduled cron", one.name) || !cron_of_frequency(one.name).empty());
-        }));
-    read_to = 0;
-    for (const NamedValue* const named : others) {
-      if (named->begin < read_to) continue;
-      if (hands_work_off(*named)) found_.hand_off = named->name;
-      if (constants_.contains(named->name) || is_argument(*named)) {
-        read_to = named->end;
-      } else if (named->is_call && !found_.schedules.empty() &&
-                 is_named("days weekdays weekends between unlessBetween when skip", named->name)) {
-        found_.unknown_names.push_back(named->name);
-        read_to = named->end;
-      } else if (may_be_duration(*named) && cron_at_start(named->value).empty()) {
-        found_.unknown_durations.push_back({named->name, named->value});
-        read_to = named->end;
-      } else if ((is_list || is_option_of_lock(*named)) && !named->value.empty() &&
-                 cron_at_start(named->value).empty()) {
-        found_.unknown_names.push_back(named->name);
-      } else if ((named->is_annotation || (named->is_call && !is_definition(*named))) && !has_setting(*named)) {
-        const std::string name =
-            named->is_annotation ? '@' + named->name.substr(0, 40) : named->name.substr(0, 40) + "()";
-        if (std::count(found_.unread_calls.begin(), found_.unread_calls.end(), name) == 0)
-          found_.unread_calls.push_back(name);
-      }
+      if (!read_.contains(&named) && !read_calls_.contains(&named) && !named.opens_block) note_unread(named);
     }
     return std::move(found_);
   }
 
  private:
-  std::string value_named(std::string_view names, const std::string& otherwise = "") {
-    for (const NamedValue& named : names_)
-      if (!named.value.empty() && is_named(names, named.name)) return resolved(named.value);
-    return otherwise;
+  const NamedValue* find(const std::function<bool(const NamedValue&)>& test) const {
+    const auto last = std::find_if(names_.rbegin(), names_.rend(), test);
+    return last == names_.rend() ? nullptr : &*last;
+  }
+
+  /// The statements of a callback are no arguments.
+  const NamedValue* call_around(const NamedValue& named) const {
+    const NamedValue* call = find([&](auto& one) { return one.is_call && one.encloses(named); });
+    return call != nullptr && call->value.find(';') == std::string::npos ? call : nullptr;
+  }
+
+  void mark_read(const NamedValue& named) {
+    for (const NamedValue& one : names_)
+      if (&one == &named || named.encloses(one)) read_.insert(&one);
+  }
+
+  bool has_mark(const std::string& name) const {
+    return std::any_of(marks_.begin(), marks_.end(), [&](const std::string& mark) {
+      return mark.find('.') != std::string::npos ? boost::icontains(name, mark) : boost::contains(name, mark);
+    });
+  }
+
+  std::string take(std::string_view names, const std::string& otherwise, const NamedValue* call = nullptr) {
+    const NamedValue* named = find([&](auto& one) {
+      return !one.value.empty() && (call == nullptr || call->encloses(one)) && is_named(names, one.name);
+    });
+    if (named == nullptr) return otherwise;
+    mark_read(*named);
+    return resolved(named->value);
   }
 
   /// With the text's own constants, and Spring's ${property:default}.
@@ -166,81 +152,114 @@ class SettingsPicker {
         for (const char* owner : {"$this->", "self::", "static::", "$"})
           boost::replace_first(value, owner + use.name, use.name);
         boost::replace_first(value, use.name, constant.value);
-        constants_.insert(constant.name);
+        mark_read(constant);
         fallback.clear();
         break;
       }
     return fallback.empty() ? value : fallback;
   }
 
-  bool read_schedule(const NamedValue& named) {
-    const auto add = [&](std::string value) {
-      const auto is_same = [&value](const PastedSetting& one) { return one.value == value; };
-      if (std::none_of(found_.schedules.begin(), found_.schedules.end(), is_same))
-        found_.schedules.push_back({named.name, std::move(value)});
-      return true;
-    };
-    if (is_named("fixedDelay fixedRate", named.name)) {
-      const std::string value = resolved(named.value);
-      const Duration unit = duration_in_code("1 " + value_named("timeUnit", "ms"), 0s).value.value_or(0s);
-      const std::optional<Duration> period = duration_in_code(value, unit).value;
-      return add("every " + (period ? format_duration(*period) : value));
-    }
-    std::string cron;
-    if (named.name == "cron" && !named.is_call) cron = resolved(named.value);
-    if (named.is_call && is_named("crontab", named.name) && positional_arguments(named.value).empty())
+  /// Empty: it has none, or arguments that add ticks, as hourlyAt([0, 30]) has.
+  std::string cron_of(const NamedValue& named) {
+    if (named.name == "cron" && !named.is_call)
+      return looks_like_cron(resolved(named.value)) ? resolved(named.value) : "";
+    if (!named.is_call && !boost::contains(named.name, ".EVERY_") && !named.name.starts_with("Cron.")) return "";
+    if (!named.is_call) return cron_of_frequency(named.name);
+    const std::vector<std::string> arguments = positional_arguments(named.value), time = items_of(named.value, ":");
+    std::string cron = named.begin == 0 || named.opens_block ? "" : cron_of_frequency(named.name);
+    if (!cron.empty() || (!named.opens_block && is_named("Scheduled cron", named.name))) ++found_.tasks;
+    if (is_named("crontab", named.name) && arguments.empty())
       for (const char* field : {"minute", "hour", "day_of_month", "month_of_year", "day_of_week"})
-        cron += (cron.empty() ? "" : " ") + value_named(field, "*");
-    if (cron.empty() &&
-        (named.is_call ? named.begin > 0 && !is_definition(named) : named.name.find(".EVERY_") != std::string::npos))
-      cron = cron_of_frequency(named.name);
-    if (const std::vector<std::string> time = items_of(named.value, ":");
-        cron == "@daily" && time.size() == 2 && boost::all(time[0] + time[1], boost::is_digit()))
-      cron = fmt::format("{} {} * * *", time[1], time[0]);
-    std::string zone = cron.empty() ? "" : value_named("zone timeZone CRON_TZ TZ");
-    if (zone.find_first_of("$(") != std::string::npos) found_.unknown_names.push_back(std::exchange(zone, ""));
-    return !cron.empty() && add(zone.empty() ? cron : cron + ' ' + zone);
+        cron += (cron.empty() ? "celery " : " ") + take(field, "*", &named);
+    if (!boost::all(boost::join(arguments, ""), boost::is_any_of("0123456789:")) ||
+        (cron == "@hourly" && arguments.size() > 1))
+      return "";
+    return cron == "@daily" && time.size() == 2 ? fmt::format("{} {} * * *", time[1], time[0]) : cron;
   }
 
-  /// As in "void daily()": a bare word stands right before it.
-  bool is_definition(const NamedValue& call) const {
-    return std::any_of(names_.begin(), names_.end(),
-                       [&](auto& one) { return !one.is_call && one.value.empty() && one.end + 1 == call.begin; });
+  void read_schedule(const NamedValue& named) {
+    std::string schedule = cron_of(named);
+    if (is_named("fixedDelay fixedRate", named.name)) {
+      const std::string value = resolved(named.value);
+      const Duration unit = duration_in_code("1 " + take("timeUnit", "ms"), 0s).value.value_or(0s);
+      const std::optional<Duration> period = duration_in_code(value, unit).value;
+      schedule = "every " + (period ? format_duration(*period) : value);
+      take("initialDelay", "");
+    } else if (schedule.empty()) {
+      return;
+    } else if (const std::string zone = take("zone timeZone CRON_TZ TZ", "");
+               zone.find_first_of("$(") != std::string::npos) {
+      found_.unread_schedule.push_back(quote(zone));
+    } else if (!zone.empty()) {
+      schedule += ' ' + zone;
+    }
+    mark_read(named);
+    for (const NamedValue& one : names_)
+      if (one.encloses(named)) read_.insert(&one);
+    if (std::none_of(found_.schedules.begin(), found_.schedules.end(),
+                     [&](auto& one) { return one.value == schedule; }))
+      found_.schedules.push_back({named.name, schedule});
+  }
+
+  /// In "command()->hourly()->mondays()", the first call says what runs, and any later one may say when.
+  void check_chain(const NamedValue& first) {
+    std::vector<const NamedValue*> unread;
+    bool is_task = false;
+    for (const NamedValue* call = &first; call != nullptr;
+         call = find([call](auto& one) { return one.is_call && one.chained_to == call->end; })) {
+      is_task = is_task || call->name == "cron" || (!call->opens_block && !cron_of_frequency(call->name).empty()) ||
+                (terms_.workload == Workload::scheduled && find_setting(terms_.settings, call->name) != nullptr);
+      const bool only_shifts = call->name == "at" && !found_.schedules.empty() && found_.schedules[0].name == "daily";
+      if (only_shifts) mark_read(*call);
+      if (!read_.contains(call) && !is_as_simulated(*call)) unread.push_back(call);
+    }
+    if (!is_task) return;
+    for (const NamedValue* call : unread) {
+      const bool says_what = call == &first && cron_of_frequency(call->name).empty();
+      (says_what ? found_.unread_options : found_.unread_schedule).push_back(call->name.substr(0, 40) + "()");
+      mark_read(*call);
+    }
+  }
+
+  /// Any code may have a "timeout" or call sleep(). So a name of one word counts only where the library puts it.
+  bool is_in_place(const NamedValue& named, const LibrarySetting& setting) const {
+    if (terms_.library.empty()) return !named.is_call;
+    if (words_of_name(named.name.substr(named.name.rfind('.') + 1)).size() > 1) return true;
+    if (named.is_call) return boost::contains(terms_.set_ttl, fmt::format(".{}(", setting.name()));
+    const NamedValue* call = call_around(named);
+    return call != nullptr ? lock_calls_.contains(call) : lock_calls_.empty();
   }
 
   bool read_setting(const NamedValue& named) {
-    const LibrarySetting* setting = find_setting(terms_.settings, named.name);
-    if (setting == nullptr && terms_.library.empty() && !named.is_call)
-      setting = find_setting(common_settings, named.name);
-    // time.sleep(5) is work, and no keyword argument; nor is the timeout of another call the lock's.
-    if (setting == nullptr || (named.is_call && is_named("sleep timeout seconds duration", named.name)) ||
-        is_in_other_call(named))
-      return false;
-    const bool is_switch = setting->means == Means::recovers || setting->means == Means::once_per_tick;
-    if (named.value.empty() && !is_switch &&
-        !(setting->means == Means::ttl && terms_.setting(Means::once_per_tick) != nullptr))
-      return false;
+    const LibrarySetting* setting =
+        find_setting(terms_.library.empty() ? common_settings : terms_.settings, named.name);
+    if (setting == nullptr || !is_in_place(named, *setting)) return false;
+    const bool is_switch = setting->means == Means::recovers || terms_.setting(Means::once_per_tick) != nullptr;
+    if (named.value.empty() && !is_switch) return false;
     found_.known.push_back({named.name.substr(named.name.rfind('.') + 1), resolved(named.value), setting});
+    mark_read(named);
+    const NamedValue* call = call_around(named);
+    if (call != nullptr) lock_calls_.insert(call);
+    // A variable such as "ttl" points to no library.
+    if (call != nullptr || named.is_call || !found_.is_code || words_of_name(named.name).size() > 1)
+      own_.insert(&named);
     return true;
   }
 
-  bool is_in_other_call(const NamedValue& named) const {
-    if (!is_named("timeout seconds", named.name) || terms_.calls.empty()) return false;
-    const auto call = std::find_if(names_.rbegin(), names_.rend(), [&](auto& one) {
-      return one.is_call && one.begin < named.begin && named.end <= one.end;
-    });
-    return call != names_.rend() && !boost::icontains(call->name, "lock");
+  /// Each has the name, and then the parameters.
+  std::vector<std::vector<std::string>> signatures_of(const NamedValue& call) const {
+    std::vector<std::vector<std::string>> found;
+    const std::string name = call.name.substr(call.name.rfind('.') + 1) + '(';
+    for (const std::string& signature : signatures_)
+      if (signature[0] == name[0] && boost::istarts_with(signature, name)) found.push_back(items_of(signature, "(,)"));
+    return found;
   }
 
-  bool read_call(const NamedValue& call) {
-    if (!call.is_call) return false;
-    const std::vector<std::string> arguments = positional_arguments(call.value);
-    for (const std::string& signature : items_of(terms_.calls)) {
-      const std::vector<std::string> parts = items_of(signature, "(,)");
+  void read_call(const NamedValue& call) {
+    for (const std::vector<std::string>& parts : signatures_of(call)) {
+      const std::vector<std::string> arguments = positional_arguments(call.value);
       const bool implies = parts.back().find('=') != std::string::npos;
-      if (!is_named(parts[0], call.name) || parts.size() - (implies ? 2 : 1) != arguments.size()) continue;
-      if (call.name.substr(call.name.rfind('.') + 1, 1) != parts[0].substr(0, 1))
-        continue;  // a constructor of that name
+      if (parts.size() == 1 || parts.size() - (implies ? 2 : 1) != arguments.size()) continue;
       const auto add = [&](const std::string& name, const std::string& value) {
         const LibrarySetting* const own = find_setting(terms_.settings, name);
         found_.known.push_back({own != nullptr ? name : parts[0] + "()", value,
@@ -250,100 +269,69 @@ class SettingsPicker {
         if (parts[i + 1] == "_" || parts[i + 1] == "unit") continue;
         const std::string value = resolved(arguments[i]);
         add(parts[i + 1], parts[arguments.size()] == "unit" && value != "-1" ? value + ", " + arguments.back() : value);
-        arguments_.emplace_back(&call, arguments[i]);
+        for (const NamedValue& one : names_)
+          if (call.encloses(one) && boost::contains(arguments[i], one.name)) read_.insert(&one);
       }
       if (implies) add(items_of(parts.back(), "=")[0], items_of(parts.back(), "=")[1]);
-      return true;
+      return void(read_calls_.insert(&call));
     }
-    return false;
   }
 
   bool is_as_simulated(const NamedValue& named) const {
-    return !named.is_call &&
-           (is_named(terms_.as_simulated, named.name) ||
-            is_named(terms_.as_simulated, boost::trim_left_copy_if(named.value, boost::is_any_of(":"))));
+    return is_named("name key", named.name) || is_named(terms_.as_simulated, named.name) ||
+           is_named(terms_.as_simulated, bare_name(named.name) + '=' + bare_name(named.value));
   }
 
-  /// A keyword argument of a call that has a setting, or the library's mark.
-  bool is_option_of_lock(const NamedValue& named) const {
-    if (named.is_call || named.value.starts_with('{')) return false;
-    const auto is_within = [](const NamedValue& call, std::size_t at) {
-      return call.is_call && call.begin < at && at < call.end;
-    };
-    const auto call =
-        std::find_if(names_.rbegin(), names_.rend(), [&](auto& one) { return is_within(one, named.begin); });
-    if (call == names_.rend()) return is_named("lock", named.name) && named.value.starts_with(':');
-    if (call->value.find(';') != std::string::npos) return false;  // a callback
-    const std::vector<std::string> marks = items_of(terms_.marks);
-    return std::any_of(settings_at_.begin(), settings_at_.end(),
-                       [&](std::size_t at) { return is_within(*call, at); }) ||
-           std::any_of(marks.begin(), marks.end(),
-                       [&](auto& mark) { return boost::contains(call->name + ' ' + call->value, mark); });
-  }
-
-  bool has_setting(const NamedValue& call) const {
-    return std::any_of(read_at_.begin(), read_at_.end(),
-                       [&](std::size_t at) { return call.begin < at && at < call.end; });
-  }
-
-  /// To a queue or a thread, where the lock no longer covers it.
-  bool hands_work_off(const NamedValue& named) const {
-    return named.is_call && !is_definition(named) &&
-           (is_named("dispatch apply_async enqueue perform_async perform_later submit runAsync supplyAsync subscribe",
-                     named.name) ||
-            (named.name == "job" && terms_.setting(Means::once_per_tick) != nullptr));
-  }
-
-  bool is_argument(const NamedValue& named) const {
-    return std::any_of(arguments_.begin(), arguments_.end(), [&](const auto& one) {
-      return one.first->begin < named.begin && named.end <= one.first->end &&
-             one.second.find(named.name) != std::string::npos;
-    });
-  }
-
-  /// Also any number that may be one: a lock is better left without a verdict than with a wrong one.
-  static bool may_be_duration(const NamedValue& named) {
-    const std::string value = boost::to_lower_copy(named.value);
-    if (value.empty() || value == "true" || value == "false" || value.starts_with('{')) return false;
-    if (speaks_of_time(named.name)) return true;
-    const std::vector<std::string> values =
-        named.is_call ? positional_arguments(named.value) : std::vector{named.value};
-    return std::any_of(values.begin(), values.end(), [](const std::string& one) {
-      return duration_in_code(one, 0s).value > 0s || duration_in_code(one, 1s).value > 1s;
-    });
+  void note_unread(const NamedValue& named) {
+    const bool is_value = !named.is_call && !named.is_annotation, is_lock_call = lock_calls_.contains(&named);
+    if (is_as_simulated(named) || (is_value && (named.value.empty() || named.value.starts_with('{')))) return;
+    const std::string name = named.name.substr(0, 60);
+    const std::string shown = named.is_annotation ? '@' + name : named.is_call ? name + "()" : name;
+    const bool is_option =
+        is_value && (!found_.is_code || lock_calls_.contains(call_around(named)) ||
+                     boost::contains(terms_.as_simulated, ' ' + name.substr(name.rfind('.') + 1) + '='));
+    const bool is_numeric = has_duration(named, !is_value && !is_lock_call);
+    if (is_numeric) mark_read(named);
+    if (found_.schedules.empty() && (is_named("Scheduled schedule cron crontab", name) || name.starts_with("Cron."))) {
+      found_.unread_schedule.push_back(shown);
+      mark_read(named);
+    } else if (is_option || (is_lock_call && is_numeric)) {
+      found_.unread_options.push_back(shown);
+      if (is_numeric) found_.numeric_options.push_back(shown);
+    } else if (std::vector<std::string>& all = found_.unread_code;
+               !is_lock_call && std::count(all.begin(), all.end(), shown) == 0 &&
+               (is_numeric || !is_value || (call_around(named) == nullptr && !boost::contains(named.value, "(")))) {
+      all.insert(is_numeric || named.is_annotation ? all.begin() : all.end(), shown);
+      if (is_numeric) found_.numeric_code.push_back(shown);
+    }
   }
 
   const std::vector<NamedValue>& names_;
   const LibraryTerms& terms_;
+  std::vector<std::string> marks_ = items_of(terms_.marks), signatures_ = items_of(terms_.calls);
   PastedSettings found_;
-  std::vector<std::size_t> read_at_, settings_at_;
-  std::set<std::string> constants_;                                   // that a setting uses
-  std::vector<std::pair<const NamedValue*, std::string>> arguments_;  // that were read, with their calls
+  Names read_, own_;               // own: the library's marks and settings
+  Names lock_calls_, read_calls_;  // read: its positional arguments fit a signature
 };
 
 }  // namespace
 
-std::string_view library_named_by(const std::vector<NamedValue>& names) {
-  const LibraryTerms* found = nullptr;
-  std::size_t most = 0;
-  bool is_tied = false;
-  for (const LibraryTerms& terms : library_terms()) {
-    std::size_t score = 0;
-    for (const NamedValue& named : names) {
-      if (!terms.library.empty() && (named.is_call || !named.value.empty() || names.size() == 1) &&
-          find_setting(terms.settings, named.name) != nullptr)
-        ++score;
-      for (const std::string& mark : items_of(terms.marks))
-        if (mark.find('.') != std::string::npos ? boost::icontains(named.name, mark)
-                                                : boost::contains(named.name, mark))
-          score += 100;
-    }
-    if (score == 0 || score < most) continue;
-    is_tied = score == most && (is_tied || found->settings.front().names != terms.settings.front().names);
-    if (score > most || (terms.model.empty() && terms.set_variant.empty())) found = &terms;
-    most = score;
-  }
-  return found == nullptr || is_tied ? "" : found->library;
+FittingLibraries libraries_fitting(const std::vector<NamedValue>& names) {
+  std::map<std::string, SettingsPicker::Names> named, called;
+  for (const LibraryTerms& terms : library_terms())
+    if (const SettingsPicker picker(names, terms); !picker.recognised().empty())
+      (picker.names_library() ? named : called).emplace(terms.library, picker.recognised());
+  const auto& all = named.empty() ? called : named;
+  FittingLibraries fitting;
+  for (const auto& one : all)
+    if (!one.first.empty() && std::none_of(all.begin(), all.end(), [&one](const auto& other) {
+          return one.second == other.second
+                     ? one.first.starts_with(other.first + '-')  // a variant needs its mark
+                     : std::includes(other.second.begin(), other.second.end(), one.second.begin(), one.second.end());
+        }))
+      fitting.names.push_back(one.first);
+  fitting.is_certain = !named.empty() && fitting.names.size() == 1;
+  return fitting;
 }
 
 PastedSettings settings_among(const std::vector<NamedValue>& names, const LibraryTerms& terms) {

@@ -1,5 +1,5 @@
-// What a pasted text says about a lock: its library, that library's settings, the schedule, and durations that are none
-// of those.
+// What a pasted text says about a lock: its library, that library's settings and the schedule. Only the names that
+// libraries and schedulers define are read. What any other code does is unknown, so it is only listed.
 #pragma once
 
 #include "algorithms/library_terms.hpp"
@@ -16,17 +16,22 @@ struct PastedSettings {
   std::vector<PastedSetting> known;
   /// Each value is as "jobs" takes it: a cron expression, or "every 5m" of hosts with their own phases.
   std::vector<PastedSetting> schedules;
-  std::vector<PastedSetting> unknown_durations;
-  std::vector<std::string> unknown_names;  ///< of other values, if the text is only a list of settings
-  std::vector<std::string> unread_calls;
-  std::string hand_off, renewing_call;  ///< calls that pass the work on, and that renew the lock
-  std::string local_store;              ///< a setting by which the hosts share no lock
-  bool is_code = false;
+  /// What was not read: of the schedule, of the lock's options, and of the other code.
+  std::vector<std::string> unread_schedule, unread_options, unread_code;
+  /// Those of the last two that have a number which can be a duration.
+  std::vector<std::string> numeric_options, numeric_code;
+  std::string renewing_call;
+  bool is_code = false, has_lock = false;
   std::ptrdiff_t tasks = 0;  ///< that it schedules
 };
 
-/// The one that the names point to; empty: none, or several.
-std::string_view library_named_by(const std::vector<NamedValue>& names);
+struct FittingLibraries {
+  std::vector<std::string> names;
+  bool is_certain = false;  ///< there is one, and more than a call such as lock() points to it
+};
+
+/// A library fits unless another has all the same names of the text, and more.
+FittingLibraries libraries_fitting(const std::vector<NamedValue>& names);
 PastedSettings settings_among(const std::vector<NamedValue>& names, const LibraryTerms& terms);
 
 }  // namespace lockstep::choose

@@ -129,6 +129,12 @@ class NameScanner {
       named.end = end_of_value(text_, at, named.is_call ? "" : is_redis_option ? " ,;\n" : ",;\n");
       named.value = unquoted(text_.substr(at, named.end - at));
     }
+    const std::size_t before = begin == 0 ? std::string::npos : text_.find_last_not_of(" \n->.", begin - 1);
+    const bool is_member = before != std::string::npos && is_one_of(text_[begin - 1], ">.");
+    if (is_member && text_[before] == ')') named.chained_to = before;
+    const char next = text_[std::min(text_.find_first_not_of(" \n", named.end + 1), text_.size())];
+    named.opens_block = named.is_call && !is_member && named.name.find('.') == std::string::npos &&
+                        (text_[end] == ' ' || is_one_of(next, "{:"));
     // The commas of a cron expression end no value.
     if (const std::size_t cron_end = sign > 0 ? after_cron(at) : at; cron_end > at) {
       named.value = found_.back().value;

@@ -17,6 +17,10 @@ struct NamedValue {
   bool is_call = false;
   std::size_t begin = 0, end = 0;  ///< in the text
   bool is_annotation = false;
+  bool opens_block = false;    ///< it only looks like a call: "void daily() {", "if (late)"
+  std::size_t chained_to = 0;  ///< of b in "a()->b()": the end of a
+
+  bool encloses(const NamedValue& other) const { return begin < other.begin && other.begin < end; }
 };
 
 /// In the order of the text, also those within the value of another. Comments are left out.

@@ -56,7 +56,7 @@ class Search {
 
   Tried run() {
     add({locks_.front()});
-    if (tried_.is_interrupted || system_->symptom != Symptom::none) return tried_;
+    if (tried_.is_interrupted || system_->symptom != Symptom::none || !system_->doubt.empty()) return tried_;
     Option base = locks_.front();
     if (!has_ttl(base) && can_set_ttl(base)) base = retuned(base, system_->finite_ttl());
     add({base});

@@ -30,13 +30,9 @@ Distribution stretched(const Distribution& lengths, double factor) {
 std::vector<ChangedGuess> changed_guesses(const JobSystem& system, const Option& option) {
   std::vector<ChangedGuess> all;
   const auto change = [&](const char* key, std::string condition, std::optional<Cause> cause = {}) -> JobSystem& {
-    return all.emplace_back(ChangedGuess{{key, std::move(condition), system, {}}, cause}).guess.system;
-  };
-  const auto restructure = [&](const char* key, std::string condition, std::string assumed,
-                               std::optional<Cause> cause = {}) -> JobSystem& {
-    change(key, std::move(condition), cause).given.emplace_back(key);
-    all.back().guess.assumed = std::move(assumed);
-    return all.back().guess.system;
+    JobSystem& changed = all.emplace_back(ChangedGuess{{key, std::move(condition), system, {}}, cause}).guess.system;
+    changed.given.emplace_back(key);
+    return changed;
   };
   if (system.pauses != never_happens) {
     change("pause", "pauses are 10 times as long", Cause::pause).pause = stretched(system.pause, 10);
@@ -47,16 +43,9 @@ std::vector<ChangedGuess> changed_guesses(const JobSystem& system, const Option&
     // A supervisor restarts a crashed process at once.
     for (const Duration downtime : {Duration(100ms), scaled(system.downtime, 10)})
       change("downtime", "a crashed server is back in " + about(downtime), Cause::failover).downtime = downtime;
-    if (!option.is_elsewhere && option.setup->servers == Servers::one)
-      restructure("servers", "the server fails over to a replica", "the server has no replica (--servers one)",
-                  Cause::failover)
-          .servers = Servers::replica;
-    else if (!option.is_elsewhere)
-      restructure("servers", "there is only one server",
-                  option.setup->servers == Servers::five ? "there are five independent servers (--servers five)"
-                                                         : "the servers are replicated (--servers replica)",
-                  Cause::failover)
-          .servers = Servers::one;
+    if (const bool is_one = option.setup->servers == Servers::one; !option.is_elsewhere)
+      change("servers", is_one ? "the server fails over to a replica" : "there is only one server", Cause::failover)
+          .servers = is_one ? Servers::replica : Servers::one;
   }
   if (system.partitions != never_happens) {
     change("partition", "partitions are 10 times as long", Cause::partition).partition =
@@ -68,23 +57,17 @@ std::vector<ChangedGuess> changed_guesses(const JobSystem& system, const Option&
     change("jobs", "there are 10 times as many jobs").jobs /= 10;
   }
   if (system.shape == Workload::jobs && system.jobs >= 1min && !system.recovers)
-    restructure("shape", "every host fires the job on a schedule",
-                "each job has its own lock, on no schedule (--shape jobs)")
-        .shape = Workload::scheduled;
+    change("shape", "every host fires the job on a schedule").shape = Workload::scheduled;
+  if (system.shape == Workload::scheduled && terms_of(option).setting(LibrarySetting::Means::recovers) != nullptr)
+    change("recovers", "the job requests recovery").shape = Workload::jobs;
   if (system.shape == Workload::scheduled && !records_ticks(option) && system.hosts > 1) {
     change("takes", "jobs take a tenth of the time").takes = stretched(system.takes, 0.1);
     change("skew", "the clock skew is 10 times as large", Cause::skew).skew = stretched(system.skew, 10);
     change("hosts", fmt::format("there are {} hosts", 10 * system.hosts)).hosts *= 10;
     if (terms_of(option).setting(LibrarySetting::Means::once_per_tick) == nullptr)
-      restructure("phase", "each host fires in its own phase, unlike cron",
-                  "the hosts fire by the clock (--phase same)", Cause::skew)
-          .phase = Phase::own;
+      change("phase", "each host fires in its own phase, unlike cron", Cause::skew).phase = Phase::own;
     if (can_wait(system, option) && option.waits == options_for(system, false).front().waits)
-      restructure("waits", "a refused host waits for the lock",
-                  fmt::format("a refused host {} (--waits {})",
-                              option.waits == 0s ? "skips the run" : "gives up after " + about(option.waits),
-                              waits_text(option.waits)),
-                  system.is_out_of_phase() ? Cause::skew : Cause::waiting)
+      change("waits", "a refused host waits for the lock", system.is_out_of_phase() ? Cause::skew : Cause::waiting)
           .waits = endless_wait;
   }
   std::erase_if(all, [&](const ChangedGuess& one) { return system.is_given(one.guess.key); });
@@ -149,10 +132,7 @@ Sensitivity sensitivity_of(const JobSystem& system, const Findings& advised, Tri
     changed.guess.doubled = doubled.value_or(Monthly());
     const double tolerated = std::min(changed.guess.system.target(), advised.doubled.value > 0 ? HUGE_VAL : 0.01);
     const double target = changed.guess.system.target(), value = changed.guess.doubled.value;
-    const bool changes_verdict =
-        !doubled || (value > target && (advised.doubled.value <= target || value > 2 * advised.doubled.value));
-    if (!changes_verdict) changed.guess.assumed.clear();
-    if (!changed.guess.assumed.empty() || value > std::max(tolerated, 2 * advised.doubled.value))
+    if ((value > target && advised.doubled.value <= target) || value > std::max(tolerated, 2 * advised.doubled.value))
       worse.push_back(std::move(changed.guess));
   }
   std::stable_sort(worse.begin(), worse.end(),
@@ -168,16 +148,8 @@ void add_sensitivity(const JobSystem& system, const TrialOptions& options, Advic
   if (advice.opening.empty() || advice.opening.back().label != "Price") return;
   Sensitivity found = sensitivity_of(system, advice.findings.front(), options);
   if (found.deciding.empty() && found.untested.empty()) return;
-  std::vector<std::string> assumed;
-  for (const DecidingGuess& one : found.deciding)
-    if (!one.assumed.empty()) assumed.push_back(one.assumed);
-  if (!assumed.empty())
-    advice.opening.at(advice.opening.size() - 2).text +=
-        fmt::format(" {} holds only if {}.", system.unread_code ? "The advice" : "That", in_a_row(assumed));
-  std::erase_if(found.deciding, [](const DecidingGuess& one) { return one.doubled.value == 0; });
   advice.sensitive = sensitivity_text(found, found.deciding.size());
-  std::erase_if(found.deciding, [](const DecidingGuess& one) { return !one.assumed.empty(); });
-  if (std::string risk = sensitivity_text(found, 2); !risk.empty()) advice.opening.push_back({"Risk", std::move(risk)});
+  advice.opening.push_back({"Risk", sensitivity_text(found, 2)});
   join_answer(advice);
 }
 

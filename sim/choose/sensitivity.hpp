@@ -13,19 +13,17 @@ struct DecidingGuess {
   std::string condition;  ///< "a crashed server is back in 100 ms"
   JobSystem system;       ///< with that condition
   Monthly doubled;
-  /// Of a guess about the system's structure: what was assumed, with the flag that says so.
-  std::string assumed{};
 };
 
 struct Sensitivity {
-  /// Those with which the duplicates double and miss the target, or are no longer zero. The most duplicates first.
+  /// Those with which the duplicates come to miss the target, double beyond it, or are no longer zero. The most first.
   std::vector<DecidingGuess> deciding;
   std::vector<std::string> untested;  ///< keys whose change could not be simulated
 };
 
 Sensitivity sensitivity_of(const JobSystem& system, const Findings& advised, TrialOptions options);
 
-/// Adds the structure that it assumes to an answer's change, and the sizes as the line "Risk". Sets `sensitive`.
+/// Adds those guesses to an answer as the line "Risk", and sets `sensitive`.
 void add_sensitivity(const JobSystem& system, const TrialOptions& options, Advice& advice);
 
 }  // namespace lockstep::choose

@@ -1,15 +1,18 @@
-// Turns the "settings" of a system into its other keys, and notes what was read and what was not.
+// Turns the "settings" of a system into its other keys, and notes what was not read.
 #include <fmt/format.h>
 
 #include <boost/algorithm/string.hpp>
 
 #include "algorithms/registry.hpp"
+#include "sim/choose/caveats.hpp"
+#include "sim/choose/cron.hpp"
 #include "sim/choose/library_reader.hpp"
 #include "sim/choose/library_settings.hpp"
 #include "sim/choose/pasted_settings.hpp"
 #include "sim/choose/quantities.hpp"
 #include "sim/input/suggestion.hpp"
 #include "sim/input/units.hpp"
+#include "sim/kernel/phrases.hpp"
 
 namespace lockstep::choose {
 namespace {
@@ -27,6 +30,12 @@ bool says_yes(const std::string& text) {
   return text.empty() || boost::iequals(text, "true") || boost::iequals(text, "yes");
 }
 
+/// The command line and the form refuse such a system. A stored file must still open, so it only gets no verdict.
+void ask_about_settings(JobSystem& system, const std::string& question) {
+  system.unused.push_back({"/settings", "", question, ""});
+  system.doubt = "the settings leave open which system to simulate.";
+}
+
 class SettingsReader {
  public:
   SettingsReader(Json& values, JobSystem& system, const LibraryTerms& terms, std::vector<Problem>& problems)
@@ -36,55 +45,54 @@ class SettingsReader {
     if (text.size() > pasted_bytes_max)
       return complain(
           fmt::format("has over {} characters: give only the lock's call and its schedule", pasted_bytes_max));
-    const std::size_t problems_before = problems_.size();
     pasted_ = settings_among(named_values_in(text), terms_);
     if (pasted_.tasks > 1) return complain(fmt::format("has {} schedules: give one task at a time", pasted_.tasks));
-    for (const PastedSetting& schedule : pasted_.schedules) {
-      set("jobs", schedule.value, schedule.name);
-      if (!schedule.value.starts_with("every ")) continue;
-      set("phase", "own", schedule.name);
-      read_.push_back(schedule.name + ' ' + schedule.value);
-    }
+    read_schedule();
     for (const PastedSetting& one : pasted_.known)
       if (!gives_way(one)) read_setting(one);
     set_waiting();
     if (values_.contains("once_per_tick") && system_.is_given("settings") && !values_.contains("ttl") &&
-        !values_.contains("may_overlap") && terms_.setting(Means::once_per_tick) != nullptr) {
+        !values_.contains("may_overlap") && terms_.setting(Means::once_per_tick) != nullptr)
       set("may_overlap", "yes", "");
-      read_.push_back(fmt::format("no {}", terms_.setting(Means::ttl)->name()));
-    }
     if (terms_.setting(Means::ttl_limit) != nullptr && (limit_ || asks_for_ttl_)) cap_ttl();
     note_unknown();
-    // A default may stand in for a setting, but not for the lock itself.
-    if (pasted_.is_code && !pasted_.schedules.empty() && pasted_.known.empty() && system_.doubt.empty() &&
-        !values_.contains("ttl") && !values_.contains("once_per_tick") && !boost::icontains(text, "lock") &&
-        !boost::icontains(text, "mutex") && !terms_.fires_once) {
-      system_.remarks["settings_warning"] = "Your text has a schedule, but takes no lock.";
-      system_.doubt = "without a lock, every host runs every tick. If there is one, add its call or its --ttl.";
-    }
-    if (!terms_.manages_lock && boost::contains(text, "@Transactional"))
-      system_.doubt =
-          "@Transactional may commit after the release. Take the lock outside the transaction, and ask again without "
-          "it.";
-    if (!pasted_.hand_off.empty())
-      system_.doubt = fmt::format(
-          "{}() may pass the work to a queue or thread, where this lock does not cover it. Describe the lock around "
-          "the work itself, or leave that call out.",
-          pasted_.hand_off);
+    // A default may stand in for a setting, but not for the lock itself. One that works by check-ins has no call.
+    if (pasted_.is_code && !pasted_.has_lock && system_.doubt.empty() && !values_.contains("ttl") &&
+        !values_.contains("once_per_tick") && terms_.grace == 0s)
+      system_.doubt = "no lock was recognised in your text. If there is one, add its call or give its --ttl.";
     if (!pasted_.renewing_call.empty() && !values_.contains("renew"))
       system_.doubt = fmt::format("{}() renews the lock. Say how often with --renew.", pasted_.renewing_call);
-    if (!pasted_.local_store.empty())
-      system_.doubt = fmt::format(
-          "with {}, each host has its own lock and runs every job. Give them a shared store, and ask again.",
-          quote(pasted_.local_store));
-    if (pasted_.is_code) system_.unread_code = pasted_.unread_calls;
-    if (!read_.empty()) system_.remarks["settings"] = boost::join(read_, ", ");
-    if (pasted_.known.empty() && pasted_.schedules.empty() && !system_.remarks.contains("settings_warning") &&
-        problems_.size() == problems_before && text.find_first_not_of(" {}") != std::string::npos)
-      system_.remarks["settings_warning"] = "Your settings are not used: they have no name that --libraries lists.";
+    if (pasted_.is_code) system_.unread_code = pasted_.unread_code;
+    if (!pasted_.is_code && pasted_.known.empty() && pasted_.schedules.empty() &&
+        text.find_first_not_of(" {}") != std::string::npos)
+      system_.remarks.emplace("settings_warning",
+                              "Your settings are not used: they have no name that --libraries lists.");
   }
 
  private:
+  /// "jobs" takes the place of the text's schedule, which is how a question about that is answered.
+  void read_schedule() {
+    const std::vector<std::string>& unread = pasted_.unread_schedule;
+    const std::string schedule = pasted_.schedules.empty() ? "" : pasted_.schedules[0].value;
+    if (schedule.starts_with("every ")) set("phase", "own", pasted_.schedules[0].name);
+    if (schedule.empty() && unread.empty()) return;
+    if (values_.contains("jobs")) {
+      if (!values_.contains("shape") && !schedule.empty()) set("shape", "scheduled", "");
+      pasted_.unread_code.insert(pasted_.unread_code.begin(), unread.begin(), unread.end());
+    } else if (!unread.empty()) {
+      ask_about_settings(system_, fmt::format("has {}, which may decide when the job runs and cannot be read: give the "
+                                              "whole schedule as --jobs, such as --jobs '0 8-17 * * MON'",
+                                              in_a_row(unread)));
+    } else {
+      set("jobs", schedule, "");
+      const auto plain = read_cron("unix " + schedule).value, in_go = read_cron("kubernetes " + schedule).value;
+      if (plain && in_go && plain->mean_gap != in_go->mean_gap)
+        ask_about_settings(system_, fmt::format("has a schedule on which schedulers disagree: add --jobs 'unix {0}' "
+                                                "for {1}, or --jobs 'kubernetes {0}' for {2}",
+                                                schedule, rate_words(plain->mean_gap), rate_words(in_go->mean_gap)));
+    }
+  }
+
   void complain(std::string sentence) { problems_.push_back({"/settings", "", std::move(sentence), ""}); }
 
   void set(const std::string& key, const std::string& text, const std::string& name) {
@@ -100,20 +108,14 @@ class SettingsReader {
            std::any_of(pasted_.known.begin(), pasted_.known.end(), [&](const PastedSetting& other) {
              return (other.setting->means == Means::lease_time && one.setting->means == Means::ttl &&
                      other.value != "-1") ||
-                    (other.setting == one.setting && bare_name(one.name).starts_with("default") &&
-                     !bare_name(other.name).starts_with("default"));
+                    (other.setting == one.setting && boost::icontains(one.name, "default") &&
+                     !boost::icontains(other.name, "default"));
            });
-  }
-
-  void note_read(const PastedSetting& one, const std::string& value) {
-    const std::string words = one.name + ' ' + value;
-    if (std::find(read_.begin(), read_.end(), words) == read_.end()) read_.push_back(words);
   }
 
   void read_setting(const PastedSetting& one) {
     const Means means = one.setting->means;
     const bool is_switch = says_yes(one.value) || says_no(one.value);
-    const std::string answer = says_yes(one.value) ? "yes" : "no";
     if (means == Means::retries || means == Means::tries) return read_count(one);
     if (means == Means::ttl && is_switch && terms_.setting(Means::once_per_tick) != nullptr) {
       set("may_overlap", says_yes(one.value) ? "no" : "yes", one.name);
@@ -123,11 +125,9 @@ class SettingsReader {
       return complain(fmt::format("{}: expected true or false, found {}", one.name, quote(one.value)));
     } else if (means == Means::blocks) {
       blocks_ = says_yes(one.value);
-      if (one.name.ends_with("()")) return note_read(one, *blocks_ ? "waits" : "does not wait");
     } else {
-      set(std::string(key_of(means)), answer, one.name);
+      set(std::string(key_of(means)), says_yes(one.value) ? "yes" : "no", one.name);
     }
-    note_read(one, answer);
   }
 
   void read_count(const PastedSetting& one) {
@@ -139,7 +139,6 @@ class SettingsReader {
       waits_ = endless_wait;
     else
       retries_ = std::max<std::int64_t>(0, count->count() - (one.setting->means == Means::tries ? 1 : 0));
-    note_read(one, one.value);
   }
 
   void read_duration(const PastedSetting& one) {
@@ -151,8 +150,6 @@ class SettingsReader {
     const Typed<Duration> typed = duration_in_code(one.value, setting.unit);
     if (!typed.value && !is_endless) return complain(fmt::format("{}: {}", one.name, typed.error));
     const Duration value = is_endless ? Duration::max() : typed.value.value_or(0s);
-    note_read(one, (setting.means == Means::waits && one.name.ends_with("()") ? "waits " : "") +
-                       (is_endless ? "forever" : setting_words(value)));
     if (setting.means == Means::ttl_limit) return void(limit_ = value);
     if (setting.means == Means::waits) return void(waits_ = value);
     set(std::string(key_of(setting.means)), is_endless ? "never" : format_duration(value), one.name);
@@ -170,7 +167,7 @@ class SettingsReader {
     if (retries_ && !waits_)
       waits_ = scaled(duration_at("polls").value_or(terms_.waiting.retry_delay), static_cast<double>(*retries_));
     if (blocks_ && (!waits_ || !*blocks_)) waits_ = *blocks_ ? endless_wait : 0s;
-    if (waits_) set("waits", waits_text(*waits_), "the call");
+    if (waits_ && !values_.contains("waits")) set("waits", waits_text(*waits_), "the call");
   }
 
   /// A client may ask for any session timeout, and gets no more than its server allows.
@@ -189,14 +186,12 @@ class SettingsReader {
 
   /// A misspelt name is a problem. Any other may be a real setting, so the answer begins by saying that it is not used.
   void note_unknown() {
-    std::vector<std::string> known, unused, names = pasted_.unknown_names;
+    std::vector<std::string> known, unused, numeric = pasted_.numeric_options;
     for (const LibrarySetting& setting : terms_.settings)
       if (!setting.names.empty()) known.emplace_back(setting.name());
-    for (const PastedSetting& one : pasted_.unknown_durations) names.push_back(one.name);
-    for (const std::string& name : names) {
+    for (const std::string& name : pasted_.unread_options) {
       const std::optional<std::string> meant = suggest(name, known);
-      if (terms_.library.empty() && pasted_.known.empty() &&
-          (pasted_.schedules.empty() || !pasted_.unknown_durations.empty()))
+      if (terms_.library.empty() && pasted_.known.empty() && (pasted_.schedules.empty() || !numeric.empty()))
         problems_.push_back({"/settings", "a library as the lock (--lock), whose setting this is", quote(name), ""});
       else if (meant && meant != name && name.size() <= meant->size() + 2 && name.size() + 2 >= meant->size())
         problems_.push_back({"/settings", fmt::format("a setting of {}", terms_.library), quote(name), *meant});
@@ -209,11 +204,10 @@ class SettingsReader {
           fmt::format("Your {} {} not used: {}.", boost::join(unused, ", "), unused.size() > 1 ? "are" : "is",
                       known.empty() ? "no such setting is simulated"
                                     : fmt::format("of {}, only {} can be set", terms_.library, list_of(known)));
-    if (!pasted_.unknown_durations.empty())
-      system_.doubt = fmt::format(
-          "{} may be a duration that decides it. If the lock ends or the job is delivered again after that time, "
-          "give it as --ttl; otherwise leave it out.",
-          quote(pasted_.unknown_durations.front().name));
+    // While the TTL is not known, any number may be it.
+    if (numeric.empty() && !values_.contains("ttl")) numeric = pasted_.numeric_code;
+    if (!numeric.empty() && system_.doubt.empty())
+      system_.doubt = unread_doubt(pasted_.numeric_options.empty() ? numeric : unused);
   }
 
   Json& values_;
@@ -221,7 +215,6 @@ class SettingsReader {
   const LibraryTerms& terms_;
   std::vector<Problem>& problems_;
   PastedSettings pasted_;
-  std::vector<std::string> read_;
   std::optional<Duration> limit_, waits_;
   std::optional<std::int64_t> retries_;
   std::optional<bool> blocks_;
@@ -230,8 +223,21 @@ class SettingsReader {
 
 }  // namespace
 
-std::string_view library_with_settings(const Json& values) {
-  return library_named_by(named_values_in(pasted_in(values).substr(0, pasted_bytes_max)));
+void recognise_library(Json& values, JobSystem& system) {
+  const FittingLibraries fitting = libraries_fitting(named_values_in(pasted_in(values).substr(0, pasted_bytes_max)));
+  if (values.contains("lock")) {
+    // The text may name a variant of the given library: "shedlock-db-time".
+    for (const LibraryTerms& given : library_terms())
+      if (fitting.is_certain && given.manages_lock && boost::iequals(values["lock"].dump(), quote(given.library)) &&
+          fitting.names[0].starts_with(fmt::format("{}-", given.library)))
+        values["lock"] = fitting.names[0];
+  } else if (fitting.is_certain) {
+    values["lock"] = fitting.names[0];
+  } else if (!fitting.names.empty()) {
+    ask_about_settings(system,
+                       fmt::format("may be for {}: name the library with --lock", quoted_choice(fitting.names)));
+    values.erase("settings");
+  }
 }
 
 void read_library_settings(Json& values, JobSystem& system, std::vector<Problem>& problems) {

@@ -50,16 +50,6 @@ const Alias* alias_named(std::string_view typed) {
   return nullptr;
 }
 
-/// "shedlock-db-time" is one of "shedlock": it has the same settings.
-bool is_variant_of(std::string_view variant, const std::string& library) {
-  const auto settings_of = [](std::string_view name) {
-    for (const LibraryTerms& terms : library_terms())
-      if (terms.library == name) return terms.settings.front().names;
-    return std::string_view();
-  };
-  return variant.starts_with(library + '-') && settings_of(variant) == settings_of(library);
-}
-
 /// Also by the words with which an answer describes its servers.
 std::optional<Alias> product_named(const std::string& typed) {
   constexpr std::array<std::string_view, 3> counts = {"one", "replica", "five"};
@@ -132,10 +122,7 @@ class SystemReader {
   ReadSystem read() {
     if (values_.is_object()) {
       for (const auto& item : values_.items()) system_.given.push_back(item.key());
-      // The text may also name a variant of the given library.
-      if (const std::string_view library = library_with_settings(values_);
-          !library.empty() && (!values_.contains("lock") || is_variant_of(library, folded(text_at("lock")))))
-        values_["lock"] = library;
+      recognise_library(values_, system_);
       resolve_names();
       read_library_settings(values_, system_, problems_);
       for (const Setting& row : job_system_settings.rows) read_typed(row);
@@ -150,7 +137,7 @@ class SystemReader {
       infer_shape(*lock);
       std::vector<Problem> refused = fit_to_library(system_, problems_);
       if (problems_.empty()) check_lock(*lock);
-      if (problems_.empty()) system_.unused = unused_options(asked, system_);
+      if (problems_.empty() && system_.unused.empty()) system_.unused = unused_options(asked, system_);
       for (Problem& problem : refused) {
         std::erase_if(system_.unused, [&](const Problem& other) { return other.pointer == problem.pointer; });
         system_.unused.push_back(std::move(problem));

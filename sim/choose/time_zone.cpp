@@ -48,7 +48,8 @@ bool has_time_zone_database() {
 }
 
 std::optional<TimeZone> find_time_zone(const std::string& name) {
-  if (name == "Z" || name.starts_with("UTC") || name.starts_with("GMT") || name.starts_with('+')) return TimeZone();
+  if (name == "Z" || name.starts_with("UTC") || name.starts_with("GMT") || name.find_first_of("+-") == 0)
+    return TimeZone();
   std::ifstream file(zone_folder + name, std::ios::binary);
   std::string line, last;
   if (name.find('.') != std::string::npos || !std::getline(file, line) || !line.starts_with("TZif"))

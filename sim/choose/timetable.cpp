@@ -39,8 +39,18 @@ std::vector<FirstRun> first_runs(const JobSystem& system, const Option& option) 
   return runs;
 }
 
+Duration backlog_per_tick(const JobSystem& system, const Option& option) {
+  if (system.is_out_of_phase() || option.waits <= system.jobs) return 0s;
+  const Duration held = std::max(system.takes.expected(), option.hold_at_least);
+  return std::max<Duration>((can_overrun(option) ? std::min(held, option.ttl) : held) - system.jobs, 0s);
+}
+
 double skipped_a_month(const JobSystem& system, const Option& option) {
   if (system.shape != Workload::scheduled) return 0;
+  // The queue may take longer to fill than the timetable lasts.
+  if (const Duration backlog = backlog_per_tick(system, option);
+      backlog > 0s && option.waits != endless_wait && (records_ticks(option) || system.hosts == 1))
+    return system.jobs_a_month() * ratio(backlog, system.jobs + backlog);
   if (!system.is_out_of_phase())
     return system.jobs_a_month() * (1 - static_cast<double>(first_runs(system, option).size()) / timetable_ticks);
   const Duration cycle = system.jobs + system.takes.expected();

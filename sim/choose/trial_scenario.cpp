@@ -93,7 +93,9 @@ Json clients_of(const JobSystem& system, const Option& option, Incident incident
     steps.insert(steps.begin(), earlier.begin(), earlier.end());
   }
   Json clients = {{worker_name, client(steps)}};
-  for (std::int64_t i = 1; i <= rivals_in(system, incident); ++i)
+  // Where a tick is fired once, only the runs of later ticks can wait for the lock.
+  const bool is_alone = fires_on_ticks(system, incident) && records_ticks(option) && option.waits > 0s;
+  for (std::int64_t i = 1; !is_alone && i <= rivals_in(system, incident); ++i)
     clients[i == 1 ? other_name : fmt::format("{}-{}", other_name, i)] = client(steps_of(system, acquire, fenced));
   if (fires_on_ticks(system, incident) && incident != Incident::waiting) {
     acquire["if_refused"] = "next_round";

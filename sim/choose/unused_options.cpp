@@ -39,10 +39,10 @@ std::vector<Problem> unused_options(const JobSystem& asked, const JobSystem& sys
   for (const char* key : {"skew", "hold_at_least", "phase"})
     note(key, system.shape != Workload::scheduled, "it is for scheduled jobs");
   note("skew", system.shape == Workload::scheduled && terms_of(option).fires_once,
-       fmt::format("{} records each firing, so a late host does not repeat it", lock.name));
+       fmt::format("{} records each firing, so a late host does not repeat it", title_of(option)));
   note("skew", system.is_out_of_phase(), "the hosts do not go by their clocks");
   note("phase", system.shape == Workload::scheduled && asked.phase != system.phase,
-       fmt::format("{} fires each trigger once for all hosts", lock.name));
+       fmt::format("{} fires each trigger once for all hosts", title_of(option)));
   note("waits",
        !can_wait(system, option) &&
            (system.shape == Workload::scheduled ? asked.waits > 0s : !system.is_given("settings")),
@@ -69,7 +69,7 @@ std::vector<Problem> unused_options(const JobSystem& asked, const JobSystem& sys
 bool must_refuse(const JobSystem& system, const Problem& unused) {
   if (unused.found.starts_with(rejected)) return true;
   if (unused.pointer == "/renew") return system.refuses_renewal;
-  return unused.pointer == "/pooled" || unused.pointer == "/outage";
+  return unused.pointer == "/settings" || unused.pointer == "/pooled" || unused.pointer == "/outage";
 }
 
 }  // namespace lockstep::choose

@@ -39,7 +39,7 @@ TEST_CASE("a library has its own default TTL, or the TTL is a guess", "[choose]"
     CHECK_FALSE(system.has_guessed_ttl);
   }
   const Advice guessed = advice_of({{"lock", "shedlock"}, {"takes", "2min"}});
-  CHECK_THAT(guessed.answer, Catch::Matchers::StartsWith("Set lockAtMostFor to"));
+  CHECK_THAT(guessed.opening.at(0).text, Catch::Matchers::StartsWith("Set lockAtMostFor to"));
 }
 
 TEST_CASE("settings are read by their own names and units", "[choose]") {

@@ -106,7 +106,8 @@ TEST_CASE("a Redisson lease time is simulated, and the watchdog is advised", "[c
 
 TEST_CASE("a job that outlasts its lock is said first, and the TTL gets headroom", "[choose]") {
   const Advice nightly = advice_of({{"lock", "shedlock"}, {"jobs", "nightly"}, {"takes", "2h"}, {"ttl", "PT5M"}});
-  CHECK_THAT(nightly.answer, ContainsSubstring("Every job outlasts the TTL of 5 min") && !ContainsSubstring("Keep"));
+  CHECK_THAT(nightly.answer,
+             ContainsSubstring("Every job outlasts the TTL of 5 min") && !ContainsSubstring("None for"));
   CHECK(nightly.findings.front().option.ttl == 3h);
   CHECK(advice_of(without_faults({{"ttl", "10s"}, {"takes", "20s"}})).findings.front().option.ttl == 30s);
 }
@@ -116,7 +117,7 @@ TEST_CASE("a session lock behind a pooler is not kept, and without one the risk 
   CHECK_THAT(advice_of(json).answer, ContainsSubstring("PgBouncer"));
   json["servers"] = "pgbouncer";
   const Advice pooled = advice_of(json);
-  CHECK_THAT(pooled.answer, ContainsSubstring("the pooler lends") && !ContainsSubstring("Keep"));
+  CHECK_THAT(pooled.answer, ContainsSubstring("the pooler lends") && !ContainsSubstring("None for"));
   CHECK(pooled.findings.front().option.lock != "sql-advisory");
 }
 
@@ -127,7 +128,7 @@ TEST_CASE("a lock with a race is not kept", "[choose]") {
   };
   const Advice kept = advice_with(explore::first_race);
   CHECK(kept.findings.front().race == "");
-  CHECK_THAT(kept.answer, ContainsSubstring("Keep the lock"));
+  CHECK_THAT(kept.answer, ContainsSubstring("None for the simulated system"));
   // The same search, of a lock that checks and then sets in place of the one in use.
   const Advice raced = advice_with([](const Scenario& scenario) {
     Json json = to_json(scenario);
@@ -138,7 +139,7 @@ TEST_CASE("a lock with a race is not kept", "[choose]") {
             "function release(l) return redis.call('DEL', l.name) end"}}};
     return explore::first_race(scenario_from(json));
   });
-  CHECK_THAT(raced.answer, ContainsSubstring("fails without any fault") && !ContainsSubstring("Keep"));
+  CHECK_THAT(raced.answer, ContainsSubstring("fails without any fault") && !ContainsSubstring("None for"));
   CHECK(raced.findings.front().option.lock != "set-token");
 }
 

@@ -8,7 +8,7 @@
 namespace lockstep::choose {
 namespace {
 
-TEST_CASE("cron expressions fire when croniter and Quartz say", "[choose]") {
+TEST_CASE("cron expressions fire when croniter, Quartz, robfig/cron and Celery say", "[choose]") {
   std::ifstream answers(LOCKSTEP_SOURCE_DIR "/tests/choose/cron/answers.tsv");
   std::string text;
   std::int64_t first = 0, count = 0, sum = 0, compared = 0;
@@ -30,6 +30,8 @@ TEST_CASE("cron expressions fire when croniter and Quartz say", "[choose]") {
 TEST_CASE("a cron expression is read in its dialect, or gets both readings", "[choose]") {
   const auto mean_gap = [](const char* text) { return read_cron(text).value.value_or(CronSchedule()).mean_gap; };
   CHECK(mean_gap("*/90 * * * *") == 1h);
+  CHECK(mean_gap("spring @hourly") == 1h);
+  CHECK(mean_gap("0 0 * * * * -05:00") == 1h);
   CHECK(mean_gap("30/30 * * * *") == 1h);
   CHECK(mean_gap("0/15 * * * ? *") == 15min);
   CHECK(mean_gap("0 0 2 ? * 6L") / 24h == 30);

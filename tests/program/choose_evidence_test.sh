@@ -10,6 +10,13 @@ says out "finds the lock released"
 "$lockstep" "$@" --noticed together --show 1 >out 2>&1 || true
 says out "Cause 1 cannot be shown"
 
+# Three libraries have this setting. A stored file still opens.
+status 2 "$lockstep" choose ttl=30
+says err "--lock"
+echo '{"settings": "ttl=30"}' >stored.json
+status 0 "$lockstep" choose stored.json
+says out "No verdict"
+
 cat >node.prom <<'METRICS'
 nodejs_gc_duration_seconds_bucket{le="0.01"} 900
 nodejs_gc_duration_seconds_bucket{le="0.1"} 1000

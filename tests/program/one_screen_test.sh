@@ -75,7 +75,7 @@ says out "SET key token NX PX 120000"
 fits choose --ttl 10s --takes 2s..40s --jobs 5/s --fencing
 tr -s ' \n' ' ' <out | grep -q 'checks the token on reads too' || fail "the condition of fencing"
 fits choose --ttl 60s --takes 5s..20s --jobs 1000/s --pauses never
-says out "Keep the lock"
+says out "None for the simulated system"
 says out "(--downtime)"
 # The details have the guesses that do not matter too.
 "$lockstep" choose --ttl 60s --takes 5s..20s --jobs 1000/s --pauses never --details | awk '$1 == "?" { print $2 }' >guesses

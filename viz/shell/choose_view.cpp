@@ -192,6 +192,7 @@ void ChooseView::draw_result(Model& model, Ui& ui) {
     ui.words("The form has changed since this answer. Simulate again.", Face::strong, ui.look.danger_text);
   const choose::Advice& advice = answer_->advice;
   for (const std::string& warning : advice.warnings) ui.words(warning, Face::text, ui.look.fault);
+  for (const choose::AnswerLine& line : advice.simulated) ui.words(line.label + ". " + line.text);
   for (const choose::AnswerLine& line : advice.opening)
     if (&line == &advice.opening.front())
       ui.words(line.text, Face::title, ui.look.ink);

@@ -226,7 +226,7 @@ constexpr auto candidate_rows = std::to_array<Candidate>({
      .applies = is_on_redis,
      .weight = 3,
      .occurs = at_any_rate,
-     .condition = "Redis reaches maxmemory, and evicts the lock's key",
+     .condition = "Redis reaches maxmemory, and evicts the lock's key{tick}",
      .look_for = "evicted_keys in INFO stats, and a maxmemory-policy other than noeviction{lost}.",
      .fix = "Keep locks on a Redis with noeviction, apart from the cache."},
     {.symptom = ran_twice,
@@ -235,7 +235,7 @@ constexpr auto candidate_rows = std::to_array<Candidate>({
      .fault = "data_loss@servers",
      .weight = 6,
      .occurs = at_any_rate,
-     .condition = "the lock or its session is deleted on the server, and the holder works on",
+     .condition = "the lock or its session is deleted on the server, and the holder works on{tick}",
      .look_for = "A forced unlock, a release without an owner check, a flushed cache, a failed health check, or a "
                  "session that was killed{lost}.",
      .fix = "Let only the owner delete it, and stop the work when a renewal or a check of the lock fails.",
@@ -249,7 +249,7 @@ constexpr auto candidate_rows = std::to_array<Candidate>({
      .counted = Cause::overrun,
      .weight = 8,
      .occurs = at_any_rate,
-     .condition = "the session that holds the lock is ended, as by an idle timeout, and the holder works on",
+     .condition = "the session that holds the lock is ended, as by an idle timeout, and the holder works on{tick}",
      .look_for =
          "idle_session_timeout, wait_timeout, or the limit of a pool, proxy or firewall; a closed connection at "
          "the release.",
@@ -510,7 +510,13 @@ constexpr auto candidate_rows = std::to_array<Candidate>({
 
 std::span<const Candidate> candidates() { return candidate_rows; }
 
-Candidate fitted_to(const Findings& present, Candidate candidate) {
+Candidate fitted_to(const JobSystem& system, const Findings& present, Candidate candidate) {
+  // A clock that is always ahead also fires early, and by that clock the lock of the same tick has not expired.
+  if (candidate.fault == "step_clock@other" && goes_by_clock(system, present.option) && present.option.waits == 0s) {
+    candidate.program = Program::punctual_rival;
+    candidate.condition =
+        "a host's clock jumps over {size} ahead just before it fires, so it takes the lock for expired";
+  }
   if (candidate.program == Program::late_rival && candidate.usual_size > 0s && present.caused_by(Cause::waiting) > 0) {
     candidate.counted = Cause::waiting;
     candidate.condition = "a refused host waits for the lock, and then repeats the run";

@@ -16,8 +16,9 @@ enum class Program : std::uint8_t {
   ignored_refusal,
   other_key,
   early_release,
-  late_rival,    ///< it tries once, after the holder's start
-  skewed_rival,  ///< the same, since its clock is behind
+  late_rival,      ///< it tries once, after the holder's start
+  skewed_rival,    ///< the same, since its clock is behind
+  punctual_rival,  ///< it tries once, at the same tick
   nested_acquire,
   no_release,
   hung_job,
@@ -51,7 +52,7 @@ struct Candidate {
 };
 
 std::span<const Candidate> candidates();
-/// As it is for a host that waits, or a run that holds no lock.
-Candidate fitted_to(const Findings& present, Candidate candidate);
+/// As it is for a host that waits or fires by its clock, or a run that holds no lock.
+Candidate fitted_to(const JobSystem& system, const Findings& present, Candidate candidate);
 
 }  // namespace lockstep::choose

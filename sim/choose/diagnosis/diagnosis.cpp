@@ -160,7 +160,7 @@ void add_causes(const JobSystem& system, const TrialOptions& options, Advice& ad
   for (const Candidate& candidate : candidates())
     if (candidate.symptom == (has_symptom ? system.symptom : Symptom::ran_twice) &&
         support_of(system.noticed, candidate.signs) > 0)
-      tried.push_back(fitted_to(present, candidate));
+      tried.push_back(fitted_to(system, present, candidate));
 
   std::vector<std::pair<double, PossibleCause>> ranked;
   const auto add = [&](double likelihood, std::string_view signs, PossibleCause cause) {

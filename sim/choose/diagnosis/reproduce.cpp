@@ -89,7 +89,7 @@ class Reproducer {
     Json acquire = {{"acquire", name}};
     const Json release = {{"release", name}};
     const Json work = {{"work", text_of(is_long ? size : is_holder && program == hung_job ? limits::duration : work_)}};
-    const bool tries_once = program == ignored_refusal ||
+    const bool tries_once = program == ignored_refusal || program == punctual_rival ||
                             (program == late_rival && candidate_.counted != Cause::waiting) || program == skewed_rival;
     if (!is_holder && tries_once && !algorithm_of(option_).retries_itself)
       acquire["within"] = format_duration(late_wait());
@@ -113,7 +113,7 @@ class Reproducer {
     Json json = deployment_of(system_, option_, false);
     const bool is_late = program == late_rival || program == skewed_rival;
     json["algorithm"]["retry_delay"] = text_of(polls_);
-    if ((is_late && candidate_.counted != Cause::waiting) || program == ignored_refusal)
+    if ((is_late && candidate_.counted != Cause::waiting) || program == ignored_refusal || program == punctual_rival)
       json["algorithm"]["retry_count"] = late_wait() / retry_delay_of(option_);
     if (late_wait() > 0s) json["algorithm"]["retry_delay"] = text_of(retry_delay_of(option_));
     const bool leaves = algorithm_of(option_).loss_signal == LossSignal::callback ||

@@ -1,15 +1,18 @@
-"""Prints answers.tsv: when generated cron expressions fire, according to croniter 8.0.1 and Quartz 2.3.2.
+"""Prints answers.tsv: when generated cron expressions fire, according to other implementations.
 
-Needs croniter from PyPI, and Debian's libquartz2-java and default-jdk-headless.
+These are croniter 8.0.1, Quartz 2.3.2, Celery 5.7 and robfig/cron 3.0.1, which Kubernetes uses.
+Needs croniter and celery from PyPI, Go, and Debian's libquartz2-java and default-jdk-headless.
 A line has an expression, its first tick, the number of its first 400 ticks that fall into 2027 and 2028, and their sum.
 Ticks are seconds since 2027 began in the zone's standard time.
 """
 import random
 import subprocess
+import tempfile
 from datetime import datetime, timedelta, timezone
 from pathlib import Path
 from zoneinfo import ZoneInfo
 
+from celery.schedules import crontab
 from croniter import croniter
 
 QUARTZ = """
@@ -18,6 +21,18 @@ cron.setTimeZone(TimeZone.getTimeZone("%s"));
 var at = new Date(%d000L - 1000);
 for (int i = 0; i < 400 && (at = cron.getTimeAfter(at)) != null; ++i) System.out.print(at.getTime() / 1000 + " ");
 System.out.println();
+"""
+ROBFIG = """package main
+import ("fmt"; "os"; "time"; "github.com/robfig/cron/v3")
+func main() {
+    for _, text := range os.Args[1:] {
+        schedule, err := cron.ParseStandard("CRON_TZ=UTC " + text)
+        if err != nil { panic(err) }
+        at := time.Date(2026, 12, 31, 23, 59, 59, 0, time.UTC)
+        for i := 0; i < 400; i++ { at = schedule.Next(at); fmt.Print(at.Unix(), " ") }
+        fmt.Println()
+    }
+}
 """
 draw = random.Random(1)
 
@@ -67,3 +82,27 @@ script = "".join("{" + QUARTZ % (text, zone, start_in(zone)) + "}\n" for text, z
 lines = subprocess.check_output(["jshell", "--class-path", jars, "-"], input=script, text=True).splitlines()
 for (text, zone), line in zip(cases, lines, strict=True):
     show("quartz " + text, zone, map(int, line.split()))
+
+texts = [" ".join(["0", field(0, 23), field(1, 28, "*/2", "*/1"), month(), field(0, 6, "*/2")]) for _ in range(50)]
+with tempfile.TemporaryDirectory() as folder:
+    Path(folder, "main.go").write_text(ROBFIG)
+    Path(folder, "go.mod").write_text("module ticks\nrequire github.com/robfig/cron/v3 v3.0.1\n")
+    lines = subprocess.check_output(["go", "run", "-mod=mod", ".", *texts], cwd=folder, text=True).splitlines()
+for text, line in zip(texts, lines, strict=True):
+    show("kubernetes " + text, "UTC", map(int, line.split()))
+
+
+def celery_ticks(expression: str) -> list[int]:
+    at = datetime.fromtimestamp(start_in("UTC") - 1, timezone.utc)
+    names = ["minute", "hour", "day_of_month", "month_of_year", "day_of_week"]
+    schedule = crontab(**dict(zip(names, expression.split(), strict=True)), nowfun=lambda: at)
+    ticks: list[int] = []
+    while len(ticks) < 400 and at.year < 2029:
+        at += schedule.remaining_estimate(at)
+        ticks.append(int(at.timestamp()))
+    return ticks
+
+
+for text in texts:
+    if not any("/" in part and part.split("/")[0].isdigit() for part in text.split()):  # Celery has no "5/10"
+        show("celery " + text, "UTC", celery_ticks(text))

@@ -69,7 +69,7 @@ TEST_CASE("the user's numbers rank a cause first, or are said not to explain the
   const Advice unexplained =
       diagnosed(R"({"ttl": "10min", "takes": "1s", "jobs": "1/h", "symptom": "twice", "seen": "always"})");
   CHECK(unexplained.causes.at(0).name == "other_key");
-  CHECK_THAT(unexplained.answer, ContainsSubstring("does not explain the incident") && !ContainsSubstring("Keep"));
+  CHECK_THAT(unexplained.answer, ContainsSubstring("does not explain the incident") && !ContainsSubstring("None for"));
 }
 
 TEST_CASE("what the user describes as part of the system is the first cause") {
