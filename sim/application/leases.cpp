@@ -205,7 +205,8 @@ Duration end_of_delayed_work(const Subject& subject, const RunRecord& plain, con
   const auto last_change = [&](Duration duration, bool skips) {
     const RunRecord run = subject.run_for(duration, plain.schedule, settings, skips);
     Duration last{0};
-    if (run.is_cut_short || run.end < duration) return last;
+    const bool has_failed_early = run.end < duration && run.failure && run.failure->process != test.processes.size();
+    if (run.is_cut_short || has_failed_early) return last;
     for (const Step& step : run.steps)
       if (step.process < test.processes.size() && step.at > plain.end && step.at <= run.end &&
           kind_of_write(step) != 0 && shares_data(step, check))

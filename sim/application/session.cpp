@@ -155,8 +155,10 @@ class Exploration {
     RunRecord plain = subject_.replay(schedule, within_budget(Cache::compared));
     set_locks(locks_in(test_, plain));
     if (!plain.is_cut_short) plain = subject_.replay(schedule, within_budget(Cache::compared));
-    if (!plain.failure && !plain.is_cut_short && wait_for_delayed_work(plain))
+    if (!plain.failure && !plain.is_cut_short && wait_for_delayed_work(plain)) {
+      set_locks(locks_in(test_, subject_.replay(schedule, within_budget(Cache::compared))));
       plain = subject_.replay(schedule, within_budget(Cache::compared));
+    }
     if (plain.failure && plain.failure->kind != Failure::Kind::obligation) return failed(plain, "");
     require_substance(plain);
     inspection_.inspect(schedule);

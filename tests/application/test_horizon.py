@@ -95,6 +95,20 @@ def test_delayed_job(sim, delay, lease, key):
 
 
 @costly
+def test_lock_that_only_delayed_work_takes(sim):
+    def worker():
+        while not sim.redis.eval(CLAIM, 0, int(time.time()), 10 ** 12):
+            time.sleep(2)
+        with sim.redis.lock("report", timeout=5):
+            sim.redis.incr("done")
+
+    sim.redis.set("due", int(time.time()) + 60)
+    sim.processes(worker, daemon=True)
+    sim.at_end(lambda: int(sim.redis.get("done") or 0) <= 1)
+    assert '"report"' in words(sim.explore("crash", max_runs=20))
+
+
+@costly
 def test_daemon_that_fails_later_ends_the_look_ahead(sim):
     def worker():
         sim.redis.incr("started")
