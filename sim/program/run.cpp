@@ -76,7 +76,7 @@ struct Work {
   ExportRun export_run = nullptr;  ///< if there is a format
   std::size_t jobs_each = 1;  ///< threads for the many runs that a "probability" takes
   std::function<bool()> is_interrupted;
-  bool finds_cause = false, is_strict = false;
+  bool finds_cause = false, is_json = false, is_strict = false;
   std::optional<Json> values;  ///< of the one scenario of a full report, with the changes of --with
 
   void apply_exercise(const Scenario& scenario, const Run& run, FinishedRun& finished) const {
@@ -94,6 +94,7 @@ struct Work {
     const Stopwatch stopwatch;
     const Run run = lockstep::run(scenario, options);
     FinishedRun finished{.summary = finds_cause ? summarise_with_cause(scenario, run) : summarise(scenario, run)};
+    if (is_json && !run.violations.empty()) add_cause(finished.summary, scenario, run);
     if (values) apply_exercise(scenario, run, finished);
     if (format) finished.exported = export_run(scenario, run, *format, picture::Occasion::page);
     for (JudgedExpectation& judged : judge_probabilities(scenario, options, jobs_each, is_interrupted, finished.summary.caveats))
@@ -294,6 +295,7 @@ int run_command(const RunCommandOptions& options, const CommandContext& context)
   const bool full_page = options.paths.size() == 1 && scenarios->size() == 1 &&
                          !std::filesystem::is_directory(options.paths.front(), error);
 
+  work->is_json = options.json;
   work->finds_cause = full_page && !options.json && !options.quiet;
   if (work->finds_cause && std::filesystem::is_regular_file(found.files.front(), error))  // a pipe is read only once
     work->values = read_changed_values(found.files.front(), parsed.changes, console);

@@ -5,7 +5,7 @@
 
 #include <CLI/CLI.hpp>
 
-#include "sim/analysis/needed_faults.hpp"
+#include "sim/analysis/cause/tested_cause.hpp"
 #include "sim/program/common/failure_command.hpp"
 #include "sim/program/common/output_file.hpp"
 #include "sim/report/programs.hpp"
@@ -46,7 +46,7 @@ int shrink_command(const ChosenFailure& chosen, bool faults_only, const CommandC
   Failure failure = chosen.failure;
   const Run small = run(shrunk.scenario);
   for (const Failure& one : failures_in(small))
-    if (one.mechanism == chosen.failure.mechanism) failure = with_needed_faults(shrunk.scenario, small, one);
+    if (one.mechanism == chosen.failure.mechanism) failure = with_tested_cause(shrunk.scenario, small, one);
   const Json saved = to_json(with_expectations(shrunk.scenario));
   if (!chosen.out.empty())
     if (const auto problem = write_file(chosen.out, file_text(saved))) return refuse(console, "shrink", *problem);

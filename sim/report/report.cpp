@@ -7,6 +7,7 @@
 
 #include "sim/check/words.hpp"
 #include "sim/kernel/phrases.hpp"
+#include "sim/report/cause_json.hpp"
 #include "sim/report/caveat_lines.hpp"
 #include "sim/report/text_page.hpp"
 #include "sim/input/json_text.hpp"
@@ -459,7 +460,8 @@ std::string json_line(const Summary& summary, const ReportOptions& options) {
                {"lock_loss", summary.lock_loss},
                {"checks", checks},
                {"caveats", summary.verdict.caveats},
-               {"all_caveats", caveats}};
+               {"all_caveats", caveats},
+               {"cause", summary.cause_json ? summary.cause_json->value : Json()}};
   if (options.timing) line["wall_s"] = summary.wall_s;
   // Names come from files; a byte that is no UTF-8 must not end the program.
   return compact_text(line);

@@ -12,10 +12,11 @@
 #include "sim/analysis/contract/breach_cause.hpp"
 #include "sim/analysis/contract/judge.hpp"
 #include "sim/analysis/near_misses.hpp"
-#include "sim/analysis/needed_faults.hpp"
+#include "sim/analysis/cause/tested_cause.hpp"
 #include "sim/analysis/progress.hpp"
 #include "sim/check/words.hpp"
 #include "sim/child/lock_command.hpp"
+#include "sim/report/cause_json.hpp"
 #include "sim/report/caveat_lines.hpp"
 #include "sim/report/programs.hpp"
 #include "sim/report/text_timeline.hpp"
@@ -57,8 +58,14 @@ void warn_of(CaveatKind kind, Summary& summary) {
       summary.warnings.push_back(caveat.text + '.');
 }
 
-void blame_breach(Summary& summary, const analysis::Breach& breach, Cause cause, const Scenario& scenario, const Run& run) {
+void state_cause(Summary& summary, const Cause& cause, const Run& run) {
   summary.cause = describe(run.trace, cause);
+  summary.brief_cause = describe_briefly(run.trace, cause);
+  summary.cause_json = std::make_shared<CauseJson>(run.trace, run.violations[*headline_violation(run.violations)], cause);
+}
+
+void blame_breach(Summary& summary, const analysis::Breach& breach, Cause cause, const Scenario& scenario, const Run& run) {
+  state_cause(summary, cause, run);
   cause.evidence.back().detail = fmt::format("the lock broke the obligation {}", name_of(breach.obligation));
   summary.brief_cause = describe_briefly(run.trace, cause);
   for (std::size_t i = 1; i < breach.places.size(); ++i)
@@ -131,21 +138,24 @@ Summary summarise_with_cause(const Scenario& scenario, const Run& run) {
   warn_of(CaveatKind::late_fault, summary);
   for (const CaveatKind kind : near_miss_kinds) warn_of(kind, summary);
   summary.timeline = text_timeline(run);
+  add_cause(summary, scenario, run);
+  return summary;
+}
+
+void add_cause(Summary& summary, const Scenario& scenario, const Run& run) {
   Cause cause;
   if (const std::optional<std::size_t> worst = headline_violation(run.violations)) {
     cause = tested_cause_of(scenario, run, run.violations[*worst]);
-    summary.cause = describe(run.trace, cause);
-    summary.brief_cause = describe_briefly(run.trace, cause);
+    state_cause(summary, cause, run);
   }
   // A contract takes further runs, which a child process with its output and side effects gets only for a reason.
   const bool is_suspected = !run.violations.empty() || scenario.is_counterexample;
   const bool shows_only_breach = is_suspected && run.violations.empty();
   if (run.is_real || !(find_algorithm(scenario.algorithm.name)->terms_are_declared || shows_only_breach) ||
       (scenario.algorithm.name == command_algorithm && !is_suspected))
-    return summary;
+    return;
   if (const auto breach = add_broken_obligation(summary, scenario, run))
     if (const auto blamed = cause_by_breach(cause, *breach, run)) blame_breach(summary, *breach, *blamed, scenario, run);
-  return summary;
 }
 
 std::string broken_obligation_text(const Scenario& scenario, const Run& run) {

@@ -3,6 +3,7 @@
 
 #include <array>
 #include <cstdint>
+#include <memory>
 #include <optional>
 #include <string>
 #include <vector>
@@ -17,6 +18,8 @@
 #include "sim/scenario/run.hpp"
 
 namespace lockstep {
+
+struct CauseJson;
 
 struct ReportedViolation {
   Check check{};
@@ -69,6 +72,7 @@ struct Summary {
   bool is_caused_by_breach = false;           ///< `cause` is worded from the evidence of `broken`
   std::vector<analysis::Caveat> caveats{};
   bool is_strict = false;  ///< a caveat that is not intended is a failure
+  std::shared_ptr<const CauseJson> cause_json{};
 
   bool ok() const;
   /// The number of that name, or zero when the run has none.
@@ -79,8 +83,10 @@ struct Summary {
 inline constexpr std::size_t violations_kept = 10;
 
 Summary summarise(const Scenario& scenario, const Run& run);
-/// For the page about one run. Finding the cause takes about as long as the run.
+/// For the page about one run. Finding the cause repeats the run.
 Summary summarise_with_cause(const Scenario& scenario, const Run& run);
+/// Only the part of that which finds the cause, and what obligation a user's lock has broken.
+void add_cause(Summary& summary, const Scenario& scenario, const Run& run);
 /// A sentence; empty: the lock keeps its contract in this run. Takes further runs.
 std::string broken_obligation_text(const Scenario& scenario, const Run& run);
 /// Sets `broken` and `brief_broken`, for any lock.

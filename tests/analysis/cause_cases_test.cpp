@@ -1,7 +1,7 @@
 // Small failures, each with the mechanism and the words that its trace supports.
 #include <catch2/matchers/catch_matchers_string.hpp>
 
-#include "sim/analysis/needed_faults.hpp"
+#include "sim/analysis/cause/tested_cause.hpp"
 #include "sim/report/summary.hpp"
 #include "tests/analysis/cause_oracle.hpp"
 #include "tests/search/explain/scenarios.hpp"
@@ -319,7 +319,7 @@ TEST_CASE("a reader without a key of its own loses its lease by a clock") {
   const std::string reader =
       R"({"clients": {"a": {"does": [{"acquire": "l", "shared": true}, {"work": "5s"}, {"release": "l"}]}}})";
   check_cause(with_script(lock, reader, R"({"at": "2s", "step_clock": "n1", "by": "20s"})"), "server_clock",
-              {"by that clock a's lease had expired"});
+              {"by n1's clock, a's lease had expired"});
   check_cause(with_script(lock, reader, R"({"at": "2s", "suspend": "a", "for": "20s"})"), "paused_past_expiry",
               {"not on its own clock"});
 }
@@ -394,7 +394,7 @@ TEST_CASE("a lease that only a needless clock step ended is not said to have exp
                   R"({"when": {"client": "a", "sends": "read"}, "step_clock": "a", "by": "1h"},
                                            {"at": "2s", "step_clock": "n1", "by": "9s"})");
   const Run done = run(scenario);
-  const Failure failure = with_needed_faults(scenario, done, failures_in(done).at(0));
+  const Failure failure = with_tested_cause(scenario, done, failures_in(done).at(0));
   CHECK_THAT(failure.cause, ContainsSubstring("n1's clock jumped 9 s ahead") && !ContainsSubstring("already expired"));
 }
 
@@ -503,24 +503,35 @@ TEST_CASE("a report blames only one of two faults that would each suffice") {
   CHECK((cause.find("n1 was down") == std::string::npos) != (cause.find("b was partitioned") == std::string::npos));
 }
 
-TEST_CASE("a fault that only a consequence needs is named with that check") {
-  const std::string cause = reported_cause(
-      with_script(redis_lock("return redis.call('SET', name, random_token(), 'NX', 'PX', ttl) and "
-                             "{name = name, valid_until = wall_time() + ttl, clock = 'wall'}"),
-                  "{}", R"({"at": "2s", "step_clock": "a", "by": "-8s"}, {"at": "2.1s", "pause": "a", "for": "12s"})"));
-  CAPTURE(cause);
-  CHECK(cause.starts_with("a was paused"));
-  CHECK(cause.find("; as for lease_overlap: a's clock jumped back by 8 s") != std::string::npos);
+TEST_CASE("a cause says when a limit has ended the test of its faults") {
+  const Scenario scenario =
+      two_writers("{}", R"({"at": "2s", "pause": "a", "for": "1s"}, {"every": "100ms", "pause": "a", "for": "100ms"})");
+  const Run done = run(scenario);
+  const auto within = [&](std::uint64_t runs) {
+    return describe(done.trace, tested_cause_of(scenario, done, done.violations.at(0), runs * done.counters.events));
+  };
+  CHECK_THAT(within(4), ContainsSubstring("the faults were not tested"));
+  CHECK_THAT(within(10), ContainsSubstring("fewer faults may suffice") && ContainsSubstring("these are 5 of the"));
+  CHECK_THAT(within(1000), !ContainsSubstring("("));
 }
 
-TEST_CASE("beyond the limit of faults a cause comes from the trace alone") {
-  Scenario scenario =
-      two_writers("{}", R"({"at": "0s", "pause": "a", "for": "4s"}, {"at": "3.5s", "pause": "b", "for": "20s"},
-                                           {"at": "0s", "pause": "d", "for": "1ms"})");
-  scenario.faults.resize(tested_faults_max, scenario.faults.back());
-  CHECK(reported_cause(scenario) != worst_failure(scenario).cause);
-  scenario.faults.push_back(scenario.faults.back());
-  CHECK(reported_cause(scenario) == worst_failure(scenario).cause);
+TEST_CASE("the crash that lost the key is named, although a pause alone gives the violation too") {
+  const std::string cause =
+      reported_cause(two_writers("{}", R"({"at": "2s", "pause": "a", "for": "20s"}, {"at": "4s", "restart": "n1"})"));
+  CHECK_THAT(cause, ContainsSubstring("n1 restarted at 4.000 s and lost data") && !ContainsSubstring("paused"));
+}
+
+TEST_CASE("a store that checks no tokens is not said to check them on writes only") {
+  CHECK_THAT(reported_cause(
+                 two_writers(R"({"algorithm": {"fencing": true}})", R"({"at": "2s", "pause": "a", "for": "5.5s"})")),
+             ContainsSubstring("a was paused") && !ContainsSubstring("fencing"));
+}
+
+TEST_CASE("a key that prolongs a wait after a server's pause is named") {
+  CHECK_THAT(reported_cause(two_writers(
+                 R"({"bounds": {"stuck_lock": "25s"}, "algorithm": {"name": "set-blind-del", "retry_delay": "500ms"}})",
+                 R"({"at": "5s", "pause": "n1", "for": "19s"})")),
+             ContainsSubstring("n1 was paused") && ContainsSubstring("b's key stayed on n1 from 24.0"));
 }
 
 }  // namespace

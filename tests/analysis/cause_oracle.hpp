@@ -19,7 +19,11 @@ class CauseOracle {
   using Objections = std::vector<std::string>;
 
   CauseOracle(const Scenario& scenario, const Run& run, const Violation& violation)
-      : scenario_(scenario), trace_(run.trace), violation_(violation), end_(violation.at + violation.lasted) {}
+      : scenario_(scenario),
+        trace_(run.trace),
+        fault_begins_(run.fault_begins),
+        violation_(violation),
+        end_(violation.at + violation.lasted) {}
 
   /// The mechanism's necessary condition holds, and every number is that of the event which the sentence claims.
   Objections check_evidence(std::string_view mechanism, const std::string& sentence) const {
@@ -76,7 +80,8 @@ class CauseOracle {
   using Who = std::set<ProcessId>;
   using Numbers = std::vector<double>;  // in seconds, unless they are counts
   using Source = std::function<Numbers(const Who&)>;
-  /// Words with a # for each number, and the values that the trace has for it at the processes of the clause.
+  /// Words with a # for each number and a * for any word, and the values that the trace has for it at the processes of
+  /// the clause.
   struct Claim {
     std::string_view words;
     std::vector<Source> sources;
@@ -175,6 +180,7 @@ class CauseOracle {
       std::size_t at = begin;
       std::vector<std::pair<double, double>> numbers;  // with the error that rounding allows
       const bool matches = std::all_of(claim.words.begin(), claim.words.end(), [&](char c) {
+        if (c == '*') return (at = rest.find(' ', at)) != std::string::npos;
         return c == '#' ? read_number(rest, at, numbers) : at < rest.size() && rest[at++] == c;
       });
       if (!matches) continue;
@@ -322,8 +328,10 @@ class CauseOracle {
     };
     const Source wait = [this](const Who&) {  // an end of the wait, or of a part of it in which the lock was free
       Numbers ends = violation_.check == Check::starvation
-                         ? times({K::granted, K::release_started, K::crashed, K::lease_abandoned})({})
+                         ? times({K::granted, K::release_started, K::crashed, K::lease_abandoned, K::memory_lost})({})
                          : Numbers();
+      if (violation_.check == Check::starvation)
+        for (const double at : expiries({})) ends.push_back(at);
       ends.insert(ends.end(), {seconds(violation_.at), seconds(end_)});
       return ends;
     };
@@ -334,29 +342,58 @@ class CauseOracle {
         return all;
       };
     };
+    // The trace does not show where a fault begins or ends within another.
+    const auto or_planned = [this](const Source& other, bool is_end) -> Source {
+      return [this, other, is_end](const Who& who) {
+        Numbers all = other(who);
+        for (std::size_t i = 0; i < fault_begins_.size(); ++i)
+          if (const auto& lasts = scenario_.faults[i].lasts; !is_end || lasts)
+            all.push_back(seconds(fault_begins_[i]) + (is_end ? seconds(lasts->base()) : 0));
+        return all;
+      };
+    };
+    const Source key_end = [this](const Who& who) {
+      Numbers all = times({K::key_evicted, K::key_lost, K::memory_lost, K::key_retimed, K::crashed, K::ended})(who);
+      for (const double one : expiries(who)) all.push_back(one);
+      return all;
+    };
+    const Source planned = or_planned(times({}), false), planned_end = or_planned(times({K::ended}), true);
+    const Source setting_of_fault = [this](const Who&) {
+      Numbers all;
+      for (const FaultSpec& one : scenario_.faults)
+        all.insert(all.end(), {std::abs(one.ppm) / 1e4, one.lasts ? seconds(one.lasts->base()) : 0});
+      return all;
+    };
     const Source sent = times({K::message_sent}), set = times({K::key_set}), crash = times({K::crashed}),
-                 grant = times({K::granted}), resumed = times({K::resumed, K::crashed, K::ended}),
+                 grant = times({K::granted}), resumed = or_planned(times({K::resumed, K::crashed, K::ended}), true),
                  left = times({K::release_started, K::lease_abandoned, K::crashed, K::ended}),
                  reply =
                      times({K::message_delivered, K::request_timed_out, K::connection_failed, K::crashed, K::ended}),
-                 cut = times({K::link_cut, K::link_changed}),
-                 healed = times({K::link_healed, K::link_changed, K::ended}),
+                 cut = or_planned(times({K::link_cut, K::link_changed}), false),
+                 healed = or_planned(times({K::link_healed, K::link_changed, K::ended}), true),
                  removed =
                      times({K::key_deleted, K::key_set, K::key_evicted, K::key_lost, K::memory_lost, K::key_retimed});
     return {
         {"paused from # to #", {times({K::stopped}), resumed}},
+        {"at # and did not run until #", {times({K::stopped, K::suspended}), resumed}},
+        {"ran # % fast from # to #", {setting_of_fault, planned, planned_end}},
+        {"ran # % slow from # to #", {setting_of_fault, planned, planned_end}},
+        {"slow command of # at #", {setting_of_fault, planned}},
+        {"began to shut down at #", {planned}},
+        {"began at #", {planned}},
+        {"jumped # ahead at #", {step, times({K::wall_clock_set})}},
+        {"jumped back by # at #", {step, times({K::wall_clock_set})}},
+        {"stale write at #", {times({K::store_written})}},
+        {"write at # lost", {times({K::store_written})}},
+        {"stayed on * from # to #", {set, key_end}},
         {"lasted from # to #",
          {times({K::acquire_started, K::release_started, K::lease_abandoned}),
           times({K::granted, K::refused, K::released, K::crashed, K::ended})}},
         {"shared acquire at #", {times({K::acquire_started})}},
-        {"with # of its lease left", {[grant, expiry](const Who& who) {
-           Numbers lengths;
-           for (const double end : expiry(who))
-             for (const double begin : grant(who)) lengths.push_back(end - begin);
-           return lengths;
-         }}},
         {"suspended from # to #", {times({K::suspended}), resumed}},
-        {"slowed down from # to #", {times({K::slowed, K::restarted}), times({K::slowed, K::crashed, K::ended})}},
+        {"slowed down from # to #",
+         {or_planned(times({K::slowed, K::restarted}), false),
+          or_planned(times({K::slowed, K::crashed, K::ended}), true)}},
         {"slow command from # to #",
          {times({K::slow_command_began}), times({K::slow_command_ended, K::crashed, K::ended})}},
         {"down from # to #", {crash, times({K::restarted})}},
@@ -378,8 +415,6 @@ class CauseOracle {
         {"became master at #", {times({K::role_changed})}},
         {"become master at #", {times({K::role_changed})}},
         {"master since #", {times({K::role_changed})}},
-        {"for another #", {between(expiry, left)}},
-        {"kept working # past its # lease", {between(expiry, left), between(grant, expiry)}},
         {"returned # into", {between(times({K::key_set, K::acquire_started}), grant)}},
         {"in flight for #", {between(sent, times({K::store_written}))}},
         {"sent a write at #", {sent}},
@@ -421,9 +456,7 @@ class CauseOracle {
         {"renewal failed at #", {times({K::extension_failed})}},
         {"counted a renewal at #", {times({K::extended})}},
         {"successful renewal at #", {times({K::extended})}},
-        {"could not renew after #", {times({K::extended})}},
         {"acquired the lock at #", {grant}},
-        {"at #, before the former", {grant}},
         {"anyway at #", {grant}},
         {"same job at #", {times({K::granted, K::job_begun})}},
         {"due at #", {[this](const Who&) { return Numbers{seconds(violation_.at)}; }}},
@@ -435,9 +468,10 @@ class CauseOracle {
         {"expired at #", {expiry}},
         {"reported lost at #", {times({K::extension_failed})}},
         {"with # of # nodes", {nodes, nodes}},
-        {"and # more", {nodes}},
         {"and # others", {nodes}},
         {"until #", {removed}},
+        {"from #", {set}},
+        {" by #", {key_end}},
         {" at #", {[expiry, removed](const Who& who) {  // a key's end on a node that the clause names
            Numbers all = removed(who);
            for (const double one : expiry(who)) all.push_back(one);
@@ -664,6 +698,7 @@ class CauseOracle {
 
   const Scenario& scenario_;
   const Trace& trace_;
+  std::vector<TrueTime> fault_begins_;
   const Violation& violation_;
   TrueTime end_;
   mutable Numbers writes_;  // the times of all writes of keys, filled on demand

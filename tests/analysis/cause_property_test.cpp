@@ -1,5 +1,5 @@
 // The causes of the counterexamples that the search finds for every lock satisfy an independent oracle.
-#include "sim/analysis/needed_faults.hpp"
+#include "sim/analysis/cause/tested_cause.hpp"
 #include "tests/analysis/cause_oracle.hpp"
 #include "tests/analysis/counterexamples.hpp"
 #include "tests/support/quick.hpp"
@@ -25,22 +25,11 @@ void check_causes(std::uint64_t rounds, std::size_t single_searches, std::size_t
     const Run done = run(scenario);
     for (const Failure& traced : failures_in(done)) {
       const CauseOracle oracle(scenario, done, done.violations[traced.violation]);
-      const Failure tested = with_needed_faults(scenario, done, traced);
+      const Failure tested = with_tested_cause(scenario, done, traced);
       CAPTURE(lock, traced.cause, tested.cause, to_json(scenario).dump());
       check_evidence(oracle, name_of(traced.mechanism), traced.cause);
-      const std::size_t second = tested.cause.find("; as for ");
-      const std::string root = tested.cause.substr(0, second);
-      if (root != traced.cause) check_evidence(oracle, name_of(tested.mechanism), root);
-      check_faults(oracle, root);
-      if (second != std::string::npos) {
-        const std::string rest = tested.cause.substr(second);
-        const auto other = std::find_if(done.violations.begin(), done.violations.end(), [&rest](const Violation& one) {
-          return rest.starts_with("; as for " + std::string(name_of(one.check)));
-        });
-        const CauseOracle of_other(scenario, done, *other);
-        check_evidence(of_other, "unknown", rest);
-        check_faults(of_other, rest);
-      }
+      if (tested.cause != traced.cause) check_evidence(oracle, name_of(tested.mechanism), tested.cause);
+      check_faults(oracle, tested.cause);
       locks.insert(lock);
       mechanisms.insert(tested.mechanism);
     }

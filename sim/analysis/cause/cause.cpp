@@ -1,7 +1,9 @@
 #include "sim/analysis/cause/cause.hpp"
 
 #include "sim/analysis/cause/cause_index.hpp"
+#include "sim/analysis/cause/events.hpp"
 #include "sim/check/client_crash.hpp"
+#include "sim/kernel/assert.hpp"
 #include "sim/services/list/words.hpp"
 #include "sim/trace/raft_facts.hpp"
 #include "sim/trace/store_operations.hpp"
@@ -131,6 +133,7 @@ class ViolationCause {
                     .at = request->life.begin,
                     .length = write.at - request->life.begin}}};
       add_faults(cause, run_.delays_of(*request));
+      add_events_of_holders(run_, *hold, *holders.back(), cause);
       add_unfenced_read(run_, *hold, *holders.back(), cause);
       return cause;
     }
@@ -185,6 +188,8 @@ class ViolationCause {
     return cause_of_foreign_act(run_, deleted ? Mechanism::foreign_delete : Mechanism::foreign_renewal, act);
   }
 
+  /// A wait may have several parts. The mechanism is that of the part that takes more than half of it: the waiter's own
+  /// fault, one critical section, or the time without a holder. A single vacancy of over a third is examined alone.
   Cause starvation() const {
     TimeSpan vacancy{};  // the longest
     Duration vacant{0};
@@ -284,14 +289,16 @@ class ViolationCause {
     if (violation_.which == ViolationCase::skipped) {
       Cause cause =
           because(Mechanism::job_skipped, "the job due at {at} was skipped because an earlier one held {resource}");
-      for (const Hold* hold : run_.holders(lock_, {at_, at_})) add_faults_of_holder(run_, *hold, at_, cause);
+      const std::vector<const Hold*> holders = run_.holders(lock_, {at_, at_});
+      if (!holders.empty()) cause.evidence.push_back(held(*holders.back()));
+      for (const Hold* hold : holders) add_faults_of_holder(run_, *hold, at_, cause);
       return cause;
     }
     if (violation_.which == ViolationCase::unfinished) {
       const Condition* crash = run_.condition(who_, Condition::Trouble::crashed, span_);
-      Cause cause{Mechanism::job_unfinished,
-                  {crash != nullptr ? run_.crash_as(*crash, "{who} {detail} at {at}") : evidence("{who} stopped"),
-                   evidence(" during the job due at {at}, and no worker ran it again")}};
+      Cause cause =
+          because(Mechanism::job_unfinished, "{who} did not finish the job due at {at}, and no worker ran it again");
+      if (crash != nullptr) add_fault(cause, run_.crash_as(*crash, "{who} {detail} at {at}"));
       if (crash == nullptr) add_faults(cause, run_.delays_of(who_, span_));
       return cause;
     }
@@ -413,12 +420,21 @@ class ViolationCause {
 };
 
 }  // namespace
+
+Cause traced_cause(const CauseIndex& run, const Violation& violation) {
+  Cause cause = ViolationCause(run, violation).find();
+  SIM_ASSERT(
+      std::any_of(cause.evidence.begin(), cause.evidence.end(), [](const Evidence& one) { return one.fault == 0; }),
+      "a cause has an event");
+  return cause;
+}
+
 }  // namespace exports
 
 std::vector<Cause> causes_of(const Trace& trace, const exports::Story& story, std::span<const Violation> violations) {
   const exports::CauseIndex run(trace, story);
   std::vector<Cause> causes;
-  for (const Violation& violation : violations) causes.push_back(exports::ViolationCause(run, violation).find());
+  for (const Violation& violation : violations) causes.push_back(exports::traced_cause(run, violation));
   return causes;
 }
 

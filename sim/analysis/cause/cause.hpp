@@ -10,6 +10,7 @@
 
 #include "sim/analysis/index/story.hpp"
 #include "sim/check/verdict.hpp"
+#include "sim/model/fault.hpp"
 
 namespace lockstep {
 
@@ -90,8 +91,18 @@ std::string_view name_of(Mechanism mechanism);
 /// The check's title, or a more specific one that the mechanism justifies: "lock unavailable (orphaned)".
 std::string_view title_of(Check check, Mechanism mechanism);
 
-/// One observation that supports a cause.
+/// A fault or an event of a cause. An event never refers to a fault, so it can be told without one.
 struct Evidence {
+  enum class Kind : std::uint8_t {
+    event,          ///< or a fault, if `fault` is not 0
+    further_fault,  ///< told after the events
+    context,        ///< an event that shows no mechanism, such as a grant
+    expiry,         ///< of `who`'s lease, session or key
+    clock,          ///< the error of a clock without a fault
+    unfenced_read,  ///< at the store in `group`
+    breach,         ///< a broken obligation, which a sentence tells instead of the events
+  };
+
   /// A literal with gaps named after the members below. One that begins with a comma or a space continues the previous.
   std::string_view pattern;
   ProcessId who{}, whom{};
@@ -103,14 +114,26 @@ struct Evidence {
   std::string detail{};
   std::optional<Fact> fact{};  ///< if present, `pattern` is a service's own and has gaps for the fields of this event
   std::size_t fault = 0;       ///< if it names a fault of the run, a number that only this fault has
+  Kind kind = Kind::event;
+  std::optional<FaultOccurrence> occurrence{};  ///< of a tested fault
+};
+
+/// What is known about the faults that a cause names.
+enum class FaultTest : std::uint8_t {
+  untested,        ///< they were read from the trace
+  too_long,        ///< likewise, since the run is too long to repeat
+  not_repeatable,  ///< likewise, since the violation did not recur
+  sufficient,      ///< they alone give the violation; the limit on repetitions ended the search for fewer
+  minimal,         ///< they alone give the violation, and none of them can be removed
 };
 
 struct Cause {
   Mechanism mechanism = Mechanism::unknown;
   std::vector<Evidence> evidence;  ///< in the order in which it is told; never empty
+  FaultTest fault_test = FaultTest::untested;
 };
 
-/// Linear in the trace.
+/// From the trace alone, so its faults are untested. Linear in the trace.
 Cause cause_of(const Trace& trace, const exports::Story& story, const Violation& violation);
 /// The same for each of them; the trace is indexed only once.
 std::vector<Cause> causes_of(const Trace& trace, const exports::Story& story, std::span<const Violation> violations);
@@ -122,7 +145,10 @@ std::string describe_briefly(const Trace& trace, const Cause& cause);
 /// The same for a picture, with as few decimals as tell its times apart.
 std::string short_text_of(const Trace& trace, const Cause& cause);
 
-/// Its first observation, with those that continue it.
+bool continues_clause(const Evidence& evidence);
+/// Each observation, with those that continue it.
+std::vector<Cause> clauses_of(const Cause& cause);
+/// The first of those that is more than context.
 Cause first_clause_of(Cause cause);
 
 /// The violation whose cause a report states: the first of mutual exclusion, or else the first of all.

@@ -68,10 +68,8 @@ void add_fault(Cause& cause, const Evidence& fault, std::ptrdiff_t named_max) {
   if (fault.fault == 0 || named >= named_max ||
       std::any_of(all.begin(), all.end(), [&fault](const Evidence& one) { return one.fault == fault.fault; }))
     return;
-  constexpr std::string_view further = "in addition, ";
-  if (named > 0)
-    all.push_back({.pattern = all.size() > 2 && all[all.size() - 2].pattern == further ? ", and " : further});
-  all.insert(named > 0 ? all.end() : all.begin(), fault);
+  all.insert(named > 0 ? all.end() : all.begin(), fault)->kind =
+      named > 0 ? Evidence::Kind::further_fault : Evidence::Kind::event;
 }
 
 void add_faults(Cause& cause, const Disturbances& faults) {
@@ -81,7 +79,13 @@ void add_faults(Cause& cause, const Disturbances& faults) {
 void CauseIndex::index_faults() {
   const auto is_server = [this](ProcessId one) { return has_role(one, Role::node) || has_role(one, Role::monitor); };
   for (const Condition& one : story.conditions) {
-    const std::string_view pattern = pattern_of(one);
+    std::string_view pattern = pattern_of(one);
+    // The trace has only the moment at which the process ran again.
+    const bool is_pause = one.kind == Trouble::stopped || one.kind == Trouble::suspended;
+    if (is_pause && condition(one.process, one.kind == Trouble::stopped ? Trouble::suspended : Trouble::stopped,
+                              {one.span.end - 1ns, one.span.end - 1ns}) != nullptr)
+      pattern = one.kind == Trouble::stopped ? "{group} {was} paused at {at} and did not run until {until}"
+                                             : "{group} {was} suspended at {at} and did not run until {until}";
     if (const Condition* frozen = condition(one.process, Trouble::suspended, {one.span.begin, one.span.begin});
         one.kind == Trouble::stopped && frozen != nullptr && frozen->span.end == one.span.end)
       continue;  // a pause within a suspension
@@ -260,7 +264,6 @@ std::vector<Evidence> CauseIndex::clock_faults(ProcessId process, ClockKind cloc
     if (step.process != process || step.clock != clock || step.at < window.begin || step.at > window.end) continue;
     if (step.at > TrueTime()) drift -= step.by;
     if (step.by * sign <= noise) continue;
-    if (!found.empty()) found.push_back({.pattern = ", and "});
     found.push_back(
         {.pattern = sign > 0 ? "{who}'s clock jumped {length} ahead" : "{who}'s clock jumped back by {length}",
          .who = process,
@@ -270,7 +273,6 @@ std::vector<Evidence> CauseIndex::clock_faults(ProcessId process, ClockKind cloc
   }
   if (clock == ClockKind::monotonic && condition(process, Trouble::suspended, window) != nullptr) return found;
   if (drift * sign <= noise) return found;
-  if (!found.empty()) found.push_back({.pattern = ", and "});
   found.push_back(
       {.pattern = sign > 0 ? "{who}'s clock ran fast and gained {length}" : "{who}'s clock ran slow and lost {length}",
        .who = process,

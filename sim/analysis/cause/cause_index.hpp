@@ -194,6 +194,8 @@ class CauseIndex {
   bool is_replicated_ = false;
 };
 
+/// cause.cpp: `cause_of`.
+Cause traced_cause(const CauseIndex& run, const Violation& violation);
 /// cause_overlap.cpp: why both had the lock at `at`. Needs: both were granted.
 Cause cause_of_overlap(const CauseIndex& run, const Hold& one, const Hold& other, TrueTime at);
 /// cause_key_loss.cpp: what took `first`'s keys away before their time, if anything did.

@@ -25,11 +25,9 @@ class KeyLoss {
 
   std::optional<Cause> find() const {
     std::vector<Cause> losses;
-    std::int64_t left = 0;
     bool has_expired = false, is_served = false;
     for (const KeyLease* key : keys_) {
       if (key->life.end > at_) {
-        ++left;
         is_served = is_served || !run_.is_down(key->node, at_);
       } else if (std::optional<Cause> loss = loss_of(*key)) {
         // A loss on a node that then granted the lock again is the one that mattered.
@@ -49,23 +47,9 @@ class KeyLoss {
     if (losses.empty()) return has_expired ? lost_renewal() : disjoint_quorums();
 
     Cause cause = losses.front();
-    const auto is_new_fault = [&cause](const Evidence& one) {
-      return one.fault != 0 && std::none_of(cause.evidence.begin(), cause.evidence.end(),
-                                            [&one](const Evidence& named) { return named.fault == one.fault; });
-    };
-    std::int64_t more = 0;
-    for (std::size_t i = 1; i < losses.size(); ++i)
-      if (const auto& loss = losses[i].evidence; i == 1 || std::any_of(loss.begin(), loss.end(), is_new_fault))
-        cause.evidence.insert(cause.evidence.end(), loss.begin(), loss.end());
-      else
-        ++more;
-    if (more > 0) cause.evidence.push_back({.pattern = "and {count} more", .count = more});
-    if (const std::int64_t asked = run_.nodes_asked(first_);
-        asked > 2 && !has_expired && run_.events(FactKind::role_changed, {TrueTime(), at_}).empty())
-      cause.evidence.push_back({.pattern = "{who} was left with {count} of {total} nodes",
-                                .who = first_.client,
-                                .count = left,
-                                .total = asked});
+    for (const Cause& loss : std::span(losses).subspan(1))
+      for (const Evidence& one : loss.evidence)
+        if (!continues_clause(one)) add_fault(cause, one);
     return cause;
   }
 
@@ -208,7 +192,6 @@ class KeyLoss {
       cause.evidence = {
           run_.offset_as(is_origin_wrong ? origin : key.node, set, "{who}'s clock was {length} {detail}")};
     }
-    cause.evidence.push_back(end_of(key, ", so {whom}'s key expired on {group} at {at}"));
     return cause;
   }
 
@@ -253,7 +236,7 @@ class KeyLoss {
                      .whom = first_.client,
                      .group = {original.node},
                      .at = promotion->at},
-                    end_of(*copy, ", so the key expired on {group} at {at}")}};
+                    end_of(*copy, "{whom}'s key expired on {group} at {at}")}};
     }
     return std::nullopt;
   }
@@ -288,6 +271,7 @@ class KeyLoss {
           end_of(old, is_serving && old.life.end > at_ && (demotion == nullptr || demotion->value == 1)
                           ? "{whom}'s lock was on {group}, which still acted as master (split brain)"
                           : "{whom}'s lock was on {group}"));
+      cause.evidence.back().at = promotion.at;
     }
     return cause;
   }

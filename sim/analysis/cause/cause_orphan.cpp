@@ -85,10 +85,11 @@ class Orphan {
       for (const Fact* load : run_.events(FactKind::data_loaded, {hold_->believed_until, key_.life.begin}))
         if (const Condition* crash = run_.condition(key_.node, Condition::Trouble::crashed, {load->at, load->at});
             load->process == key_.node && crash != nullptr) {
-          Evidence restart = run_.crash_as(
-              *crash, "{who} restarted at {at} and restored {whom}'s key, which {whom} had released", owner_);
-          restart.at = load->at;
-          return {Mechanism::key_restored, {restart}};
+          Cause cause =
+              because(Mechanism::key_restored,
+                      "{whom} restarted at {at} and restored {who}'s key, which {who} had released", load->at);
+          add_fault(cause, run_.crash_as(*crash, "{who} {detail} at {at}"));
+          return cause;
         }
     if (was_held && hold_->end == Hold::End::released && !hold_->release && !key_.retimed.empty() &&
         key_.retimed.back() > hold_->believed_until && run_.is_down(owner_, key_.retimed.back()))
@@ -137,7 +138,10 @@ class Orphan {
     if (const Disturbance fault = run_.server_fault({left, released}); fault && run_.is_replicated())
       return {Mechanism::servers_unavailable,
               {fault.evidence,
-               {.pattern = ", so {whom} did not learn of {who}'s release", .who = owner_, .whom = key_.node}}};
+               {.pattern = "{who}'s release at {at} did not free the lock on {whom}",
+                .who = owner_,
+                .whom = key_.node,
+                .at = left}}};
     return with_faults(because(Mechanism::orphaned_key, "{who}'s release at {at} did not free the lock", left),
                        {hold_->asked, released});
   }
@@ -172,6 +176,14 @@ class Orphan {
       if (repeated == nullptr && write != nullptr)
         return because(Mechanism::self_blocked,
                        "{who}'s acquire took effect at {at}, but {who} then waited behind its own key", set_);
+      for (const Exchange* earlier : run_.requests(owner_, {set_, set_}))
+        if (repeated == nullptr && earlier->executed && *earlier->executed < set_ && run_.is_answered(*earlier) &&
+            run_.story.trips[*earlier->reply].sent >= set_ && earlier->life.end <= last->life.begin &&
+            earlier->life.length() > 100ms && run_.delays_of(*earlier).empty())
+          return because(
+              Mechanism::discarded_grant,
+              "{who} was woken when the lock passed to it at {at}, but began to wait again with its request at {until}",
+              set_, last->life.begin);
       if (repeated == nullptr && last->executed > set_)
         return because(Mechanism::lost_wakeup,
                        "the lock passed to {who} at {at}, before its request at {until} to wait for a notification "
@@ -225,7 +237,8 @@ class Orphan {
       if (renewal->process == key_.node && renewal->resource == key_.resource && renewal->token == key_.token &&
           renewal->peer != owner_ && run_.has_role(renewal->peer, Role::client) && !leads_to_grant(*renewal))
         return cause.evidence.push_back({.pattern = "attempts by {who} reset the key's TTL", .who = renewal->peer});
-    Evidence place{.pattern = "its key, which had no TTL, remained on {group}"};
+    Evidence place{.pattern = "{detail} key, which had no TTL, remained on {group}",
+                   .detail = owner_ ? std::string(run_.trace.name_of(owner_)) + "'s" : "its"};
     bool has_ttl = false;
     for (const KeyLease* copy : copies_) {
       if (copy->end == key_.end && std::chrono::abs(copy->life.end - key_.life.end) < 100ms &&
@@ -235,18 +248,23 @@ class Orphan {
           copy->end == KeyLease::End::expired)
         has_ttl = true;
     }
-    if (has_ttl) place.pattern = "its key remained on {group}";
+    if (has_ttl) place.pattern = "{detail} key remained on {group}";
     cause.evidence.push_back(place);
     if (has_ttl && place.group.size() == 1 && run_.is_replicated() &&
         run_.clock_offset(key_.node, key_.life.begin) < 0s)
       run_.add_clock_offset(key_.node, key_.life.begin, cause);
+    Evidence since{.pattern = " from {at}", .kind = Evidence::Kind::context};
+    for (const KeyLease* copy : copies_)
+      if (std::count(place.group.begin(), place.group.end(), copy->node) > 0)
+        since.at = std::max(since.at, copy->life.begin);
+    cause.evidence.push_back(since);
     Evidence end{.pattern = " until {at}", .who = key_.ended_by, .at = key_.life.end};
     if (key_.life.end >= run_.story.end)
       end.pattern = " until the end of the run";
     else if (key_.end == KeyLease::End::overwritten && run_.has_role(key_.ended_by, Role::client))
       end.pattern = " until {who} overwrote it at {at}";
     else if (key_.end == KeyLease::End::expired)
-      end.pattern = " until it expired at {at}";
+      end = {.pattern = " until it expired at {at}", .at = key_.life.end, .kind = Evidence::Kind::expiry};
     cause.evidence.push_back(end);
     if (!has_ttl) return;
     for (const Evidence& clock : run_.clock_faults(key_.node, ClockKind::wall, key_.life, -1, wait_.length() / 20))

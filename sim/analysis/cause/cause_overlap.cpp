@@ -1,14 +1,14 @@
 // Why two clients had one lock: which of them had lost it, and how.
 #include <utility>
 
+#include "sim/analysis/cause/events.hpp"
 #include "sim/analysis/cause/late_holder.hpp"
 #include "sim/services/list/words.hpp"
 
 namespace lockstep::exports {
 namespace {
 
-/// Whether the clocks show that the lease was over at its grant. They may leave out a step that the failure does not
-/// need.
+/// Whether the clocks show that the lease was over at its grant.
 bool is_granted_expired(const CauseIndex& run, const Hold& hold) {
   const Fact& grant = run.trace.facts()[hold.grant_fact];
   return run.story.clocks.read(hold.client, grant.clock, grant.at) >= Duration(grant.value);
@@ -37,12 +37,11 @@ std::optional<Cause> mistaken_renewal(const CauseIndex& run, const Hold& one, co
   for (const Fact* renewal : run.events(FactKind::key_retimed, {other.asked, at}))
     if (renewal->peer == one.client && renewal->resource == one.resource && renewal->token == other.token &&
         renewal->at >= run.taken_at(one))
-      return Cause{
-          Mechanism::foreign_renewal,
-          {{.pattern = "{who}'s keys were gone; {who} renewed {whom}'s keys at {at}, mistaking them for its own",
-            .who = one.client,
-            .whom = other.client,
-            .at = renewal->at}}};
+      return Cause{Mechanism::foreign_renewal,
+                   {{.pattern = "{who} renewed {whom}'s keys at {at}",
+                     .who = one.client,
+                     .whom = other.client,
+                     .at = renewal->at}}};
   return std::nullopt;
 }
 
@@ -137,11 +136,10 @@ std::optional<Cause> expired_by_other_clock(const CauseIndex& run, const Hold& h
       since.begin = *request->executed;
   const Duration left =
       Duration(claim->value) - run.story.clocks.read(hold.client, claim->clock, since.begin) - since.length();
-  Evidence end{
-      .pattern = "{who}'s lease had expired, though not on its own clock, when {whom} acquired the lock at {at}",
-      .who = hold.client,
-      .whom = rival.client,
-      .at = at};
+  Evidence end{.pattern = "{who}'s lease had expired, though not on its own clock",
+               .who = hold.client,
+               .at = at,
+               .kind = Evidence::Kind::expiry};
   if (left <= 0s) {
     if (run.clock_gain(hold.client, claim->clock, since) >= left) return std::nullopt;
     const Disturbance pause = run.pause_of(hold.client, since);
@@ -157,13 +155,14 @@ std::optional<Cause> expired_by_other_clock(const CauseIndex& run, const Hold& h
   }
   if (*rival.granted != at) return std::nullopt;
   if (run.has_session(hold)) return std::nullopt;  // which no wall clock ends
-  end.pattern = ", so by that clock {who}'s lease had expired when {whom} acquired the lock at {at}";
+  end.pattern = "by {whom}'s clock, {who}'s lease had expired";
   for (const Exchange* request : run.requests(rival.client, {at, at}))
     for (const ProcessId process : {request->server, rival.client}) {
       if (run.has_role(process, Role::store) || run.clock_gain(process, ClockKind::wall, since) < left) continue;
       Cause cause{process == rival.client ? Mechanism::client_clock : Mechanism::server_clock,
                   run.clock_faults(process, ClockKind::wall, since, 1, left)};
       if (cause.evidence.empty()) continue;
+      end.whom = process;
       cause.evidence.push_back(end);
       return cause;
     }
@@ -185,14 +184,15 @@ std::optional<Cause> unnoticed_loss(const CauseIndex& run, const Hold& first, co
         ahead >= first.valid_until - at && run.clock_offset(act.who, act.at) < first.valid_until - at)
       return Cause{Mechanism::server_clock,
                    {run.offset_as(act.group.front(), act.at, "{who}'s clock was {length} {detail}"),
-                    {.pattern = ", so {who}", .who = act.who},
+                    {.pattern = "{who}", .who = act.who},
                     act}};
     if (!may_look_expired(run, first, act.at)) return loss;
     const bool is_unexplained = loss->evidence.size() == 2 && (holder.renews() || *first.granted >= act.at);
     return is_unexplained ? holder.any_fault().value_or(*loss) : *loss;
   }
   Evidence end{.pattern = "{who}'s key expired on {group} at {at}, while {who} still considered its lease valid",
-               .who = first.client};
+               .who = first.client,
+               .kind = Evidence::Kind::expiry};
   bool is_session = run.has_session(first);
   for (const KeyLease* key : run.keys_of(first, at)) {
     const bool is_revoked = key->end == KeyLease::End::deleted && !key->ended_by;
@@ -215,7 +215,11 @@ std::optional<Cause> unnoticed_loss(const CauseIndex& run, const Hold& first, co
   if (run.clock_offset(second.client, at) >= early)
     return Cause{Mechanism::client_clock,
                  {run.offset_as(second.client, at, "{who}'s clock was {length} {detail}"),
-                  {.pattern = ", so it considered {who}'s lease expired at {at}", .who = first.client, .at = end.at}}};
+                  {.pattern = "{whom} considered {who}'s lease expired at {at}",
+                   .who = first.client,
+                   .whom = second.client,
+                   .at = end.at,
+                   .kind = Evidence::Kind::expiry}}};
   std::optional<Evidence> renewal = is_session ? std::nullopt : reported_renewal(run, first, at);
   if (renewal && renewal->count > 0 && renewal->count * 2 <= renewal->total) {
     renewal->pattern =
@@ -287,40 +291,26 @@ Cause granted_anyway(const CauseIndex& run, const Hold& first, const Hold& secon
         return {Mechanism::lost_in_restart,
                 {run.crash_as(*crash, "{who} {detail} at {at} and lost its data while {whom} held the lock",
                               first.client)}};
-    const bool is_in_order = first.grant_fact < second.grant_fact;
-    const Hold &earlier = is_in_order ? first : second, &later = is_in_order ? second : first;
-    Evidence grants{
-        .pattern = "{who} acquired the lock at {at}, and {whom} at {until}, before the former had released {resource}",
-        .who = earlier.client,
-        .whom = later.client,
-        .at = *earlier.granted,
-        .until = *later.granted,
-        .resource = first.resource};
-    Evidence full{.pattern = "{who} acquired the lock at {at}, although {group} held all its permits",
-                  .who = later.client,
-                  .at = *later.granted};
-    for (const Hold* holder : run.holders(first.resource, {full.at, full.at}))
-      if (holder != &later) full.group.push_back(holder->client);
-    return {Mechanism::granted_while_held,
-            {later.others_max > 0 && std::ssize(full.group) > later.others_max ? full : grants}};
+    return {Mechanism::granted_while_held, {}};
   }
   Evidence held{.pattern = "{who} held the lock on {group}", .who = first.client};
-  Evidence taken{.pattern = ", and {who} acquired it on {group} only", .who = second.client, .at = *second.granted};
+  Evidence taken{
+      .pattern = ", but {who}'s acquire succeeded anyway at {at}", .who = second.client, .at = *second.granted};
   for (const KeyLease* key : keys) held.group.push_back(key->node);
   for (const KeyLease* key : others) taken.group.push_back(key->node);
   const bool are_independent = !run.is_replicated() || run.nodes_asked(first) > 1;
   if (are_independent && !others.empty() &&
       std::find_first_of(held.group.begin(), held.group.end(), taken.group.begin(), taken.group.end()) ==
           held.group.end()) {
-    Cause cause{Mechanism::disjoint_quorums, {held, taken}};
+    Cause cause{Mechanism::disjoint_quorums, {}};
     if (const std::int64_t least = std::ssize(keys.size() < others.size() ? keys : others);
         least * 2 <= run.nodes_asked(second))
       cause.evidence.push_back({.pattern = "an acquire succeeded with {count} of {total} nodes, which is no majority",
+                                .until = at + 1ns,
                                 .count = least,
                                 .total = run.nodes_asked(second)});
     return cause;
   }
-  taken.pattern = ", but {who}'s acquire succeeded anyway at {at}";
   for (const Exchange* wait : run.requests(second.client, {taken.at, taken.at}))
     if (wait->life.end == taken.at && wait->life.length() > 100ms && wait->life.begin > second.asked &&
         run.is_answered(*wait) && run.trip_of(*wait).resource == second.resource &&
@@ -341,7 +331,10 @@ Cause cause_of_overlap(const CauseIndex& run, const Hold& one_call, const Hold& 
   const Hold& first = in_order ? one : other;
   const Hold& second = in_order ? other : one;
   for (const Hold* holder : {&first, &second})
-    if (std::optional<Cause> cause = failed_open(run, *holder)) return *cause;
+    if (std::optional<Cause> cause = failed_open(run, *holder)) {
+      add_events_of_holders(run, first, second, *cause);
+      return *cause;
+    }
   std::vector<const Hold*> suspects{&first, &second};
   if (first.others_max > 0 && second.others_max > 0)  // a semaphore: any holder may have lost its permit
     for (const Hold* holder : run.holders(first.resource, {at, at})) suspects.push_back(holder);
@@ -349,6 +342,7 @@ Cause cause_of_overlap(const CauseIndex& run, const Hold& one_call, const Hold& 
   const auto completed = [&](Cause cause, const Hold* suspect) {
     add_faults_of_holder(run, *suspect, at, cause);
     add_faults_of_rival(run, first, second, cause);
+    add_events_of_holders(run, *suspect, rival_of(suspect), cause);
     add_unfenced_read(run, first, second, cause);
     return cause;
   };

@@ -4,6 +4,7 @@
 #include <utility>
 
 #include "sim/analysis/cause/cause_index.hpp"
+#include "sim/analysis/cause/events.hpp"
 #include "sim/services/list/words.hpp"
 #include "sim/trace/raft_facts.hpp"
 
@@ -14,6 +15,7 @@ class StuckCause {
  public:
   StuckCause(const CauseIndex& run, const Violation& violation)
       : run_(run),
+        violation_(violation),
         waiters_(violation.clients),
         lock_(violation.resource),
         span_{violation.at, violation.at + violation.lasted},
@@ -38,6 +40,9 @@ class StuckCause {
 
   Cause find() const {
     Cause cause = main_cause();
+    const auto tells_of_keys = [](const Evidence& one) { return one.kind == Evidence::Kind::context || one.count > 0; };
+    if (!is_blocked_ && std::none_of(cause.evidence.begin(), cause.evidence.end(), tells_of_keys))
+      add_longest_key(run_, violation_, cause);
     // What held up the waiters while no key did made the wait longer. With a quorum, it closed the other nodes.
     const bool has_quorum = !requests_.empty() && run_.trip_of(*requests_.front()).round != 0;
     for (const Disturbance& one : delays_) {
@@ -47,7 +52,8 @@ class StuckCause {
     }
     if (!is_blocked_ && blocker_ != nullptr && blocked_by(*blocker_) * 10 > span_.length() &&
         blocker_->life.begin < longest(delays_).effect.begin)
-      for (const Evidence& one : orphan().evidence) add_fault(cause, one);
+      for (const Evidence& one : orphan().evidence)
+        if (!continues_clause(one)) add_fault(cause, one);
     return cause;
   }
 
@@ -84,12 +90,7 @@ class StuckCause {
     return cause_of_orphan(run_, *blocker_, {span_.begin, std::min(span_.end, blocker_->life.end)});
   }
 
-  Evidence failed_attempts() const {
-    return {.pattern = "no attempt by {group} succeeded from {at} to {until}",
-            .group = waiters_,
-            .at = span_.begin,
-            .until = span_.end};
-  }
+  Evidence failed_attempts() const { return failed_attempts_of(violation_); }
 
   Cause main_cause() const {
     if (std::optional<Cause> cause = refusal()) return *cause;
@@ -124,7 +125,7 @@ class StuckCause {
       if (const Fact* expiry =
               run_.last(FactKind::key_expired, fact->at, [this](const Fact& one) { return one.resource == lock_; }))
         for (Evidence& one : cause.evidence)
-          if (one.pattern == " until it expired at {at}") one.at = expiry->at;
+          if (one.kind == Evidence::Kind::expiry) one.at = expiry->at;
       cause.evidence.push_back({.pattern = words.hindrance, .who = fact->process, .at = fact->at, .fact = *fact});
       if (const Hold* owner =
               ended == nullptr ? nullptr : run_.last_attempt(run_.owner_of(*ended), lock_, ended->life.begin))
@@ -143,10 +144,9 @@ class StuckCause {
   }
 
   Cause held_up(const Disturbance& fault) const {
-    if (fault.request == nullptr)
-      return {Mechanism::paused_client, {fault.evidence, {.pattern = ", while acquiring the lock"}}};
+    if (fault.request == nullptr) return {Mechanism::paused_client, {fault.evidence, failed_attempts()}};
     if (fault.evidence.who) return {Mechanism::waiter_cut_off, {fault.evidence, failed_attempts()}};
-    Evidence monitors{.pattern = ", and {group} {detail}"};
+    Evidence monitors{.pattern = "{group} {detail}"};
     for (const Fact* fact : run_.hindrances({TrueTime(), span_.end})) {
       const FactWords& words = words_of(fact->kind);
       if (words.hinders != Hindrance::replacement || fact->outcome != Outcome::yes) continue;
@@ -154,8 +154,8 @@ class StuckCause {
       if (std::count(monitors.group.begin(), monitors.group.end(), fact->process) == 0)
         monitors.group.push_back(fact->process);
     }
-    if (monitors.group.empty()) monitors = {.pattern = ", and {group} could not acquire the lock", .group = waiters_};
-    Cause cause{Mechanism::servers_unavailable, {fault.evidence, monitors}};
+    Cause cause{Mechanism::servers_unavailable, {fault.evidence, failed_attempts()}};
+    if (!monitors.group.empty()) cause.evidence.push_back(monitors);
     // No server can take over while it has a fault of its own.
     for (const Disturbance& other : run_.server_faults({fault.effect.begin, fault.effect.begin + 5s}))
       if (run_.is_replicated() && other.fault->span.length() > 1s && other.fault->span.end > fault.fault->span.begin)
@@ -412,6 +412,7 @@ class StuckCause {
   }
 
   const CauseIndex& run_;
+  const Violation& violation_;
   const std::vector<ProcessId>& waiters_;
   Resource lock_;
   TimeSpan span_;

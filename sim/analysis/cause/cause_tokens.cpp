@@ -155,8 +155,10 @@ void add_unfenced_read(const CauseIndex& run, const Hold& stale, const Hold& nex
                       "read at {at} without raising the fence, and {whom}'s stale write arrived at {until}",
            .who = next.client,
            .whom = stale.client,
+           .group = {read->process},
            .at = read->at,
-           .until = accepted->at});
+           .until = accepted->at,
+           .kind = Evidence::Kind::unfenced_read});
       return;
     }
   }

@@ -84,13 +84,47 @@ std::string_view title_of(Check check, Mechanism mechanism) {
 
 namespace {
 
-bool are_two_clauses(const Evidence& one, const Evidence& next) {
-  return !one.pattern.ends_with(' ') && !next.pattern.starts_with(',') && !next.pattern.starts_with(' ');
+/// The part of a cause that its sentence tells.
+Cause told_part_of(Cause cause) {
+  using Kind = Evidence::Kind;
+  std::vector<Evidence>& all = cause.evidence;
+  if (!all.empty() && all.back().kind == Kind::breach)
+    std::erase_if(all, [](const Evidence& one) { return one.fault == 0 && one.kind != Kind::breach; });
+
+  // A holder's pause and its expiry imply the grants.
+  std::vector<Evidence> brief = all;
+  std::erase_if(brief, [](const Evidence& one) { return one.kind == Kind::context; });
+  if (cause.mechanism == Mechanism::paused_past_expiry && brief.size() > 1 && brief[0].fault != 0 &&
+      brief[1].kind == Kind::expiry && !brief[1].detail.empty() && brief[0].group == std::vector{brief[1].who}) {
+    brief[1].pattern = "its {detail} at {at}, while it was still in the critical section";
+    all = std::move(brief);
+  }
+
+  constexpr std::int64_t faults_max = 5;
+  std::int64_t faults = 0;
+  std::erase_if(all, [&faults](const Evidence& one) { return one.occurrence && ++faults > faults_max; });
+  if (faults > faults_max)
+    all.push_back({.pattern = "these are {count} of the {total} faults that run --json lists",
+                   .count = faults_max,
+                   .total = faults});
+  if (cause.fault_test == FaultTest::sufficient)
+    all.push_back({.pattern = " (fewer faults may suffice: their test reached its limit)"});
+  if (cause.fault_test == FaultTest::too_long)
+    all.push_back({.pattern = " (the faults were not tested: the run is too long to repeat)"});
+  if (cause.fault_test == FaultTest::not_repeatable)
+    all.push_back({.pattern = " (the faults were not tested: the run did not repeat)"});
+  return cause;
+}
+
+std::string_view joint_between(const Evidence& one, const Evidence& next) {
+  if (continues_clause(next)) return "";
+  if (next.kind != Evidence::Kind::further_fault) return "; ";
+  return one.kind == next.kind ? ", and " : "; in addition, ";
 }
 
 std::vector<TrueTime> times_of(const Cause& cause) {
   std::vector<TrueTime> times;
-  for (const Evidence& one : cause.evidence)
+  for (const Evidence& one : told_part_of(cause).evidence)
     for (const auto& [gap, time] : {std::pair("{at}", one.at), {"{until}", one.until}})
       if (one.pattern.find(gap) != std::string_view::npos) times.push_back(time);
   return times;
@@ -99,8 +133,8 @@ std::vector<TrueTime> times_of(const Cause& cause) {
 template <class TimeWords>
 std::string sentence_of(const Trace& trace, const Cause& cause, const TimeWords& time_words) {
   std::string text;
-  for (const Evidence& one : cause.evidence) {
-    if (!text.empty() && are_two_clauses(*std::prev(&one), one)) text += "; ";
+  for (const Evidence& one : told_part_of(cause).evidence) {
+    if (!text.empty()) text += joint_between(*std::prev(&one), one);
     if (one.fact) {
       text += exports::Narrator(trace).fill(one.pattern, *one.fact);
       continue;
@@ -118,9 +152,25 @@ std::string sentence_of(const Trace& trace, const Cause& cause, const TimeWords&
 
 }  // namespace
 
+bool continues_clause(const Evidence& evidence) {
+  return evidence.pattern.starts_with(',') || evidence.pattern.starts_with(' ');
+}
+
+std::vector<Cause> clauses_of(const Cause& cause) {
+  std::vector<Cause> clauses;
+  for (const Evidence& one : cause.evidence) {
+    if (clauses.empty() || !continues_clause(one)) clauses.push_back({cause.mechanism, {}});
+    clauses.back().evidence.push_back(one);
+  }
+  return clauses;
+}
+
 Cause first_clause_of(Cause cause) {
-  const auto last = std::adjacent_find(cause.evidence.begin(), cause.evidence.end(), are_two_clauses);
-  if (last != cause.evidence.end()) cause.evidence.erase(last + 1, cause.evidence.end());
+  const std::vector<Cause> clauses = clauses_of(cause);
+  const auto first = std::find_if(clauses.begin(), clauses.end(), [](const Cause& one) {
+    return one.evidence.front().kind != Evidence::Kind::context;
+  });
+  if (!clauses.empty()) cause = first == clauses.end() ? clauses.back() : *first;
   return cause;
 }
 

@@ -41,7 +41,7 @@ std::optional<Cause> LateHolder::slow_clock(Duration at_least) const {
       return *hold_.granted >= expired_ ? late_grant() : because_of(pause);
   Cause cause{Mechanism::client_clock, run_.clock_faults(who_, clock(), {hold_.asked, at_}, -1, at_least)};
   if (cause.evidence.empty()) return std::nullopt;
-  cause.evidence.push_back({.pattern = ", so it overestimated its lease, which expired at {at}", .at = expired_});
+  cause.evidence.push_back(expiry());
   return cause;
 }
 
@@ -49,8 +49,8 @@ std::optional<Cause> LateHolder::fast_clock() const {
   Cause cause{Mechanism::client_clock,
               run_.clock_faults(who_, clock(), {since_, expired_}, 1, (expired_ - since_) / 2)};
   if (cause.evidence.empty()) return std::nullopt;
-  cause.evidence.push_back({.pattern = ", so by that clock "});
   cause.evidence.push_back(expiry());
+  cause.evidence.push_back({.pattern = " on its own clock"});
   return cause;
 }
 
@@ -65,7 +65,7 @@ Cause LateHolder::cause() const {
     if (request->reply && run_.trip_of(*request).resource == hold_.resource &&
         run_.story.trips[*request->reply].outcome == Outcome::no && request->life.begin > *hold_.granted)
       return {Mechanism::renewal_unanswered,
-              {{.pattern = "{who}'s request at {at} was refused by {whom}, and it did not renew in time",
+              {{.pattern = "{who}'s request at {at} was refused by {whom}",
                 .who = who_,
                 .whom = request->server,
                 .at = request->life.begin},
@@ -77,7 +77,8 @@ Cause LateHolder::cause() const {
               {{.pattern = "{who} was still waiting for {resource} when its first lease expired at {at}",
                 .who = who_,
                 .at = expired_,
-                .resource = next->resource}}};
+                .resource = next->resource,
+                .kind = Evidence::Kind::expiry}}};
   // The work is not to blame if a pause took most of the lease, whatever prolonged the overrun afterwards.
   if (const Disturbance pause = run_.pause_of(who_, {*hold_.granted, expired_});
       pause.overlap * 10 > (expired_ - *hold_.granted) * 9)
@@ -85,8 +86,7 @@ Cause LateHolder::cause() const {
   if (const Disturbance pause = run_.pause_of(who_, {hold_.asked, *hold_.granted});
       pause.overlap > (expired_ - *hold_.granted) * 9)
     return {Mechanism::expired_when_granted, {pause.evidence, expiry()}};
-  if (!hold_.extended.empty())
-    return {Mechanism::work_outlasted_lease, {{.pattern = "{who} did not renew in time", .who = who_}, expiry()}};
+  if (!hold_.extended.empty()) return {Mechanism::work_outlasted_lease, {expiry()}};
   if (const std::optional<Evidence> call = inner_call()) return {Mechanism::work_outlasted_lease, {*call, expiry()}};
   // The work has outlasted the lease only if it would not have fitted without the delay either.
   const auto after = [this](Duration delay) {
@@ -96,19 +96,8 @@ Cause LateHolder::cause() const {
     return {after(*hold_.granted - taken_), {late_return(), expiry()}};
   // A pause may have used up part of the lease before the key was written.
   if (const Disturbance pause = run_.pause_of(who_, {hold_.asked, *hold_.granted}))
-    return {after(pause.effect.end + 100ms >= taken_ ? pause.overlap : 0s),
-            {{.pattern = "{who}'s acquire returned with {length} of its lease left",
-              .who = who_,
-              .length = expired_ - *hold_.granted},
-             expiry()}};
-  return {Mechanism::work_outlasted_lease,
-          {{.pattern = "{who} kept working {length}",
-            .who = who_,
-            .at = expired_,
-            .length = hold_.believed_until - expired_},
-           {.pattern = hold_.end == Hold::End::abandoned ? " past its {length} lease"
-                                                         : " past its {length} lease without checking for expiry",
-            .length = expired_ - *hold_.granted}}};
+    return {after(pause.effect.end + 100ms >= taken_ ? pause.overlap : 0s), {expiry()}};
+  return {Mechanism::work_outlasted_lease, {expiry()}};
 }
 
 bool LateHolder::renews() const {
@@ -188,15 +177,11 @@ Disturbances LateHolder::needed_faults() const {
 }
 
 Cause LateHolder::because_of(const Disturbance& fault) const {
-  if (fault.is_pause() && fault.fault->hits(who_))
-    return {Mechanism::paused_past_expiry,
-            {fault.evidence,
-             {.pattern = run_.has_session(hold_) && !is_reported()
-                             ? "its {detail} at {at}, unnoticed"
-                             : "its {detail} at {at}, while it was still in the critical section",
-              .who = who_,
-              .at = expired_,
-              .detail = std::string(run_.has_session(hold_) ? "session" : "lease") + end_verb()}}};
+  if (fault.is_pause() && fault.fault->hits(who_)) {
+    Evidence end = expiry();
+    end.detail = std::string(run_.has_session(hold_) ? "session" : "lease") + end_verb();
+    return {Mechanism::paused_past_expiry, {fault.evidence, end}};
+  }
   if (fault.fault->hits(who_)) return {Mechanism::slowed_past_expiry, {fault.evidence, expiry()}};
   if (is_at_store(fault)) return store_wait().value_or(Cause{Mechanism::slow_store, {fault.evidence, expiry()}});
   const bool delays_acquire =
@@ -204,57 +189,31 @@ Cause LateHolder::because_of(const Disturbance& fault) const {
   const bool returned_late = !surely_renews() && (*hold_.granted - taken_) * 2 > expired_ - taken_;
   if (fault.effect.end <= *hold_.granted || delays_acquire || returned_late)
     return {Mechanism::expired_when_granted, {fault.evidence, late_return(), expiry()}};
-  if (!surely_renews())
-    return {Mechanism::work_outlasted_lease,
-            {fault.evidence, inner_call().value_or(Evidence{.pattern = "{who} did not release in time", .who = who_}),
-             expiry()}};
-  Evidence effect{.pattern = ", so {who} could not renew", .who = who_};
-  // The fault need not have prevented the renewal: a reply was late, or the other nodes would have sufficed.
-  if (fault.request != nullptr &&
-      (run_.is_answered(*fault.request) ? fault.request->life.end <= expired_
-                                        : std::ssize(fault.evidence.group) == 1 && run_.nodes_asked(hold_) > 2))
-    effect = {.pattern = std::binary_search(hold_.extended.begin(), hold_.extended.end(), fault.request->life.end) &&
-                                 fault.request->life.end <= expired_
-                             ? "{who} waited for {whom} from {at} to {until} and counted a renewal then"
-                             : "{who} waited for {whom} from {at} to {until} and did not renew in time",
-              .who = who_,
-              .whom = fault.request->server,
-              .at = fault.request->life.begin,
-              .until = fault.request->life.end};
-  else if (run_.nodes_asked(hold_) == 0 && has_majority_without(fault.evidence))
-    effect.pattern = "{who} did not renew in time on the other nodes, which were a majority";
-  else if (const Exchange* last = last_request_to_server();
-           last != nullptr && !run_.is_answered(*last) && std::max(last->life.end, fault.fault->span.end) < expired_)
-    effect = {.pattern = "{who}'s request at {at} got no result, and it did not try again in time",
-              .who = who_,
-              .at = last->life.begin};
-  else if (const std::optional<TrueTime> renewed = renewal_despite(fault))
-    effect = {.pattern = "{who} still had a successful renewal at {at}", .who = who_, .at = *renewed};
-  else if (const auto next = std::upper_bound(hold_.extended.begin(), hold_.extended.end(), fault.fault->span.begin);
-           next != hold_.extended.end() && *next < expired_)
-    effect = {.pattern = ", so {who} could not renew after {at}", .who = who_, .at = *next};
-  return {fault.evidence.who ? Mechanism::renewal_cut_off : Mechanism::renewal_unanswered,
-          {fault.evidence, effect, expiry()}};
+  Cause cause{!surely_renews()     ? Mechanism::work_outlasted_lease
+              : fault.evidence.who ? Mechanism::renewal_cut_off
+                                   : Mechanism::renewal_unanswered,
+              {fault.evidence}};
+  if (const std::optional<Evidence> call = surely_renews() ? last_disturbed_request() : inner_call())
+    cause.evidence.push_back(*call);
+  cause.evidence.push_back(expiry());
+  return cause;
 }
 
-std::optional<TrueTime> LateHolder::renewal_despite(const Disturbance& fault) const {
-  const auto first = std::upper_bound(hold_.extended.begin(), hold_.extended.end(), fault.fault->span.begin),
-             end = std::lower_bound(first, hold_.extended.end(), expired_);
-  return end - first > 1 ? std::optional(*std::prev(end)) : std::nullopt;
-}
-
-const Exchange* LateHolder::last_request_to_server() const {
-  const Exchange* last = nullptr;
-  for (const Exchange* one : run_.requests(who_, {*hold_.granted, expired_}))
-    if (run_.has_role(one->server, Role::node) && one->life.begin > *hold_.granted) last = one;
-  return run_.has_session(hold_) ? nullptr : last;
-}
-
-bool LateHolder::has_majority_without(const Evidence& fault) const {
-  if (fault.who || fault.group.size() != 1 || run_.is_replicated()) return false;
-  std::int64_t others = 0;
-  for (const KeyLease* key : run_.keys_of(hold_, *hold_.granted)) others += key->node != fault.group.front() ? 1 : 0;
-  return others * 2 > run_.node_count();
+std::optional<Evidence> LateHolder::last_disturbed_request() const {
+  const std::vector<const Exchange*> requests = run_.requests(who_, {*hold_.granted, expired_ - 1ns});
+  const auto last = std::find_if(requests.rbegin(), requests.rend(), [this](const Exchange* one) {
+    return run_.has_role(one->server, Role::node) && one->life.begin >= std::max(since_, *hold_.granted) &&
+           !run_.delays_of(*one).empty();
+  });
+  if (last == requests.rend()) return std::nullopt;
+  const Exchange& request = **last;
+  const bool is_in_time = run_.is_answered(request) && request.life.end <= expired_;
+  return Evidence{.pattern = is_in_time ? "{who} waited for {whom} from {at} to {until}"
+                                        : "{who}'s request at {at} got no result from {whom} in time",
+                  .who = who_,
+                  .whom = request.server,
+                  .at = request.life.begin,
+                  .until = is_in_time ? request.life.end : request.life.begin};
 }
 
 bool LateHolder::explains_delay(Duration delay) const {
@@ -262,11 +221,11 @@ bool LateHolder::explains_delay(Duration delay) const {
 }
 
 Evidence LateHolder::expiry() const {
-  return {.pattern = "{who}'s {detail} at {at}, and it stayed in the critical section for another {length}",
+  return {.pattern = "{who}'s {detail} at {at}",
           .who = who_,
           .at = expired_,
-          .length = hold_.believed_until - expired_,
-          .detail = ending()};
+          .detail = ending(),
+          .kind = Evidence::Kind::expiry};
 }
 
 std::string LateHolder::ending() const {
@@ -278,14 +237,19 @@ std::string LateHolder::ending() const {
 }
 
 Evidence LateHolder::late_return() const {
-  return {
-      .pattern = "{who}'s acquire returned {length} into its lease", .who = who_, .length = *hold_.granted - taken_};
+  return {.pattern = "{who}'s acquire returned {length} into its lease",
+          .who = who_,
+          .until = *hold_.granted + 1ns,
+          .length = *hold_.granted - taken_};
 }
 
 Cause LateHolder::late_grant() const {
-  Cause cause{
-      Mechanism::expired_when_granted,
-      {{.pattern = "{who}'s lease had already expired when its acquire returned", .who = who_, .at = expired_}}};
+  Cause cause{Mechanism::expired_when_granted,
+              {{.pattern = "{who}'s lease had already expired when its acquire returned",
+                .who = who_,
+                .at = expired_,
+                .until = *hold_.granted + 1ns,
+                .kind = Evidence::Kind::expiry}}};
   Disturbances faults = run_.delays_of(who_, {hold_.asked, *hold_.granted});
   const Disturbance most = longest(faults);
   std::erase_if(faults, [&most](const Disturbance& one) { return one.overlap * 10 < most.overlap; });
@@ -313,7 +277,7 @@ std::optional<Cause> LateHolder::store_wait() const {
                      .who = who_,
                      .at = wait.begin,
                      .length = write->at - wait.begin},
-                    {.pattern = "{who}'s {detail} at {at}", .who = who_, .at = expired_, .detail = ending()}}};
+                    expiry()}};
   return Cause{Mechanism::slow_store,
                {{.pattern = "{who} waited for {whom} from {at} to {until}",
                  .who = who_,

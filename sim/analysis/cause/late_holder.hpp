@@ -32,12 +32,8 @@ class LateHolder {
   bool is_at_store(const Disturbance& fault) const;
   Disturbances needed_faults() const;
   Cause because_of(const Disturbance& fault) const;
-  /// The last before the expiry. The first during the fault may have been in flight when that began.
-  std::optional<TrueTime> renewal_despite(const Disturbance& fault) const;
-  /// While it held the lock, before the expiry. A session's heartbeats may not be in the trace.
-  const Exchange* last_request_to_server() const;
-  /// The fault is one server's, and the holder had its key on a majority of independent nodes without that one.
-  bool has_majority_without(const Evidence& fault) const;
+  /// Its last request to a server before the expiry that a fault delayed or broke.
+  std::optional<Evidence> last_disturbed_request() const;
   /// Whether the holder would have finished in time without this delay. Ordinary latency is not blamed.
   bool explains_delay(Duration delay) const;
   Evidence expiry() const;

@@ -2,8 +2,6 @@
 
 #include <fmt/format.h>
 
-#include <set>
-
 #include "algorithms/user/user_locks.hpp"
 #include "sim/analysis/contract/judge.hpp"
 #include "sim/analysis/contract/suite.hpp"
@@ -19,12 +17,10 @@ std::optional<Cause> cause_by_breach(Cause cause, const Breach& breach, const Ru
   const std::vector<Failure> failures = failures_in(run);
   if (failures.empty() || is_liveness(failures.front().check) || !is_damage_of(breach, failures.front(), run))
     return std::nullopt;
-  std::set<std::size_t> named = {0};
-  std::erase_if(cause.evidence, [&](const Evidence& one) {
-    const bool stands_alone = one.pattern.starts_with('{') || one.pattern.starts_with("the ");
-    return !stands_alone || !named.insert(one.fault).second;
-  });
-  cause.evidence.push_back({.pattern = "{detail}", .detail = breach.what});
+  cause.evidence.push_back({.pattern = "{detail}",
+                            .at = run.trace.facts()[breach.fact].at,
+                            .detail = breach.what,
+                            .kind = Evidence::Kind::breach});
   return cause;
 }
 

@@ -9,8 +9,7 @@
 
 namespace lockstep::analysis {
 
-/// If `breach` led to the run's first failure,
-/// this has the faults of that failure's `cause`, and last what the breach's evidence proves.
+/// If `breach` led to the run's first failure, this is that failure's `cause` with the breach as its last evidence.
 std::optional<Cause> cause_by_breach(Cause cause, const Breach& breach, const Run& run);
 
 /// Nothing for other locks than Lua scripts, whose further runs have no side effects.

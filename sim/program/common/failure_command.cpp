@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "sim/analysis/needed_faults.hpp"
+#include "sim/analysis/cause/tested_cause.hpp"
 #include "sim/analysis/verdict.hpp"
 #include "sim/program/common/output_file.hpp"
 #include "sim/program/common/run_options.hpp"
@@ -74,7 +74,7 @@ int choose_failure(const FailureArguments& arguments, const CommandContext& cont
   });
   if (chosen == failures.end())  // a report names the tested mechanism
     chosen = std::find_if(failures.begin(), failures.end(), [&](const Failure& one) {
-      return name_of(with_needed_faults(scenario, done, one).mechanism) == arguments.check;
+      return name_of(with_tested_cause(scenario, done, one).mechanism) == arguments.check;
     });
   int status = expectation_failed;
   if (chosen != failures.end())

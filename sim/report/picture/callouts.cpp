@@ -22,6 +22,7 @@ class CalloutFinder {
       for (std::uint32_t id = 1; id <= trace_.processes().size(); ++id) named_.insert(ProcessId(id));
     if (cause == nullptr) return;
     for (const Evidence& evidence : cause->evidence) {
+      if (evidence.kind == Evidence::Kind::context) continue;
       named_.insert({evidence.who, evidence.whom});
       named_.insert(evidence.group.begin(), evidence.group.end());
       if (evidence.fact) named_.insert({evidence.fact->process, evidence.fact->peer});

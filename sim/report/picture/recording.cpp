@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "sim/analysis/contract/breach_cause.hpp"
-#include "sim/analysis/needed_faults.hpp"
+#include "sim/analysis/cause/tested_cause.hpp"
 #include "sim/report/picture/excerpt.hpp"
 #include "sim/report/picture/reason.hpp"
 #include "sim/services/list/words.hpp"
@@ -28,12 +28,8 @@ void copy_payloads(const Trace& whole, Trace& part) {
 
 /// The beginning of a run has no count of events.
 bool is_whole(const Run& run) { return run.counters.events > 0; }
-/// A recording is made at every drag of a slider, so only a short run is repeated without each fault.
-bool is_repeated(const Run& run) { return is_whole(run) && run.counters.events <= 50'000; }
-
-Cause cause_in(const Scenario& scenario, const Run& run, const exports::Story& story, const Violation& violation) {
-  return is_repeated(run) ? tested_cause_of(scenario, run, violation) : cause_of(run.trace, story, violation);
-}
+/// A recording is made at every drag of a slider, so the test of its faults has a lower limit.
+constexpr std::uint64_t recording_tested_events_max = 400'000;
 
 /// A real run says so, and has no lesson or exercise: those are about the simulation.
 Scenario as_shown(Scenario scenario, const Run& run) {
@@ -56,8 +52,9 @@ Recording::Recording(Scenario of, Run recorded)
       verdict(is_whole(run) ? analysis::verdict_with_breach(scenario, run) : analysis::verdict_of(scenario, run)),
       conclusion(verdict.conclusion),
       headline(headline_of(run.violations)),
-      cause(headline && !run.is_real ? std::optional(cause_in(scenario, run, story, run.violations[*headline]))
-                                     : std::nullopt),
+      cause(headline && !run.is_real
+                ? std::optional(tested_cause_of(scenario, run, run.violations[*headline], recording_tested_events_max))
+                : std::nullopt),
       told_cause(cause && is_whole(run) ? analysis::with_breach_of_script(*cause, scenario, run) : cause),
       reason(told_cause ? describe(run.trace, *told_cause) : ""),
       short_reason(told_cause ? short_text_of(run.trace, *told_cause) : ""),

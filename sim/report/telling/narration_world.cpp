@@ -285,6 +285,9 @@ void NarrationWriter::tell_violations() {
   if (shown.empty()) return;
   const std::vector<Cause> causes =
       told_.is_real ? std::vector<Cause>(shown.size()) : causes_of(told_.trace, told_.story, shown);
+  std::string of_headline;
+  if (const Recording* of = told_.recording; of != nullptr && of->told_cause)
+    of_headline = lockstep::describe(told_.trace, cause_of(told_.trace, told_.story, of->run.violations[*of->headline]));
   std::set<std::string> stated;  // a consequence does not repeat its cause
   for (std::size_t i = 0; i < shown.size(); ++i) {
     const Violation& violation = shown[i];
@@ -296,10 +299,16 @@ void NarrationWriter::tell_violations() {
     sentence.short_text = headed(short_text_of(violation));
     sentence.cause_begins = sentence.text.size();
     if (causes[i].mechanism == Mechanism::unknown) continue;
-    if (const auto [cause, is_new] = stated.insert(lockstep::describe(told_.trace, causes[i])); is_new) {
-      sentence.text += fmt::format(" Cause: {}.", *cause);
-      sentence.short_cause = fmt::format(" Cause: {}.", short_text_of(told_.trace, causes[i]));
-    }
+    const auto [traced, is_new] = stated.insert(lockstep::describe(told_.trace, causes[i]));
+    if (!is_new) continue;
+    // Only the headline's faults have been tested. Any other violation gets its events.
+    Cause cause = causes[i];
+    if (*traced == of_headline)
+      cause = *told_.recording->told_cause;
+    else if (!of_headline.empty())
+      std::erase_if(cause.evidence, [](const Evidence& one) { return one.fault != 0 || one.kind == Evidence::Kind::unfenced_read; });
+    sentence.text += fmt::format(" Cause: {}.", lockstep::describe(told_.trace, cause));
+    sentence.short_cause = fmt::format(" Cause: {}.", short_text_of(told_.trace, cause));
   }
 }
 

@@ -6,7 +6,7 @@
 #include <cmath>
 
 #include "algorithms/registry.hpp"
-#include "sim/analysis/needed_faults.hpp"
+#include "sim/analysis/cause/tested_cause.hpp"
 #include "sim/analysis/verdict.hpp"
 #include "sim/input/units.hpp"
 #include "sim/scenario/format/settings.hpp"
@@ -79,7 +79,7 @@ class FailureExplainer {
       : scenario_(scenario), failure_(failure), options_(options), lab_(scenario, failure, options) {}
 
   Explanation explain() {
-    result_.failure = with_needed_faults(scenario_, lab_.baseline(), failure_);
+    result_.failure = with_tested_cause(scenario_, lab_.baseline(), failure_);
     const analysis::Verdict verdict = analysis::verdict_of(scenario_, lab_.baseline());
     result_.verdict = verdict.conclusion;
     result_.brief_verdict = verdict.brief_conclusion;
@@ -136,10 +136,17 @@ class FailureExplainer {
   }
 
   void examine_settings() {
-    for (const ProcessId client : lab_.baseline().violations.at(failure_.violation).clients) {
+    const Run& baseline = lab_.baseline();
+    const Violation& violation = baseline.violations.at(failure_.violation);
+    const Cause cause = cause_of(baseline.trace, exports::Story(baseline.trace, baseline.history), violation);
+    for (const ProcessId client : violation.clients) {
+      const auto is_its_expiry = [client](const Evidence& one) {
+        return one.kind == Evidence::Kind::expiry && one.who == client;
+      };
       const std::string name(lab_.baseline().trace.name_of(client));
       examine_clock(pointer_to("/clients", name), name);
-      if (failure_.mechanism == Mechanism::work_outlasted_lease && failure_.cause.starts_with(name + ' '))
+      if (failure_.mechanism == Mechanism::work_outlasted_lease &&
+          std::any_of(cause.evidence.begin(), cause.evidence.end(), is_its_expiry))
         examine_work(name);
     }
     for (const NodeSpec& node : scenario_.nodes) examine_clock(pointer_to("/nodes/override", node.name), node.name);

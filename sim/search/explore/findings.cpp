@@ -6,8 +6,8 @@
 
 #include "algorithms/user/user_locks.hpp"
 #include "sim/analysis/contract/excuse.hpp"
+#include "sim/analysis/cause/tested_cause.hpp"
 #include "sim/analysis/metrics.hpp"
-#include "sim/analysis/needed_faults.hpp"
 #include "sim/analysis/waits.hpp"
 #include "sim/check/words.hpp"
 #include "sim/child/lock_command.hpp"
@@ -70,7 +70,7 @@ class Simplifier {
           finding.failure = first;
     const Mechanism traced = finding.failure.mechanism;
     finding.is_worst = failures.front().mechanism == traced;
-    finding.failure = with_needed_faults(finding.scenario, done, finding.failure);
+    finding.failure = with_tested_cause(finding.scenario, done, finding.failure);
     if (!finding.breach && drop_misleading_fault(finding)) return simplify(finding);
     finding.tested_mechanism = finding.failure.mechanism;
     finding.is_named_after_breach =

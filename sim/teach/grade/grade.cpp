@@ -4,6 +4,7 @@
 
 #include <algorithm>
 
+#include "sim/analysis/cause/tested_cause.hpp"
 #include "sim/kernel/defect.hpp"
 #include "sim/kernel/phrases.hpp"
 #include "sim/scenario/format/write.hpp"
@@ -57,12 +58,25 @@ std::optional<Objection> objection_to(const Exercise& exercise, const Json& valu
   return found;
 }
 
+/// If the objection is a violation, the other faults are marked as not having fired.
+void keep_faults_of_cause(const Objection& objection, Run& run) {
+  const auto violation = std::find_if(run.violations.begin(), run.violations.end(),
+                                      [&](const Violation& one) { return name_of(one.check) == objection.rule; });
+  if (violation == run.violations.end()) return;
+  const Cause cause = tested_cause_of(*objection.shown_by, run, *violation);
+  if (cause.fault_test != FaultTest::minimal) return;
+  std::fill(run.fault_begins.begin(), run.fault_begins.end(), TrueTime::max());
+  for (const Evidence& one : cause.evidence)
+    if (one.occurrence) run.fault_begins[one.occurrence->fault] = one.at;
+}
+
 std::string sentence_for(const Objection& objection, const Scenario* submitted, std::uint64_t events_max) {
   if (!objection.has_circumstances || !objection.shown_by || submitted == nullptr) return sentence_of(objection.missed);
   const Scenario& shown = *objection.shown_by;
   Run seen;
   try {
     seen = run(shown, {.events_max = events_max});
+    keep_faults_of_cause(objection, seen);
   } catch (const std::exception&) {
     seen.fault_begins.resize(shown.faults.size());  // the error is the objection, and it came after the faults
   }

@@ -100,7 +100,7 @@ class StorySelector {
   bool is_evidence(const Draft& step) const {
     if (!recording_.cause || step.kind == StepKind::failed_attempt || step.kind == StepKind::lapse) return false;
     return std::any_of(recording_.cause->evidence.begin(), recording_.cause->evidence.end(), [&](const Evidence& one) {
-      return one.at > TrueTime() && one.at <= step.end &&
+      return one.kind != Evidence::Kind::context && one.at > TrueTime() && one.at <= step.end &&
              step.end - one.at <= (step.kind == StepKind::expiry ? 1ms : 0ms);
     });
   }

@@ -8,9 +8,9 @@
 #include <set>
 
 #include "algorithms/registry.hpp"
+#include "sim/analysis/cause/tested_cause.hpp"
 #include "sim/analysis/contract/breach_cause.hpp"
 #include "sim/analysis/contract/judge.hpp"
-#include "sim/analysis/needed_faults.hpp"
 #include "sim/scenario/format/settings.hpp"
 #include "tests/analysis/cause_oracle.hpp"
 #include "tests/search/explore/support.hpp"
@@ -147,14 +147,13 @@ TEST_CASE("the causes of a correct Lua lock's failures are true, and do not accu
       for (const Finding& one : search(scenario_of_script(text_of_lock(folder + name)).value(), options).findings) {
         if (one.breach || one.only_blocks) continue;
         const Run done = run(one.scenario);
-        const Failure failure = with_needed_faults(one.scenario, done, failures_in(done).at(0));
+        const Failure failure = with_tested_cause(one.scenario, done, failures_in(done).at(0));
         const lockstep::testing::CauseOracle oracle(one.scenario, done, done.violations[failure.violation]);
-        const auto objections =
-            oracle.check_evidence(name_of(failure.mechanism), failure.cause.substr(0, failure.cause.find("; as for ")));
+        const auto objections = oracle.check_evidence(name_of(failure.mechanism), failure.cause);
         CAPTURE(name, failure.cause, objections, to_json(one.scenario).dump());
         CHECK(objections.empty());
         // The oracle does not know the faults of a single service.
-        const bool has_own_words = failure.cause.find("the failure needs") != std::string::npos ||
+        const bool has_own_words = failure.cause.find("the fault \"") != std::string::npos ||
                                    failure.cause.find(" slow command ") != std::string::npos;
         CHECK((has_own_words || oracle.missing_faults(failure.cause).empty()));
         CHECK_FALSE(accusing.contains(failure.mechanism));
@@ -380,7 +379,7 @@ TEST_CASE("a finding is named after the cause that `run` gives for it", "[explor
     for (const Finding& one : result.findings)
       if (one.is_violation && !one.only_blocks)
         CHECK(name_of(one.mechanism()) ==
-              name_of(with_needed_faults(one.scenario, run(one.scenario), one.failure).mechanism));
+              name_of(with_tested_cause(one.scenario, run(one.scenario), one.failure).mechanism));
   }
 }
 

@@ -3,8 +3,8 @@
 #include <catch2/matchers/catch_matchers_string.hpp>
 #include <set>
 
+#include "sim/analysis/cause/tested_cause.hpp"
 #include "sim/analysis/contract/breach_cause.hpp"
-#include "sim/analysis/needed_faults.hpp"
 #include "tests/search/explore/support.hpp"
 
 namespace lockstep::explore {
@@ -96,7 +96,7 @@ TEST_CASE("the deletion of another's permit is stated, although a clock step exc
                              {"does", Json::parse(R"([{"acquire": "job"}, {"work": "5s"}, {"release": "job"}])")}};
   const Scenario scenario = contract::parse(json);
   const Run done = run(scenario);
-  const Failure failure = with_needed_faults(scenario, done, failures_in(done).at(0));
+  const Failure failure = with_tested_cause(scenario, done, failures_in(done).at(0));
   CHECK(name_of(failure.mechanism) == "foreign_delete");
   CHECK_THAT(failure.cause, ContainsSubstring("clock jumped") && ContainsSubstring("a deleted b's key on n1 at 5.00"));
   CHECK_THAT(analysis::verdict_of(scenario, done).not_exercised_text(),

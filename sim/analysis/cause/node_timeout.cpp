@@ -1,10 +1,9 @@
-#include "sim/analysis/timeout_in_cause.hpp"
+#include "sim/analysis/cause/node_timeout.hpp"
 
 #include <algorithm>
 #include <optional>
 
 #include "algorithms/registry.hpp"
-#include "sim/analysis/cause/cause_index.hpp"
 #include "sim/scenario/format/scenario.hpp"
 
 namespace lockstep {
@@ -73,16 +72,15 @@ bool is_about_a_request(Mechanism mechanism) {
 }  // namespace
 }  // namespace exports
 
-void add_node_timeout(const Scenario& scenario, const Trace& trace, const exports::Story& story, Resource lock,
-                      Cause& cause) {
+void add_node_timeout(const Scenario& scenario, const exports::CauseIndex& run, Resource lock, Cause& cause) {
   if (!exports::is_about_a_request(cause.mechanism)) return;
   // The words on the request follow those on the fault.
-  const auto words = std::find_if(cause.evidence.begin(), cause.evidence.end(),
-                                  [](const Evidence& one) { return one.fault == 0 && one.who; });
+  const auto words = std::find_if(cause.evidence.begin(), cause.evidence.end(), [](const Evidence& one) {
+    return one.fault == 0 && one.who && one.kind == Evidence::Kind::event;
+  });
   if (words == cause.evidence.end()) return;
-  const std::optional<Duration> timeout = exports::node_timeout_of(scenario, trace.name_of(words->who));
-  if (!timeout || !exports::rests_on(*timeout, exports::CauseIndex(trace, story), cause.mechanism, *words, lock))
-    return;
+  const std::optional<Duration> timeout = exports::node_timeout_of(scenario, run.trace.name_of(words->who));
+  if (!timeout || !exports::rests_on(*timeout, run, cause.mechanism, *words, lock)) return;
   cause.evidence.insert(words + 1, *timeout == Client::no_timeout
                                        ? Evidence{.pattern = " (node_timeout is forever)"}
                                        : Evidence{.pattern = " (node_timeout is {length})", .length = *timeout});

@@ -1,0 +1,213 @@
+#include "sim/analysis/cause/sufficient_faults.hpp"
+
+#include <set>
+#include <utility>
+
+#include "sim/analysis/failure.hpp"
+#include "sim/kernel/assert.hpp"
+
+namespace lockstep::exports {
+namespace {
+
+/// The key was removed before it would have expired. Whatever did that is a cause, even if the violation would
+/// have come later without it.
+bool ends_key_early(Mechanism mechanism) {
+  using enum Mechanism;
+  return mechanism == server_clock || mechanism == lost_in_restart || mechanism == evicted || mechanism == failover ||
+         mechanism == foreign_delete || mechanism == foreign_overwrite || mechanism == late_release;
+}
+
+/// From the previous acquisitions of the violation's clients to their next ones. Outside it, a violation of the same
+/// check and clients is another one.
+TimeSpan window_of(const Story& story, const Violation& violation) {
+  if (violation.check == Check::never_ran) return {violation.at, violation.at};  // which identifies the job
+  if (violation.clients.empty()) return {TrueTime(), story.end};
+  const TrueTime end = violation.at + violation.lasted;
+  struct Requests {
+    TrueTime previous, current, next;
+  };
+  std::map<ProcessId, Requests> asked;
+  for (const ProcessId client : violation.clients) asked[client].next = story.end;
+  for (const Hold& hold : story.holds) {
+    const auto own = asked.find(hold.client);
+    if (own == asked.end()) continue;
+    if (hold.asked <= violation.at) own->second.previous = std::exchange(own->second.current, hold.asked);
+    if (hold.asked > end) own->second.next = std::min(own->second.next, hold.asked);
+  }
+  TimeSpan window{violation.at, end};
+  for (const auto& [client, own] : asked)
+    window = {std::min(window.begin, own.previous), std::max(window.end, own.next)};
+  return window;
+}
+
+class FaultReduction {
+ public:
+  FaultReduction(const Scenario& scenario, const Run& run, const CauseIndex& index, const Violation& violation,
+                 const Cause& traced, std::uint64_t events_max)
+      : scenario_(scenario),
+        run_(run),
+        index_(index),
+        violation_(violation),
+        traced_(traced),
+        events_max_(events_max),
+        window_(window_of(index.story, violation)),
+        until_(is_liveness(violation.check) ? index.story.end : window_.end) {}
+
+  SufficientFaults find() && {
+    found_.test = record();
+    if (found_.test != FaultTest::minimal) return std::move(found_);
+    found_.faults = found_.all;
+    remove(those([this](const FaultOccurrence& one) { return !has_effect(one); }));
+    // One fault may be needed only to undo another, so the passes go on until nothing changes.
+    for (std::size_t before = 0; std::exchange(before, found_.faults.size()) != found_.faults.size();)
+      for (const bool suspects : {false, true})
+        remove(those([&](const FaultOccurrence& one) { return is_suspect(one) == suspects; }));
+    return std::move(found_);
+  }
+
+ private:
+  using Faults = std::vector<FaultOccurrence>;
+  static constexpr std::uint64_t repetitions_min = 8, repetitions_max = 400;
+
+  std::optional<Run> repeat(FaultFilter filter) try {
+    Run again = run(scenario_, {.seed = run_.seed,
+                                .until = until_.since_zero(),
+                                .events_max = events_max_ / 2,
+                                .defers_digest = true,
+                                .fault_filter = std::move(filter)});
+    spent_ += std::max(again.counters.events, events_max_ / repetitions_max);
+    return again;
+  } catch (const RunError&) {
+    spent_ += events_max_ / repetitions_min;
+    return std::nullopt;
+  }
+
+  FaultTest record() {
+    const double share = static_cast<double>(until_.ns() + 1) / static_cast<double>(index_.story.end.ns() + 1);
+    if (share * static_cast<double>(run_.counters.events * repetitions_min) > static_cast<double>(events_max_))
+      return FaultTest::too_long;
+    const std::optional<Run> again = repeat([this](const FaultOccurrence& one) {
+      found_.all.push_back(one);
+      return true;
+    });
+    return again && has_violation_like(*again, violation_) ? FaultTest::minimal : FaultTest::not_repeatable;
+  }
+
+  static bool has_violation_like(const Run& run, const Violation& one) {
+    return std::any_of(run.violations.begin(), run.violations.end(), [&one](const Violation& other) {
+      return other.at == one.at && other.check == one.check && other.clients == one.clients;
+    });
+  }
+
+  /// False if it came too late, or found its processes down.
+  bool has_effect(const FaultOccurrence& fault) const {
+    if (fault.at > violation_.at + (is_liveness(violation_.check) ? violation_.lasted : 0s)) return false;
+    const FaultKind kind = scenario_.faults[fault.fault].kind;
+    return fault.processes.empty() || is_clock_fault(kind) || kind == FaultKind::slow ||
+           !std::all_of(fault.processes.begin(), fault.processes.end(),
+                        [&](ProcessId one) { return index_.is_down(one, fault.at - 1ns); });
+  }
+
+  bool is_suspect(const FaultOccurrence& fault) const {
+    return std::any_of(traced_.evidence.begin(), traced_.evidence.end(), [&](const Evidence& one) {
+      return refers_to(index_, one, fault, scenario_.faults[fault.fault].kind);
+    });
+  }
+
+  template <class Matches>
+  Faults those(Matches matches) const {
+    Faults chosen;
+    std::copy_if(found_.faults.begin(), found_.faults.end(), std::back_inserter(chosen), matches);
+    return chosen;
+  }
+
+  /// All of them if the violation stays, or else what it can of each half.
+  void remove(std::span<const FaultOccurrence> faults) {
+    if (faults.empty()) return;
+    if (spent_ >= events_max_) {
+      found_.test = FaultTest::sufficient;
+      return;
+    }
+    if (try_without(faults) || faults.size() == 1) return;
+    remove(faults.last(faults.size() - faults.size() / 2));
+    remove(faults.first(faults.size() / 2));
+  }
+
+  /// A fault with a trigger happens once, at a time that depends on the others.
+  using Identity = std::tuple<std::size_t, TrueTime, std::vector<ProcessId>>;
+  Identity identity_of(const FaultOccurrence& one) const {
+    return {one.fault, scenario_.faults[one.fault].when ? TrueTime() : one.at, one.processes};
+  }
+
+  bool try_without(std::span<const FaultOccurrence> faults) {
+    std::set<Identity> kept;
+    for (const FaultOccurrence& one : found_.faults) kept.insert(identity_of(one));
+    for (const FaultOccurrence& one : faults) kept.erase(identity_of(one));
+    if (!tried_.insert(kept).second) return false;
+    const auto is_kept = [&](const FaultOccurrence& one) { return kept.contains(identity_of(one)); };
+    std::optional<Run> again = repeat(is_kept);
+    if (!again) return false;
+    const auto same = std::find_if(again->violations.begin(), again->violations.end(),
+                                   [&](const Violation& one) { return is_same(one, *again); });
+    if (same == again->violations.end()) return false;
+    found_.faults = those(is_kept);
+    found_.violation = *same;
+    found_.run = std::move(again);
+    return true;
+  }
+
+  bool is_same(const Violation& one, const Run& again) const {
+    if (one.check != violation_.check || one.resource != violation_.resource || one.at > window_.end ||
+        one.at + one.lasted < window_.begin || (one.check == Check::never_ran && one.at != violation_.at))
+      return false;
+    // Without a fault of its own, a further client may wait too.
+    const auto is_waiting = [&one](ProcessId client) {
+      return std::count(one.clients.begin(), one.clients.end(), client) > 0;
+    };
+    if (one.check == Check::stuck_lock ? !std::all_of(violation_.clients.begin(), violation_.clients.end(), is_waiting)
+                                       : one.clients != violation_.clients)
+      return false;
+    if (one.at != violation_.at && has_violation_like(run_, one)) return false;
+    return is_liveness(one.check) || !ends_key_early(traced_.mechanism) ||
+           cause_of(again.trace, Story(again.trace, again.history), one).mechanism == traced_.mechanism;
+  }
+
+  const Scenario& scenario_;
+  const Run& run_;
+  const CauseIndex& index_;
+  const Violation& violation_;
+  const Cause& traced_;
+  std::uint64_t events_max_, spent_ = 0;
+  TimeSpan window_;
+  TrueTime until_;
+  std::set<std::set<Identity>> tried_;
+  SufficientFaults found_;
+};
+
+}  // namespace
+
+bool is_clock_fault(FaultKind kind) {
+  return kind == FaultKind::step_clock || kind == FaultKind::slew_clock || kind == FaultKind::drift;
+}
+
+bool refers_to(const CauseIndex& index, const Evidence& evidence, const FaultOccurrence& fault, FaultKind kind) {
+  const auto hits = [&fault](auto matches) {
+    return std::any_of(fault.processes.begin(), fault.processes.end(), matches);
+  };
+  if (is_clock_fault(kind)) return hits([&](ProcessId one) { return evidence.fault == index.clock_number(one); });
+  if (evidence.fault == 0 || evidence.fault > index.faults().size()) return false;
+  const InjectedFault& traced = index.faults()[evidence.fault - 1];
+  return traced.span.begin <= fault.at && fault.at <= traced.span.end &&
+         (fault.processes.empty() ? !traced.links.empty() && traced.span.begin == fault.at
+                                  : hits([&](ProcessId one) { return traced.hits(one); }));
+}
+
+SufficientFaults sufficient_faults(const Scenario& scenario, const Run& run, const CauseIndex& index,
+                                   const Violation& violation, const Cause& traced, std::uint64_t events_max) {
+  SIM_ASSERT(run.fault_begins.size() == scenario.faults.size(), "the run is one of this scenario");
+  if (std::all_of(run.fault_begins.begin(), run.fault_begins.end(), [](TrueTime at) { return at == TrueTime::max(); }))
+    return {};
+  return FaultReduction(scenario, run, index, violation, traced, events_max).find();
+}
+
+}  // namespace lockstep::exports

@@ -1,0 +1,148 @@
+#include "sim/analysis/cause/tested_cause.hpp"
+
+#include "algorithms/user/user_locks.hpp"
+#include "sim/analysis/cause/events.hpp"
+#include "sim/analysis/cause/fault_evidence.hpp"
+#include "sim/analysis/cause/node_timeout.hpp"
+#include "sim/analysis/cause/script_mechanism.hpp"
+#include "sim/analysis/cause/sufficient_faults.hpp"
+#include "sim/kernel/assert.hpp"
+
+namespace lockstep {
+namespace exports {
+namespace {
+
+bool has_process(const FaultOccurrence& fault, ProcessId process) {
+  return std::count(fault.processes.begin(), fault.processes.end(), process) > 0;
+}
+
+/// The first write that corrupted data under an acquisition of the violation.
+void add_harmful_write(const Run& run, const CauseIndex& index, const Violation& violation, Cause& cause) {
+  if (is_liveness(violation.check)) return;
+  for (const Violation& harm : run.violations) {
+    if (harm.check != Check::stale_write && harm.check != Check::lost_update) continue;
+    const Fact& write = run.trace.facts()[harm.fact];
+    const Hold* hold = index.hold(write.acquisition);
+    if (write.kind != FactKind::store_written || write.at < violation.at || hold == nullptr ||
+        hold->asked > violation.at ||
+        !std::is_permutation(harm.clients.begin(), harm.clients.end(), violation.clients.begin(),
+                             violation.clients.end()))
+      continue;
+    if (std::none_of(cause.evidence.begin(), cause.evidence.end(), [&write](const Evidence& one) {
+          return one.fault == 0 && (one.at == write.at || one.until == write.at);
+        }))
+      cause.evidence.push_back({.pattern = harm.check == Check::stale_write
+                                               ? "{whom} accepted {who}'s stale write at {at}"
+                                               : "{who}'s write at {at} lost an update",
+                                .who = write.peer,
+                                .whom = write.process,
+                                .at = write.at,
+                                .kind = Evidence::Kind::context});
+    return;
+  }
+}
+
+/// A clock that the scenario sets wrong from the start is no fault that could be removed, so it stays as an event.
+void remove_traced_faults(const Scenario& scenario, const CauseIndex& index, const SufficientFaults& found,
+                          Cause& cause) {
+  for (Evidence& one : cause.evidence) {
+    if (one.fault <= index.faults().size()) continue;
+    const bool has_fault = std::any_of(found.all.begin(), found.all.end(), [&](const FaultOccurrence& fault) {
+      return is_clock_fault(scenario.faults[fault.fault].kind) && has_process(fault, one.who);
+    });
+    const bool has_offset = std::any_of(index.story.clock_offsets.begin(), index.story.clock_offsets.end(),
+                                        [&one](const ClockOffset& offset) { return offset.process == one.who; });
+    if (has_fault && !has_offset) continue;
+    one.fault = 0;
+    one.kind = Evidence::Kind::clock;
+  }
+  std::erase_if(cause.evidence, [](const Evidence& one) { return one.fault != 0; });
+}
+
+/// Faults that the trace connects with the violation go before the events. Others, which may only decide who holds
+/// the lock and when, go after them.
+void add_tested_faults(const Scenario& scenario, const CauseIndex& index, const Violation& violation,
+                       const Cause& traced, const std::vector<FaultOccurrence>& faults, Cause& cause) {
+  const Hold* hold =
+      violation.clients.empty() ? nullptr : index.last_attempt(violation.clients[0], violation.resource, violation.at);
+  const std::ptrdiff_t further = std::ssize(traced.evidence) + 1;
+  std::multimap<std::ptrdiff_t, Evidence> ranked;
+  for (const FaultOccurrence& fault : faults) {
+    const FaultSpec& spec = scenario.faults[fault.fault];
+    Evidence evidence = fault_evidence(index, spec, fault);
+    evidence.fault = ranked.size() + 1;
+    const auto named = std::find_if(traced.evidence.begin(), traced.evidence.end(),
+                                    [&](const Evidence& one) { return refers_to(index, one, fault, spec.kind); });
+    const bool hits_client = hold != nullptr && evidence.until >= hold->asked &&
+                             (has_process(fault, hold->client) || evidence.who == hold->client);
+    ranked.emplace(named != traced.evidence.end() || hits_client ? named - traced.evidence.begin() : further, evidence);
+  }
+  std::ptrdiff_t leading = 0;
+  for (auto& [rank, evidence] : ranked) {
+    const bool leads = rank < further || ranked.begin()->first == further;
+    if (!leads) evidence.kind = Evidence::Kind::further_fault;
+    cause.evidence.insert(leads ? cause.evidence.begin() + leading++ : cause.evidence.end(), evidence);
+  }
+}
+
+/// `index` and `violation` are those of the run with only `faults`.
+void check_script_mechanism(const Scenario& scenario, const CauseIndex& index, const Violation& violation,
+                            const std::vector<FaultOccurrence>& faults, Cause& cause) {
+  if (lua_source_of(scenario.algorithm) == nullptr) return;
+  std::vector<ProcessId> wrong_clocks;
+  for (const FaultOccurrence& fault : faults)
+    if (is_clock_fault(scenario.faults[fault.fault].kind))
+      wrong_clocks.insert(wrong_clocks.end(), fault.processes.begin(), fault.processes.end());
+  if (!faults.empty()) cause.mechanism = script_mechanism(index, violation, wrong_clocks, cause.mechanism);
+}
+
+}  // namespace
+}  // namespace exports
+
+Cause tested_cause_of(const Scenario& scenario, const Run& run, const Violation& violation, std::uint64_t events_max) {
+  const exports::Story story(run.trace, run.history);
+  const exports::CauseIndex index(run.trace, story);
+  const Cause traced = exports::traced_cause(index, violation);
+  Cause cause = traced;
+  // The trace does not say whether a store checks the tokens that it gets.
+  std::erase_if(cause.evidence, [&](const Evidence& one) {
+    return one.kind == Evidence::Kind::unfenced_read &&
+           std::none_of(scenario.stores.begin(), scenario.stores.end(), [&](const StoreSpec& store) {
+             return store.checks_fencing_token && store.name == run.trace.name_of(one.group.at(0));
+           });
+  });
+  add_node_timeout(scenario, index, violation.resource, cause);
+  exports::add_harmful_write(run, index, violation, cause);
+  if (run.is_real || run.counters.events == 0) return cause;
+
+  const exports::SufficientFaults found = sufficient_faults(scenario, run, index, violation, traced, events_max);
+  cause.fault_test = found.test;
+  if (found.test != FaultTest::minimal && found.test != FaultTest::sufficient) return cause;
+  if (found.run) {
+    const exports::Story reduced_story(found.run->trace, found.run->history);
+    const exports::CauseIndex reduced(found.run->trace, reduced_story);
+    cause.mechanism = exports::traced_cause(reduced, found.violation).mechanism;
+    exports::check_script_mechanism(scenario, reduced, found.violation, found.faults, cause);
+  } else {
+    exports::check_script_mechanism(scenario, index, violation, found.faults, cause);
+  }
+  // The events of a wait were chosen to show its mechanism.
+  if (violation.check == Check::stuck_lock && cause.mechanism != traced.mechanism) {
+    cause.evidence = {exports::failed_attempts_of(violation)};
+    add_longest_key(index, violation, cause);
+  }
+  exports::remove_traced_faults(scenario, index, found, cause);
+  SIM_ASSERT(!cause.evidence.empty() && !continues_clause(cause.evidence.front()), "a cause has events of its own");
+  exports::add_tested_faults(scenario, index, violation, traced, found.faults, cause);
+  return cause;
+}
+
+Failure with_tested_cause(const Scenario& scenario, const Run& run, Failure failure) {
+  const Cause cause = tested_cause_of(scenario, run, run.violations.at(failure.violation));
+  failure.mechanism = cause.mechanism;
+  failure.cause = describe(run.trace, cause);
+  failure.brief_cause = describe_briefly(run.trace, cause);
+  return failure;
+}
+
+}  // namespace lockstep

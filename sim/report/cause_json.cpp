@@ -1,0 +1,34 @@
+#include "sim/report/cause_json.hpp"
+
+namespace lockstep {
+
+CauseJson::CauseJson(const Trace& trace, const Violation& violation, const Cause& cause) {
+  const auto names = [&trace](const std::vector<ProcessId>& processes) {
+    Json list = Json::array();
+    for (const ProcessId one : processes) list.push_back(trace.name_of(one));
+    return list;
+  };
+  Json faults = Json::array(), events = Json::array();
+  for (const Cause& clause : clauses_of(cause)) {
+    const Evidence& first = clause.evidence.front();
+    Json item = {{"text", describe(trace, clause)}};
+    if (const std::optional<FaultOccurrence>& fault = first.occurrence)
+      item.update({{"index", fault->fault},
+                   {"processes", names(fault->processes)},
+                   {"at_ns", fault->at.ns()},
+                   {"for_ns", fault->lasts ? Json(fault->lasts->count()) : Json()}});
+    (first.fault != 0 ? faults : events).push_back(std::move(item));
+  }
+  value = {{"text", describe(trace, cause)},
+           {"check", name_of(violation.check)},
+           {"at_ns", violation.at.ns()},
+           {"clients", names(violation.clients)},
+           {"mechanism", name_of(cause.mechanism)},
+           {"fault_test", cause.fault_test == FaultTest::minimal      ? "minimal"
+                          : cause.fault_test == FaultTest::sufficient ? "sufficient"
+                                                                      : "untested"},
+           {"faults", std::move(faults)},
+           {"events", std::move(events)}};
+}
+
+}  // namespace lockstep
