@@ -8,9 +8,13 @@ CauseJson::CauseJson(const Trace& trace, const Violation& violation, const Cause
     for (const ProcessId one : processes) list.push_back(trace.name_of(one));
     return list;
   };
-  Json faults = Json::array(), events = Json::array();
+  Json faults = Json::array(), events = Json::array(), broken;
   for (const Cause& clause : clauses_of(cause)) {
     const Evidence& first = clause.evidence.front();
+    if (first.kind == Evidence::Kind::breach) {
+      broken = first.detail;
+      continue;
+    }
     Json item = {{"text", describe(trace, clause)}};
     if (const std::optional<FaultOccurrence>& fault = first.occurrence)
       item.update({{"index", fault->fault},
@@ -28,7 +32,8 @@ CauseJson::CauseJson(const Trace& trace, const Violation& violation, const Cause
                           : cause.fault_test == FaultTest::sufficient ? "sufficient"
                                                                       : "untested"},
            {"faults", std::move(faults)},
-           {"events", std::move(events)}};
+           {"events", std::move(events)},
+           {"broken", std::move(broken)}};
 }
 
 }  // namespace lockstep

@@ -521,6 +521,25 @@ TEST_CASE("the crash that lost the key is named, although a pause alone gives th
   CHECK_THAT(cause, ContainsSubstring("n1 restarted at 4.000 s and lost data") && !ContainsSubstring("paused"));
 }
 
+TEST_CASE("a fault that decided how the key ended is named, although the violation comes without it too") {
+  CHECK_THAT(reported_cause(two_writers(
+                 "{}", R"({"at": "2s", "step_clock": "n1", "by": "1s"}, {"at": "3s", "pause": "a", "for": "20s"})")),
+             ContainsSubstring("n1's clock jumped 1 s ahead"));
+  CHECK_THAT(reported_cause(two_writers(R"({"algorithm": {"name": "sql-advisory"}, "nodes": {"service": "sql"}})",
+                                        R"({"at": "2s", "partition": [["a"], ["n1"]]}, {"at": "4s", "crash": "a"})")),
+             ContainsSubstring("a crashed at 4.000 s") && ContainsSubstring("a was partitioned"));
+}
+
+TEST_CASE("a semaphore's second holder overwrites no key of the first") {
+  const Failure failure =
+      worst_failure(two_writers(R"({"algorithm": {"name": "redisson-permit-semaphore", "ttl": "10s", "permits": 2},
+      "storage": null, "clients": {"a": {"does": [{"acquire": "l"}, {"work": "8s"}]}, "b": {"does": [{"acquire": "l"}, {"work": "8s"}]},
+      "c": {"starts": "4s", "wall_clock": {"offset": "8s"}, "does": [{"acquire": "l"}, {"work": "1s"}]}}})",
+                                ""));
+  CHECK(failure.mechanism == Mechanism::client_clock);
+  CHECK_THAT(failure.cause, ContainsSubstring("c's clock was 8 s ahead") && !ContainsSubstring("overwrote"));
+}
+
 TEST_CASE("a store that checks no tokens is not said to check them on writes only") {
   CHECK_THAT(reported_cause(
                  two_writers(R"({"algorithm": {"fencing": true}})", R"({"at": "2s", "pause": "a", "for": "5.5s"})")),

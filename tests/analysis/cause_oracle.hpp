@@ -454,7 +454,7 @@ class CauseOracle {
         {"until #, after", {set}},
         {"token #", {token}},
         {"renewal failed at #", {times({K::extension_failed})}},
-        {"counted a renewal at #", {times({K::extended})}},
+        {"resumed only at #", {times({K::resumed})}},
         {"successful renewal at #", {times({K::extended})}},
         {"acquired the lock at #", {grant}},
         {"anyway at #", {grant}},

@@ -123,8 +123,9 @@ CauseOracle::Objections objections_to(const Cause& cause, const Scenario& scenar
     if (!cause.evidence[i].occurrence) continue;
     std::vector<Evidence> fewer = cause.evidence;
     fewer[i].occurrence.reset();
-    // The fault that ended the key stays in any case.
-    const bool may_end_key = cause.mechanism >= Mechanism::server_clock && cause.mechanism <= Mechanism::late_release;
+    // The fault that ended or orphaned the key stays in any case.
+    const bool may_end_key = cause.mechanism == Mechanism::crashed_holder ||
+                             (cause.mechanism >= Mechanism::server_clock && cause.mechanism <= Mechanism::late_release);
     for (const Violation& again : violations_with(scenario, done, violation, fewer))
       if (again.at == violation.at && again.clients == violation.clients && !may_end_key)
         objections.push_back(fmt::format("fault {} is needless", cause.evidence[i].occurrence->fault));

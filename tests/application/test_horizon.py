@@ -105,7 +105,7 @@ def test_lock_that_only_delayed_work_takes(sim):
     sim.redis.set("due", int(time.time()) + 60)
     sim.processes(worker, daemon=True)
     sim.at_end(lambda: int(sim.redis.get("done") or 0) <= 1)
-    assert '"report"' in words(sim.explore("crash", max_runs=20))
+    assert "the expiry of report (TTL 5 s)" in words(sim.explore("crash", max_runs=20))
 
 
 @costly

@@ -96,8 +96,8 @@ class KeyLoss {
         if (first_.others_max > 0 && first_.valid_until <= key.life.end) return std::nullopt;
         return cause_of_foreign_act(run_, Mechanism::foreign_delete,
                                     end_of(key, " deleted {whom}'s key on {group} at {at}"));
-      case KeyLease::End::overwritten:
-        if (!by_client) return std::nullopt;
+      case KeyLease::End::overwritten:  // as a semaphore's counter is by each acquire
+        if (!by_client || (first_.others_max > 0 && second_.others_max > 0)) return std::nullopt;
         return cause_of_foreign_act(run_, Mechanism::foreign_overwrite,
                                     end_of(key, " overwrote {whom}'s key on {group} at {at}"));
       case KeyLease::End::expired:

@@ -166,7 +166,13 @@ std::optional<Cause> expired_by_other_clock(const CauseIndex& run, const Hold& h
       cause.evidence.push_back(end);
       return cause;
     }
-  return std::nullopt;
+  const Duration ahead = run.clock_offset(rival.client, at), behind = -run.clock_offset(hold.client, since.begin);
+  if (ahead + behind < left) return std::nullopt;
+  end.whom = rival.client;
+  return Cause{Mechanism::client_clock,
+               {run.offset_as(ahead >= behind ? rival.client : hold.client, ahead >= behind ? at : since.begin,
+                              "{who}'s clock was {length} {detail}"),
+                end}};
 }
 
 /// The holder considers its lease valid, but the service does not. Nothing: its keys are all there.

@@ -101,8 +101,12 @@ Cause told_part_of(Cause cause) {
   }
 
   constexpr std::int64_t faults_max = 5;
-  std::int64_t faults = 0;
-  std::erase_if(all, [&faults](const Evidence& one) { return one.occurrence && ++faults > faults_max; });
+  const std::int64_t faults =
+      std::count_if(all.begin(), all.end(), [](const Evidence& one) { return one.occurrence.has_value(); });
+  // The earliest further faults are the least telling.
+  std::int64_t excess = faults - faults_max, told = 0;
+  std::erase_if(all, [&excess](const Evidence& one) { return one.kind == Kind::further_fault && excess-- > 0; });
+  std::erase_if(all, [&told](const Evidence& one) { return one.occurrence && ++told > faults_max; });
   if (faults > faults_max)
     all.push_back({.pattern = "these are {count} of the {total} faults that run --json lists",
                    .count = faults_max,

@@ -40,7 +40,7 @@ class HolderEvents {
     const bool has_expiry = expiry != nullptr;
     if (const auto next = std::upper_bound(hold.extended.begin(), hold.extended.end(), end);
         next != hold.extended.begin() && !states(next[-1]))
-      insert({context("{who} counted a renewal at {at}", hold, next[-1])}, next[-1]);
+      insert({context("{who}'s lock reported a successful renewal at {at}", hold, next[-1])}, next[-1]);
 
     std::vector<Evidence> ends;
     for (const KeyLease* key : ended_keys(run_, hold, end)) {
@@ -62,6 +62,19 @@ class HolderEvents {
                       .group = {deletion->process},
                       .at = deletion->at});
     for (const Evidence& one : ends) insert({one}, one.at);
+  }
+
+  /// The server that granted the lock again may have been a replica.
+  void add_promotion(const Hold& earlier) {
+    const Fact* promotion = run_.last(FactKind::role_changed, at_, [](const Fact& fact) { return fact.value == 1; });
+    if (promotion == nullptr || promotion->at <= earlier.asked || mechanism_ == Mechanism::failover ||
+        run_.is_down(promotion->process, promotion->at))
+      return;
+    insert({{.pattern = "{who} became master at {at}",
+             .who = promotion->process,
+             .at = promotion->at,
+             .kind = Kind::context}},
+           promotion->at);
   }
 
  private:
@@ -122,6 +135,7 @@ void add_events_of_holders(const CauseIndex& run, const Hold& one, const Hold& o
   const Hold &earlier = is_in_order ? one : other, &later = is_in_order ? other : one;
   HolderEvents events(run, *later.granted, cause);
   events.add_grant(earlier, false);
+  events.add_promotion(earlier);
   events.add_end(earlier);
   events.add_end(later);
   events.add_grant(later, true);

@@ -179,7 +179,9 @@ Disturbances LateHolder::needed_faults() const {
 Cause LateHolder::because_of(const Disturbance& fault) const {
   if (fault.is_pause() && fault.fault->hits(who_)) {
     Evidence end = expiry();
-    end.detail = std::string(run_.has_session(hold_) ? "session" : "lease") + end_verb();
+    // A suspended holder's own clock shows no expiry.
+    if (fault.fault->is(Condition::Trouble::suspended) || run_.has_session(hold_))
+      end.detail = std::string(run_.has_session(hold_) ? "session" : "lease") + end_verb();
     return {Mechanism::paused_past_expiry, {fault.evidence, end}};
   }
   if (fault.fault->hits(who_)) return {Mechanism::slowed_past_expiry, {fault.evidence, expiry()}};

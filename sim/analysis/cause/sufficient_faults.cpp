@@ -17,6 +17,19 @@ bool ends_key_early(Mechanism mechanism) {
          mechanism == foreign_delete || mechanism == foreign_overwrite || mechanism == late_release;
 }
 
+/// Whether a holder's key would still have been there, but for what its server's clock had gained.
+bool has_shortened_key(const CauseIndex& run, const Violation& violation) {
+  if (is_liveness(violation.check)) return false;
+  for (const Hold* hold : run.holders(violation.resource, {violation.at, violation.at}))
+    for (const KeyLease* key : run.keys_of(*hold, violation.at)) {
+      const TimeSpan unrenewed{key->retimed.empty() ? key->life.begin : key->retimed.back(), key->life.end};
+      if (key->end == KeyLease::End::expired && key->life.end <= violation.at && hold->valid_until > violation.at &&
+          key->life.end + run.clock_gain(key->node, ClockKind::wall, unrenewed) > violation.at)
+        return true;
+    }
+  return false;
+}
+
 /// From the previous acquisitions of the violation's clients to their next ones. Outside it, a violation of the same
 /// check and clients is another one.
 TimeSpan window_of(const Story& story, const Violation& violation) {
@@ -168,8 +181,15 @@ class FaultReduction {
                                        : one.clients != violation_.clients)
       return false;
     if (one.at != violation_.at && has_violation_like(run_, one)) return false;
-    return is_liveness(one.check) || !ends_key_early(traced_.mechanism) ||
-           cause_of(again.trace, Story(again.trace, again.history), one).mechanism == traced_.mechanism;
+    // Likewise, the crash that left a key without a holder is a cause of the wait behind it.
+    const bool keeps_mechanism =
+        is_liveness(one.check) ? traced_.mechanism == Mechanism::crashed_holder : ends_key_early(traced_.mechanism);
+    const bool is_early = has_shortened_key(index_, violation_);
+    if (!keeps_mechanism && !is_early) return true;
+    const Story story(again.trace, again.history);
+    const CauseIndex index(again.trace, story);
+    return keeps_mechanism ? traced_cause(index, one).mechanism == traced_.mechanism
+                           : one.at == violation_.at || has_shortened_key(index, one);
   }
 
   const Scenario& scenario_;

@@ -85,15 +85,32 @@ void add_tested_faults(const Scenario& scenario, const CauseIndex& index, const 
   }
 }
 
+/// A further pause, which the violation does not need, may have outlasted the named one.
+void add_late_resume(const CauseIndex& index, Cause& cause) {
+  const Evidence& first = cause.evidence.front();
+  if (!first.occurrence || first.group.size() != 1) return;
+  const ProcessId who = first.group.front();
+  const Condition* pause = index.condition(who, Condition::Trouble::stopped, {first.at, first.at});
+  if (pause == nullptr || pause->lasts || index.is_down(who, pause->span.end) ||
+      std::any_of(cause.evidence.begin(), cause.evidence.end(), [&](const Evidence& one) {
+        return one.occurrence && one.group == first.group && one.until >= pause->span.end;
+      }))
+    return;
+  cause.evidence.insert(
+      std::find_if(cause.evidence.begin(), cause.evidence.end(),
+                   [](const Evidence& one) { return one.kind == Evidence::Kind::further_fault; }),
+      {.pattern = "{who} resumed only at {at}, after another fault", .who = who, .at = pause->span.end});
+}
+
 /// `index` and `violation` are those of the run with only `faults`.
-void check_script_mechanism(const Scenario& scenario, const CauseIndex& index, const Violation& violation,
-                            const std::vector<FaultOccurrence>& faults, Cause& cause) {
-  if (lua_source_of(scenario.algorithm) == nullptr) return;
+Mechanism mechanism_of(const Scenario& scenario, const CauseIndex& index, const Violation& violation,
+                       const std::vector<FaultOccurrence>& faults, Mechanism inferred) {
+  if (faults.empty() || lua_source_of(scenario.algorithm) == nullptr) return inferred;
   std::vector<ProcessId> wrong_clocks;
   for (const FaultOccurrence& fault : faults)
     if (is_clock_fault(scenario.faults[fault.fault].kind))
       wrong_clocks.insert(wrong_clocks.end(), fault.processes.begin(), fault.processes.end());
-  if (!faults.empty()) cause.mechanism = script_mechanism(index, violation, wrong_clocks, cause.mechanism);
+  return script_mechanism(index, violation, wrong_clocks, inferred);
 }
 
 }  // namespace
@@ -121,10 +138,10 @@ Cause tested_cause_of(const Scenario& scenario, const Run& run, const Violation&
   if (found.run) {
     const exports::Story reduced_story(found.run->trace, found.run->history);
     const exports::CauseIndex reduced(found.run->trace, reduced_story);
-    cause.mechanism = exports::traced_cause(reduced, found.violation).mechanism;
-    exports::check_script_mechanism(scenario, reduced, found.violation, found.faults, cause);
+    cause.mechanism = exports::mechanism_of(scenario, reduced, found.violation, found.faults,
+                                            exports::traced_cause(reduced, found.violation).mechanism);
   } else {
-    exports::check_script_mechanism(scenario, index, violation, found.faults, cause);
+    cause.mechanism = exports::mechanism_of(scenario, index, violation, found.faults, traced.mechanism);
   }
   // The events of a wait were chosen to show its mechanism.
   if (violation.check == Check::stuck_lock && cause.mechanism != traced.mechanism) {
@@ -134,6 +151,7 @@ Cause tested_cause_of(const Scenario& scenario, const Run& run, const Violation&
   exports::remove_traced_faults(scenario, index, found, cause);
   SIM_ASSERT(!cause.evidence.empty() && !continues_clause(cause.evidence.front()), "a cause has events of its own");
   exports::add_tested_faults(scenario, index, violation, traced, found.faults, cause);
+  exports::add_late_resume(index, cause);
   return cause;
 }
 

@@ -200,9 +200,7 @@ class Folder {
   bool is_named(std::size_t lane) const {
     const ProcessId process = scene_.lanes[lane].process;
     return recording_.cause && std::any_of(recording_.cause->evidence.begin(), recording_.cause->evidence.end(),
-                                           [&](const Evidence& one) {
-                                             return one.kind != Evidence::Kind::context && (one.who == process || one.whom == process);
-                                           });
+                                           [&](const Evidence& one) { return one.who == process || one.whom == process; });
   }
   bool is_calm(std::size_t number) const {
     const Lane& lane = scene_.lanes[number];

@@ -224,7 +224,8 @@ TEST_CASE("the reason is what the story is about", "[picture][catalogue][reason]
   CHECK(reason_of_story("redlock-pause-after-check").find("alice was paused from") == 0);
   CHECK(reason_of_story("redlock-clock-jump").find("C's clock jumped 10 s ahead") != std::string::npos);
   CHECK(reason_of_story("failover-loses-the-lock").find("r1 became master at") != std::string::npos);
-  CHECK(reason_of_story("reshard-source-fails-over").find("A was down from 5.000 s on; alice's key had migrated to B at") == 0);
+  CHECK(reason_of_story("reshard-source-fails-over").find("A was down from 5.000 s on; ") == 0);
+  CHECK(reason_of_story("reshard-source-fails-over").find("alice's key had migrated to B at") != std::string::npos);
   CHECK(reason_of_story("reshard-target-fails-over").find("B was down from 5.000 s on; the lock's slot was still migrating") ==
         0);
   CHECK(reason_of_story("evicted-lock").find("evicted alice's key") != std::string::npos);
@@ -233,26 +234,27 @@ TEST_CASE("the reason is what the story is about", "[picture][catalogue][reason]
     CAPTURE(story, reason_of_story(story));
     CHECK(reason_of_story(story).find(words) != std::string::npos);
   };
-  tells("redlock-clock-jump", "alice was left with 2 of 5 nodes");
-  CHECK(reason_of_story("restart-before-detection").find(" of 3 nodes") == std::string::npos);
+  tells("redlock-clock-jump", "with its key on A, B and C; alice's key expired on ");
+  CHECK(reason_of_story("restart-before-detection").find("with its key on") == std::string::npos);
   tells("getset-clock-skew", "bob, whose clock was 12 s ahead, overwrote alice's key");
-  tells("getset-late-del", "to 12.000005 s; alice, whose own lease had expired, deleted bob's key");
+  tells("getset-late-del", "alice, whose own lease had expired, deleted bob's key");
   tells("get-then-del", "alice, whose own lease had expired, deleted bob's key");
   tells("flash-sale-blind-del", "shop-7-2, which had not acquired the lock, deleted shop-3-18's key");
   tells("losers-prolong-the-lock", "attempts by bob reset the key's TTL");
   tells("getset-late-loser", "carol's acquire took effect at 19.105015 s and was answered, but did not return the lock");
-  tells("overrun", "past its 10 s lease without checking for expiry");
-  tells("redisson-cut-off", "alice was partitioned from 11.000 s to 51.000 s, so alice could not renew");
+  tells("overrun", "alice's lease expired at 10.000 s; bob acquired the lock at 10.12");
+  tells("redisson-cut-off", "alice was partitioned from 11.000 s to 51.000 s; alice acquired");
+  tells("redisson-cut-off", "got no result from redis in time; alice's lease expired");
   tells("redisson-fair-clock", "bob waited for a notification from redis from 1.006015 s to 30.00");
   tells("redisson-latch", "loader-1 last wrote the lock at 9.1");
-  tells("setnx-crashed-holder", "its key, which had no TTL, remained on redis until the end of the run");
+  tells("setnx-crashed-holder", "alice's key, which had no TTL, remained on redis from 0.001005 s until the end of the run");
   tells("promoted-replica-clock-behind",
-        "its key remained on r1, whose clock was 20 s behind, until it expired at 30.001 s");
-  tells("redlock-orphan-votes-block", "its key remained on C, D and E until it expired");
+        "alice's key remained on r1, whose clock was 20 s behind, from 0.001");
+  tells("redlock-orphan-votes-block", "alice's key remained on C, D and E from");
   tells("redlock-orphan-vote",
         "alice's request did not reach E until 0.510005 s, after alice had finished");
   tells("redlock-orphan-vote", "C and D were down");
-  tells("redlock-partition-while-held", "its release failed (node_timeout is 50 ms); its key remained on A, C, D and 2 others");
+  tells("redlock-partition-while-held", "its release failed (node_timeout is 50 ms); alice's key remained on A, C, D and 2 others");
   tells("snapshot-brings-back-a-released-lock",
         "redis restarted at 4.000 s and restored alice's key, which alice had released");
   tells("sentinels-in-tilt", "s1 and s2 started no failover while in TILT mode");
@@ -260,7 +262,7 @@ TEST_CASE("the reason is what the story is about", "[picture][catalogue][reason]
   tells("etcd-late-unlock", "alice sent a release at 1.012010 s, but n2 did not delete its key until 11.903 s");
   tells("node-redlock-expired-grant", "bob's lease had already expired when its acquire returned");
   tells("node-redlock-tie", "alice and bob sent no request for the lock from 0.00");
-  tells("redlock-py-frozen-server", "B was paused from 5.000 s to 25.000 s, and worker-");
+  tells("redlock-py-frozen-server", "B was paused from 5.000 s to 25.000 s; no attempt by worker-");
   tells("spring-late-unlock", "alice sent a release at 1.0");
   tells("redisson-redlock-late-expire", "alice renewed bob's keys at 7.0");
   tells("redlock-net-taken-again", "alice was paused from 4.900 s to 12.900 s; its lease expired at 9.898 s");
