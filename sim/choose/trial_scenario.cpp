@@ -321,6 +321,8 @@ Duration fill_in(Scenario& scenario, const JobSystem& system, const Option& opti
     } else if (client.name == next_tick_name) {
       lengths.age = scaled(system.jobs, 1);
       tries += lengths.age;
+      // The last host stands for all: a TTL as long as the period expires between the first host's try and its own.
+      if (system.hosts > 1 && !records_ticks(option)) tries += system.skew.quantile(0.5);
     } else if (client.name == newcomer_name) {
       lengths.age = 0s;
       tries +=

@@ -26,3 +26,7 @@ METRICS
 status 0 "$lockstep" choose --ttl 30s --renew 10s --durable --pause node.prom
 head -n 1 out | grep -q "a pause of 41.2 s" || fail "the answer does not begin with the longest pause"
 says out "No verdict"
+
+# Jobs of 90 s begin every 60 s. So nearly each run that is not skipped overlaps the one before it.
+status 0 "$lockstep" choose --lock redis-py --ttl 60s --waits no --takes 90s --jobs '* * * * *'
+grep -Eq 'About [23][0-9] 000 jobs a month run twice' out || fail "a TTL as long as the period hides overlaps"
