@@ -119,12 +119,26 @@ CauseOracle::Objections objections_to(const Cause& cause, const Scenario& scenar
   CauseOracle::Objections objections;
   if (violations_with(scenario, done, violation, cause.evidence).empty())
     objections.emplace_back("the faults do not suffice");
+  bool has_lost_key = false;
+  const std::string sentence = describe(done.trace, cause);
+  for (const Fact& fact : done.trace.facts()) {
+    if (fact.kind != FactKind::restarted && fact.kind != FactKind::crashed) continue;
+    const std::string loss =
+        fmt::format("key was gone from {} at {}", done.trace.name_of(fact.process), words_of(fact.at));
+    if (sentence.find(loss) == std::string::npos) continue;
+    has_lost_key = true;
+    const auto is_that_crash = [&fact](const Evidence& one) {
+      return one.occurrence && (one.at == fact.at || one.until == fact.at);
+    };
+    if (scenario.nodes.size() == 1 && std::none_of(cause.evidence.begin(), cause.evidence.end(), is_that_crash))
+      objections.emplace_back("the crash that lost the key is not named");
+  }
   for (std::size_t i = 0; i < cause.evidence.size() && cause.fault_test == FaultTest::minimal; ++i) {
     if (!cause.evidence[i].occurrence) continue;
     std::vector<Evidence> fewer = cause.evidence;
     fewer[i].occurrence.reset();
     // The fault that ended or orphaned the key stays in any case.
-    const bool may_end_key = cause.mechanism == Mechanism::crashed_holder ||
+    const bool may_end_key = has_lost_key || cause.mechanism == Mechanism::crashed_holder ||
                              (cause.mechanism >= Mechanism::server_clock && cause.mechanism <= Mechanism::late_release);
     for (const Violation& again : violations_with(scenario, done, violation, fewer))
       if (again.at == violation.at && again.clients == violation.clients && !may_end_key)

@@ -30,6 +30,21 @@ bool has_shortened_key(const CauseIndex& run, const Violation& violation) {
   return false;
 }
 
+/// Whether the servers had lost all keys of a holder.
+bool has_lost_keys(const CauseIndex& run, const Violation& violation) {
+  if (is_liveness(violation.check)) return false;
+  const auto is_lost = [&](const KeyLease* key) {
+    return key->life.end <= violation.at &&
+           (key->end == KeyLease::End::lost ||
+            (key->end == KeyLease::End::deleted && !key->ended_by && run.is_down(key->node, key->life.end)));
+  };
+  for (const Hold* hold : run.holders(violation.resource, {violation.at, violation.at}))
+    if (const std::vector<const KeyLease*> keys = run.keys_of(*hold, violation.at);
+        !keys.empty() && std::all_of(keys.begin(), keys.end(), is_lost))
+      return true;
+  return false;
+}
+
 /// From the previous acquisitions of the violation's clients to their next ones. Outside it, a violation of the same
 /// check and clients is another one.
 TimeSpan window_of(const Story& story, const Violation& violation) {
@@ -184,12 +199,13 @@ class FaultReduction {
     // Likewise, the crash that left a key without a holder is a cause of the wait behind it.
     const bool keeps_mechanism =
         is_liveness(one.check) ? traced_.mechanism == Mechanism::crashed_holder : ends_key_early(traced_.mechanism);
-    const bool is_early = has_shortened_key(index_, violation_);
-    if (!keeps_mechanism && !is_early) return true;
+    const bool is_early = has_shortened_key(index_, violation_), is_lost = has_lost_keys(index_, violation_);
+    if (!keeps_mechanism && !is_early && !is_lost) return true;
     const Story story(again.trace, again.history);
     const CauseIndex index(again.trace, story);
+    if (is_lost && !has_lost_keys(index, one)) return false;
     return keeps_mechanism ? traced_cause(index, one).mechanism == traced_.mechanism
-                           : one.at == violation_.at || has_shortened_key(index, one);
+                           : !is_early || one.at == violation_.at || has_shortened_key(index, one);
   }
 
   const Scenario& scenario_;

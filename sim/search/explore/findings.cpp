@@ -5,8 +5,8 @@
 #include <utility>
 
 #include "algorithms/user/user_locks.hpp"
-#include "sim/analysis/contract/excuse.hpp"
 #include "sim/analysis/cause/tested_cause.hpp"
+#include "sim/analysis/contract/excuse.hpp"
 #include "sim/analysis/metrics.hpp"
 #include "sim/analysis/waits.hpp"
 #include "sim/check/words.hpp"
