@@ -339,8 +339,8 @@ std::vector<std::string> Report::summary() const {
   if (has_searched(search.result))
     lines.insert(lines.end(), {timing_text(search.result), coverage_text(search.result)});
   if (std::string rest = remaining_text(search.result, seconds); !rest.empty()) lines.push_back(std::move(rest));
-  for (std::string& line : omissions_of(search, found)) lines.push_back(std::move(line));
   for (std::string& line : allowances_of(search.result)) lines.push_back(std::move(line));
+  for (std::string& line : omissions_of(search, found)) lines.push_back(std::move(line));
   return lines;
 }
 
