@@ -45,7 +45,7 @@ set_target_properties(lockstep_services PROPERTIES LINK_INTERFACE_MULTIPLICITY 4
 lockstep_library(format OPTIMISE -Og PARTS scenario/format input measurements
                  LINKS lockstep::algorithms lockstep::services nlohmann_json::nlohmann_json Libcsv::Libcsv)
 
-lockstep_library(analysis OPTIMISE -O1 PARTS analysis analysis/index analysis/cause
+lockstep_library(analysis OPTIMISE -O1 PARTS analysis analysis/index analysis/cause analysis/tested_cause
                  EXCEPT ${per_run} analysis/index/causality.cpp LINKS lockstep::scenario)
 # It judges each run of a search.
 lockstep_library(contract OPTIMISE -O2 PARTS analysis/contract LINKS lockstep::analysis)

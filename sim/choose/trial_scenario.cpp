@@ -322,7 +322,10 @@ Duration fill_in(Scenario& scenario, const JobSystem& system, const Option& opti
       lengths.age = scaled(system.jobs, 1);
       tries += lengths.age;
       // The last host stands for all: a TTL as long as the period expires between the first host's try and its own.
-      if (system.hosts > 1 && !records_ticks(option)) tries += system.skew.quantile(0.5);
+      if (system.hosts > 1 && !records_ticks(option) && can_overrun(option) && option.ttl >= system.shortest_gap()) {
+        client.clock.wall_offset = -system.skew.quantile(0.5);
+        tries -= client.clock.wall_offset;
+      }
     } else if (client.name == newcomer_name) {
       lengths.age = 0s;
       tries +=

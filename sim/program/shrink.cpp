@@ -5,7 +5,7 @@
 
 #include <CLI/CLI.hpp>
 
-#include "sim/analysis/cause/tested_cause.hpp"
+#include "sim/analysis/tested_cause/tested_cause.hpp"
 #include "sim/program/common/failure_command.hpp"
 #include "sim/program/common/output_file.hpp"
 #include "sim/report/programs.hpp"

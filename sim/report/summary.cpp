@@ -12,7 +12,7 @@
 #include "sim/analysis/contract/breach_cause.hpp"
 #include "sim/analysis/contract/judge.hpp"
 #include "sim/analysis/near_misses.hpp"
-#include "sim/analysis/cause/tested_cause.hpp"
+#include "sim/analysis/tested_cause/tested_cause.hpp"
 #include "sim/analysis/progress.hpp"
 #include "sim/check/words.hpp"
 #include "sim/child/lock_command.hpp"

@@ -1,7 +1,7 @@
 // The tested causes of generated scenarios. The oracle writes the named faults into a scenario of their own.
 #include <fmt/format.h>
 
-#include "sim/analysis/cause/tested_cause.hpp"
+#include "sim/analysis/tested_cause/tested_cause.hpp"
 #include "sim/check/words.hpp"
 #include "tests/analysis/cause_oracle.hpp"
 #include "tests/analysis/counterexamples.hpp"

@@ -290,7 +290,11 @@ class ViolationCause {
       Cause cause =
           because(Mechanism::job_skipped, "the job due at {at} was skipped because an earlier one held {resource}");
       const std::vector<const Hold*> holders = run_.holders(lock_, {at_, at_});
-      if (!holders.empty()) cause.evidence.push_back(held(*holders.back()));
+      if (!holders.empty())
+        cause.evidence.push_back({.pattern = "{who} held the lock from {at} to {until}",
+                                  .who = holders.back()->client,
+                                  .at = *holders.back()->granted,
+                                  .until = holders.back()->believed_until});
       for (const Hold* hold : holders) add_faults_of_holder(run_, *hold, at_, cause);
       return cause;
     }

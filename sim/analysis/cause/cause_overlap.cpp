@@ -360,6 +360,11 @@ Cause cause_of_overlap(const CauseIndex& run, const Hold& one_call, const Hold& 
         (suspect == &first ||
          run.clock_gain(suspect->client, run.trace.facts()[suspect->grant_fact].clock, {suspect->asked, at}) < 1s))
       return completed(lapsed_lease(run, *suspect, rival_of(suspect), *expired, at), suspect);
+  // A semaphore's key does not say whose permit has expired.
+  if (first.others_max > 0 && second.others_max > 0)
+    for (const Hold* suspect : suspects)
+      if (std::optional<Cause> cause = expired_by_other_clock(run, *suspect, rival_of(suspect), at))
+        return completed(*cause, suspect);
   for (const Hold* suspect : suspects)
     if (std::optional<Cause> cause = unnoticed_loss(run, *suspect, rival_of(suspect), at))
       return completed(*cause, suspect);

@@ -195,20 +195,20 @@ Cause LateHolder::because_of(const Disturbance& fault) const {
               : fault.evidence.who ? Mechanism::renewal_cut_off
                                    : Mechanism::renewal_unanswered,
               {fault.evidence}};
-  if (const std::optional<Evidence> call = surely_renews() ? last_disturbed_request() : inner_call())
+  if (const std::optional<Evidence> call = surely_renews() ? first_disturbed_request() : inner_call())
     cause.evidence.push_back(*call);
   cause.evidence.push_back(expiry());
   return cause;
 }
 
-std::optional<Evidence> LateHolder::last_disturbed_request() const {
+std::optional<Evidence> LateHolder::first_disturbed_request() const {
   const std::vector<const Exchange*> requests = run_.requests(who_, {*hold_.granted, expired_ - 1ns});
-  const auto last = std::find_if(requests.rbegin(), requests.rend(), [this](const Exchange* one) {
+  const auto first = std::find_if(requests.begin(), requests.end(), [this](const Exchange* one) {
     return run_.has_role(one->server, Role::node) && one->life.begin >= std::max(since_, *hold_.granted) &&
            !run_.delays_of(*one).empty();
   });
-  if (last == requests.rend()) return std::nullopt;
-  const Exchange& request = **last;
+  if (first == requests.end()) return std::nullopt;
+  const Exchange& request = **first;
   const bool is_in_time = run_.is_answered(request) && request.life.end <= expired_;
   return Evidence{.pattern = is_in_time ? "{who} waited for {whom} from {at} to {until}"
                                         : "{who}'s request at {at} got no result from {whom} in time",

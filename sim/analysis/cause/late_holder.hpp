@@ -32,8 +32,8 @@ class LateHolder {
   bool is_at_store(const Disturbance& fault) const;
   Disturbances needed_faults() const;
   Cause because_of(const Disturbance& fault) const;
-  /// Its last request to a server before the expiry that a fault delayed or broke.
-  std::optional<Evidence> last_disturbed_request() const;
+  /// Its first request to a server that a fault delayed or broke, from the last renewal on.
+  std::optional<Evidence> first_disturbed_request() const;
   /// Whether the holder would have finished in time without this delay. Ordinary latency is not blamed.
   bool explains_delay(Duration delay) const;
   Evidence expiry() const;

@@ -5,7 +5,7 @@
 
 #include <algorithm>
 
-#include "sim/analysis/cause/tested_cause.hpp"
+#include "sim/analysis/tested_cause/tested_cause.hpp"
 #include "sim/analysis/verdict.hpp"
 #include "sim/program/common/output_file.hpp"
 #include "sim/program/common/run_options.hpp"

@@ -4,7 +4,7 @@
 #include <utility>
 
 #include "sim/analysis/contract/breach_cause.hpp"
-#include "sim/analysis/cause/tested_cause.hpp"
+#include "sim/analysis/tested_cause/tested_cause.hpp"
 #include "sim/report/picture/excerpt.hpp"
 #include "sim/report/picture/reason.hpp"
 #include "sim/services/list/words.hpp"

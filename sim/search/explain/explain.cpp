@@ -6,7 +6,7 @@
 #include <cmath>
 
 #include "algorithms/registry.hpp"
-#include "sim/analysis/cause/tested_cause.hpp"
+#include "sim/analysis/tested_cause/tested_cause.hpp"
 #include "sim/analysis/verdict.hpp"
 #include "sim/input/units.hpp"
 #include "sim/scenario/format/settings.hpp"

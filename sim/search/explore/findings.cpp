@@ -5,9 +5,9 @@
 #include <utility>
 
 #include "algorithms/user/user_locks.hpp"
-#include "sim/analysis/cause/tested_cause.hpp"
 #include "sim/analysis/contract/excuse.hpp"
 #include "sim/analysis/metrics.hpp"
+#include "sim/analysis/tested_cause/tested_cause.hpp"
 #include "sim/analysis/waits.hpp"
 #include "sim/check/words.hpp"
 #include "sim/child/lock_command.hpp"

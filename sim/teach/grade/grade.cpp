@@ -4,7 +4,7 @@
 
 #include <algorithm>
 
-#include "sim/analysis/cause/tested_cause.hpp"
+#include "sim/analysis/tested_cause/tested_cause.hpp"
 #include "sim/kernel/defect.hpp"
 #include "sim/kernel/phrases.hpp"
 #include "sim/scenario/format/write.hpp"

@@ -8,9 +8,9 @@
 #include <set>
 
 #include "algorithms/registry.hpp"
-#include "sim/analysis/cause/tested_cause.hpp"
 #include "sim/analysis/contract/breach_cause.hpp"
 #include "sim/analysis/contract/judge.hpp"
+#include "sim/analysis/tested_cause/tested_cause.hpp"
 #include "sim/scenario/format/settings.hpp"
 #include "tests/analysis/cause_oracle.hpp"
 #include "tests/search/explore/support.hpp"
@@ -433,7 +433,7 @@ TEST_CASE("a nested acquire that only counts has its outer hold's key and lease"
   CHECK(broken_obligation_text(emptied, run(emptied)).empty());
   const Summary summary = summarise_with_cause(calm, run(calm));
   CHECK(summary.violation_counts[static_cast<std::size_t>(Check::mutual_exclusion)] == 1);
-  CHECK_THAT(summary.cause, ContainsSubstring("past its 10 s lease"));
+  CHECK_THAT(summary.cause, ContainsSubstring("alice's lease expired at 10.000 s"));
 }
 
 TEST_CASE("a client inherits the script under its own options", "[explore]") {

@@ -1,4 +1,4 @@
-#include "sim/analysis/cause/node_timeout.hpp"
+#include "sim/analysis/tested_cause/node_timeout.hpp"
 
 #include <algorithm>
 #include <optional>

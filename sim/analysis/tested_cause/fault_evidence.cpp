@@ -1,4 +1,4 @@
-#include "sim/analysis/cause/fault_evidence.hpp"
+#include "sim/analysis/tested_cause/fault_evidence.hpp"
 
 #include <fmt/format.h>
 #include <fmt/ranges.h>

@@ -1,8 +1,8 @@
-#include "sim/analysis/cause/script_mechanism.hpp"
+#include "sim/analysis/tested_cause/script_mechanism.hpp"
 
 #include "sim/analysis/cause/events.hpp"
-#include "sim/analysis/cause/fault_evidence.hpp"
 #include "sim/analysis/cause/late_holder.hpp"
+#include "sim/analysis/tested_cause/fault_evidence.hpp"
 
 namespace lockstep::exports {
 namespace {

@@ -1,11 +1,11 @@
-#include "sim/analysis/cause/tested_cause.hpp"
+#include "sim/analysis/tested_cause/tested_cause.hpp"
 
 #include "algorithms/user/user_locks.hpp"
 #include "sim/analysis/cause/events.hpp"
-#include "sim/analysis/cause/fault_evidence.hpp"
-#include "sim/analysis/cause/node_timeout.hpp"
-#include "sim/analysis/cause/script_mechanism.hpp"
-#include "sim/analysis/cause/sufficient_faults.hpp"
+#include "sim/analysis/tested_cause/fault_evidence.hpp"
+#include "sim/analysis/tested_cause/node_timeout.hpp"
+#include "sim/analysis/tested_cause/script_mechanism.hpp"
+#include "sim/analysis/tested_cause/sufficient_faults.hpp"
 #include "sim/kernel/assert.hpp"
 
 namespace lockstep {

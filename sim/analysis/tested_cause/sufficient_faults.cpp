@@ -1,4 +1,4 @@
-#include "sim/analysis/cause/sufficient_faults.hpp"
+#include "sim/analysis/tested_cause/sufficient_faults.hpp"
 
 #include <set>
 #include <utility>
