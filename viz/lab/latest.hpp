@@ -93,6 +93,11 @@ class Latest {
     const std::lock_guard lock(mutex_);
     return waiting_ != nullptr || working_;
   }
+  /// Busy, or its result has not been taken yet.
+  bool is_pending() const {
+    const std::lock_guard lock(mutex_);
+    return waiting_ != nullptr || working_ || result_.has_value();
+  }
   /// For tests and for pictures without a window: waits until there is nothing left to do.
   void wait() {
     std::unique_lock lock(mutex_);

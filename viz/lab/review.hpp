@@ -48,7 +48,7 @@ class Reviewer {
   void ask_for_goal();
   /// Takes over what is finished.
   void pump();
-  bool is_busy() const { return grader_.is_busy() || goal_writer_.is_busy(); }
+  bool is_busy() const { return grader_.is_pending() || goal_writer_.is_pending(); }
 
   const std::optional<Review>& review() const { return review_; }
   /// Empty: not yet asked for, or not yet there.

@@ -27,7 +27,7 @@ class LabDesk {
   /// Takes over what is finished; between two frames.
   void pump(Model& model);
   bool is_busy() const {
-    return runner_.is_busy() || seeds_.is_busy() || odds_worker_.is_busy() || diagnosis_.is_busy() ||
+    return runner_.is_pending() || seeds_.is_pending() || odds_worker_.is_pending() || diagnosis_.is_busy() ||
            reviewer_.is_busy() || wants_counterexample_;
   }
   bool is_running() const { return runner_.is_busy(); }
