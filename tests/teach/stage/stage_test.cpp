@@ -161,7 +161,7 @@ TEST_CASE("a story has the words of its service and of its question") {
   CHECK_THAT(story_of("raft-split-vote"), ContainsSubstring("plit vote"));
   CHECK_THAT(story_of("election-late-answer"),
              ContainsSubstring("alice gets the reply only 9 s later") &&
-                 ContainsSubstring("successful renewal at 15.001 s; alice's key was overwritten"));
+                 ContainsSubstring("from 6.024 s to 15.001 s; alice's key was overwritten"));
   CHECK_THAT(story_of("zookeeper-herd"), ContainsSubstring("520"));
   CHECK_THAT(story_of("consul-long-pause"), !ContainsSubstring("gets the reply only"));
   CHECK_THAT(story_of("redisson-lost-reply"), ContainsSubstring("(hold count 2)"));
