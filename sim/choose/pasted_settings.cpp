@@ -151,9 +151,14 @@ class SettingsPicker {
           continue;
         for (const char* owner : {"$this->", "self::", "static::", "$"})
           boost::replace_first(value, owner + use.name, use.name);
+        fallback.clear();
+        const auto is_reassignment = [&constant](const NamedValue& other) {
+          return other.name == constant.name && !other.is_call && !other.value.empty() &&
+                 other.value != constant.value && other.value != constant.name;
+        };
+        if (std::any_of(names_.begin(), names_.end(), is_reassignment)) continue;
         boost::replace_first(value, use.name, constant.value);
         mark_read(constant);
-        fallback.clear();
         break;
       }
     return fallback.empty() ? value : fallback;

@@ -30,3 +30,7 @@ says out "No verdict"
 # Jobs of 90 s begin every 60 s. So nearly each run that is not skipped overlaps the one before it.
 status 0 "$lockstep" choose --lock redis-py --ttl 60s --waits no --takes 90s --jobs '* * * * *'
 grep -Eq 'About [23][0-9] 000 jobs a month run twice' out || fail "a TTL as long as the period hides overlaps"
+
+# A variable with two values is no constant.
+status 2 "$lockstep" choose --lock redisson --settings 'long lease = 600; if (fast) lease = 5; lock.tryLock(0, lease, TimeUnit.SECONDS);'
+says err "leaseTime"

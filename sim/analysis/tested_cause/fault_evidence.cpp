@@ -72,6 +72,9 @@ void word_crash(const CauseIndex& run, const FaultSpec& spec, Evidence& evidence
   evidence.pattern = crash.lasts             ? for_good
                      : crash.span.is_empty() ? "{group} restarted at {at}{detail}"
                                              : "{group} {was} down from {at} to {until}{detail}";
+  // Unlike a crash, it closes no connection.
+  if (spec.kind == FaultKind::power_loss && crash.lasts && run.has_role(crash.process, Role::client))
+    evidence.pattern = "{group} {was} down from {at} on, after a power loss";
 }
 
 /// A crash ends a pause.
