@@ -517,6 +517,8 @@ std::string recovery_words(const Findings& found) { return found.recovery ? abou
 std::string cause_words(const JobSystem& system, const Findings& found) {
   if (found.doubled.value <= 0) return "no duplicate in any trial";
   const Option& option = found.option;
+  const std::string_view ended =
+      can_overrun(option) && share_over(system.takes, option.ttl) > 0.5 ? "expired" : "released";
   switch (main_cause(found)) {
     case Cause::overrun:
       if (system.pooled && terms_of(option).belongs_to_session)
@@ -530,7 +532,7 @@ std::string cause_words(const JobSystem& system, const Findings& found) {
                          setting_words(option.ttl));
     case Cause::pause:
       if (found.example && found.example->incident == Incident::late_start)
-        return "a host that is paused at the tick finds the lock released, and repeats the run";
+        return fmt::format("a host that is paused at the tick finds the lock {}, and repeats the run", ended);
       if (option.may_overlap) return "pauses make a run last until the next tick";
       if (found.shortest_pause == Duration::max()) return "several pauses of the holder add up, and the lock expires";
       return fmt::format("the lock expires when its holder pauses for {} or more", about(found.shortest_pause));
@@ -544,7 +546,7 @@ std::string cause_words(const JobSystem& system, const Findings& found) {
                          option.waits == endless_wait ? "" : "up to " + about(option.waits) + ' ');
     default:
       if (system.is_out_of_phase()) return "each host fires in its own phase, and finds the lock released";
-      return "with clock skew, a late host finds the lock released and repeats the run";
+      return fmt::format("with clock skew, a late host finds the lock {} and repeats the run", ended);
   }
 }
 

@@ -451,14 +451,20 @@ TrialResult Trial::measure(std::uint64_t number) {
   TrialResult result{.duplicates = drawn.weight * chance,
                      .threshold = is_crash ? scaled(drawn.numbers.length, drawn.numbers.moment) : drawn.numbers.size,
                      .example = example};
-  if (repeats_a_tick(incident_)) return result;
+  // A tick's second run can overlap the first only if that outlasts its lock.
+  if (repeats_a_tick(incident_) && !(can_overrun(*option_) && drawn.numbers.length > option_->ttl)) return result;
   if (incident_ == Incident::long_pause) {
     shorten_single_pause(example);
     result.threshold = single_pause_;
   }
 
   // Harm is judged with a typical one of the incidents beyond the threshold.
-  example.severity -= math::log(1 - draw_on(Axis::tail, number));
+  if (incident_ == Incident::late_start) {
+    const double share = late_share(size_at(example.severity)) * (1 - draw_on(Axis::second, number));
+    while (example.severity < severity_max_ && late_share(size_at(example.severity)) > share) example.severity += 0.25;
+  } else {
+    example.severity -= math::log(1 - draw_on(Axis::tail, number));
+  }
   const Seen typical = probe(plain_, example, Until::end);
   if (typical.is_duplicate) result.example = example;
   result.is_harmed = typical.is_harmed;

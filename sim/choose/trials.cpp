@@ -63,7 +63,7 @@ struct Tally {
   /// Half of the 95 % interval; without a hit, the rule of three.
   double error(std::size_t what) const {
     const double n = static_cast<double>(results.size()), average = mean(what);
-    if (what != doubled && repeats_a_tick(incident)) return 0;
+    if (what != doubled && repeats_a_tick(incident) && average == 0) return 0;
     if (average == 0) return std::min(1.0, 3 / n) * (mean(doubled) > 0 ? mean(doubled) : exposure);
     if (n < 2) return average;
     double squares = 0;

@@ -163,6 +163,18 @@ TEST_CASE("a leader is exposed all month, and watching does not prevent split br
   CHECK(watching.harmed.high > 0);
 }
 
+TEST_CASE("a late host's run corrupts data only if the first run outlasts its lock", "[choose]") {
+  Json json = {{"shape", "scheduled"}, {"jobs", "12/h"},  {"lock", "set-token"}, {"ttl", "1s"},
+               {"takes", "60s"},       {"pauses", "1/h"}, {"pause", "10s"}};
+  const Findings expired = estimate_of(json);
+  CHECK(expired.doubled.value > 10);
+  CHECK_THAT(expired.harmed.value, WithinRel(expired.doubled.value, 0.05));
+  json.update({{"ttl", "60s"}, {"takes", "1s"}});
+  const Findings released = estimate_of(json);
+  CHECK(released.doubled.value > 10);
+  CHECK(released.harmed.value == 0);
+}
+
 TEST_CASE("a hot key is a queue with one server", "[choose]") {
   Json json = {{"shape", "hot-key"},
                {"lock", "sql-advisory"},
