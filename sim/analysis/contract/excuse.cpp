@@ -52,6 +52,20 @@ TrueTime end_of_restored_key(const Hearing& hearing) {
   return end;
 }
 
+/// A Redis replica takes over its master's data, so only a second master can keep another state.
+bool has_one_redis_master(const Hearing& hearing) {
+  if (!hearing.contract.is_on_redis || hearing.run.is_real) return false;
+  const Trace& trace = hearing.run.trace;
+  std::set<ProcessId> masters;
+  for (const Fact& fact : trace.facts().first(hearing.index)) {
+    if (fact.kind == FactKind::role_changed) masters.erase(fact.process);
+    if ((fact.kind == FactKind::role_changed && fact.value == 1) ||
+        (fact.kind == FactKind::key_set && fact.peer && trace.role_of(fact.peer) == Role::client))
+      masters.insert(fact.process);
+  }
+  return masters.size() == 1;
+}
+
 }  // namespace
 
 bool Hearing::excuses(Excuse excuse, bool applies) {
@@ -77,9 +91,12 @@ bool Hearing::excuses_by_clock(TrueTime began) {
 }
 
 bool Hearing::excuses_by_lost_data(TrueTime began) {
-  const bool may_stay_inconsistent = scenario.nodes.size() > contract.voters || contract.key == Contract::Key::none;
+  const auto may_stay_inconsistent = [this] {
+    return contract.key == Contract::Key::none ||
+           (scenario.nodes.size() > contract.voters && !has_one_redis_master(*this));
+  };
   return excuses(Excuse::lost_data,
-                 conditions.has_lost_data() && (may_stay_inconsistent || reaches(conditions.lost_data_at(), began)));
+                 conditions.has_lost_data() && (reaches(conditions.lost_data_at(), began) || may_stay_inconsistent()));
 }
 
 /// For a TTL, a key on a node that has failed may still make a majority.

@@ -169,7 +169,7 @@ void LockJudge::judge_waiter(const Call& call) {
   const char* reach = conditions_.has_fault_in_force() ? "a majority could be reached" : "no fault was in force";
   if (!waits)
     return hearing_.blame(
-        Obligation::availability, last_request(call),
+        Obligation::availability, last_request(call) > record_of(call).release_started.fact ? last_request(call) : open,
         fmt::format("{}'s release, begun at {}, had not returned after {} in which {}", client,
                     hearing_.cite(record_of(call).release_started.fact), words_of(contract_.patience), reach));
   std::string what = fmt::format("{} asked at {}, and waited for over {} in which {} and {}", client,

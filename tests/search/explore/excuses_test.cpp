@@ -43,6 +43,27 @@ TEST_CASE("a correct lock needs each excuse, which does not hide a broken one un
     }
 }
 
+TEST_CASE("lost data is no excuse once Redis has one master again", "[excuses]") {
+  const Json file = Json::parse(text_of_lock("tests/search/explore/excuses.json"));
+  Json json = contract::patched(file.at("base"), R"({"nodes": {"count": 2, "replica_of": "n1"},
+      "faults": [{"at": "1s", "restart": "n1", "data": "lost"}], "clients": {"bob": {"starts": "6s"}}})");
+  const std::string script = text_of_lock("tests/search/explore/locks/correct-fenced.lua");
+  json["algorithm"]["lua"] = script;
+  CHECK(broken_in(judged(json)).empty());
+  json["algorithm"]["lua"] = script + file.at("mistakes").at("later repeats its token").get<std::string>();
+  CHECK_THAT(broken_in(judged(json)), Catch::Matchers::StartsWith("fencing"));
+}
+
+TEST_CASE("a release that hangs before its first request is not blamed on an earlier one", "[excuses]") {
+  Json json = Json::parse(text_of_lock("tests/search/explore/excuses.json")).at("base");
+  json["algorithm"]["lua"] =
+      text_of_lock("tests/search/explore/locks/correct-set-nx-px.lua") +
+      "local give = release function release(lease) if now() > 2e5 then sleep(1e7) end return give(lease) end";
+  const analysis::Judgement judgement = judged(json);
+  REQUIRE_THAT(broken_in(judgement), Catch::Matchers::ContainsSubstring("had not returned"));
+  CHECK(judgement.breach->request.empty());
+}
+
 TEST_CASE("the manual describes each excuse", "[excuses]") {
   const std::string page = text_of_lock("docs/explanation/contract.md");
   for (const std::string_view name : analysis::excuse_names)
