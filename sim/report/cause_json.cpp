@@ -31,6 +31,8 @@ CauseJson::CauseJson(const Trace& trace, const Violation& violation, const Cause
            {"fault_test", cause.fault_test == FaultTest::minimal      ? "minimal"
                           : cause.fault_test == FaultTest::sufficient ? "sufficient"
                                                                       : "untested"},
+           {"begin_shift_ns", cause.begin_shift.count()},
+           {"wait_shift_ns", cause.wait_shift.count()},
            {"faults", std::move(faults)},
            {"events", std::move(events)},
            {"broken", std::move(broken)}};

@@ -530,6 +530,58 @@ TEST_CASE("a fault that decided how the key ended is named, although the violati
              ContainsSubstring("a crashed at 4.000 s") && ContainsSubstring("a was partitioned"));
 }
 
+TEST_CASE("each fault that shortened a key is named, but not the loss of a key that the majority did not need") {
+  const std::string pause = R"({"at": "2s", "pause": "a", "for": "20s"}, )";
+  CHECK_THAT(reported_cause(two_writers("{}", pause + R"({"at": "3s", "step_clock": "n1", "by": "2s"},
+                                                        {"at": "4s", "step_clock": "n1", "by": "3s"})")),
+             ContainsSubstring("jumped 2 s") && ContainsSubstring("jumped 3 s"));
+  CHECK_THAT(reported_cause(two_writers(
+                 R"({"nodes": {"count": 5}, "algorithm": {"name": "redlock", "ttl": "10s", "retry_count": "forever"}})",
+                 pause + R"({"at": "3s", "restart": "n1"})")),
+             ContainsSubstring("a was paused") && !ContainsSubstring("restarted"));
+}
+
+TEST_CASE("a cause says when its times depend on a fault that it does not name") {
+  const std::string patch = R"({"clients": {"b": {"starts": "12s"}}})";
+  const std::string pause = R"({"at": "2s", "pause": "a", "for": "20s"})";
+  CHECK_THAT(reported_cause(two_writers(patch, pause + R"(, {"at": "11.5s", "pause": "b", "for": "3.5s"})")),
+             ContainsSubstring("the violation begins 3 s earlier") && !ContainsSubstring("b was paused"));
+  CHECK_THAT(reported_cause(two_writers(patch, pause + R"(, {"at": "5s", "pause": "b", "for": "1s"})")),
+             !ContainsSubstring("("));
+}
+
+TEST_CASE("a fault during the wait in a queue has not shortened the lease") {
+  const Failure failure = worst_failure(two_writers(
+      R"({"nodes": {"service": "zookeeper", "count": 3}, "algorithm": {"name": "curator-mutex", "ttl": "6s"},
+          "clients": {"b": {"does": [{"acquire": "l"}, {"work": "9s"}]}, "c": {"starts": "4s", "does": [{"acquire": "l"}, {"work": "1s"}]}}})",
+      R"({"at": "2s", "crash": "n1", "for": "3s"}, {"at": "6.5s", "pause": "b", "for": "8s"})"));
+  CHECK(failure.mechanism == Mechanism::paused_past_expiry);
+  CHECK_THAT(failure.cause, !ContainsSubstring("n1"));
+}
+
+TEST_CASE("a renewal limit is named if the holder had reached it") {
+  const std::string patch = R"({"algorithm": {"extension": {"every": "3s", "limit": 2}}})";
+  CHECK_THAT(reported_cause(with_work(two_writers(patch, ""), 30s)), ContainsSubstring("renewal limit of 2"));
+  CHECK_THAT(reported_cause(two_writers(patch, R"({"at": "5s", "pause": "a", "for": "20s"})")),
+             !ContainsSubstring("limit"));
+}
+
+TEST_CASE("a waiter that waits again after its notification was woken") {
+  check_cause(with_script(R"(service = "zookeeper"
+      function acquire(name)
+        zookeeper.create("/l", "")
+        local path = zookeeper.create("/l/n-", "", { ephemeral = true, sequential = true })
+        while path ~= "/l/n-0000000000" do
+          zookeeper.exists("/l/n-0000000000", { watch = true })
+          zookeeper.next_event(1e6)
+        end
+        return { path = path }
+      end
+      function release(lease) return zookeeper.delete(lease.path) end)",
+                          R"({"nodes": {"service": "zookeeper"}})"),
+              "discarded_grant", {"b was woken when the lock passed to it"});
+}
+
 TEST_CASE("a semaphore's second holder overwrites no key of the first") {
   const Failure failure =
       worst_failure(two_writers(R"({"algorithm": {"name": "redisson-permit-semaphore", "ttl": "10s", "permits": 2},

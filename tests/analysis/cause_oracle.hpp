@@ -30,6 +30,7 @@ class CauseOracle {
     Objections objections;
     if (!is_possible(mechanism)) objections.emplace_back("no evidence of the mechanism");
     std::string rest = sentence.substr(0, sentence.find(violation_.text.substr(1, 30)));  // the check's own words
+    rest = rest.substr(0, rest.find(" (without the faults"));                             // which is about another run
     for (const Claim& claim : claims()) check_claim(claim, sentence, rest, objections);
     const std::string setting = "(node_timeout is " + exports::short_length(scenario_.algorithm.node_timeout) + ")";
     if (const std::size_t at = rest.find(setting); at != std::string::npos) rest.erase(at, setting.size());
@@ -50,7 +51,7 @@ class CauseOracle {
   }
 
   /// Those that the sentence names although the same violation occurs without them. Of two faults that would each
-  /// suffice, it may name either.
+  /// suffice, it may name either, and it names a server's fault that ended the key.
   std::vector<std::size_t> needless_faults(const std::string& sentence) const {
     const auto recurs = [this](const std::vector<std::size_t>& dropped) {
       const std::vector<Violation> again = violations_without(dropped);
@@ -68,7 +69,12 @@ class CauseOracle {
         return &other != &scenario_.faults[i] && words_for(other) == words_for(scenario_.faults[i]) &&
                names(sentence, other);
       };
-      if (names(sentence, scenario_.faults[i]) &&
+      const auto has_ended_key = [&sentence](const std::string& node) {
+        return sentence.find("key was gone from " + node) != std::string::npos ||
+               sentence.find("key expired on " + node) != std::string::npos;
+      };
+      const FaultSpec& fault = scenario_.faults[i];
+      if (names(sentence, fault) && std::none_of(fault.processes.begin(), fault.processes.end(), has_ended_key) &&
           std::none_of(scenario_.faults.begin(), scenario_.faults.end(), is_alike))
         named.push_back(i);
     }
@@ -453,6 +459,8 @@ class CauseOracle {
         {"at #, but", {set}},
         {"until #, after", {set}},
         {"token #", {token}},
+        {"renewal limit of #",
+         {[this](const Who&) { return Numbers{static_cast<double>(scenario_.algorithm.extension.value().limit)}; }}},
         {"renewal failed at #", {times({K::extension_failed})}},
         {"resumed only at #", {times({K::resumed})}},
         {"successful renewal at #", {times({K::extended})}},

@@ -75,9 +75,8 @@ class FaultyScenarios {
   std::uint64_t draws_ = 77;
 };
 
-/// The violations of this check and these clients, in a scenario that has only the faults of `evidence`.
-std::vector<Violation> violations_with(Scenario scenario, const Run& done, const Violation& violation,
-                                       const std::vector<Evidence>& evidence) {
+/// A run that has only the faults of `evidence`, and its violations of this check and these clients.
+Run run_with(Scenario scenario, const Run& done, const Violation& violation, const std::vector<Evidence>& evidence) {
   const std::vector<FaultSpec> original = std::exchange(scenario.faults, {});
   for (const Evidence& one : evidence) {
     if (!one.occurrence) continue;
@@ -89,14 +88,25 @@ std::vector<Violation> violations_with(Scenario scenario, const Run& done, const
     pinned.lasts = Distribution::constant(one.occurrence->lasts.value());
     pinned.processes = {std::string(done.trace.name_of(one.occurrence->processes.at(0)))};
   }
-  std::vector<Violation> found = run(scenario).violations;
-  std::erase_if(found, [&violation](const Violation& one) {
+  Run found = run(scenario);
+  std::erase_if(found.violations, [&violation](const Violation& one) {
     return one.check != violation.check ||
            std::any_of(violation.clients.begin(), violation.clients.end(), [&one](ProcessId client) {
              return std::count(one.clients.begin(), one.clients.end(), client) == 0;
            });
   });
   return found;
+}
+
+/// All that may have ended a key by then, or left it without a holder.
+auto key_events_of(const Run& done, TrueTime until) {
+  using enum FactKind;
+  std::vector<std::tuple<FactKind, ProcessId, TrueTime>> events;
+  for (const Fact& fact : done.trace.facts())
+    if (fact.at <= until && (fact.kind == key_set || fact.kind == key_retimed || fact.kind == key_expired ||
+                             fact.kind == key_deleted || fact.kind == crashed))
+      events.emplace_back(fact.kind, fact.process, fact.at);
+  return events;
 }
 
 /// A pause is in the trace, and ends when the scenario says, unless a crash or the run's end comes first.
@@ -117,16 +127,21 @@ CauseOracle::Objections objections_to(const Cause& cause, const Scenario& scenar
                                       const Violation& violation) {
   const CauseOracle oracle(scenario, done, violation);
   CauseOracle::Objections objections;
-  if (violations_with(scenario, done, violation, cause.evidence).empty())
+  const Run alone = run_with(scenario, done, violation, cause.evidence);
+  const auto is_as_stated = [&](const Violation& one) {
+    return one.at == violation.at + cause.begin_shift &&
+           (!is_liveness(one.check) || one.lasted == violation.lasted + cause.wait_shift);
+  };
+  if (alone.violations.empty())
     objections.emplace_back("the faults do not suffice");
-  bool has_lost_key = false;
+  else if (std::none_of(alone.violations.begin(), alone.violations.end(), is_as_stated))
+    objections.emplace_back("the faults give the violation at another time");
   const std::string sentence = describe(done.trace, cause);
   for (const Fact& fact : done.trace.facts()) {
     if (fact.kind != FactKind::restarted && fact.kind != FactKind::crashed) continue;
     const std::string loss =
         fmt::format("key was gone from {} at {}", done.trace.name_of(fact.process), words_of(fact.at));
     if (sentence.find(loss) == std::string::npos) continue;
-    has_lost_key = true;
     const auto is_that_crash = [&fact](const Evidence& one) {
       return one.occurrence && (one.at == fact.at || one.until == fact.at);
     };
@@ -137,11 +152,11 @@ CauseOracle::Objections objections_to(const Cause& cause, const Scenario& scenar
     if (!cause.evidence[i].occurrence) continue;
     std::vector<Evidence> fewer = cause.evidence;
     fewer[i].occurrence.reset();
+    const Run without = run_with(scenario, done, violation, fewer);
     // The fault that ended or orphaned the key stays in any case.
-    const bool may_end_key = has_lost_key || cause.mechanism == Mechanism::crashed_holder ||
-                             (cause.mechanism >= Mechanism::server_clock && cause.mechanism <= Mechanism::late_release);
-    for (const Violation& again : violations_with(scenario, done, violation, fewer))
-      if (again.at == violation.at && again.clients == violation.clients && !may_end_key)
+    for (const Violation& again : without.violations)
+      if (is_as_stated(again) && again.clients == violation.clients &&
+          key_events_of(without, again.at) == key_events_of(alone, again.at))
         objections.push_back(fmt::format("fault {} is needless", cause.evidence[i].occurrence->fault));
   }
   for (const Cause& clause : clauses_of(cause)) {

@@ -127,10 +127,15 @@ enum class FaultTest : std::uint8_t {
   minimal,         ///< they alone give the violation, and none of them can be removed
 };
 
+/// Any fault may move events by a few network delays. A cause ignores a shift of up to this length.
+inline constexpr Duration unstated_shift_max = 100ms;
+
 struct Cause {
   Mechanism mechanism = Mechanism::unknown;
   std::vector<Evidence> evidence;  ///< in the order in which it is told; never empty
   FaultTest fault_test = FaultTest::untested;
+  /// With only the named faults: how much later the violation begins, and how much longer a wait lasts.
+  Duration begin_shift{0}, wait_shift{0};
 };
 
 /// From the trace alone, so its faults are untested. Linear in the trace.

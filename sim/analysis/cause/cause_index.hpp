@@ -214,6 +214,8 @@ std::optional<Cause> cause_of_token_order(const CauseIndex& run, const Violation
 void add_unfenced_read(const CauseIndex& run, const Hold& stale, const Hold& next, Cause& cause);
 /// cause_orphan.cpp: why a key remained throughout most of `wait` without a holder.
 Cause cause_of_orphan(const CauseIndex& run, const KeyLease& key, TimeSpan wait);
+/// cause_words.cpp: whether a key remains without a holder.
+bool leaves_orphan(Mechanism mechanism);
 /// cause_stuck.cpp: why nobody acquired a lock that had no holder.
 Cause cause_of_stuck_lock(const CauseIndex& run, const Violation& violation);
 

@@ -3,7 +3,7 @@
 
 #include <iterator>
 
-#include "sim/analysis/cause/cause.hpp"
+#include "sim/analysis/cause/cause_index.hpp"
 #include "sim/analysis/index/narrator.hpp"
 #include "sim/analysis/index/short_times.hpp"
 #include "sim/analysis/index/wording.hpp"
@@ -75,14 +75,34 @@ std::string_view name_of(Mechanism mechanism) {
   return names[static_cast<std::size_t>(mechanism)];
 }
 
+bool exports::leaves_orphan(Mechanism mechanism) {
+  return mechanism == Mechanism::crashed_holder || mechanism == Mechanism::lost_reply ||
+         mechanism == Mechanism::lost_release || mechanism == Mechanism::late_request ||
+         mechanism == Mechanism::key_restored || mechanism == Mechanism::orphaned_key;
+}
+
 std::string_view title_of(Check check, Mechanism mechanism) {
-  const bool is_orphaned = mechanism == Mechanism::crashed_holder || mechanism == Mechanism::lost_reply ||
-                           mechanism == Mechanism::lost_release || mechanism == Mechanism::late_request ||
-                           mechanism == Mechanism::key_restored || mechanism == Mechanism::orphaned_key;
-  return check == Check::stuck_lock && is_orphaned ? "lock unavailable (orphaned)" : title_of(check);
+  return check == Check::stuck_lock && exports::leaves_orphan(mechanism) ? "lock unavailable (orphaned)"
+                                                                         : title_of(check);
 }
 
 namespace {
+
+/// The stated times are those of the whole run, so the sentence says if they depend on faults that it does not name.
+void add_shifts(Cause& cause) {
+  std::string words;
+  const auto add = [&words](Duration shift, std::string_view verb, std::string_view more, std::string_view less) {
+    if (const Duration length = std::chrono::abs(shift); length > unstated_shift_max)
+      words += fmt::format("{}{} {} {}", words.empty() ? "" : " and ", verb, exports::short_length(length),
+                           shift > 0s ? more : less);
+  };
+  add(cause.begin_shift, "begins", "later", "earlier");
+  const bool ends_alike = std::chrono::abs(cause.begin_shift + cause.wait_shift) <= unstated_shift_max;
+  if (!ends_alike || words.empty()) add(cause.wait_shift, "is", "longer", "shorter");
+  if (!words.empty())
+    cause.evidence.push_back(
+        {.pattern = " (without the faults not named here, the violation {detail})", .detail = words});
+}
 
 /// The part of a cause that its sentence tells.
 Cause told_part_of(Cause cause) {
@@ -111,6 +131,7 @@ Cause told_part_of(Cause cause) {
     all.push_back({.pattern = "these are {count} of the {total} faults that run --json lists",
                    .count = faults_max,
                    .total = faults});
+  add_shifts(cause);
   if (cause.fault_test == FaultTest::sufficient)
     all.push_back({.pattern = " (fewer faults may suffice: their test reached its limit)"});
   if (cause.fault_test == FaultTest::too_long)

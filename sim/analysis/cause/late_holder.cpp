@@ -1,5 +1,7 @@
 #include "sim/analysis/cause/late_holder.hpp"
 
+#include "sim/services/list/words.hpp"
+
 namespace lockstep::exports {
 
 std::optional<TrueTime> lapse_before(const Hold& hold, TrueTime at) {
@@ -16,8 +18,11 @@ LateHolder::LateHolder(const CauseIndex& run, const Hold& hold, TrueTime expired
   const auto renewal = std::lower_bound(hold.extended.begin(), hold.extended.end(), expired);
   const TrueTime confirmed = renewal == hold.extended.begin() ? taken_ : *std::prev(renewal);
   since_ = taken_;
+  const auto is_wait_in_queue = [&](const Exchange& one) {
+    return one.executed && *one.executed < taken_ && words_of(run.trip_of(one).operation).use != Use::locking;
+  };
   for (const Exchange* request : run.requests(who_, {taken_, confirmed}))
-    if (run.has_role(request->server, Role::node) && request->life.begin < confirmed &&
+    if (run.has_role(request->server, Role::node) && request->life.begin < confirmed && !is_wait_in_queue(*request) &&
         (confirmed == taken_ || request->life.end <= confirmed))
       since_ = request->life.begin;
 }
@@ -152,6 +157,11 @@ Disturbances LateHolder::needed_faults() const {
         pause.overlap > lease.length() && pause.effect.begin >= *hold_.granted)
       return {pause};
     faults = run_.delays_of(who_, lease);
+    // A connection that was opened during an earlier fault may end for another reason.
+    std::erase_if(faults, [this](const Disturbance& one) {
+      return one.request != nullptr && one.request->executed &&
+             std::max(*one.request->executed, one.fault->recovered) < hold_.asked;
+    });
     for (Disturbance& one : faults)  // a fault may cut it off from the store and the servers alike
       if (const Disturbance cut = run_.network_fault(who_, lease); is_at_store(one) && cut.fault == one.fault)
         one = cut;

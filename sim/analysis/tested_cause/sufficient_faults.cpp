@@ -3,46 +3,41 @@
 #include <set>
 #include <utility>
 
+#include "sim/analysis/cause/events.hpp"
+#include "sim/analysis/cause/late_holder.hpp"
 #include "sim/analysis/failure.hpp"
 #include "sim/kernel/assert.hpp"
 
 namespace lockstep::exports {
 namespace {
 
-/// The key was removed before it would have expired. Whatever did that is a cause, even if the violation would
-/// have come later without it.
-bool ends_key_early(Mechanism mechanism) {
-  using enum Mechanism;
-  return mechanism == server_clock || mechanism == lost_in_restart || mechanism == evicted || mechanism == failover ||
-         mechanism == foreign_delete || mechanism == foreign_overwrite || mechanism == late_release;
-}
+/// How a holder lost the lock.
+struct Loss {
+  KeyLease::End how = KeyLease::End::alive;
+  ProcessId by{};
+  TrueTime at{};
+  Duration after_grant{0};
 
-/// Whether a holder's key would still have been there, but for what its server's clock had gained.
-bool has_shortened_key(const CauseIndex& run, const Violation& violation) {
-  if (is_liveness(violation.check)) return false;
-  for (const Hold* hold : run.holders(violation.resource, {violation.at, violation.at}))
-    for (const KeyLease* key : run.keys_of(*hold, violation.at)) {
-      const TimeSpan unrenewed{key->retimed.empty() ? key->life.begin : key->retimed.back(), key->life.end};
-      if (key->end == KeyLease::End::expired && key->life.end <= violation.at && hold->valid_until > violation.at &&
-          key->life.end + run.clock_gain(key->node, ClockKind::wall, unrenewed) > violation.at)
-        return true;
-    }
-  return false;
-}
+  /// A fault may have delayed the grant, and so the loss, without having caused it.
+  bool recurs_as(const Loss& other) const {
+    return other.how == how && other.by == by &&
+           (other.at - at <= unstated_shift_max || other.after_grant - after_grant <= unstated_shift_max);
+  }
+};
 
-/// Whether the servers had lost all keys of a holder.
-bool has_lost_keys(const CauseIndex& run, const Violation& violation) {
-  if (is_liveness(violation.check)) return false;
-  const auto is_lost = [&](const KeyLease* key) {
-    return key->life.end <= violation.at &&
-           (key->end == KeyLease::End::lost ||
-            (key->end == KeyLease::End::deleted && !key->ended_by && run.is_down(key->node, key->life.end)));
-  };
-  for (const Hold* hold : run.holders(violation.resource, {violation.at, violation.at}))
-    if (const std::vector<const KeyLease*> keys = run.keys_of(*hold, violation.at);
-        !keys.empty() && std::all_of(keys.begin(), keys.end(), is_lost))
-      return true;
-  return false;
+/// The end of the key that left the client without a majority, or of its lease if the trace shows no key.
+Loss loss_of(const CauseIndex& run, ProcessId client, const Violation& violation) {
+  const Hold* hold = run.last_grant(client, violation.resource, violation.at);
+  if (hold == nullptr) return {};
+  const TrueTime until = std::min(violation.at, hold->believed_until), taken = run.taken_at(*hold);
+  const std::vector<const KeyLease*> ended = ended_keys(run, *hold, until);
+  const std::int64_t keys = std::ssize(run.keys_of(*hold, until)), voters = run.nodes_asked(*hold);
+  if (const std::optional<TrueTime> lapse = lapse_before(*hold, until); lapse && keys == 0)
+    return {KeyLease::End::expired, {}, *lapse, *lapse - taken};
+  const std::int64_t needed = voters > 1 ? keys - voters / 2 : std::ssize(ended);
+  if (needed < 1 || needed > std::ssize(ended)) return {};
+  const KeyLease& key = *ended[static_cast<std::size_t>(needed - 1)];
+  return {key.end, key.ended_by, key.life.end, key.life.end - taken};
 }
 
 /// From the previous acquisitions of the violation's clients to their next ones. Outside it, a violation of the same
@@ -86,16 +81,19 @@ class FaultReduction {
     if (found_.test != FaultTest::minimal) return std::move(found_);
     found_.faults = found_.all;
     remove(those([this](const FaultOccurrence& one) { return !has_effect(one); }));
+    // Of two that each suffice, one that gives the violation its times is the better cause. Of many, most shift those.
+    keeps_times_ = found_.faults.size() > 1 && found_.faults.size() <= few_faults_max;
+    if (keeps_times_) remove_needless();
+    keeps_times_ = false;
     // One fault may be needed only to undo another, so the passes go on until nothing changes.
     for (std::size_t before = 0; std::exchange(before, found_.faults.size()) != found_.faults.size();)
-      for (const bool suspects : {false, true})
-        remove(those([&](const FaultOccurrence& one) { return is_suspect(one) == suspects; }));
+      remove_needless();
     return std::move(found_);
   }
 
  private:
   using Faults = std::vector<FaultOccurrence>;
-  static constexpr std::uint64_t repetitions_min = 8, repetitions_max = 400;
+  static constexpr std::uint64_t repetitions_min = 8, repetitions_max = 400, few_faults_max = 4;
 
   std::optional<Run> repeat(FaultFilter filter) try {
     Run again = run(scenario_, {.seed = run_.seed,
@@ -149,6 +147,11 @@ class FaultReduction {
     return chosen;
   }
 
+  void remove_needless() {
+    for (const bool suspects : {false, true})
+      remove(those([&](const FaultOccurrence& one) { return is_suspect(one) == suspects; }));
+  }
+
   /// All of them if the violation stays, or else what it can of each half.
   void remove(std::span<const FaultOccurrence> faults) {
     if (faults.empty()) return;
@@ -178,10 +181,19 @@ class FaultReduction {
     const auto same = std::find_if(again->violations.begin(), again->violations.end(),
                                    [&](const Violation& one) { return is_same(one, *again); });
     if (same == again->violations.end()) return false;
+    if (keeps_times_ && !has_same_times(*same)) {
+      tried_.erase(kept);
+      return false;
+    }
     found_.faults = those(is_kept);
     found_.violation = *same;
     found_.run = std::move(again);
     return true;
+  }
+
+  bool has_same_times(const Violation& one) const {
+    return std::chrono::abs(one.at - violation_.at) <= unstated_shift_max &&
+           (!is_liveness(one.check) || std::chrono::abs(one.lasted - violation_.lasted) <= unstated_shift_max);
   }
 
   bool is_same(const Violation& one, const Run& again) const {
@@ -196,16 +208,14 @@ class FaultReduction {
                                        : one.clients != violation_.clients)
       return false;
     if (one.at != violation_.at && has_violation_like(run_, one)) return false;
-    // Likewise, the crash that left a key without a holder is a cause of the wait behind it.
-    const bool keeps_mechanism =
-        is_liveness(one.check) ? traced_.mechanism == Mechanism::crashed_holder : ends_key_early(traced_.mechanism);
-    const bool is_early = has_shortened_key(index_, violation_), is_lost = has_lost_keys(index_, violation_);
-    if (!keeps_mechanism && !is_early && !is_lost) return true;
+    // What ended a key, or left it without a holder, is a cause even if the violation would have come anyway.
+    if (is_liveness(one.check) && !leaves_orphan(traced_.mechanism)) return true;
     const Story story(again.trace, again.history);
     const CauseIndex index(again.trace, story);
-    if (is_lost && !has_lost_keys(index, one)) return false;
-    return keeps_mechanism ? traced_cause(index, one).mechanism == traced_.mechanism
-                           : !is_early || one.at == violation_.at || has_shortened_key(index, one);
+    if (is_liveness(one.check)) return traced_cause(index, one).mechanism == traced_.mechanism;
+    return std::all_of(one.clients.begin(), one.clients.end(), [&](ProcessId client) {
+      return loss_of(index_, client, violation_).recurs_as(loss_of(index, client, one));
+    });
   }
 
   const Scenario& scenario_;
@@ -216,6 +226,7 @@ class FaultReduction {
   std::uint64_t events_max_, spent_ = 0;
   TimeSpan window_;
   TrueTime until_;
+  bool keeps_times_ = false;
   std::set<std::set<Identity>> tried_;
   SufficientFaults found_;
 };

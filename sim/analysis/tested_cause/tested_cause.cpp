@@ -42,6 +42,24 @@ void add_harmful_write(const Run& run, const CauseIndex& index, const Violation&
   }
 }
 
+/// The trace does not say why a holder stopped renewing.
+void add_renewal_limit(const Scenario& scenario, const CauseIndex& index, const Violation& violation, Cause& cause) {
+  const auto expiry = std::find_if(cause.evidence.begin(), cause.evidence.end(),
+                                   [](const Evidence& one) { return one.kind == Evidence::Kind::expiry && one.who; });
+  if (expiry == cause.evidence.end() || continues_clause(*expiry)) return;
+  const Hold* hold = index.last_grant(expiry->who, violation.resource, expiry->at);
+  const auto client = std::find_if(scenario.clients.begin(), scenario.clients.end(),
+                                   [&](const ClientSpec& one) { return one.name == index.trace.name_of(expiry->who); });
+  const auto& renewal =
+      (client == scenario.clients.end() ? scenario.algorithm : scenario.algorithm_of(*client)).extension;
+  if (hold == nullptr || !renewal || hold->extended.empty() || renewal->limit != std::ssize(hold->extended) ||
+      hold->extended.back() > expiry->at)
+    return;
+  cause.evidence.insert(
+      expiry,
+      {.pattern = "{who} had reached its renewal limit of {count}", .who = hold->client, .count = renewal->limit});
+}
+
 /// A clock that the scenario sets wrong from the start is no fault that could be removed, so it stays as an event.
 void remove_traced_faults(const Scenario& scenario, const CauseIndex& index, const SufficientFaults& found,
                           Cause& cause) {
@@ -129,6 +147,7 @@ Cause tested_cause_of(const Scenario& scenario, const Run& run, const Violation&
            });
   });
   add_node_timeout(scenario, index, violation.resource, cause);
+  exports::add_renewal_limit(scenario, index, violation, cause);
   exports::add_harmful_write(run, index, violation, cause);
   if (run.is_real || run.counters.events == 0) return cause;
 
@@ -136,6 +155,8 @@ Cause tested_cause_of(const Scenario& scenario, const Run& run, const Violation&
   cause.fault_test = found.test;
   if (found.test != FaultTest::minimal && found.test != FaultTest::sufficient) return cause;
   if (found.run) {
+    cause.begin_shift = found.violation.at - violation.at;
+    if (is_liveness(violation.check)) cause.wait_shift = found.violation.lasted - violation.lasted;
     const exports::Story reduced_story(found.run->trace, found.run->history);
     const exports::CauseIndex reduced(found.run->trace, reduced_story);
     cause.mechanism = exports::mechanism_of(scenario, reduced, found.violation, found.faults,

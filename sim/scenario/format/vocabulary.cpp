@@ -170,7 +170,7 @@ constexpr Setting fault_keys[] = {
     {"pause", Shape::processes, "", "alias of \"stop\""},
     {"suspend", Shape::processes, "",
      "what: like \"stop\", but the monotonic clock also halts (a suspended VM)"},
-    {"slow", Shape::processes, "", "what: each local step of the process takes \"times\" as long"},
+    {"slow", Shape::processes, "", "what: each local step that the process begins during the fault takes \"times\" as long"},
     {"crash", Shape::processes, "",
      "what: the process crashes and loses its memory; with \"for\" it restarts after that long"},
     {"restart", Shape::processes, "", "what: the process crashes and restarts immediately"},
