@@ -153,10 +153,11 @@ class SettingsPicker {
           boost::replace_first(value, owner + use.name, use.name);
         fallback.clear();
         const auto is_reassignment = [&constant](const NamedValue& other) {
-          return other.name == constant.name && !other.is_call && !other.value.empty() &&
-                 other.value != constant.value && other.value != constant.name;
+          return other.name == constant.name &&
+                 (other.is_modified || (!other.is_call && !other.value.empty() && other.value != constant.value &&
+                                        other.value != constant.name));
         };
-        if (std::any_of(names_.begin(), names_.end(), is_reassignment)) continue;
+        if (std::any_of(names_.begin(), names_.end(), is_reassignment)) found_.variable = constant.name;
         boost::replace_first(value, use.name, constant.value);
         mark_read(constant);
         break;
@@ -241,6 +242,8 @@ class SettingsPicker {
     if (setting == nullptr || !is_in_place(named, *setting)) return false;
     const bool is_switch = setting->means == Means::recovers || terms_.setting(Means::once_per_tick) != nullptr;
     if (named.value.empty() && !is_switch) return false;
+    if (find([&](auto& one) { return one.is_modified && one.name == named.name; }) != nullptr)
+      found_.variable = named.name;
     found_.known.push_back({named.name.substr(named.name.rfind('.') + 1), resolved(named.value), setting});
     mark_read(named);
     const NamedValue* call = call_around(named);

@@ -21,6 +21,7 @@ struct PastedSettings {
   /// Those of the last two that have a number which can be a duration.
   std::vector<std::string> numeric_options, numeric_code;
   std::string renewing_call;
+  std::string variable;  ///< one that a setting needs, and that the text changes
   bool is_code = false, has_lock = false;
   std::ptrdiff_t tasks = 0;  ///< that it schedules
 };

@@ -28,7 +28,12 @@ std::string unquoted(std::string text) {
   return text.size() >= 2 && closing_quote(text, 0) == text.size() - 1 ? text.substr(1, text.size() - 2) : text;
 }
 
-std::string without_comments(std::string text) {
+bool follows_operand(const std::string& text, std::size_t at) {
+  const std::size_t before = text.find_last_not_of(' ', at - 1);
+  return before != std::string::npos && (is_in_name(text[before]) || text[before] == ')');
+}
+
+std::string without_comments(std::string text, std::string_view language) {
   for (const char* quote : {"\u201C", "\u201D", "\u2018", "\u2019"}) boost::replace_all(text, quote, "\"");
   for (const char* space : {"\u00A0", "\uFEFF", "\t"}) boost::replace_all(text, space, " ");
   boost::replace_all(text, "$$\"", "\"");  // Kotlin's ways to write a property
@@ -38,7 +43,9 @@ std::string without_comments(std::string text) {
     const std::string_view rest = std::string_view(text).substr(i);
     if (i > 0 && !is_one_of(text[i - 1], " \n;,()")) continue;
     std::size_t length = 0;
-    if (rest.starts_with('#') || rest.starts_with("//") || rest.starts_with("-- ")) length = rest.find('\n');
+    const bool divides = language == "Python" && i > 0 && follows_operand(text, i);
+    if (rest.starts_with('#') || (rest.starts_with("//") && !divides) || rest.starts_with("-- "))
+      length = rest.find('\n');
     if (rest.starts_with("/*")) length = std::min(rest.find("*/"), rest.size()) + 2;
     if (length > 0) text.replace(i, length, " ");
   }
@@ -60,11 +67,27 @@ std::size_t assignment_at(const std::string& text, std::size_t at) {
   return two == "=>" || two == ":=" ? 2 : two != "==" && two != "::" && is_one_of(two[0], "=:") ? 1 : 0;
 }
 
+/// Whether "/=", "++" or the like is there.
+bool modifies_at(const std::string& text, std::size_t at) {
+  const std::string sign = text.substr(at, std::min<std::size_t>(text.find_first_not_of("+-*/%<>|&^", at) - at, 3));
+  const char next = text[at + sign.size()];
+  return next == '=' ? !sign.empty() && sign != "<" && sign != ">" : (sign == "++" || sign == "--") && !is_letter(next);
+}
+
+/// Whether the line after this newline begins with an operator.
+bool continues_after(const std::string& text, std::size_t newline) {
+  const std::string line = text.substr(std::min(text.find_first_not_of(" \n", newline), text.size()), 100);
+  return line.size() > 2 && line[1] == ' ' &&
+         (is_one_of(line[0], "/%") || (is_one_of(line[0], "*+-") && is_numeral(line[2]))) &&
+         cron_at_start(line).empty();
+}
+
 /// Outside brackets and quotes: one of `stops`, a closing bracket, or with stops also the next `name=`.
 std::size_t end_of_value(const std::string& text, std::size_t at, std::string_view stops) {
   int depth = 0;
   for (std::size_t i = at; i < text.size(); i = closing_quote(text, i) + 1) {
     depth += is_one_of(text[i], "([{") ? 1 : is_one_of(text[i], ")]}") ? -1 : 0;
+    if (text[i] == '\n' && continues_after(text, i)) continue;
     if (depth < 0 || (depth == 0 && is_one_of(text[i], stops))) return i;
     if (depth > 0 || stops.size() < 2 || text[i] != ' ') continue;
     const std::size_t next = i + (text.compare(i, 3, " --") == 0 ? 3 : 1);
@@ -75,7 +98,7 @@ std::size_t end_of_value(const std::string& text, std::size_t at, std::string_vi
 
 class NameScanner {
  public:
-  explicit NameScanner(const std::string& text) : text_(without_comments(text)) {}
+  NameScanner(const std::string& text, std::string_view language) : text_(without_comments(text, language)) {}
 
   std::vector<NamedValue> scan() {
     for (std::size_t at = 0; at < text_.size();) {
@@ -122,6 +145,7 @@ class NameScanner {
     std::size_t at = after_spaces(text_, end);
     named.is_call = text_[at] == '(';
     named.is_annotation = begin > 0 && text_[begin - 1] == '@';
+    named.is_modified = modifies_at(text_, at);
     const bool is_redis_option = named.name == "EX" || named.name == "PX";
     const std::size_t sign = named.is_call || (is_redis_option && text_[at] == ',') ? 1 : assignment_at(text_, at);
     if (sign > 0 || is_redis_option) {
@@ -165,7 +189,9 @@ bool read_unit(const std::string& name, std::optional<Duration>& unit) {
 
 }  // namespace
 
-std::vector<NamedValue> named_values_in(const std::string& text) { return NameScanner(text).scan(); }
+std::vector<NamedValue> named_values_in(const std::string& text, std::string_view language) {
+  return NameScanner(text, language).scan();
+}
 
 std::vector<std::string> positional_arguments(const std::string& arguments) {
   std::vector<std::string> found;

@@ -19,12 +19,13 @@ struct NamedValue {
   bool is_annotation = false;
   bool opens_block = false;    ///< it only looks like a call: "void daily() {", "if (late)"
   std::size_t chained_to = 0;  ///< of b in "a()->b()": the end of a
+  bool is_modified = false;    ///< as in "ttl /= 2"
 
   bool encloses(const NamedValue& other) const { return begin < other.begin && other.begin < end; }
 };
 
-/// In the order of the text, also those within the value of another. Comments are left out.
-std::vector<NamedValue> named_values_in(const std::string& text);
+/// In the order of the text, also those within the value of another. Comments are left out; in Python, // is none.
+std::vector<NamedValue> named_values_in(const std::string& text, std::string_view language = "");
 /// Those before the first that has a name, or is a table of options.
 std::vector<std::string> positional_arguments(const std::string& arguments);
 

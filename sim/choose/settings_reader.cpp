@@ -45,9 +45,12 @@ class SettingsReader {
     if (text.size() > pasted_bytes_max)
       return complain(
           fmt::format("has over {} characters: give only the lock's call and its schedule", pasted_bytes_max));
-    pasted_ = settings_among(named_values_in(text), terms_);
+    pasted_ = settings_among(named_values_in(text, terms_.language), terms_);
     if (pasted_.tasks > 1) return complain(fmt::format("has {} schedules: give one task at a time", pasted_.tasks));
     read_schedule();
+    if (!pasted_.variable.empty())
+      ask_about_settings(
+          system_, fmt::format("changes the variable {}: put its final value in its place", quote(pasted_.variable)));
     for (const PastedSetting& one : pasted_.known)
       if (!gives_way(one)) read_setting(one);
     set_waiting();
@@ -148,6 +151,8 @@ class SettingsReader {
                                 ? may_last || setting.means == Means::ttl || setting.means == Means::waits
                                 : may_last && one.value == "0";
     const Typed<Duration> typed = duration_in_code(one.value, setting.unit);
+    if (!typed.value && (boost::contains(one.value, " //") || boost::contains(one.value, "\n")))
+      return ask_about_settings(system_, fmt::format("computes {}: put the result in its place", one.name));
     if (!typed.value && !is_endless) return complain(fmt::format("{}: {}", one.name, typed.error));
     const Duration value = is_endless ? Duration::max() : typed.value.value_or(0s);
     if (setting.means == Means::ttl_limit) return void(limit_ = value);

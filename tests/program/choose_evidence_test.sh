@@ -33,4 +33,13 @@ grep -Eq 'About [23][0-9] 000 jobs a month run twice' out || fail "a TTL as long
 
 # A variable with two values is no constant.
 status 2 "$lockstep" choose --lock redisson --settings 'long lease = 600; if (fast) lease = 5; lock.tryLock(0, lease, TimeUnit.SECONDS);'
-says err "leaseTime"
+says err 'changes the variable "lease"'
+# Neither is a value cut short. A stored system with such code opens, without a verdict.
+for code in 'T = 600; T /= 60' 'T = 600; T //= 60' 'T = 600 // 60' 'T = 600\n  / 60'; do
+  code="$code\\nr.lock(name, timeout=T)"
+  status 2 "$lockstep" choose --lock redis-py --settings "$(printf '%b' "$code")"
+  says err "in its place"
+  printf '{"lock": "redis-py", "settings": "%s"}' "$code" >computed.json
+  status 0 "$lockstep" choose computed.json
+  says out "No verdict"
+done
