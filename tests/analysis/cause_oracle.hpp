@@ -74,7 +74,8 @@ class CauseOracle {
                sentence.find("key expired on " + node) != std::string::npos;
       };
       const FaultSpec& fault = scenario_.faults[i];
-      if (names(sentence, fault) && std::none_of(fault.processes.begin(), fault.processes.end(), has_ended_key) &&
+      if (names(sentence, fault) && !moves_others(i) &&
+          std::none_of(fault.processes.begin(), fault.processes.end(), has_ended_key) &&
           std::none_of(scenario_.faults.begin(), scenario_.faults.end(), is_alike))
         named.push_back(i);
     }

@@ -98,13 +98,15 @@ Run run_with(Scenario scenario, const Run& done, const Violation& violation, con
   return found;
 }
 
-/// All that may have ended a key by then, or left it without a holder.
-auto key_events_of(const Run& done, TrueTime until) {
+/// All that may have ended a key before the violation, or left one without a holder in a wait.
+auto key_events_of(const Run& done, const Violation& violation) {
+  const TrueTime until = violation.at + (is_liveness(violation.check) ? violation.lasted : 0s);
   using enum FactKind;
   std::vector<std::tuple<FactKind, ProcessId, TrueTime>> events;
   for (const Fact& fact : done.trace.facts())
-    if (fact.at <= until && (fact.kind == key_set || fact.kind == key_retimed || fact.kind == key_expired ||
-                             fact.kind == key_deleted || fact.kind == crashed))
+    if (fact.at <= until &&
+        (fact.kind == key_set || fact.kind == key_retimed || fact.kind == key_expired || fact.kind == key_deleted ||
+         fact.kind == crashed || (fact.kind == wall_clock_set && done.trace.role_of(fact.process) == Role::node)))
       events.emplace_back(fact.kind, fact.process, fact.at);
   return events;
 }
@@ -156,7 +158,7 @@ CauseOracle::Objections objections_to(const Cause& cause, const Scenario& scenar
     // The fault that ended or orphaned the key stays in any case.
     for (const Violation& again : without.violations)
       if (is_as_stated(again) && again.clients == violation.clients &&
-          key_events_of(without, again.at) == key_events_of(alone, again.at))
+          key_events_of(without, again) == key_events_of(alone, again))
         objections.push_back(fmt::format("fault {} is needless", cause.evidence[i].occurrence->fault));
   }
   for (const Cause& clause : clauses_of(cause)) {

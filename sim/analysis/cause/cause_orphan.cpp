@@ -114,6 +114,10 @@ class Orphan {
 
   Cause after_release() const {
     const TrueTime left = hold_->believed_until, released = released_at();
+    // A release may write a key itself, such as a semaphore's counter.
+    for (const Exchange* request : run_.requests(owner_, {set_, set_}))
+      if (request->life.begin == left && request->executed == set_ && set_ > left && run_.delays_of(*request).empty())
+        return because(Mechanism::unknown, "{who}'s release took effect at {at}", set_);
     if (set_ > left)
       return with_faults(because(Mechanism::late_request,
                                  "{who}'s request did not reach {whom} until {at}, after {who} had finished", set_),
@@ -136,7 +140,7 @@ class Orphan {
                                  left),
                          {left, released});
     if (const Disturbance fault = run_.server_fault({left, released}); fault && run_.is_replicated())
-      return {Mechanism::servers_unavailable,
+      return {Mechanism::orphaned_key,
               {fault.evidence,
                {.pattern = "{who}'s release at {at} did not free the lock on {whom}",
                 .who = owner_,

@@ -89,7 +89,7 @@ std::string_view title_of(Check check, Mechanism mechanism) {
 namespace {
 
 /// The stated times are those of the whole run, so the sentence says if they depend on faults that it does not name.
-void add_shifts(Cause& cause) {
+void add_shifts(Cause& cause, bool names_all) {
   std::string words;
   const auto add = [&words](Duration shift, std::string_view verb, std::string_view more, std::string_view less) {
     if (const Duration length = std::chrono::abs(shift); length > unstated_shift_max)
@@ -100,8 +100,9 @@ void add_shifts(Cause& cause) {
   const bool ends_alike = std::chrono::abs(cause.begin_shift + cause.wait_shift) <= unstated_shift_max;
   if (!ends_alike || words.empty()) add(cause.wait_shift, "is", "longer", "shorter");
   if (!words.empty())
-    cause.evidence.push_back(
-        {.pattern = " (without the faults not named here, the violation {detail})", .detail = words});
+    cause.evidence.push_back({.pattern = names_all ? " (without the faults not named here, the violation {detail})"
+                                                   : " (without the faults not listed there, the violation {detail})",
+                              .detail = words});
 }
 
 /// The part of a cause that its sentence tells.
@@ -131,7 +132,7 @@ Cause told_part_of(Cause cause) {
     all.push_back({.pattern = "these are {count} of the {total} faults that run --json lists",
                    .count = faults_max,
                    .total = faults});
-  add_shifts(cause);
+  add_shifts(cause, faults <= faults_max);
   if (cause.fault_test == FaultTest::sufficient)
     all.push_back({.pattern = " (fewer faults may suffice: their test reached its limit)"});
   if (cause.fault_test == FaultTest::too_long)

@@ -29,7 +29,7 @@ struct Loss {
 Loss loss_of(const CauseIndex& run, ProcessId client, const Violation& violation) {
   const Hold* hold = run.last_grant(client, violation.resource, violation.at);
   if (hold == nullptr) return {};
-  const TrueTime until = std::min(violation.at, hold->believed_until), taken = run.taken_at(*hold);
+  const TrueTime until = violation.at, taken = run.taken_at(*hold);
   const std::vector<const KeyLease*> ended = ended_keys(run, *hold, until);
   const std::int64_t keys = std::ssize(run.keys_of(*hold, until)), voters = run.nodes_asked(*hold);
   if (const std::optional<TrueTime> lapse = lapse_before(*hold, until); lapse && keys == 0)
@@ -37,6 +37,7 @@ Loss loss_of(const CauseIndex& run, ProcessId client, const Violation& violation
   const std::int64_t needed = voters > 1 ? keys - voters / 2 : std::ssize(ended);
   if (needed < 1 || needed > std::ssize(ended)) return {};
   const KeyLease& key = *ended[static_cast<std::size_t>(needed - 1)];
+  if (key.ended_by == client && key.life.end >= hold->believed_until) return {};  // its release
   return {key.end, key.ended_by, key.life.end, key.life.end - taken};
 }
 
@@ -181,7 +182,7 @@ class FaultReduction {
     const auto same = std::find_if(again->violations.begin(), again->violations.end(),
                                    [&](const Violation& one) { return is_same(one, *again); });
     if (same == again->violations.end()) return false;
-    if (keeps_times_ && !has_same_times(*same)) {
+    if (keeps_times_ && !has_same_times(*same, *again, those(is_kept))) {
       tried_.erase(kept);
       return false;
     }
@@ -191,7 +192,11 @@ class FaultReduction {
     return true;
   }
 
-  bool has_same_times(const Violation& one) const {
+  bool has_same_times(const Violation& one, const Run& again, const Faults& kept) const {
+    for (const FaultOccurrence& fault : kept)
+      if (scenario_.faults[fault.fault].when &&
+          std::chrono::abs(again.fault_begins[fault.fault] - fault.at) > unstated_shift_max)
+        return false;
     return std::chrono::abs(one.at - violation_.at) <= unstated_shift_max &&
            (!is_liveness(one.check) || std::chrono::abs(one.lasted - violation_.lasted) <= unstated_shift_max);
   }
