@@ -532,8 +532,9 @@ TEST_CASE("a fault that decided how the key ended is named, although the violati
 
 TEST_CASE("each fault that shortened a key is named, but not the loss of a key that the majority did not need") {
   const std::string pause = R"({"at": "2s", "pause": "a", "for": "20s"}, )";
-  CHECK_THAT(reported_cause(two_writers("{}", pause + R"({"at": "3s", "step_clock": "n1", "by": "2s"},
-                                                        {"at": "4s", "step_clock": "n1", "by": "3s"})")),
+  CHECK_THAT(reported_cause(with_work(two_writers("{}", R"({"at": "3s", "step_clock": "n1", "by": "2s"},
+                                                        {"at": "4s", "step_clock": "n1", "by": "3s"})"),
+                                      9500ms)),
              ContainsSubstring("jumped 2 s") && ContainsSubstring("jumped 3 s"));
   CHECK_THAT(reported_cause(two_writers(
                  R"({"nodes": {"count": 5}, "algorithm": {"name": "redlock", "ttl": "10s", "retry_count": "forever"}})",

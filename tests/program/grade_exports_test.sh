@@ -240,3 +240,11 @@ pack big heavy/0.zip
 for number in $(seq 17); do ln heavy/0.zip "heavy/$number.zip"; done
 status 2 "$lockstep" grade "$assignment/exercise.json" heavy
 says err "more than 1024 MiB in all"
+
+# A counterexample beside the answer is no second answer, whatever its title says.
+status 1 "$lockstep" grade "$assignment/exercise.json" "$wrong" --out shown
+put "$right" beside/ada/lock.lua
+put "$right" beside/ben/lock.lua
+sed 's/"title": "[^"]*"/"title": "Mine"/' shown/*.json >beside/ada/shown.json
+sed '/"counterexample"/d' beside/ada/shown.json >beside/ben/shown.json
+printf 'ada,pass\nben,error\n' | rows 1 beside

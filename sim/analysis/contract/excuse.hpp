@@ -43,8 +43,7 @@ enum class Excuse : std::uint8_t {
   /// The server's clock is stepped forward, and a key expires under a valid lease. Over when all clocks agree.
   wrong_clock,
   /// The server restarts empty under a holder. Over at once, or when Redis has one master again. Nothing repairs a
-  /// count,
-  /// or a consensus cluster whose member has forgotten its votes, so there it lasts until the run ends.
+  /// count, or a consensus cluster whose member has forgotten its votes, so there it lasts until the run ends.
   lost_data,
   /// A fair lock drops a paused waiter from its queue. Over with the fault.
   lost_place,

@@ -214,7 +214,7 @@ class FaultReduction {
       return false;
     if (one.at != violation_.at && has_violation_like(run_, one)) return false;
     // What ended a key, or left it without a holder, is a cause even if the violation would have come anyway.
-    if (is_liveness(one.check) && !leaves_orphan(traced_.mechanism)) return true;
+    if (one.check == Check::token_order || (is_liveness(one.check) && !leaves_orphan(traced_.mechanism))) return true;
     const Story story(again.trace, again.history);
     const CauseIndex index(again.trace, story);
     if (is_liveness(one.check)) return traced_cause(index, one).mechanism == traced_.mechanism;
