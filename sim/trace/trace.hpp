@@ -105,6 +105,12 @@ class Trace {
   /// Keys on Redis that fit a lock as well as the one that was taken for it.
   std::span<const Resource> rival_keys() const { return rival_keys_; }
   void add_rival_key(Resource key) { rival_keys_.push_back(key); }
+  /// Whether clients compare the deadline of the lock's key with their own clocks, so that the server's has no effect.
+  bool expires_by_clients(Resource lock) const { return lock.value < by_clients_.size() && by_clients_[lock.value]; }
+  void set_expires_by_clients(Resource lock) {
+    if (by_clients_.size() <= lock.value) by_clients_.resize(lock.value + 1);
+    by_clients_[lock.value] = true;
+  }
   std::span<const LuaMark> lua_marks() const { return lua_marks_; }
   void add_lua_mark(const LuaMark& mark) { lua_marks_.emplace_back(mark).fact = facts_.size(); }
 
@@ -141,6 +147,7 @@ class Trace {
   std::vector<CodePosition> positions_;
   std::vector<Resource> rival_keys_;
   std::vector<LuaMark> lua_marks_;
+  std::vector<bool> by_clients_;
   Terms terms_;
 };
 

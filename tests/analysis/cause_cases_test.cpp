@@ -560,6 +560,17 @@ TEST_CASE("a fault during the wait in a queue has not shortened the lease") {
   CHECK_THAT(failure.cause, !ContainsSubstring("n1"));
 }
 
+TEST_CASE("a database's clock ends no row that expires by the clients' clocks") {
+  const auto cause_with = [](const std::string& lock) {
+    return reported_cause(
+        two_writers(R"({"nodes": {"service": "sql"}, "algorithm": {"ttl": "10s", "retry_count": "forever", "name": ")" +
+                        lock + "\"}}",
+                    R"({"at": "2s", "pause": "a", "for": "20s"}, {"at": "4s", "step_clock": "n1", "by": "30s"})"));
+  };
+  CHECK_THAT(cause_with("shedlock"), ContainsSubstring("a was paused") && !ContainsSubstring("n1"));
+  CHECK_THAT(cause_with("shedlock-db-time"), ContainsSubstring("n1's clock jumped"));
+}
+
 TEST_CASE("a renewal limit is named if the holder had reached it") {
   const std::string patch = R"({"algorithm": {"extension": {"every": "3s", "limit": 2}}})";
   CHECK_THAT(reported_cause(with_work(two_writers(patch, ""), 30s)), ContainsSubstring("renewal limit of 2"));

@@ -267,6 +267,8 @@ class CauseOracle {
         found.push_back(time_of(fact, fact.clock, fact.value));
       if ((fact.kind == K::key_set || fact.kind == K::key_retimed) && fact.value != no_deadline)
         found.push_back(time_of(fact, ClockKind::wall, fact.value + 1'000'000));  // it exists in its last millisecond
+      if ((fact.kind == K::key_set || fact.kind == K::key_retimed) && trace_.expires_by_clients(fact.resource))
+        found.push_back(seconds(Duration(fact.value + 1'000'000 - first_wall_reading())));
     }
     return found;
   }

@@ -161,6 +161,7 @@ class KeyLoss {
   }
 
   std::optional<Cause> fast_clock(const KeyLease& key) const {
+    if (run_.trace.expires_by_clients(key.resource)) return std::nullopt;
     // A renewal sets the deadline anew, so what the clock gained before it does not count.
     const TimeSpan unrenewed{key.retimed.empty() ? key.life.begin : key.retimed.back(), key.life.end};
     const Duration gain = std::max(run_.clock_gain(key.node, ClockKind::wall, unrenewed),

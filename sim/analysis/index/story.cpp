@@ -21,7 +21,9 @@ namespace {
 class Teller {
  public:
   Teller(const Trace& trace, const History& history, Story& story)
-      : trace_(trace), history_(history), story_(story), wall_(trace) {}
+      : trace_(trace), history_(history), story_(story), wall_(trace) {
+    story_.wall_start = Duration(wall_.start());
+  }
 
   void tell() {
     const std::span<const Fact> facts = trace_.facts();
@@ -335,7 +337,8 @@ class Teller {
   TrueTime expiry_of(ProcessId node, const OpenKey& key) const {
     if (key.deadline == no_deadline) return TrueTime::max();
     // Redis compares whole milliseconds, and in the very millisecond of its deadline a key still exists.
-    return KeyDeadline{node, Duration(key.deadline) + 1ms, key.timed_at}.in_true_time(story_.clocks, ttl_clock_);
+    return KeyDeadline{node, story_.keys[key.index].resource, Duration(key.deadline) + 1ms, key.timed_at}
+        .in_true_time(trace_, story_, ttl_clock_);
   }
 
   void take_key_set(const Fact& fact, std::size_t index) {

@@ -200,6 +200,7 @@ struct Story {
   std::vector<ClockStep> clock_steps;
   std::vector<ClockRate> clock_rates;
   std::vector<ClockOffset> clock_offsets;
+  Duration wall_start{0};  ///< what a correct wall clock reads at time zero
   std::vector<StoreAccess> accesses;
   std::vector<Overlap> overlaps;  ///< by (begin, resource)
   std::vector<Fact> memory_losses;

@@ -324,6 +324,7 @@ void DatabaseServer::record_row(const Connection& connection, const RowChange& c
     if (recorder_->wants_details() && operation == op::end_row && until > server_->wall_now().ns())  // by a clock that is ahead
       recorder_->record_detail({Detail::Kind::kept_row, self_, lock, until});
   } else if (until != null) {  // the time of the owner before is over
+    if (request.version != 0 && recorder_->on()) recorder_->trace().set_expires_by_clients(lock);
     record(FactKind::key_set, connection, lock, owner = request.token, until);
   } else if (const std::uint64_t before = std::exchange(owner, request.token); before != request.token) {
     record(FactKind::key_set, connection, lock, request.token, no_deadline, before);

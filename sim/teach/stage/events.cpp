@@ -275,8 +275,8 @@ class EventTeller {
   std::optional<TrueTime> deadline_of(ProcessId server, Resource lock) const {
     const auto found = deadlines_.find({server, lock});
     if (found == deadlines_.end() || found->second.value == no_deadline) return std::nullopt;
-    return KeyDeadline{server, Duration(found->second.value), found->second.at}.in_true_time(
-        told_.story.clocks, scope_.log.service().ttl_clock);
+    return KeyDeadline{server, lock, Duration(found->second.value), found->second.at}.in_true_time(
+        told_.trace, told_.story, scope_.log.service().ttl_clock);
   }
 
   void follow_deadlines(std::size_t i) {
