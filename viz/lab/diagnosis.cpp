@@ -32,12 +32,17 @@ void Diagnosis::start(const Json& json, const std::string& file, std::string sta
 
 void Diagnosis::find_failure(const Json& json, const std::string& file) {
   start(json, file, "searching\u2026", [](const Scenario& scenario, Desk& desk) -> Report {
-    double budget_seconds = 30;
+    constexpr double seconds_max = 30;
+    double budget_seconds = seconds_max;
+    bool seeks_damage = false;
     const Stopwatch stopwatch;
     explore::Options options;
     options.stops_at_first = true;
     options.random_runs = explore::usual_random_runs(scenario, options);
-    options.should_stop = [&] { return desk.is_outdated() || stopwatch.seconds() > budget_seconds; };
+    options.should_stop = [&] {
+      const double seconds = stopwatch.seconds();
+      return desk.is_outdated() || seconds > seconds_max || (seconds > budget_seconds && !seeks_damage);
+    };
     options.progress = [&](const explore::Result& so_far) {
       desk.publish({.status = fmt::format("searching: {} runs", grouped(so_far.runs())), .is_final = false});
     };
@@ -57,8 +62,17 @@ void Diagnosis::find_failure(const Json& json, const std::string& file) {
     options.stops_at_first = false;
     options.max_faults = std::max(first.faults.size(), scenario.faults.size() + 1) - scenario.faults.size();
     budget_seconds = stopwatch.seconds() + (may_have_own ? 10 : 2);
+    // The search for a mistake's damage is counted in runs, so that a slow machine or build finds it too.
+    constexpr std::uint64_t runs_for_damage = 2000;
+    std::uint64_t last_run = UINT64_MAX;
     options.progress = [&, show = options.progress](const explore::Result& so_far) {
-      if (so_far.own_failures() > 0) budget_seconds = std::min(budget_seconds, stopwatch.seconds() + 2);
+      if (so_far.own_failures() > 0) {
+        budget_seconds = std::min(budget_seconds, stopwatch.seconds() + 2);
+        last_run = std::min(last_run, so_far.runs() + runs_for_damage);
+        seeks_damage = so_far.runs() < last_run &&
+                       std::any_of(so_far.findings.begin(), so_far.findings.end(),
+                                   [](const explore::Finding& one) { return one.breach && !one.is_violation; });
+      }
       show(so_far);
     };
     const explore::Result more = explore::search(scenario, options);
