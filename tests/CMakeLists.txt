@@ -74,11 +74,12 @@ if(LOCKSTEP_HAS_IMGUI)
                        TIMEOUT 60)
   target_compile_definitions(test-viz PRIVATE LOCKSTEP_ARTEFACTS="${CMAKE_BINARY_DIR}/pictures")
   # OpenGL draws what the rasteriser draws, and the real window works; each where there is what it takes.
-  find_package(OpenGL QUIET COMPONENTS EGL OpenGL)
-  if(TARGET OpenGL::EGL AND TARGET OpenGL::OpenGL)
+  find_package(OpenGL QUIET OPTIONAL_COMPONENTS EGL)
+  if(OPENGL_egl_LIBRARY AND OPENGL_EGL_INCLUDE_DIR AND TARGET OpenGL::GL)  # OpenGL::EGL would need libOpenGL too
     add_executable(test-viz-gl viz/gl/gl_main.cpp)
     target_precompile_headers(test-viz-gl REUSE_FROM test_headers)
-    target_link_libraries(test-viz-gl PRIVATE lockstep::viz OpenGL::EGL OpenGL::OpenGL)
+    target_link_libraries(test-viz-gl PRIVATE lockstep::viz ${OPENGL_egl_LIBRARY} OpenGL::GL)
+    target_include_directories(test-viz-gl SYSTEM PRIVATE ${OPENGL_EGL_INCLUDE_DIR})
     target_compile_definitions(test-viz-gl PRIVATE LOCKSTEP_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
                                LOCKSTEP_ARTEFACTS="${CMAKE_BINARY_DIR}/pictures")
     add_test(NAME "viz: OpenGL draws what the rasteriser draws" COMMAND test-viz-gl)
