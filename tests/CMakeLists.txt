@@ -83,7 +83,12 @@ if(LOCKSTEP_HAS_IMGUI)
     target_compile_definitions(test-viz-gl PRIVATE LOCKSTEP_SOURCE_DIR="${PROJECT_SOURCE_DIR}"
                                LOCKSTEP_ARTEFACTS="${CMAKE_BINARY_DIR}/pictures")
     add_test(NAME "viz: OpenGL draws what the rasteriser draws" COMMAND test-viz-gl)
-    set_tests_properties("viz: OpenGL draws what the rasteriser draws" PROPERTIES SKIP_RETURN_CODE 77)
+    set_tests_properties("viz: OpenGL draws what the rasteriser draws" PROPERTIES SKIP_RETURN_CODE 77
+                         FAIL_REGULAR_EXPRESSION imgui-error)
+    if(EXISTS ${OPENGL_EGL_INCLUDE_DIR}/../conda-meta)  # conda-forge's libEGL does not look where its Mesa is
+      set_tests_properties("viz: OpenGL draws what the rasteriser draws" PROPERTIES
+                           ENVIRONMENT __EGL_VENDOR_LIBRARY_DIRS=${OPENGL_EGL_INCLUDE_DIR}/../share/glvnd/egl_vendor.d)
+    endif()
   endif()
   if(LOCKSTEP_HAS_WINDOW)
     add_test(NAME "viz: the window opens, takes keys, idles and closes"

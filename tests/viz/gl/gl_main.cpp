@@ -70,6 +70,9 @@ int main() {
   }
   Viewer viewer("redlock-pause-after-check", width, height);
   ImGui_ImplOpenGL3_Init("#version 330 core");
+#ifdef IMGUI_HAS_TEXTURES
+  ImGui::GetIO().BackendFlags &= ~ImGuiBackendFlags_RendererHasTextures;  // the font atlas has been built already
+#endif
   ImGui_ImplOpenGL3_NewFrame();  // makes the font texture
   viewer.frames(2);
   const Image software = viewer.picture();
