@@ -73,7 +73,7 @@ Narration NarrationWriter::tell(const NarrationLimits& limits) {
   tell_accesses();
   tell_groups();
   tell_losses();
-  tell_violations();
+  tell_violations(limits);
   return shorten(limits);
 }
 

@@ -278,11 +278,19 @@ void NarrationWriter::tell_losses() {
   for (const auto& [way, row] : open) tell(row);
 }
 
-void NarrationWriter::tell_violations() {
+void NarrationWriter::tell_violations(const NarrationLimits& limits) {
   std::vector<Violation> shown;
   std::copy_if(told_.violations.begin(), told_.violations.end(), std::back_inserter(shown),
                [this](const Violation& one) { return shows(one.at); });
   if (shown.empty()) return;
+  if (shown.size() > limits.sentences) {
+    // shorten() keeps only the earliest violations, so the others need no cause. There is one for each pair of holders.
+    std::vector<TrueTime> times;
+    times.reserve(shown.size());
+    for (const Violation& one : shown) times.push_back(one.at);
+    std::sort(times.begin(), times.end());
+    left_out_ += std::erase_if(shown, [&](const Violation& one) { return one.at > times[limits.sentences]; });
+  }
   const std::vector<Cause> causes =
       told_.is_real ? std::vector<Cause>(shown.size()) : causes_of(told_.trace, told_.story, shown);
   std::string of_headline;

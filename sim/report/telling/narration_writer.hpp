@@ -51,7 +51,7 @@ class NarrationWriter {
   void tell_groups();
   bool is_lock(Resource resource) const;
   void tell_losses();
-  void tell_violations();
+  void tell_violations(const NarrationLimits& limits);
   static std::string heading_of(Check check, Mechanism mechanism);
   Narration shorten(const NarrationLimits& limits);
 
