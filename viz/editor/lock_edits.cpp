@@ -108,7 +108,7 @@ LuaLock starter_lua_lock() {
 function acquire(name)
   local lease = { token = random_token(), valid_until = now() + ttl }
   local reply = redis.call("SET", name, lease.token, "NX", "PX", ttl)
-  return reply and lease
+  return reply and now() < lease.valid_until and lease -- a late reply grants nothing
 end
 
 -- Deletes the key only if it still has this client's token.

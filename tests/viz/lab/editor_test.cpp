@@ -3,6 +3,7 @@
 #include <catch2/matchers/catch_matchers_string.hpp>
 
 #include "algorithms/registry.hpp"
+#include "sim/analysis/contract/judge.hpp"
 #include "sim/analysis/expectations.hpp"
 #include "sim/scenario/format/catalogue.hpp"
 #include "sim/scenario/format/reader.hpp"
@@ -249,6 +250,16 @@ TEST_CASE("the nodes follow a script's service, and an error names its line") {
   lock.text = "\n\nx = = 1\n";
   json = edited(with_lua_lock(json, lock));
   CHECK(error_line(format_problems("edited", read_scenario_json(json, "edited", "").problems), lock) == 3);
+}
+
+TEST_CASE("the starter lock grants no lease that expired during its acquire") {
+  Json json = edited(with_lua_lock(two_clients(), starter_lua_lock()));
+  json["faults"] = Json::parse(R"([{"when": {"client": "alice", "sends": "SET"}, "pause": "alice", "for": "11s"}])");
+  json["algorithm"]["ttl"] = "10s";
+  const Scenario scenario = accepted(json);
+  const Run done = run(scenario);
+  REQUIRE(done.fault_begins.at(0) < TrueTime::max());
+  CHECK_FALSE(first_breach(analysis::contract_of(scenario), scenario, done));
 }
 
 TEST_CASE("a view holds a Lua lock whole, and a new scenario whole") {
