@@ -103,6 +103,7 @@ void LockJudge::begin(const Fact& fact) {
   // A client that leaves at its lease's expiry sends no release.
   std::erase_if(calls_, [&](const Call& other) { return other.client == call.client && other.is_abandoned; });
   end_excuses();
+  note_user(call.client);
   bool is_alone = true;
   for (Call& other : calls_) {
     other.is_uncontended = other.is_uncontended && is_reentry(other);
@@ -407,6 +408,7 @@ void LockJudge::on_fault(const Fact& fact) {
     if (std::erase_if(calls_, [&fact](const Call& call) { return call.client == fact.process; }) > 0)
       changed_ = fact.at;
     done_.erase(fact.process);
+    users_since_.erase(fact.process);
   }
   if (fact.kind != FactKind::wall_clock_set || contract_.key != Contract::Key::on_each_node) return;
   for (const Call& call : calls_) {

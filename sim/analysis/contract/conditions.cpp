@@ -111,6 +111,7 @@ void Conditions::apply(const Fact& fact) {
     has_other_fault_ = true;
   }
   if (!is_changed_by(fact)) return;
+  if (faults_.empty() && now_ - calm_since_ > contract_.patience) last_recovered_ = now_;
   const ProcessId who = fact.process;
   const bool is_client = trace_.role_of(who) == Role::client;
   switch (fact.kind) {
@@ -154,8 +155,9 @@ void Conditions::apply(const Fact& fact) {
       delay(fact, now_ + std::exchange(link_delays_[{who, fact.peer}], usual_delay_ * (fact.value / 1000 + 1)));
       break;
     case role_changed:
-    case elected:  // where servers agree on each write, a new leader has them all
+    case elected:  // where servers agree on each write, a new leader has them all, unless one has lost data
       if (contract_.is_on_redis) lost_data_at_ = now_;
+      if (lost_data_at_ >= last_recovered_) unsafe_election_at_ = now_;
       calm_since_ = std::max(calm_since_, now_);
       break;
     default:

@@ -45,6 +45,8 @@ class Conditions {
   /// Nothing: none has been wrong. TrueTime::max(): one still is.
   std::optional<TrueTime> wrong_clock_until() const { return wrong_clock_until_; }
   std::optional<TrueTime> lost_data_at() const { return lost_data_at_; }
+  /// The last data loss, or a later election before the cluster had recovered, whose winner may have other data.
+  std::optional<TrueTime> rolled_back_at() const { return std::max(lost_data_at_, unsafe_election_at_); }
   bool has_lost_data() const { return lost_data_at_.has_value(); }
 
  private:
@@ -77,7 +79,8 @@ class Conditions {
   TrueTime now_{}, calm_since_{}, backoff_until_{}, keep_alive_until_{};
   TrueTime first_error_{}, last_error_{}, errors_until_{};  // of the present series
   bool has_crashed_client_ = false, has_crashed_server_ = false, has_paused_client_ = false, has_other_fault_ = false;
-  std::optional<TrueTime> wrong_clock_until_, lost_data_at_;
+  std::optional<TrueTime> wrong_clock_until_, lost_data_at_, unsafe_election_at_;
+  TrueTime last_recovered_{};  // by then no fault had been in force for the patience
 };
 
 }  // namespace lockstep::analysis

@@ -75,7 +75,7 @@ void LockJudge::judge_exclusion(const Call& call) {
     return std::ssize(others) > call.others_max ||
            std::any_of(others.begin(), others.end(), [](const Call* one) { return one->others_max == 0; });
   };
-  if (!has_too_many() || hearing_.excuses_by_clock(busy_since_) || hearing_.excuses_by_lost_data(busy_since_)) return;
+  if (!has_too_many() || hearing_.excuses_by_clock(busy_since_) || excuses_by_lost_data(busy_since_)) return;
   needs_certainty = !hearing_.denied[static_cast<std::size_t>(Excuse::unnoticed_expiry)];
   if (hearing_.excuses(Excuse::unnoticed_expiry, !has_too_many())) return;
   SIM_ASSERT(!others.empty(), "a lock admits at least one holder");

@@ -52,20 +52,6 @@ TrueTime end_of_restored_key(const Hearing& hearing) {
   return end;
 }
 
-/// A Redis replica takes over its master's data, so only a second master can keep another state.
-bool has_one_redis_master(const Hearing& hearing) {
-  if (!hearing.contract.is_on_redis || hearing.run.is_real) return false;
-  const Trace& trace = hearing.run.trace;
-  std::set<ProcessId> masters;
-  for (const Fact& fact : trace.facts().first(hearing.index)) {
-    if (fact.kind == FactKind::role_changed) masters.erase(fact.process);
-    if ((fact.kind == FactKind::role_changed && fact.value == 1) ||
-        (fact.kind == FactKind::key_set && fact.peer && trace.role_of(fact.peer) == Role::client))
-      masters.insert(fact.process);
-  }
-  return masters.size() == 1;
-}
-
 }  // namespace
 
 bool Hearing::excuses(Excuse excuse, bool applies) {
@@ -90,13 +76,27 @@ bool Hearing::excuses_by_clock(TrueTime began) {
   return excuses(Excuse::wrong_clock, reaches(conditions.wrong_clock_until(), began));
 }
 
-bool Hearing::excuses_by_lost_data(TrueTime began) {
-  const auto may_stay_inconsistent = [this] {
-    return contract.key == Contract::Key::none ||
-           (scenario.nodes.size() > contract.voters && !has_one_redis_master(*this));
+void LockJudge::note_user(ProcessId client) {
+  if (contract_.key != Contract::Key::none) return;
+  const TrueTime since = users_since_.try_emplace(client, hearing_.now).first->second;
+  if (since <= conditions_.rolled_back_at()) old_user_at_ = hearing_.now;
+}
+
+bool LockJudge::may_have_wrong_count(TrueTime then) const {
+  return contract_.is_on_redis && contract_.key == Contract::Key::none && conditions_.has_lost_data() &&
+         (found_empty_at_ <= conditions_.lost_data_at() || then < found_empty_at_);
+}
+
+bool LockJudge::excuses_by_lost_data(TrueTime began) {
+  const auto has_inconsistent_servers = [this] {
+    if (hearing_.scenario.nodes.size() <= contract_.voters) return false;
+    return hearing_.run.is_real ||
+           (contract_.is_on_redis ? !hearing_.servers().has_one_master() : hearing_.servers().has_diverged());
   };
-  return excuses(Excuse::lost_data,
-                 conditions.has_lost_data() && (reaches(conditions.lost_data_at(), began) || may_stay_inconsistent()));
+  return conditions_.has_lost_data() &&
+         hearing_.excuses(Excuse::lost_data, hearing_.reaches(conditions_.rolled_back_at(), began) ||
+                                                 old_user_at_ >= began || may_have_wrong_count(began) ||
+                                                 has_inconsistent_servers());
 }
 
 /// For a TTL, a key on a node that has failed may still make a majority.
@@ -152,6 +152,9 @@ void LockJudge::end_excuses() {
   if (!calls_.empty() || hearing_.reaches(conditions_.calm_since(), hearing_.now) || conditions_.has_fault_in_force())
     return;
   busy_since_ = hearing_.now;
+  if (may_have_wrong_count(hearing_.now) && !hearing_.run.is_real &&
+      !hearing_.servers().has_key(conditions_, hearing_.now))
+    found_empty_at_ = hearing_.now;
   std::erase_if(with_late_requests_, [this](ProcessId client) {
     return !has_live_key() &&
            !hearing_.reaches(hearing_.run.trace.facts()[hearing_.last_doubt[client.value]].at, hearing_.now);

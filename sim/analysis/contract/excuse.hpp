@@ -42,8 +42,10 @@ enum class Excuse : std::uint8_t {
 
   /// The server's clock is stepped forward, and a key expires under a valid lease. Over when all clocks agree.
   wrong_clock,
-  /// The server restarts empty under a holder. Over at once, or when Redis has one master again. Nothing repairs a
-  /// count, or a consensus cluster whose member has forgotten its votes, so there it lasts until the run ends.
+  /// The server restarts empty under a holder. In a cluster, a member with other data may still be elected or serve:
+  /// over when they all agree. A lock without a known key may count permits, which a release after the loss makes
+  /// wrong: over when Redis has no key left. Or its client may remember a row's version, which recurs and then looks
+  /// expired: over when only clients that are new since the loss use it.
   lost_data,
   /// A fair lock drops a paused waiter from its queue. Over with the fault.
   lost_place,

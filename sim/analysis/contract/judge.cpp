@@ -209,7 +209,7 @@ class RunJudge {
           one.fencing >= later.fencing && (earlier == &later || one.counts_from < earlier->counts_from))
         earlier = &one;
     const TrueTime began = std::min(earlier->started, later.started).at;
-    if (hearing_.excuses_by_lost_data(began) || (is_stale && hearing_.excuses_by_clock(began))) return;
+    if (judge_of(later.resource).excuses_by_lost_data(began) || (is_stale && hearing_.excuses_by_clock(began))) return;
     std::string what =
         fmt::format("{} was granted {} at {} with fencing token {}, which is not larger than token {} of {}'s {}",
                     hearing_.name_of(later.client), quoted(trace_, later.resource), hearing_.cite(later.granted.fact),

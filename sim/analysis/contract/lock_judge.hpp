@@ -4,6 +4,7 @@
 #include <set>
 
 #include "sim/analysis/contract/keys.hpp"
+#include "sim/analysis/contract/server_data.hpp"
 #include "sim/kernel/assert.hpp"
 
 namespace lockstep::analysis {
@@ -34,7 +35,9 @@ struct Hearing {
   PooledVector<std::pair<MessageId, std::size_t>> requests{};  ///< to nodes, with their facts
   std::set<std::size_t> cited{};                               ///< for the next blame()
   std::vector<TrueTime> brief_times{};  ///< of the evidence, when a known breach is worded briefly
+  ServerData server_data{};
 
+  const ServerData& servers() { return server_data.before(run.trace, index); }
   std::string_view name_of(ProcessId process) const { return run.trace.name_of(process); }
   Duration read(ProcessId process, ClockKind clock) const { return conditions.clock(process, clock).read(now); }
   /// Up to the present fact, about the lock; without a client, of any.
@@ -54,7 +57,6 @@ struct Hearing {
   bool postpones(Excuse excuse, Overdue& wait, TrueTime end);
   bool postpones_until_calm(Overdue& wait);
   bool excuses_by_clock(TrueTime began);
-  bool excuses_by_lost_data(TrueTime began);
   /// Whether a lock need not have recovered by then from something with this end.
   bool reaches(std::optional<TrueTime> end, TrueTime then) const { return end && then - *end <= contract.patience; }
 };
@@ -75,6 +77,8 @@ class LockJudge {
   void on_fault(const Fact& fact);
 
   const LockKeys& keys() const { return keys_; }
+  /// For a breach among acquires since `began`. Notes the excuse as used.
+  bool excuses_by_lost_data(TrueTime began);
 
  private:
   /// An acquire, until it is refused or released.
@@ -150,10 +154,12 @@ class LockJudge {
   void judge_leftover(const LockKey& key);
 
   // excuse.cpp
+  bool may_have_wrong_count(TrueTime then) const;
   bool is_split_by_scenario(const Call& call, TrueTime since) const;
   bool excuses_wait(const Call& call, Overdue wait);
   bool excuses_leftover(const LockKey& key, const Done& done);
   void end_excuses();
+  void note_user(ProcessId client);
 
   Hearing& hearing_;
   const Contract& contract_;
@@ -163,7 +169,10 @@ class LockJudge {
   PooledMap<ProcessId, Done> done_;
   TrueTime changed_{};  // when a client last got or gave up the lock
   TrueTime judged_{};
-  TrueTime busy_since_{};  // the last acquire that found the lock unused, and recovered from all faults
+  TrueTime busy_since_{};      // the last acquire that found the lock unused, and recovered from all faults
+  TrueTime found_empty_at_{};  // the first such acquire after a data loss that also found Redis without keys
+  PooledMap<ProcessId, TrueTime> users_since_;  // of a lock without a known key: each running client's first acquire
+  std::optional<TrueTime> old_user_at_;         // the last acquire of a client that had used it before a data loss
   std::optional<TrueTime> refused_;
   std::set<ProcessId> with_late_requests_;  // an acquire of theirs had no reply, and may still create a key
 };
