@@ -77,6 +77,8 @@ class ExploreCommand {
     if (search && !arguments_.journal.empty())
       write(arguments_.journal, explore::shard_text(*search, program_version()));
     if (search && !arguments_.shard.empty()) {
+      if (search->result.is_cut_short && !context_.is_interrupted())
+        console_.out << "The time budget ended the search.\n";
       console_.out << fmt::format("Shard {} is in {}. For the report: {} explore --merge JOURNAL...\n",
                                   arguments_.shard, quote(arguments_.journal), program_name());
       status = as_expected;
@@ -218,7 +220,8 @@ class ExploreCommand {
                                 so_far.runs(), so_far.violations()));
     };
     explore::Result result = explore::search(*scenario, options);
-    if (stopwatch.seconds() >= budget_s_ || context_.is_interrupted()) seconds_until_stop_ = stopwatch.seconds();
+    result.is_cut_short &= !has_enough;
+    if (result.is_cut_short) seconds_until_stop_ = stopwatch.seconds();
     if (result.menu.empty()) {
       problems_.push_back("--faults: none of these fits the scenario: " + explore::menu_text(options_.menu));
       return std::nullopt;
@@ -242,7 +245,7 @@ class ExploreCommand {
     search.options.required_faults = options_.required_faults;
     search.options.counts_own_only = options_.counts_own_only;
     explore::finish(result, search.scenario, search.options);
-    const explore::Report report{search, replays_, arguments_.out, seconds_until_stop_};
+    const explore::Report report{search, replays_, arguments_.out, seconds_until_stop_, context_.is_interrupted()};
     for (const explore::Finding& finding : result.findings)
       write(report.file_of(finding), file_text(to_json(finding.scenario)));
     for (std::size_t i = 0; i < result.incidents.size(); ++i)

@@ -10,6 +10,7 @@
 #include "algorithms/registry.hpp"
 #include "algorithms/user/user_locks.hpp"
 #include "sim/analysis/contract/lua_code.hpp"
+#include "sim/scenario/format/warnings.hpp"
 #include "sim/check/words.hpp"
 #include "sim/input/units.hpp"
 #include "sim/kernel/phrases.hpp"
@@ -19,7 +20,6 @@
 #include "sim/report/text_page.hpp"
 #include "sim/scenario/format/settings.hpp"
 #include "sim/scenario/format/user_lock.hpp"
-#include "sim/scenario/format/warnings.hpp"
 #include "sim/scenario/format/write.hpp"
 #include "sim/scenario/program_name.hpp"
 #include "sim/scenario/variation.hpp"
@@ -128,9 +128,15 @@ std::string headline_of(const Exploration& search, const analysis::Verdict& verd
   return fmt::format("{}. Even so, it {}. {}.", no_own_failure, failure, causes);
 }
 
+std::string stop_text(bool is_interrupted) {
+  return is_interrupted ? "The search was interrupted."
+                        : "The time budget ended the search, so its runs depend on the machine's speed.";
+}
+
 /// The headline, and the warnings about it.
-std::vector<std::string> opening_of(const Exploration& search, const analysis::Verdict& verdict) {
+std::vector<std::string> opening_of(const Exploration& search, const analysis::Verdict& verdict, bool is_interrupted) {
   std::vector<std::string> lines = {headline_of(search, verdict)};
+  if (search.result.is_cut_short) lines.push_back(stop_text(is_interrupted));
   for (const std::string& warning : search.result.warnings) lines.push_back("Warning: " + warning);
   return lines;
 }
@@ -335,7 +341,7 @@ std::string Report::file_of_incident(std::size_t index) const {
 
 std::vector<std::string> Report::summary() const {
   const analysis::Verdict found = verdict();
-  std::vector<std::string> lines = opening_of(search, found);
+  std::vector<std::string> lines = opening_of(search, found, is_interrupted);
   if (has_searched(search.result))
     lines.insert(lines.end(), {timing_text(search.result), coverage_text(search.result)});
   if (std::string rest = remaining_text(search.result, seconds); !rest.empty()) lines.push_back(std::move(rest));
@@ -350,7 +356,7 @@ TextPage Report::page_for(const Console& console) const {
   page.heading("Verdict");
   const analysis::Verdict found = verdict();
   const RunCounts counts = console.is_brief ? RunCounts::total : RunCounts::each;
-  for (const std::string& line : opening_of(search, found)) page.paragraph(line);
+  for (const std::string& line : opening_of(search, found, is_interrupted)) page.paragraph(line);
   if (result.violations() > 0 && result.findings.front().breach) page.part(Shown::in_details);  // no good news to limit
   for (const std::string& line : omissions_of(search, found)) page.paragraph(line);
   if (result.violations() == 0) write_scope(page, search, found, seconds, counts);
@@ -493,6 +499,8 @@ std::string Report::junit_xml() const {
                            : faults <= search.options.required_faults ? Outcome::failure
                                                                       : Outcome::skipped,
                            coverage_text(result)});
+  if (result.is_cut_short)
+    suite.cases.push_back({"the search ran to its end", Outcome::skipped, stop_text(is_interrupted)});
   const analysis::Verdict found = verdict();
   if (!found.reason.empty() && result.incidents.empty() && result.is_complete(search.options.required_faults))
     suite.cases.push_back({"the search has a verdict", Outcome::error, found.reason});

@@ -14,8 +14,9 @@ namespace lockstep::explore {
 struct Report {
   const Exploration& search;
   std::vector<Replay> replays;
-  std::string folder;  ///< of the saved counterexamples; empty: they were not saved
-  double seconds = 0;  ///< that the search had run when its budget ended; zero: it did not end so
+  std::string folder;           ///< of the saved counterexamples; empty: they were not saved
+  double seconds = 0;           ///< that the search had run when its budget ended; zero: it did not end so
+  bool is_interrupted = false;  ///< by the user, and not by its budget
 
   /// Empty if nothing was saved.
   std::string file_of(const Finding& finding) const;

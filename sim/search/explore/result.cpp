@@ -139,6 +139,7 @@ void Result::merge(Result other) {
   random.add(other.random);
   used |= other.used;
   for (const auto& [name, count] : other.excuses) excuses[name] += count;
+  is_cut_short |= other.is_cut_short;
   longest_free_wait = std::max(longest_free_wait, other.longest_free_wait);
 }
 

@@ -102,6 +102,8 @@ struct Result {
   std::map<std::string, std::uint64_t> excuses{};  ///< of the contract, by name: the runs in which it averted a breach
   /// For a free lock, before any fault. Nothing: no run was judged, or the journal is from before 0.7.0.
   std::optional<Duration> longest_free_wait{};
+  /// Options::should_stop ended it, which is usually a budget of real time. False in journals before 0.8.0.
+  bool is_cut_short = false;
 
   /// Of the suite, that the finding comes from; nullptr: the scenario's own.
   const analysis::Program* program_of(const Finding& finding) const;

@@ -70,8 +70,11 @@ class Progress {
 
   bool has_enough() const { return has_enough_; }
   bool should_stop() const {
-    return has_enough_ || has_lock_command_diverged() || (options_.should_stop && options_.should_stop());
+    if (has_enough_ || has_lock_command_diverged()) return true;
+    if (!options_.should_stop || !options_.should_stop()) return false;
+    return is_cut_short_ = true;
   }
+  bool is_cut_short() const { return is_cut_short_; }
   void stop() { has_enough_ = true; }
 
   /// After a change of `result`. --first goes on for a while to find a small run with the damage of a broken
@@ -93,6 +96,7 @@ class Progress {
   const Options& options_;
   std::uint64_t runs_for_damage_, last_run_ = UINT64_MAX;
   std::atomic<bool> has_enough_ = false;
+  mutable std::atomic<bool> is_cut_short_ = false;
 };
 
 Options options_for(const analysis::Program& program, Options options) {
@@ -488,6 +492,7 @@ Result search(const Scenario& scenario, const Options& options) {
     ++result.races.incidents;
     result.add(Incident{false, error.what(), result.programs.front().scenario, {0}});
   }
+  result.is_cut_short = progress.is_cut_short();
   result.sort();
   if (options.finishes) finish(result, scenario, options);
   return std::move(result);

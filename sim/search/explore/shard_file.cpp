@@ -113,6 +113,7 @@ Exploration read_shard(const Json& json) {
   result.is_judged = search.value("is_judged", false);
   result.waived = search.value("waived", 0ULL);
   result.used = json.value("used", 0ULL);
+  result.is_cut_short = json.value("cut_short", false);
   result.excuses = json.value("excuses", result.excuses);
   if (json.contains("longest_free_wait_ns"))
     result.longest_free_wait = Duration(json.at("longest_free_wait_ns").get<std::int64_t>());
@@ -189,6 +190,7 @@ std::string shard_text(const Exploration& shard, const std::string& engine) {
                {"incidents", Json::array()}};
   if (result.longest_free_wait)
     json.update({{"excuses", result.excuses}, {"longest_free_wait_ns", result.longest_free_wait->count()}});
+  if (result.is_cut_short) json["cut_short"] = true;
   if (result.common.parents > 0) json["common"] = json_of(result.common);
   for (const NumberExpectation& one : shard.options.expectations) json["search"]["expectations"].push_back(one.text);
   if (shard.options.against) {

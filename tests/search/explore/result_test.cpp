@@ -3,6 +3,10 @@
 
 #include <catch2/catch_test_macros.hpp>
 
+#include "sim/search/explore/report.hpp"
+#include "sim/search/explore/shard_file.hpp"
+#include "tests/search/explore/support.hpp"
+
 namespace lockstep::explore {
 
 TEST_CASE("the time for the rest of a search follows from its speed so far", "[explore]") {
@@ -32,6 +36,24 @@ TEST_CASE("single faults are not complete while the races may yield other timing
         "Single faults from this menu: complete, 400 runs, but only at the timings searched so far.");
   CHECK(remaining_text(result, 10) ==
         "At this speed, completing the single faults would take at least 6 s more: raise --budget.");
+}
+
+TEST_CASE("a search says that its budget ended it, also if only random schedules were left", "[explore]") {
+  const Scenario scenario = read_scenario_file(LOCKSTEP_SOURCE_DIR "/docs/examples/two-workers.json").scenario.value();
+  for (const bool has_budget : {false, true}) {
+    Options options = with_menu("crash");
+    options.timing = fixed_timing;
+    options.random_runs = has_budget ? 1'000'000 : 100;
+    bool is_spent = false;
+    options.progress = [&](const Result& so_far) { is_spent = has_budget && so_far.is_complete(1); };
+    options.should_stop = [&is_spent] { return is_spent; };
+    const Exploration done{scenario, options, search(scenario, options)};
+    REQUIRE(done.result.is_complete(1));
+    CHECK((Report{done}.summary().at(1).find("budget ended") != std::string::npos) == has_budget);
+    std::vector<std::string> problems;
+    const std::vector<ShardText> shards = {{"journal", shard_text(done, "test")}};
+    CHECK(merge_shards(shards, problems).value().result.is_cut_short == has_budget);
+  }
 }
 
 }  // namespace lockstep::explore
