@@ -8,6 +8,7 @@
 
 #include "algorithms/registry.hpp"
 #include "api/source.hpp"
+#include "sim/analysis/caveats.hpp"
 #include "sim/analysis/progress.hpp"
 #include "sim/kernel/defect.hpp"
 #include "sim/report/report.hpp"
@@ -15,6 +16,7 @@
 #include "sim/scenario/format/catalogue.hpp"
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/format/write.hpp"
+#include "sim/sweep/engine/probability.hpp"
 
 namespace lockstep {
 namespace {
@@ -56,6 +58,16 @@ std::map<std::string, std::string> api::not_exercised(const analysis::Verdict& v
   return reasons;
 }
 
+Caveats api::unintended(const std::vector<analysis::Caveat>& caveats) {
+  Caveats named;
+  for (const analysis::Caveat& one : caveats) {
+    if (one.is_intended) continue;
+    if (one.subjects.empty()) named.emplace(name_of(one.kind), one.text);
+    for (const std::string& subject : one.subjects) named.emplace(declaration_of({one.kind, subject}), one.text);
+  }
+  return named;
+}
+
 std::string api::no_progress_text(const Scenario& scenario) {
   const std::optional<analysis::NoProgress> blocked = analysis::find_blocking_lock(scenario);
   return blocked ? fmt::format("The lock makes no progress: {}.\n\n", blocked->what) : "";
@@ -68,6 +80,7 @@ void api::reject(const std::vector<std::string>& problems) {
 Simulation::Simulation(Source source) {
   ReadResult read = read_scenario_json(source.json, source.file, source.base_directory);
   if (!read.scenario) reject_scenario(source.file, read.problems);
+  if (source.changes.empty()) source.unchanged = source.json;
   source.scenario = std::move(*read.scenario);
   source_ = std::make_shared<const Source>(std::move(source));
 }
@@ -110,13 +123,19 @@ const Scenario& Simulation::scenario() const { return source_->scenario; }
 
 RunResult Simulation::run(std::optional<std::uint64_t> seed) const {
   Run done = lockstep::run(scenario(), {.seed = seed});
-  const Summary summary = summarise_with_cause(scenario(), done);
+  Summary summary = summarise_with_cause(scenario(), done);
+  // A probability takes many runs, which a loop over seeds must not repeat.
+  if (!seed)
+    for (JudgedExpectation& one : judge_probabilities(
+             scenario(), {}, default_jobs(), [] { return false; }, summary.caveats))
+      summary.expectations.push_back(std::move(one));
   const std::string blocked = summary.verdict.passed() ? api::no_progress_text(scenario()) : "";
   return {.passed = summary.verdict.passed() && blocked.empty(),
           .meets_expectations = summary.ok(),
           .report = blocked + full_report(api::plain_console(), summary, {.is_changed = !source_->changes.empty()}),
           .run = std::move(done),
-          .not_exercised = api::not_exercised(summary.verdict)};
+          .not_exercised = api::not_exercised(summary.verdict),
+          .caveats = api::unintended(summary.caveats)};
 }
 
 }  // namespace lockstep

@@ -15,6 +15,7 @@ struct Simulation::Source {
   std::string base_directory;
   std::vector<Change> changes;
   Scenario scenario;  ///< read from `json`
+  Json unchanged{};   ///< before the first of `changes`
 };
 
 namespace api {
@@ -27,6 +28,8 @@ std::size_t threads_for(std::size_t jobs, std::vector<std::string>& problems);
 
 /// The reason for each such check, by its name.
 std::map<std::string, std::string> not_exercised(const analysis::Verdict& verdict);
+
+Caveats unintended(const std::vector<analysis::Caveat>& caveats);
 
 /// A line for a report if the lock blocks its clients without a fault; otherwise empty.
 std::string no_progress_text(const Scenario& scenario);

@@ -3,7 +3,11 @@
 
 #include "api/source.hpp"
 #include "sim/sweep/engine/crew.hpp"
+#include "sim/sweep/engine/experiment.hpp"
 #include "sim/sweep/engine/seeds.hpp"
+#include "sim/sweep/experiment/caveats.hpp"
+#include "sim/sweep/experiment/results.hpp"
+#include "sim/sweep/report/experiment_page.hpp"
 #include "sim/sweep/report/table.hpp"
 
 namespace lockstep {
@@ -44,7 +48,16 @@ SweepResult Simulation::sweep(const SweepSettings& settings) const {
   }
   const std::size_t jobs = api::threads_for(settings.jobs, problems);
   api::reject(problems);
-  const SweepPoints made = points_of(plan);
+  SweepPoints made;
+  if (has_experiment(source_->json)) {
+    // Its changes come after each variant's own.
+    PlannedExperiment planned = plan_experiment(source_->unchanged, source_->file, plan);
+    plan = std::move(planned.plan);
+    plan.runs = settings.runs;
+    made = {std::move(planned.points), std::move(planned.problems)};
+  } else {
+    made = points_of(plan);
+  }
   api::reject(made.problems);
 
   Schedule schedule(plan, std::vector<std::vector<Batch>>(made.points.size()));
@@ -54,11 +67,23 @@ SweepResult Simulation::sweep(const SweepSettings& settings) const {
   std::string blocked;
   for (const SweepPoint& point : made.points)
     if (verdict.passed() && blocked.empty()) blocked = api::no_progress_text(point.scenario);
-  SweepResult result{.passed = verdict.passed() && blocked.empty(),
-                     .report = blocked + sweep_page(api::plain_console(), report),
-                     .not_exercised = api::not_exercised(verdict)};
+  const Console console = api::plain_console();
+  SweepResult result{
+      .report = blocked + (plan.is_experiment() ? experiment_page(console, report) : sweep_page(console, report)),
+      .not_exercised = api::not_exercised(verdict),
+      .meets_expectations = true,
+      .caveats = api::unintended(experiment::caveats_of(report))};
+  for (const experiment::Judged& one : experiment::judge(report)) {
+    if (one.fails(false))
+      result.meets_expectations = false;
+    else if (one.fails(true))
+      result.caveats.emplace(declaration_of(one.caveat), one.text + ": " + one.found);
+  }
+  result.passed = verdict.passed() && blocked.empty() && result.meets_expectations;
+  const std::vector<std::vector<analysis::Caveat>> caveats = experiment::caveats_by_point(report);
   for (std::size_t i = 0; i < made.points.size(); ++i)
-    result.points.push_back(result_at(plan, made.points[i], report.figures[i]));
+    result.points.emplace_back(result_at(plan, made.points[i], report.figures[i])).caveats =
+        api::unintended(caveats[i]);
   return result;
 }
 

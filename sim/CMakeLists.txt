@@ -10,8 +10,8 @@ if(CMAKE_UNITY_BUILD AND (EMSCRIPTEN OR NOT CMAKE_BUILD_TYPE STREQUAL "Release")
 endif()
 
 # A sweep runs these after every run, so they need -O2.
-set(per_run analysis/availability.cpp analysis/metrics.cpp analysis/observations.cpp sweep/engine/histogram.cpp sweep/engine/question.cpp
-            sweep/engine/run_measures.cpp sweep/engine/tally.cpp)
+set(per_run analysis/availability.cpp analysis/metrics.cpp analysis/observations.cpp analysis/number_bounds.cpp analysis/caveat_evidence.cpp
+            sweep/engine/histogram.cpp sweep/engine/question.cpp sweep/engine/run_measures.cpp sweep/engine/tally.cpp)
 # These run once for a study, so they are compiled with the reports.
 set(per_study scenario/batch.cpp scenario/value_list.cpp scenario/variant.cpp scenario/variation.cpp)
 # Where the catalogue is once installed, from the program.

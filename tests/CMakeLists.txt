@@ -46,7 +46,7 @@ lockstep_tests(analysis FOLDERS analysis analysis/contract LINKS lockstep::teach
 lockstep_tests(search FOLDERS search/explore search/explain LINKS lockstep::other_commands)
 lockstep_tests(teach FOLDERS teach/grade teach/classroom teach/stage teach/schedule teach/course LINKS lockstep::other_commands)
 target_sources(test-teach PRIVATE teach/schedule/network_truth.cpp)
-lockstep_tests(api LINKS lockstep::lockstep)
+lockstep_tests(api LINKS lockstep::lockstep lockstep::other_commands)
 # For the linter. scripts/library_test.sh builds these against an installation.
 add_library(cpp_examples OBJECT EXCLUDE_FROM_ALL ../examples/cpp/lock_test.cpp ../examples/cpp/main.cpp)
 target_link_libraries(cpp_examples PRIVATE lockstep::lockstep Catch2::Catch2)

@@ -84,16 +84,21 @@ void unregister_checks();
 /// The checks that no run could have violated, by name, each with the reason: "no two clients competed".
 using NotExercised = std::map<std::string, std::string>;
 
+/// What --strict fails on: why the runs may have tested less than they seem to, unless the scenario declares it. The
+/// key is the name that would declare it, such as "idle_fault:crash n3".
+using Caveats = std::map<std::string, std::string>;
+
 struct RunResult {
   bool passed = false;              ///< no check was violated
-  bool meets_expectations = false;  ///< the scenario's "expect" holds
+  bool meets_expectations = false;  ///< the scenario's "expect" holds; its probabilities count only without a seed
   std::string report;               ///< as `lockstep run` prints it
   Run run;                          ///< trace, history and violations
   NotExercised not_exercised{};
+  Caveats caveats{};
 };
 
 struct SweepSettings {
-  std::uint64_t runs = 1000;        ///< at each point
+  std::uint64_t runs = 1000;        ///< at each point, also of an experiment
   std::vector<std::string> vary{};  ///< each as for --vary: "/algorithm/ttl=5s,30s"
   std::size_t jobs = 0;             ///< threads; 0: one per core
 };
@@ -107,12 +112,15 @@ struct SweepResult {
   struct Point {
     std::string label;                   ///< "/algorithm/ttl=5s"
     std::map<std::string, Rate> checks;  ///< by name, including "any" and "data"
+    Caveats caveats{};
   };
 
-  bool passed = false;        ///< no run violated a check
+  bool passed = false;        ///< no run violated a check, and it meets its expectations
   std::string report;         ///< as `lockstep sweep` prints it
   std::vector<Point> points;  ///< the last of `vary` varies fastest
   NotExercised not_exercised{};
+  bool meets_expectations = false;  ///< those of the scenario's "experiment" hold, if it has any
+  Caveats caveats{};                ///< of all points
 };
 
 struct ExploreSettings {
@@ -167,6 +175,7 @@ class Simulation {
 
   /// Without a seed, the scenario's own is used.
   RunResult run(std::optional<std::uint64_t> seed = {}) const;
+  /// With all variants and parameters, if the scenario has an "experiment".
   SweepResult sweep(const SweepSettings& settings = {}) const;
   ExploreResult explore(const ExploreSettings& settings = {}) const;
 

@@ -2,8 +2,8 @@
 
 #include <fmt/format.h>
 
+#include "sim/analysis/number_bounds.hpp"
 #include "sim/check/words.hpp"
-#include "sim/scenario/format/number_bound.hpp"
 
 namespace lockstep {
 namespace {
@@ -29,12 +29,14 @@ std::string what_happened(const Run& run, const Metrics& metrics, Check check) {
   return fmt::format("it happened {}, first at {}: {}", times(count), words_of(first->at), first->text);
 }
 
-JudgedExpectation judge_number(const Scenario& scenario, const NumberExpectation& expectation, const Metrics& metrics) {
-  const std::optional<std::int64_t> found = metrics.value(expectation.metric);
-  if (!found) return {.text = expectation.text, .held = false, .found = "this run has no such metric"};
+JudgedExpectation judge_number(const Scenario& scenario, const NumberExpectation& expectation, const Metrics& metrics,
+                               const Run& run) {
+  const analysis::JudgedNumber found = analysis::judge_bound(expectation, metrics, run);
+  if (!found.value) return {.text = expectation.text, .held = false, .found = "this run has no such metric"};
   return {.text = expectation.text,
-          .held = holds(expectation, static_cast<double>(*found)),
-          .found = "found " + words_of_metric(scenario, expectation.metric, *found)};
+          .held = found.holds,
+          .found = "found " + words_of_metric(scenario, expectation.metric, *found.value) +
+                   (found.counts_unfinished ? " or more, with the waits that are unfinished at the end" : "")};
 }
 
 }  // namespace
@@ -50,7 +52,7 @@ std::vector<JudgedExpectation> judge(const Scenario& scenario, const Run& run, c
                       .held = first_of(run, check) != nullptr,
                       .found = what_happened(run, metrics, check)});
   for (const NumberExpectation& expectation : scenario.expect.numbers)
-    judged.push_back(judge_number(scenario, expectation, metrics));
+    judged.push_back(judge_number(scenario, expectation, metrics, run));
   return judged;
 }
 

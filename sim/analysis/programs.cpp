@@ -53,6 +53,17 @@ bool has_step(const std::vector<Step>& steps, StepKind kind) {
   return any_step(steps, [kind](const Step& step) { return step.kind == kind; });
 }
 
+bool uses_lock(const Scenario& scenario) {
+  return scenario.jobs || std::any_of(scenario.clients.begin(), scenario.clients.end(), [](const ClientSpec& client) {
+           return has_step(client.does, StepKind::acquire);
+         });
+}
+
+bool has_endless_work(const Scenario& scenario) {
+  return scenario.jobs || std::any_of(scenario.clients.begin(), scenario.clients.end(),
+                                      [](const ClientSpec& client) { return is_endless(client.does); });
+}
+
 bool may_wait_longer_than(Duration bound, const Scenario& scenario) {
   return scenario.jobs || std::any_of(scenario.clients.begin(), scenario.clients.end(), [&](const ClientSpec& client) {
            const LockOptions& lock = scenario.algorithm_of(client);

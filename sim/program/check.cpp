@@ -1,4 +1,5 @@
 // `lockstep check`: every problem of every file is reported. Only an exercise is run, to see that its answer solves it.
+#include "sim/analysis/unused_parts.hpp"
 #include "sim/program/check.hpp"
 
 #include <CLI/CLI.hpp>
@@ -52,9 +53,9 @@ bool check_experiment(const Json& values, const std::string& file, const Console
   if (!planned.problems.empty()) return false;
   console.out << plain(file) << ": " << styled(console, Style::good, "ok") << ", an experiment of " << planned.points.size()
               << " x " << planned.plan.runs << " runs\n";
-  std::set<std::string> said;
+  std::set<std::string> said, variants;  // each variant gets one run
   for (const SweepPoint& point : planned.points)
-    for (const std::string& warning : warnings_of(point.scenario))
+    for (const std::string& warning : variants.insert(point.variant).second ? analysis::setup_warnings(point.scenario) : warnings_of(point.scenario))
       if (said.insert(warning).second) console.out << "  " << plain(point.label) << ": " << warning << "\n";
   return true;
 }
@@ -72,7 +73,7 @@ int check_command(const std::vector<std::string>& paths, const CommandContext& c
       all_sound &= check_experiment(values, file, console);
     } else if (result.scenario && result.problems.empty()) {
       console.out << plain(file) << ": " << styled(console, Style::good, "ok") << "\n";
-      for (const std::string& warning : warnings_of(*result.scenario)) console.out << "  " << warning << "\n";
+      for (const std::string& warning : analysis::setup_warnings(*result.scenario)) console.out << "  " << warning << "\n";
       for (const std::string& doubt : doubts_about_exercise(file, *result.scenario, search))
         console.out << "  " << plain(doubt) << "\n";
     } else {

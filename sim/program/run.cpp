@@ -101,7 +101,7 @@ struct Work {
       finished.summary.expectations.push_back(std::move(judged));
     if (is_strict && finished.summary.expectations.empty() && !ignores_experiment(finished.summary))
       finished.summary.caveats.push_back(
-          analysis::caveat_about(scenario, CaveatKind::no_expectation, "", "it expects nothing, so no violation makes it fail"));
+          analysis::caveat_about(scenario.expect, CaveatKind::no_expectation, "", "it expects nothing, so no violation makes it fail"));
     finished.summary.wall_s = stopwatch.seconds();
     return finished;
   } catch (const RunError& error) {

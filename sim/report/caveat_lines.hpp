@@ -22,6 +22,14 @@ inline std::string caveat_line(const analysis::Caveat& caveat) {
   return caveat.text + (caveat.is_intended ? " (intended)" : " [" + declarations_of(caveat) + ']');
 }
 
+inline Json json_of_caveats(const std::vector<analysis::Caveat>& caveats) {
+  Json all = Json::array();
+  for (const analysis::Caveat& one : caveats)
+    all.push_back(
+        {{"kind", name_of(one.kind)}, {"subjects", one.subjects}, {"text", one.text}, {"intended", one.is_intended}});
+  return all;
+}
+
 inline constexpr std::string_view how_to_declare =
     R"(If a caveat is intended, add its name to "expect": {"caveats": [...]}.)";
 

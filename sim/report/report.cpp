@@ -6,6 +6,7 @@
 #include <algorithm>
 
 #include "sim/check/words.hpp"
+#include "sim/input/units.hpp"
 #include "sim/kernel/phrases.hpp"
 #include "sim/report/cause_json.hpp"
 #include "sim/report/caveat_lines.hpp"
@@ -149,6 +150,7 @@ void write_counts(TextPage& page, const Summary& summary) {
 
 void write_verdict(TextPage& page, const Summary& summary) {
   page.heading("Verdict");
+  if (const analysis::Caveat* opening = opening_caveat(summary.caveats, summary.verdict)) page.paragraph(opening->text + '.');
   // The bad news comes first.
   if (!summary.violations.empty() || summary.broken.empty()) page.paragraph(page.wording(summary.conclusion, summary.verdict.brief_conclusion));
   if (!summary.broken.empty()) page.paragraph(page.wording(summary.broken, summary.brief_broken));
@@ -220,12 +222,14 @@ void write_refused_caveats(TextPage& page, const std::vector<analysis::Caveat>& 
 }
 
 void write_next(TextPage& page, const Summary& summary, const std::string& arguments) {
-  const auto suggest = [&](std::string_view label, std::string_view verb) {
+  const auto suggest = [&](std::string_view label, std::string_view verb, const std::string& change = "") {
     const std::string command = fmt::format("{} {}", program_name(), verb);
-    page.command(label, command + ' ' + arguments, command + ", with the same scenario and changes");
+    page.command(label, command + ' ' + arguments + change, command + change + ", with the same scenario and changes");
   };
   page.heading("Next");
-  if (summary.violations.empty())
+  if (const analysis::Caveat* opening = opening_caveat(summary.caveats, summary.verdict))
+    suggest("Run it longer: ", "run", " --with /duration=" + format_duration(opening->duration_needed));
+  else if (summary.violations.empty())
     suggest("Search for a failure: ", "explore");
   else
     suggest("Find a remedy: ", "explain");
@@ -410,10 +414,6 @@ std::string json_line(const Summary& summary, const ReportOptions& options) {
   for (const JudgedExpectation& expectation : summary.expectations)
     expectations.push_back({{"text", expectation.text}, {"held", expectation.held}, {"found", expectation.found}});
 
-  Json caveats = Json::array();
-  for (const analysis::Caveat& one : summary.caveats)
-    caveats.push_back({{"kind", name_of(one.kind)}, {"subjects", one.subjects}, {"text", one.text}, {"intended", one.is_intended}});
-
   Json servers = Json::array();
   for (const ServerLoad& server : summary.servers) {
     const double simulated = static_cast<double>(summary.simulated.count());
@@ -460,7 +460,7 @@ std::string json_line(const Summary& summary, const ReportOptions& options) {
                {"lock_loss", summary.lock_loss},
                {"checks", checks},
                {"caveats", summary.verdict.caveats},
-               {"all_caveats", caveats},
+               {"all_caveats", json_of_caveats(summary.caveats)},
                {"cause", summary.cause_json ? summary.cause_json->value : Json()}};
   if (options.timing) line["wall_s"] = summary.wall_s;
   // Names come from files; a byte that is no UTF-8 must not end the program.

@@ -11,7 +11,6 @@
 #include "sim/analysis/cause/cause_verdict.hpp"
 #include "sim/analysis/contract/breach_cause.hpp"
 #include "sim/analysis/contract/judge.hpp"
-#include "sim/analysis/near_misses.hpp"
 #include "sim/analysis/tested_cause/tested_cause.hpp"
 #include "sim/analysis/progress.hpp"
 #include "sim/check/words.hpp"
@@ -52,10 +51,9 @@ std::vector<UnmetWish> unmet_wishes(const Scenario& scenario, const Run& run) {
   return unmet;
 }
 
-void warn_of(CaveatKind kind, Summary& summary) {
-  for (const analysis::Caveat& caveat : summary.caveats)
-    if (caveat.kind == kind && std::count(summary.warnings.begin(), summary.warnings.end(), caveat.text + '.') == 0)
-      summary.warnings.push_back(caveat.text + '.');
+void warn_of(const analysis::Caveat& caveat, Summary& summary) {
+  if (std::count(summary.warnings.begin(), summary.warnings.end(), caveat.text + '.') == 0)
+    summary.warnings.push_back(caveat.text + '.');
 }
 
 void state_cause(Summary& summary, const Cause& cause, const Run& run) {
@@ -128,15 +126,16 @@ Summary summarise(const Scenario& scenario, const Run& run) {
   summary.lock_loss = describe_lock_loss(scenario);
   summary.first_abandoned = first_abandoned(run);
   summary.caveats = analysis::caveats_of(scenario, run, summary.verdict);
-  warn_of(CaveatKind::unused_choices, summary);
+  for (const analysis::Caveat& caveat : summary.caveats)
+    if (caveat.kind == CaveatKind::unused_choices) warn_of(caveat, summary);
   summary.programs = programs_of(scenario);
   return summary;
 }
 
 Summary summarise_with_cause(const Scenario& scenario, const Run& run) {
   Summary summary = summarise(scenario, run);
-  warn_of(CaveatKind::late_fault, summary);
-  for (const CaveatKind kind : near_miss_kinds) warn_of(kind, summary);
+  for (const analysis::Caveat& caveat : summary.caveats)
+    if (needs_warning(caveat) && &caveat != opening_caveat(summary.caveats, summary.verdict)) warn_of(caveat, summary);
   summary.timeline = text_timeline(run);
   add_cause(summary, scenario, run);
   return summary;

@@ -54,6 +54,45 @@ has_caveat expired_lease:bob 'after its lease had expired' '/clients/bob/does/1/
 has_caveat store_timeout:alice 'timed out' '/duration=10min;/faults=[{"at": "0s", "pause": "db"}]'
 has_caveat ineffective_setting:extension 'before it is renewed' '/algorithm/extension={"every": "6s"}'
 has_caveat unused_choices 'nowhere' '/choices=[{"stream": "nowhere", "ordinal": 1, "value": 1}]'
+has_caveat 'idle_fault:slow alice' 'changed nothing' '/faults=[{"at": "100ms", "slow": "alice", "times": 100, "for": "20s"}]'
+has_caveat idle_fault:split 'changed nothing' \
+  '/algorithm/name=redlock;/nodes/count=5;/faults=[{"name": "split", "at": "0s", "partition": [["n1", "n2"], ["n3", "n4", "n5"]]}]'
+has_caveat 'idle_fault:step_clock n1' 'changed nothing' '/faults=[{"at": "0s", "step_clock": "n1", "by": "20s"}]'
+has_caveat ends_too_soon 'ends before a holder has finished' '/duration=3s;/clients/alice/does/1/work=7s'
+has_caveat idle_fault:apart 'changed nothing' '/faults=[{"name": "apart", "at": "0s", "partition": [["alice"], ["bob"]]}]'
+has_caveat ineffective_setting:data 'a store keeps its values' '/faults=[{"at": "1s", "crash": "db", "for": "1s", "data": "lost"}]'
+has_caveat ineffective_setting:on_refused_renewal 'set /algorithm/extension' '/clients/alice/on_refused_renewal=leave'
+has_caveat ineffective_setting:renewal 'set /algorithm/extension' '/algorithm/renewal=add'
+has_caveat unused_part:nodes 'n2, n3, n4 and n5 got no request' '/nodes/count=5'
+has_caveat unused_part:db 'the store db got no request' '/clients/alice/does/2={"work": "1ms"}'
+sentinels='/nodes={"names": ["m", "r"], "replica_of": "m"};/sentinels={"down_after": "1s"}'
+has_caveat unused_part:sentinels 'set /algorithm/place' "$sentinels"
+has_caveat unused_part:fencing 'db does not check the fencing tokens' '/algorithm/fencing=true'
+# Also when the run fails.
+has_caveat unused_part:fencing 'set /algorithm/fencing to true' '/storage/checks_fencing_token=true;/clients/alice/does/1/work=9s'
+says single 'Data corrupted'
+status 0 "$lockstep" run batch --strict --with "$sentinels;/algorithm/place=sentinels;/algorithm/fencing=true;/storage/checks_fencing_token=true"
+sed 's/"name": "db"/&, "checks_fencing_token": true/' batch/pair.json >half.json
+status 0 "$lockstep" check half.json
+says out 'set /algorithm/fencing to true'
+status 0 "$lockstep" export half.json --out half.svg
+says half.svg 'checks fencing tokens, but got none'
+
+# A run that is too short to report a stuck lock says so first, and the duration that it names is long enough.
+for stuck in '/algorithm/name=redlock;/nodes/count=2;/faults=[{"at": "0s", "crash": "n2"}]' \
+  '/algorithm/name=setnx-expire-always;/faults=[{"when": {"client": "alice", "acquired": "job"}, "crash": "alice"}]'; do
+  has_caveat outage 'too short to tell' "$stuck"
+  says single 'Verdict The run is too short to tell'
+  says single 'Run it longer'
+  status 0 "$lockstep" run batch --with "$stuck" --with '/expect/sometimes=["stuck_lock"]' \
+    --with "/duration=$(sed 's/.*Use a duration of \([^.]*\)\..*/\1/' single)"
+done
+
+# A wait that is unfinished fails a bound once it is past it.
+waiting='/faults=[{"at": "100ms", "crash": "n1"}]'
+status 1 "$lockstep" run batch --with "$waiting" --with '/expect/numbers={"acquire_latency.max": "< 29s"}'
+says out 'found 29.5 s or more'
+status 0 "$lockstep" run batch --with "$waiting" --with '/expect/numbers={"acquire_latency.max": "< 30s", "acquire_latency.p50": "< 1s"}'
 
 # A declaration hides neither another subject nor another kind.
 two="/faults=[$unfired, $unfired]"

@@ -82,7 +82,8 @@ rarely short.json --with /algorithm/ttl=45s
 says text "longer runs may show violations"
 write rare.json '"metrics": ["acquire_latency.max"], "expect": {"numbers": {"acquire_latency.max": "< 9s"}}'
 rarely rare.json --with /algorithm/ttl=45s
-says text "its wait is not counted"
+says text "1 failed"
+says text "counting the waits that are unfinished"
 says text "leaves out clients that never got the lock"
 
 # Each run that misses a violation is counted: with the advised duration, as many have one.

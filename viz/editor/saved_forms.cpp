@@ -8,9 +8,9 @@
 
 #include "sim/analysis/caveats.hpp"
 #include "sim/analysis/expectations.hpp"
+#include "sim/analysis/number_bounds.hpp"
 #include "sim/kernel/lock_error.hpp"
 #include "sim/kernel/phrases.hpp"
-#include "sim/scenario/format/number_bound.hpp"
 #include "sim/scenario/format/write.hpp"
 #include "sim/sweep/engine/decision.hpp"
 #include "sim/sweep/engine/seeds.hpp"
@@ -90,8 +90,7 @@ RenewedScenario with_renewed_expectations(Json json, const Scenario& scenario, c
   renew_checks(renewed.expect, verdict);
   const Metrics metrics(*run, scenario);
   std::erase_if(renewed.expect.numbers, [&](const NumberExpectation& one) {
-    const std::optional<std::int64_t> found = metrics.value(one.metric);
-    if (found && holds(one, static_cast<double>(*found))) return false;
+    if (analysis::judge_bound(one, metrics, *run).holds) return false;
     notes.push_back("dropped " + one.text);
     return true;
   });

@@ -25,7 +25,7 @@ Folding lanes_of(const Recording& run, bool has_clients, bool has_servers) {
 }
 
 Colour verdict_colour(const Recording& run, const Look& look) {
-  return !run.verdict.passed() ? look.danger_text : run.verdict.is_clean() ? look.good : look.ink;
+  return !run.verdict.passed() ? look.danger_text : run.is_clean() ? look.good : look.ink;
 }
 
 void draw_run_verdict(const ComparedRun& run, std::size_t index, bool can_focus, bool has_focus, Ui& ui) {
@@ -47,8 +47,8 @@ void draw_run_verdict(const ComparedRun& run, std::size_t index, bool can_focus,
     ImGui::SetCursorPosX(ui.em(0.7F));
   const Recording& recording = *run.recording;
   const bool is_truncated = !recording.run.is_real && is_cut_short(recording);
-  ui.words(recording.conclusion + (is_truncated ? " The run is truncated: it has too many events." : ""), Face::text,
-           verdict_colour(recording, ui.look));
+  ui.words(recording.conclusion_with_warning() + (is_truncated ? " The run is truncated: it has too many events." : ""),
+           Face::text, verdict_colour(recording, ui.look));
   if (!recording.short_reason.empty()) explain_item(ui, "How: " + recording.short_reason + '.');
 }
 

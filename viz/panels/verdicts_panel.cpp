@@ -24,7 +24,8 @@ class VerdictsPanel final : public Panel {
     if (!model.edit_problem.empty()) return ui.words("This version cannot be run.", Face::strong, ui.look.danger_text);
     const Run& run = model.recording->run;
     const analysis::Verdict& verdict = model.recording->verdict;
-    if (verdict.passed()) ui.words(verdict.conclusion, Face::strong, verdict.is_clean() ? ui.look.good : ui.look.ink);
+    if (verdict.passed()) ui.words(verdict.conclusion, Face::strong, model.recording->is_clean() ? ui.look.good : ui.look.ink);
+    for (const std::string& warning : model.recording->warnings()) ui.words(warning, Face::small, ui.look.ink);
     if (run.test_failure) ui.words(verdict.conclusion + '\n' + run.test_failure->traceback, Face::small, ui.look.danger_text);
     for (std::size_t i = 0; i < std::min(run.violations.size(), shown_max); ++i) draw_one(model, i, ui);
     if (run.violations.size() > shown_max) ui.quiet(fmt::format("and {} more", run.violations.size() - shown_max));

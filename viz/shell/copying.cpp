@@ -11,6 +11,7 @@ namespace {
 
 std::string verdict_as_text(const Recording& run) {
   std::string text = run.conclusion + '\n';
+  for (const std::string& warning : run.warnings()) text += warning + '\n';
   if (!run.reason.empty()) text += "Cause: " + run.reason + ".\n";
   for (const Repeated& one : told_once(run.run.violations))
     text += run.run.violations[one.first].text + words_of(one) + '\n';

@@ -71,8 +71,10 @@ void draw_headline(const Model& model, Ui& ui, const Area& area) {
   // An edit may only have moved the run out of its faults' way.
   const bool is_one_schedule = !model.edits.empty() && !scenario.faults.empty() && harm_of(run.violations) != Harm::data;
   const std::string conclusion =
-      model.recording->conclusion + (is_one_schedule ? " That is for these faults alone: a longer or shifted one may do more harm." : "");
-  const bool is_clean = model.recording->verdict.is_clean() && !is_one_schedule;
+      model.recording->conclusion_with_warning() + (is_one_schedule ? " That is for these faults alone: a longer or shifted one may do more harm." : "");
+  const bool is_clean = model.recording->is_clean() && !is_one_schedule;
+  std::string warnings;
+  for (const std::string& warning : model.recording->warnings()) warnings += '\n' + warning;
   if (is_narrow) {
     const analysis::Verdict& verdict = model.recording->verdict;
     text(Face::small, left, y - ui.em(0.2F), wrapped(conclusion, ui.metrics, Face::small, wide),
@@ -86,7 +88,10 @@ void draw_headline(const Model& model, Ui& ui, const Area& area) {
          is_clean ? ui.look.good : ui.look.ink);
     text(Face::text, left + ui.em(1.4F), y + ui.em(1.35F),
          cut_to(ui.metrics, Face::text, scenario.question, wide - ui.em(1.4F)), ui.look.quiet);
-    return;
+    if (warnings.empty()) return;
+    ImGui::SetCursorScreenPos({left, y});
+    ImGui::Dummy({std::max(1.0F, wide), ui.em(2.6F)});
+    return explain_item(ui, model.recording->conclusion + warnings);
   }
   if (run.test_failure) {
     std::string schedule;
@@ -110,7 +115,7 @@ void draw_headline(const Model& model, Ui& ui, const Area& area) {
   if (ImGui::InvisibleButton("headline", {std::max(1.0F, wide), ui.em(2.6F)}))
     ui.ask("select.fact", std::to_string(told.fact));
   ui.mark("headline");
-  explain_item(ui, plain_words(model, told) + (reason.empty() ? "" : "\nHow: " + reason + "."));
+  explain_item(ui, plain_words(model, told) + (reason.empty() ? "" : "\nHow: " + reason + ".") + warnings);
 }
 
 void draw_bottom_line(const Model& model, Ui& ui, const Area& area) {

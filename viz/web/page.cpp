@@ -90,7 +90,7 @@ std::string BrowserPage::status() {
     status["title"] = title_of(model);
     status["verdict"] = model.screen != Screen::run ? model.answer
                         : model.hides_end()         ? ""
-                                                    : model.recording->conclusion;
+                                                    : model.recording->conclusion_with_warning();
     status["digest"] = to_hex(model.whole_run()->trace().digest());
     status["cursor"] = model.cursor.at.ns();
     status["unsaved"] = model.has_unsaved_edits;

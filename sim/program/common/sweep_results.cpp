@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <ostream>
 
+#include "sim/analysis/caveats.hpp"
 #include "sim/program/common/output_file.hpp"
 #include "sim/report/table.hpp"
 #include "sim/report/text_page.hpp"
@@ -31,16 +32,18 @@ void SweepResults::add(const SweepReport& report) {
                            answer_of(report), "", "expectation"});
   const std::vector<experiment::Judged> judged = experiment::judge(report);
   for (const experiment::Judged& one : judged) {
-    const CaseOutcome outcome = one.fails(output_.strict)                          ? CaseOutcome::failure
-                                : one.outcome == experiment::Judged::Outcome::held ? CaseOutcome::pass
-                                                                                   : CaseOutcome::skipped;
+    const CaseOutcome outcome = one.fails(output_.strict) ? CaseOutcome::failure
+                                : !one.fails(true)        ? CaseOutcome::pass
+                                                          : CaseOutcome::skipped;
     suite.cases.push_back(
         {one.text, outcome, fmt::format("{}: {}", name_of(one.outcome), one.found), one.command, "expectation"});
   }
   std::size_t caveats = 0;
-  for (const std::string& caveat : experiment::caveats_of(report))
-    suite.cases.push_back({fmt::format("caveat {}", ++caveats),
-                           output_.strict ? CaseOutcome::failure : CaseOutcome::skipped, caveat, "", "caveat"});
+  for (const analysis::Caveat& caveat : experiment::caveats_of(report))
+    suite.cases.push_back(
+        {fmt::format("caveat {}", ++caveats), output_.strict ? CaseOutcome::failure : CaseOutcome::skipped, caveat.text,
+         R"(If it is intended, add to the file's top level: "expect": {"caveats": [)" + declarations_of(caveat) + "]}",
+         "caveat"});
   if (judged.empty() && !report.plan.rules.claim)
     suite.cases.push_back({"expectations", output_.strict ? CaseOutcome::failure : CaseOutcome::skipped,
                            R"(none was checked: a sweep checks only an "expect" inside of "experiment")", "",

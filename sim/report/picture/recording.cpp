@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <utility>
 
+#include "sim/analysis/caveats.hpp"
 #include "sim/analysis/contract/breach_cause.hpp"
 #include "sim/analysis/tested_cause/tested_cause.hpp"
 #include "sim/report/picture/excerpt.hpp"
@@ -59,7 +60,22 @@ Recording::Recording(Scenario of, Run recorded)
       reason(told_cause ? describe(run.trace, *told_cause) : ""),
       short_reason(told_cause ? short_text_of(run.trace, *told_cause) : ""),
       callouts(callouts_of(run, story, headline, cause)),
-      folding(folded_lanes(*this)) {}
+      folding(folded_lanes(*this)),
+      caveats(is_whole(run) && !run.is_real ? analysis::caveats_of(scenario, run, verdict, 5 * recording_tested_events_max)
+                                            : std::vector<analysis::Caveat>()) {}
+
+std::vector<std::string> Recording::warnings() const {
+  std::vector<std::string> sentences;
+  for (const analysis::Caveat& one : caveats)
+    if (needs_warning(one) && !one.is_intended) sentences.push_back("Warning: " + one.text + '.');
+  return sentences;
+}
+
+std::string Recording::conclusion_with_warning() const {
+  if (const analysis::Caveat* opening = opening_caveat(caveats, verdict)) return opening->text + ". " + conclusion;
+  const std::vector<std::string> all = warnings();
+  return all.empty() ? conclusion : conclusion + ' ' + all.front();
+}
 
 std::size_t Recording::fact_at(TrueTime at) const {
   const std::span<const Fact> facts = trace().facts();

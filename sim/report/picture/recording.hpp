@@ -35,7 +35,14 @@ struct Recording {
   const std::string short_reason;             ///< the same with rounded times
   const std::vector<Callout> callouts;
   const Folding folding;                      ///< the lanes of the whole run: those that are alike as one, a crowd left out
+  const std::vector<analysis::Caveat> caveats;  ///< as `run` has them; none for the beginning of a run
 
+  /// Sentences for the caveats that `conclusion` lacks and the scenario does not declare.
+  std::vector<std::string> warnings() const;
+  /// `conclusion` with the first of those.
+  std::string conclusion_with_warning() const;
+  /// A pass without a caveat in either.
+  bool is_clean() const { return verdict.is_clean() && warnings().empty(); }
   const Trace& trace() const { return run.trace; }
   std::size_t fact_count() const { return run.trace.facts().size(); }
   const Fact& fact(std::size_t index) const { return run.trace.facts()[index]; }

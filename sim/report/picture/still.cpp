@@ -83,12 +83,12 @@ class StillPainter {
     y_ += em(is_slide() ? 0 : 0.35F);
     const float left = margin() + em(1.4F), x = margin() + em(0.45F), y = y_ + em(0.52F), s = em(0.42F);
     const std::string& summary = recording_.scene.service_summary;
-    if (recording_.verdict.passed() && !recording_.verdict.is_clean()) {
-      tell(recording_.conclusion + (is_slide() && !summary.empty() ? " " + summary : ""), look_.ink, left);
+    if (recording_.verdict.passed() && !recording_.is_clean()) {
+      tell(recording_.conclusion_with_warning() + (is_slide() && !summary.empty() ? " " + summary : ""), look_.ink, left);
     } else if (recording_.verdict.passed()) {
       sheet_.line({x - s, y}, {x - s * 0.2F, y + s * 0.8F}, look_.good, em(0.14F));
       sheet_.line({x - s * 0.2F, y + s * 0.8F}, {x + s, y - s * 0.8F}, look_.good, em(0.14F));
-      tell(recording_.conclusion + (is_slide() && !summary.empty() ? " " + summary : ""), look_.good, left);
+      tell(recording_.conclusion_with_warning() + (is_slide() && !summary.empty() ? " " + summary : ""), look_.good, left);
     } else {
       const Point sign[3] = {{x, y - s}, {x + s * 1.1F, y + s * 0.85F}, {x - s * 1.1F, y + s * 0.85F}};
       sheet_.polygon(sign, look_.danger);
@@ -96,7 +96,7 @@ class StillPainter {
         write(failure->headline, Face::text, look_.danger_text, left);
         for (const std::string& sentence : failure->schedule) write(sentence, Face::text, look_.ink, left);
       } else {
-        tell(recording_.conclusion, look_.danger_text, left);
+        tell(recording_.conclusion_with_warning(), look_.danger_text, left);
       }
     }
     if (!is_slide()) {

@@ -82,7 +82,8 @@ std::string page_html(const Recording& recording, Occasion occasion) {
 
   if (!failure) out += "<h2>Verdicts</h2>\n";
   if (recording.verdict.passed())
-    out += fmt::format("<p class=\"verdict\">{}{}</p>\n", recording.verdict.is_clean() ? "\u2713 " : "", xml_text(recording.conclusion));
+    out += fmt::format("<p class=\"verdict\">{}{}</p>\n", recording.is_clean() ? "\u2713 " : "", xml_text(recording.conclusion));
+  for (const std::string& warning : recording.warnings()) out += fmt::format("<p class=\"source\">{}</p>\n", xml_text(warning));
   if (const std::string idle = recording.verdict.not_exercised_text(); !idle.empty())
     out += fmt::format("<p class=\"source\">Not exercised: {}.</p>\n", xml_text(idle));
   constexpr std::size_t verdicts_max = 50;

@@ -3,6 +3,7 @@
 
 #include <array>
 
+#include "sim/input/json_text.hpp"
 #include "sim/scenario/format/scenario.hpp"
 
 namespace lockstep {
@@ -22,7 +23,12 @@ enum class CaveatKind : std::uint8_t {
   store_timeout,
   ineffective_setting,
   unused_choices,
-  no_expectation
+  no_expectation,
+  idle_fault,
+  untested_fault,
+  unused_part,
+  outage,
+  ignored_expectation
 };
 
 struct CaveatWord {
@@ -34,24 +40,33 @@ struct CaveatWord {
 inline constexpr std::string_view check_subject = "CHECK";
 
 /// By CaveatKind.
-inline constexpr std::array<CaveatWord, 15> caveat_words = {{
+inline constexpr std::array<CaveatWord, 20> caveat_words = {{
     {"not_exercised", check_subject, "the run could not have violated a check of `never`"},
     {"inconclusive", check_subject, "a `probability` held, but its runs could not have violated the check"},
     {"unfired_fault", "FAULT", "a fault never fired"},
-    {"late_fault", "FAULT", "nothing was violated, and a fault began only after the clients were done"},
+    {"late_fault", "FAULT", "a fault began only after the clients were done"},
     {"no_grant", "", "no client acquired a lock"},
     {"still_waiting", "CLIENT", "a client is still waiting for a lock at the end"},
     {"never_acquired", "CLIENT", "a client was refused a lock and never got it"},
     {"hanging_release", "CLIENT", "a release has been under way for over a second at the end"},
     {"held_message", "FAULT", "a stall still holds the message that triggered it at the end"},
-    {"ends_too_soon", "", "the data is intact, but the run ends with two holders, or with one whose lease has expired"},
+    {"ends_too_soon", "",
+     "the data is intact, but the run ends with two holders, with an expired lease, or just before a violation"},
     {"expired_lease", "CLIENT",
      "nothing was violated, but a client was in the critical section after its lease had expired"},
     {"store_timeout", "CLIENT", "the data is intact, but a request to a store timed out"},
     {"ineffective_setting", "OPTION",
-     "the server rejects or replaces an option of the lock, or a renewal comes after the TTL"},
+     "a setting cannot take effect, such as a TTL that the server replaces. In a sweep, also a parameter (by its "
+     "pointer) whose values all give the same runs"},
     {"unused_choices", "", "the run did not use all of its `choices`"},
     {"no_expectation", "", "only with `--strict`: the file has neither an expectation nor an experiment"},
+    {"idle_fault", "FAULT", "the run is the same without the fault"},
+    {"untested_fault", "FAULT", "the run is too long to be repeated without each of so many faults"},
+    {"unused_part", "PART",
+     "nothing used the `sentinels`, some `nodes`, a store (by its name), or one half of `fencing`"},
+    {"outage", "", "the run ends with a stuck lock, or too soon to tell whether the lock is stuck"},
+    {"ignored_expectation", check_subject,
+     "an experiment's runs violate a `never` that stands outside of `experiment`"},
 }};
 
 inline std::string_view name_of(CaveatKind kind) { return caveat_words.at(static_cast<std::size_t>(kind)).name; }
@@ -60,5 +75,8 @@ inline std::string_view name_of(CaveatKind kind) { return caveat_words.at(static
 inline std::string declaration_of(const IntendedCaveat& caveat) {
   return std::string(name_of(caveat.kind)) + (caveat.subject.empty() ? "" : ":") + caveat.subject;
 }
+
+/// "never", "sometimes" and "caveats" of a valid "expect". Unlike its other keys, they need no scenario.
+Expectations read_checks_and_caveats(const Json& expect);
 
 }  // namespace lockstep

@@ -63,6 +63,14 @@ std::optional<IntendedCaveat> read_caveat(const JsonCursor& at) {
   return caveat;
 }
 
+std::vector<IntendedCaveat> read_caveats(const std::optional<JsonCursor>& at) {
+  std::vector<IntendedCaveat> caveats;
+  if (const auto elements = at ? at->elements("an array of caveats") : std::nullopt)
+    for (const JsonCursor& element : *elements)
+      if (const auto caveat = read_caveat(element)) caveats.push_back(*caveat);
+  return caveats;
+}
+
 /// One comparison, such as ">= 2", of the metric `name`.
 void read_comparison(const JsonCursor& at, const std::string& name, MetricUnit unit, Reading& reading) {
   ParsedBound parsed;
@@ -140,10 +148,7 @@ void read_expectations(const JsonCursor& at, Reading& reading) {
     }
   }
   read_probabilities(object, expect);
-  if (const auto caveats = object.take("caveats"))
-    if (const auto elements = caveats->elements("an array of caveats"))
-      for (const JsonCursor& element : *elements)
-        if (const auto caveat = read_caveat(element)) expect.caveats.push_back(*caveat);
+  expect.caveats = read_caveats(object.take("caveats"));
   if (const auto numbers_at = object.take("numbers")) {
     const auto members = numbers_at->members("an object such as {\"acquisitions\": \">= 2\"}");
     if (!members) return;
@@ -195,3 +200,13 @@ void read_expect(ObjectCursor& root, Reading& reading) {
 }
 
 }  // namespace lockstep::reading
+
+lockstep::Expectations lockstep::read_checks_and_caveats(const Json& expect) {
+  Problems unreported;
+  const auto member = [&](const char* key) {
+    return expect.contains(key) ? std::optional(JsonCursor(expect[key], "", unreported)) : std::nullopt;
+  };
+  return {.never = reading::read_checks(member("never")),
+          .sometimes = reading::read_checks(member("sometimes")),
+          .caveats = reading::read_caveats(member("caveats"))};
+}

@@ -5,10 +5,44 @@
 #include <fmt/format.h>
 
 #include "algorithms/registry.hpp"
+#include "sim/scenario/format/step_search.hpp"
 #include "sim/services/list/services.hpp"
 #include "sim/input/units.hpp"
 
 namespace lockstep {
+namespace {
+
+void warn_once(std::vector<OptionWarning>& warnings, OptionWarning warning) {
+  if (std::find(warnings.begin(), warnings.end(), warning) == warnings.end()) warnings.push_back(std::move(warning));
+}
+
+void warn_of_missing_renewal(const Scenario& scenario, std::vector<OptionWarning>& warnings) {
+  std::vector<OptionWarning> found;
+  for (const ClientSpec& client : scenario.clients) {
+    const LockOptions& lock = scenario.algorithm_of(client);
+    const Algorithm* algorithm = find_algorithm(lock.name);
+    // A lock with a signal of its own, such as the end of a session, needs no renewal to report a loss.
+    if (algorithm == nullptr || algorithm->stays_alive || algorithm->terms_are_declared || !algorithm->loss_signal_name.empty() ||
+        !algorithm->uses("extension") || lock.extension ||
+        any_step(client.does, [](const Step& step) { return step.kind == StepKind::extend; }))
+      return;
+    for (const auto& [option, is_set] : {std::pair("on_refused_renewal", client.on_refused_renewal == OnNews::act),
+                                         {"on_failed_renewal", client.on_failed_renewal == OnNews::act},
+                                         {"renewal", lock.renewal != algorithm->defaults.renewal}})
+      if (is_set)
+        warn_once(found, {option, fmt::format(R"("{}" has no effect, since nothing renews the lock: set /algorithm/extension.)", option)});
+  }
+  warnings.insert(warnings.end(), found.begin(), found.end());
+}
+
+void warn_of_durable_stores(const Scenario& scenario, std::vector<OptionWarning>& warnings) {
+  for (const FaultSpec& fault : scenario.faults)
+    for (const StoreSpec& store : scenario.stores)
+      if (fault.data_kept == false && !scenario.is_node(store) && std::count(fault.processes.begin(), fault.processes.end(), store.name) > 0)
+        warn_once(warnings, {"data", fmt::format(R"("data": "lost" has no effect on {}: a store keeps its values.)", store.name)});
+}
+
+}  // namespace
 
 std::vector<ReplacedOption> replaced_options(const Scenario& scenario) {
   std::vector<ReplacedOption> replaced;
@@ -46,11 +80,13 @@ std::vector<OptionWarning> option_warnings(const Scenario& scenario) {
         fmt::format("The server rejects a TTL of {}, so no lock is granted: {} needs a TTL from {} to {}.",
                     format_duration(own.ttl), own.name, format_duration(algorithm->ttl_min),
                     format_duration(algorithm->ttl_max))};
-    if (std::find(warnings.begin(), warnings.end(), warning) == warnings.end()) warnings.push_back(warning);
+    warn_once(warnings, warning);
   }
   for (const ReplacedOption& option : replaced_options(scenario))
     warnings.push_back({std::string(option.name), fmt::format("The {} in force is {}, not {}: {}.", option.name, format_duration(option.in_force),
                                    format_duration(option.asked), option.rule)});
+  warn_of_missing_renewal(scenario, warnings);
+  warn_of_durable_stores(scenario, warnings);
   return warnings;
 }
 

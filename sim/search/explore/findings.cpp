@@ -7,6 +7,7 @@
 #include "algorithms/user/user_locks.hpp"
 #include "sim/analysis/contract/excuse.hpp"
 #include "sim/analysis/metrics.hpp"
+#include "sim/analysis/number_bounds.hpp"
 #include "sim/analysis/tested_cause/tested_cause.hpp"
 #include "sim/analysis/waits.hpp"
 #include "sim/check/words.hpp"
@@ -327,8 +328,9 @@ std::vector<Finding> findings_in(const Scenario& scenario, const Run& run, const
   std::vector<Finding> findings;
   if (!options.only_expectations) findings = findings_in(scenario, run, options.checks);
   for (const NumberExpectation& expected : options.expectations) {
-    const std::optional<std::int64_t> found = Metrics(run, scenario, {expected.metric}).value(expected.metric);
-    if (found && holds(expected, static_cast<double>(*found))) continue;
+    const auto [found, is_met, counts_unfinished] =
+        analysis::judge_bound(expected, Metrics(run, scenario, {expected.metric}), run);
+    if (is_met) continue;
     const std::string cause =
         found ? cause_of(expected, *found, scenario, run)
               : fmt::format("the run has no {}, where the scenario expects {}", expected.metric, expected.text);

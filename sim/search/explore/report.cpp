@@ -10,7 +10,7 @@
 #include "algorithms/registry.hpp"
 #include "algorithms/user/user_locks.hpp"
 #include "sim/analysis/contract/lua_code.hpp"
-#include "sim/scenario/format/warnings.hpp"
+#include "sim/analysis/unused_parts.hpp"
 #include "sim/check/words.hpp"
 #include "sim/input/units.hpp"
 #include "sim/kernel/phrases.hpp"
@@ -280,7 +280,7 @@ void write_scope(TextPage& page, const Exploration& search, const analysis::Verd
     (std::count(search.options.expectations.begin(), search.options.expectations.end(), one) > 0 ? checked : left_out)
         .push_back(one.text);
   page.part(Shown::always);
-  for (const std::string& warning : warnings_of(as_run)) page.hanging("Warning: ", warning);
+  for (const std::string& warning : analysis::setup_warnings(as_run)) page.hanging("Warning: ", warning);
   const LockOptions& lock = as_run.algorithm;
   if (find_algorithm(lock.name)->uses("ttl") && lock.ttl != LockOptions::no_ttl &&
       lock.ttl + lock.lock_delay >= result.horizon)

@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "algorithms/registry.hpp"
+#include "sim/analysis/programs.hpp"
 #include "sim/check/words.hpp"
 #include "sim/input/units.hpp"
 #include "sim/scenario/format/step_search.hpp"
@@ -122,10 +123,7 @@ Duration length_of_run(const Scenario& scenario, std::optional<Duration> until) 
   return std::min(scenario.duration, until.value_or(scenario.duration));
 }
 
-bool works_for_ever(const Scenario& scenario) {
-  return scenario.jobs || std::any_of(scenario.clients.begin(), scenario.clients.end(),
-                                      [](const ClientSpec& client) { return is_endless(client.does); });
-}
+bool works_for_ever(const Scenario& scenario) { return analysis::has_endless_work(scenario); }
 
 bool is_steady(const Scenario& scenario) {
   // The workers of jobs go on as long as there are jobs.

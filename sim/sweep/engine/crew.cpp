@@ -9,7 +9,7 @@
 #include <thread>
 
 #include "sim/report/progress.hpp"
-#include "sim/sweep/engine/longer_run.hpp"
+#include "sim/sweep/engine/further_runs.hpp"
 #include "sim/sweep/engine/seeds.hpp"
 
 namespace lockstep {
@@ -51,7 +51,7 @@ void work(Shared& shared, const SweepPlan& plan, const std::vector<SweepPoint>& 
     std::optional<Batch> batch;
     std::exception_ptr error;
     try {
-      batch = do_runs(plan, points[task->point], task->runs);
+      batch = do_task(plan, points[task->point], *task);
     } catch (...) {
       error = std::current_exception();
     }
@@ -88,7 +88,10 @@ void Pace::learn(std::uint64_t runs, double seconds) {
   seconds_per_run_ = seconds_per_run_ == 0 ? now : 0.7 * seconds_per_run_ + 0.3 * now;
 }
 
-Batch do_runs(const SweepPlan& plan, const SweepPoint& point, Stretch runs) {
+Batch do_runs(const SweepPlan& plan, const SweepPoint& point, Stretch runs) { return do_task(plan, point, {.runs = runs}); }
+
+Batch do_task(const SweepPlan& plan, const SweepPoint& point, SweepTask task) {
+  const Stretch runs = task.runs;
   Batch batch{.runs = runs};
   RunOptions options{.until = plan.until, .changes = changes_of(point)};
   for (std::uint64_t i = 0; i < runs.count; ++i) try {
@@ -97,7 +100,11 @@ Batch do_runs(const SweepPlan& plan, const SweepPoint& point, Stretch runs) {
     const Run one = run(point.scenario, options);
     if (i == 0) batch.first_digest = one.trace.digest();
     batch.tally.add(one, replication, point.questions, numbers_found(point.questions, one, point.scenario));
-    if (plan.is_experiment()) count_longer_run(point.scenario, one, batch.tally);
+    if (plan.is_experiment()) count_longer_run(point.scenario, one, batch.tally.after_end);
+    if (const auto evidence = sampled_evidence(point.scenario, one, replication, task.earlier)) {
+      task.earlier.merge(*evidence);
+      batch.tally.evidence.merge(*evidence);
+    }
   } catch (const RunError& error) {
     if (!plan.is_experiment()) throw;
     throw RunError(std::string(error.what()) + "\n  in: " + replay_command(plan, point, runs.first + i));

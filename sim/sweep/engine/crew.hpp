@@ -16,6 +16,8 @@ namespace lockstep {
 
 /// Does the runs of a task.
 Batch do_runs(const SweepPlan& plan, const SweepPoint& point, Stretch runs);
+/// The same, without testing again what the runs before the task have shown.
+Batch do_task(const SweepPlan& plan, const SweepPoint& point, SweepTask task);
 
 struct CrewWatcher {
   /// On the calling thread, for every batch before the schedule has it. Returns what went wrong, or nothing.

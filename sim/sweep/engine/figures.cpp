@@ -91,6 +91,7 @@ PointFigures figures_of(const SweepPlan& plan, const PointResult& result) {
   figures.unfired_faults = tally.unfired_faults;
   figures.after_end = tally.after_end;
   figures.unserved = tally.unserved;
+  figures.evidence = tally.evidence;
   figures.outcomes = tally.outcomes;
   figures.all_alike = tally.runs > 1 && tally.lowest_outcome == tally.highest_outcome;
   const auto grants = static_cast<double>(tally.acquisitions);

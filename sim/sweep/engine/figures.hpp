@@ -55,6 +55,7 @@ struct PointFigures {
   std::vector<std::uint64_t> unfired_faults{};
   AfterEnd after_end{};
   std::uint64_t unserved = 0;  ///< see Tally
+  analysis::CaveatEvidence evidence{};
 };
 
 inline constexpr std::array<std::string_view, 4> latency_names = {"p50", "p90", "p99", "max"};

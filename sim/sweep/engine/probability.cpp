@@ -62,7 +62,7 @@ std::vector<JudgedExpectation> judge_probabilities(const Scenario& scenario, con
     if (const std::string gap = report.verdict(0).reason; !gap.empty()) {
       one.found += ", but " + gap;
       if (one.held)
-        caveats.push_back(analysis::caveat_about(scenario, CaveatKind::inconclusive, std::string(hit_name(plan.hit)),
+        caveats.push_back(analysis::caveat_about(scenario.expect, CaveatKind::inconclusive, std::string(hit_name(plan.hit)),
                                                  one.text + " held, but " + gap));
     }
     if (!one.held && !check.examples.empty())

@@ -3,6 +3,7 @@
 #include <fmt/format.h>
 
 #include "sim/analysis/metrics.hpp"
+#include "sim/analysis/number_bounds.hpp"
 #include "sim/scenario/format/number_bound.hpp"
 #include "sim/input/problem.hpp"
 #include "sim/input/suggestion.hpp"
@@ -51,7 +52,7 @@ std::vector<FoundNumber> numbers_found(const std::vector<NumberQuestion>& questi
   const Metrics metrics(run, scenario, std::move(names));
   for (const NumberQuestion& question : questions) {
     const std::optional<std::int64_t> value = metrics.value(question.metric);
-    found.push_back({value, value && question.bound && holds(*question.bound, static_cast<double>(*value))});
+    found.push_back({value, question.bound && analysis::judge_bound(*question.bound, metrics, run).holds});
   }
   return found;
 }

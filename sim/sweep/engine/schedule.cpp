@@ -153,7 +153,7 @@ std::optional<SweepTask> Schedule::next(std::uint64_t most) {
       point.claimed.emplace(runs->first, runs->count);
       runs_unclaimed_ -= runs->count;
       ++under_way_;
-      return SweepTask{number, *runs};
+      return SweepTask{number, *runs, point.tally.evidence};
     }
     // Nothing to do until what is under way is there; for other shards' runs that is never.
     if (point.claimed.empty()) {

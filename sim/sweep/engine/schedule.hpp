@@ -29,6 +29,7 @@ struct Stretch {
 struct SweepTask {
   std::size_t point = 0;
   Stretch runs;
+  analysis::CaveatEvidence earlier{};  ///< of runs before these; it only saves work
 };
 
 /// What came back: the tally of a task's runs, and the digest of the first of them, which a journal keeps to tell

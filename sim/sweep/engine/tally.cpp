@@ -154,6 +154,7 @@ void Tally::merge(const Tally& other) {
   after_end.unfinished += other.after_end.unfinished;
   unserved += other.unserved;
   observed.merge(other.observed);
+  evidence.merge(other.evidence);
   for (std::size_t i = 0; i < hits_in_use(); ++i) {
     checks[i].runs += other.checks[i].runs;
     checks[i].violations += other.checks[i].violations;

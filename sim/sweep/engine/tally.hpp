@@ -10,6 +10,7 @@
 #include <optional>
 #include <vector>
 
+#include "sim/analysis/caveat_evidence.hpp"
 #include "sim/analysis/observations.hpp"
 #include "sim/check/check_table.hpp"
 #include "sim/input/json_text.hpp"
@@ -63,7 +64,7 @@ static_assert(hit_count == first_user_check);
 /// With the registered checks, which follow.
 inline std::size_t hits_in_use() { return hit_count + check_numbers().size() - check_count; }
 
-/// What an experiment's runs show if their last holders may finish: longer_run.hpp.
+/// What an experiment's runs show if their last holders may finish: further_runs.hpp.
 struct AfterEnd {
   std::array<std::uint64_t, hit_count> violations{};  ///< by check: runs that violate it only then
   std::uint64_t length_ns = 0;   ///< of a run that shows them all
@@ -103,6 +104,7 @@ struct Tally {
   std::vector<std::uint64_t> unfired_faults{};  ///< indices of those that fired in none of the runs, rising
   AfterEnd after_end{};
   std::uint64_t unserved = 0;   ///< runs in which a client tried, and never got a lock
+  analysis::CaveatEvidence evidence{};  ///< of a sample of the runs
 
   void add(const Run& run, std::uint64_t replication, const std::vector<NumberQuestion>& questions = {},
            const std::vector<FoundNumber>& found = {});

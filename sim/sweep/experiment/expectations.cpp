@@ -9,6 +9,7 @@
 #include "sim/scenario/variant.hpp"
 #include "sim/sweep/engine/experiment_file.hpp"
 #include "sim/sweep/engine/place_words.hpp"
+#include "sim/sweep/experiment/caveats.hpp"
 #include "sim/sweep/experiment/measures.hpp"
 
 namespace lockstep::experiment {
@@ -72,15 +73,18 @@ Judged judge_point(const SweepReport& report, std::size_t point, const Experimen
   if (expected.kind == Kind::never && check.runs > 0) return {"", Outcome::failed, seen, command};
   if (expected.kind == Kind::number && question < figures.numbers.size() &&
       figures.numbers[question].holds < figures.runs)
-    return {"", Outcome::failed, fmt::format("true in {} of {} runs", figures.numbers[question].holds, figures.runs)};
+    return {
+        "", Outcome::failed,
+        fmt::format("true in {} of {} runs{}", figures.numbers[question].holds, figures.runs,
+                    counts_only_grants(expected.bound) ? ", counting the waits that are unfinished at the end" : "")};
   if (figures.finished == Finished::no)
     return {"", Outcome::undecided, fmt::format("only {} of {} runs are done", figures.runs, report.plan.runs)};
   const std::optional<std::size_t> tested =
       expected.kind == Kind::number ? check_behind(report.points[point].questions.at(question).metric) : expected.hit;
   if (counts_only_grants(expected.bound) && figures.unserved > 0 && figures.refusals == 0)
     return {"", Outcome::not_exercised,
-            fmt::format("in {} of {} runs a client never got the lock, and its wait is not counted", figures.unserved,
-                        figures.runs)};
+            fmt::format("in {} of {} runs a client never got the lock, and its wait may yet exceed the bound",
+                        figures.unserved, figures.runs)};
   if (!tested) return {};
   if (expected.kind == Kind::probability) {
     const Decision decision = decide(expected.claim, check.runs, figures.runs);
@@ -150,6 +154,11 @@ std::vector<Judged> judge(const SweepReport& report) {
       const std::size_t question = report.points.front().questions.size() - static_cast<std::size_t>(from_end);
       Judged& judged = all.emplace_back(judge_points(report, points, expected, question));
       judged.text = (variant.empty() ? "" : variant + ": ") + text_of(expected, report.plan);
+      judged.caveat = {expected.kind == Kind::probability ? CaveatKind::inconclusive : CaveatKind::not_exercised,
+                       expected.hit == any_check || expected.hit == data_check ? "" : hit_name(expected.hit)};
+      judged.is_intended =
+          judged.outcome == Outcome::not_exercised &&
+          analysis::is_declared(own_expectations(report, points.front()), judged.caveat.kind, judged.caveat.subject);
       judged.points = std::move(points);
     }
   return all;

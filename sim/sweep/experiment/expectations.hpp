@@ -20,8 +20,12 @@ struct Judged {
   std::string found{};                ///< "3 of 200 runs with TTL 5s"; empty if it held
   std::string command{};              ///< replays a run that breaks it; may be empty
   std::vector<std::size_t> points{};  ///< those that it is about
+  IntendedCaveat caveat{};            ///< declares that it is not exercised
+  bool is_intended = false;           ///< the scenario has that declaration
 
-  bool fails(bool is_strict) const { return outcome >= (is_strict ? Outcome::left_out : Outcome::undecided); }
+  bool fails(bool is_strict) const {
+    return outcome >= (is_strict && !is_intended ? Outcome::left_out : Outcome::undecided);
+  }
 };
 
 /// "held", "not exercised".

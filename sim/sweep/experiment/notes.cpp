@@ -6,17 +6,20 @@
 #include <map>
 #include <set>
 
-#include "sim/input/units.hpp"
 #include "sim/scenario/format/settings.hpp"
-#include "sim/scenario/format/warnings.hpp"
 #include "sim/scenario/variant.hpp"
 #include "sim/sweep/engine/answer.hpp"
 #include "sim/sweep/engine/assumptions.hpp"
 #include "sim/sweep/engine/place_words.hpp"
+#include "sim/sweep/experiment/caveats.hpp"
 #include "sim/sweep/experiment/results.hpp"
 
 namespace lockstep::experiment {
 namespace {
+
+std::string at_points(const SweepReport& report, const std::vector<std::size_t>& points, const std::string& sentence) {
+  return points.size() == report.points.size() ? sentence : capitalised(where(report, points)) + ": " + sentence;
+}
 
 class Remarks {
  public:
@@ -29,11 +32,8 @@ class Remarks {
   }
 
   void append_to(std::vector<std::string>& sentences, std::size_t most = SIZE_MAX) const {
-    for (std::size_t i = 0; i < std::min(most, order_.size()); ++i) {
-      const std::vector<std::size_t>& points = points_.at(order_[i]);
-      const bool is_everywhere = points.size() == report_.points.size();
-      sentences.push_back(capitalised(is_everywhere ? order_[i] : where(report_, points) + ": " + order_[i]));
-    }
+    for (std::size_t i = 0; i < std::min(most, order_.size()); ++i)
+      sentences.push_back(capitalised(at_points(report_, points_.at(order_[i]), order_[i])));
     if (order_.size() > most)
       sentences.push_back(fmt::format("There are {} more such warnings.", order_.size() - most));
   }
@@ -43,11 +43,6 @@ class Remarks {
   std::vector<std::string> order_;
   std::map<std::string, std::vector<std::size_t>> points_;
 };
-
-bool is_finished(const SweepReport& report) {
-  return std::none_of(report.figures.begin(), report.figures.end(),
-                      [&](const auto& each) { return each.finished == Finished::no; });
-}
 
 /// A variant or a parameter that changes nothing is usually a mistake in the file.
 void add_settings_without_effect(const SweepReport& report, std::vector<std::string>& notes) {
@@ -62,18 +57,12 @@ void add_settings_without_effect(const SweepReport& report, std::vector<std::str
   }
   Remarks remarks(report);
   for (std::size_t parameter = 0; parameter < report.plan.vary.size(); ++parameter) {
-    std::map<std::pair<std::string, std::vector<std::optional<std::size_t>>>, std::uint64_t> first;
-    std::map<std::string, bool> has_effect;
-    for (std::size_t i = 0; i < report.points.size(); ++i) {
-      std::pair others(report.points[i].variant, report.points[i].indices);
-      others.second.at(parameter).reset();
-      const auto [at, is_new] = first.emplace(others, report.figures[i].outcomes);
-      if (!is_new) has_effect[others.first] |= at->second != report.figures[i].outcomes;
-    }
+    // Exactly the same runs are a caveat.
+    const std::vector<bool> is_alike = is_unaffected_by(report, parameter, false),
+                            is_same = is_unaffected_by(report, parameter, true);
     const std::string remark = "all values of " + quote(titles_of(report.plan)[parameter]) + " give the same results.";
     for (std::size_t i = 0; i < report.points.size(); ++i)
-      if (const auto at = has_effect.find(report.points[i].variant); at != has_effect.end() && !at->second)
-        remarks.add(remark, i);
+      if (is_alike[i] && !is_same[i]) remarks.add(remark, i);
   }
   remarks.append_to(notes);
 }
@@ -97,44 +86,45 @@ void add_hidden_violations(const SweepReport& report, std::span<const Measure> m
 
 }  // namespace
 
-std::vector<std::string> caveats_of(const SweepReport& report) {
-  const Json declared = report.plan.scenario.value(Json::json_pointer("/expect/caveats"), Json::array());
-  const auto is_declared = [&declared](const std::string& name) {
-    return std::find(declared.begin(), declared.end(), name) != declared.end();
+std::vector<analysis::Caveat> caveats_of(const SweepReport& report) {
+  // A grid may have another number in each point's sentence.
+  constexpr std::size_t sentences_of_kind_max = 3;
+  struct Group {
+    analysis::Caveat caveat;
+    std::set<std::string> subjects{};
+    std::vector<std::size_t> points{};
   };
-  std::uint64_t length_ns = 0;
-  for (const PointFigures& figures : report.figures) length_ns = std::max(length_ns, figures.after_end.length_ns);
-  const std::string missed = "runs end before a holder has finished, and miss violations that a duration of " +
-                             format_duration(Duration(static_cast<std::int64_t>(length_ns))) + " shows.";
-  const std::string unfinished =
-      "runs end long before an expired holder finishes, so longer runs may corrupt the data.";
-  Remarks remarks(report);
-  for (std::size_t i = 0; i < report.points.size(); ++i) {
-    const PointFigures& figures = report.figures[i];
-    const Scenario& scenario = report.points[i].scenario;
-    if (figures.finished == Finished::no) continue;
-    if (figures.acquisitions == 0 && !is_declared("no_grant")) remarks.add("no client acquired a lock in any run.", i);
-    for (std::size_t fault = 0; fault < scenario.faults.size() && !is_declared("unfired_fault"); ++fault)
-      if (std::binary_search(figures.unfired_faults.begin(), figures.unfired_faults.end(), fault) &&
-          scenario.faults[fault].probability > 0 && !is_declared("unfired_fault:" + scenario.faults[fault].name))
-        remarks.add(fmt::format("the fault /faults/{} never fired while a client was active.", fault), i);
-    for (std::size_t hit = 0; hit < hit_count && !is_declared("ends_too_soon"); ++hit)
-      if (ends_too_soon(report, i, hit)) remarks.add(figures.after_end.of(hit) > 0 ? missed : unfinished, i);
-    if (figures.acquisitions == 0 || figures.checks[any_check].runs > 0 || is_declared("never_acquired") ||
-        is_declared("still_waiting"))
-      continue;
-    if (2 * figures.unserved > figures.runs)
-      remarks.add("in most runs some client never got the lock.", i);
-    else if (figures.unserved > 0 && !is_steady(scenario) && figures.refusals == 0)
-      remarks.add("some runs end before a client has got the lock, so longer runs may show violations.", i);
+  std::vector<Group> groups;
+  std::vector<std::vector<analysis::Caveat>> by_point = caveats_by_point(report);
+  for (std::size_t point = 0; point < by_point.size(); ++point)
+    for (analysis::Caveat& one : by_point[point]) {
+      if (one.is_intended) continue;
+      const auto find_group = [&] {
+        return std::find_if(groups.begin(), groups.end(),
+                            [&one](const Group& each) { return each.caveat.text == one.text; });
+      };
+      const auto of_kind = std::count_if(groups.begin(), groups.end(),
+                                         [&one](const Group& each) { return each.caveat.kind == one.kind; });
+      if (find_group() == groups.end() && std::cmp_greater_equal(of_kind, sentences_of_kind_max))
+        one.text = fmt::format("there are more caveats of the kind {}", name_of(one.kind));
+      Group& group = find_group() == groups.end() ? groups.emplace_back(Group{one}) : *find_group();
+      group.subjects.insert(one.subjects.begin(), one.subjects.end());
+      if (group.points.empty() || group.points.back() != point) group.points.push_back(point);
+    }
+  std::vector<analysis::Caveat> caveats;
+  for (const auto& [caveat, subjects, points] : groups) {
+    const std::string text = at_points(report, points, caveat.text + '.');
+    // These may begin with the name of a process.
+    const bool keeps_case =
+        caveat.kind == CaveatKind::unused_part || (!subjects.empty() && report.figures[points.front()].runs == 1);
+    caveats.push_back({caveat.kind, {subjects.begin(), subjects.end()}, keeps_case ? text : capitalised(text)});
   }
-  std::vector<std::string> caveats;
-  remarks.append_to(caveats);
   return caveats;
 }
 
 std::vector<std::string> warnings_about_runs(const SweepReport& report, std::span<const Measure> measures) {
-  std::vector<std::string> warnings = caveats_of(report);
+  std::vector<std::string> warnings;
+  for (analysis::Caveat& caveat : caveats_of(report)) warnings.push_back(std::move(caveat.text));
   Remarks remarks(report);
   for (const Measure& measure : measures)
     for (std::size_t i = 0; i < report.points.size(); ++i) {
@@ -151,8 +141,13 @@ std::vector<std::string> warnings_about_runs(const SweepReport& report, std::spa
   remarks.append_to(warnings);
   constexpr std::size_t about_settings_max = 4;
   Remarks about_settings(report);
-  for (std::size_t i = 0; i < report.points.size(); ++i)
-    for (const std::string& warning : warnings_of(report.points[i].scenario)) about_settings.add(warning, i);
+  for (std::size_t i = 0; i < report.points.size(); ++i) {
+    const Scenario& scenario = report.points[i].scenario;
+    for (const std::string& warning : scenario.notes.sentences) about_settings.add(warning, i);
+    // A chart's reader has to know the TTL in force, even if its author does.
+    for (const analysis::Caveat& one : analysis::caveats_of_setup(scenario, own_expectations(report, i), {}))
+      if (one.is_intended) about_settings.add(one.text + '.', i);
+  }
   about_settings.append_to(warnings, about_settings_max);
   if (is_finished(report) &&
       std::all_of(report.figures.begin(), report.figures.end(), [](const auto& each) { return each.all_alike; }))

@@ -26,9 +26,9 @@ std::string answer_about(const SweepReport& report, const Measure& measure);
 /// Needs: at least one point, in rising order.
 std::string where(const SweepReport& report, const std::vector<std::size_t>& points);
 
-/// What was not tested although the file asks for it: a fault that never fired, a lock never granted. --strict fails
-/// on these, and on an expectation that was not exercised.
-std::vector<std::string> caveats_of(const SweepReport& report);
+/// Those of caveats_by_point() that are not intended, each once, as a sentence that names its points. --strict fails on
+/// these, and on an expectation that was not exercised.
+std::vector<analysis::Caveat> caveats_of(const SweepReport& report);
 
 /// The caveats, and what else a reader of these measures' numbers has to know. A chart carries them too.
 std::vector<std::string> warnings_about_runs(const SweepReport& report, std::span<const Measure> measures);

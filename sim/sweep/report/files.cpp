@@ -3,7 +3,9 @@
 
 #include <algorithm>
 
+#include "sim/report/caveat_lines.hpp"
 #include "sim/report/chart_scale.hpp"
+#include "sim/sweep/experiment/caveats.hpp"
 #include "sim/sweep/experiment/results.hpp"
 #include "sim/report/exports/markup.hpp"
 #include "sim/sweep/report/table.hpp"
@@ -108,7 +110,9 @@ std::string sweep_csv(const SweepReport& report) {
 
 std::string sweep_jsonl(const SweepReport& report) {
   std::string text;
-  const std::vector<std::string> caveats = experiment::caveats_of(report);
+  std::vector<std::string> caveats;
+  for (const analysis::Caveat& one : experiment::caveats_of(report)) caveats.push_back(one.text);
+  const std::vector<std::vector<analysis::Caveat>> by_point = experiment::caveats_by_point(report);
   const std::vector<experiment::Judged> judged = experiment::judge(report);
   for (std::size_t i = 0; i < report.points.size(); ++i) {
     const SweepPoint& at = report.points[i];
@@ -181,6 +185,7 @@ std::string sweep_jsonl(const SweepReport& report) {
     line["digest"] = to_hex(point.digest);
     if (report.plan.is_experiment()) add_experiment(report, i, judged, line);
     if (report.plan.is_experiment()) line["caveats"] = caveats;
+    line["all_caveats"] = json_of_caveats(by_point[i]);
     if (!report.provenance.empty()) line["provenance"] = report.provenance;
     text += compact_text(line) + "\n";
   }

@@ -1,6 +1,7 @@
 // A tally as JSON and back: what a journal keeps and what ranks send each other.
 #include "sim/sweep/engine/plan.hpp"
 #include "sim/sweep/engine/tally.hpp"
+#include "sim/sweep/report/evidence_json.hpp"
 
 namespace lockstep {
 namespace {
@@ -124,7 +125,8 @@ Json json_of(const Tally& tally) {
           {"after_end", after_end},
           {"longer_ns", tally.after_end.length_ns},
           {"unfinished", tally.after_end.unfinished},
-          {"unserved", tally.unserved}};
+          {"unserved", tally.unserved},
+          {"evidence", json_of_evidence(tally.evidence)}};
 }
 
 std::optional<Tally> tally_from(const Json& json) {
@@ -190,6 +192,7 @@ std::optional<Tally> tally_from(const Json& json) {
     fields.read("unfinished", tally.after_end.unfinished);
   }
   if (json.contains("unserved")) fields.read("unserved", tally.unserved);
+  if (json.contains("evidence") && !read_evidence(json.at("evidence"), tally.evidence)) return std::nullopt;
   if (!fields.good()) return std::nullopt;
   return tally;
 }

@@ -8,6 +8,7 @@
 #include "sim/scenario/format/warnings.hpp"
 #include "sim/sweep/engine/answer.hpp"
 #include "sim/sweep/engine/place_words.hpp"
+#include "sim/sweep/experiment/caveats.hpp"
 #include "sim/sweep/experiment/results.hpp"
 
 namespace lockstep {
@@ -17,20 +18,6 @@ std::string_view kind_of(const FaultSpec& fault) {
   for (const FaultWord& word : fault_words())
     if (word.kind == fault.kind) return word.name;
   return "fault";
-}
-
-/// Whether the runs are the same at all values of a parameter, whatever the others are.
-bool changes_nothing(const SweepReport& report, std::size_t variation) {
-  const std::vector<Variation>& vary = report.plan.vary;
-  std::size_t stride = 1;
-  for (std::size_t i = variation + 1; i < vary.size(); ++i) stride *= vary[i].values.size();
-  const std::size_t count = vary[variation].values.size();
-  for (std::size_t i = 0; i < report.figures.size(); ++i) {
-    if (i / stride % count == 0) continue;
-    const PointFigures &here = report.figures[i], &before = report.figures[i - stride];
-    if (here.runs != before.runs || here.outcomes != before.outcomes) return false;
-  }
-  return count > 1;
 }
 
 }  // namespace
@@ -70,7 +57,8 @@ std::vector<std::string> warnings_about(const SweepReport& report) {
   for (const SweepPoint& point : report.points)
     for (const std::string& pointer : point.not_applying)
       add(fmt::format("\"{}\" does not apply to {}.", words_of_place(pointer, report.plan.scenario), point.scenario.algorithm.name));
-  for (std::string& caveat : experiment::caveats_of(report)) add(std::move(caveat));
+  for (analysis::Caveat& caveat : experiment::caveats_of(report))
+    if (caveat.kind != CaveatKind::ineffective_setting) add(std::move(caveat.text));  // those are said above and below
 
   std::size_t full = 0;
   std::string fullest;
@@ -93,7 +81,7 @@ std::vector<std::string> warnings_about(const SweepReport& report) {
 
   const std::vector<std::string> titles = titles_of(report.plan);
   for (std::size_t i = 0; i < titles.size() && report.incomplete.empty(); ++i)
-    if (changes_nothing(report, i))
+    if (experiment::is_unaffected_by(report, i, false).front())
       add(fmt::format("\"{}\" changes nothing here: all its values give the same results.", titles[i]));
   return warnings;
 }

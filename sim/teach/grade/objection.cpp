@@ -5,6 +5,7 @@
 #include <algorithm>
 
 #include "sim/analysis/metrics.hpp"
+#include "sim/analysis/number_bounds.hpp"
 #include "sim/analysis/waits.hpp"
 #include "sim/scenario/format/number_bound.hpp"
 #include "sim/search/explore/result.hpp"
@@ -75,8 +76,8 @@ std::string missing_grant(const Run& run) {
 std::string missed_number(const Exercise& exercise, const Scenario& scenario, const Run& run) {
   const Metrics metrics(run, scenario);
   for (const NumberExpectation& bound : exercise.goal.numbers) {
-    const std::optional<std::int64_t> found = metrics.value(bound.metric);
-    if (found && holds(bound, static_cast<double>(*found))) continue;
+    const auto [found, is_met, counts_unfinished] = analysis::judge_bound(bound, metrics, run);
+    if (is_met) continue;
     return fmt::format("{} should be {}, but {}", plain_metric(bound.metric), plain_bound(bound, scenario),
                        found ? "is " + words_of_metric(scenario, bound.metric, *found) : "the run has none");
   }

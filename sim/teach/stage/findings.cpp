@@ -3,6 +3,7 @@
 #include <algorithm>
 #include <map>
 
+#include "sim/analysis/caveats.hpp"
 #include "sim/analysis/index/short_times.hpp"
 #include "sim/analysis/index/wording.hpp"
 #include "sim/analysis/metrics.hpp"
@@ -183,7 +184,16 @@ Step answer_step(const picture::Recording& recording, TrueTime at) {
   if (recording.run.test_failure)
     for (const std::string& sentence : recording.run.test_failure->schedule) add(step.detail, sentence);
   add(step.text, recording.scene.service_summary);
+  // A declared near miss is still luck, which a lesson has to say.
+  const auto warning =
+      std::find_if(recording.caveats.begin(), recording.caveats.end(), [&verdict](const analysis::Caveat& one) {
+        const bool is_luck =
+            verdict.passed() && std::count(near_miss_kinds.begin(), near_miss_kinds.end(), one.kind) > 0;
+        return is_luck || (needs_warning(one) && !one.is_intended);
+      });
+  if (warning != recording.caveats.end()) add(step.text, "Warning: " + warning->text + '.');
   if (!verdict.passed()) return step;
+  if (warning != recording.caveats.end()) step.tone = Tone::plain;
   if (const std::optional<StuckLock> outage = outage_of(recording)) {
     step.text = fmt::format("An outage: the lock had no holder for {}, although a client wanted it{}. {}",
                             length_text(outage->end - outage->begin),
@@ -195,10 +205,6 @@ Step answer_step(const picture::Recording& recording, TrueTime at) {
     for (const analysis::CheckVerdict& one : verdict.checks)
       if (!verdict.is_clean() && one.check == Check::stuck_lock && one.status == analysis::CheckStatus::not_exercised)
         add(step.detail, "Availability was not tested: " + one.reason + '.');
-  }
-  if (const std::vector<NearMiss> luck = near_misses(recording.run); !luck.empty()) {
-    add(step.text, "Warning: " + luck.front().text + '.');
-    step.tone = Tone::plain;
   }
   add(step.detail, numbers_text(recording));
   return step;

@@ -36,7 +36,7 @@ void ExperimentRunner::run_all(const std::shared_ptr<const PlannedExperiment>& p
     work_off(plan, planned->points, schedule, default_jobs(), watcher);
   } else {
     for (auto task = schedule.next(1); task && !watcher.should_stop(); task = schedule.next(1)) {
-      schedule.finish(*task, do_runs(plan, planned->points[task->point], task->runs));
+      schedule.finish(*task, do_task(plan, planned->points[task->point], *task));
       watcher.progress(schedule);
     }
   }

@@ -1,12 +1,11 @@
-#include "sim/sweep/engine/longer_run.hpp"
+#include "sim/analysis/longer_run.hpp"
 
 #include <algorithm>
 
-#include "sim/analysis/failure.hpp"
+#include "sim/analysis/programs.hpp"
 #include "sim/check/conclusion.hpp"
-#include "sim/sweep/engine/assumptions.hpp"
 
-namespace lockstep {
+namespace lockstep::analysis {
 namespace {
 
 bool is_inside_at_end(const Acquisition& one) { return one.granted && one.why_ended == BeliefEnd::still_inside; }
@@ -19,7 +18,7 @@ std::vector<std::size_t> interrupted_holders(const Scenario& scenario, const Run
   const TrueTime end = ended.trace.end();
   for (std::size_t i = 0; i < all.size(); ++i)
     if (is_inside_at_end(all[i]) &&
-        (all[i].valid_to < end || all[i].granted.at.ns() < end.ns() / 2 || !works_for_ever(scenario)))
+        (all[i].valid_to < end || all[i].granted.at.ns() < end.ns() / 2 || !has_endless_work(scenario)))
       holders.push_back(i);
   return holders;
 }
@@ -31,22 +30,19 @@ bool is_about_safety(Check check) {
 /// The numbers of the checks that the run violates up to that fact.
 CheckSet violated_by(const Run& one, std::size_t last_fact) {
   CheckSet hits;
-  for (const Violation& violation : one.violations) {
-    if (violation.fact > last_fact || !is_about_safety(violation.check)) continue;
-    hits[static_cast<std::size_t>(violation.check)] = hits[any_check] = true;
-    if (is_about_data(violation.check)) hits[data_check] = true;
-  }
+  for (const Violation& violation : one.violations)
+    if (violation.fact <= last_fact && is_about_safety(violation.check))
+      hits.set(static_cast<std::size_t>(violation.check));
   return hits;
 }
 
 }  // namespace
 
-void count_longer_run(const Scenario& scenario, const Run& ended, Tally& tally) {
+LongerRun run_until_holders_finish(const Scenario& scenario, const Run& ended) {
   const std::vector<std::size_t> holders = interrupted_holders(scenario, ended);
-  if (holders.empty()) return;
-  CheckSet known = violated_by(ended, SIZE_MAX), found;
-  if (known[data_check] && works_for_ever(scenario)) return;
-  known[any_check] = !ended.violations.empty();
+  if (holders.empty() || (harm_of(ended.violations) == Harm::data && has_endless_work(scenario))) return {};
+  const CheckSet known = violated_by(ended, SIZE_MAX);
+  CheckSet found;
 
   Scenario longer = scenario;
   const Duration length = ended.trace.end() - TrueTime();
@@ -56,7 +52,7 @@ void count_longer_run(const Scenario& scenario, const Run& ended, Tally& tally) 
       if (length > Duration::max() / 256) break;
       longer.duration = length * times;
       const Run again = run(longer, {.seed = ended.seed, .defers_digest = true});
-      std::size_t last_fact = works_for_ever(scenario) ? 0 : SIZE_MAX;
+      std::size_t last_fact = has_endless_work(scenario) ? 0 : SIZE_MAX;
       bool is_inside = is_unfinished = false;
       for (const std::size_t holder : holders) {
         if (holder >= again.history.acquisitions().size()) continue;
@@ -70,11 +66,7 @@ void count_longer_run(const Scenario& scenario, const Run& ended, Tally& tally) 
     } catch (const TooMuchWork&) {
       break;
     }
-
-  AfterEnd& after = tally.after_end;
-  for (std::size_t hit = 0; hit < after.violations.size(); ++hit) after.violations[hit] += found[hit] ? 1U : 0U;
-  if (found.any()) after.length_ns = std::max(after.length_ns, static_cast<std::uint64_t>(longer.duration.count()));
-  if (is_unfinished && !(known | found)[data_check] && !scenario.stores.empty()) ++after.unfinished;
+  return {found, longer.duration, is_unfinished};
 }
 
-}  // namespace lockstep
+}  // namespace lockstep::analysis

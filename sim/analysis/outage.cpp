@@ -1,0 +1,88 @@
+#include "sim/analysis/outage.hpp"
+
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <set>
+
+#include "sim/check/progress.hpp"
+#include "sim/check/words.hpp"
+#include "sim/input/units.hpp"
+
+namespace lockstep::analysis {
+namespace {
+
+/// The first of these stretches of `ended` that `judged` reports as a stuck lock, or nullptr.
+const StuckLock* first_reported(const std::vector<StuckLock>& unended, const Run& ended, const Run& judged) {
+  for (const Violation& violation : judged.violations) {
+    if (violation.check != Check::stuck_lock || violation.at > ended.trace.end()) continue;
+    // By name, since a longer run has more jobs, and so other numbers for their locks.
+    for (const StuckLock& one : unended)
+      if (violation.at + violation.lasted > one.begin &&
+          judged.trace.name_of(violation.resource) == ended.trace.name_of(one.lock))
+        return &one;
+  }
+  return nullptr;
+}
+
+/// Half a bound more than is needed, for clients that retry seldom; as a round number.
+Duration duration_to_tell(const std::vector<StuckLock>& unended, Duration bound, Duration duration) {
+  for (const StuckLock& one : unended) duration = std::max(duration, one.begin.since_zero() + bound);
+  duration += bound / 2;
+  if (duration > 1min) return std::chrono::ceil<std::chrono::minutes>(duration);
+  return std::chrono::ceil<std::chrono::seconds>(duration);
+}
+
+const StuckLock* stuck_in_longer_run(const std::vector<StuckLock>& unended, const Scenario& longer, const Run& ended,
+                                     std::uint64_t events_max) try {
+  std::set<std::string_view> open;
+  for (const StuckLock& one : unended) open.insert(ended.trace.name_of(one.lock));
+  const RunObserver until_granted = [&](const RunProgress& now) {
+    if (now.fact != nullptr && now.fact->kind == FactKind::granted && now.at >= ended.trace.end())
+      open.erase(now.trace.name_of(now.fact->resource));
+    return open.empty() ? WatchWord::stop_here : WatchWord::go_on;
+  };
+  return first_reported(unended, ended,
+                        run(longer, {.seed = ended.seed,
+                                     .observers = {until_granted},
+                                     .events_max = ended.counters.events + events_max,
+                                     .defers_digest = true}));
+} catch (const RunError&) {
+  return &unended.front();  // nothing has shown that it recovers
+}
+
+FinalOutage outage_of(const StuckLock& stuck, const Run& run, Duration duration_needed) {
+  FinalOutage outage{.duration_needed = duration_needed};
+  for (const ProcessId client : stuck.clients) outage.clients.emplace(run.trace.name_of(client));
+  const std::string lock = quoted(run.trace, stuck.lock), length = words_of(run.trace.end() - stuck.begin);
+  outage.text = duration_needed == 0s
+                    ? fmt::format("no client could acquire {} in the last {} of the run", lock, length)
+                    : fmt::format(
+                          "The run is too short to tell whether {} is stuck: no client could acquire it in the "
+                          "last {}, and the bound is {}. Use a duration of {}",
+                          lock, length, words_of(run.bounds.stuck_lock), format_duration(duration_needed));
+  return outage;
+}
+
+}  // namespace
+
+std::optional<FinalOutage> final_outage(const Scenario& scenario, const Run& run, std::uint64_t events_max) {
+  const TrueTime end = run.trace.end();
+  const Duration bound = run.bounds.stuck_lock;
+  // A busy lock is between two holders at many instants, which are not worth a longer run.
+  const Duration handover = std::min<Duration>({1s, end.since_zero() / 10, bound});
+  std::vector<StuckLock> unended = stuck_locks(run.history, handover);
+  std::erase_if(unended, [](const StuckLock& one) { return one.was_granted; });
+  if (const StuckLock* stuck = first_reported(unended, run, run)) return outage_of(*stuck, run, 0s);
+
+  std::erase_if(unended, [&](const StuckLock& one) { return end - one.refused_until > bound; });
+  // No duration helps a run that was stopped before its end, or a bound that is off.
+  if (unended.empty() || end.since_zero() < scenario.duration || bound > Duration::max() / 4) return std::nullopt;
+  Scenario longer = scenario;
+  longer.duration = duration_to_tell(unended, bound, scenario.duration);
+  if (const StuckLock* stuck = stuck_in_longer_run(unended, longer, run, events_max))
+    return outage_of(*stuck, run, longer.duration);
+  return std::nullopt;
+}
+
+}  // namespace lockstep::analysis

@@ -1,0 +1,20 @@
+// A run that ends while a lock has no holder and cannot be acquired. From then on, it has tested no safety.
+#pragma once
+
+#include <set>
+
+#include "sim/scenario/run.hpp"
+
+namespace lockstep::analysis {
+
+struct FinalOutage {
+  std::set<std::string> clients;  ///< that wanted the lock
+  std::string text;               ///< a phrase
+  Duration duration_needed{0};    ///< for `stuck_lock` to report it; zero: it has
+};
+
+/// Nothing if the lock is granted again within the bound of `stuck_lock`, which a longer run of at most `events_max`
+/// further events finds out.
+std::optional<FinalOutage> final_outage(const Scenario& scenario, const Run& run, std::uint64_t events_max);
+
+}  // namespace lockstep::analysis

@@ -1,0 +1,113 @@
+// Faults that change nothing, and runs that end too soon to show a stuck lock.
+#include <catch2/catch_test_macros.hpp>
+#include <lockstep/lockstep.hpp>
+
+#include "sim/analysis/failure.hpp"
+#include "sim/analysis/fault_effects.hpp"
+#include "sim/analysis/outage.hpp"
+#include "sim/scenario/format/vocabulary.hpp"
+#include "sim/sweep/engine/crew.hpp"
+#include "tests/api/generated_scenario.hpp"
+#include "tests/support/quick.hpp"
+
+namespace lockstep {
+namespace {
+
+const char* const two_turns = R"({
+  "algorithm": {"name": "set-token", "ttl": "10s"}, "nodes": {"count": 2, "maxmemory": {"bytes": 1000000, "policy": "allkeys-lru"}},
+  "populations": {"w": {"count": 3, "does": [{"acquire": "job"}, {"work": "2s"}, {"release": "job"}]}}})";
+
+TEST_CASE("each kind of fault is a caveat if it is aimed at an idle process, and none at a busy one") {
+  std::set<FaultKind> kinds;
+  const auto is_flagged = [&kinds](Json fault, const char* patch = "{}") {
+    Json file = Json::parse(two_turns);
+    file.merge_patch(Json::parse(patch));
+    fault.update({{"at", "1s"}, {"name", "it"}});
+    file["faults"] = Json::array({fault});
+    const Simulation simulation = Simulation::parse(file.dump());
+    kinds.insert(simulation.scenario().faults.at(0).kind);
+    const bool in_run = simulation.run().caveats.contains("idle_fault:it");
+    CHECK(simulation.sweep({.runs = 3, .jobs = 1}).caveats.contains("idle_fault:it") == in_run);
+    return in_run;
+  };
+  for (const std::string node : {"n1", "n2"}) {
+    std::vector<Json> faults = faults_aimed_at(node);
+    faults.push_back({{"cache_fill", node}, {"keys", "5000/s"}, {"for", "2s"}});
+    faults.push_back({{"slow_script", node}, {"for", "3s"}});
+    for (const Json& fault : faults) {
+      INFO(fault.dump());
+      CHECK(is_flagged(fault) == (node == "n2"));
+    }
+  }
+  // "job" is on one of the two masters already.
+  const char* const cluster = R"({"cluster": {}, "algorithm": {"place": "cluster"}})";
+  CHECK(is_flagged({{"move_slot", "job"}, {"to", "n1"}}, cluster) !=
+        is_flagged({{"move_slot", "job"}, {"to", "n2"}}, cluster));
+  for (const FaultWord& word : fault_words()) CHECK(kinds.contains(word.kind));
+}
+
+/// What a user would compare: each acquire's times, and the violations.
+std::vector<std::int64_t> client_view(const Run& run) {
+  std::vector<std::int64_t> view;
+  for (const Acquisition& one : run.history.acquisitions())
+    view.insert(view.end(), {one.client.value, one.started.at.ns(), one.granted.at.ns(), one.refused.at.ns(),
+                             one.released.at.ns()});
+  for (const std::size_t index : run.history.store_facts())
+    view.insert(view.end(), {run.trace.facts()[index].at.ns(), run.trace.facts()[index].value});
+  for (const Violation& one : run.violations) view.push_back(one.at.ns());
+  return view;
+}
+
+TEST_CASE("deleting an idle fault changes nothing for the clients, and the advised duration shows the stuck lock") {
+  std::size_t idle = 0, too_short = 0;
+  for (std::uint64_t seed = 1; seed <= quick::or_full<std::uint64_t>(200, 5000); ++seed) {
+    const Json file = generated_scenario(seed);
+    INFO(file.dump());
+    const Scenario scenario = Simulation::parse(file.dump()).scenario();
+    const Run whole = run(scenario);
+    const std::vector<analysis::FaultEffect> effects = analysis::fault_effects(scenario, whole, 1'000'000);
+    for (std::size_t i = 0; i < effects.size(); ++i) {
+      if (effects[i] != analysis::FaultEffect::none) continue;
+      ++idle;
+      Scenario without = scenario;
+      without.faults.erase(without.faults.begin() + static_cast<std::ptrdiff_t>(i));
+      CHECK(client_view(run(without)) == client_view(whole));
+    }
+    const auto outage = analysis::final_outage(scenario, whole, 1'000'000);
+    Scenario longer = scenario;
+    longer.duration = outage && outage->duration_needed > 0s ? outage->duration_needed : 4min;
+    too_short += outage && outage->duration_needed > 0s ? 1U : 0U;
+    bool is_stuck_at_end = false;
+    for (const Violation& one : run(longer).violations)
+      is_stuck_at_end |=
+          one.check == Check::stuck_lock && one.at + 1s < whole.trace.end() && one.at + one.lasted >= whole.trace.end();
+    CHECK(outage.has_value() == is_stuck_at_end);
+  }
+  CHECK(idle >= 20);
+  CHECK(too_short >= 5);
+}
+
+TEST_CASE("faults past the limit are untested, and not taken to have an effect") {
+  Json file = Json::parse(two_turns);
+  file["faults"] = std::vector<Json>(5, {{"at", "1s"}, {"restart", "n2"}});
+  const Scenario scenario = Simulation::parse(file.dump()).scenario();
+  using enum analysis::FaultEffect;
+  CHECK(analysis::fault_effects(scenario, run(scenario), 1) == std::vector{none, none, none, none, untested});
+}
+
+TEST_CASE("a sweep has the same evidence for any split, also through a journal") {
+  for (std::uint64_t seed = 1; seed <= quick::or_full<std::uint64_t>(12, 200); ++seed) {
+    const SweepPlan plan{.file = "split.json", .scenario = generated_scenario(seed)};
+    INFO(plan.scenario.dump());
+    const SweepPoint point = points_of(plan).points.at(0);
+    constexpr std::uint64_t runs = 33;
+    Tally backwards;
+    for (std::uint64_t i = runs; i-- > 0;)
+      backwards.merge(tally_from(json_of(do_runs(plan, point, {i, 1}).tally)).value());
+    CHECK(backwards.evidence.fault_runs == runs);
+    CHECK(backwards.evidence == do_runs(plan, point, {0, runs}).tally.evidence);
+  }
+}
+
+}  // namespace
+}  // namespace lockstep

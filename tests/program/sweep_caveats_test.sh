@@ -1,0 +1,51 @@
+# `sweep --strict` fails where `run --strict` does, and passes a healthy queue.
+. "$(dirname "$0")/support.sh"
+
+# write TOP-LEVEL-EXPECT
+write() {
+  cat >busy.json <<JSON
+{
+  "duration": "30s", "algorithm": {"name": "set-token", "ttl": "2s"}, "storage": {"name": "disk"},
+  "populations": {"w": {"count": 3, "lock": "L", "think": {"exponential": "1s"}, "hold": "500ms", "read_modify_write": "disk"}},
+  "experiment": {"runs": 10, "expect": {"numbers": {"acquisitions": ">= 1"}}},
+  "expect": $1
+}
+JSON
+}
+
+# has_caveat DECLARATION WORDS ARGUMENT...
+has_caveat() {
+  name=$1 words=$2
+  shift 2
+  status 0 "$lockstep" sweep busy.json "$@"
+  status 1 "$lockstep" sweep busy.json "$@" --strict --junit out.xml
+  says out "\"$name\""
+  step grep "<failure .*$words" out.xml
+  status 0 "$lockstep" sweep busy.json "$@" --strict --with "/expect/caveats=[\"$name\", \"still_waiting\"]"
+}
+
+write '{}'
+status 0 "$lockstep" sweep busy.json --strict
+status 0 "$lockstep" sweep busy.json --strict --with '/populations/w/count=6;/duration=2min'
+
+outage='/faults=[{"at": "20s", "crash": "n1"}]'
+status 1 "$lockstep" sweep busy.json --with "$outage" --with '/experiment/expect/numbers={"acquire_latency.max": "< 8s"}'
+has_caveat outage 'too short to tell' --with "$outage"
+has_caveat outage 'no client could acquire' --with "$outage;/duration=2min;/algorithm/retry_count=1"
+has_caveat outage '[1-9] of the first 30 runs' --runs 40 --with "$outage;/faults/0/probability=0.3"
+status 1 "$lockstep" sweep busy.json --strict --with "$outage" --with '/expect/caveats=["still_waiting"]'
+
+has_caveat ineffective_setting:ttl 'in force is 4s' --with '/nodes/service=zookeeper;/algorithm/name=curator-mutex'
+has_caveat ineffective_setting:/algorithm/ttl 'exactly the same runs' --with '/populations/w/algorithm={"ttl": "60s"}' \
+  --vary /algorithm/ttl=1500ms,60s
+status 0 "$lockstep" sweep busy.json --strict --vary /algorithm/ttl=30s,60s
+has_caveat unused_part:fencing 'got none' --with /storage/checks_fencing_token=true
+has_caveat 'idle_fault:step_clock w-1' 'in a sample of 202 runs' --runs 300 --with '/faults=[{"at": "1s", "step_clock": "w-1", "by": "9s"}]'
+
+# A fault that seldom matters is not idle, and neither is one that matters from some length on.
+status 0 "$lockstep" sweep busy.json --strict --runs 200 --with '/faults=[{"at": "9s", "pause": "w-1", "for": "10ms"}]'
+status 0 "$lockstep" sweep busy.json --strict --with '/faults=[{"at": "9s", "pause": "w-1", "for": "1s"}]' --vary /faults/0/for=1us,1s
+
+write '{"never": ["two_holders"]}'
+status 0 "$lockstep" sweep busy.json --strict
+has_caveat ignored_expectation:mutual_exclusion 'never two holders' --with '/faults=[{"at": "5s", "pause": "w-1", "for": "5s"}]'
