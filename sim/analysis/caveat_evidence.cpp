@@ -14,7 +14,6 @@ void add_counted(CountedCaveat& sum, const CountedCaveat& other) {
   }
   sum.runs += other.runs;
   sum.subjects.insert(other.subjects.begin(), other.subjects.end());
-  sum.is_routine |= other.is_routine;
 }
 
 }  // namespace

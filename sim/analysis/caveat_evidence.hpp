@@ -38,7 +38,6 @@ struct CountedCaveat {
   std::uint64_t runs = 0;
   std::uint64_t first = 0;  ///< the replication that `text` is about
   std::string text{};
-  bool is_routine = false;  ///< in one of those runs; see Caveat
 
   friend bool operator==(const CountedCaveat&, const CountedCaveat&) = default;
 };

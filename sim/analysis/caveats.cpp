@@ -95,7 +95,7 @@ class CaveatFinder {
     }
     add_groups(CaveatKind::idle_fault, idle, [this](const Faults& group) {
       return fault_words(group) + " changed nothing: the run is the same without " +
-             (group.size() == 1 ? "it" : "any one of them");
+             (group.size() == 1 ? "it. Check its time and target" : "any one of them");
     });
     add_groups(CaveatKind::untested_fault, untested, [this](const Faults& group) {
       return fault_words(group) + " may have changed nothing: the run is too long to repeat it for so many faults";
@@ -147,6 +147,25 @@ class CaveatFinder {
                        is_one ? "" : "up to ", words_of(longest.wait_ended.at - longest.started.at));
   }
 
+  /// Any end interrupts clients that loop. That hides nothing if each has had the lock before, and its wait is not much
+  /// longer than the run's other waits and critical sections.
+  bool are_ordinary(const Attempts& waiting) const {
+    std::set<std::string_view> looping;
+    for (const ClientSpec& client : scenario_.clients)
+      if (has_step(client.does, StepKind::loop)) looping.insert(client.name);
+    std::set<std::pair<ProcessId, Resource>> served;
+    Duration longest{0};
+    for (const Acquisition& one : run_.history.acquisitions()) {
+      if (!one.granted) continue;
+      served.emplace(one.client, one.resource);
+      longest = std::max(longest, (one.released ? one.released : one.granted).at - one.started.at);
+    }
+    return std::all_of(waiting.begin(), waiting.end(), [&](const Acquisition* one) {
+      return looping.contains(subject_of(one)) && served.contains({one->client, one->resource}) &&
+             run_.trace.end() - one->started.at <= 2 * longest;
+    });
+  }
+
   void add_unserved_clients() {
     std::set<std::pair<ProcessId, Resource>> only_refused;
     for (const Acquisition& one : run_.history.acquisitions())
@@ -159,14 +178,11 @@ class CaveatFinder {
       else if (!one->refused)
         waiting.push_back(one);
     }
+    const std::size_t first = found_.size();
     add_groups(CaveatKind::still_waiting, waiting,
                [this](const Attempts& group) { return unserved_words(group, true); });
-    Duration longest_served{0};
-    for (const Acquisition& one : run_.history.acquisitions())
-      if (one.granted) longest_served = std::max(longest_served, one.granted.at - one.started.at);
-    for (Caveat& caveat : found_)
-      if (caveat.kind == CaveatKind::still_waiting)
-        caveat.is_routine = run_.trace.end() - waiting.front()->started.at <= longest_served;
+    if (!waiting.empty() && are_ordinary(waiting))
+      for (Caveat& caveat : std::span(found_).subspan(first)) caveat.is_intended = true;
     add_groups(CaveatKind::never_acquired, refused,
                [this](const Attempts& group) { return unserved_words(group, false); });
   }
@@ -242,6 +258,7 @@ bool expects_outage(const Expectations& expect, const std::set<std::string>& cli
   };
   return is_declared(expect, CaveatKind::outage) || is_declared(expect, CaveatKind::no_grant) ||
          std::count(expect.sometimes.begin(), expect.sometimes.end(), Check::stuck_lock) > 0 ||
+         std::count(expect.sometimes.begin(), expect.sometimes.end(), Check::deadlock) > 0 ||
          std::all_of(clients.begin(), clients.end(), is_named);
 }
 
@@ -312,9 +329,10 @@ CaveatEvidence evidence_of(const Scenario& scenario, const Run& run, std::uint64
   if (earlier.runs == 0 || has(earlier, CaveatKind::ends_too_soon)) finder.add_missed_violations(caveat_events_max);
   for (Caveat& one : finder.take()) {
     // A tally knows these two of all its runs.
-    if (one.kind == CaveatKind::no_grant || one.kind == CaveatKind::unfired_fault || has(evidence, one.kind)) continue;
+    if (one.kind == CaveatKind::no_grant || one.kind == CaveatKind::unfired_fault) continue;
+    if (one.is_intended || has(evidence, one.kind)) continue;
     evidence.common.push_back(
-        {one.kind, {one.subjects.begin(), one.subjects.end()}, 1, replication, std::move(one.text), one.is_routine});
+        {one.kind, {one.subjects.begin(), one.subjects.end()}, 1, replication, std::move(one.text)});
   }
   // Runs that have the same kinds then have them in the same order, so that the order of merging does not matter.
   std::sort(evidence.common.begin(), evidence.common.end(),

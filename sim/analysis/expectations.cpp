@@ -33,10 +33,12 @@ JudgedExpectation judge_number(const Scenario& scenario, const NumberExpectation
                                const Run& run) {
   const analysis::JudgedNumber found = analysis::judge_bound(expectation, metrics, run);
   if (!found.value) return {.text = expectation.text, .held = false, .found = "this run has no such metric"};
+  const bool omits_refusals = expectation.metric.starts_with("acquire_latency.") && metrics.value("refusals") > 0;
   return {.text = expectation.text,
           .held = found.holds,
           .found = "found " + words_of_metric(scenario, expectation.metric, *found.value) +
-                   (found.counts_unfinished ? " or more, with the waits that are unfinished at the end" : "")};
+                   (found.counts_unfinished ? " or more, with the waits that are unfinished"
+                    : omits_refusals        ? ", without the acquires that were refused" : "")};
 }
 
 }  // namespace

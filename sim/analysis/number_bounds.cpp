@@ -18,8 +18,7 @@ std::int64_t latency_with_unfinished(std::string_view metric, const Run& run) {
     std::vector<std::int64_t> waits;
     for (const Acquisition& one : run.history.acquisitions()) {
       const bool is_acquire = run.trace.facts()[one.started.fact].kind == FactKind::acquire_started;
-      if (one.granted || (is_acquire && !one.refused && !one.crashed))
-        waits.push_back((one.wait_ended.at - one.started.at).count());
+      if (one.granted || (is_acquire && !one.refused)) waits.push_back((one.wait_ended.at - one.started.at).count());
     }
     std::sort(waits.begin(), waits.end());
     return percentile(waits, percent);

@@ -9,7 +9,7 @@ struct JudgedNumber {
   std::optional<std::int64_t> value;  ///< nothing: the run has no such metric
   bool holds = false;
   bool counts_unfinished =
-      false;  ///< waits that the end of the run interrupted decide it, and `value` is a lower bound
+      false;  ///< waits that a crash or the end interrupted decide it, and `value` is a lower bound
 };
 
 /// The metric of acquire latency counts only grants. For a bound, a wait that is unfinished counts with its length so

@@ -5,6 +5,7 @@
 #include <algorithm>
 #include <set>
 
+#include "sim/analysis/programs.hpp"
 #include "sim/check/progress.hpp"
 #include "sim/check/words.hpp"
 #include "sim/input/units.hpp"
@@ -64,6 +65,32 @@ FinalOutage outage_of(const StuckLock& stuck, const Run& run, Duration duration_
   return outage;
 }
 
+/// `stuck_lock` needs a lock without a holder, and `starvation` a client that never gives up. So neither reports a
+/// holder that is paused for good, while the others are refused again and again.
+std::optional<FinalOutage> overdue_holder(const Scenario& scenario, const Run& run) {
+  const TrueTime end = run.trace.end();
+  const Duration long_enough = std::min(run.bounds.stuck_lock, end.since_zero() / 2);
+  std::vector<const Holding*> last(run.history.resource_count() + 1);
+  for (const Holding& hold : run.history.beliefs()) last[hold.resource.value] = &hold;
+  for (const Holding* hold : last) {
+    if (hold == nullptr || hold->end < end || end - hold->begin <= long_enough) continue;
+    const std::string_view holder = run.trace.name_of(hold->client);
+    Duration planned = planned_hold(scenario, holder, run.trace.name_of(hold->resource));
+    if (const auto& jobs = scenario.jobs)
+      planned = std::max({planned, jobs->takes.quantile(0.999), jobs->lock_at_least_for.value_or(0s)});
+    if ((end - hold->begin) / 2 <= planned) continue;
+    FinalOutage outage;
+    for (const Acquisition& one : run.history.acquisitions())
+      if (one.resource == hold->resource && !one.granted && one.wait_ended.at - hold->begin > long_enough)
+        outage.clients.emplace(run.trace.name_of(one.client));
+    if (outage.clients.empty()) continue;
+    outage.text = fmt::format("no client could acquire {} in the last {} of the run, since {} did not release it",
+                              quoted(run.trace, hold->resource), words_of(end - hold->begin), holder);
+    return outage;
+  }
+  return std::nullopt;
+}
+
 }  // namespace
 
 std::optional<FinalOutage> final_outage(const Scenario& scenario, const Run& run, std::uint64_t events_max) {
@@ -74,6 +101,7 @@ std::optional<FinalOutage> final_outage(const Scenario& scenario, const Run& run
   std::vector<StuckLock> unended = stuck_locks(run.history, handover);
   std::erase_if(unended, [](const StuckLock& one) { return one.was_granted; });
   if (const StuckLock* stuck = first_reported(unended, run, run)) return outage_of(*stuck, run, 0s);
+  if (std::optional<FinalOutage> outage = overdue_holder(scenario, run)) return outage;
 
   std::erase_if(unended, [&](const StuckLock& one) { return end - one.refused_until > bound; });
   // No duration helps a run that was stopped before its end, or a bound that is off.

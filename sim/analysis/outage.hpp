@@ -1,4 +1,5 @@
-// A run that ends while a lock has no holder and cannot be acquired. From then on, it has tested no safety.
+// A run that ends while a lock cannot be acquired: it has no holder, or one that is long overdue. From then on, it has
+// tested no safety.
 #pragma once
 
 #include <set>
@@ -10,7 +11,7 @@ namespace lockstep::analysis {
 struct FinalOutage {
   std::set<std::string> clients;  ///< that wanted the lock
   std::string text;               ///< a phrase
-  Duration duration_needed{0};    ///< for `stuck_lock` to report it; zero: it has
+  Duration duration_needed{0};    ///< for `stuck_lock` to report it; zero: the run is long enough
 };
 
 /// Nothing if the lock is granted again within the bound of `stuck_lock`, which a longer run of at most `events_max`

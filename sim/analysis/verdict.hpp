@@ -34,8 +34,7 @@ struct Caveat {
   CaveatKind kind{};
   std::vector<std::string> subjects{};  ///< clients, faults or checks, as a scenario declares them
   std::string text{};                   ///< a phrase
-  bool is_intended = false;             ///< the scenario declares it, for every subject
-  bool is_routine = false;              ///< of waits at the end: none is longer than one that ended with a grant
+  bool is_intended = false;             ///< the scenario declares it for every subject, or its loops imply it
   Duration duration_needed{0};          ///< of an outage that the run is too short to report
 };
 

@@ -69,7 +69,8 @@ CaveatNames require_agreement(const Json& file) {
 
   const Printed sweep = printed_for(file, {"sweep", "--strict"});
   CaveatNames of_sweep = names_in(sweep.line.at("all_caveats"));
-  if (sweep.line.at("expectations").at(0).at("result") == "not exercised")
+  if (const Json& never = sweep.line.at("expectations").at(0);
+      never.at("result") == "not exercised" && never.at("intended") == false)
     of_sweep.insert("not_exercised:mutual_exclusion");
   CHECK(of_sweep == caveats);
   CHECK(sweep.status == single.status);

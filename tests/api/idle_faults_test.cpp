@@ -39,10 +39,11 @@ TEST_CASE("each kind of fault is a caveat if it is aimed at an idle process, and
       CHECK(is_flagged(fault) == (node == "n2"));
     }
   }
-  // "job" is on one of the two masters already.
-  const char* const cluster = R"({"cluster": {}, "algorithm": {"place": "cluster"}})";
-  CHECK(is_flagged({{"move_slot", "job"}, {"to", "n1"}}, cluster) !=
-        is_flagged({{"move_slot", "job"}, {"to", "n2"}}, cluster));
+  const Json move = {{"move_slot", "job"}, {"to", "n2"}};
+  CHECK_FALSE(is_flagged(move, R"({"cluster": {}, "algorithm": {"place": "cluster"}})"));
+  CHECK(
+      is_flagged(move, R"({"cluster": {}, "algorithm": {"place": "cluster"}, "populations": {"w": {"count": 1, "does": [
+    {"acquire": "job"}, {"release": "job"}, {"acquire": "other"}, {"work": "2s"}, {"release": "other"}]}}})"));
   for (const FaultWord& word : fault_words()) CHECK(kinds.contains(word.kind));
 }
 
@@ -81,7 +82,9 @@ TEST_CASE("deleting an idle fault changes nothing for the clients, and the advis
     for (const Violation& one : run(longer).violations)
       is_stuck_at_end |=
           one.check == Check::stuck_lock && one.at + 1s < whole.trace.end() && one.at + one.lasted >= whole.trace.end();
-    CHECK(outage.has_value() == is_stuck_at_end);
+    const std::span<const Holding> holds = whole.history.beliefs();
+    const bool has_holder = !holds.empty() && holds.back().end == whole.trace.end();
+    if (!has_holder) CHECK(outage.has_value() == is_stuck_at_end);
   }
   CHECK(idle >= 20);
   CHECK(too_short >= 5);

@@ -92,6 +92,9 @@ done
 waiting='/faults=[{"at": "100ms", "crash": "n1"}]'
 status 1 "$lockstep" run batch --with "$waiting" --with '/expect/numbers={"acquire_latency.max": "< 29s"}'
 says out 'found 29.5 s or more'
+status 1 "$lockstep" run batch --with '/faults=[{"at": "100ms", "crash": "n1"}, {"at": "20s", "crash": "bob"}]' \
+  --with '/expect/numbers={"acquire_latency.max": "< 9s"}'
+says out 'found 19.5 s or more'
 status 0 "$lockstep" run batch --with "$waiting" --with '/expect/numbers={"acquire_latency.max": "< 30s", "acquire_latency.p50": "< 1s"}'
 
 # A declaration hides neither another subject nor another kind.

@@ -27,6 +27,11 @@ has_caveat() {
 write '{}'
 status 0 "$lockstep" sweep busy.json --strict
 status 0 "$lockstep" sweep busy.json --strict --with '/populations/w/count=6;/duration=2min'
+status 0 "$lockstep" run busy.json --strict --with '/populations/w/count=6;/duration=2min'
+says out 'still waiting'
+
+blocked='/algorithm={"name": "setnx", "retry_count": 0};/faults=[{"when": {"client": "w-1", "acquired": "L"}, "pause": "w-1"}]'
+has_caveat outage 'w-1 did not release it' --with "$blocked"
 
 outage='/faults=[{"at": "20s", "crash": "n1"}]'
 status 1 "$lockstep" sweep busy.json --with "$outage" --with '/experiment/expect/numbers={"acquire_latency.max": "< 8s"}'

@@ -64,7 +64,8 @@ inline constexpr std::array<CaveatWord, 20> caveat_words = {{
     {"untested_fault", "FAULT", "the run is too long to be repeated without each of so many faults"},
     {"unused_part", "PART",
      "nothing used the `sentinels`, some `nodes`, a store (by its name), or one half of `fencing`"},
-    {"outage", "", "the run ends with a stuck lock, or too soon to tell whether the lock is stuck"},
+    {"outage", "",
+     "the run ends with a stuck lock or a holder that is long overdue, or too soon to tell whether the lock is stuck"},
     {"ignored_expectation", check_subject,
      "an experiment's runs violate a `never` that stands outside of `experiment`"},
 }};

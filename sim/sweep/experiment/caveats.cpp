@@ -102,10 +102,12 @@ class SweepCaveats {
   void add_outages() {
     const analysis::CountedCaveat& outages = figures().evidence.outages;
     if (outages.runs == 0) return;
-    const bool is_reported = figures().checks[static_cast<std::size_t>(Check::stuck_lock)].runs > 0;
-    add(CaveatKind::outage, "", in_sample(outages)).is_intended =
-        analysis::expects_outage(expect_, outages.subjects) ||
-        (is_reported && experiment_judges(Check::stuck_lock, true));
+    const auto is_expected = [this](Check check) {
+      return figures().checks[static_cast<std::size_t>(check)].runs > 0 && experiment_judges(check, true);
+    };
+    add(CaveatKind::outage, "", in_sample(outages)).is_intended = analysis::expects_outage(expect_, outages.subjects) ||
+                                                                  is_expected(Check::stuck_lock) ||
+                                                                  is_expected(Check::deadlock);
   }
 
   void add_fault(std::size_t fault) {
@@ -134,9 +136,8 @@ class SweepCaveats {
   }
 
   void add_common(const analysis::CountedCaveat& one) {
-    // Any end interrupts some waits. And what it hides of an experiment is not guessed, but measured in all its runs.
-    if (!is_one_run() && (one.is_routine || (one.kind == CaveatKind::ends_too_soon && report_.plan.is_experiment())))
-      return;
+    // What the end hides of an experiment is not guessed, but measured in all its runs.
+    if (!is_one_run() && one.kind == CaveatKind::ends_too_soon && report_.plan.is_experiment()) return;
     Caveat& caveat = add(one.kind, "", in_sample(one));
     for (const std::string& subject : one.subjects)
       if (!analysis::is_declared(expect_, one.kind, subject)) caveat.subjects.push_back(subject);

@@ -73,10 +73,9 @@ Judged judge_point(const SweepReport& report, std::size_t point, const Experimen
   if (expected.kind == Kind::never && check.runs > 0) return {"", Outcome::failed, seen, command};
   if (expected.kind == Kind::number && question < figures.numbers.size() &&
       figures.numbers[question].holds < figures.runs)
-    return {
-        "", Outcome::failed,
-        fmt::format("true in {} of {} runs{}", figures.numbers[question].holds, figures.runs,
-                    counts_only_grants(expected.bound) ? ", counting the waits that are unfinished at the end" : "")};
+    return {"", Outcome::failed,
+            fmt::format("true in {} of {} runs{}", figures.numbers[question].holds, figures.runs,
+                        counts_only_grants(expected.bound) ? ", counting the waits that are unfinished" : "")};
   if (figures.finished == Finished::no)
     return {"", Outcome::undecided, fmt::format("only {} of {} runs are done", figures.runs, report.plan.runs)};
   const std::optional<std::size_t> tested =

@@ -8,7 +8,7 @@ namespace lockstep {
 namespace {
 
 Json json_of_counted(const analysis::CountedCaveat& one) {
-  return Json::array({name_of(one.kind), one.subjects, one.runs, one.first, one.text, one.is_routine});
+  return Json::array({name_of(one.kind), one.subjects, one.runs, one.first, one.text});
 }
 
 bool read_counted(const Json& json, analysis::CountedCaveat& one) {
@@ -20,7 +20,6 @@ bool read_counted(const Json& json, analysis::CountedCaveat& one) {
   json.at(2).get_to(one.runs);
   json.at(3).get_to(one.first);
   json.at(4).get_to(one.text);
-  json.at(5).get_to(one.is_routine);
   return word != caveat_words.end();
 }
 
