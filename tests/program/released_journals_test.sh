@@ -1,12 +1,6 @@
 # A journal of any release gives the figures that the release reported. Only adding runs to it is refused.
 . "$(dirname "$0")/released_support.sh"
 
-# same_figures RELEASED.csv: now.csv has the same rows, apart from columns that were added at the end.
-same_figures() {
-  cut -d, -f"1-$(awk -F, '{print NF; exit}' "$1")" now.csv | diff "$1" - >&2 || fail "$release: $1 differs"
-  rm now.csv
-}
-
 for release in $releases; do
   enter "$release"
   # The scenario's prose and expectations may have changed since.

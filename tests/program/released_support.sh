@@ -16,3 +16,9 @@ enter() {
   for archive in ./*.tar.gz; do tar -xzf "$archive"; done
   cp scenarios/*/gc-pause.json scenarios/*/gc-pauses.json .
 }
+
+# same_figures RELEASED.csv: now.csv has the same rows, apart from columns that were added at the end.
+same_figures() {
+  cut -d, -f"1-$(awk -F, '{print NF; exit}' "$1")" now.csv | diff "$1" - >&2 || fail "$release: $1 differs"
+  rm now.csv
+}

@@ -118,6 +118,17 @@ if [ -d adapters/node/src/application/postgres ]; then
 fi
 has_viewer || exit 0
 
+# Experiments: the shipped ones, each with its journal and its figures.
+if git -C "$here/../.." cat-file -e "$release:experiments" 2>/dev/null; then
+  archive experiments experiments
+  mkdir experiment-runs
+  for file in experiments/*.json; do
+    name=experiment-runs/$(basename "$file" .json)
+    "$bin/lockstep" sweep "$file" --jobs 1 --quiet --journal "$name.jsonl" --out "$name.csv"
+  done
+  pack experiment-runs
+fi
+
 # What a student hands in: for a scenario of the catalogue, and for a file, which a link then carries.
 mkdir answers
 cp scenarios/*/overrun.json own.json
@@ -130,6 +141,9 @@ pack answers
 [ "$release" != 2506326 ] || exit 0
 
 archive courses courses
+
+# Workers and real runs have not changed their formats since.
+[ "$release" = a2303824 ] || exit 0
 archive workers adapters/workers
 
 # Runs on real servers. Unlike the rest, they differ each time.
