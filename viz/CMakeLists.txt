@@ -2,8 +2,9 @@
 
 # What a run says, read from its trace: state at a moment, questions, causes, search.
 lockstep_library(viz_story OPTIMISE -O2 PARTS story LINKS lockstep::picture)
-# Editing a story and running it again: parameters, faults by hand, branches, seeds, odds, view files, lessons.
-lockstep_library(viz_lab OPTIMISE -Og PARTS lab editor editor/experiment LINKS lockstep::teach lockstep::viz_story)
+# Editing a story and running it again: parameters, faults by hand, branches, seeds, odds, documents, lessons.
+lockstep_library(viz_lab OPTIMISE -Og PARTS lab editor editor/experiment document
+                 LINKS lockstep::teach lockstep::viz_story)
 
 if(LOCKSTEP_HAS_IMGUI)
   lockstep_library(viz OPTIMISE -O1 PARTS shell panels schedule experiment headless

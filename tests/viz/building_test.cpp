@@ -209,7 +209,7 @@ TEST_CASE("a saved file keeps its name, also as a draft, and discarded edits are
   user.act("lab.save", file);
   CHECK(title_of(user.model()) == "my-race");
   user.open(file);
-  user.tap({"editor/fencing", "save"});
+  user.tap({"editor/fencing", "save-as"});
   CHECK(user.model().palette_text == file);
   user.save_png(artefact("built-save.png"));
   user.tap({"palette/cancel"});

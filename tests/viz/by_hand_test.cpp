@@ -79,6 +79,7 @@ TEST_CASE("each puzzle is solved by clicks, graded, and fixed", "[viz]") {
       }
     CHECK(!student.violates(puzzle->exercise.goal.sometimes.front()));
     for (const auto& [action, file] : {std::pair("view.link", "/mine.txt"), {"lab.save", "/mine.json"}}) {
+      std::filesystem::remove(state + file);
       REQUIRE(student.perform(action, state + file));
       student.settle();
       CHECK(grading::grade(puzzle->exercise, state + file).reason.empty());
@@ -157,6 +158,7 @@ TEST_CASE("a held message is still held when fencing shifts the times, and in a 
     CHECK(user.model().recording->scenario.algorithm.fencing);
     CHECK(user.violates(Check::foreign_release));
     const std::uint64_t digest = user.model().trace().digest();
+    std::filesystem::remove(artefact("by-hand-link.txt"));
     REQUIRE(user.perform("view.link", artefact("by-hand-link.txt")));
     user.tap("present");
     user.open(artefact("by-hand-link.txt"));

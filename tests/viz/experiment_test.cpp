@@ -69,6 +69,7 @@ struct Researcher : Viewer {
   void choose(const std::string& control) { push("experiment/form/" + control); }
   bool shows(const std::string& control) { return app().marks().find(control) != nullptr; }
   Json save(const std::string& name) {
+    std::filesystem::remove(artefact(name));
     act("lab.save", artefact(name));
     return read_values_of_file(artefact(name)).json.value();
   }

@@ -438,6 +438,7 @@ TEST_CASE("a view file opens as the very picture that was saved, with a previous
       viewer.settle();
     }
     const auto before = picture(viewer);
+    std::filesystem::remove(file);
     REQUIRE(viewer.perform("view.save", file));
     viewer.settle();
     Viewer again("");

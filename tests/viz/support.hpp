@@ -4,6 +4,7 @@
 #include <catch2/interfaces/catch_interfaces_capture.hpp>
 #include <cctype>
 #include <filesystem>
+#include <set>
 #include <string>
 
 #include "sim/scenario/format/catalogue.hpp"
@@ -21,6 +22,8 @@ inline std::string artefact(const std::string& name) {
   std::string folder = LOCKSTEP_ARTEFACTS "/";
   for (const unsigned char letter : Catch::getResultCapture().getCurrentTestName())
     folder += std::isalnum(letter) != 0 ? static_cast<char>(letter) : '-';
+  // The viewer would ask before it replaces the files of an earlier run.
+  if (static std::set<std::string> emptied; emptied.insert(folder).second) std::filesystem::remove_all(folder);
   std::filesystem::create_directories(folder);
   return folder + "/" + name;
 }
@@ -29,6 +32,7 @@ struct Viewer : Robot {
   explicit Viewer(const std::string& story = "redlock-pause-after-check", int width = 1400, int height = 900,
                   float scale = 1)
       : Robot(width, height, scale, find_fonts()) {
+    session().shipped_folders = {LOCKSTEP_SOURCE_DIR "/scenarios", LOCKSTEP_SOURCE_DIR "/experiments", LOCKSTEP_SOURCE_DIR "/courses"};
     if (!story.empty()) open(catalogue(story));
   }
 };

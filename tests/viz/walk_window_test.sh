@@ -161,6 +161,11 @@ picture 3-overlap
 # 4. The TTL is dragged until nothing is violated any more. The slider is logarithmic, from a fiftieth to twenty times.
 click "$(place tab/lab)"
 picture 4-lab
+# A shipped scenario asks for a name, which exports then have too.
+key ctrl+s
+settle
+name=$name-edited
+save Return "$name.json"
 go "$(place lab/algorithm.ttl 0.566)"
 settle
 xdotool mousedown 1
@@ -171,8 +176,8 @@ while [ "$broken" != 0 ]; do
   part=$(awk -v part="$part" 'BEGIN { print part + 0.02 }')
   awk -v part="$part" 'BEGIN { exit part > 0.99 }' || fail "the TTL was dragged to its end and it is still broken"
   go "$(place lab/algorithm.ttl "$part")"
-  save ctrl+s "$name-edited.json"
-  broken=$(violations "$name-edited.json" || true)
+  save ctrl+s "$name.json"
+  broken=$(violations "$name.json" || true)
 done
 xdotool mouseup 1
 settle
@@ -180,12 +185,12 @@ look
 picture 5-holds
 
 # 5. What is saved is what is shown.
-save ctrl+s "$name-edited.json"
-saved=$(digest_of "$name-edited.json" || true)
-echo "window $digest, lockstep run $saved, $(sed -n 's/.*\("ttl": "[^"]*"\).*/\1/p' "$name-edited.json")"
+save ctrl+s "$name.json"
+saved=$(digest_of "$name.json" || true)
+echo "window $digest, lockstep run $saved, $(sed -n 's/.*\("ttl": "[^"]*"\).*/\1/p' "$name.json")"
 [ "$digest" = "$saved" ] || fail "the window shows $digest, the saved file gives $saved"
 [ "$saved" != "$(digest_of "$scenario")" ] || fail "nothing was changed"
-[ -z "$pictures" ] || cp "$name-edited.json" "$pictures/"
+[ -z "$pictures" ] || cp "$name.json" "$pictures/"
 
 key ctrl+q
 tries=0

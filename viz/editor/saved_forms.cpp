@@ -79,7 +79,6 @@ void renew_caveats(Scenario& scenario, const Run& run, const analysis::Verdict& 
 }  // namespace
 
 RenewedScenario with_renewed_expectations(Json json, const Scenario& scenario, const Run* run) {
-  for (const char* key : {"lesson", "exercise", "answer"}) json.erase(key);
   if (run == nullptr) return {std::move(json), "the expectations were not updated, since the run has not finished"};
   Scenario renewed = scenario;
   std::vector<std::string> notes;

@@ -11,7 +11,7 @@ struct RenewedScenario {
   std::string note{};  ///< which of the author's expectations were dropped, or kept undecided
 };
 
-/// For a scenario file: without the lesson and exercise of the original. It expects the violations of `run`, never a
+/// For a scenario file. It expects the violations of `run`, never a
 /// check that held in it, and what else the original expected unless that is now false. `scenario` is `json` as read.
 /// Without a run, the expectations stay as they are.
 RenewedScenario with_renewed_expectations(Json json, const Scenario& scenario, const Run* run);

@@ -8,6 +8,7 @@
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/format/write.hpp"
 #include "sim/scenario/link/untrusted.hpp"
+#include "sim/teach/course/puzzle.hpp"
 #include "viz/editor/experiment/file_form.hpp"
 #include "viz/editor/experiment/settings.hpp"
 #include "viz/editor/experiment/variants.hpp"
@@ -52,7 +53,19 @@ std::string link_in(const std::string& argument) {
   return has_link(text) && text[text.find_first_not_of(" \t\n")] != '{' ? text : "";
 }
 
-OpenedLink open_link(std::string_view text, const std::string& catalogue) {
+/// `linked`: in the editor's form.
+static std::optional<Scenario> puzzle_with_scenario(const Json& linked, const std::string& folder) {
+  for (const std::string& file : scenarios_below(folder).files) {
+    if (!course::is_puzzle(read_values_of_file(file).json.value_or(Json()))) continue;
+    std::optional<Scenario> puzzle = read_scenario_file(file).scenario;
+    if (!puzzle) continue;
+    puzzle->answer.clear();
+    if (to_json(*puzzle) == linked) return puzzle;
+  }
+  return std::nullopt;
+}
+
+OpenedLink open_link(std::string_view text, const std::string& catalogue, const std::string& puzzles) {
   const auto refused = [](std::string problem) { return OpenedLink{std::nullopt, "", std::move(problem)}; };
   DecodedLink link = decode_link(text);
   if (!link.view) return refused(link.problem);
@@ -77,8 +90,11 @@ OpenedLink open_link(std::string_view text, const std::string& catalogue) {
       return refused(named + " names a file, which a link cannot have");
     view[key] = view_patch(&written, *edited);
   }
+  const bool may_be_puzzle = !file && !puzzles.empty() && (view.contains("name") || view.contains("by_hand"));
+  const std::optional<Scenario> puzzle = may_be_puzzle ? puzzle_with_scenario(written, puzzles) : std::nullopt;
+  if (puzzle) read.scenario = puzzle;
   view["scenario"] = read.scenario->file;
-  return {std::move(read.scenario), compact_text(view), "", filed};
+  return {std::move(read.scenario), compact_text(view), "", filed, file || puzzle};
 }
 
 }  // namespace lockstep::viz

@@ -21,8 +21,10 @@ struct OpenedLink {
   std::string view;  ///< as a view file of that scenario
   std::string problem;
   Json experiment_file{};  ///< the scenario as it is written, if it has an experiment
+  bool is_of_file = false;
 };
-/// Opens no file but a scenario of the catalogue.
-OpenedLink open_link(std::string_view text, const std::string& catalogue);
+/// Opens no file but a scenario of the catalogue or of the folder `puzzles`. A link carries no goal and no fixes, so a
+/// draft or a run by hand is opened on the puzzle that has its scenario, if there is one.
+OpenedLink open_link(std::string_view text, const std::string& catalogue, const std::string& puzzles = "");
 
 }  // namespace lockstep::viz

@@ -33,12 +33,12 @@ class ExperimentPanel final : public Panel {
     list.add_unlisted({.name = "experiment.close",
                        .title = "Show the experiment's scenario",
                        .run = [](Model& model, const std::string&) { model.go_to(Screen::run); }});
-    list.add_unlisted({.name = "experiment.example",
-                       .title = "Open an experiment that compares locks",
-                       .run = [](Model& model, const std::string&) {
-                         model.wishes.push_back(
-                             {Wish::Action::open, experiments_beside(model.catalogue) + "/locks-compared.json", ""});
-                       }});
+    list.add_unlisted(
+        {.name = "experiment.example",
+         .title = "Open an experiment that compares locks",
+         .run = [](Model& model, const std::string&) {
+           model.wishes.push_back({Wish::Action::open, experiments_beside(model.catalogue) + "/locks-compared.json"});
+         }});
     list.add_unlisted({.name = "experiment.show",
                        .title = "Show a check or metric",
                        .run = [this](Model& model, const std::string& name) { show(model, name); },
@@ -173,14 +173,13 @@ class ExperimentPanel final : public Panel {
       return;
     }
     const std::vector<experiment::Measure> measures = desk_.measures(model);
-    std::string name = desk_.lab().saved_name().empty() ? model.recording->scenario.name : desk_.lab().saved_name();
+    std::string name = document_name(model);
     name += '-' + (measures.size() == 1 ? measures.front().title : "charts");
     std::replace_if(
         name.begin(), name.end(), [](char c) { return std::string_view(" /<>=%").find(c) != std::string_view::npos; },
         '-');
-    model.wishes.push_back({file.empty() ? Wish::Action::save_new : Wish::Action::save_text,
-                            file.empty() ? name + ending : file,
-                            picture(experiment::figure_of(results->report, measures).figure)});
+    model.export_file(file.empty() ? name + ending : file,
+                      picture(experiment::figure_of(results->report, measures).figure), file.empty());
   }
 
   ExperimentDesk desk_;

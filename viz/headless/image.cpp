@@ -4,6 +4,8 @@
 
 #include <cstdlib>
 
+#include "viz/document/disk.hpp"
+
 namespace lockstep::viz {
 
 std::string png_of(const Image& image) {
@@ -16,7 +18,7 @@ std::string png_of(const Image& image) {
 }
 
 bool write_png(const Image& image, const std::string& path) {
-  return stbi_write_png(path.c_str(), image.width, image.height, 4, image.pixels.data(), image.width * 4) != 0;
+  return replace_file(path, png_of(image)).empty();
 }
 
 double difference(const Image& a, const Image& b, int tolerance) {

@@ -13,7 +13,7 @@ namespace lockstep::viz {
 Robot::Robot(int width, int height, float scale, const FontFiles& files)
     : platform_(width, height, scale, files),
       app_(platform_.fonts()),
-      session_(app_, [this](const std::string& path) { return save_png(path); }) {
+      session_(app_, [this] { return png_of(picture()); }) {
   frames(2);
 }
 
@@ -28,6 +28,7 @@ void Robot::frames(int count, double seconds_each) {
 
 void Robot::settle() {
   frames(2);
+  session_.watch_files();
   do {
     while (session_.is_busy()) {
       std::this_thread::sleep_for(std::chrono::milliseconds(1));

@@ -15,6 +15,7 @@ int take_screenshot(const ScreenshotOptions& options) {
     return static_cast<int>(std::lround(static_cast<double>(size) * static_cast<double>(options.scale)));
   };
   Robot robot(pixels(options.width), pixels(options.height), options.scale, find_fonts(options.font));
+  robot.model().is_scripted = !options.script.empty();
   robot.model().theme = options.theme;
   robot.model().catalogue = options.catalogue;
   robot.model().real = options.real;

@@ -142,6 +142,7 @@ std::optional<std::string> probe(Robot& robot, const std::string& name) {
   if (name == "filter") return m.filter;
   if (name == "matches") return std::to_string(m.match_count);
   if (name == "notice") return m.notice;
+  if (name == "write-error") return m.failed_write.reason.empty() ? "none" : m.failed_write.reason;
   if (name == "ghost") return m.previous ? "yes" : "no";
   if (name == "selected") return m.selected ? std::to_string(*m.selected) : "none";
   if (name == "first-difference") return first_difference_in(m);

@@ -31,7 +31,7 @@ std::string play_script(Robot& robot, std::string_view text, const std::string& 
 std::string play_script_file(Robot& robot, const std::string& file);
 
 /// A number or word about what is shown, for `expect`: cursor (s), violations, lanes, facts, reason, selected, digest, seed,
-/// scale, theme, status, playing, filter, matches, view.begin, view.end (s), primitives, ghost, first-difference,
+/// scale, theme, status, playing, filter, matches, view.begin, view.end (s), primitives, ghost, first-difference, write-error,
 /// sentence (of the stage).
 std::optional<std::string> probe(Robot& robot, const std::string& name);
 

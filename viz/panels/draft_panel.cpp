@@ -1,8 +1,15 @@
-// Unsaved edits are never lost: when something else is opened, they are set aside, and a bar offers them back.
+// Recent work. Unsaved edits are set aside as a draft when something else is opened. The first screen and a dialog list
+// the drafts and the recent files, and a bar on the timeline offers the newest draft.
+#include <fmt/format.h>
+
+#include <map>
 #include <utility>
 
-#include "sim/scenario/link/link.hpp"
+#include "sim/scenario/format/reader.hpp"
+#include "viz/document/disk.hpp"
+#include "viz/document/draft.hpp"
 #include "viz/panels/lab_panels.hpp"
+#include "viz/shell/column.hpp"
 #include "viz/shell/controls.hpp"
 
 namespace lockstep::viz {
@@ -12,85 +19,181 @@ class DraftPanel final : public Panel {
  public:
   explicit DraftPanel(LabDeskPtr lab) : lab_(std::move(lab)) {}
   std::string_view name() const override { return "draft"; }
-  std::string_view title() const override { return "Earlier edits"; }
+  std::string_view title() const override { return "Recent work"; }
   Dock dock() const override { return Dock::over; }
-  bool is_visible(const Model& model) const override {
-    return !model.earlier_drafts.empty() && model.edits.empty() && !model.is_visiting;
-  }
+  bool reads_trace_only() const override { return true; }
+  bool is_visible(const Model& model) const override { return model.has_recent_work(); }
 
   void add_actions(ActionList& list) override {
-    list.add({"draft.restore",
-              "Restore the unsaved edits of an earlier scenario",
-              {},
-              "",
-              [](Model& model, const std::string&) { restore(model); },
-              ""});
-    list.add({"draft.discard",
-              "Discard the unsaved edits of an earlier scenario",
-              {},
-              "",
-              [](Model& model, const std::string&) {
-                if (!model.earlier_drafts.empty()) model.earlier_drafts.pop_back();
-              },
-              ""});
+    list.add({.name = "draft.restore",
+              .title = "Restore the unsaved edits of an earlier scenario",
+              .run = restore,
+              .argument_hint = "[NUMBER]"});
+    list.add({.name = "draft.discard",
+              .title = "Discard the unsaved edits of an earlier scenario",
+              .run = [](Model& model,
+                        const std::string& number) { std::erase(model.earlier_drafts, numbered(model, number)); },
+              .argument_hint = "[NUMBER]"});
+    list.add({.name = "recent.open",
+              .title = "Recent work: drafts and files",
+              .run =
+                  [](Model& model, const std::string& file) {
+                    model.shows_recent_work = file.empty() && model.has_recent_work();
+                    if (!model.has_recent_work()) model.notice = "there is no recent work";
+                    if (file.empty()) return;
+                    model.stop_presenting();
+                    model.wishes.push_back({Wish::Action::open_document, file});
+                  },
+              .argument_hint = "[FILE]"});
   }
 
   void pump(Model& model) override {
+    if (!model.has_recent_work() || model.palette_is_open || std::exchange(is_closed_, false))
+      model.shows_recent_work = false;
+    if (labels_.size() > 2 * model.earlier_drafts.size()) labels_.clear();
     if (!lab_->has_scenario() || !model.has_run()) return;
-    if (!model.has_unsaved_edits) {
+    // The work in a puzzle is its solution, from which every fix can be tried again.
+    if (model.tried_fix == lab_->branches().current()) return;
+    // By hand, the cursor tells how far the user has played.
+    const std::pair at(model.screen, model.is_scheduling() ? model.cursor.at : TrueTime::max());
+    if (!lab_->has_unsaved_edits(model)) {
       model.draft.clear();
-    } else if (model.draft.empty() || lab_->branches().json() != drafted_) {
+    } else if (model.draft.empty() || lab_->branches().json() != drafted_ || at != drafted_at_ ||
+               model.document.files != drafted_files_) {
       drafted_ = lab_->branches().json();
+      drafted_at_ = at;
+      drafted_files_ = model.document.files;
       model.draft = draft_of(model, *lab_);
     }
   }
 
   void draw(const Model& model, Ui& ui) override {
-    if (offered_ != model.earlier_drafts.back()) {
-      offered_ = model.earlier_drafts.back();
-      label_ = label_for(offered_);
+    if (model.shows_recent_work) return draw_dialog(model, ui);
+    if (const Control* const column = ui.marks.find("start/recent")) {
+      begin_list("##recent-column", column->area, ImGuiWindowFlags_NoFocusOnAppearing, ui.look.panel);
+      ui.words(title(), Face::strong, ui.look.ink);
+      draw_list(model, ui);
+      return ImGui::End();
     }
-    const ImVec2 screen = ImGui::GetIO().DisplaySize;
-    if (const Control* title = ui.marks.find("start/title"))
-      ImGui::SetNextWindowPos({screen.x - ui.em(0.7F), title->area.top}, ImGuiCond_Always, {1, 0});
-    else
-      ImGui::SetNextWindowPos({ui.em(0.7F), screen.y - ui.em(2)}, ImGuiCond_Always, {0, 1});
-    ImGui::PushStyleColor(ImGuiCol_WindowBg, vec(mixed(ui.look.raised, ui.look.accent, 0.2)));
-    ImGui::Begin("##draft", nullptr,
-                 ImGuiWindowFlags_NoDecoration | ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoSavedSettings |
-                     ImGuiWindowFlags_AlwaysAutoResize | ImGuiWindowFlags_NoNav | ImGuiWindowFlags_NoFocusOnAppearing);
-    if (button(ui, "draft/restore", cut_to(ui.metrics, Face::text, label_, screen.x - ui.em(11))))
-      ui.ask("draft.restore");
-    ImGui::SameLine();
-    if (button(ui, "draft/discard", "Discard them")) ui.ask("draft.discard");
-    ImGui::End();
-    ImGui::PopStyleColor();
+    if (!model.earlier_drafts.empty() && model.edits.empty() && !model.is_visiting && !model.is_read_only() &&
+        model.screen == Screen::run && !model.is_presenting)
+      draw_bar(model, ui);
   }
 
  private:
-  static std::string label_for(const std::string& draft) {
-    const Json view =
-        draft.starts_with('{') ? Json::parse(draft, nullptr, false) : decode_link(draft).view.value_or(Json());
-    const bool has_name = view.contains("name") && view["name"].is_string();
-    return has_name ? "Restore your edits of " + view["name"].get<std::string>() : "Restore your earlier edits";
+  /// The newest is number 1, and the default. Empty: there is none.
+  static std::string numbered(const Model& model, const std::string& number) {
+    const std::deque<std::string>& drafts = model.earlier_drafts;
+    for (std::size_t i = 1; i <= drafts.size(); ++i)
+      if (number.empty() || number == std::to_string(i)) return drafts[drafts.size() - i];
+    return "";
   }
 
-  static void restore(Model& model) {
-    if (model.earlier_drafts.empty()) {
+  static void restore(Model& model, const std::string& number) {
+    const std::string draft = numbered(model, number);
+    if (draft.empty()) {
       model.notice = "there are no earlier edits";
       return;
     }
     model.stop_presenting();
     model.is_editing = true;
-    model.wishes.push_back({Wish::Action::open, model.earlier_drafts.back(), ""});
+    model.shows_recent_work = false;
+    model.wishes.push_back({Wish::Action::open, draft});
     // The present edits go to the far end, so that repeated restores reach them all.
-    model.earlier_drafts.pop_back();
-    if (!model.draft.empty()) model.earlier_drafts.push_front(model.draft);
+    if (number.empty() && !model.draft.empty()) model.earlier_drafts.push_front(model.draft);
+  }
+
+  const DraftLabel& label_for(const std::string& draft) {
+    const auto [entry, is_new] = labels_.try_emplace(draft);
+    if (is_new) entry->second = label_of_draft(draft);
+    return entry->second;
+  }
+
+  static void begin_list(const char* id, const Area& area, ImGuiWindowFlags flags, Colour ground) {
+    ImGui::SetNextWindowPos({area.left, area.top});
+    ImGui::SetNextWindowSize({area.width(), area.height()});
+    ImGui::PushStyleColor(ImGuiCol_WindowBg, vec(ground));
+    ImGui::Begin(id, nullptr,
+                 flags | ImGuiWindowFlags_NoTitleBar | ImGuiWindowFlags_NoResize | ImGuiWindowFlags_NoMove |
+                     ImGuiWindowFlags_NoSavedSettings);
+    ImGui::PopStyleColor();
+  }
+
+  void draw_dialog(const Model& model, Ui& ui) {
+    const ImVec2 screen = ImGui::GetIO().DisplaySize;
+    const float margin = std::max(ui.em(0.5F), screen.x / 2 - ui.em(16));
+    ImGui::PushStyleVar(ImGuiStyleVar_WindowBorderSize, 1);
+    ImGui::PushStyleColor(ImGuiCol_Border, vec(ui.look.quiet));
+    begin_list("##recent", {margin, ui.em(4), screen.x - margin, std::min(ui.em(32), screen.y - ui.em(1))}, 0,
+               ui.look.panel);
+    ImGui::PopStyleColor();
+    ImGui::PopStyleVar();
+    ui.words(title(), Face::strong, ui.look.ink);
+    is_closed_ = button_at_right(ui, "recent/close", "Close");
+    draw_list(model, ui);
+    ImGui::End();
+  }
+
+  static bool button_at_right(Ui& ui, const std::string& mark, const std::string& label) {
+    ImGui::SameLine(ImGui::GetCursorPosX() + ImGui::GetContentRegionAvail().x - ui.metrics.width(Face::text, label) -
+                    ui.em(1));
+    return button(ui, mark, label);
+  }
+
+  void draw_list(const Model& model, Ui& ui) {
+    scroll_column_by_drag();
+    if (ImGui::IsMouseClicked(0)) is_double_click_ = ImGui::IsMouseDoubleClicked(0);
+    const float wide = ImGui::GetContentRegionAvail().x;
+    const std::deque<std::string>& drafts = model.earlier_drafts;
+    if (!drafts.empty()) ui.heading("Unsaved edits");
+    for (std::size_t i = 1; i <= drafts.size(); ++i) {
+      const DraftLabel& label = label_for(drafts[drafts.size() - i]);
+      const std::string number = std::to_string(i), suffix = i == 1 ? "" : '/' + number;
+      if (button(ui, "draft/restore" + suffix, cut_to(ui.metrics, Face::text, label.name, wide - ui.em(6)), true,
+                 label.edits))
+        ui.ask("draft.restore", number);
+      // The second click of a double-click would hit the draft that has moved up.
+      if (button_at_right(ui, "draft/discard" + suffix, "Discard") && !is_double_click_)
+        ui.ask("draft.discard", number);
+      if (!label.edits.empty()) ui.quiet(cut_to(ui.metrics, Face::small, label.edits.substr(0, 400), 1.7F * wide));
+    }
+    if (!model.recent_files.empty()) ui.heading("Files");
+    for (std::size_t i = 0; i < model.recent_files.size(); ++i) {
+      const std::string& file = model.recent_files[i];
+      if (button(ui, fmt::format("recent/file/{}", i + 1),
+                 cut_to(ui.metrics, Face::text, file_name_in(file), wide - ui.em(1)), true, file))
+        ui.ask("recent.open", file);
+      ui.quiet(cut_to(ui.metrics, Face::small, directory_of(file), wide - ui.em(1)));
+    }
+  }
+
+  void draw_bar(const Model& model, Ui& ui) {
+    const ImVec2 screen = ImGui::GetIO().DisplaySize;
+    ImGui::SetNextWindowPos({ui.em(0.7F), screen.y - ui.em(2)}, ImGuiCond_Always, {0, 1});
+    ImGui::PushStyleColor(ImGuiCol_WindowBg, vec(mixed(ui.look.raised, ui.look.accent, 0.2)));
+    ImGui::Begin("##draft", nullptr,
+                 ImGuiWindowFlags_NoDecoration | ImGuiWindowFlags_NoMove | ImGuiWindowFlags_NoSavedSettings |
+                     ImGuiWindowFlags_AlwaysAutoResize | ImGuiWindowFlags_NoNav | ImGuiWindowFlags_NoFocusOnAppearing);
+    const std::size_t count = model.earlier_drafts.size();
+    const std::string label = "Restore your edits of " + label_for(model.earlier_drafts.back()).name;
+    if (button(ui, "draft/restore", cut_to(ui.metrics, Face::text, label, screen.x - ui.em(count > 1 ? 15 : 11))))
+      ui.ask("draft.restore");
+    ImGui::SameLine();
+    if (button(ui, "draft/discard", "Discard them")) ui.ask("draft.discard");
+    if (count > 1) {
+      ImGui::SameLine();
+      if (button(ui, "draft/all", fmt::format("All {}", count))) ui.ask("recent.open");
+    }
+    ImGui::End();
+    ImGui::PopStyleColor();
   }
 
   LabDeskPtr lab_;
   Json drafted_;
-  std::string offered_, label_;
+  std::pair<Screen, TrueTime> drafted_at_;
+  Fingerprints drafted_files_;
+  std::map<std::string, DraftLabel> labels_;
+  bool is_closed_ = false, is_double_click_ = false;
 };
 
 }  // namespace

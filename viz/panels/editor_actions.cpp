@@ -68,11 +68,9 @@ Edit add_step(const Json& scenario, const std::string& argument) {
 
 void begin_new_scenario(Model& model, LabDesk& lab, const std::string& argument) {
   if (model.has_unsaved_edits && argument != "discard") return model.open_palette("scenario.new");
-  if (lab.has_scenario()) lab.note_saved(lab.saved_path());  // so that no draft asks about them again
+  if (lab.has_scenario()) model.document.saved = lab.branches().json();  // so that no draft asks about them again
   model.draft.clear();
-  model.stop_presenting();
-  model.is_editing = true;
-  model.wishes.push_back({.kind = Wish::Action::open, .argument = std::string(new_scenario_path)});
+  model.open_new_scenario();
 }
 
 void add_scenario_actions(ActionList& list, const LabDeskPtr& lab) {
@@ -81,8 +79,10 @@ void add_scenario_actions(ActionList& list, const LabDeskPtr& lab) {
             .keys = {"Ctrl+N"},
             .run = [lab](Model& model, const std::string& argument) { begin_new_scenario(model, *lab, argument); },
             .argument_hint = "[discard]",
-            .offers = [](const Model&) -> std::vector<Offer> {
-              return {{.action = "scenario.save-as", .label = "Save my edits first"},
+            .offers = [](const Model& model) -> std::vector<Offer> {
+              // Released scripts go on with the dialog and the same scenario.
+              return {{.action = model.is_scripted ? "scenario.save-as" : "scenario.save-and-new",
+                       .label = "Save my edits first"},
                       {.action = "scenario.new", .argument = "discard", .label = "Discard my edits"}};
             }});
   list.add(

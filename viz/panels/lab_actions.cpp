@@ -225,7 +225,7 @@ void add_editing(ActionList& list, const LabDeskPtr& lab) {
             {},
             "drop it on the window",
             [](Model& model, const std::string& argument) {
-              if (!argument.empty()) model.wishes.push_back({Wish::Action::open, argument, ""});
+              if (!argument.empty()) model.wishes.push_back({Wish::Action::open, argument});
             },
             "FILE",
             file_offers});

@@ -24,7 +24,7 @@ namespace lockstep::viz {
 
 constexpr const char* counterexample_label = "counterexample";
 
-void LabDesk::begin(const Model& model) {
+void LabDesk::begin(Model& model) {
   shown_ = model.whole_run();
   file_ = shown_->scenario.file;
   Json root = model.is_read_only() ? Json::object() : to_json(shown_->scenario);
@@ -35,12 +35,11 @@ void LabDesk::begin(const Model& model) {
   branches_.note(0, to_hex(shown_->trace().digest()), shown_->run.violations.size());
   shows_current_ = true;
   described_ = nullptr;
-  note_saved("");
+  if (model.document.saved.is_null()) model.document.saved = branches_.root();
   baseline_.clear();
   for (const Violation& violation : shown_->run.violations) baseline_.push_back(violation.check);
   if (!model.is_read_only()) reviewer_.open(file_, branches_.root(), baseline_);
   shows_goal_ = wants_counterexample_ = false;
-  draft_name_.clear();
   problems_.clear();
   search_.reset();
   runner_.cancel();
@@ -127,17 +126,17 @@ void LabDesk::pump(Model& model) {
   }
   if (model.rerunning.empty() && diagnosis_.is_busy()) model.rerunning = diagnosis_.status();
   if (!notice_.empty()) model.notice = std::exchange(notice_, "");
-  if (const std::string path = std::exchange(model.unwritten_path, ""); !path.empty() && path == saved_path_) {
-    saved_path_.clear();
-    saved_ = nullptr;
-  }
   if (has_scenario()) return tell_editing(model);
   model.edits = model.edit_problem = model.saved_name = "";
   model.fault_bars.clear();
   model.has_unsaved_edits = model.can_undo = model.can_redo = false;
 }
 
-std::string LabDesk::saved_name() const { return saved_path_.empty() ? draft_name_ : stem_of(saved_path_); }
+bool LabDesk::has_unsaved_edits(const Model& model) const {
+  // The original needs no saving, unless Save has put another version in its place.
+  const bool has_file = model.edits_in_place() && !model.document.path.empty();
+  return has_scenario() && (branches_.current() != 0 || has_file) && branches_.json() != model.document.saved;
+}
 
 void LabDesk::tell_editing(Model& model) {
   if (described_ != branches_.json()) {
@@ -147,10 +146,10 @@ void LabDesk::tell_editing(Model& model) {
   model.edits = edits_;
   model.fault_bars = fault_bars(branches_.json(), *shown_);
   model.new_fault_length = new_fault_length(branches_.json());
-  model.has_unsaved_edits = branches_.current() != 0 && branches_.json() != saved_;
+  model.has_unsaved_edits = has_unsaved_edits(model);
   model.can_undo = branches_.can_undo();
   model.can_redo = branches_.can_redo();
-  model.saved_name = model.can_undo || branches_.json() == saved_ ? saved_name() : "";
+  model.saved_name = model.can_undo || model.has_unsaved_edits || branches_.json() == model.document.saved ? model.document.name : "";
   // A list of problems begins with a line that counts them.
   const std::size_t listed = problems_.find("\n  /");
   const std::size_t begin = listed == std::string::npos ? 0 : listed + 3;
@@ -364,7 +363,12 @@ std::vector<Parameter> LabDesk::sliders() const {
 }
 
 Json LabDesk::file_form(const Json& version) const {
-  if (!filed_.is_null()) return authors_form(filed_, branches_.root(), version, file_);
+  if (!filed_.is_null()) {
+    Json merged = authors_form(filed_, branches_.root(), version, file_);
+    if (version != branches_.root())  // they are about the original's results
+      for (const char* key : {"lesson", "exercise", "answer"}) merged.erase(key);
+    return merged;
+  }
   Json own = version;
   if (own.value("title", Json()) == branches_.root().at("title")) own.erase("title");
   return short_form(std::move(own), file_);
@@ -379,7 +383,7 @@ void LabDesk::notice_opening(Model& model) {
 
 void LabDesk::visit(Model& model, RecordingPtr run) {
   if (!set_aside_)
-    set_aside_ = SetAside{shown_, branches_, shown_branch_, filed_, saved_, model.shown_path, saved_path_, draft_name_, model.draft, baseline_};
+    set_aside_ = SetAside{shown_, branches_, shown_branch_, filed_, model.document, model.shown_path, model.draft, baseline_};
   model.is_editing = false;
   model.show(std::move(run));
   model.shown_path = new_scenario_path;
@@ -398,9 +402,8 @@ void LabDesk::end_visit(Model& model) {
   begin(model);
   branches_ = std::move(kept.branches);
   shown_branch_ = kept.shown_branch;
-  saved_ = std::move(kept.saved);
-  saved_path_ = kept.saved_path;
-  draft_name_ = kept.draft_name;
+  model.document = std::move(kept.document);
+  model.draft = kept.draft;
   baseline_ = kept.baseline;
   reviewer_.open(file_, branches_.root(), baseline_);
   refresh(model);
@@ -451,8 +454,8 @@ void LabDesk::open_view(Model& model, const std::string& text) {
     model.notice = read.view ? "the view's scenario is not open" : read.problem;
     return;
   }
-  draft_name_ = read.view->name;
-  std::erase_if(draft_name_, [](unsigned char c) { return c == '/' || c < ' '; });  // it becomes part of a file's name
+  if (model.document.path.empty()) model.document.name = read.view->name;
+  std::erase_if(model.document.name, [](unsigned char c) { return c == '/' || c < ' '; });  // it becomes part of a file's name
   upgrade_names(*read.view, branches_.root());
   const std::optional<Json> edited = patched(branches_.root(), read.view->overrides);
   const std::optional<Json> before = patched(branches_.root(), read.view->before.value_or(Json::array()));

@@ -62,14 +62,9 @@ class LabDesk {
   const std::string& file() const { return file_; }
   /// The run of the current version; nullptr: it is not there yet, or there is none.
   const Recording* current_run() const { return shows_current_ && has_scenario() ? shown_.get() : nullptr; }
-  /// Where the scenario was last saved; empty: nowhere.
-  const std::string& saved_path() const { return saved_path_; }
-  /// What the edits were saved or restored as; empty: neither.
-  std::string saved_name() const;
-  void note_saved(std::string path) {
-    saved_path_ = std::move(path);
-    saved_ = branches_.json();
-  }
+  bool has_unsaved_edits(const Model& model) const;
+  /// Takes over a scenario that was opened since the last pump.
+  void notice_opening(Model& model);
 
   /// A version as an experiment's file has it: see viz/editor/experiment/file_form.hpp.
   Json file_form(const Json& version) const;
@@ -117,14 +112,14 @@ class LabDesk {
     RecordingPtr shown;
     Branches branches;
     std::size_t shown_branch = 0;
-    Json filed, saved;
-    std::string path, saved_path, draft_name, draft;
+    Json filed;
+    Document document;
+    std::string path, draft;
     std::vector<Check> baseline;
   };
-  void notice_opening(Model& model);
   void show_counterexample();
   std::size_t counterexample_branch() const;
-  void begin(const Model& model);
+  void begin(Model& model);
   void run_current();
   void show_version(const Json& json);
   void refresh(const Model& model);
@@ -139,9 +134,6 @@ class LabDesk {
   std::uint64_t openings_ = 0;
   Branches branches_;
   bool shows_current_ = true;
-  std::string saved_path_;
-  std::string draft_name_;  // of the draft that was restored
-  Json saved_;
   Json described_;
   std::string edits_;  // of that version
   std::vector<Check> baseline_;  // what breaks in the story as it is in the file

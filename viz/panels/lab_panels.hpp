@@ -34,13 +34,11 @@ void add_editor_actions(ActionList& list, const LabDeskPtr& lab);
 std::vector<Offer> lock_offers(const std::string& action);
 
 // What is saved, as wishes of the model.
-std::string default_save_path(const Model& model, const LabDesk& lab);
-/// For the dialog: also the open file itself.
 std::string proposed_save_path(const Model& model, const LabDesk& lab);
 void save_scenario(Model& model, LabDesk& lab, const std::string& file);
 void save_view(Model& model, const LabDesk& lab, const std::string& file);
 void save_page(Model& model, const std::string& file);
-/// A link, or a view file in one line where the scenario names files. Needs: a scenario is open.
+/// See viz/document/draft.hpp. Needs: a scenario is open.
 std::string draft_of(Model& model, const LabDesk& lab);
 /// To the clipboard, and to the file if one is named.
 void copy_link(Model& model, const LabDesk& lab, const std::string& file);

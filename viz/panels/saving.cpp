@@ -1,16 +1,18 @@
-// What the lab saves: the edited scenario, the view, the story as a page. Text only; whoever may touch files writes it.
+// What the lab saves besides its scenario: the view, a draft, a link, a page. Text only; whoever may touch files writes it.
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/format/write.hpp"
+#include "viz/document/disk.hpp"
+#include "viz/document/draft.hpp"
 #include "viz/editor/process_edits.hpp"
 #include "viz/editor/saved_forms.hpp"
-#include "viz/editor/experiment/file_form.hpp"
 #include "viz/lab/view_file.hpp"
 #include "viz/panels/lab_panels.hpp"
-#include "viz/shell/palette.hpp"
 #include "sim/report/telling/page_html.hpp"
 #include "viz/lab/edits.hpp"
 #include "viz/editor/view_link.hpp"
 
+#include <fmt/format.h>
+#include <fmt/ranges.h>
 #include <imgui.h>
 
 namespace lockstep::viz {
@@ -31,74 +33,21 @@ ViewFile::Position place_of(TrueTime at, const View& view, Scale scale) {
   return place;
 }
 
-std::string name_of_edits(const Model& model, const LabDesk& lab) {
-  return lab.saved_name().empty() ? model.recording->scenario.name : lab.saved_name();
-}
-
 const Json& linked_scenario(const Model& model, const LabDesk& lab) {
   return model.experiment_file.is_null() ? lab.branches().root() : model.experiment_file;
 }
 
-/// `saved`: what would be saved without an experiment. Its expectations count only where the author had some.
-RenewedScenario saved_experiment(const Model& model, const LabDesk& lab, const RenewedScenario& saved) {
-  Json json = lab.file_form(lab.branches().json());
-  const Json before = json["experiment"];
-  if (model.screen == Screen::experiment) add_missing_expectations(json["experiment"], model.observed_expectations);
-  const std::string note = json["experiment"] == before ? "" : "it expects what the charts show";
-  if (!json.contains("expect") || changes_between(lab.branches().root(), lab.branches().json()) == 0) return {json, note};
-  json["expect"] = saved.json.value("expect", Json::object());
-  return {json, saved.note};
-}
-
 }  // namespace
 
-std::string default_save_path(const Model& model, const LabDesk& lab) {
-  if (!lab.saved_path().empty()) return lab.saved_path();
-  if (model.experiment_file.is_null() && lab.branches().json().contains("experiment")) return name_of_edits(model, lab) + "-experiment.json";
-  return name_of_edits(model, lab) + (model.shown_path == new_scenario_path ? ".json" : "-edited.json");
-}
-
-std::string proposed_save_path(const Model& model, const LabDesk& lab) {
-  // Saving drops texts and rules, and may drop bounds, so a file that has any is not offered for overwriting.
-  const Json& opened = lab.branches().root();
-  const Json expect = opened.value("expect", Json::object());
-  const bool is_plain = opened.value("title", "") == stem_of(model.shown_path) && !opened.contains("question") && !opened.contains("lesson") &&
-                        !lab.rules().is_set && !expect.contains("numbers") && !expect.contains("probability");
-  if (!is_plain || lab.branches().json().contains("experiment") || !lab.saved_path().empty()) return default_save_path(model, lab);
-  return has_threads ? model.shown_path : stem_of(model.shown_path) + ".json";
-}
-
-void save_scenario(Model& model, LabDesk& lab, const std::string& file) {
-  if (!lab.has_scenario() || !model.has_run()) {
-    model.notice = "nothing is open";
-    return;
-  }
-  if (!lab.problems().empty()) {
-    model.notice = "not saved: this version is invalid; undo it, or fix the errors shown in the editor";
-    return;
-  }
-  if (file.empty() && model.shown_path == new_scenario_path && lab.saved_path().empty())
-    return ask_where_to_save(model, default_save_path(model, lab));
-  RenewedScenario saved{lab.branches().json()};
-  if (saved.json != lab.branches().root()) {
-    const Recording* run = lab.current_run();
-    saved = with_renewed_expectations(without_old_text(lab.branches().root(), saved.json), (run != nullptr ? *run : *model.recording).scenario,
-                                      run != nullptr && !is_cut_short(*run) ? &run->run : nullptr);
-  }
-  if (lab.branches().json().contains("experiment")) saved = saved_experiment(model, lab, saved);
-  const std::string path = file.empty() ? default_save_path(model, lab) : file;
-  model.wishes.push_back({Wish::Action::save_text, path, file_text(saved.json), saved.note});
-  lab.note_saved(path);
-}
-
-static std::optional<ViewFile> view_of(Model& model, const LabDesk& lab) {
+/// `is_whole`: it holds the edited scenario, instead of the changes to the original.
+static std::optional<ViewFile> view_of(Model& model, const LabDesk& lab, bool is_whole = false) {
   if (!lab.has_scenario() || !model.has_run()) {
     model.notice = "nothing is open";
     return std::nullopt;
   }
   ViewFile view;
   view.scenario = model.shown_path.empty() ? lab.file() : model.shown_path;
-  const Json* original = model.shown_path == new_scenario_path ? nullptr : &lab.branches().root();
+  const Json* original = is_whole || model.shown_path == new_scenario_path ? nullptr : &lab.branches().root();
   view.overrides = view_patch(original, lab.branches().json());
   if (model.screen == Screen::experiment) view.chart = model.chart;
   if (model.previous && !lab.branches().json().contains("experiment")) {
@@ -134,19 +83,27 @@ static std::optional<ViewFile> view_of(Model& model, const LabDesk& lab) {
 }
 
 void save_view(Model& model, const LabDesk& lab, const std::string& file) {
-  if (const std::optional<ViewFile> view = view_of(model, lab))
-    model.wishes.push_back(
-        {Wish::Action::save_text, file.empty() ? model.recording->scenario.name + ".view.json" : file, text_of(*view)});
+  // Changes would be applied to the file as it is when the view is opened, and Save may have made them already.
+  const Document& document = model.document;
+  const bool has_lost_original = !document.source.empty() && bytes_of_file(document.source) != document.text;
+  const bool may_lose_original = model.has_unsaved_edits && is_same_path(document.path, document.source);
+  if (const std::optional<ViewFile> view = view_of(model, lab, has_lost_original || may_lose_original))
+    model.export_file(export_path(model, file, ".view.json"), text_of(*view));
 }
 
 std::string draft_of(Model& model, const LabDesk& lab) {
-  ViewFile view = view_of(model, lab).value();
-  view.name = name_of_edits(model, lab);
+  ViewFile view = view_of(model, lab, has_threads).value();
+  view.name = document_name(model);
   view.before.reset();
   view.digest.clear();
   view.theme.clear();
-  const EncodedLink link = link_of(view, linked_scenario(model, lab), lab.file(), model.catalogue);
-  return link.fragment ? *link.fragment : compact_text(Json::parse(text_of(view)));
+  if (!has_threads)  // the address bar keeps it
+    if (const EncodedLink link = link_of(view, linked_scenario(model, lab), lab.file(), model.catalogue); link.fragment) return *link.fragment;
+  if (!model.document.source.empty()) view.scenario = model.document.source;
+  Draft draft{model.document, lab.file(), lab.branches().root(), Json::parse(text_of(view)),
+              fmt::format("{}", fmt::join(describe_edits(model.document.saved, lab.branches().json()), "; "))};
+  draft.document.name = view.name;
+  return line_of_draft(draft);
 }
 
 void copy_link(Model& model, const LabDesk& lab, const std::string& file) {
@@ -157,7 +114,7 @@ void copy_link(Model& model, const LabDesk& lab, const std::string& file) {
   if (!link.fragment) return;
   // A browser's page puts its address in front.
   ImGui::SetClipboardText((has_threads ? "lockstep view '" + *link.fragment + "'" : *link.fragment).c_str());
-  if (!file.empty()) model.wishes.push_back({Wish::Action::save_text, file, *link.fragment + '\n'});
+  if (!file.empty()) model.export_file(file, *link.fragment + '\n');
 }
 
 void save_page(Model& model, const std::string& file) {
@@ -165,9 +122,7 @@ void save_page(Model& model, const std::string& file) {
     model.notice = "nothing is open";
     return;
   }
-  const Recording& recording = *model.recording;
-  model.wishes.push_back({Wish::Action::save_text, file.empty() ? recording.scenario.name + ".html" : file,
-                          page_html(recording)});
+  model.export_file(export_path(model, file, ".html"), page_html(*model.recording));
 }
 
 void apply_view(Model& model, const ViewFile& view) {

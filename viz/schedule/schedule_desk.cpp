@@ -232,6 +232,7 @@ void ScheduleDesk::pick_fix(Model& model, const std::string& number) {
         if (!again && !access.accepted) again = access.at;
       go_on(model, to_json(same.scenario), fix.label,
             again.value_or(puzzle_.puzzle->reached_at(*puzzle_.won).value_or(TrueTime()) + 100ms));
+      model.tried_fix = lab_->branches().current();
     } catch (const RunError& error) {
       model.notice = error.what();
     }

@@ -6,6 +6,7 @@
 #include <utility>
 
 #include "viz/shell/column.hpp"
+#include "viz/shell/confirmation.hpp"
 #include "viz/shell/copying.hpp"
 #include "viz/shell/panels.hpp"
 #include "viz/shell/overlays.hpp"
@@ -40,6 +41,7 @@ App::App(const Fonts& fonts) : fonts_(fonts), metrics_(fonts), panels_(make_pane
   present_.add_actions(actions_);
   add_start_actions(actions_);
   actions_.add({"puzzle.next", "The next puzzle", {}, "", [this](Model& m, const std::string&) { if (has_threads) course_.open_next_puzzle(m); else m.host_request = "next-puzzle"; }, ""});
+  actions_.add_unlisted({"scenario.save-and-new", "Save, then start a new scenario", {}, "", [this](Model& m, const std::string&) { m.save_ends_document = true; perform("lab.save"); }, ""});
   add_copy_actions(actions_, present_);
   actions_.add({"choose.open", "Which TTL do I need?", {}, "", [](Model& m, const std::string&) { if (has_threads) m.shows_choose = true; else m.host_request = "choose"; }, ""});
   for (const auto& panel : panels_) {
@@ -106,7 +108,7 @@ void App::take_keys() {
     if (chord.key == Key::none || (types && edits_text)) return false;
     return !(types || model.palette_is_open) || chord.modifiers.ctrl || chord.key == Key::escape;
   };
-  const bool has_own_keys = model.is_presenting && !model.palette_is_open && !model.help_is_open;
+  const bool has_own_keys = model.is_presenting && !model.palette_is_open && !model.help_is_open && !model.shows_recent_work;
   if (has_own_keys && !keys_are_told_)
     for (int code = static_cast<int>(Key::space); code <= static_cast<int>(Key::f5); ++code)
       if (const auto key = static_cast<Key>(code); (code <= 'Z' + 3 || key >= Key::escape) && compat::is_pressed(key, false))
@@ -328,7 +330,7 @@ void App::draw_window(Ui& ui, float width, float height, double seconds) {
   }
   ImGui::End();
   for (const auto& panel : panels_)
-    if (panel->dock() == Dock::over && is_shown(*panel) && model.screen == Screen::run && (!model.is_presenting || (model.shows_start() && panel->name() == "draft")))
+    if (panel->dock() == Dock::over && is_shown(*panel) && ((model.screen == Screen::run && !model.is_presenting) || panel->name() == "draft"))
       panel->draw(model, ui);
   draw_palette(model, ui, actions_, window, gallery_);
   draw_help(model, ui, actions_, window);
@@ -343,10 +345,16 @@ void App::frame(float width, float height, double seconds) {
   apply_look(look, fonts_.em());
   marks_.clear();
   Ui ui{fonts_, metrics_, look, marks_, outbox_};
-  if (has_threads && model.shows_choose) return draw_choose(ui, width, height);
-  if (model.shows_course) return draw_course(ui, width, height, seconds);
-  draw_window(ui, width, height, seconds);
-  take_keys();
+  if (model.question) told_keys_.clear();
+  const bool shows_form = has_threads && model.shows_choose, has_actions = !shows_form && !model.shows_course;
+  if (has_actions)
+    draw_window(ui, width, height, seconds);
+  else
+    shows_form ? draw_choose(ui, width, height) : draw_course(ui, width, height, seconds);
+  draw_failed_write(model, ui, {0, 0, width, height});
+  draw_confirmation(model, ui, {0, 0, width, height});
+  if (!has_actions) return;
+  if (!model.question) take_keys();
   do_intents();
 }
 

@@ -61,7 +61,7 @@ void draw_tradeoff(Model& model, Ui& ui, const choose::FormAnswer& answer) {
   const bool has_timeline = link != answer.point_links.end() && !link->second.empty();
   explain_item(ui, hovered + (has_timeline ? "\nClick for a timeline." : ""));
   if (has_timeline && ImGui::IsItemClicked()) {
-    model.wishes.push_back({Wish::Action::open, link->second, ""});
+    model.wishes.push_back({Wish::Action::open, link->second});
     model.shows_choose = false;
   }
   ui.quiet(choose::tradeoff_legend);
@@ -74,7 +74,7 @@ void draw_causes(Model& model, Ui& ui, const std::vector<choose::CauseExample>& 
     const bool has_timeline = !causes[i].link.empty();
     const RowLook look{.colour = has_timeline ? ui.look.past : ui.look.quiet};
     if (!row(ui, fmt::format("choose/cause/{}", i + 1), causes[i].text, look) || !has_timeline) continue;
-    model.wishes.push_back({Wish::Action::open, causes[i].link, ""});
+    model.wishes.push_back({Wish::Action::open, causes[i].link});
     model.shows_choose = false;
   }
 }

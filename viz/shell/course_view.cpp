@@ -7,6 +7,7 @@
 #include <utility>
 
 #include "sim/teach/stage/stage.hpp"
+#include "viz/document/disk.hpp"
 #include "viz/editor/view_link.hpp"
 #include "viz/shell/column.hpp"
 #include "viz/shell/draw_sheet.hpp"
@@ -49,7 +50,7 @@ bool CourseView::is_solved(const std::string& key) const {
 void CourseView::note_puzzle(const Model& model) {
   if (!course_ || !model.is_puzzle_solved) return;
   for (const auto& puzzle : course_->puzzles)
-    if (puzzle->exercise.scenario.file == model.recording->scenario.file && !is_solved(key_of(*puzzle))) {
+    if (!is_solved(key_of(*puzzle)) && is_same_path(puzzle->exercise.scenario.file, model.recording->scenario.file)) {
       progress_[key_of(*puzzle)] = {{"solved", true}};
       has_new_progress_ = true;
     }
@@ -59,8 +60,8 @@ void CourseView::open_next_puzzle(Model& model) {
   if (!course_ || !model.has_run()) return;
   const auto& puzzles = course_->puzzles;
   for (std::size_t i = 1; i < puzzles.size(); ++i)
-    if (puzzles[i - 1]->exercise.scenario.file == model.recording->scenario.file)
-      return model.wishes.push_back({Wish::Action::open, puzzles[i]->exercise.scenario.file, ""});
+    if (is_same_path(puzzles[i - 1]->exercise.scenario.file, model.recording->scenario.file))
+      return model.wishes.push_back({Wish::Action::open, puzzles[i]->exercise.scenario.file});
   session_.reset();
   model.shows_course = true;
 }
@@ -181,12 +182,16 @@ void CourseView::draw_list(Model& model, Ui& ui) {
     if (!entry("Puzzles: break a lock by hand", i, "course/puzzle/" + puzzle.name(), puzzle.exercise.scenario.title,
                is_solved(key_of(puzzle))))
       continue;
-    model.wishes.push_back({Wish::Action::open, puzzle.exercise.scenario.file, ""});
+    model.wishes.push_back({Wish::Action::open, puzzle.exercise.scenario.file});
     model.shows_course = false;
   }
   gap(ui);
   follows_button_ = false;
-  if (button(ui, "course/viewer", "Full viewer")) model.shows_course = false;
+  if (button(ui, "course/viewer", "Full viewer")) {
+    model.shows_course = false;
+    // Behind the list is the last puzzle. The first screen has the user's own work.
+    if (model.is_scheduling() && !model.is_scripted) ui.ask("start.open");
+  }
   if (chosen) open_lesson(*chosen);
 }
 
@@ -195,7 +200,7 @@ void CourseView::draw_header(Model& model, Ui& ui) {
   const bool leaves = button(ui, "course/list", "All lessons");
   if (button(ui, "course/viewer", "Full viewer"))
     if (const EncodedLink link = link_of({}, session_->scenario(), "", ""); link.fragment) {
-      model.wishes.push_back({Wish::Action::open, *link.fragment, ""});
+      model.wishes.push_back({Wish::Action::open, *link.fragment});
       model.shows_course = false;
     }
   if (session_->is_at_task() ? button(ui, "course/restart", "Start again")

@@ -15,9 +15,10 @@
 #include "sim/scenario/format/reader.hpp"
 #include "sim/scenario/format/user_lock.hpp"
 #include "sim/scenario/variant.hpp"
+#include "viz/document/disk.hpp"
+#include "viz/document/draft.hpp"
 #include "viz/editor/lock_edits.hpp"
 #include "viz/editor/process_edits.hpp"
-#include "viz/editor/experiment/file_form.hpp"
 #include "viz/lab/background.hpp"
 #include "viz/lab/view_file.hpp"
 #include "viz/editor/view_link.hpp"
@@ -26,11 +27,11 @@ namespace lockstep::viz {
 
 namespace {
 
-/// The text of a small file that may be a view; empty: it is none.
+/// The text of a file that may be a view; empty: it is none.
 std::string view_text(const std::string& path) {
   if (path.starts_with("{\"lockstep_view\"")) return path;  // a draft
   std::ifstream in(path, std::ios::binary);
-  std::string text(std::size_t{256} << 10, '\0');
+  std::string text(std::size_t{4} << 20, '\0');  // it may hold two whole scenarios
   in.read(text.data(), static_cast<std::streamsize>(text.size()));
   text.resize(static_cast<std::size_t>(std::max<std::streamsize>(in.gcount(), 0)));
   return text.find("\"lockstep_view\"") == std::string::npos ? "" : text;
@@ -61,22 +62,31 @@ bool can_be_opened(const std::string& path) {
   return path == new_scenario_path || std::filesystem::exists(path, error);
 }
 
-std::string unused_path(const std::filesystem::path& wanted) {
-  std::filesystem::path path = wanted;
-  for (int number = 2; can_be_opened(path.string()); ++number)
-    path.replace_filename(fmt::format("{}-{}{}", wanted.stem().string(), number, wanted.extension().string()));
-  return path.string();
-}
-
 }  // namespace
 
-Errands::Opened Errands::read_and_run(const std::string& path, const std::string& catalogue, Meter& meter) {
+Errands::Opened Errands::run_draft(const std::string& line, Meter& meter) {
+  std::optional<Draft> draft = read_draft(line);
+  const ReadView view = draft ? read_view(compact_text(draft->view)) : ReadView();
+  if (!view.view) return {"draft", nullptr, "The draft is damaged, or from a later version of Lockstep.\n", ""};
+  ReadResult read = read_scenario_json(draft->original, draft->file, directory_of(draft->file));
+  if (!read.scenario) return {draft->file, nullptr, format_problems(draft->file, read.problems), ""};
+  try {
+    return {view.view->scenario, record_beside(std::move(*read.scenario), meter), "", compact_text(draft->view), std::move(draft->document)};
+  } catch (const RunError& stopped) {
+    return {draft->file, nullptr, std::string(stopped.what()) + "\n", ""};
+  }
+}
+
+Errands::Opened Errands::read_and_run(const std::string& path, const std::string& catalogue, const std::string& puzzles, Meter& meter) {
+  if (is_draft_line(path)) return run_draft(path, meter);
   if (const std::string text = link_in(path); !text.empty()) {
-    OpenedLink link = open_link(text, catalogue);
+    OpenedLink link = open_link(text, catalogue, puzzles);
     if (!link.scenario) return {"link", nullptr, link.problem + "\n", ""};
     const std::string file = link.scenario->file;
+    Document document = link.is_of_file ? read_document(file) : Document();
+    if (!link.is_of_file) document.values = link.experiment_file;
     try {
-      return {file, record_beside(std::move(*link.scenario), meter), "", link.view, link.experiment_file};
+      return {file, record_beside(std::move(*link.scenario), meter), "", link.view, std::move(document)};
     } catch (const RunError& stopped) {
       return {file, nullptr, std::string(stopped.what()) + "\n", ""};
     }
@@ -94,7 +104,7 @@ Errands::Opened Errands::read_and_run(const std::string& path, const std::string
     if (!can_be_opened(scenario))
       return {path, nullptr, fmt::format("{}: its scenario {} was not found\n", path, view.view->scenario), ""};
     if (!view_text(scenario).empty()) return {path, nullptr, path + ": names another view file\n", ""};
-    Opened opened = read_and_run(scenario, catalogue, meter);
+    Opened opened = read_and_run(scenario, catalogue, puzzles, meter);
     opened.view = text;
     return opened;
   }
@@ -103,12 +113,14 @@ Errands::Opened Errands::read_and_run(const std::string& path, const std::string
     return {path, std::make_shared<const Recording>(std::move(stored->scenario), std::move(*stored->run)), "", ""};
   }
   const bool is_lock = is_lua_file_name(path);
+  // Read first: a change between the two reads then counts as a change on disk.
+  Document document = read_document(path);
   ReadResult read = path == new_scenario_path ? read_new_scenario()
                     : is_lock                 ? read_scenario_of_lock(path)
                                               : read_scenario_file(path);
   if (!read.scenario) return {path, nullptr, format_problems(path, read.problems), ""};
   try {
-    return {is_lock ? std::string(new_scenario_path) : path, record_beside(std::move(*read.scenario), meter), "", "", experiment_file_at(path)};
+    return {is_lock ? std::string(new_scenario_path) : path, record_beside(std::move(*read.scenario), meter), "", "", std::move(document)};
   } catch (const RunError& stopped) {
     return {path, nullptr, std::string(stopped.what()) + "\n", ""};
   }
@@ -130,10 +142,14 @@ Errands::Opened Errands::run_changed(const std::string& path, const std::vector<
 }
 
 void Errands::open(const std::string& path, const std::vector<Change>& changes) {
-  app_.model.shows_choose = has_threads && is_for_choose(path, app_.model.shows_choose);
+  app_.model.shows_choose = has_threads && !is_draft_line(path) && is_for_choose(path, app_.model.shows_choose);
   if (app_.model.shows_choose)
     return choose::has_form_link(path) ? app_.choose().open_link(path) : app_.choose().take_files({path});
   if (is_lua_file_name(path) && app_.model.has_run()) return open_lua(path);
+  begin_opening(path, changes);
+}
+
+void Errands::begin_opening(const std::string& path, const std::vector<Change>& changes) {
   if (opening_) {
     next_ = path;
     meter_->give_up();
@@ -141,10 +157,13 @@ void Errands::open(const std::string& path, const std::vector<Change>& changes) 
   }
   if (!app_.model.has_run()) app_.model.status = Status::loading;
   path_before_ = app_.model.path;
-  app_.model.path = path;
+  app_.model.path = wanted_ = path;
+  is_reloading_ = false;
+  // web/site/puzzle.js fills a browser's folder. In released scripts, a link is no puzzle and its files are called "link".
+  const std::string puzzles = !has_threads ? "/puzzles" : app_.model.is_scripted ? "" : app_.model.course;
   meter_ = std::make_shared<Meter>();
-  opening_ = run_in_background([path, changes, catalogue = app_.model.catalogue, meter = meter_] {
-    return changes.empty() ? read_and_run(path, catalogue, *meter) : run_changed(path, changes, *meter);
+  opening_ = run_in_background([path, changes, puzzles, catalogue = app_.model.catalogue, meter = meter_] {
+    return changes.empty() ? read_and_run(path, catalogue, puzzles, *meter) : run_changed(path, changes, *meter);
   });
 }
 
@@ -156,62 +175,85 @@ void Errands::open_dropped(const std::vector<std::string>& paths) {
   app_.choose().take_files(paths);
 }
 
+void Errands::take_opened(Opened opened) {
+  Model& model = app_.model;
+  if (is_reloading_ && (model.has_unsaved_edits || !model.draft.empty() || model.question || model.is_visiting)) {
+    watched_state_.clear();  // the user has gone on meanwhile
+    return;
+  }
+  if (!opened.recording && !opened.problems.empty()) {
+    model.fail(std::move(opened.problems));
+    model.path = opened.path;
+    return;
+  }
+  if (!opened.recording) {
+    model.status = model.has_run() ? Status::showing : Status::empty;
+    model.path = path_before_;
+    model.notice = "stopped: " + opened.path;
+    return;
+  }
+  Document& document = opened.document;
+  bool asks_for_run = !opened.view.empty() || (!model.has_run() && (model.is_presenting || model.real.recording));
+  if (is_reloading_) {
+    asks_for_run = model.screen == Screen::run;
+    document.exports = model.document.exports;
+    model.show_reloaded(std::move(opened.recording));
+    model.notice = "reloaded " + file_name_in(wanted_) + ", which has changed on disk";
+  } else {
+    const bool is_own = !is_draft_line(wanted_) && can_be_opened(wanted_) && wanted_ != new_scenario_path && !is_shipped(wanted_);
+    if (is_own) note_recent(wanted_);
+    // A link or view file may be somebody else's, so it does not choose the file that Save replaces.
+    if (!model.edits_in_place() || !(is_draft_line(wanted_) || (is_own && opened.view.empty()))) document.path.clear();
+    model.show(std::move(opened.recording));
+    model.chart.clear();
+  }
+  model.shown_path = opened.path;
+  model.path = document.path.empty() ? opened.path : document.path;
+  model.experiment_file = document.values.contains("experiment") ? document.values : Json();
+  model.document = std::move(document);
+  if (!model.experiment_file.is_null() && !asks_for_run) model.go_to(Screen::experiment);
+  if (opened.view.empty()) return;
+  app_.perform("view.apply", opened.view);
+  // A draft leaves the list only once its edits are in the editor.
+  if (model.notice.empty() && std::erase(model.earlier_drafts, wanted_) > 0) model.draft = wanted_;
+}
+
 void Errands::work() {
   Model& model = app_.model;
   if (stop_requests_seen_ != model.stop_requests) {
     stop_requests_seen_ = model.stop_requests;
     if (opening_) meter_->give_up();
   }
-  if (opening_ && opening_->wait_for(std::chrono::seconds(0)) == std::future_status::ready) {
+  // A wish is about the document that is shown, so the next one waits for it.
+  if (opening_ && model.wishes.empty() && opening_->wait_for(std::chrono::seconds(0)) == std::future_status::ready) {
     Opened opened = opening_->get();
     opening_.reset();
-    if (opened.recording) {
-      const bool asks_for_run = !opened.view.empty() || (!model.has_run() && (model.is_presenting || model.real.recording));
-      model.show(std::move(opened.recording));
-      model.experiment_file = std::move(opened.experiment_file);
-      model.chart.clear();
-      if (!model.experiment_file.is_null() && !asks_for_run) model.go_to(Screen::experiment);
-      model.path = model.shown_path = opened.path;
-    } else if (!opened.problems.empty()) {
-      model.fail(std::move(opened.problems));
-      model.path = opened.path;
-    } else {
-      model.status = model.has_run() ? Status::showing : Status::empty;
-      model.path = path_before_;
-      model.notice = "stopped: " + opened.path;
-    }
-    if (!opened.view.empty() && model.status == Status::showing) app_.perform("view.apply", opened.view);
+    take_opened(std::move(opened));
     if (const auto next = std::exchange(next_, std::nullopt); next && !model.shows_choose) open(*next);
   }
   model.opening = opening_ ? meter_->words() : "";
   while (!model.wishes.empty()) {
     const Wish wish = model.wishes.front();
     model.wishes.pop_front();
-    const std::string name = model.recording ? model.recording->scenario.name : "lockstep";
     switch (wish.kind) {
       case Wish::Action::open:
         if (!wish.argument.empty()) open(wish.argument);
         break;
-      case Wish::Action::save_png: {
-        const std::string path = wish.argument.empty() ? name + ".png" : wish.argument;
-        report_saving(path, save_png_ && save_png_(path));
+      case Wish::Action::open_document:
+        if (!wish.argument.empty()) begin_opening(wish.argument, {});
         break;
-      }
-      case Wish::Action::save_svg: {
-        const std::string path = wish.argument.empty() ? name + ".svg" : wish.argument;
-        std::ofstream out(path, std::ios::binary);
-        out << svg_of(app_.timeline().picture().sheet, app_.timeline().area().width(), app_.timeline().area().height(),
-                      app_.metrics());
-        out.flush();
-        report_saving(path, out.good());
+      case Wish::Action::save_png:
+        if (std::string png = draw_png_(); !png.empty()) model.export_file(export_path(model, wish.argument, ".png"), std::move(png));
         break;
-      }
-      case Wish::Action::save_text:
-        write_text(wish.argument, wish.text);
-        if (!wish.note.empty() && app_.model.unwritten_path != wish.argument) app_.model.notice += "; " + wish.note;
+      case Wish::Action::save_svg:
+        model.export_file(export_path(model, wish.argument, ".svg"),
+                          svg_of(app_.timeline().picture().sheet, app_.timeline().area().width(), app_.timeline().area().height(), app_.metrics()));
         break;
-      case Wish::Action::save_new:
-        write_text(unused_path(wish.argument), wish.text);
+      case Wish::Action::write:
+        write(wish.request);
+        break;
+      case Wish::Action::answer:
+        take_answer(wish.argument);
         break;
       case Wish::Action::list_lessons:
         list_lessons();
@@ -228,24 +270,12 @@ void Errands::work() {
           model.notice = problems.substr(0, problems.find('\n'));
         break;
       case Wish::Action::quit:
-        wants_to_quit_ = true;
+        quit();
         break;
     }
   }
-  store_state();
-}
-
-void Errands::write_text(const std::string& path, const std::string& text) {
-  std::ofstream out(path, std::ios::binary);
-  out << text;
-  out.flush();
-  if (!out) app_.model.unwritten_path = path;
-  report_saving(path, out.good());
-}
-
-void Errands::report_saving(const std::string& path, bool is_saved) {
-  app_.model.notice = (is_saved ? "saved " : "cannot write ") + path;
-  if (is_saved && on_saved) on_saved(path);
+  if (!model.palette_is_open) model.save_ends_document = false;
+  if (!model.is_pointer_down) store_state();  // a drag changes the draft in every frame
 }
 
 void Errands::open_lua(const std::string& path) {

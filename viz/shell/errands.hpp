@@ -9,6 +9,7 @@
 #include <vector>
 
 #include "sim/scenario/variation.hpp"
+#include "viz/document/work_store.hpp"
 #include "viz/shell/app.hpp"
 #include "viz/shell/meter.hpp"
 
@@ -16,8 +17,8 @@ namespace lockstep::viz {
 
 class Errands {
  public:
-  /// `save_png`: writes the window as it is, gives false when it cannot.
-  Errands(App& app, std::function<bool(const std::string&)> save_png) : app_(app), save_png_(std::move(save_png)) {}
+  /// `draw_png`: the window as it is, as a file's bytes; empty before the first frame.
+  Errands(App& app, std::function<std::string()> draw_png) : app_(app), draw_png_(std::move(draw_png)) {}
 
   /// Begins to read and run the scenario; what is shown stays until that is done. A Lua file becomes the lock
   /// of the scenario that is open. Measurements go to the form "Which TTL do I need?", and so does a system file
@@ -31,7 +32,10 @@ class Errands {
   void keep_state_in(std::string folder);
   /// Takes over what is finished, and does what the model wishes.
   void work();
+  /// Reloads the open file if it has changed, and lists other windows' work. True: there is something new to draw.
+  bool watch_files();
   ~Errands() {
+    refresh_state();
     if (meter_) meter_->give_up();
   }
   Errands(const Errands&) = delete;
@@ -41,6 +45,8 @@ class Errands {
 
   /// Called with the path of each file that has been written; may be empty.
   std::function<void(const std::string&)> on_saved;
+  /// Save asks for a name for their scenarios, as for those of the model's catalogue and course.
+  std::vector<std::string> shipped_folders;
 
  private:
   struct Opened {
@@ -48,24 +54,37 @@ class Errands {
     RecordingPtr recording;  // null: there were problems
     std::string problems;
     std::string view;  // the text of a view file that named the scenario
-    Json experiment_file{};
+    Document document{};
   };
-  static Opened read_and_run(const std::string& path, const std::string& catalogue, Meter& meter);
+  static Opened read_and_run(const std::string& path, const std::string& catalogue, const std::string& puzzles, Meter& meter);
+  static Opened run_draft(const std::string& line, Meter& meter);
   static Opened run_changed(const std::string& path, const std::vector<Change>& changes, Meter& meter);
-  void write_text(const std::string& path, const std::string& text);
-  void report_saving(const std::string& path, bool is_saved);
+  void begin_opening(const std::string& path, const std::vector<Change>& changes);
+  void take_opened(Opened opened);
+  bool is_shipped(const std::string& path) const;
+  void write(WriteRequest request, const Fingerprints& agreed = {});
+  void take_answer(const std::string& answer);
+  void quit();
   void open_lua(const std::string& path);
   void list_folder(const std::string& path);
   void list_lessons();
   void step_in_catalogue(int by);
   void store_state();
+  std::string store_progress(const Json& progress);
+  bool refresh_state();
+  void note_recent(const std::string& path);
 
   App& app_;
-  std::function<bool(const std::string&)> save_png_;
+  std::function<std::string()> draw_png_;
   std::shared_ptr<Meter> meter_;  // of the run that is being opened
   std::optional<std::future<Opened>> opening_;
   std::string path_before_;
-  std::string state_folder_, stored_drafts_;
+  std::string wanted_;  // what is being opened, as it was asked for
+  bool is_reloading_ = false;
+  std::string watched_state_;
+  std::string state_folder_, store_failure_;
+  std::optional<WorkStore> store_;
+  Json progress_ = Json::object();  // as this window last read or stored it
   std::optional<std::string> next_;  // asked for while another one was being opened
   std::uint64_t stop_requests_seen_ = 0;
   bool wants_to_quit_ = false;

@@ -8,6 +8,8 @@
 #include <utility>
 
 #include "sim/analysis/index/wording.hpp"
+#include "viz/editor/process_edits.hpp"
+#include "viz/lab/background.hpp"
 #include "viz/story/doubts.hpp"
 #include "viz/story/filter.hpp"
 #include "viz/story/pattern.hpp"
@@ -26,8 +28,37 @@ bool is_pattern(std::string_view words) {
 
 std::string title_of(const Model& model) {
   const Scenario& scenario = model.recording->scenario;
+  const Document& document = model.document;
+  if (!model.has_unsaved_edits && !document.path.empty() && document.values.contains("title") && !model.edits.empty() &&
+      document.saved.value("title", Json()) == document.values["title"])
+    return document.values.value("title", "");
   if (!model.saved_name.empty()) return model.saved_name + (model.has_unsaved_edits ? " (edited)" : "");
   return (scenario.title.empty() ? scenario.name : scenario.title) + (model.edits.empty() ? "" : " (edited)");
+}
+
+std::string document_name(const Model& model) {
+  return model.document.name.empty() ? model.recording->scenario.name : model.document.name;
+}
+
+std::string export_path(const Model& model, const std::string& file, const char* ending) {
+  if (!file.empty()) return file;
+  // Released scripts count on the name that was opened, also after a save.
+  return (!model.recording ? "lockstep" : model.is_scripted ? model.recording->scenario.name : document_name(model)) + ending;
+}
+
+bool Model::edits_in_place() const { return has_threads && !is_scripted; }
+
+void Model::export_file(std::string file, std::string bytes, bool takes_unused_name) {
+  Wish wish{Wish::Action::write};
+  wish.request.files.push_back({std::move(file), std::move(bytes)});
+  wish.request.takes_unused_name = takes_unused_name;
+  wishes.push_back(std::move(wish));
+}
+
+void Model::open_new_scenario() {
+  stop_presenting();
+  is_editing = true;
+  wishes.push_back({Wish::Action::open, std::string(new_scenario_path)});
 }
 
 std::string time_words(const Model& model, TrueTime at) {
@@ -101,10 +132,8 @@ void Model::show_end() {
 }
 
 void Model::keep_draft(const std::string& line) {
-  constexpr std::size_t drafts_max = 20;
   if (line.empty() || std::find(earlier_drafts.begin(), earlier_drafts.end(), line) != earlier_drafts.end()) return;
   earlier_drafts.push_back(line);
-  if (earlier_drafts.size() > drafts_max) earlier_drafts.pop_front();
 }
 
 void Model::fit_activity() {
@@ -126,8 +155,11 @@ void Model::fit_activity() {
 }
 
 void Model::show(RecordingPtr next) {
-  if (is_puzzle_solved) draft.clear();
   keep_draft(std::exchange(draft, ""));
+  document = {};
+  has_unsaved_edits = false;
+  question.reset();
+  tried_fix.reset();
   side_effect.clear();
   ++openings;
   screen = Screen::run;
@@ -157,6 +189,14 @@ void Model::show(RecordingPtr next) {
     set_cursor(TrueTime());
   else
     set_cursor_to_fact(violations.front().fact);
+}
+
+void Model::show_reloaded(RecordingPtr next) {
+  go_to(Screen::run);
+  compared.clear();
+  tried_fix.reset();
+  ++openings;
+  replace(std::move(next));
 }
 
 void Model::replace(RecordingPtr next, bool continues_drag) {
@@ -197,7 +237,7 @@ void Model::open_palette(std::string action, std::string text) {
   palette_row = 0;
   palette_lists_files = catalogue.empty();
   ++palette_uses;
-  if (lessons.empty() && !catalogue.empty()) wishes.push_back({Wish::Action::list_lessons, "", ""});
+  if (lessons.empty() && !catalogue.empty()) wishes.push_back({Wish::Action::list_lessons, ""});
 }
 
 void Model::open_editor() {

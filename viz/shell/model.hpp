@@ -13,6 +13,7 @@
 #include "sim/report/picture/recording.hpp"
 #include "sim/report/picture/timeline.hpp"
 #include "sim/report/picture/view.hpp"
+#include "viz/document/document.hpp"
 #include "viz/editor/fault_edits.hpp"
 #include "viz/lab/lessons.hpp"
 #include "viz/story/picture_names.hpp"
@@ -34,11 +35,27 @@ struct Bookmark {
 
 /// What is asked of whoever may touch files and windows; done after the frame.
 struct Wish {
-  enum class Action : std::uint8_t { open, save_png, save_svg, save_text, save_new, list_lessons, quit, list_folder, open_course, open_next, open_previous };
+  enum class Action : std::uint8_t { open, open_document, save_png, save_svg, write, answer, list_lessons, quit, list_folder, open_course, open_next, open_previous };
   Action kind{};
-  std::string argument;  ///< a path
-  std::string text;      ///< save_text: what is written there; save_new: the same, but a name that is taken gets a number
-  std::string note{};    ///< save_text: what the user should know about it
+  std::string argument{};  ///< a path; answer: its name
+  WriteRequest request{};  ///< write
+};
+
+/// A question before something is lost.
+struct Confirmation {
+  struct Answer {
+    std::string name, label;
+  };
+  std::string title, place{};
+  std::vector<std::string> reasons{};
+  std::vector<Answer> answers{};  ///< besides Cancel; the first is "yes"
+  WriteRequest request{};         ///< without files: the question is whether to quit
+  Fingerprints seen{};            ///< its files when the question was asked
+};
+
+struct FailedWrite {
+  std::string reason;  ///< empty: none has failed
+  bool leaves_edits_unsaved = false;
 };
 
 struct FolderEntry {
@@ -102,6 +119,7 @@ struct Model {
   bool steps_by_hand = false;  ///< on the stage: message by message
   std::string sentence;        ///< then: what has just happened
   bool is_puzzle_solved = false;
+  std::optional<std::size_t> tried_fix;  ///< the editor's version that is a solved puzzle with one of its fixes
   bool shows_all_steps = false;  ///< on the stage, and not only the story
   std::string filter;  ///< words, or a pattern of events: viz/story/filter.hpp, viz/story/pattern.hpp
   std::shared_ptr<const Matches> matches;  ///< null: no filter
@@ -122,7 +140,15 @@ struct Model {
   std::string edits;  ///< how the version being edited differs from the original; empty: not at all
   std::string draft;                       ///< those edits, as a line that Wish::Action::open takes; empty: none
   std::deque<std::string> earlier_drafts;  ///< of scenarios that were open before; the newest last
-  std::string unwritten_path;  ///< a file that has just failed to be written
+
+  // Files.
+  Document document;
+  bool is_scripted = false;         ///< by --gui-script
+  bool save_ends_document = false;  ///< the save that is being named comes before a new scenario
+  std::optional<Confirmation> question;
+  FailedWrite failed_write;
+  std::vector<std::string> recent_files;  ///< the newest first
+  bool shows_recent_work = false;
 
   // Moving by itself.
   bool is_playing = false;
@@ -169,7 +195,11 @@ struct Model {
   void go_to(Screen next);
   /// Screen::runs, with all their activity in view.
   void compare(std::vector<RecordingPtr> runs);
-  /// Adds it to the earlier drafts, of which the newest twenty are kept.
+  /// As show(), for the open file after a change on disk: the cursor, the view and the bookmarks stay.
+  void show_reloaded(RecordingPtr next);
+  void open_new_scenario();
+  void export_file(std::string file, std::string bytes, bool takes_unused_name = false);
+  /// Adds it to the earlier drafts.
   void keep_draft(const std::string& line);
   /// Opens the palette; with an action, to ask for its argument.
   void open_palette(std::string action = "", std::string text = "");
@@ -200,6 +230,9 @@ struct Model {
   bool shows_start() const { return is_presenting && openings == start_opening; }
   /// The run was read from a file, so nothing can be changed in it.
   bool is_read_only() const { return has_run() && whole_run()->run.is_real; }
+  /// Otherwise Save writes a copy and nothing asks: a browser only downloads, and a script cannot answer.
+  bool edits_in_place() const;
+  bool has_recent_work() const { return !earlier_drafts.empty() || !recent_files.empty(); }
   bool hides_end() const { return whole != nullptr; }
   /// The run that is open, also while its end is hidden.
   const RecordingPtr& whole_run() const { return whole != nullptr ? whole : recording; }
@@ -218,6 +251,10 @@ struct Model {
 
 /// The scenario's title, or its name.
 std::string title_of(const Model& model);
+/// What the scenario was opened, saved or restored as.
+std::string document_name(const Model& model);
+/// `file`, or if that is empty, the document's name with this ending.
+std::string export_path(const Model& model, const std::string& file, const char* ending);
 
 /// "4.200 s"; with details also what is smaller.
 std::string time_words(const Model& model, TrueTime at);

@@ -155,6 +155,13 @@ void draw_file_choices(Model& model, Ui& ui) {
     model.host_request = "upload";
     model.palette_is_open = false;
   }
+  if (model.has_recent_work()) {
+    beside(ui, "Recent work");
+    if (button(ui, "palette/recent", "Recent work")) {
+      ui.ask("recent.open");
+      model.palette_is_open = false;
+    }
+  }
   if (model.palette_lists_files) ui.quiet("Files in " + model.folder + ", and the catalogue");
 }
 

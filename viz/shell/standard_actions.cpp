@@ -247,8 +247,8 @@ void add_cursor(ActionList& list) {
             {"Esc"},
             "click beside the lanes",
             [](Model& m, const std::string&) {
-              if (m.palette_is_open || m.help_is_open) {
-                m.palette_is_open = m.help_is_open = false;
+              if (m.palette_is_open || m.help_is_open || m.shows_recent_work) {
+                m.palette_is_open = m.help_is_open = m.shows_recent_work = false;
                 return;
               }
               if (!m.opening.empty() || !m.rerunning.empty()) {
@@ -442,7 +442,7 @@ void add_files(ActionList& list) {
             {"F5"},
             "",
             [](Model& m, const std::string&) {
-              m.wishes.push_back({Wish::Action::open, m.path});
+              m.wishes.push_back({Wish::Action::open_document, m.path});
             },
             ""});
   list.add({"export.png", "Save the window as a PNG", {"Ctrl+E"}, "", wish(Wish::Action::save_png), "[FILE]"});

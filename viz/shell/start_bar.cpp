@@ -18,8 +18,9 @@ void add_start_actions(ActionList& list) {
               const std::optional<std::string> file = story_named("redlock-pause-after-check", model.catalogue);
               if (!file) return;
               model.is_presenting = true;
+              model.steps_by_hand = false;
               model.start_opening = model.openings + 1;
-              model.wishes.push_back({Wish::Action::open, *file, ""});
+              model.wishes.push_back({Wish::Action::open, *file});
             }});
 }
 
@@ -75,7 +76,16 @@ Area draw_start_screen(const Model& model, Ui& ui, const Area& area) {
   const bool is_narrow = area.width() < ui.em(40);
   const float top = ImGui::GetItemRectMax().y, bottom = area.bottom * (is_narrow ? 0.86F : 0.9F);
   draw_start_bar(ui, {area.left, bottom, area.right, area.bottom}, is_narrow);
-  return {area.left, top, area.right, std::max(top + 1, bottom)};
+  Area stage{area.left, top, area.right, std::max(top + 1, bottom)};
+  if (!model.has_recent_work()) return stage;
+  // The draft panel fills this place.
+  Area recent = stage;
+  if (is_narrow)
+    stage.bottom = recent.top = stage.bottom - stage.height() / 3;
+  else
+    stage.right = recent.left = stage.right - ui.em(17);
+  ui.marks.mark("start/recent", recent.grown(-ui.em(0.4F)));
+  return stage;
 }
 
 }  // namespace lockstep::viz

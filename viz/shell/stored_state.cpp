@@ -1,23 +1,19 @@
-// The errands that outlast the program: a student's progress, and drafts. sim/teach/README.md defines the two files.
+// The errands that outlast the program: a student's progress, drafts and recent files. sim/teach/README.md defines
+// their files.
 #include <filesystem>
 #include <fstream>
 
+#include "viz/document/disk.hpp"
 #include "viz/shell/errands.hpp"
 
 namespace lockstep::viz {
 namespace {
 
-constexpr const char* progress_file = "progress-v1.json";
-constexpr const char* drafts_file = "drafts-v1.txt";
+constexpr const char* progress_file = "/progress-v1.json";
 
-/// A crash leaves the old file or the new one.
-bool replace_file(const std::filesystem::path& path, const std::string& text) {
-  std::error_code error;
-  std::filesystem::create_directories(path.parent_path(), error);
-  const std::string temporary = path.string() + ".new";
-  if (!(std::ofstream(temporary, std::ios::binary) << text << std::flush)) return false;
-  std::filesystem::rename(temporary, path, error);
-  return !error;
+Json stored_progress(const std::string& folder) {
+  const Json progress = folder.empty() ? Json() : Json::parse(std::ifstream(folder + progress_file), nullptr, false);
+  return progress.is_object() ? progress : Json::object();
 }
 
 }  // namespace
@@ -25,8 +21,8 @@ bool replace_file(const std::filesystem::path& path, const std::string& text) {
 void Errands::keep_state_in(std::string folder) {
   state_folder_ = std::move(folder);
   if (state_folder_.empty()) return;
-  std::ifstream drafts(std::filesystem::path(state_folder_) / drafts_file);
-  for (std::string line; std::getline(drafts, line);) app_.model.keep_draft(line);
+  store_.emplace(state_folder_);
+  refresh_state();
 }
 
 std::string Errands::open_course(const std::string& folder) {
@@ -35,30 +31,50 @@ std::string Errands::open_course(const std::string& folder) {
     if (folder.empty() && model.course.empty()) return "the lessons are on the site's start page";
     course::ReadCourse read = course::read_course(folder.empty() ? model.course : folder);
     if (!read.course) return read.problems;
-    Json progress;
-    if (!state_folder_.empty())
-      progress = Json::parse(std::ifstream(std::filesystem::path(state_folder_) / progress_file), nullptr, false);
-    app_.course().open(std::move(*read.course), std::move(progress));
+    if (!folder.empty()) shipped_folders.push_back(folder);
+    progress_ = stored_progress(state_folder_);
+    app_.course().open(std::move(*read.course), progress_);
   }
   model.shows_course = model.has_seen_course = true;
   return "";
 }
 
+/// Only what this window has changed, since another may have solved other lessons.
+std::string Errands::store_progress(const Json& progress) {
+  Json all = stored_progress(state_folder_);
+  for (const auto& [key, value] : progress.items())
+    if (value != progress_.value(key, Json())) all[key] = value;
+  std::error_code error;
+  std::filesystem::create_directories(state_folder_, error);
+  std::string reason = replace_file(state_folder_ + progress_file, compact_text(all) + '\n');
+  if (reason.empty()) progress_ = progress;
+  return reason;
+}
+
 void Errands::store_state() {
-  if (state_folder_.empty()) return;
+  if (!store_) return;
   Model& model = app_.model;
-  const std::filesystem::path folder = state_folder_;
-  bool is_stored = true;
+  std::string reason = store_->store(model.draft, model.earlier_drafts);
   if (const std::optional<Json> progress = app_.course().take_progress())
-    is_stored = replace_file(folder / progress_file, compact_text(*progress) + '\n');
-  std::string drafts;
-  for (const std::string& line : model.earlier_drafts) drafts += line + '\n';
-  if (!model.draft.empty()) drafts += model.draft + '\n';
-  if (drafts != stored_drafts_) {
-    stored_drafts_ = std::move(drafts);
-    is_stored = replace_file(folder / drafts_file, stored_drafts_) && is_stored;
-  }
-  if (!is_stored) model.notice = "cannot keep your work in " + state_folder_;
+    if (const std::string other = store_progress(*progress); reason.empty()) reason = other;
+  const std::string failure = reason.empty() ? "" : "Cannot keep your work in " + state_folder_ + ": " + reason + '.';
+  if (std::exchange(store_failure_, failure) != failure && !failure.empty()) model.failed_write = {failure, true};
+}
+
+bool Errands::refresh_state() {
+  if (!store_) return false;
+  Model& model = app_.model;
+  const std::deque<std::string> drafts = model.earlier_drafts;
+  store_->refresh(model.earlier_drafts);
+  store_state();
+  const std::vector<std::string> recent = std::exchange(model.recent_files, store_->recent_files());
+  return drafts != model.earlier_drafts || recent != model.recent_files;
+}
+
+void Errands::note_recent(const std::string& path) {
+  if (!store_ || path.empty()) return;
+  store_->note_recent(path);
+  app_.model.recent_files = store_->recent_files();
 }
 
 }  // namespace lockstep::viz

@@ -48,7 +48,9 @@ class Toolbar {
     at_.x += wide;
   }
 
-  void group(const std::vector<Tool>& tools, bool is_at_right = false) {
+  /// A tool without a label is left out.
+  void group(std::vector<Tool> tools, bool is_at_right = false) {
+    std::erase_if(tools, [](const Tool& tool) { return tool.label.empty(); });
     float wide = ui_.em(0.4F);
     for (const Tool& tool : tools) wide += width_of(tool);
     if (is_at_right) at_.x = std::max(at_.x, area_.right - wide);
@@ -73,6 +75,15 @@ class Toolbar {
     return {"Share",     "share",
             "view.link", "Copy a link to what you see",
             false,       model_.has_run() && !model_.is_read_only()};
+  }
+  bool has_own_file() const { return model_.edits_in_place() && !model_.document.path.empty(); }
+  Tool save(const char* hint) const {
+    return {"Save", "save", has_own_file() ? "lab.save" : "scenario.save-as",
+            hint,   false,  model_.has_run() && !model_.is_read_only()};
+  }
+  Tool save_as() const {
+    return {has_own_file() ? "Save as" : "", "save-as", "scenario.save-as",
+            "Under another name, or as a view or a web page"};
   }
   static Tool course() {
     return {"Course", "course", "course.open", "Lessons: predict a failure, watch it, and fix it"};
@@ -102,7 +113,10 @@ class Toolbar {
             "To the next grant, release, expiry or use of the data (N)"},
            {"Undo", "undo", "lab.undo", "Undo the last move (Ctrl+Z)", false, !model_.edits.empty()},
            {"Start again", "by-hand/restart", "schedule.restart", "From the start, without your moves"}});
-    std::vector<Tool> right = {{"Save", "save", "scenario.save-as", "Save the scenario with your moves"},
+    std::vector<Tool> right = {{has_threads && model_.has_recent_work() ? "Recent" : "", "recent", "recent.open",
+                                "Your drafts and recent files"},
+                               save("Save the scenario with your moves"),
+                               save_as(),
                                share(),
                                {"Timeline", "present", "present.toggle", "The whole run, and the editor"}};
     if (model_.has_seen_course) right.insert(right.begin(), course());
@@ -156,7 +170,8 @@ class Toolbar {
       group({{"Undo", "undo", "lab.undo", "Undo the last edit (Ctrl+Z)", false, model_.can_undo},
              {"Redo", "redo", "lab.redo", "Ctrl+Y", false, model_.can_redo}});
     group({open(),
-           {"Save", "save", "scenario.save-as", "Save the experiment as a file, which lockstep sweep runs too"},
+           save("Save the experiment as a file, which lockstep sweep runs too"),
+           save_as(),
            {"SVG", "experiment/svg", "export.svg", "Save the chart for a slide, as SVG (Ctrl+Shift+E)"},
            {"PNG", "experiment/png", "experiment.png", "Save the chart for a slide, as PNG"},
            share()},
@@ -192,14 +207,14 @@ class Toolbar {
       group({{"Undo", "undo", "lab.undo", "Undo the last edit (Ctrl+Z)", false, model_.can_undo},
              {"Redo", "redo", "lab.redo", "Ctrl+Y", false, model_.can_redo},
              {"Reset", "reset", "lab.reset", "Return to the original scenario", false, model_.can_undo}});
-    group(
-        {{"New", "new", "scenario.new", "Build a scenario from nothing (Ctrl+N)"},
-         open(),
-         {"Save", "save", "scenario.save-as", "Save the scenario as a file", false, has_run && !model_.is_read_only()},
-         share(),
-         {"More", "more", "more.toggle", "Further tabs and tools", model_.shows_more},
-         {"?", "help", "help.toggle", "Keys and gestures (?)", model_.help_is_open}},
-        true);
+    group({{"New", "new", "scenario.new", "Build a scenario from nothing (Ctrl+N)"},
+           open(),
+           save("Save the scenario as a file (Ctrl+S)"),
+           save_as(),
+           share(),
+           {"More", "more", "more.toggle", "Further tabs and tools", model_.shows_more},
+           {"?", "help", "help.toggle", "Keys and gestures (?)", model_.help_is_open}},
+          true);
   }
 
   void draw_more() {

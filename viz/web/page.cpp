@@ -17,10 +17,10 @@ namespace lockstep::viz {
 BrowserPage::BrowserPage(float scale, Theme theme)
     : fonts_(ImGui::GetIO(), find_fonts(""), letters_for(std::clamp(scale, 0.5F, 4.0F))),
       app_(fonts_),
-      errands_(app_, [this](const std::string& path) {
+      errands_(app_, [this] {
         const ImDrawData* const drawn = ImGui::GetDrawData();
-        return drawn != nullptr &&
-               write_png(rasterise(*drawn, *ImGui::GetIO().Fonts, Look(app_.model.theme).ground), path);
+        return drawn == nullptr ? std::string()
+                                : png_of(rasterise(*drawn, *ImGui::GetIO().Fonts, Look(app_.model.theme).ground));
       }) {
   ImGuiIO& io = ImGui::GetIO();
   io.IniFilename = nullptr;

@@ -111,13 +111,13 @@ class Window {
       ImGui_ImplOpenGL3_Init(has_core_profile ? "#version 150" : "#version 130");
       App app(fonts);
       app_ = &app;
-      Errands session(app, [this](const std::string& path) {
+      Errands session(app, [this] {
         int width = 0, height = 0;
         glfwGetFramebufferSize(window_, &width, &height);
         // Drawn once more, as what is in front may be gone.
-        if (ImGui::GetDrawData() == nullptr) return false;
+        if (ImGui::GetDrawData() == nullptr) return std::string();
         render(ground_, width, height);
-        return write_png(read_back(width, height), path);
+        return png_of(read_back(width, height));
       });
       session_ = &session;
       app.model.theme = options_.theme;
@@ -212,15 +212,25 @@ class Window {
   void loop(App& app, Errands& session) {
     double last = glfwGetTime();
     int frames_left = frames_after_event;
-    while (glfwWindowShouldClose(window_) == 0 && !session.wants_to_quit()) {
+    double watched = last;
+    while (!session.wants_to_quit()) {
       // Nothing moves: sleep until something happens. Work in the background: look again soon.
+      constexpr double watch_every = 0.5;
       if (app.is_moving() || frames_left > 0) {
         glfwPollEvents();
       } else {
-        const double before = glfwGetTime();
-        glfwWaitEventsTimeout(session.is_busy() ? 0.02 : 60.0);
-        const bool something_happened = glfwGetTime() - before < (session.is_busy() ? 0.019 : 59.0);
+        const double before = glfwGetTime(), timeout = session.is_busy() ? 0.02 : watch_every;
+        glfwWaitEventsTimeout(timeout);
+        const bool something_happened = glfwGetTime() - before < timeout - 0.001;
         if (something_happened) frames_left = frames_after_event;
+      }
+      if (glfwGetTime() - watched >= watch_every) {
+        watched = glfwGetTime();
+        if (session.watch_files()) frames_left = frames_after_event;
+      }
+      if (glfwWindowShouldClose(window_) != 0) {
+        glfwSetWindowShouldClose(window_, GLFW_FALSE);  // there may be a question first
+        app.perform("quit");
       }
       // A key that came while the last frames were drawn wants frames of its own: to be seen, and to be acted on.
       if (app.is_moving()) frames_left = frames_after_event;

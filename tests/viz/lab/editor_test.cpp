@@ -295,7 +295,7 @@ TEST_CASE("a saved scenario expects what its run showed") {
   const Scenario saved = accepted(with_renewed_expectations(fenced, accepted(fenced), &done).json);
   CHECK(saved.expect.sometimes == std::vector{Check::mutual_exclusion});
   CHECK(std::count(saved.expect.never.begin(), saved.expect.never.end(), Check::stale_write) == 1);
-  CHECK(saved.lesson.empty());
+  CHECK(saved.lesson == accepted(fenced).lesson);
   CHECK(with_renewed_expectations(fenced, accepted(fenced), nullptr).json.at("expect") == fenced["expect"]);
 }
 

@@ -136,8 +136,8 @@ Json authors_form(const Json& filed, const Json& original, const Json& edited, c
   copy_experiment(edited, merged);
   if (editors_form(merged, file) != meaning) merged = edited;
   name_populations(merged, meaning, file);
-  for (const char* key : {"lesson", "exercise", "answer"}) merged.erase(key);
-  if (merged.value("title", Json()) == title_of_experiment(filed)) merged["title"] = title_of_experiment(merged);
+  if (filed.contains("experiment") && merged.value("title", Json()) == title_of_experiment(filed))
+    merged["title"] = title_of_experiment(merged);
   return merged;
 }
 

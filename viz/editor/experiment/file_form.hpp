@@ -23,8 +23,7 @@ Json editors_form(const Json& scenario, const std::string& file);
 /// If it has no title, it gets one that says what is compared.
 Json short_form(Json edited, const std::string& file);
 
-/// `filed` with the changes from `original`, which is its editor's form, to `edited`. With any change it loses its
-/// lesson and exercise.
+/// `filed` with the changes from `original`, which is its editor's form, to `edited`.
 Json authors_form(const Json& filed, const Json& original, const Json& edited, const std::string& file);
 
 /// Gives each variant about which the experiment expects nothing its entry of `by_variant`.

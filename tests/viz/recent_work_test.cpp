@@ -1,0 +1,102 @@
+// Drafts and recent files, through the controls.
+#include "tests/viz/author.hpp"
+
+namespace lockstep::viz {
+
+TEST_CASE("recent work: the first screen has each window's draft and the file, which a draft saves to") {
+  enter_authors_folder();
+  {
+    Author one, other;
+    one.set_ttl("7s");
+    other.set_ttl("8s");
+  }
+  Author user("");
+  REQUIRE(user.model().earlier_drafts.size() == 2);
+  user.tap("draft/restore/2");
+  CHECK(user.scenario().algorithm.ttl == 7s);
+  user.key("Ctrl+S");
+  user.act("start.open");
+  user.tap("recent/file/1");
+  CHECK(user.scenario().algorithm.ttl == 7s);
+  user.tap("draft/restore");
+  CHECK(user.scenario().algorithm.ttl == 8s);
+  user.key("Ctrl+S");
+  CHECK(user.is_asked());
+}
+
+TEST_CASE("recent work: an untouched starter lock is no draft") {
+  enter_authors_folder();
+  Author user("");
+  user.tap("start/test");
+  user.act("start.open");
+  CHECK(user.model().earlier_drafts.empty());
+}
+
+TEST_CASE("recent work: the way back from a puzzle leads to the drafts, and the puzzle's has its fixes") {
+  enter_authors_folder();
+  Author user;
+  user.set_ttl("7s");
+  for (const char* control : {"course", "course/puzzle/setnx-then-expire", "by-hand/next", "by-hand/crash/Alice"})
+    user.tap(control);
+  user.act("schedule.last");
+  for (const char* control : {"puzzle/fix/2", "course", "course/viewer"}) user.tap(control);
+  CHECK(user.shows("draft/restore/2"));
+  user.act("start.open");
+  user.tap("draft/restore");
+  user.tap("puzzle/fix/1");
+  CHECK(user.model().is_puzzle_solved);
+  user.act("lab.save", "solution.json");
+  user.tap("recent");
+  user.tap("draft/restore");
+  CHECK(user.scenario().algorithm.ttl == 7s);
+  user.open("solution.json");
+  CHECK(user.model().status == Status::showing);
+}
+
+TEST_CASE("recent work: no draft is dropped for being old, for not opening, or with its file") {
+  enter_authors_folder();
+  Author user;
+  user.set_ttl("7s");
+  user.act("start.open");
+  std::filesystem::remove("lecture.json");
+  for (int i = 0; i < 25; ++i) user.model().keep_draft("#v1.damaged" + std::to_string(i));
+  user.act("draft.restore");
+  REQUIRE(user.model().earlier_drafts.size() == 26);
+  user.act("recent.open");
+  REQUIRE(user.double_click("draft/discard"));
+  user.act("draft.restore", "25");
+  user.key("Ctrl+S");
+  CHECK(Json::parse(on_disk("lecture.json")) == Json::parse(with_replaced(lecture_text, "10s", "7s")));
+}
+
+TEST_CASE("recent work: Quit asks if the draft cannot be kept") {
+  enter_authors_folder();
+  put_on_disk("state", "no folder");
+  Author user;
+  user.set_ttl("7s");
+  user.key("Ctrl+Q");
+  CHECK_FALSE(user.session().wants_to_quit());
+  user.tap("confirm/yes");
+  CHECK(user.session().wants_to_quit());
+}
+
+TEST_CASE("recent work: the drafts of 0.7.0 open whole") {
+  enter_authors_folder();
+  std::filesystem::create_directory("state");
+  std::filesystem::copy(LOCKSTEP_SOURCE_DIR "/tests/released/ebdd6373/drafts-v1.txt", "state");
+  CHECK(Author("").model().earlier_drafts.size() == 4);
+  Author user("");
+  REQUIRE(user.model().earlier_drafts.size() == 4);
+  user.act("draft.restore");
+  CHECK(user.scenario().algorithm.ttl == 20s);
+  user.act("draft.restore");
+  CHECK(user.model().screen == Screen::experiment);
+  CHECK(user.model().answer.find("fencing") != std::string::npos);
+  user.act("draft.restore");
+  user.act("schedule.last");
+  CHECK(user.shows("puzzle/fix/1"));
+  user.act("draft.restore");
+  CHECK(user.scenario().faults.size() == 2);
+}
+
+}  // namespace lockstep::viz

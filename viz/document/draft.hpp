@@ -1,0 +1,30 @@
+// Unsaved edits as one line of text. A draft holds its document and its whole scenario, so it opens whatever has
+// happened to the file since. Links and view files serve as drafts too: in browsers, and from Lockstep 0.7 and before.
+#pragma once
+
+#include <optional>
+
+#include "viz/document/document.hpp"
+
+namespace lockstep::viz {
+
+struct Draft {
+  Document document;
+  std::string file;  ///< the name under which the scenario was read
+  Json original;     ///< the editor's form of what was opened
+  Json view;         ///< a view file of that, with the edits
+  std::string edits;
+};
+
+std::string line_of_draft(const Draft& draft);
+/// False for a link or a view file.
+bool is_draft_line(const std::string& line);
+std::optional<Draft> read_draft(const std::string& line);
+
+struct DraftLabel {
+  std::string name, edits;
+};
+/// Of any of the three forms.
+DraftLabel label_of_draft(const std::string& line);
+
+}  // namespace lockstep::viz

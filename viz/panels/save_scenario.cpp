@@ -1,0 +1,121 @@
+// Save and Save as: which file, and with which expectations.
+#include <fmt/format.h>
+#include <fmt/ranges.h>
+
+#include "sim/scenario/format/lua_file_name.hpp"
+#include "sim/scenario/format/reader.hpp"
+#include "viz/document/disk.hpp"
+#include "viz/document/scenario_file.hpp"
+#include "viz/editor/experiment/file_form.hpp"
+#include "viz/editor/lock_edits.hpp"
+#include "viz/editor/process_edits.hpp"
+#include "viz/editor/saved_forms.hpp"
+#include "viz/lab/edits.hpp"
+#include "viz/panels/lab_panels.hpp"
+#include "viz/shell/palette.hpp"
+
+namespace lockstep::viz {
+namespace {
+
+std::string default_save_path(const Model& model, const LabDesk& lab) {
+  const std::string& path = model.document.path;
+  if (!path.empty() && !is_lua_file_name(path)) return path;
+  if (model.experiment_file.is_null() && lab.branches().json().contains("experiment"))
+    return document_name(model) + "-experiment.json";
+  return document_name(model) + (model.shown_path == new_scenario_path ? ".json" : "-edited.json");
+}
+
+/// A copy becomes a test of what is on the screen. A file that is edited in place, and the scenario of an experiment,
+/// have their expectations renewed only if their author gave some.
+RenewedScenario version_to_save(const Model& model, const LabDesk& lab, bool is_in_place) {
+  const Json &original = lab.branches().root(), &edited = lab.branches().json();
+  // The texts of a run that was taken from an experiment describe that run alone.
+  RenewedScenario saved{model.shown_path == new_scenario_path ? without_old_text(original, edited) : edited};
+  const bool has_expectations = model.document.values.contains("expect"), is_experiment = edited.contains("experiment");
+  if (is_experiment ? has_expectations && changes_between(original, edited) > 0 &&
+                          (is_in_place || !model.experiment_file.is_null())
+                    : edited != original && (has_expectations || !is_in_place)) {
+    const Recording* run = lab.current_run();
+    saved = with_renewed_expectations(saved.json, (run != nullptr ? *run : *model.recording).scenario,
+                                      run != nullptr && !is_cut_short(*run) ? &run->run : nullptr);
+  }
+  if (!is_experiment || model.screen != Screen::experiment) return saved;
+  add_missing_expectations(saved.json["experiment"], model.observed_expectations);
+  if (saved.note.empty() && saved.json["experiment"] != edited["experiment"])
+    saved.note = "it expects what the charts show";
+  return saved;
+}
+
+WriteRequest request_for_scenario(const Model& model, const LabDesk& lab, const std::string& path) {
+  const Json& original = lab.branches().root();
+  const bool is_in_place = model.edits_in_place() && is_same_path(path, model.document.source);
+  const RenewedScenario saved = version_to_save(model, lab, is_in_place);
+  ScenarioToSave scenario{lab.file(), original, saved.json, path, !model.edits_in_place()};
+  WriteRequest request = scenario_request(model.document, scenario);
+  if (request.files.empty()) return request;
+  request.version = lab.branches().json();
+  request.note = saved.note + (saved.note.empty() || request.note.empty() ? "" : "; ") + request.note;
+  if (const std::vector<std::string> dropped = dropped_expectations(original, saved.json);
+      is_in_place && !dropped.empty()) {
+    request.warnings.push_back(
+        fmt::format("These expectations no longer hold, and will be dropped: {}.", fmt::join(dropped, ", ")));
+    scenario.edited["expect"] = original["expect"];
+    request.with_old_expectations = scenario_request(model.document, scenario).files.back().bytes;
+  }
+  return request;
+}
+
+/// Nothing: the open file is not this version's Lua lock.
+std::optional<WriteRequest> request_for_script(const Document& document, const Json& version) {
+  const std::optional<LuaLock> lock = lua_lock_of(version), opened = lua_lock_of(document.saved);
+  if (!is_lua_file_name(document.path) || !lock || !opened || lock->name != opened->name) return std::nullopt;
+  WriteRequest request;
+  request.files.push_back({document.path, in_style_of(bytes_of_file(document.path).value_or(""), lock->text)});
+  request.version = document.saved;
+  request.version["algorithm"]["lua"] = version["algorithm"]["lua"];
+  if (request.version != version) request.note = "Save as keeps the scenario too";
+  return request;
+}
+
+}  // namespace
+
+std::string proposed_save_path(const Model& model, const LabDesk& lab) {
+  // A script confirms the proposal unseen, so it stays as released: the open file, unless that has texts or rules.
+  const Json& opened = lab.branches().root();
+  const Json expect = opened.value("expect", Json::object());
+  const bool is_plain = opened.value("title", "") == stem_of(model.shown_path) && !opened.contains("question") &&
+                        !opened.contains("lesson") && !lab.rules().is_set && !expect.contains("numbers") &&
+                        !expect.contains("probability");
+  if (model.edits_in_place() || !is_plain || lab.branches().json().contains("experiment") ||
+      !model.document.path.empty())
+    return default_save_path(model, lab);
+  return has_threads ? model.shown_path : stem_of(model.shown_path) + ".json";
+}
+
+void save_scenario(Model& model, LabDesk& lab, const std::string& file) {
+  lab.notice_opening(model);
+  if (!lab.has_scenario() || !model.has_run()) {
+    model.notice = "nothing is open";
+    return;
+  }
+  const auto refuse = [&model](const std::string& reason) {
+    model.notice = "not saved: " + reason;
+    model.failed_write = {"Cannot save, since " + reason + '.', true};
+  };
+  const Document& document = model.document;
+  std::optional<WriteRequest> request =
+      file.empty() ? request_for_script(document, lab.branches().json()) : std::nullopt;
+  if (!request) {
+    if (!lab.problems().empty() || editors_form(lab.branches().json(), lab.file()).is_null())
+      return refuse("this version is invalid; undo it, or fix the errors shown in the editor");
+    const std::string path = file.empty() ? default_save_path(model, lab) : file;
+    if (file.empty() && path != document.path && (model.edits_in_place() || model.shown_path == new_scenario_path))
+      return ask_where_to_save(model, path);
+    request = request_for_scenario(model, lab, path);
+    if (request->files.empty()) return refuse(request->note);
+  }
+  request->ends_document = std::exchange(model.save_ends_document, false);
+  model.wishes.push_back({.kind = Wish::Action::write, .request = std::move(*request)});
+}
+
+}  // namespace lockstep::viz

@@ -1,0 +1,131 @@
+// The errands of the open document: writing after any question, reloading after a change on disk, and quitting.
+#include <fmt/format.h>
+
+#include <algorithm>
+#include <filesystem>
+
+#include "sim/scenario/format/reader.hpp"
+#include "viz/document/disk.hpp"
+#include "viz/shell/errands.hpp"
+#include "viz/shell/palette.hpp"
+
+namespace lockstep::viz {
+namespace {
+
+/// Cheaper than reading them, and enough to tell when to read.
+std::string sizes_and_times(const Fingerprints& files) {
+  std::string text;
+  std::error_code error;
+  for (const auto& [path, fingerprint] : files)
+    text += fmt::format(
+        "{} {} {};", fingerprint, std::filesystem::file_size(path, error),
+        static_cast<std::int64_t>(std::filesystem::last_write_time(path, error).time_since_epoch().count()));
+  return text;
+}
+
+}  // namespace
+
+bool Errands::is_shipped(const std::string& path) const {
+  const Model& model = app_.model;
+  std::vector<std::string> folders = shipped_folders;
+  folders.push_back(model.course);
+  if (!model.catalogue.empty())
+    for (const char* beside : {"", "/../experiments", "/../courses/locks", "/../assignments"})
+      folders.push_back(model.catalogue + beside);
+  return std::any_of(folders.begin(), folders.end(),
+                     [&path](const std::string& folder) { return is_in_folder(path, folder); });
+}
+
+void Errands::write(WriteRequest request, const Fingerprints& agreed) {
+  Model& model = app_.model;
+  if (request.takes_unused_name) request.files.back().path = unused_path(request.files.back().path);
+  const std::string path = request.files.back().path;
+  const bool is_export = request.version.is_null();
+  if (model.edits_in_place()) {
+    Confirmation question{.title = fmt::format("Replace {}?", file_name_in(path)),
+                          .place = "In " + directory_of(absolute_path(path))};
+    // Before the objections, so that the answer covers no later change.
+    for (const FileContent& file : request.files) question.seen[file.path] = fingerprint_of_file(file.path);
+    question.reasons = objections_to(request, model.document, agreed);
+    if (!question.reasons.empty()) {
+      question.answers = {{"yes", "Replace"}};
+      if (!request.with_old_expectations.empty())
+        question.answers.push_back({"keep", "Replace, but keep the expectations"});
+      question.answers.push_back({"other", is_export ? "Keep both" : "Save as\u2026"});
+      question.request = std::move(request);
+      model.question = std::move(question);
+      return;
+    }
+  }
+  if (const std::string failure = carry_out(request, model.document); !failure.empty()) {
+    model.notice = "cannot write " + path;
+    model.failed_write = {failure, !is_export};
+    return;
+  }
+  model.notice = "saved " + path + (request.note.empty() ? "" : "; " + request.note);
+  if (!is_export || !model.failed_write.leaves_edits_unsaved) model.failed_write = {};
+  if (on_saved) on_saved(path);
+  if (is_export) return;
+  note_recent(path);
+  if (model.edits_in_place()) model.path = path;
+  if (request.ends_document) model.open_new_scenario();
+}
+
+void Errands::take_answer(const std::string& answer) {
+  Model& model = app_.model;
+  std::optional<Confirmation> question = std::exchange(model.question, std::nullopt);
+  if (!question || std::none_of(question->answers.begin(), question->answers.end(),
+                                [&answer](const auto& one) { return one.name == answer; }))
+    return;
+  WriteRequest& request = question->request;
+  if (request.files.empty()) {
+    wants_to_quit_ = true;
+    return;
+  }
+  if (answer == "other" && !request.version.is_null()) {
+    model.save_ends_document = request.ends_document;
+    return ask_where_to_save(model,
+                             unused_path(std::filesystem::path(request.files.back().path).replace_extension(".json")));
+  }
+  request.takes_unused_name = answer == "other";
+  if (answer == "keep") {
+    request.files.back().bytes = std::exchange(request.with_old_expectations, "");
+    request.warnings.pop_back();
+    request.note.clear();
+  }
+  model.document.accepted.insert(model.document.accepted.end(), request.warnings.begin(), request.warnings.end());
+  write(std::move(request), question->seen);
+}
+
+void Errands::quit() {
+  refresh_state();
+  wants_to_quit_ = store_failure_.empty();
+  if (wants_to_quit_) return;
+  app_.model.question = Confirmation{.title = "Quit without saving?",
+                                     .reasons = {store_failure_, "Unsaved edits will be lost."},
+                                     .answers = {{"yes", "Quit"}}};
+}
+
+bool Errands::watch_files() {
+  Model& model = app_.model;
+  if (model.is_pointer_down) return false;
+  const bool has_news = refresh_state();
+  const Document& document = model.document;
+  if (document.path.empty() || !model.edits_in_place() || opening_ || model.question || model.palette_is_open)
+    return has_news;
+  // A change is looked at again once the edits are undone.
+  const std::string state = sizes_and_times(document.files) + (model.has_unsaved_edits ? "edited" : "");
+  if (std::exchange(watched_state_, state) == state) return has_news;
+  const bool may_be_repaired =
+      model.status == Status::failed && model.path == document.path && !model.has_unsaved_edits;
+  if (!may_be_repaired && !is_changed_on_disk(document)) return has_news;
+  if (model.has_unsaved_edits) {
+    model.notice = file_name_in(document.path) + " has changed on disk; F5 reloads it, and keeps your edits as a draft";
+  } else {
+    begin_opening(document.path, {});
+    is_reloading_ = true;
+  }
+  return true;
+}
+
+}  // namespace lockstep::viz
