@@ -1,13 +1,12 @@
 // The viewer's page: starts the program, asks for its frames, and connects the address, uploads and downloads.
 import { mirrorButtons } from "./buttons.js";
 import { connectInput } from "./input.js";
-import { loadPuzzle } from "./puzzle.js";
+import { loadPuzzles } from "./puzzle.js";
 import { loadSimulator } from "./simulator.js";
 import { load, store } from "./storage.js";
 
 const FRAMES_AFTER_INPUT = 3;
 const UPLOAD_BYTES_MAX = 64 << 20;
-const DRAFTS_MAX = 20;
 const UPLOADS = "/files";
 
 /** @param {string} id */
@@ -20,15 +19,18 @@ const scale = Math.min(Math.max(devicePixelRatio, 1), 4);
 const REQUESTS = {
   choose: () => location.assign("choose.html"),
   home: () => location.assign("index.html"),
-  "next-puzzle": () => location.assign(puzzle?.next ?? "index.html#learn"),
+  "next-puzzle": () => location.assign(puzzleNamed(status().name)?.next ?? "index.html#learn"),
   upload: () => element("files").click(),
   "full-screen": () => (document.fullscreenElement ? document.exitFullscreen() : document.documentElement.requestFullscreen?.())?.catch(() => {}),
 };
 
 /** @type {import("./program").Program} */
 let program;
-/** @type {Awaited<ReturnType<typeof loadPuzzle>>} */
-let puzzle;
+/** @type {Awaited<ReturnType<typeof loadPuzzles>>} */
+let puzzles = [];
+const askedPuzzle = () => puzzles.find(({ id }) => id === settings.get("puzzle"));
+/** A restored draft may be of another puzzle than the address names. @param {string | undefined} name */
+const puzzleNamed = (name) => [askedPuzzle(), ...puzzles].find((puzzle) => puzzle && puzzle.name === name);
 let hasStopped = false;
 /** What the address and the stored drafts have caught up with. `home` is the address while there are no edits. */
 const kept = { openings: 0, isFromAddress: true, home: "", draft: "", drafts: /** @type {string[]} */ ([]) };
@@ -52,19 +54,24 @@ let lastFrameTime = performance.now();
 /** The address has the present edits, so a reload and Back keep them; local storage has them for a later visit. @param {import("./program").Status} now */
 function keepEdits({ openings, name, isOfCatalogue, draft, earlierDrafts }) {
   if (openings !== kept.openings) {
-    kept.home = kept.isFromAddress ? location.hash : isOfCatalogue ? `#${name}` : "";
+    // A puzzle without moves is its plain address, also after it was reloaded with some.
+    kept.home = name === askedPuzzle()?.name ? "" : kept.isFromAddress ? location.hash : isOfCatalogue ? `#${name}` : "";
     if (!kept.isFromAddress) history.pushState(null, "", kept.home || location.pathname + location.search);
     Object.assign(kept, { openings, isFromAddress: false, draft: "" });
   }
   const drafts = [...earlierDrafts, draft].filter((line) => line.startsWith("#"));
   // Browsers limit how often the address may change, and a drag changes it in every frame.
   if (draft !== kept.draft && !kept.isFromAddress && !document.querySelector("canvas:active")) {
-    history.replaceState(null, "", (draft.startsWith("#") ? draft : kept.home) || location.pathname + location.search);
-    kept.draft = draft;
+    try {
+      history.replaceState(null, "", (draft.startsWith("#") ? draft : kept.home) || location.pathname + location.search);
+      kept.draft = draft;
+    } catch {
+      // The limit is reached, as by a held key when stepping by hand. A later frame tries again.
+    }
   }
   if (settings.has("embed") || drafts.join() === kept.drafts.join()) return;
   const ofOtherTabs = storedDrafts().filter((line) => !kept.drafts.includes(line) && !drafts.includes(line));
-  store("viewer", { drafts: [...ofOtherTabs, ...drafts].slice(-DRAFTS_MAX) });
+  store("viewer", { drafts: [...ofOtherTabs, ...drafts] });
   kept.drafts = drafts;
 }
 
@@ -92,7 +99,8 @@ function drawFrame() {
   const shown = status();
   const { title, verdict, problems, digest } = shown;
   keepEdits(shown);
-  if (shown.solved && puzzle && shown.name === puzzle.name && !load(puzzle.key).solved) store(puzzle.key, { solved: true });
+  const puzzle = shown.solved && puzzleNamed(shown.name);
+  if (puzzle && !load(puzzle.key).solved) store(puzzle.key, { solved: true });
   showButtons(shown.buttons);
   if (shown.request !== "") REQUESTS[shown.request]();
   const description = problems ?? shown.sentence ?? (title === undefined ? "Timeline" : `${title}. ${verdict}`);
@@ -125,7 +133,9 @@ function openFragment(fragment) {
   if (/^#s\d+\./.test(fragment)) return location.replace(`choose.html${fragment}`);
   element("notice").textContent = "";
   kept.isFromAddress = true;
-  program.ccall("page_open_fragment", null, ["string"], [fragment.slice(0, 1 << 20)]);
+  const puzzle = fragment === "" && askedPuzzle();
+  if (puzzle) program.ccall("page_open_file", null, ["string"], [puzzle.file]);
+  else program.ccall("page_open_fragment", null, ["string"], [fragment.slice(0, 1 << 20)]);
   requestFrames();
 }
 
@@ -195,6 +205,10 @@ async function start() {
   if (!program._page_start(scale, theme === "dark")) return stop("The viewer needs WebGL 2, which this browser does not offer.");
   program.FS.mkdir(UPLOADS);
   program.FS.chdir(UPLOADS);
+  // Without the puzzles, a draft or link still opens, as a plain scenario.
+  if (settings.has("puzzle")) puzzles = await loadPuzzles(program);
+  else if (storedDrafts().length > 0 || /^#v\d+\./.test(location.hash)) puzzles = await loadPuzzles(program).catch(() => []);
+  if (settings.has("puzzle") && !askedPuzzle()) return stop("This site has no such puzzle.");
   element("message").hidden = true;
   const now = () => {
     drawFrame();
@@ -206,13 +220,7 @@ async function start() {
   if (!settings.has("embed")) kept.drafts = storedDrafts();
   for (const line of kept.drafts) if (line !== location.hash) program.ccall("page_keep_draft", null, ["string"], [line]);
   if (settings.has("present")) perform("present.toggle");
-  if (settings.has("puzzle")) {
-    puzzle = await loadPuzzle(settings.get("puzzle") ?? "");
-    if (!puzzle) return stop("This site has no such puzzle.");
-    await upload(puzzle.files);
-  } else {
-    openFragment(location.hash);
-  }
+  openFragment(location.hash);
   // For tests and benchmarks.
   Object.assign(globalThis, { lockstep: { program, status, perform } });
 }

@@ -6,7 +6,7 @@ import { Viewer, artefact, startBrowser } from "./browser.js";
 const browser = await startBrowser();
 after(() => browser.close());
 
-test("a puzzle is solved by taps, remembered, and leads to the next", async () => {
+test("a puzzle is solved by taps, survives a reload, is remembered, and leads to the next", async () => {
   const page = await browser.newPage({ viewport: { width: 390, height: 844 }, hasTouch: true });
   const viewer = new Viewer(page);
   const tap = async (control) => {
@@ -18,6 +18,9 @@ test("a puzzle is solved by taps, remembered, and leads to the next", async () =
   for (const control of ["next", "next", "hold/Alice>Redis", "skip", "skip", "deliver/Alice>Redis"]) await tap(`by-hand/${control}`);
   assert.match((await tap("by-hand/next")).sentence, /two holders/);
   assert.equal((await tap("puzzle/fix/1")).solved, false);
+  await page.reload();
+  await page.waitForFunction(() => globalThis.lockstep !== undefined);
+  assert.match((await viewer.settle()).sentence, /two holders/);
   assert.equal((await tap("puzzle/fix/2")).solved, true);
   await page.screenshot({ path: artefact("puzzle-phone.png") });
   const { x, y } = await viewer.point("puzzle/onward");
