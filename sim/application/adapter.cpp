@@ -52,8 +52,11 @@ Json Conversations::answer(std::size_t number, const std::string& fields) {
   for (const std::uint64_t history : std::exchange(process.unsent_histories, {})) {
     if (!std::getline(lines, line)) throw RunError(process.name + " has died, perhaps in native code");
     if (cache_ == Cache::unused) continue;
-    if (const auto earlier = adapter_.known.add(history, line))
-      fail_to_repeat(process.name, checked(*earlier), checked(line));
+    if (const auto earlier = adapter_.known.add(history, line)) {
+      if (without_places(checked(*earlier)) != without_places(checked(line)))
+        fail_to_repeat(process.name, checked(*earlier), checked(line));
+      line = *earlier;  // so that a step has one place in all runs
+    }
   }
   return checked(line);
 }

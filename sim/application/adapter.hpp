@@ -41,6 +41,8 @@ class Conversations {
   std::size_t add(const std::string& name, std::size_t restarts);
   /// `fields`: the members of the event's JSON object, without `client`.
   Json answer(std::size_t process, const std::string& fields);
+  /// False once the command has died or has answered with an error.
+  bool has_child() const { return child_ != nullptr; }
 
  private:
   struct Conversation {

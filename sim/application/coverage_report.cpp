@@ -56,6 +56,9 @@ std::string horizon_text(const Subject& subject, const Coverage& coverage) {
     sentences.push_back(
         fmt::format("Daemons ran for {}{}.", length_text(test.duration),
                     lease.writes == 0 ? "" : ", or " + length_text(test.duration_of_daemons(true)) + " after a fault"));
+  if (coverage.excused)
+    sentences.push_back(fmt::format("In {} the final check failed at first, and held within {}.",
+                                    counted(coverage.excused_runs, "run"), length_text(coverage.excused->holds_with)));
   if (lease.needs_each_poll)
     sentences.emplace_back("Recovery needs each poll, so the search skipped no idle time.");
   else if (lease.exact_for > 0ns)
@@ -184,6 +187,13 @@ std::vector<std::string> doubts_about_pass(const Test& test, const Coverage& cov
         fmt::format("This test passed, but {} ended the search before each single reordering was tried.", limit));
   if (!coverage.has_write)
     doubts.emplace_back("This test passed, but no process wrote anything in any run. Does the code swallow an error?");
+  if (const std::optional<ExcusedFailure>& excused = coverage.excused)
+    doubts.push_back(
+        fmt::format("This test passed, but in {} the final check failed and only held later: it failed when daemons "
+                    "ran for {} ({}), and held with {}. "
+                    "Set the option duration to the time that a recovery may take.",
+                    counted(coverage.excused_runs, "run"), length_text(excused->fails_with),
+                    abbreviated(excused->failure.message, 120), length_text(excused->holds_with)));
   if (coverage.omits_delayed_work)
     doubts.emplace_back(
         "This test passed, but its runs end before the daemons have done their delayed work. Set the option duration.");

@@ -56,15 +56,23 @@ ActionForms forms_of(const Json& answer, std::size_t index) {
 
 }  // namespace
 
+Json without_places(Json answer) {
+  answer.erase("wake_at");
+  if (answer.contains("actions"))
+    for (Json& action : answer["actions"])
+      for (const char* field : {"at", "traceback"}) action.erase(field);
+  return answer;
+}
+
 std::array<std::string, 2> differing_actions(const Json& one, const Json& other) {
   constexpr std::size_t columns = 70;
-  const Json ours = one.value("actions", Json::array()), theirs = other.value("actions", Json::array());
+  const Json ours = without_places(one).value("actions", Json::array()),
+             theirs = without_places(other).value("actions", Json::array());
   const auto index = static_cast<std::size_t>(
       std::mismatch(ours.begin(), ours.end(), theirs.begin(), theirs.end()).first - ours.begin());
   const ActionForms first = forms_of(one, index), second = forms_of(other, index);
   std::size_t form = 0;
-  while (first.place == second.place && form + 1 < first.texts.size() && first.texts[form] == second.texts[form])
-    ++form;
+  while (form + 1 < first.texts.size() && first.texts[form] == second.texts[form]) ++form;
   const std::vector<std::string> texts =
       distinct_excerpts({{first.texts[form], columns}, {second.texts[form], columns}});
   return {texts[0] + ' ' + first.place, texts[1] + ' ' + second.place};

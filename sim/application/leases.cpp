@@ -62,9 +62,13 @@ class LeaseMeter {
       }
       start_late(point);
     }
-    if (unrecovered_ && (unrecovered_->follows_effect || test_.lease == 0ns)) make_each_poll(*unrecovered_);
-    found_.length = test_.lease;
-    return found_;
+    return result();
+  }
+
+  MeasuredLease take_at(const std::vector<Fault>& faults) {
+    for (const Fault& fault : faults)
+      if (fault.kind != Fault::Kind::delay) wait_for_daemons({Fault::Kind::crash, fault.point, 100ms});
+    return result();
   }
 
  private:
@@ -73,6 +77,12 @@ class LeaseMeter {
     bool follows_effect = false;
     WritesByKind made;
   };
+
+  MeasuredLease result() {
+    if (unrecovered_ && (unrecovered_->follows_effect || test_.lease == 0ns)) make_each_poll(*unrecovered_);
+    found_.length = test_.lease;
+    return found_;
+  }
 
   RunRecord run(std::vector<Fault> faults, Duration duration, RunSettings::Restarts restarts) try {
     Schedule schedule = test_.plain_schedule();
@@ -128,7 +138,7 @@ class LeaseMeter {
 
   void make_each_poll(Unrecovered skipped) {
     settings_.skips_from.reset();
-    settings_.most_steps = 20'000;
+    settings_.most_steps = steps_of_each_poll;
     const RunRecord exact = run({skipped.fault}, 2h, RunSettings::Restarts::crashed);
     found_.exact_for = exact.end;
     WritesByKind due = all_writes(plain_), made;
@@ -225,6 +235,11 @@ Duration end_of_delayed_work(const Subject& subject, const RunRecord& plain, con
 MeasuredLease measure_lease(const Subject& subject, const RunRecord& plain, const RunSettings& settings) {
   if (subject.test.menu.empty() || subject.test.max_faults == 0) return {};
   return LeaseMeter(subject, plain, settings).take();
+}
+
+MeasuredLease measure_lease_at(const std::vector<Fault>& faults, const Subject& subject, const RunRecord& plain,
+                               const RunSettings& settings) {
+  return LeaseMeter(subject, plain, settings).take_at(faults);
 }
 
 Duration expiry_of_evidence(const Test& test, const RunRecord& plain) {

@@ -32,6 +32,9 @@ Duration end_of_delayed_work(const Subject& subject, const RunRecord& plain, con
 inline constexpr Duration delayed_work_max = 15min;
 
 MeasuredLease measure_lease(const Subject& subject, const RunRecord& plain, const RunSettings& settings);
+/// Only that of the daemons after a crash where these faults strike, which is enough to judge their run.
+MeasuredLease measure_lease_at(const std::vector<Fault>& faults, const Subject& subject, const RunRecord& plain,
+                               const RunSettings& settings);
 
 struct LateFailure {
   Duration duration{0};

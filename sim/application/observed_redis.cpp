@@ -196,6 +196,9 @@ void ObservedRedis::note(const redis::Call& call) {
   if (call.spec.run == redis::commands::not_modelled) missing_command_ = name;
   if (name.starts_with("eval")) return;  // its commands follow
   secrets_.add_from_command(call.argv);
+  is_deleting_ = name.starts_with("zrem") || name.find("pop") != std::string_view::npos ||
+                 is_among(name, {"hdel", "srem", "lrem", "ltrim", "xdel", "xtrim"});
+  is_deleting_ &= !name.ends_with("push");
   if (is_among(name, {"keys", "scan", "dbsize", "randomkey", "psubscribe"})) access_to(every_key);
   if (name.ends_with("publish")) {
     Access& channel = access_to('\0' + std::string(call.argv[1]));
@@ -227,8 +230,10 @@ void ObservedRedis::changed(Resource resource, const Record& record) {
   const KeyState before = std::exchange(keys_[key], after);
   const bool is_string = record.type == redis::Type::text || record.type == redis::Type::number;
   access.writes = true;
-  access.changes_value |=
-      after.exists != before.exists || (is_string ? after.value != before.value : after.deadline == before.deadline);
+  if (after.exists != before.exists || (is_string ? after.value != before.value : after.deadline == before.deadline)) {
+    access.only_deletes = (is_deleting_ || !after.exists) && (access.only_deletes || !access.changes_value);
+    access.changes_value = true;
+  }
   access.exists = after.exists;
   access.deadline = after.deadline;
   deadlines_.erase({before.deadline, key});

@@ -16,6 +16,7 @@ struct Access {
   bool changes_value = false;                          ///< and not only the TTL
   bool claims = false;                                 ///< it was to create the key if that is absent, as SET NX is
   Duration deadline_before = never, deadline = never;  ///< when it is gone
+  bool only_deletes = false;  ///< each of its changes has removed the key or some of its elements
 };
 /// Of a command such as KEYS.
 inline const std::string every_key("\0*", 2);
@@ -112,6 +113,7 @@ class ObservedRedis final : private redis::Data::Observer {
   std::map<std::string, Access> accesses_;
   std::set<std::string> tested_;  // by this script or transaction, which may write them on that condition
   std::string missing_command_, difference_;
+  bool is_deleting_ = false;  // the command that is being executed
 };
 
 }  // namespace lockstep::application

@@ -86,6 +86,12 @@ struct Assertion {
   bool reads = false;  ///< it depends on a server, a recorder or the clock
 };
 
+/// A final check that has failed with one duration of the daemons, and held with a longer one.
+struct ExcusedFailure {
+  Failure failure;
+  Duration fails_with{0}, holds_with{0};
+};
+
 struct RunRecord {
   Schedule schedule;                 ///< with the faults that have struck, in that order
   std::vector<std::size_t> strikes;  ///< the visit of each
@@ -109,6 +115,13 @@ struct RunRecord {
   std::string difference;  ///< between a real Redis and the model
   Secrets secrets;         ///< those whose names the texts of the steps may lack
 
+  // recovery.hpp
+  Duration end_without_lease{0};
+  std::optional<ExcusedFailure> excused;
+  std::string why_not_excused;      ///< a sentence for the report
+  bool is_hidden_by_skips = false;  ///< it passes with them
+  bool omits_lease = false;         ///< its daemons have not waited for that
+
   /// Of the test's processes, without the final check.
   std::ptrdiff_t count(Step::Kind kind) const {
     return std::count_if(steps.begin(), steps.end(),
@@ -118,5 +131,7 @@ struct RunRecord {
 
 /// Requests and timers of one run.
 inline constexpr std::size_t steps_max = 200'000;
+/// The same for a run that makes each poll only in case that shows a recovery.
+inline constexpr std::size_t steps_of_each_poll = 20'000;
 
 }  // namespace lockstep::application

@@ -36,8 +36,15 @@ class Runner {
     // Apart by a little, so that a third request fits between any two.
     for (std::size_t i = 0; i < test_.processes.size(); ++i)
       start_after(processes_[i], run_.schedule.starts[i] + static_cast<int>(i) * 10us);
-    run_to_the_end();
+    try {
+      run_to_the_end();
+    } catch (const RunError&) {
+      let_setup_clean_up();
+      throw;
+    }
+    let_setup_clean_up();
     record_.end = now();
+    record_.end_without_lease = std::max(calm_from_, last_exit_) + test_.duration;
     for (const ProcessState& process : processes_)
       if (process.life && process.life->wake != never && !connections_.awaits_reply(process))
         record_.unfinished_sleeps.push_back({{process.number}, process.life->wake, none, process.life->wake_place});
@@ -90,8 +97,31 @@ class Runner {
         if (awaited != nullptr) report_stuck(*awaited);
         return;
       }
-      record_.is_cut_short |= record_.steps.size() + timers_ > settings_.most_steps || settings_.should_stop();
+      record_.is_cut_short |= record_.steps.size() + timers_ > settings_.most_steps + aborted_after_.value_or(0) ||
+                              (!aborted_after_ && settings_.should_stop());
     }
+  }
+
+  /// A setup that is killed would leave the files that its fixtures have changed. Each finalizer may be stopped too.
+  void let_setup_clean_up() {
+    constexpr int aborts_max = 10;
+    if (!cleans_up_) return;
+    const auto outcome = std::pair(record_.failure, record_.is_cut_short);
+    ProcessState& setup = processes_.front();
+    for (int i = 0; i < aborts_max && setup.life && conversations_.has_child(); ++i) try {
+        record_.failure.reset();
+        record_.is_cut_short = false;
+        aborted_after_ = record_.steps.size();
+        timers_ = 0;
+        calm_from_ = now();
+        setup.life->actions.pending.clear();
+        setup.life->inbox.push_front({R"("event":"abort")"});
+        go_on(setup);
+        run_to_the_end();
+      } catch (const RunError&) {
+        continue;  // the first error is the one to report
+      }
+    std::tie(record_.failure, record_.is_cut_short) = outcome;
   }
 
   void skip_idle_time(Duration limit, Duration from) {
@@ -165,12 +195,14 @@ class Runner {
     }
     if (inherits_sockets_) connections_.inherit(process);
     process.life->inbox.push_back({fmt::format(
-        R"("event":"start","role":"{}","name":{},"seed":{},"group":{},"nodes":[{{"host":"lockstep","port":6379}}]{})",
+        R"("event":"start","role":"{}","name":{},"seed":{},"group":{},"nodes":[{{"host":"lockstep","port":6379}}]{}{})",
         settings_.explore   ? "setup"
         : is_check(process) ? "check"
                             : "process",
         protocol::json_of_text(name), seed, is_check(process) ? 0 : test_.processes[process.number].group,
-        settings_.inspected == process.number && is_check(process) ? R"(,"inspect":true)" : "")});
+        settings_.inspected == process.number && is_check(process) ? R"(,"inspect":true)" : "",
+        restarts > 0 && settings_.restarts == Restarts::as_declared ? fmt::format(R"(,"restarts":{})", restarts)
+                                                                    : "")});
     go_on(process);
   }
 
@@ -196,6 +228,7 @@ class Runner {
   void tell(ProcessState& process, const std::string& event) {
     Life& life = *process.life;
     Json answer = ask(process, event);
+    cleans_up_ |= settings_.explore && answer.value("cleans_up", false);
     life.actions.add(answer);
     const Json wake_us = answer.value("wake_us", Json());
     const Duration wake = wake_us.is_number() && wake_us < protocol::forever
@@ -417,7 +450,9 @@ class Runner {
   std::vector<ProcessState> processes_;  // never resized: tasks refer to them
   std::optional<Memory> memory_;
   std::size_t timers_ = 0;
-  Duration calm_from_{0};  // all have started, and no fault lasts
+  bool cleans_up_ = false;                    // the setup knows the event `abort`
+  std::optional<std::size_t> aborted_after_;  // steps
+  Duration calm_from_{0};                     // all have started, and no fault lasts
   Duration last_exit_{0};
   IdleTime idle_time_;
   Duration skipped_to_{0};

@@ -16,7 +16,8 @@ struct RunSettings {
   bool varies_check = false;
   /// Idle time is skipped (idle_time.hpp) from so long after the last start or fault on, and while a fault lasts.
   std::optional<Duration> skips_from{};
-  Duration exact_until{0};  ///< no skip begins before this time
+  Duration exact_until{0};    ///< no skip begins before this time
+  bool trusts_skips = false;  ///< to show a recovery. Never for a verdict: recovery.hpp
   std::size_t most_steps = steps_max;
   /// To measure a lease: after a crash its process restarts whatever the test says, or so do all that have ended. A
   /// failure then ends only its own process.

@@ -59,8 +59,8 @@ class Search {
     }
     for (std::uint64_t i = 0; i < random_runs; ++i) enqueue(Coverage::random, {random_schedule(subject_, plain, i)});
     while (!has_all_single_changes() && !is_over()) run_single_changes();
-    while (!has_minimum() && !is_over()) run_some(Coverage::races, turn_size);
-    while (queued() > 0 && !is_over())
+    while (!settings_.is_brief && !has_minimum() && !is_over()) run_some(Coverage::races, turn_size);
+    while (!settings_.is_brief && queued() > 0 && !is_over())
       for (const Tier tier :
            {Coverage::races, Coverage::retimed, Coverage::several, Coverage::retimed, Coverage::random})
         if (!is_over()) run_some(tier, batch_size);
@@ -172,7 +172,9 @@ class Search {
         [&](std::size_t i) {
           const auto should_stop = [&] { return first_failure < i || settings_.should_stop(is_deeper); };
           if (should_stop()) return Done{.is_stopped = true};
-          Done done{subject_.run(batch[i].schedule, {.should_stop = should_stop})};
+          const RunSettings settings{.should_stop = should_stop};
+          Done done{settings_.is_brief ? subject_.run_briefly(batch[i].schedule, settings)
+                                       : subject_.run(batch[i].schedule, settings)};
           done.is_stopped = done.run.is_cut_short && should_stop();
           done.is_staggered = batch[i].is_staggered;
           done.order = partial_order_of(subject_.test, done.run);
@@ -257,6 +259,11 @@ class Search {
   void count(Tier tier, const RunRecord& run) {
     ++coverage_.runs[tier];
     coverage_.digest = random::mix(coverage_.digest ^ run.digest);
+    if (run.excused) {
+      ++coverage_.excused_runs;
+      if (!coverage_.excused || coverage_.excused->holds_with < run.excused->holds_with)
+        coverage_.excused = run.excused;
+    }
     std::set<std::uint64_t*> counters;
     for (const Fault& fault : run.schedule.faults) counters.insert(&coverage_.faults[fault.kind]);
     std::map<std::string, std::size_t> holders;

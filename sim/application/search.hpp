@@ -30,6 +30,8 @@ struct Coverage {
   std::map<std::string, std::uint64_t> effects;  ///< the runs that called each recorder
   /// The first few runs after the plain one in which a line got a new kind of reply, and so may take a new branch.
   std::vector<Schedule> samples;
+  std::optional<ExcusedFailure> excused;  ///< the one that took longest
+  std::uint64_t excused_runs = 0;
   MeasuredLease lease;
   bool omits_delayed_work = false;
   std::optional<LateFailure> failing_duration;  ///< leases.hpp
@@ -43,6 +45,7 @@ struct SearchSettings {
   /// Called on any thread.
   std::function<bool(bool has_minimum)> should_stop;
   std::function<void(std::uint64_t runs, std::size_t queued)> progress;
+  bool is_brief = false;  ///< only single faults and reorderings, with Subject::run_briefly
 };
 
 /// Returns the first run that fails. Needs: `plain` has a visit.

@@ -9,6 +9,7 @@
 #include "sim/application/leases.hpp"
 #include "sim/application/masking.hpp"
 #include "sim/application/narration.hpp"
+#include "sim/application/recovery.hpp"
 #include "sim/application/report.hpp"
 #include "sim/application/saved_failure.hpp"
 #include "sim/application/setup.hpp"
@@ -23,6 +24,7 @@ namespace {
 using Cache = Conversations::Cache;
 constexpr Duration usual_budget = 30s, longest_usual_budget = 5min;
 constexpr Duration longest_budget_with_lease = 15min;  // each run with a fault waits for the recovery
+constexpr const char* saved_note = "This is the saved failure, which is tried first.\n";
 
 /// For a warning, which needs one: the last that a step has, and so usually the final check's.
 std::string place_of_test(const RunRecord& plain) {
@@ -100,14 +102,64 @@ class Exploration {
   }
 
   /// It counts only if the test as it is now allows such a run.
-  std::optional<RunRecord> saved_failure() const {
-    std::error_code error;
-    if (!std::filesystem::exists(test_.file + ".json", error)) return std::nullopt;
-    const SavedFailure saved = read_saved_failure(test_.file + ".json", test_);
-    if (!saved.misfit.empty() || !subject_.admits(saved.schedule)) return std::nullopt;
-    RunRecord run = subject_.run(saved.schedule, within_budget(Cache::compared));
+  std::optional<RunRecord> failing_run(const Schedule& schedule, Cache cache) const {
+    if (!subject_.admits(schedule)) return std::nullopt;
+    RunRecord run = subject_.run(schedule, within_budget(cache));
     if (!run.failure || !subject_.admits(run)) return std::nullopt;
     return run;
+  }
+
+  std::optional<SavedFailure> saved_failure() const {
+    std::error_code error;
+    if (!std::filesystem::exists(test_.file + ".json", error)) return std::nullopt;
+    SavedFailure saved = read_saved_failure(test_.file + ".json", test_);
+    if (!saved.misfit.empty()) return std::nullopt;
+    return saved;
+  }
+
+  /// The next stage has a budget of its own.
+  void renew_budget() { uncounted_seconds_ = stopwatch_.seconds() - setups_.seconds(); }
+
+  /// Looks ahead for this run alone, if more time could change its outcome.
+  std::optional<RunRecord> confirmed(const RunRecord& brief, const RunRecord& plain) {
+    if (!brief.failure || !subject_.admits(brief)) return std::nullopt;
+    if (!may_be_too_early(test_, brief)) return brief;
+    const MeasuredLease lease = measure_lease_at(brief.schedule.faults, subject_, plain, within_budget(Cache::used));
+    if (!lease.is_complete) return std::nullopt;
+    if (lease.length == 0ns) return is_spent(budget(false)) ? std::nullopt : std::optional(brief);
+    adopt(lease, plain);
+    std::optional<RunRecord> run = failing_run(brief.schedule, Cache::used);
+    if (!run) test_.lease = 0ns;
+    return run;
+  }
+
+  /// Looking ahead makes daemons poll for hours and then lengthens each run, though many failures show within seconds.
+  std::optional<Json> failure_of_short_runs(const RunRecord& plain, const std::optional<SavedFailure>& saved) {
+    if (!test_.has_daemon() || test_.menu.empty() || test_.max_faults == 0 || plain.failure) return std::nullopt;
+    if (saved) {
+      if (saved->lease > 0ns || !subject_.admits(saved->schedule)) return std::nullopt;
+      if (auto again = confirmed(subject_.run_briefly(saved->schedule, within_budget(Cache::compared)), plain))
+        return shrunk(std::move(*again), saved_note);
+    }
+    Coverage coverage;
+    const std::optional<RunRecord> brief =
+        search(subject_, plain,
+               {.jobs = session_.jobs,
+                .should_stop = [this](bool) { return is_spent(std::min(usual_budget, budget(true))); },
+                .progress = [](std::uint64_t, std::size_t) {},
+                .is_brief = true},
+               coverage);
+    renew_budget();
+    std::optional<RunRecord> found = brief ? confirmed(*brief, plain) : std::nullopt;
+    if (!found) return std::nullopt;
+    coverage_ = coverage;
+    return shrunk(std::move(*found), "");
+  }
+
+  Json shrunk(RunRecord run, const std::string& note) {
+    run = shrink(subject_, std::move(run), within_budget(Cache::used));
+    if (run.omits_lease) test_.lease = 0ns;  // for its saved file
+    return failed(run, note);
   }
 
   /// Returns whether the duration has grown.
@@ -119,11 +171,9 @@ class Exploration {
     return !coverage_.omits_delayed_work;
   }
 
-  /// Finds out what much more time would change. This has a budget of its own.
-  void look_ahead(const RunRecord& plain) {
-    const Stopwatch stopwatch;
-    const double in_setups = setups_.seconds();
-    coverage_.lease = measure_lease(subject_, plain, within_budget(Cache::used));
+  /// Lets runs wait for the lease, unless the test cannot.
+  void adopt(const MeasuredLease& lease, const RunRecord& plain) {
+    coverage_.lease = lease;
     test_.lease = coverage_.lease.length;
     test_.needs_each_poll = coverage_.lease.needs_each_poll;
     if (test_.max_runs > 1 && (!test_.has_own_duration || test_.lease > 0ns))
@@ -134,7 +184,6 @@ class Exploration {
         3 * test_.lease)
       test_.lease = 0ns;
     set_locks(subject_.locks);
-    uncounted_seconds_ = stopwatch.seconds() - (setups_.seconds() - in_setups);
   }
 
   /// Of a slow search.
@@ -144,10 +193,12 @@ class Exploration {
     const char* advice = test_.duration_of_daemons(true) > test_.duration && test_.has_daemon()
                              ? " Each run with a fault waits for the recovery, so a shorter lease is faster."
                              : " Each run repeats what the processes import and prepare, so do that before explore.";
-    return fmt::format("{:.0f} s for the setup{}, {:.0f} s to look ahead, and {:.0f} s for the runs ({:.2g} s each).{}",
-                       setup_seconds_, setups_.cost_text(), uncounted_seconds_, in_runs,
-                       in_runs / static_cast<double>(std::max<std::uint64_t>(coverage_.all_runs(), 1)),
-                       in_runs > 0.2 * static_cast<double>(coverage_.all_runs()) ? advice : "");
+    return fmt::format(
+        "{:.0f} s for the setup{}, {:.0f} s for short runs and to look ahead, and {:.0f} s for the runs ({:.2g} s "
+        "each).{}",
+        setup_seconds_, setups_.cost_text(), uncounted_seconds_, in_runs,
+        in_runs / static_cast<double>(std::max<std::uint64_t>(coverage_.all_runs(), 1)),
+        in_runs > 0.2 * static_cast<double>(coverage_.all_runs()) ? advice : "");
   }
 
   Json explore() {
@@ -162,10 +213,12 @@ class Exploration {
     if (plain.failure && plain.failure->kind != Failure::Kind::obligation) return failed(plain, "");
     require_substance(plain);
     inspection_.inspect(schedule);
-    look_ahead(plain);
-    if (std::optional<RunRecord> again = saved_failure())
-      return failed(shrink(subject_, std::move(*again), within_budget(Cache::used)),
-                    "This is the saved failure, which is tried first.\n");
+    const std::optional<SavedFailure> saved = saved_failure();
+    if (std::optional<Json> result = failure_of_short_runs(plain, saved)) return std::move(*result);
+    adopt(measure_lease(subject_, plain, within_budget(Cache::used)), plain);
+    renew_budget();
+    if (std::optional<RunRecord> again = saved ? failing_run(saved->schedule, Cache::compared) : std::nullopt)
+      return shrunk(std::move(*again), saved_note);
 
     Progress progress(session_.err, session_.shows_progress, 1, "runs");
     progress.end_after(std::chrono::duration<double>(budget(true)).count());
@@ -174,7 +227,7 @@ class Exploration {
                {session_.jobs, [this](bool has_minimum) { return is_spent(budget(has_minimum)); },
                 [&progress](std::uint64_t runs, std::size_t queued) { progress.show(runs, runs + queued, ""); }},
                coverage_);
-    if (found) return failed(shrink(subject_, std::move(*found), within_budget(Cache::used)), "");
+    if (found) return shrunk(std::move(*found), "");
 
     const bool has_verdict = coverage_.is_complete[Coverage::single];
     if (has_verdict) {
@@ -277,6 +330,9 @@ class Exploration {
       if (!calm.failure || !calm.failure->is_like(*run.failure)) return "";
       return fmt::format("With a duration of {}, that line also fails without any fault.\n", length_text(longer));
     }
+    if (!run.why_not_excused.empty())
+      return fmt::format("Daemons were stopped after the duration of {}. {}\n", length_text(duration),
+                         run.why_not_excused);
     const auto passes = [&](Duration longer, bool skips) {
       const RunRecord again = subject_.run_for(longer, run.schedule, settings, skips);
       return !again.failure && !again.is_cut_short;
@@ -316,7 +372,7 @@ class Exploration {
     const auto command = [&](const std::string& text) {
       return boost::replace_all_copy(text, "{}", shell_word(saved));
     };
-    uncounted_seconds_ = stopwatch_.seconds() - setups_.seconds();  // the cause has a budget of its own
+    renew_budget();
     const Cause cause = session_.replay.empty() ? cause_of(subject_, run, within_budget(Cache::used)) : Cause();
     std::string caveat = session_.replay.empty() ? duration_caveat(run) : "";
     for (const std::string& hint : run.hints) caveat += hint + '\n';

@@ -95,10 +95,10 @@ class Shrinker {
 
 RunRecord shrink(const Subject& subject, RunRecord failed, const RunSettings& settings) {
   RunRecord best = Shrinker(subject, failed, for_trials_near(failed, settings)).take();
-  if (!best.has_skipped) return best;
+  if (!best.has_skipped && !best.is_hidden_by_skips) return best;
   // After a skip a lease is noticed at once, so the shortest fault may be too short without one.
   for (int tries = 0; tries < 2 && best.schedule != failed.schedule; ++tries) {
-    RunRecord exact = subject.replay(best.schedule, settings);
+    RunRecord exact = subject.run(best.schedule, settings);
     if (exact.failure && failed.failure && exact.failure->is_like(*failed.failure) && subject.admits(exact))
       return exact;
     for (Fault& fault : best.schedule.faults)

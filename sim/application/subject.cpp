@@ -2,7 +2,7 @@
 
 #include <algorithm>
 
-#include "sim/kernel/lock_error.hpp"
+#include "sim/application/recovery.hpp"
 
 namespace lockstep::application {
 
@@ -20,22 +20,31 @@ RunSettings Subject::skipping(const Schedule& schedule, RunSettings settings) co
 
 RunSettings for_trials_near(const RunRecord& failed, RunSettings settings) {
   if (failed.failure && failed.failure->kind == Failure::Kind::stuck) settings.skips_from = 1min;
+  settings.trusts_skips = !failed.is_hidden_by_skips;
   return settings;
 }
 
-RunRecord Subject::try_out(const Schedule& schedule, const RunSettings& settings) const {
-  RunRecord record = replay(schedule, skipping(schedule, settings));
-  if (!test.has_own_duration && record.schedule.fault_count() > 0 && recovers(record, settings))
-    record.failure = broken_obligation(test, locks, record);
-  record.is_cut_short |= record.failure && test.has_daemon() && settings.should_stop();
-  if (record.is_cut_short) record.failure.reset();
-  return record;
+RunRecord Subject::run(const Schedule& schedule, const RunSettings& settings) const {
+  RunSettings first = skipping(schedule, settings);
+  // A skip after the fault could be what ends a process's wait, and without daemons no early check would show that.
+  if (first.skips_from && !test.has_daemon()) first.skips_from = test.timeout;
+  RunRecord record = replay(schedule, first);
+  if (record.failure && record.has_skipped) record = replay(schedule, settings);
+  return with_recovery(*this, std::move(record), settings, false);
 }
 
-RunRecord Subject::run(const Schedule& schedule, const RunSettings& settings) const {
-  RunRecord record = try_out(schedule, settings);
-  if (!record.failure || !record.has_skipped) return record;
-  return replay(schedule, settings);
+RunRecord Subject::try_out(const Schedule& schedule, const RunSettings& settings) const {
+  return with_recovery(*this, replay(schedule, settings.trusts_skips ? skipping(schedule, settings) : settings),
+                       settings, true);
+}
+
+RunRecord Subject::run_briefly(const Schedule& schedule, const RunSettings& settings) const {
+  RunRecord record = replay(schedule, settings);
+  if (record.failure &&
+      (record.failure->kind != Failure::Kind::error ||
+       (may_be_too_early(test, record) && may_recover(*this, record, settings)) || settings.should_stop()))
+    record.failure.reset();
+  return record;
 }
 
 RunRecord Subject::run_for(Duration duration, const Schedule& schedule, RunSettings settings, bool skips) const {
@@ -44,24 +53,6 @@ RunRecord Subject::run_for(Duration duration, const Schedule& schedule, RunSetti
   longer.has_own_duration = true;
   if (skips) settings.skips_from = test.duration;
   return run_test(longer, schedule, adapter, settings);
-}
-
-bool Subject::recovers(const RunRecord& failed, const RunSettings& settings) const try {
-  if (!test.has_daemon() || !failed.failure || failed.failure->process != test.processes.size()) return false;
-  RunSettings continued = settings;
-  if (!failed.has_skipped) continued.exact_until = failed.end + (test.needs_each_poll ? test.lease : 0ns);
-  const RunRecord longer = run_for(horizon, failed.schedule, continued, true);
-  if (longer.failure || longer.is_cut_short) return false;
-  std::set<std::string> checked;
-  for (const Step& step : failed.steps)
-    for (const Access& access : step.accesses)
-      if (step.process == test.processes.size()) checked.insert(access.key);
-  return std::none_of(longer.steps.begin(), longer.steps.end(), [&](const Step& step) {
-    return step.kind == Step::Kind::expiry && step.at > failed.end && step.at <= longer.end &&
-           (checked.contains(step.accesses.at(0).key) || checked.contains(every_key));
-  });
-} catch (const RunError&) {  // from code that the test's own runs need not reach
-  return false;
 }
 
 Duration Subject::longest(Fault::Kind kind) const {

@@ -15,15 +15,14 @@ struct Subject {
   RunSettings skipping(const Schedule& schedule, RunSettings settings) const;
   /// Exactly as the schedule says, and held to the locks' obligations.
   RunRecord replay(const Schedule& schedule, const RunSettings& settings) const;
-  /// With those skips. A final check that fails after a fault counts only if the daemons do
-  /// not recover within the horizon.
-  RunRecord try_out(const Schedule& schedule, const RunSettings& settings) const;
-  /// The same, but a run that fails has skipped no time.
+  /// For a verdict. A run that fails has skipped no time, and its daemons have had time to recover (recovery.hpp).
   RunRecord run(const Schedule& schedule, const RunSettings& settings) const;
+  /// Faster, to shrink or explain a failure: a run that fails may have skipped time.
+  RunRecord try_out(const Schedule& schedule, const RunSettings& settings) const;
+  /// Before the lease is known. It reports only an error that more time does not seem to cure, so a pass means nothing.
+  RunRecord run_briefly(const Schedule& schedule, const RunSettings& settings) const;
   /// With another duration for the daemons.
   RunRecord run_for(Duration duration, const Schedule& schedule, RunSettings settings, bool skips) const;
-  /// Whether the final check that has failed passes at the horizon, and not because the keys that it reads expire.
-  bool recovers(const RunRecord& failed, const RunSettings& settings) const;
 
   /// The user's bound for pauses or restarts, or else 30 s, or 10 s more than the longest TTL of a lock or lease.
   Duration longest(Fault::Kind kind) const;
@@ -39,7 +38,8 @@ struct Subject {
   Schedule from_zero(Schedule schedule) const;
 };
 
-/// A process that does not end would poll until the timeout in each trial, so these skip idle time.
+/// A process that does not end would poll until the timeout in each trial, so these skip idle time. They trust
+/// a skip unless that hides this failure.
 RunSettings for_trials_near(const RunRecord& failed, RunSettings settings);
 
 }  // namespace lockstep::application

@@ -4,4 +4,5 @@
 . "$here/adapters_support.sh"
 needs_pytest
 rm -rf .lockstep
-step env LOCKSTEP_COSTLY=1 $pytest "$source_folder/tests/application/test_horizon.py"
+step env LOCKSTEP_COSTLY=1 $pytest "$source_folder/tests/application/test_horizon.py" \
+  "$source_folder/tests/application/test_recovery.py"
