@@ -7,6 +7,7 @@ import os
 import random
 import shutil
 import tempfile
+from contextlib import suppress
 from pathlib import Path
 from typing import Callable
 
@@ -69,8 +70,10 @@ def outcomes(top: Path, seed: int) -> list[object]:
 
 def test_random_operations_equal_those_on_real_files(sim: Simulation, tmp_path: Path) -> None:
     seeds = range(10 * int(os.environ.get("LOCKSTEP_SEEDS", 10)))
-    real = [outcomes(planted(tmp_path / f"real{seed}"), seed) for seed in seeds]
+    with sim._child._overlay.bypassed():
+        real = [outcomes(planted(tmp_path / f"real{seed}"), seed) for seed in seeds]
     tops = [planted(tmp_path / str(seed)) for seed in seeds]
+    assert real == [outcomes(planted(tmp_path / f"setup{seed}"), seed) for seed in seeds]
     before = content(tmp_path)
 
     def worker() -> None:
@@ -145,3 +148,28 @@ def test_file_between_processes(another: Another, tmp_path: Path) -> None:
                            sim.redis.incr("n")), restart=True)
     with pytest.raises(NoVerdict, match="after a restart it looks for it"):
         sim.explore("crash")
+
+
+def test_folder_as_a_claim(sim: Simulation, tmp_path: Path) -> None:
+    def report() -> None:
+        with suppress(FileExistsError):
+            os.mkdir(tmp_path / "report")
+            sim.redis.incr("sent")
+
+    sim.processes(report, count=2)
+    sim.at_end(lambda: sim.redis.get("sent") == "1")
+    with pytest.raises(NoVerdict, match=r"each create the folder \S*report"):
+        sim.explore("")
+
+
+def test_only_reader_of_a_file(sim: Simulation, tmp_path: Path) -> None:
+    (upload := tmp_path / "upload").write_text("a")
+    sim.processes(lambda: (sim.redis.rpush("rows", upload.read_text()), upload.unlink()), restart=True)
+    assert sim.explore("pause", max_runs=12).runs == 12
+
+
+def test_new_pipe(sim: Simulation, tmp_path: Path) -> None:
+    sim.processes(lambda: (sim.redis.incr("n"), os.mkfifo(tmp_path / "pipe")))
+    with pytest.raises(NoVerdict, match="the pipe .* cannot be simulated"):
+        sim.explore("", max_runs=1)
+    assert not os.listdir(tmp_path)  # lockstep: ignore

@@ -21,8 +21,11 @@ for name in search_in_a_subtest subtest_in_the_check soft_assertion key_that_is_
 done
 [ "$(grep -c '^PASSED' out)" -eq 1 ] || fail "expected only test_warnings to pass: $(cat out)"
 says out "PASSED test_warnings.py"
-grep -n '# warns' test_warnings.py | cut -d : -f 1 >expected
-sed -n 's/.*test_warnings.py:\([0-9]*\): PytestWarning.*/\1/p' out | sort -n | diff expected - >&2 || fail "other lines warn"
+warns_as_marked() {
+  grep -n '# warns' "$1" | cut -d : -f 1 >expected
+  sed -n "s/.*$1:\([0-9]*\): PytestWarning.*/\1/p" out | sort -n | diff expected - >&2 || fail "other lines of $1 warn"
+}
+warns_as_marked test_warnings.py
 
 [ "$(find .lockstep -name '*.json' | wc -l)" -eq 5 ] || fail "expected five saved failures"
 for saved in .lockstep/key*.json .lockstep/very*.json .lockstep/search*.json; do
@@ -32,3 +35,7 @@ done
 sed 's/long_ttl/& #2/' .lockstep/very*.json >second.json
 status 1 $pytest --lockstep-replay=second.json
 says out "no longer makes the search"
+
+status 1 env PYTEST_ADDOPTS= $pytest doubts.py
+for text in "1 failed, 2 passed" "No verdict: doubts.py:" "the final check failed and only held later"; do says out "$text"; done
+warns_as_marked doubts.py

@@ -10,10 +10,10 @@ printf '[pytest]\npythonpath = site-packages\n' >pytest.ini
 starts() {
   : >setups.txt
   cat >test_start.py <<TEST
-import os, subprocess, uuid
+import ctypes, os, subprocess, uuid
 $2
 def test_start(sim):
-    open("setups.txt", "a").write("setup\n")
+    os.write(ctypes.CDLL(None).open(b"setups.txt", os.O_WRONLY | os.O_APPEND), b"setup\n")  # real even if repeated
     $3
     sim.processes(sim.redis.incr, "n", count=2)
     sim.explore("", max_runs=3)

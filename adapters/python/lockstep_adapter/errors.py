@@ -20,8 +20,13 @@ _ADAPTER = (os.path.dirname(__file__) + os.sep, "<frozen",
             os.path.join(os.path.dirname(os.path.dirname(__file__)), "lockstep_pytest", ""))
 _STANDARD_LIBRARY = sysconfig.get_path("stdlib") + os.sep
 
+# Each gets the text of an error before that ends the program, and may raise instead.
+interceptors: list[Callable[[str], object]] = []
+
 
 def fail(text: str) -> NoReturn:
+    for intercept in interceptors:
+        intercept(text)
     if channel.IS_WORKER:
         channel.say(f"error {text}")
     else:

@@ -22,6 +22,8 @@ _real_seed = random.Random.seed
 _unseeded: list[random.Random] = []
 # The places at which an import has drawn something that tells real processes apart.
 drawn_at_import: list[str] = []
+# Each gets every random value.
+observers: list[Callable[[object], object]] = []
 
 
 def _asking() -> Process:
@@ -37,8 +39,14 @@ def _getpid() -> int:
     return (_asking() if tells_apart else process).pid
 
 
+def _observed(value: Any) -> Any:
+    for observe in observers:
+        observe(value)
+    return value
+
+
 def _urandom(size: int, flags: int = 0) -> bytes:
-    return _asking().random.randbytes(size)
+    return bytes(_observed(_asking().random.randbytes(size)))
 
 
 def _seed(self: random.Random, a: Any = None, version: int = 2) -> None:
@@ -58,7 +66,7 @@ def seed_generators() -> None:
 
 
 def _forward(name: str) -> Callable[..., Any]:
-    return lambda *args, **kwargs: getattr(_asking().random, name)(*args, **kwargs)
+    return lambda *args, **kwargs: _observed(getattr(_asking().random, name)(*args, **kwargs))
 
 
 def install() -> None:

@@ -205,5 +205,19 @@ def assertions_after(frame: FrameType) -> Iterator[int]:
         if node.lineno <= line or searches or not given.isdisjoint(names_in(node)):
             given.update(names_in(node, ast.Store))
         else:
-            yield from (one.lineno for one in ast.walk(node) if isinstance(one, ast.stmt) and is_assertion(one)
-                        and "lockstep: ignore" not in linecache.getline(file, one.lineno))
+            yield from _assertions_in(node, file)
+
+
+def _assertions_in(node: ast.AST, file: str) -> Iterator[int]:
+    return (one.lineno for one in ast.walk(node) if isinstance(one, ast.stmt) and is_assertion(one)
+            and "lockstep: ignore" not in linecache.getline(file, one.lineno))
+
+
+def assertions_of(code: CodeType) -> Iterator[int]:
+    """The lines of those in a function."""
+    for node in ast.walk(_parse(code.co_filename)):
+        if isinstance(node, ast.Lambda) and (code.co_name, code.co_firstlineno) == ("<lambda>", node.lineno):
+            yield from _assertions_in(ast.copy_location(ast.Expr(node.body), node.body), code.co_filename)
+        elif isinstance(node, (ast.FunctionDef, ast.AsyncFunctionDef)) and node.name == code.co_name and (
+                code.co_firstlineno == min([node.lineno, *(one.lineno for one in node.decorator_list)])):
+            yield from _assertions_in(node, code.co_filename)

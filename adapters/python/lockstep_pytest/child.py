@@ -27,6 +27,7 @@ from lockstep_adapter.process import IMPORT_AS, Running
 
 from . import debugger, django_caches, django_tests, native_sockets, postgres, start_up, step_places
 from .assertions import assertions_after
+from .common_values import CommonValues
 from .databases import Databases
 from .file_sharing import FileSharing
 from .forks import Forks
@@ -34,10 +35,13 @@ from .imports import Imports
 from .journal import Journal
 from .migrations import Migrations
 from .overlay import Overlay
+from .phases import Phases
 from .places import failure, is_own, own_place
 from .process import ApplicationProcess
+from .setup_files import SetupFiles
 from .sharing import Sharing
 from .simulation import NoVerdict
+from .teardown import Teardown
 
 # What the user's pytest does for the whole session.
 _SWITCHED_OFF = {"numprocesses": 0, "dist": "no", "tx": [], "xmlpath": None, "usepdb": False, "trace": False,
@@ -59,7 +63,11 @@ class Child:
         self._databases = Databases()
         self._order = order
         self._own = os.path.join(order["folder"], f"{zlib.crc32(IMPORT_AS.encode()):x}")
-        self._overlay = Overlay(f"{self._own}-{os.readlink('/proc/self')}.files", order["session_start"])
+        self._overlay = Overlay()
+        self._phases = Phases(self.process, order)
+        self._files = SetupFiles(f"{self._own}-{os.readlink('/proc/self')}.files", self._overlay, self._phases)
+        self._common_values = CommonValues(self._phases)
+        self._teardown = Teardown(self._has_explored)
         self._start_up = start_up.StartUp(self.process, native_sockets.confine())
         self._imports.listeners += [self._databases.on_import, self._overlay.on_import, postgres.on_import,
                                     start_up.on_import, partial(django_caches.on_import, self.process),
@@ -67,8 +75,9 @@ class Child:
         for name, module in list(sys.modules.items()):
             self._databases.on_import(name, module)
             self._overlay.on_import(name, module)
+        self.process.abort.on_request = self._phases.note_abort
         self.process.on_connect = self._warn_of_connection
-        self.process.on_draw_in_setup = self._overlay.random_names.note_draw
+        self.process.on_draw_in_setup = self._files.random_names.note_draw
         self._items: dict[str, pytest.Item] = {}
         self._errors: list[str] = []
         self._reports: list[pytest.TestReport] = []
@@ -81,10 +90,10 @@ class Child:
         arguments = self._order["arguments"]
         end = arguments.index("--") if "--" in arguments else len(arguments)
         own = ["--capture=sys", *(["--no-cov"] if self._order["has_coverage"] else [])]
-        self._overlay.install()
+        self._files.install()
         try:
             status = pytest.main([*arguments[:end], *own, *arguments[end:]],
-                                 plugins=[self, self._overlay, self._start_up])
+                                 plugins=[self, self._phases, self._teardown, self._start_up])
         except (Exception, SystemExit) as error:
             self._fail(error)
         if self._start_up.error:
@@ -106,7 +115,12 @@ class Child:
         """Until the test begins, this pytest repeats what the user's has done on the real network."""
         self._warn(own_place(sys._getframe()) or f"{self._order['file']}:1", _BEFORE_TEST.format(server))
 
+    def _has_explored(self) -> bool:
+        return self._requests_when_explored is not None
+
     def declare(self) -> None:
+        if self.process.abort.reason:  # the test has caught it
+            errors.fail(self.process.abort.reason)
         if not self.process.is_setup:
             errors.refuse("only the test's body can declare processes, recorders and checks, or explore")
         self._requests_when_explored = None
@@ -140,7 +154,7 @@ class Child:
             result = self._search(action, partial(
                 Forks, self.process, self._imports, self._databases, functions, checks,
                 Sharing(caller, functions, [*checks, *handlers]), test_files, bool(order["replayed"]), prepare,
-                self._raise_soft_failure, self._overlay))
+                self._raise_soft_failure, self._overlay, self._files.tree, self._common_values))
         self._requests_when_explored = self.process.requests
         return result
 
@@ -154,12 +168,23 @@ class Child:
             return result
 
         common = os.path.join(self._order["folder"], f"search-{self._explorations}")  # also to repeated setups
-        with closing(Journal(common + ".accesses")) as accesses, closing(Journal(common + ".own")) as own_imports:
+        with closing(Journal(common + ".accesses")) as accesses, closing(Journal(common + ".own")) as own_imports, \
+                closing(Journal(common + ".sent")) as self._common_values.journal:
             sharing = FileSharing(self.process, accesses, self._own)
             result = attempt(1, None if self._order["replayed"] else own_imports)
             if result["outcome"] == "error" and not result["runs"] and own_imports.news() and not sharing.problem():
                 result = attempt(2, None)
-            return {**result, "outcome": "error", "report": problem} if (problem := sharing.problem()) else result
+            return self._with_doubts(result, sharing)
+
+    def _with_doubts(self, result: Message, sharing: FileSharing) -> Message:
+        if problem := sharing.problem():
+            return {**result, "outcome": "error", "report": problem}
+        if result["outcome"] == "failed" and not self._order["replayed"] and (claim := next(sharing.claims(), None)):
+            problem = f"No verdict: at {claim[0]}, {claim[1]}\nThat may be why a run failed:\n"
+            return {**result, "outcome": "error", "report": problem + result["report"]}
+        for place, doubt in [*sharing.doubts(result["outcome"] == "failed"), *self._common_values.doubts()]:
+            self._warn(place, doubt)
+        return result
 
     def _frames_that_go_on(self, caller: FrameType) -> list[FrameType]:
         """The user's frames around `explore`, and those of the fixtures that have a teardown."""
@@ -207,6 +232,7 @@ class Child:
         """To pytest, unittest's tearDown and cleanups are a part of the test. They may use the servers, as fixtures."""
         def tear_down(instance: object, real: Any = case._callTearDown) -> None:
             self._has_only_cleaned_up = self._requests_when_explored == self.process.requests
+            self._teardown.watch()
             real(instance)
 
         case._callTearDown = tear_down
@@ -221,9 +247,29 @@ class Child:
             raise NoVerdict("No verdict: the test must call sim.explore(), after all that it declares.", pytrace=False)
         if self._order["replayed"] and not self._has_replayed:
             raise NoVerdict(f"No verdict: the test no longer makes the search {self._order['replayed']}.", False)
+        if place := next(iter(self._teardown.assertions(item)), None):
+            raise NoVerdict(f"No verdict: {place}: {_AFTER_EXPLORE}", pytrace=False)
         if self._requests_when_explored != self.process.requests and not self._has_only_cleaned_up:
             raise NoVerdict("No verdict: after sim.explore(), Redis has the initial data again. "
                             "Check the result of each run under @sim.at_end.", pytrace=False)
+
+    def _run_test(self, item: pytest.Item) -> list[pytest.TestReport]:
+        self._phases.begin_test(item)
+        if not self._phases.is_repeated:
+            self._files.begin_test()
+            self.process.abort.arm()
+        try:
+            reports = runtestprotocol(item, log=False)
+        finally:
+            for place, message in self._files.withheld_changes():
+                self._warn(place, message)
+            if self._phases.has_broken_fixture and self._files.undo():
+                self._warn("", "A fixture has not run to its end in the simulation, so Lockstep has undone this "
+                               "test's changes of real files.")
+            self.process.abort.end()
+        for place in self._teardown.assertions(item):
+            self._warn(place, _AFTER_EXPLORE)
+        return reports
 
     @pytest.hookimpl(tryfirst=True)
     def pytest_runtestloop(self, session: pytest.Session) -> NoReturn:
@@ -232,12 +278,11 @@ class Child:
             errors.fail("\n".join(self._errors) or f"{test} has another name each time that it is collected")
         self.process.on_connect = lambda server: None
         self._start_up.end()
-        self._overlay.begin_test()
         if test:
             django_tests.let_commit(self._items[test])
             if hasattr(case := getattr(self._items[test], "cls", None), "_callTearDown"):
                 self._notice_tear_down(case)
-            setup, *others = runtestprotocol(self._items[test], log=False)
+            setup, *others = self._run_test(self._items[test])
             self._reports = [setup, *self._reports, *others]  # with those of subtests
         reports = [config.hook.pytest_report_to_serializable(config=config, report=report) for report in self._reports]
         with open(self._own + ".json", "w") as file:

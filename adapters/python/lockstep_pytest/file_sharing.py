@@ -8,17 +8,18 @@ import os
 import sys
 import traceback
 from collections import defaultdict
-from typing import Literal, NamedTuple
+from typing import Iterator, Literal, NamedTuple
 
 from lockstep_adapter import errors
+from lockstep_adapter.patching import is_standard
 
 from . import places
 from .journal import Journal
 from .process import ApplicationProcess
 
 # "creates" is for folders, and "changes" and "lists" are for the names in a folder. A process "rereads" a file
-# whose whole content it has written.
-Verb = Literal["writes", "removes", "creates", "changes", "reads", "rereads", "looks for", "lists", "locks"]
+# whose whole content it has written, and "claims" a folder that it creates so that an existing one would raise.
+Verb = Literal["writes", "removes", "creates", "claims", "changes", "reads", "rereads", "looks for", "lists", "locks"]
 
 _READS = ("reads", "looks for")
 _NOTICED_BY = {"writes": (*_READS, "rereads"), "removes": _READS, "creates": _READS, "changes": ("lists",),
@@ -30,7 +31,7 @@ _CHECK = "the final check"
 
 class _Access(NamedTuple):
     name: str
-    seed: int  # which differs after a restart
+    restarts: int
     function: int
     verb: Verb
     path: str
@@ -45,9 +46,9 @@ class FileSharing:
         self._places: defaultdict[str, dict[_Access, str]] = defaultdict(dict)  # by path
         self._who: tuple[str, int, int] | None = None
 
-    def begin(self, function: int) -> None:
+    def begin(self, function: int, restarts: int) -> None:
         process = self._process
-        self._who = (_CHECK, 0, -1) if process.role == "check" else (process.name, process.seed, function)
+        self._who = (_CHECK, 0, -1) if process.role == "check" else (process.name, restarts, function)
 
     def end(self) -> None:
         self._who = None
@@ -60,6 +61,8 @@ class FileSharing:
     def note(self, verb: Verb, path: str) -> None:
         if not self._who or self._who[0] == _CHECK and verb in ("writes", "removes", "changes"):
             return
+        if verb == "creates" and self._who[0] != _CHECK and _is_claim():
+            self.note("claims", path)
         path = path.removeprefix(self._prefixes[0]).removeprefix(self._prefixes[1])
         if (access := _Access(*self._who, verb, path)) not in self._places[path] and not _is_exempt(verb):
             self._journal.add([*access, places.own_place(sys._getframe())])
@@ -71,6 +74,28 @@ class FileSharing:
         """After the search."""
         self.catch_up()
         return next(filter(None, (self._problem_of(path, is_final=True) for path in sorted(self._places))), None)
+
+    def _common(self, verb: Verb) -> Iterator[tuple[str, str, str]]:
+        """The paths that several processes use in this way, with two of their names and a place."""
+        for path, accesses in sorted(self._places.items()):
+            users = {one.name: accesses[one] for one in sorted(accesses) if one.verb == verb and one.name != _CHECK}
+            if len(users) > 1:
+                yield path, " and ".join(list(users)[:2]), next(iter(users.values()))
+
+    def doubts(self, has_failed: bool) -> Iterator[tuple[str, str]]:
+        """After `problem`: places, each with what may go otherwise if the processes share a disk."""
+        for path, names, place in self._common("rereads"):
+            yield place, (f"{names} each write {path} and read it again. Here each has its own copy, so a race on that "
+                          "file is not tested. Name it with tempfile, or add the comment `lockstep: ignore`.")
+        yield from self.claims()
+        for path, names, place in self._common("creates") if has_failed else ():
+            yield place, f"{names} each create the folder {path}, since neither sees the other's. That may matter here."
+
+    def claims(self) -> Iterator[tuple[str, str]]:
+        for path, names, place in self._common("claims"):
+            yield place, (f"{names} each create the folder {path}. On one disk only the first would, but here each "
+                          "has files of its own. If that decides anything, use Redis or PostgreSQL in its place. "
+                          "If not, pass exist_ok=True, or add the comment `lockstep: ignore`.")
 
     def _problem_of(self, path: str, is_final: bool) -> str | None:
         accesses = self._places[path]
@@ -94,6 +119,16 @@ class FileSharing:
                             "sim.recorder() in the place of the file. If each may have its own, as of a cache, add the "
                             "comment `lockstep: ignore` to that line or to one that calls it.")
         return None
+
+
+def _is_claim() -> bool:
+    """Whether the user's own code would learn that the folder exists."""
+    for frame, _ in traceback.walk_stack(sys._getframe()):
+        if not is_standard(frame.f_globals.get("__name__")):
+            return places.is_own(frame)
+        if frame.f_locals.get("exist_ok") or frame.f_code.co_name == "mkdtemp":
+            break
+    return False
 
 
 def _is_exempt(verb: Verb) -> bool:

@@ -22,6 +22,7 @@ from lockstep_adapter.patching import replace
 
 from . import findings, loops
 from .assertions import Observer
+from .common_values import CommonValues
 from .databases import Databases
 from .file_sharing import FileSharing
 from .fork_server import ForkServer
@@ -31,7 +32,7 @@ from .open_files import OpenFiles
 from .overlay import Overlay
 from .places import is_own
 from .private_files import PrivateFiles
-from .private_tree import PrivateTree
+from .private_tree import PrivateTree, ProcessTree
 from .process import ApplicationProcess
 from .sharing import Sharing
 
@@ -51,12 +52,16 @@ class Forks:
     prepare: Callable[[], object]
     before_exit: Callable[[], object]
     overlay: Overlay
+    setup_tree: PrivateTree
+    common_values: CommonValues
     file_sharing: FileSharing
     own_imports: Journal | None  # gets an entry once a server has imported any of the user's modules; None forbids that
 
     def start(self, path: str) -> Callable[[], None]:
         """Returns what stops it."""
         addresses.hide_in_new_classes()
+        with self.overlay.bypassed():
+            self.setup_tree.fill_all()
         with guards.lifted():
             listener = _socket.socket(_socket.AF_UNIX)
             folder = os.open(os.path.dirname(path), os.O_PATH)  # an address has room for only about 100 bytes
@@ -84,7 +89,7 @@ class Forks:
         self._server = ForkServer(self.imports, Journal(path + ".imports"), self.own_imports,
                                   self.file_sharing.catch_up, self._begin)
         with self.overlay.bypassed():
-            self._tree = PrivateTree(path + ".private", self.overlay)
+            self._tree = ProcessTree(path + ".private", self.setup_tree, self.overlay)
             self._open_files = OpenFiles(self._tree, self.file_sharing)
         self.prepare()
         findings.install(self.process)
@@ -100,7 +105,7 @@ class Forks:
         process = self.process
         event = process.begin_as_fork()
         context = contextvars.copy_context()
-        self.file_sharing.begin(event["group"])
+        self.file_sharing.begin(event["group"], event.get("restarts", 0))
         self._tree.begin()
         if self._open_files.files:
             with self.overlay.bypassed():
@@ -118,6 +123,7 @@ class Forks:
                 self._server.report(event)
             if process.role == "check":
                 return
+            self.common_values.note_sent(process.name, process.actions)
             self._open_files.note_writes(process.name)
             if (process.has_ended or self.sharing.size < _WATCHED_AT_EACH_EVENT) and (name := self.sharing.changed()):
                 errors.fail(f"{process.name} has changed `{name}`, but processes share no memory, so nobody would see "

@@ -9,11 +9,10 @@ import shlex
 import subprocess
 import sys
 import tempfile
-import time
-from contextlib import ExitStack
+from contextlib import ExitStack, suppress
 from functools import cache
 from pathlib import Path
-from typing import Any, NamedTuple
+from typing import Any, NamedTuple, Sequence
 
 import pytest
 
@@ -23,7 +22,7 @@ from .simulation import REDIS_URL
 # For native_sockets.py. By a descriptor, since LD_PRELOAD cannot hold a path with a space.
 _PRELOAD = ('if [ "$LOCKSTEP_SOCKETS" ]; then '
             'exec 9<"$LOCKSTEP_SOCKETS"; export LD_PRELOAD="$LD_PRELOAD /proc/self/fd/9"; fi; ')
-_SESSION_START = time.time()
+_CLEAN_UP_SECONDS = 10
 
 
 class Launched(NamedTuple):
@@ -58,7 +57,24 @@ def _session_folder(config: pytest.Config) -> Path:
     return _temporary_folder(stack)[0]
 
 
-def launch(config: pytest.Config, file: Path, test: str, replay: str | None) -> Launched:
+def _output_of(program: subprocess.Popen[bytes]) -> bytes:
+    """After Ctrl-C or a timeout, the test gets time for its finalizers."""
+    with program:
+        try:
+            return program.communicate()[0]
+        except BaseException:
+            try:
+                program.terminate()
+                with suppress(subprocess.TimeoutExpired):
+                    program.wait(_CLEAN_UP_SECONDS)
+            finally:
+                program.kill()
+            raise
+
+
+def launch(config: pytest.Config, file: Path, test: str, replay: str | None, shared_fixtures: Sequence[str] = (),
+           is_repeated: bool = False) -> Launched:
+    """`shared_fixtures` also run in this pytest. `is_repeated`: the test has run already."""
     try:
         command = [find_program(), "application"]
     except FileNotFoundError as error:
@@ -82,15 +98,16 @@ def launch(config: pytest.Config, file: Path, test: str, replay: str | None) -> 
         order = {"arguments": list(map(str, config.invocation_params.args)), "path": list(map(str, sys.path)),
                  "file": os.path.relpath(file, here), "test": test, "folder": str(folder), "terminal": terminal,
                  "replayed": replay and saved_test(replay), "pdb": config.getoption("usepdb", False),
-                 "session_start": _SESSION_START, "has_coverage": bool(config.getoption("cov_source", None)),
+                 "shared_fixtures": shared_fixtures, "is_repeated": is_repeated,
+                 "has_coverage": bool(config.getoption("cov_source", None)),
                  "session_folder": str(_session_folder(config)), "reuse_db": config.getoption("reuse_db", False),
                  "create_db": config.getoption("create_db", False)}
         environment = {name: value for name, value in os.environ.items() if not name.startswith("PYTEST_XDIST")}
         environment.update(LOCKSTEP_PYTEST=json.dumps(order), PYTHONHASHSEED="0", REDIS_URL=REDIS_URL)
         # Outside the terminal's session, a debugger in any process may read from it.
-        done = subprocess.run(command, cwd=here, env=environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
-                              pass_fds=[lifeline, *terminal], start_new_session=bool(replay))
-        results = [json.loads(line) for line in done.stdout.splitlines()]
+        done = subprocess.Popen(command, cwd=here, env=environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
+                                pass_fds=[lifeline, *terminal], start_new_session=bool(replay))
+        results = [json.loads(line) for line in _output_of(done).splitlines()]
         warnings = [warning for result in results for warning in result.get("warnings", ())]
         if (warned := folder / "0.warnings").exists():
             warnings += map(json.loads, warned.read_text().splitlines())

@@ -5,6 +5,7 @@ import errno
 import os
 import socket
 import sys
+from contextlib import suppress
 from pathlib import Path
 from select import POLLIN, POLLOUT
 from typing import Any, cast
@@ -13,6 +14,7 @@ from lockstep_adapter import errors, guards
 from lockstep_adapter.process import Process, Running
 from lockstep_adapter.sockets import VirtualSocket, lent_descriptors
 
+from .abort import Aborted
 from .process import ApplicationProcess
 
 _STAYS_REAL = 1
@@ -103,8 +105,9 @@ def _handle(call: bytes, descriptor: int, data: int, size: int) -> int:
     try:
         return _CALLS[call](descriptor, data, size)
     except BaseException as error:  # which ctypes would only print
-        if not Running.process.has_ended and not isinstance(error, OSError):
-            errors.fail(errors.describe(error))
+        if not Running.process.has_ended and not isinstance(error, (OSError, Aborted)):
+            with suppress(Aborted):
+                errors.fail(errors.describe(error))
         return -errno.ECONNRESET
 
 

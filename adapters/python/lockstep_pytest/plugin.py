@@ -14,6 +14,8 @@ from .project_hooks import ProjectHooks
 from .simulation import Simulation
 from .warning import warn
 
+_used_fixtures: set[Any] = set()  # of a wider scope than the function
+
 
 def pytest_addoption(parser: pytest.Parser) -> None:
     group = parser.getgroup("lockstep")
@@ -80,6 +82,26 @@ def _is_simulated(item: Any) -> bool:
     return isinstance(item, _CollectedInSimulation)
 
 
+@pytest.hookimpl(tryfirst=True)
+def pytest_fixture_setup(fixturedef: Any) -> None:
+    if fixturedef.scope != "function":
+        _used_fixtures.add(fixturedef)
+
+
+def _shared_fixtures(item: pytest.Item) -> list[str]:
+    """Those that this pytest sets up, before or after the item, for an ordinary test of the same scope."""
+    scopes: dict[str, Any] = {"session": pytest.Session, "package": pytest.Package, "module": pytest.Module,
+                              "class": pytest.Class}
+    around = {scope: item.getparent(kind) for scope, kind in scopes.items()}
+    names = {fixture.argname for fixture in _used_fixtures if fixture.cached_result}
+    for other in item.session.items:
+        if hasattr(other, "_fixtureinfo") and not _is_simulated(other):
+            names.update(name for name, (*_, fixture) in other._fixtureinfo.name2fixturedefs.items()
+                         if name not in names and fixture.scope in scopes
+                         and other.getparent(scopes[fixture.scope]) is around[fixture.scope])
+    return sorted(names)
+
+
 def _report(item: pytest.Item, when: Literal["setup", "call", "teardown"], call: Any) -> pytest.TestReport:
     return pytest.TestReport.from_item_and_call(item, pytest.CallInfo.from_call(call, when))
 
@@ -117,7 +139,8 @@ def pytest_runtest_protocol(item: pytest.Item, nextitem: pytest.Item | None) -> 
     config, name = item.config, item.nodeid.partition("::")[2]
     item.ihook.pytest_runtest_logstart(nodeid=item.nodeid, location=item.location)
     try:
-        answer, results, error, doubts = launch(config, item.path, name, config.option.lockstep_replay)
+        answer, results, error, doubts = launch(config, item.path, name, config.option.lockstep_replay,
+                                                _shared_fixtures(item))
     except (OSError, pytest.fail.Exception) as stopped:  # such as by pytest-timeout
         answer, results, error, doubts = [], [], str(stopped), []
     reports = [config.hook.pytest_report_from_serializable(config=config, data=data) for data in answer]
@@ -136,7 +159,7 @@ def pytest_runtest_protocol(item: pytest.Item, nextitem: pytest.Item | None) -> 
     for place, message in dict.fromkeys((doubt["at"], doubt["message"]) for doubt in doubts):
         warn(config, item.nodeid, place or f"{item.path}:{(item.location[1] or 0) + 1}", message)
     if config.getoption("usepdb", False) and not config.option.lockstep_replay and results and "saved" in results[-1]:
-        launch(config, item.path, name, results[-1]["saved"])
+        launch(config, item.path, name, results[-1]["saved"], is_repeated=True)
     item.ihook.pytest_runtest_logfinish(nodeid=item.nodeid, location=item.location)
     return True
 

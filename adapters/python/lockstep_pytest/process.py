@@ -19,6 +19,7 @@ from lockstep_adapter.session import deliver
 from lockstep_adapter.sockets import VirtualSocket, is_postgres
 
 from . import loops, places
+from .abort import Abort
 from .step_places import outwards, step_place
 
 
@@ -35,6 +36,7 @@ class ApplicationProcess(Process):
         super().__init__("setup", 0, [])
         self.role = "setup"  # or "process", or "check"
         self.requests = 0
+        self.abort = Abort()
         self.main: Any = None  # the greenlet or coroutine of its function
         self.main_thread: greenlet | None = None
         self.last_actions: list[Message] = []  # sent just before its end
@@ -75,10 +77,16 @@ class ApplicationProcess(Process):
                 frames = self._main_frames()
                 self.actions.append({"do": "fail", "at": places.innermost(frames),
                                      "traceback": places.stack_text(frames)})
+            elif kind == "abort":
+                self.has_ended = False
+                self.abort.request("the test was stopped")
             if kind != "reset":
                 self.resume(timers=kind == "timer")
+            while self.abort.interrupt_test():
+                self.resume(timers=False)
             self.after_event()
-            channel.send({"actions": self.actions, **self._timer()})
+            cleans_up = {"cleans_up": True} if self.is_setup and self.abort.is_armed() else {}
+            channel.send({"actions": self.actions, **self._timer(), **cleans_up})
             self.actions = []
 
     def _next_event(self) -> Message:

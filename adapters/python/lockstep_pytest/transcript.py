@@ -11,7 +11,7 @@ from typing import Any, Callable, NoReturn, TypedDict
 
 import pytest
 
-from lockstep_adapter import channel, guards, randomness
+from lockstep_adapter import channel, errors, guards, randomness
 from lockstep_adapter.channel import Message
 from lockstep_adapter.sockets import VirtualSocket
 
@@ -38,7 +38,7 @@ def record(process: ApplicationProcess, function: Callable[[], object]) -> Trans
     with open(reading) as pipe:
         text = pipe.read()
     os.waitpid(fork, 0)
-    if not text:  # it has been refused, and has said why
+    if not text:  # it has died, or has reported an error itself
         channel.exit_now(1)
     outcome = json.loads(text)
     vars(process).update(outcome["process"])
@@ -46,6 +46,8 @@ def record(process: ApplicationProcess, function: Callable[[], object]) -> Trans
         process.sockets[number]._received = received.encode("latin-1")
     for number in process.sockets.keys() - dict(outcome["unread"]).keys():
         process.sockets[number].on_closed()
+    if outcome["refusal"]:
+        errors.fail(outcome["refusal"])
     if outcome["error"]:
         pytest.fail(outcome["error"], pytrace=False)
     transcript: Transcript | None = outcome["transcript"]
@@ -68,6 +70,7 @@ def _record_in_fork(process: ApplicationProcess, function: Callable[[], object],
     setattr(VirtualSocket, "on_data", on_data)
     process.after_event = note_actions
     process.park_threads()
+    process.abort.arm()
     process.seed = ~process.seed & 0xFFFFFFFF  # or the setup would draw the same UUIDs again
     process.random.seed(process.seed)
     randomness.seed_generators()
@@ -82,7 +85,7 @@ def _record_in_fork(process: ApplicationProcess, function: Callable[[], object],
     transcript["end_us"] = process.monotonic_us
     is_repeatable = all(action.get("socket", 0) > inherited for _, action in transcript["actions"])
     with open(pipe, "w") as file:
-        json.dump({"transcript": transcript if is_repeatable else None, "error": error,
+        json.dump({"transcript": transcript if is_repeatable else None, "error": error, "refusal": process.abort.reason,
                    "process": {name: getattr(process, name) for name in _HANDED_BACK},
                    "unread": [(number, one._received.decode("latin-1")) for number, one in process.sockets.items()]},
                   file)

@@ -1,4 +1,6 @@
 """A further migration for examples/python/postgres/store. It counts how often it runs."""
+import ctypes
+import os
 import random
 from typing import Any
 
@@ -7,7 +9,8 @@ from redis import Redis
 
 
 def fill(apps: Any, editor: object) -> None:
-    with open("migrated.txt", "a") as file:
+    # Through native code, since a second run would otherwise write a private copy.
+    with open(ctypes.CDLL(None).open(b"migrated.txt", os.O_WRONLY | os.O_APPEND), "a") as file:
         print("migrated", file=file)
     apps.get_model("store", "Product").objects.create(stock=random.randrange(1000, 10**9))
     Redis().set("migrated", "yes")

@@ -1,0 +1,38 @@
+"""Each way in which an application test can end."""
+import os
+import subprocess
+import threading
+import uuid
+
+from changes import change
+
+from lockstep_pytest import Simulation
+
+WORKER = uuid.uuid4().hex
+
+
+def test_repeated_setup(sim: Simulation) -> None:
+    change("test", "body")
+    if sim:
+        sim.processes(lambda: (change("process", "work"), sim.redis.set("worker", WORKER)))
+        sim.explore("", max_runs=1)
+
+
+def test_refused_by_the_adapter(sim: Simulation) -> None:
+    subprocess.run("true")
+
+
+def test_refused_by_the_program(sim: Simulation, without_orphans: None) -> None:
+    if sim:
+        sim.redis.execute_command("JSON.GET", "a")
+
+
+def test_rare_refusal_in_a_thread(sim: Simulation) -> None:
+    done = threading.Event()
+    threading.Thread(target=lambda: (os.system("true"), done.set())).start()
+    done.wait()
+
+
+def test_rare_endless_wait(sim: Simulation) -> None:
+    if sim:
+        threading.Event().wait()
