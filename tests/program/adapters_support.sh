@@ -114,6 +114,23 @@ needs_postgres() {
   ls /usr/lib/postgresql/*/bin/initdb "$newest_postgres/initdb" >/dev/null 2>&1 || exit 77
 }
 
+# enter_node_project NAME: a copy of that folder of adapters/node/test, with the adapter and the three runners.
+enter_node_project() {
+  export LOCKSTEP_PROGRAM="$lockstep" LOCKSTEP_JOBS=1 NO_COLOR=1
+  runtimes=$source_folder/build/runtimes
+  # Vitest needs Node.js 20.19.
+  node -e 'assert(process.features.require_module)' 2>/dev/null || PATH=$runtimes/node-newest/bin:$PATH
+  rm -rf project
+  ln -sfn "$node_examples/node_modules" node_modules
+  cp -R "$source_folder/adapters/node/test/$1" project
+  cd project || exit
+  echo '{}' >package.json
+  # A copy, as npm installs it: the runners would compile a link.
+  mkdir -p node_modules/lockstep-adapter
+  for name in package.json src test.js; do cp -R "$source_folder/adapters/node/$name" node_modules/lockstep-adapter; done
+  PATH=$node_examples/node_modules/.bin:$PATH
+}
+
 # tutorial_block LANGUAGE N [PAGE]: by default of the tutorial on application tests.
 tutorial_block() {
   awk -v start="\`\`\`$1" -v wanted="$2" '/^```/ { on = $0 == start && ++seen == wanted; next } on' \

@@ -50,7 +50,7 @@ status 1 node_test test/billing.test.js
 says out "there is no test"
 unset LOCKSTEP_REPLAY
 
-status 0 node_test findings.js refusals.js passes.mjs databases.js inspections.js
+status 0 node_test findings.js refusals.js passes.mjs databases.js inspections.js doubts.js
 says out "Warning: inspections.js:"
 
 # A warning about a whole search has its test in the place of a line.

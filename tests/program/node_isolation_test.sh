@@ -5,19 +5,7 @@
 . "$here/counting_servers.sh"
 needs_node
 not_under_sanitizers
-export LOCKSTEP_PROGRAM="$lockstep" LOCKSTEP_JOBS=1 NO_COLOR=1
-runtimes=$source_folder/build/runtimes
-# Vitest needs Node.js 20.19.
-node -e 'assert(process.features.require_module)' 2>/dev/null || PATH=$runtimes/node-newest/bin:$PATH
-rm -rf project
-ln -sfn "$node_examples/node_modules" node_modules
-cp -R "$source_folder/adapters/node/test/isolation" project
-cd project || exit
-echo '{}' >package.json
-# A copy, as npm installs it: the runners would compile a link.
-mkdir -p node_modules/lockstep-adapter
-for name in package.json src test.js; do cp -R "$source_folder/adapters/node/$name" node_modules/lockstep-adapter; done
-PATH=$node_examples/node_modules/.bin:$PATH
+enter_node_project isolation
 
 start_counting_servers
 export DATABASE_URL="$COUNTED_POSTGRES_URL" PGHOST=127.0.0.1 PGPORT="$COUNTED_POSTGRES_PORT" PGUSER=postgres PGDATABASE=postgres

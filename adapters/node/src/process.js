@@ -30,6 +30,8 @@ class Process {
   draws = 0;
   /** @type {((size: number) => string | undefined) | undefined} replaces `nextDraw` for bytes that all processes get alike */
   commonDraw;
+  /** @type {((bytes: Buffer) => void) | undefined} */
+  onCommonDraw;
   /** Whether what would end the whole search ends only this process. */
   isTentative = false;
 
@@ -57,7 +59,10 @@ class Process {
 
   /** @param {number} size */
   randomBytes(size) {
-    return createHash("shake128", { outputLength: size }).update(this.commonDraw?.(size) ?? this.nextDraw()).digest();
+    const common = this.commonDraw?.(size);
+    const bytes = createHash("shake128", { outputLength: size }).update(common ?? this.nextDraw()).digest();
+    if (common) this.onCommonDraw?.(bytes);
+    return bytes;
   }
 
   /** The text from which the next random bytes follow. */

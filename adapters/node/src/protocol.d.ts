@@ -14,6 +14,7 @@ export type Start = ClientEvent & {
   nodes: { host: string; port: number }[];
   role?: "setup" | "process" | "check";
   group?: number;
+  restarts?: number;
   inspect?: boolean;
   stacks?: boolean;
 };

@@ -130,4 +130,4 @@ function sourceLine({ file, line }) {
 const traceback = (frames) =>
   frames.map((frame) => `at ${frame.name ? `${frame.name} (${lineOf([frame])})` : lineOf([frame])}\n  ${sourceLine(frame)}`).join("\n");
 
-module.exports = { attribute, callSites, framesOutside, insertions, libraryOriginOf, lineAt, lineOf, originOf, ownFrames, shorten, sitesOf, sourceMaps, traceback, trackErrors };
+module.exports = { attribute, callSites, framesOutside, insertions, libraryOriginOf, lineAt, lineOf, originOf, ownFrames, shorten, sitesOf, sourceLine, sourceMaps, traceback, trackErrors };

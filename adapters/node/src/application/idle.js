@@ -6,6 +6,7 @@ const net = require("node:net");
 const { outsideProcess } = require("./advice");
 const { observeClients } = require("./clients");
 const { isAwake, isCalledByTest, isOrdinary, setJudge } = require("./isolation/background");
+const { guardFiles } = require("./isolation/files");
 const { isInIsolatedHook, isIsolated, refusal } = require("./isolation/hooks");
 const { guardProcesses } = require("./isolation/processes");
 const { guardSockets } = require("./isolation/sockets");
@@ -44,6 +45,7 @@ function idleApplication(judge) {
   guardTimers();
   guardSockets();
   guardProcesses();
+  guardFiles();
   guardNativeDrivers(onNativeDriver);
   idleLookups();
   idleServers();

@@ -12,11 +12,12 @@ const { tmpdir } = builtIn("node:os");
  * @property {{at: string, message: string}} warning
  * @property {import("./files/uses").Use} file
  * @property {import("./hooks/recording").Entry[]} hooks
+ * @property {import("./hooks/common-values").Sent} sent
  */
 
 class Notes {
   /** @type {{[Topic in keyof Topics]: Topics[Topic][]}} */
-  #known = { warning: [], file: [], hooks: [] };
+  #known = { warning: [], file: [], hooks: [], sent: [] };
   /** @type {Set<string>} */
   #lines = new Set();
   #offset = 0;

@@ -7,6 +7,7 @@ const { traceCauses } = require("./causes");
 const { Collector } = require("./collector");
 const { Overlay } = require("./files/overlay");
 const { libraryOriginOf, lineOf } = require("./frames");
+const { CommonValues } = require("./hooks/common-values");
 const { HookRecording } = require("./hooks/recording");
 const { handlerAdvice } = require("./http/handler");
 const { Inspection } = require("./inspection");
@@ -44,6 +45,7 @@ class Role {
   #start;
   #selection;
   #probed;
+  #commonValues;
 
   /**
    * @param {import("../protocol").Start} start
@@ -55,8 +57,9 @@ class Role {
     this.collector = new Collector(selection);
     this.file = selection.file;
     this.hooks = new HookRecording(this.process, start.role === "setup", notes);
-    const restarts = start.role === "process" && selection.outline.groups[start.group ?? 0].restart !== false;
-    this.files = this.process.files = new Overlay((kind, path) => probed || fileUses.add(kind, path, { ...start, life: restarts ? start.seed : 0 }));
+    this.#commonValues = new CommonValues(notes);
+    if (start.role === "process") this.process.onCommonDraw = (bytes) => this.#commonValues.noteDraw(bytes);
+    this.files = this.process.files = new Overlay((kind, path) => probed || fileUses.add(kind, path, { ...start, life: start.restarts ?? 0 }));
     this.state = new SharedState(selection.file, (name) => notes.add("warning", { at: lineOf(this.#declaredAt), message: addsProperties(name) }));
     this.#probed = probed;
     this.#start = start;
@@ -165,6 +168,7 @@ class Role {
     if (this.#hasReturned && !this.process.hasCrashed && !this.process.awaitsReply) this.#end();
     const answer = this.process.takeAnswer();
     const [probed, { actions = [] }] = [this.#probed, answer];
+    if (this.#plan && !probed) this.#commonValues.noteSent(this.#start.name, actions);
     if (!probed || !this.inspection || !this.process.hasCrashed) return answer;
     return { actions: [...actions.slice(0, -1), ...this.inspection.takeActions((site) => probed.lineOf(site)), ...actions.slice(-1)] };
   }

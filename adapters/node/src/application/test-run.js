@@ -1,6 +1,7 @@
 "use strict";
 const { setInterval } = require("node:timers");
 const { outsideProcess } = require("./advice");
+const { doubtsAbout } = require("./files/doubts");
 const { warnOfAddons } = require("./isolation/addons");
 const { identify, launch } = require("./launch");
 const { Notes } = require("./notes");
@@ -108,6 +109,7 @@ class TestRun {
     try {
       result = await asRunner(() => this.#runner.serving((runner) => launch({ ...selection, runner }, replay?.file, this.#abort.signal)));
       result.warnings = [...(result.warnings ?? []).map(withAwaitHint), ...notes.all("warning"), ...(this.#runner.warnings?.splice(0) ?? [])];
+      result.warnings.push(...doubtsAbout(notes.all("file"), result.outcome === "failed"));
     } catch (error) {
       if (this.#abort.signal.aborted) return new Promise(() => {}); // The test has failed already.
       throw (this.#mistake ??= /** @type {Error} */ (error));

@@ -1,7 +1,10 @@
 // A file or folder in the memory of one process.
 "use strict";
-const { constants, readFileSync, statSync } = require("node:fs");
-const { errno } = require("node:os").constants;
+const { builtIn } = require("../runners/detect");
+/** @type {typeof import("node:fs")} */
+const { constants, readFileSync, statSync } = builtIn("node:fs");
+/** @type {typeof import("node:os").constants} */
+const { errno } = builtIn("node:os").constants;
 const { getSystemErrorMap } = require("node:util");
 
 const [plainStats, bigStats] = [false, true].map((bigint) => Object.getPrototypeOf(statSync("/", { bigint })));

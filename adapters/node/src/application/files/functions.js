@@ -1,7 +1,9 @@
 // The synchronous functions of node:fs on an Overlay. Each returns `real` if the real function is to answer, which is never one that writes to a path.
 "use strict";
 const crypto = require("node:crypto");
-const { Dirent, constants, realpathSync, writeSync } = require("node:fs");
+const { builtIn } = require("../runners/detect");
+/** @type {typeof import("node:fs")} */
+const { Dirent, constants, readlinkSync, realpathSync, writeSync } = builtIn("node:fs");
 const { basename, dirname, join, relative, resolve } = require("node:path");
 const { fileURLToPath } = require("node:url");
 const { refuse } = require("../../errors");
@@ -91,6 +93,18 @@ const ofDescriptor = (action) => (files, descriptor, ...rest) => {
   return file ? action(files, file, ...rest) : real;
 };
 
+/**
+ * A file that is open only for reading is the real one, and its attributes can be changed all the same.
+ * @type {(action: (entry: Entry, ...rest: any[]) => void) => FileFunction}
+ */
+const ofAttributes = (action) => (files, descriptor, ...rest) => {
+  const link = `/proc/self/fd/${descriptor}`;
+  const own = files.descriptors.get(descriptor)?.entry;
+  if (!own && !realStats(link)) throw systemError("EBADF", "fstat");
+  const entry = own ?? (files.find(readlinkSync(link)) && files.touch(readlinkSync(link), "fstat"));
+  if (entry) action(entry, ...rest);
+};
+
 /** @type {(action: (files: Overlay, path: string, ...rest: any[]) => unknown) => FileFunction} */
 const lookUp = (action) => (files, file, ...rest) => {
   if (typeof file !== "string" && !(file instanceof URL) && !Buffer.isBuffer(file)) return real;
@@ -135,9 +149,9 @@ const functions = {
   writev: ofDescriptor((files, file, buffers, position) => eachBuffer((bytes, at) => files.write(file, bytes, at), buffers, position)),
   fstat: ofDescriptor((_, { entry }, options) => entry.stats(options?.bigint)),
   ftruncate: ofDescriptor((_, { entry }, size = 0) => entry.truncate(size)),
-  fchmod: ofDescriptor((_, { entry }, mode) => void (entry.mode = modeOf(mode) ?? 0)),
-  futimes: ofDescriptor((_, { entry }, accessed, time) => void (entry.changedMs = msOf(time))),
-  fchown: ignored,
+  fchmod: ofAttributes((entry, mode) => void (entry.mode = modeOf(mode) ?? 0)),
+  futimes: ofAttributes((entry, accessed, time) => void (entry.changedMs = msOf(time))),
+  fchown: ofAttributes(() => {}),
   fdatasync: ignored,
   fsync: ignored,
 
@@ -228,4 +242,4 @@ const functions = {
   },
 };
 
-module.exports = { functions, real };
+module.exports = { flagsOf, functions, pathOf, real };

@@ -1,9 +1,10 @@
-// What fs.promises.open() returns in a simulated process. The real one works in other threads.
+// fs.promises and its file handles for private files. The real ones work in other threads.
 "use strict";
 const { createInterface } = require("node:readline");
+const { builtIn } = require("../runners/detect");
 
 /** @type {Record<string, Function>} */
-const fs = /** @type {any} */ (require("node:fs"));
+const fs = builtIn("node:fs");
 
 /** @type {(file: unknown, flags?: unknown, mode?: unknown) => Promise<object>} */
 async function openHandle(file, flags, mode) {
@@ -35,4 +36,19 @@ async function openHandle(file, flags, mode) {
   return handle;
 }
 
-module.exports = { openHandle };
+/**
+ * Those of fs.promises that have no synchronous twin with the same arguments and result.
+ * @type {Record<string, (...args: any[]) => Promise<unknown>>}
+ */
+const promiseFunctions = {
+  open: openHandle,
+  mkdtempDisposable: async (prefix) => fs.mkdtempDisposableSync(prefix),
+  async writeFile(file, data, options) {
+    if (typeof data === "string" || ArrayBuffer.isView(data)) return fs.writeFileSync(file, data, options);
+    const chunks = [];
+    for await (const chunk of data) chunks.push(Buffer.from(chunk, typeof options === "string" ? options : options?.encoding));
+    return fs.writeFileSync(file, Buffer.concat(chunks), options);
+  },
+};
+
+module.exports = { promiseFunctions };

@@ -2,7 +2,7 @@
 "use strict";
 const { currentProcess } = require("../process");
 const { functions, real } = require("./functions");
-const { openHandle } = require("./handle");
+const { promiseFunctions } = require("./handle");
 
 /** @type {Record<string, any>} */
 const fs = require("node:fs");
@@ -39,22 +39,10 @@ function installFiles() {
   }
 }
 
-/** Those that have no synchronous twin with the same arguments and result. */
 function installFilePromises() {
-  /** @type {Record<string, (...args: any[]) => Promise<unknown>>} */
-  const own = {
-    open: openHandle,
-    mkdtempDisposable: async (prefix) => fs.mkdtempDisposableSync(prefix),
-    async writeFile(file, data, options) {
-      if (typeof data === "string" || ArrayBuffer.isView(data)) return fs.writeFileSync(file, data, options);
-      const chunks = [];
-      for await (const chunk of data) chunks.push(Buffer.from(chunk, typeof options === "string" ? options : options?.encoding));
-      return fs.writeFileSync(file, Buffer.concat(chunks), options);
-    },
-  };
-  for (const name of Object.keys(own).filter((name) => name in fs.promises)) {
+  for (const name of Object.keys(promiseFunctions).filter((name) => name in fs.promises)) {
     const original = fs.promises[name];
-    fs.promises[name] = (/** @type {unknown[]} */ ...args) => (currentProcess() ? own[name] : original)(...args);
+    fs.promises[name] = (/** @type {unknown[]} */ ...args) => (currentProcess() ? promiseFunctions[name] : original)(...args);
   }
 }
 

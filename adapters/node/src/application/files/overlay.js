@@ -1,6 +1,8 @@
 // The files as one process sees them: its changes, which stay in memory, over the real ones. Paths are absolute.
 "use strict";
-const { constants, lstatSync, readdirSync, statSync } = require("node:fs");
+const { builtIn } = require("../runners/detect");
+/** @type {typeof import("node:fs")} */
+const { constants, lstatSync, readdirSync, statSync } = builtIn("node:fs");
 const { basename, dirname, join } = require("node:path");
 const { Entry, systemError } = require("./entry");
 
@@ -80,6 +82,7 @@ class Overlay {
     if (kind === "look") this.#lookedUp.add(path);
     const isOwn = this.hasStarted ? (this.#entries.get(path)?.isOwn ?? this.#removedByItself.has(path)) : this.covers(path);
     if (!isOwn || kind === "list") this.#onUse(kind, path);
+    else if (kind === "read" && this.hasStarted) this.#onUse("reread", path);
   }
 
   /** @type {(kind: "write" | "append" | "folder", path: string, entry: Entry | undefined) => void} */
@@ -114,7 +117,9 @@ class Overlay {
 
   /** @param {OpenFile} file */
   add(file) {
-    this.descriptors.set(firstDescriptor + ++this.#numbers, file);
+    do this.#numbers++;
+    while (this.descriptors.has(firstDescriptor + this.#numbers));
+    this.descriptors.set(firstDescriptor + this.#numbers, file);
     return firstDescriptor + this.#numbers;
   }
 

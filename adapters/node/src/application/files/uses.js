@@ -5,11 +5,12 @@ const { homedir, tmpdir } = require("node:os");
 const { dirname, join } = require("node:path");
 const { fail } = require("../../errors");
 const { issuer } = require("../causes");
-const { framesOutside, lineOf, shorten } = require("../frames");
+const { framesOutside, lineOf, shorten, sourceLine } = require("../frames");
 
 /**
  * `look` asks whether it exists or for its size, and `claim` depends on whether a folder exists. `write` includes removing.
- * @typedef {"read" | "look" | "list" | "claim" | "write" | "append" | "folder"} Kind
+ * `reread` is for a file whose whole content the process has written.
+ * @typedef {"read" | "reread" | "look" | "list" | "claim" | "write" | "append" | "folder"} Kind
  */
 /**
  * `life` tells the starts of one process apart. A use is direct if no library makes it.
@@ -25,6 +26,7 @@ const caches = [process.env.XDG_CACHE_HOME, process.env.XDG_CONFIG_HOME, join(ho
  * @type {(reader: Use, writer: Use) => boolean}
  */
 function learnsOf(reader, writer) {
+  if (reader.kind === "reread") return false;
   if (changes.includes(reader.kind) || !changes.includes(writer.kind) || (reader.process === writer.process && reader.life === writer.life)) return false;
   if (reader.path !== (reader.kind === "list" ? dirname(writer.path) : writer.path)) return false;
   if (reader.kind === "read" || writer.kind === "write") return true;
@@ -57,6 +59,7 @@ class FileUses {
     if (role === (changes.includes(kind) ? "check" : "setup") || path.includes("/node_modules/")) return;
     const isDirect = framesOutside([])[0]?.file.includes("/node_modules/") === false;
     if (!isDirect && caches.some((folder) => folder && path.startsWith(folder) && !process.cwd().startsWith(folder))) return;
+    if (kind === "reread" && issuer().some((frame) => sourceLine(frame).includes("lockstep: ignore"))) return;
     const who = role === "check" ? "the final check" : role === "setup" ? "sim.setup()" : name;
     this.#notes.add("file", { kind, path, process: who, life, isDirect, at: lineOf(issuer()) });
     for (const all = this.#notes.all("file"); this.#compared < all.length; this.#compared++) this.#compare(all[this.#compared]);

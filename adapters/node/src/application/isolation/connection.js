@@ -143,7 +143,7 @@ class Connection {
       if (kind !== "goodbye" && (isRoutine ? isInIsolatedHook() : isIsolated())) withhold(protocol.name);
       if (kind === "goodbye") this.#release();
       this.#hasAskedInfo ||= command === "INFO";
-      noteAnswer();
+      noteAnswer(!isRoutine && kind !== "setting");
       const isHeld = !isRoutine && !isIsolated() && this.#onRequestOutsideHook(protocol.name, kind, command);
       if (reply) this.#enqueue(() => Readable.prototype.push.call(this.#socket, Buffer.from(reply, "latin1")), true, isHeld);
       if (kind === "goodbye") setImmediate(() => unopened?.push(null));

@@ -8,6 +8,7 @@ const { simulatedHooks } = require("../advice");
 const { HookContext, currentHook } = require("../test-context");
 const { warnOfAddons } = require("./addons");
 const { rest, wake } = require("./background");
+const { inUse, restoreOriginals } = require("./originals");
 const { warn } = require("./warnings");
 
 /** @typedef {"ordinary" | "application" | "both"} Audience the tests that a hook runs for */
@@ -24,6 +25,7 @@ let runningHooks = 0;
 let withheld = 0;
 let answered = 0;
 let hasExcused = false;
+let hasInvented = false;
 
 /** @type {(application: boolean, ordinary: boolean) => Audience} */
 const audienceOf = (application, ordinary) => (!application ? "ordinary" : ordinary ? "both" : "application");
@@ -31,8 +33,17 @@ const audienceOf = (application, ordinary) => (!application ? "ordinary" : ordin
 const isInIsolatedHook = () => Boolean(currentHook()?.isIsolated);
 const isIsolated = () => isInIsolatedHook() || runningHooks > 0;
 
-/** To be called for each request that is answered in a server's place. */
-const noteAnswer = () => void answered++;
+/**
+ * To be called for each request that is answered in a server's place.
+ * @param {boolean} isAboutData and not about the connection
+ */
+function noteAnswer(isAboutData) {
+  answered++;
+  hasInvented ||= isAboutData;
+}
+
+/** Any later code may use it, through a variable. A refusal counts, since a hook may catch it. */
+const hasInventedReply = () => hasInvented;
 
 /** @param {string} what a hook has asked for in vain */
 function withhold(what) {
@@ -43,12 +54,14 @@ function withhold(what) {
 /** @param {string} what */
 function refusal(what) {
   withhold(what);
+  hasInvented = true;
   return new Error(`${what} is not allowed in a hook of an application test`);
 }
 
 /** @param {string} outcome */
 function excuse(outcome) {
   hasExcused = true;
+  restoreOriginals();
   warn(`the application test goes on, although without its server in the test runner a hook ${outcome}`);
 }
 
@@ -108,6 +121,7 @@ async function runApplicationTest(test) {
   try {
     await test();
   } finally {
+    inUse.clear();
     await drain();
   }
 }
@@ -122,6 +136,7 @@ function runHook(audience, hook) {
 
 module.exports = {
   audienceOf,
+  hasInventedReply,
   isInIsolatedHook,
   isIsolated,
   noteAnswer,

@@ -1,0 +1,25 @@
+# After application tests, a project's files equal those after ordinary tests with the same hooks.
+# shellcheck disable=SC2086 # $run is a command
+. "$(dirname "$0")/support.sh"
+. "$here/adapters_support.sh"
+. "$here/real_files_support.sh"
+needs_node
+not_under_sanitizers
+start_real_redis
+export REDIS_SOCKET="$redis_socket"
+enter_node_project real-files
+plant() { rm -rf data && node changes.js; }
+
+plant
+status 0 env ORDINARY=1 node hooks.test.js
+describe_files >expected
+for run in "vitest run --no-cache --globals" ${LOCKSTEP_EXHAUSTIVE:+node "jest --runInBand"}; do
+  plant
+  step $run hooks.test.js
+  describe_files | diff expected - >&2 || fail "$run: application tests leave other files than ordinary ones: $(cat log)"
+  says log "only a private copy of"
+done
+
+step env NEEDS_REPLY=1 node hooks.test.js
+says data/early.ini mine
+says log "Lockstep has restored data/early.ini"
