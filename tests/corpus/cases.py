@@ -1,5 +1,5 @@
 """The cases of docs/reported-bugs.md, and the verdict that each must get."""
-from dataclasses import dataclass
+from dataclasses import dataclass, replace
 
 RACE = ("no fault",)
 CRASH = ("crash",)
@@ -20,6 +20,7 @@ class Search:
     package: str
     version: str
     failure: Failure | None
+    is_reversed: bool = False  # the order of its calls of sim.processes
 
 
 def bug(case: str, file: str, package: str, before: str, after: str, failure: Failure,
@@ -66,3 +67,6 @@ SEARCHES = [
     *queue("bullmq-charge", "node/bullmq-charge.mjs", "bullmq", "6.9.0"),
     *queue("pg-boss-charge", "node/pg-boss-charge.mjs", "pg-boss", "12.40.0"),
 ]
+# The others call sim.processes once.
+SEARCHES += [replace(search, variant=f"{search.variant}-reversed", is_reversed=True) for search in SEARCHES
+             if search.case in ("rq-dependency", "dramatiq-join", "saq-sweep", "bullmq-scheduler")]

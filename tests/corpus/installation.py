@@ -47,6 +47,8 @@ def _pytest(search: Search, test: Path, packages: Path) -> Command:
                          lambda folder: subprocess.check_call(
                              [python, *PIP_INSTALL, "--target", folder, f"{search.package}=={search.version}"]))
     (test.parent / "pytest.ini").write_text("[pytest]\n")
+    if search.is_reversed:
+        shutil.copy(CORPUS / "python/reversed_processes.py", test.parent / "conftest.py")
     return ([str(python), "-m", "pytest", "-p", "lockstep_pytest.plugin", test.name],
             {"PYTHONPATH": f"{release}:{SOURCE / 'adapters/python'}"})
 
@@ -66,4 +68,5 @@ def _node_test(search: Search, test: Path, packages: Path) -> Command:
     adapter.symlink_to(SOURCE / "adapters/node")
     shutil.copy(project / "package.json", test.parent)
     (test.parent / "node_modules").symlink_to(project / "node_modules")
-    return ["node", "--test", test.name], {"PATH": path, "RELEASE": f"{search.package}-{search.version}"}
+    return ["node", "--test", test.name], {"PATH": path, "RELEASE": f"{search.package}-{search.version}",
+                                           "REVERSED": "1" if search.is_reversed else ""}

@@ -43,7 +43,7 @@ def gets_its_verdict(search: Search, work: Path, clock: CpuClock) -> bool:
     is_right, result = judge(search.failure, status, output, folder)
     if not is_right:
         result += f", but expected: {search.failure or 'a pass'}\n{output}"
-    print(f"{search.case + ':' + search.variant:26} {search.version:8} {times}  {result}", flush=True)
+    print(f"{search.case + ':' + search.variant:32} {search.version:8} {times}  {result}", flush=True)
     return is_right
 
 
