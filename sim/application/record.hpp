@@ -116,11 +116,11 @@ struct RunRecord {
   Secrets secrets;         ///< those whose names the texts of the steps may lack
 
   // recovery.hpp
-  Duration end_without_lease{0};
+  Duration calm_from{0};  ///< the daemons' duration counts from here
   std::optional<ExcusedFailure> excused;
-  std::string why_not_excused;      ///< a sentence for the report
-  bool is_hidden_by_skips = false;  ///< it passes with them
-  bool omits_lease = false;         ///< its daemons have not waited for that
+  std::string why_not_excused;           ///< a sentence for the report
+  bool is_hidden_by_skips = false;       ///< it passes with them
+  std::optional<Duration> shortened_to;  ///< its daemons' duration, if they have not run for as long as the test's
 
   /// Of the test's processes, without the final check.
   std::ptrdiff_t count(Step::Kind kind) const {

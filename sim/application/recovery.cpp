@@ -60,16 +60,16 @@ class RecoveryJudge {
   RecoveryJudge(const Subject& subject, const RunSettings& settings, bool is_trial)
       : subject_(subject), test_(subject.test), settings_(settings), is_trial_(is_trial) {}
 
-  /// A run that has waited for the lease and passed may have failed without that wait.
-  RunRecord with_early_check(RunRecord run) const {
-    if (!has_passed(run) || !test_.has_daemon() || length_of(run) == test_.duration ||
-        later_changes(run, run, run.end_without_lease).empty())
+  /// A run that has waited for the lease or for delayed work and passed may have failed without that wait.
+  RunRecord with_early_check(RunRecord run, Duration duration) const {
+    if (!has_passed(run) || !test_.has_daemon() || length_of(run) == duration ||
+        later_changes(run, run, run.calm_from + duration).empty())
       return run;
-    RunRecord early = subject_.run_for(test_.duration, run.schedule, settings_, test_.skips_idle_time());
+    RunRecord early = subject_.run_for(duration, run.schedule, settings_, test_.skips_idle_time());
     if (!may_be_too_early(test_, early)) return early.is_cut_short ? early : run;
     if (const std::string deletion = deleted_evidence(early, run); !deletion.empty()) {
-      if (early.has_skipped) early = subject_.run_for(test_.duration, run.schedule, settings_, false);
-      early.omits_lease = true;
+      if (early.has_skipped) early = subject_.run_for(duration, run.schedule, settings_, false);
+      early.shortened_to = duration;
       early.why_not_excused = deletion;
       if (!has_passed(early)) return early;
     }
@@ -77,12 +77,12 @@ class RecoveryJudge {
       run = subject_.replay(run.schedule, settings_);
       run.is_hidden_by_skips = run.failure.has_value();
     }
-    if (has_passed(run) && early.failure) run.excused = {*early.failure, test_.duration, length_of(run)};
+    if (has_passed(run) && early.failure) run.excused = {*early.failure, duration, length_of(run)};
     return run;
   }
 
   RunRecord with_longer_wait(RunRecord failed) const {
-    if (!failed.omits_lease && may_be_too_early(test_, failed) && may_recover(subject_, failed, settings_)) try {
+    if (!failed.shortened_to && may_be_too_early(test_, failed) && may_recover(subject_, failed, settings_)) try {
         wait_longer(failed);
       } catch (const RunError&) {  // from code that the test's own runs need not reach
         return failed;
@@ -146,7 +146,7 @@ class RecoveryJudge {
           }))
         continue;
       if (!calm) calm = subject_.run_for(horizon, test_.plain_schedule(), settings_, true);
-      for (const auto& [key, usual] : later_changes(failed, *calm, test_.duration))
+      for (const auto& [key, usual] : later_changes(failed, *calm, Test::usual_duration))
         for (const Step* step : usual)
           if (step->name == (*deletion)->name && step->place == (*deletion)->place && deletes_from(*calm, *step, key))
             return fmt::format(
@@ -177,7 +177,8 @@ bool may_recover(const Subject& subject, const RunRecord& failed, const RunSetti
 
 RunRecord with_recovery(const Subject& subject, RunRecord run, const RunSettings& settings, bool is_trial) {
   const RecoveryJudge judge(subject, settings, is_trial);
-  run = judge.with_longer_wait(judge.with_early_check(std::move(run)));
+  if (subject.test.has_delayed_work()) run = judge.with_early_check(std::move(run), Test::usual_duration);
+  run = judge.with_longer_wait(judge.with_early_check(std::move(run), subject.test.duration));
   run.is_cut_short |= run.failure && subject.test.has_daemon() && settings.should_stop();
   if (run.is_cut_short) run.failure.reset();
   return run;

@@ -44,7 +44,7 @@ class Runner {
     }
     let_setup_clean_up();
     record_.end = now();
-    record_.end_without_lease = std::max(calm_from_, last_exit_) + test_.duration;
+    record_.calm_from = std::max(calm_from_, last_exit_);
     for (const ProcessState& process : processes_)
       if (process.life && process.life->wake != never && !connections_.awaits_reply(process))
         record_.unfinished_sleeps.push_back({{process.number}, process.life->wake, none, process.life->wake_place});

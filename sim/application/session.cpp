@@ -158,7 +158,10 @@ class Exploration {
 
   Json shrunk(RunRecord run, const std::string& note) {
     run = shrink(subject_, std::move(run), within_budget(Cache::used));
-    if (run.omits_lease) test_.lease = 0ns;  // for its saved file
+    if (run.shortened_to) {  // for its saved file
+      test_.lease = 0ns;
+      test_.duration = *run.shortened_to;
+    }
     return failed(run, note);
   }
 

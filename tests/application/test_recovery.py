@@ -31,7 +31,7 @@ def test_heartbeat_that_only_a_skip_expires(sim: Simulation, order: int) -> None
 
 
 @pytest.mark.parametrize("kept, lease", [(4 * 3600, 0), pytest.param(3600, 0, marks=costly),
-                                         pytest.param(40, 100, marks=costly)])
+                                         pytest.param(40, 0, marks=costly), pytest.param(40, 100, marks=costly)])
 def test_deleted_evidence(sim: Simulation, kept: int, lease: int) -> None:
     def payer() -> None:
         while True:
