@@ -22,11 +22,6 @@ def test_refused_by_the_adapter(sim: Simulation) -> None:
     subprocess.run("true")
 
 
-def test_refused_by_the_program(sim: Simulation, without_orphans: None) -> None:
-    if sim:
-        sim.redis.execute_command("JSON.GET", "a")
-
-
 def test_rare_refusal_in_a_thread(sim: Simulation) -> None:
     done = threading.Event()
     threading.Thread(target=lambda: (os.system("true"), done.set())).start()
@@ -36,3 +31,9 @@ def test_rare_refusal_in_a_thread(sim: Simulation) -> None:
 def test_rare_endless_wait(sim: Simulation) -> None:
     if sim:
         threading.Event().wait()
+
+
+def test_refused_by_the_program(sim: Simulation, without_orphans: None) -> None:
+    """The last, since an application test ends its module's fixture at once, which shows in the order of the log."""
+    if sim:
+        sim.redis.execute_command("JSON.GET", "a")
