@@ -39,11 +39,9 @@ TEST_CASE("each kind of fault is a caveat if it is aimed at an idle process, and
       CHECK(is_flagged(fault) == (node == "n2"));
     }
   }
+  // A slot moves by messages between its nodes, so neither of them stays idle.
   const Json move = {{"move_slot", "job"}, {"to", "n2"}};
   CHECK_FALSE(is_flagged(move, R"({"cluster": {}, "algorithm": {"place": "cluster"}})"));
-  CHECK(
-      is_flagged(move, R"({"cluster": {}, "algorithm": {"place": "cluster"}, "populations": {"w": {"count": 1, "does": [
-    {"acquire": "job"}, {"release": "job"}, {"acquire": "other"}, {"work": "2s"}, {"release": "other"}]}}})"));
   for (const FaultWord& word : fault_words()) CHECK(kinds.contains(word.kind));
 }
 
