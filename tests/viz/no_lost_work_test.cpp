@@ -50,7 +50,8 @@ class WorkingDay {
       user.act("draft.restore");
       for (const auto& client : user.scenario().clients) missing.erase(client.name);
     }
-    CHECK(missing == std::set<std::string>());
+    CAPTURE(missing);
+    CHECK(missing.empty());
   }
 
   int questions = 0;
