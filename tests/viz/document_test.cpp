@@ -55,6 +55,32 @@ TEST_CASE("documents: Save changes only the edit in the open file, and keeps its
   CHECK(user.model().has_unsaved_edits);
   user.tap("save");
   CHECK(on_disk("lecture.json") == text);
+  CHECK(title_of(user.model()) == "Week 5: the paused holder");
+  user.set_ttl("8s");
+  CHECK(title_of(user.model()) == "Week 5: the paused holder (edited)");
+}
+
+TEST_CASE("documents: a changed Lua file is reported by its own name, after the notice of a save") {
+  enter_authors_folder(with_replaced(lecture_text, R"("name": "set-token")", R"("lua": "my.lua")"));
+  put_on_disk("my.lua", starter_lua_lock().text);
+  Author user;
+  user.set_ttl("7s");
+  put_on_disk("my.lua", starter_lua_lock().text + "-- one\n");
+  user.settle();
+  CHECK(user.model().notice.starts_with("my.lua has changed on disk"));
+  user.act("lab.save");
+  CHECK(user.model().notice == "saved lecture.json; reloaded my.lua, which has changed on disk");
+  CHECK(title_of(user.model()) == "Week 5: the paused holder");
+}
+
+TEST_CASE("documents: the tour waits for the answer to a question") {
+  enter_authors_folder();
+  Author user;
+  user.act("tour.start");
+  user.act("export.svg", "lecture.json");
+  CHECK_FALSE(user.shows("tour/card"));
+  user.tap("confirm/cancel");
+  CHECK(user.shows("tour/card"));
 }
 
 TEST_CASE("documents: a change on disk is reloaded, or else Save asks, and again after a further change") {

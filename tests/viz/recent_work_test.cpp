@@ -12,6 +12,8 @@ TEST_CASE("recent work: the first screen has each window's draft and the file, w
   }
   Author user("");
   REQUIRE(user.model().earlier_drafts.size() == 2);
+  CHECK(user.shows("draft/time/2"));
+  CHECK(user.shows("draft/folder/2"));
   user.tap("draft/restore/2");
   CHECK(user.scenario().algorithm.ttl == 7s);
   user.key("Ctrl+S");
@@ -78,6 +80,37 @@ TEST_CASE("recent work: Quit asks if the draft cannot be kept") {
   CHECK_FALSE(user.session().wants_to_quit());
   user.tap("confirm/yes");
   CHECK(user.session().wants_to_quit());
+}
+
+TEST_CASE("recent work: every way of leaving asks if the draft cannot be kept") {
+  enter_authors_folder();
+  put_on_disk("state", "no folder");
+  Author user;
+  user.set_ttl("7s");
+  for (const auto& [action, argument] : {std::pair("file.reload", ""),
+                                         {"file.open", "lecture.json"},
+                                         {"recent.open", "lecture.json"},
+                                         {"lessons.next", ""},
+                                         {"experiment.example", ""},
+                                         {"start.open", ""}}) {
+    CAPTURE(action);
+    user.act(action, argument);
+    user.tap("confirm/cancel");
+    REQUIRE(user.scenario().algorithm.ttl == 7s);
+  }
+  user.act("file.reload");
+  user.tap("confirm/yes");
+  CHECK(user.scenario().algorithm.ttl == 10s);
+  user.act("draft.restore");
+  CHECK(user.scenario().algorithm.ttl == 7s);
+
+  user.act("compare.seed");
+  user.act("compare.open", "1");
+  user.set_ttl("8s");
+  user.act("panel.compare");
+  CHECK(user.scenario().algorithm.ttl == 8s);
+  user.tap("confirm/yes");
+  CHECK(user.model().screen == Screen::runs);
 }
 
 TEST_CASE("recent work: the drafts of 0.7.0 open whole") {

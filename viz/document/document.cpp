@@ -122,11 +122,10 @@ std::string carry_out(const WriteRequest& request, Document& document) {
   return "";
 }
 
-bool is_changed_on_disk(const Document& document) {
-  return std::any_of(document.files.begin(), document.files.end(), [](const auto& file) {
-    const std::string present = fingerprint_of_file(file.first);
-    return !present.empty() && present != file.second;
-  });
+std::string file_changed_on_disk(const Document& document) {
+  for (const auto& [path, known] : document.files)
+    if (const std::string present = fingerprint_of_file(path); !present.empty() && present != known) return path;
+  return "";
 }
 
 }  // namespace lockstep::viz

@@ -55,7 +55,7 @@ std::vector<std::string> objections_to(const WriteRequest& request, const Docume
 /// Writes, and notes it in the document. Returns a sentence with the reason for a failure; empty: none.
 std::string carry_out(const WriteRequest& request, Document& document);
 
-/// One of its files has other content now. A deleted file does not count, since there is nothing to reload.
-bool is_changed_on_disk(const Document& document);
+/// One of its files that has other content now; empty: none. A deleted file does not count: it cannot be reloaded.
+std::string file_changed_on_disk(const Document& document);
 
 }  // namespace lockstep::viz

@@ -51,7 +51,7 @@ DraftLabel label_of_draft(const std::string& line) {
   const auto text = [&json](const char* key, const char* otherwise) {
     return json.contains(key) && json[key].is_string() ? json[key].get<std::string>() : std::string(otherwise);
   };
-  return {text("name", "a scenario"), text("edits", "")};
+  return {text("name", "a scenario"), text("edits", ""), text("path", "")};
 }
 
 }  // namespace lockstep::viz

@@ -23,6 +23,7 @@ std::optional<Draft> read_draft(const std::string& line);
 
 struct DraftLabel {
   std::string name, edits;
+  std::string path;  ///< that Save would write; empty: none
 };
 /// Of any of the three forms.
 DraftLabel label_of_draft(const std::string& line);

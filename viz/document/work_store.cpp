@@ -1,10 +1,12 @@
 #include "viz/document/work_store.hpp"
 
 #include <fmt/format.h>
+#include <sys/stat.h>
 #include <unistd.h>
 
 #include <algorithm>
 #include <chrono>
+#include <ctime>
 #include <filesystem>
 #include <set>
 #include <sstream>
@@ -88,6 +90,17 @@ void WorkStore::refresh(std::deque<std::string>& earlier) {
   }
   std::erase_if(earlier,
                 [&](const std::string& line) { return lists_draft(before, line) && !lists_draft(listed_, line); });
+}
+
+std::map<std::string, std::string> WorkStore::draft_times() const {
+  std::map<std::string, std::string> times;
+  for (const auto& [file, line] : listed_) {
+    struct stat status = {};
+    if (std::tm at{}; ::stat(file.c_str(), &status) == 0 && ::localtime_r(&status.st_mtime, &at) != nullptr)
+      times[line] = fmt::format("{}-{:02}-{:02} {:02}:{:02}", at.tm_year + 1900, at.tm_mon + 1, at.tm_mday, at.tm_hour,
+                                at.tm_min);
+  }
+  return times;
 }
 
 std::vector<std::string> WorkStore::recent_files() const {

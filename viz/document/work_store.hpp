@@ -22,6 +22,9 @@ class WorkStore {
   /// Brings `earlier` up to date with other windows. If one has removed this window's draft, store() writes it again.
   void refresh(std::deque<std::string>& earlier);
 
+  /// When each earlier draft was stored, in local time, by its line.
+  std::map<std::string, std::string> draft_times() const;
+
   /// Those that still exist, the newest first.
   std::vector<std::string> recent_files() const;
   void note_recent(const std::string& path) const;

@@ -85,9 +85,12 @@ void RunComparison::add_actions(ActionList& list) {
                      .argument_hint = "INDEX"});
   list.add_unlisted(
       {.name = "panel.compare", .title = "Back to the compared runs", .run = [this](Model& model, const std::string&) {
-         if (model.is_visiting) model.real = real_;
-         lab_->end_visit(model);
-         if (!shown_.runs.empty()) show(model);
+         const auto go_back = [this, &model] {
+           if (model.is_visiting) model.real = real_;
+           lab_->end_visit(model);
+           if (!shown_.runs.empty()) show(model);
+         };
+         if (!model.is_visiting || model.may_leave(go_back)) go_back();
        }});
   list.add_unlisted({.name = "compare.focus",
                      .title = "Show the clients and the violation of one of the compared runs",

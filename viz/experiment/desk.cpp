@@ -69,6 +69,7 @@ bool ExperimentDesk::open(Model& model) {
     return false;
   }
   if (model.screen == Screen::run) {
+    if (model.is_visiting && !model.may_leave([this, &model] { open(model); })) return false;
     lab_->end_visit(model);
     propose(model, nullptr);
   }

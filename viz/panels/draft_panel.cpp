@@ -140,6 +140,17 @@ class DraftPanel final : public Panel {
     return button(ui, mark, label);
   }
 
+  /// Its end tells folders apart, so a long one loses its beginning.
+  static void draw_folder(Ui& ui, const std::string& file, float wide) {
+    const std::string folder = directory_of(file);
+    std::string shown = folder;
+    for (std::size_t slash = folder.find('/', 1);
+         slash != std::string::npos && ui.metrics.width(Face::small, shown) > wide - ui.em(1);
+         slash = folder.find('/', slash + 1))
+      shown = "\u2026" + folder.substr(slash);
+    ui.quiet(shown);
+  }
+
   void draw_list(const Model& model, Ui& ui) {
     scroll_column_by_drag();
     if (ImGui::IsMouseClicked(0)) is_double_click_ = ImGui::IsMouseDoubleClicked(0);
@@ -155,6 +166,14 @@ class DraftPanel final : public Panel {
       // The second click of a double-click would hit the draft that has moved up.
       if (button_at_right(ui, "draft/discard" + suffix, "Discard") && !is_double_click_)
         ui.ask("draft.discard", number);
+      if (const auto time = model.draft_times.find(drafts[drafts.size() - i]); time != model.draft_times.end()) {
+        ui.quiet(time->second);
+        ui.mark("draft/time" + suffix);
+      }
+      if (!label.path.empty()) {
+        draw_folder(ui, label.path, wide);
+        ui.mark("draft/folder" + suffix);
+      }
       if (!label.edits.empty()) ui.quiet(cut_to(ui.metrics, Face::small, label.edits.substr(0, 400), 1.7F * wide));
     }
     if (!model.recent_files.empty()) ui.heading("Files");
@@ -163,7 +182,7 @@ class DraftPanel final : public Panel {
       if (button(ui, fmt::format("recent/file/{}", i + 1),
                  cut_to(ui.metrics, Face::text, file_name_in(file), wide - ui.em(1)), true, file))
         ui.ask("recent.open", file);
-      ui.quiet(cut_to(ui.metrics, Face::small, directory_of(file), wide - ui.em(1)));
+      draw_folder(ui, file, wide);
     }
   }
 

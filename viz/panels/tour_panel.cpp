@@ -62,7 +62,11 @@ class TourPanel final : public Panel {
   std::string_view name() const override { return "tour"; }
   std::string_view title() const override { return "Tour"; }
   Dock dock() const override { return Dock::over; }
-  bool is_visible(const Model& model) const override { return at_ < stops.size() && model.has_run(); }
+  bool is_visible(const Model& model) const override {
+    // Its frame is drawn over everything, and it would take the Enter and Esc that are meant for a dialog.
+    return at_ < stops.size() && model.has_run() && !model.question && !model.palette_is_open && !model.help_is_open &&
+           !model.shows_recent_work && model.failed_write.reason.empty();
+  }
 
   void add_actions(ActionList& list) override {
     list.add(
@@ -71,8 +75,8 @@ class TourPanel final : public Panel {
     list.add({"tour.skip", "End the tour", {}, "", [this](Model&, const std::string&) { at_ = stops.size(); }, ""});
   }
 
-  void draw(const Model& model, Ui& ui) override {
-    if (!model.palette_is_open && !compat::wants_letters(ImGui::GetIO())) {
+  void draw(const Model&, Ui& ui) override {
+    if (!compat::wants_letters(ImGui::GetIO())) {
       if (compat::is_pressed(Key::enter, false)) ui.ask("tour.next");
       if (compat::is_pressed(Key::escape, false)) ui.ask("tour.skip");
     }

@@ -62,26 +62,27 @@ void Errands::write(WriteRequest request, const Fingerprints& agreed) {
     model.failed_write = {failure, !is_export};
     return;
   }
-  model.notice = "saved " + path + (request.note.empty() ? "" : "; " + request.note);
+  model.notice = saved_notice_ = "saved " + path + (request.note.empty() ? "" : "; " + request.note);
   if (!is_export || !model.failed_write.leaves_edits_unsaved) model.failed_write = {};
   if (on_saved) on_saved(path);
   if (is_export) return;
   note_recent(path);
   if (model.edits_in_place()) model.path = path;
-  if (request.ends_document) model.open_new_scenario();
+  if (!request.ends_document) return;
+  model.draft.clear();
+  model.open_new_scenario();
 }
 
 void Errands::take_answer(const std::string& answer) {
   Model& model = app_.model;
   std::optional<Confirmation> question = std::exchange(model.question, std::nullopt);
   if (!question || std::none_of(question->answers.begin(), question->answers.end(),
-                                [&answer](const auto& one) { return one.name == answer; }))
-    return;
-  WriteRequest& request = question->request;
-  if (request.files.empty()) {
-    wants_to_quit_ = true;
+                                [&answer](const auto& one) { return one.name == answer; })) {
+    if (model.start_opening > model.openings && !opening_) model.start_opening = 0;
     return;
   }
+  WriteRequest& request = question->request;
+  if (question->go_on) return question->go_on();
   if (answer == "other" && !request.version.is_null()) {
     model.save_ends_document = request.ends_document;
     return ask_where_to_save(model,
@@ -99,11 +100,18 @@ void Errands::take_answer(const std::string& answer) {
 
 void Errands::quit() {
   refresh_state();
-  wants_to_quit_ = store_failure_.empty();
+  const Model& model = app_.model;
+  wants_to_quit_ = model.store_failure.empty() || (model.draft.empty() && model.earlier_drafts.empty());
   if (wants_to_quit_) return;
   app_.model.question = Confirmation{.title = "Quit without saving?",
-                                     .reasons = {store_failure_, "Unsaved edits will be lost."},
-                                     .answers = {{"yes", "Quit"}}};
+                                     .reasons = {model.store_failure, "Unsaved edits will be lost."},
+                                     .answers = {{"yes", "Quit"}},
+                                     .go_on = [this] { wants_to_quit_ = true; }};
+}
+
+void Errands::add_notice(const std::string& text) {
+  std::string& notice = app_.model.notice;
+  notice = !saved_notice_.empty() && notice.starts_with(saved_notice_) ? saved_notice_ + "; " + text : text;
 }
 
 bool Errands::watch_files() {
@@ -118,9 +126,11 @@ bool Errands::watch_files() {
   if (std::exchange(watched_state_, state) == state) return has_news;
   const bool may_be_repaired =
       model.status == Status::failed && model.path == document.path && !model.has_unsaved_edits;
-  if (!may_be_repaired && !is_changed_on_disk(document)) return has_news;
+  const std::string changed = file_changed_on_disk(document);
+  if (!may_be_repaired && changed.empty()) return has_news;
   if (model.has_unsaved_edits) {
-    model.notice = file_name_in(document.path) + " has changed on disk; F5 reloads it, and keeps your edits as a draft";
+    add_notice(file_name_in(changed) + " has changed on disk; F5 reloads it" +
+               (model.store_failure.empty() ? ", and keeps your edits as a draft" : ""));
   } else {
     begin_opening(document.path, {});
     is_reloading_ = true;

@@ -150,6 +150,8 @@ void Errands::open(const std::string& path, const std::vector<Change>& changes) 
 }
 
 void Errands::begin_opening(const std::string& path, const std::vector<Change>& changes) {
+  refresh_state();
+  if (!app_.model.may_leave([this, path, changes] { begin_opening(path, changes); })) return;
   if (opening_) {
     next_ = path;
     meter_->give_up();
@@ -197,8 +199,9 @@ void Errands::take_opened(Opened opened) {
   if (is_reloading_) {
     asks_for_run = model.screen == Screen::run;
     document.exports = model.document.exports;
+    const std::string changed = file_changed_on_disk(model.document);
     model.show_reloaded(std::move(opened.recording));
-    model.notice = "reloaded " + file_name_in(wanted_) + ", which has changed on disk";
+    add_notice("reloaded " + file_name_in(changed.empty() ? wanted_ : changed) + ", which has changed on disk");
   } else {
     const bool is_own = !is_draft_line(wanted_) && can_be_opened(wanted_) && wanted_ != new_scenario_path && !is_shipped(wanted_);
     if (is_own) note_recent(wanted_);

@@ -65,6 +65,8 @@ class Errands {
   void write(WriteRequest request, const Fingerprints& agreed = {});
   void take_answer(const std::string& answer);
   void quit();
+  /// The notice of a save stays in front of it.
+  void add_notice(const std::string& text);
   void open_lua(const std::string& path);
   void list_folder(const std::string& path);
   void list_lessons();
@@ -81,8 +83,8 @@ class Errands {
   std::string path_before_;
   std::string wanted_;  // what is being opened, as it was asked for
   bool is_reloading_ = false;
-  std::string watched_state_;
-  std::string state_folder_, store_failure_;
+  std::string watched_state_, saved_notice_;
+  std::string state_folder_;
   std::optional<WorkStore> store_;
   Json progress_ = Json::object();  // as this window last read or stored it
   std::optional<std::string> next_;  // asked for while another one was being opened

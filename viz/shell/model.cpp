@@ -29,9 +29,10 @@ bool is_pattern(std::string_view words) {
 std::string title_of(const Model& model) {
   const Scenario& scenario = model.recording->scenario;
   const Document& document = model.document;
-  if (!model.has_unsaved_edits && !document.path.empty() && document.values.contains("title") && !model.edits.empty() &&
-      document.saved.value("title", Json()) == document.values["title"])
-    return document.values.value("title", "");
+  // An edited run has no title, but the user's file keeps its own.
+  const bool has_new_title = !scenario.title.empty() && scenario.title != scenario.name;
+  if (!document.path.empty() && (has_new_title || document.values.contains("title")))
+    return (has_new_title ? scenario.title : document.values.value("title", "")) + (model.has_unsaved_edits ? " (edited)" : "");
   if (!model.saved_name.empty()) return model.saved_name + (model.has_unsaved_edits ? " (edited)" : "");
   return (scenario.title.empty() ? scenario.name : scenario.title) + (model.edits.empty() ? "" : " (edited)");
 }
@@ -129,6 +130,19 @@ void Model::hide_after(std::size_t fact) {
 
 void Model::show_end() {
   if (whole != nullptr) stand_on(std::exchange(whole, nullptr));
+}
+
+bool Model::may_leave(std::function<void()> retry) {
+  if (store_failure.empty() || draft.empty() || has_agreed_to_leave_) return true;
+  question = Confirmation{.title = "Go on without saving?",
+                          .reasons = {store_failure, "Your unsaved edits will be under Recent work only until this window closes."},
+                          .answers = {{"yes", "Go on"}},
+                          .go_on = [this, retry = std::move(retry)] {
+                            has_agreed_to_leave_ = true;
+                            retry();
+                            has_agreed_to_leave_ = false;
+                          }};
+  return false;
 }
 
 void Model::keep_draft(const std::string& line) {

@@ -3,6 +3,7 @@
 
 #include <array>
 #include <deque>
+#include <functional>
 #include <memory>
 #include <optional>
 #include <string>
@@ -49,8 +50,9 @@ struct Confirmation {
   std::string title, place{};
   std::vector<std::string> reasons{};
   std::vector<Answer> answers{};  ///< besides Cancel; the first is "yes"
-  WriteRequest request{};         ///< without files: the question is whether to quit
+  WriteRequest request{};
   Fingerprints seen{};            ///< its files when the question was asked
+  std::function<void()> go_on{};  ///< after "yes", if the question is not about a write
 };
 
 struct FailedWrite {
@@ -140,6 +142,8 @@ struct Model {
   std::string edits;  ///< how the version being edited differs from the original; empty: not at all
   std::string draft;                       ///< those edits, as a line that Wish::Action::open takes; empty: none
   std::deque<std::string> earlier_drafts;  ///< of scenarios that were open before; the newest last
+  std::map<std::string, std::string> draft_times;  ///< when each was stored, in words
+  std::string store_failure;                       ///< why drafts cannot be stored; empty: they can
 
   // Files.
   Document document;
@@ -199,6 +203,8 @@ struct Model {
   void show_reloaded(RecordingPtr next);
   void open_new_scenario();
   void export_file(std::string file, std::string bytes, bool takes_unused_name = false);
+  /// Before the document is replaced. False: its edits would have no stored draft, so the user is asked first.
+  bool may_leave(std::function<void()> retry);
   /// Adds it to the earlier drafts.
   void keep_draft(const std::string& line);
   /// Opens the palette; with an action, to ask for its argument.
@@ -247,6 +253,7 @@ struct Model {
 
   View fitted_;  // the view, as long as the user has not moved it
   bool is_fit_due_ = false;
+  bool has_agreed_to_leave_ = false;
 };
 
 /// The scenario's title, or its name.

@@ -20,7 +20,10 @@ Json stored_progress(const std::string& folder) {
 
 void Errands::keep_state_in(std::string folder) {
   state_folder_ = std::move(folder);
-  if (state_folder_.empty()) return;
+  if (state_folder_.empty()) {
+    app_.model.store_failure = "Cannot keep your work: neither XDG_STATE_HOME nor HOME is set.";
+    return;
+  }
   store_.emplace(state_folder_);
   refresh_state();
 }
@@ -58,7 +61,7 @@ void Errands::store_state() {
   if (const std::optional<Json> progress = app_.course().take_progress())
     if (const std::string other = store_progress(*progress); reason.empty()) reason = other;
   const std::string failure = reason.empty() ? "" : "Cannot keep your work in " + state_folder_ + ": " + reason + '.';
-  if (std::exchange(store_failure_, failure) != failure && !failure.empty()) model.failed_write = {failure, true};
+  if (std::exchange(model.store_failure, failure) != failure && !failure.empty()) model.failed_write = {failure, true};
 }
 
 bool Errands::refresh_state() {
@@ -67,8 +70,9 @@ bool Errands::refresh_state() {
   const std::deque<std::string> drafts = model.earlier_drafts;
   store_->refresh(model.earlier_drafts);
   store_state();
+  const auto times = std::exchange(model.draft_times, store_->draft_times());
   const std::vector<std::string> recent = std::exchange(model.recent_files, store_->recent_files());
-  return drafts != model.earlier_drafts || recent != model.recent_files;
+  return drafts != model.earlier_drafts || recent != model.recent_files || times != model.draft_times;
 }
 
 void Errands::note_recent(const std::string& path) {
