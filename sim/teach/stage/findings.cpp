@@ -75,7 +75,7 @@ std::optional<Clause> violation_clause(const Scope& scope, const Violation& viol
       if (scope.is_scripted()) return std::nullopt;
       if (clients.size() < 2) break;
       return say(recording.fact(violation.fact).kind == FactKind::key_retimed
-                     ? "{} has renewed {}'s lock, which counts as a foreign release"
+                     ? "{} has renewed {}'s lock: a foreign renewal"
                      : "{} has released {}'s lock: a foreign release",
                  trace.name_of(clients[0]), trace.name_of(clients[1]));
     case Check::lost_update:

@@ -512,6 +512,8 @@ class Snapshots::Writer {
   }
 
   std::string title_for(const Violation& violation) const {
+    if (violation.check == Check::foreign_release && recording_.fact(violation.fact).kind == FactKind::key_retimed)
+      return "foreign renewal";
     const bool is_shared = violation.check == Check::mutual_exclusion && is_semaphore(recording_, violation.resource);
     return std::string(is_shared ? "too many holders" : title_of(violation.check));
   }
@@ -537,12 +539,15 @@ class Snapshots::Writer {
     const std::vector<Violation>& all = recording_.run.violations;
     std::map<Check, std::pair<std::size_t, const Violation*>> seen;  // how many, and the last
     std::vector<const Violation*> lasting;
+    bool has_both_foreign = false;
     for (std::size_t i = 0; i < all.size() && all[i].at <= moment_.at; ++i) {
       const Violation& one = all[i];
       const auto [onset, fact] = of_.onsets_[i];
       if (onset > moment_.at || fact > moment_.fact) continue;
       auto& [count, last] = seen[one.check];
       ++count;
+      if (one.check == Check::foreign_release && last != nullptr && title_for(*last) != title_for(one))
+        has_both_foreign = true;
       last = &one;
       if (moment_.at < one.at + one.lasted || moment_.at <= onset + 10ms * (one.lasted == Duration(0) ? 1 : 0) ||
           (one.lasted > Duration(0) && one.at + one.lasted >= story_.end))
@@ -550,7 +555,8 @@ class Snapshots::Writer {
     }
     if (seen.contains(Check::mutual_exclusion)) seen.erase(Check::lease_overlap);
     for (const auto& [check, found] : seen) {
-      const std::string title = title_for(*found.second);
+      const std::string title = check == Check::foreign_release && has_both_foreign ? "foreign renewal and release"
+                                                                                    : title_for(*found.second);
       auto count = static_cast<std::int64_t>(found.first);
       if (check == Check::lost_update && found.first <= of_.lost_updates_.size())
         count = std::max<std::int64_t>(of_.lost_updates_[found.first - 1], 1);
