@@ -1,5 +1,6 @@
 #include "algorithms/redis/fencing.hpp"
 
+#include "sim/model/lock_notes.hpp"
 #include "sim/services/redis/requests.hpp"
 
 namespace lockstep {
@@ -10,8 +11,12 @@ Task<AcquireResult> Fenced::acquire(Client& client, Resource resource) {
 
   Lease& lease = result.lease;
   const Request incr = redis::incr(place_.counter_of(resource));
+  const LockNotes notes(client, resource);
+  notes.request(LockLine::token);
   const Reply token = co_await client.ask(place_.nodes.front(), incr, options_.node_timeout);
-  if (token.yes() && client.now(lease.valid_until.clock) < lease.valid_until) {
+  const bool in_time = client.now(lease.valid_until.clock) < lease.valid_until;
+  notes.result(LockLine::token, token.yes() ? token.value : 0, in_time ? 1 : 0);
+  if (token.yes() && in_time) {
     lease.fencing = FencingToken(static_cast<std::uint64_t>(token.value));
     co_return result;
   }

@@ -1,5 +1,6 @@
 #include "algorithms/redis/redlock.hpp"
 
+#include "sim/model/lock_notes.hpp"
 #include "sim/services/redis/libraries/shared.hpp"
 #include "sim/services/redis/requests.hpp"
 #include "sim/service/settings.hpp"
@@ -24,6 +25,9 @@ Duration Redlock::drift_allowance(const LockOptions& options) {
 Task<AcquireResult> Redlock::acquire(Client& client, Resource resource) {
   const auto [owner, start] = attempts_.next(client, options_);         // Step 1
   const Request set = redis::set_nx_px(resource, owner, options_.ttl);
+  const LockNotes notes(client, resource);
+  notes.call(LockProcedure::redlock, start);
+  notes.request(LockLine::votes, std::ssize(nodes_));
   Votes votes;                                                          // Step 2
   if (own_.sequential)
     votes = co_await ask_in_turn(client, set, enough_, vote_timeout_);
@@ -36,7 +40,11 @@ Task<AcquireResult> Redlock::acquire(Client& client, Resource resource) {
   const Duration left = validity(from_reply ? Duration(0) : end - start);  // Step 4
   const Lease lease{.resource = resource, .owner = owner, .valid_until = end + left};
   // Deviation: check_elapsed = false leaves out the second half of step 3, as some libraries do.
-  if (votes.yes >= majority_ && (left > Duration::zero() || !options_.check_elapsed)) co_return lease;
+  const bool is_held = votes.yes >= majority_ && (left > Duration::zero() || !options_.check_elapsed);
+  notes.result(LockLine::votes, votes.yes, std::ssize(nodes_));
+  notes.times(LockLine::validity, end - start, left);
+  notes.decision(LockLine::decision, is_held);
+  if (is_held) co_return lease;
 
   if (own_.unlocks_granted)                                             // Step 5
     co_await unlock_granted(client, lease, votes);
@@ -49,21 +57,34 @@ Task<AcquireResult> Redlock::acquire(Client& client, Resource resource) {
 /// Deviation: a node whose answer was lost keeps the key.
 Task<void> Redlock::unlock_granted(Client& client, Lease lease, Votes votes) {
   const Request compare_and_delete = redis::compare_and_delete(lease.resource, lease.owner);
-  for (std::size_t i = 0; i < nodes_.size(); ++i)
-    if ((votes.granted >> i & 1) != 0) co_await client.ask(nodes_[i], compare_and_delete, options_.node_timeout);
+  const LockNotes notes(client, lease.resource);
+  notes.request(LockLine::delete_all, votes.yes);
+  std::int64_t deleted = 0;
+  for (std::size_t i = 0; i < nodes_.size(); ++i) {
+    if ((votes.granted >> i & 1) == 0) continue;
+    const Reply reply = co_await client.ask(nodes_[i], compare_and_delete, options_.node_timeout);
+    deleted += reply.yes() ? 1 : 0;
+  }
+  notes.result(LockLine::delete_all, deleted, votes.yes);
 }
 
-Task<Outcome> Redlock::release(Client& client, Lease lease) { return unlock_all(client, lease, holder_timeout()); }
+Task<Outcome> Redlock::release(Client& client, Lease lease) {
+  LockNotes(client, lease.resource).call(LockProcedure::redlock_release);
+  return unlock_all(client, lease, holder_timeout());
+}
 
 Task<Outcome> Redlock::unlock_all(Client& client, Lease lease, Duration timeout) {
   // Every node, not only those that granted: an unknown reply may hide a key that was set.
   const Request compare_and_delete = redis::compare_and_delete(lease.resource, lease.owner);
+  const LockNotes notes(client, lease.resource);
+  notes.request(LockLine::delete_all, std::ssize(nodes_));
   Votes votes;
   if (own_.sequential)
     votes = co_await ask_in_turn(client, compare_and_delete, nodes_.size(), timeout);
   else
     votes.count(co_await client.ask_all(nodes_, compare_and_delete, timeout));
   missed_reply_ = votes.missing();
+  notes.result(LockLine::delete_all, votes.yes, std::ssize(nodes_));
   if (votes.yes >= majority_) co_return Outcome::yes;
   co_return votes.unknown > 0 ? Outcome::unknown : Outcome::no;
 }
@@ -73,8 +94,12 @@ Task<AcquireResult> Redlock::extend(Client& client, Lease lease) {
   const Request prolong = own_.sets_again ? redis::shared::set_or_keep(lease.resource, lease.owner, options_.ttl)
                                           : redis::compare_and_expire(lease.resource, lease.owner, options_.ttl);
   const LocalTime start = client.now(options_.clock);
+  const LockNotes notes(client, lease.resource);
+  notes.call(LockProcedure::redlock_renewal, start);
+  notes.times(LockLine::lease_left, lease.valid_until - start);
   if (start >= lease.valid_until && !own_.sets_again && !own_.extends_expired)
     co_return Outcome::no;  // only within the validity of the lease
+  notes.request(LockLine::renewal_votes, std::ssize(nodes_));
   Votes votes;
   if (own_.sequential)
     votes = co_await ask_in_turn(client, prolong, enough_, holder_timeout());
@@ -83,6 +108,9 @@ Task<AcquireResult> Redlock::extend(Client& client, Lease lease) {
   missed_reply_ = votes.missing() && votes.yes < enough_;
   const LocalTime end = client.now(options_.clock);
   const Duration left = validity(end - start);
+  notes.result(LockLine::renewal_votes, votes.yes, std::ssize(nodes_));
+  notes.times(LockLine::renewal_validity, end - start, left);
+  notes.decision(LockLine::renewal_decision, votes.yes >= majority_ && left > Duration::zero());
   if (votes.yes < majority_) co_return votes.refused > nodes_.size() - majority_ ? Outcome::no : Outcome::unknown;
   if (left <= Duration::zero()) co_return Outcome::no;
   lease.valid_until = end + left;

@@ -3,6 +3,7 @@
 #include <algorithm>
 
 #include "sim/lock/renewal.hpp"
+#include "sim/model/lock_notes.hpp"
 #include "sim/services/redis/requests.hpp"
 
 namespace lockstep {
@@ -10,13 +11,19 @@ namespace lockstep {
 Task<AcquireResult> SetNxPx::acquire(Client& client, Resource resource) {
   const auto [owner, began] = attempts_.next(client, options_);
   const Request set = lasts_ ? redis::set_nx(resource, owner) : redis::set_nx_px(resource, owner, options_.ttl);
+  const LockNotes notes(client, resource);
+  notes.call(LockProcedure::set_nx_px, began);
+  notes.request(LockLine::set);
   Reply reply = co_await client.ask(node_, set, options_.node_timeout);
   if (repeats_after(reply)) reply = co_await repeat(client, set);
   const LocalTime answered = client.now(options_.clock);
+  notes.reply(LockLine::set, reply);
   if (reply.no()) co_return Outcome::no;
 
   const Lease lease{.resource = resource, .owner = owner, .valid_until = end_of_validity(began, answered)};
   const bool used_up = options_.check_elapsed && answered >= lease.valid_until;
+  if (!lasts_) notes.times(LockLine::validity, answered - began, lease.valid_until - answered);
+  notes.decision(LockLine::decision, reply.yes() && !used_up);
   if (reply.yes() && !used_up) co_return lease;
 
   // An unknown reply may hide a key that was set. Deviation: a client that deletes blindly leaves it alone, since it could not
@@ -28,24 +35,38 @@ Task<AcquireResult> SetNxPx::acquire(Client& client, Resource resource) {
 
 Task<Outcome> SetNxPx::release(Client& client, Lease lease) {
   const Request del = redis::del(lease.resource);
+  const LockNotes notes(client, lease.resource);
   switch (release_by_) {
     case ReleaseBy::blind_delete: {
+      notes.call(LockProcedure::del);
+      notes.request(LockLine::del);
       const Reply reply = co_await client.ask(node_, del, options_.node_timeout);
+      notes.reply(LockLine::del, reply);
       co_return reply.outcome;
     }
     case ReleaseBy::get_then_delete: {
       const Request get = redis::get(lease.resource);
+      notes.call(LockProcedure::get_then_del);
+      notes.request(LockLine::get_owner);
       const Reply found = co_await client.ask(node_, get, options_.node_timeout);
-      if (!found.yes() || found.token != lease.owner.value) co_return found.unknown() ? Outcome::unknown : Outcome::no;
+      notes.reply(LockLine::get_owner, found);
+      const bool is_ours = found.yes() && found.token == lease.owner.value;
+      if (!found.unknown()) notes.decision(LockLine::is_owner, is_ours);
+      if (!is_ours) co_return found.unknown() ? Outcome::unknown : Outcome::no;
+      notes.request(LockLine::del);
       const Reply reply = co_await client.ask(node_, del, options_.node_timeout);
+      notes.reply(LockLine::del, reply);
       co_return reply.outcome;
     }
     case ReleaseBy::compare_and_delete:
       break;
   }
   const Request compare_and_delete = redis::compare_and_delete(lease.resource, lease.owner);
+  notes.call(LockProcedure::compare_and_delete);
+  notes.request(LockLine::del);
   Reply reply = co_await client.ask(node_, compare_and_delete, options_.node_timeout);
   if (repeats_after(reply)) reply = co_await repeat(client, compare_and_delete);
+  notes.reply(LockLine::del, reply);
   co_return reply.outcome;
 }
 
@@ -81,12 +102,17 @@ Request SetNxPx::renewal_of(const Lease& lease) const {
 Task<AcquireResult> SetNxPx::extend(Client& client, Lease lease) {
   const Request renewal = renewal_of(lease);
   const LocalTime sent = client.now(options_.clock);
+  const LockNotes notes(client, lease.resource);
+  notes.call(LockProcedure::renewal, sent);
+  notes.request(LockLine::renew);
   Reply reply = co_await client.ask(node_, renewal, options_.node_timeout);
   if (repeats_after(reply)) reply = co_await repeat(client, renewal);
   const LocalTime answered = client.now(options_.clock);
+  notes.reply(LockLine::renew, reply);
   if (!reply.yes()) co_return failed_renewal(reply);
   const bool adds = options_.renewal == Renewal::add;
   lease.valid_until = adds ? lease.valid_until + options_.ttl : end_of_validity(sent, answered);
+  if (!lasts_) notes.times(LockLine::renewal_validity, answered - sent, lease.valid_until - answered);
   co_return lease;
 }
 

@@ -89,6 +89,7 @@ inline const std::vector<Layer>& layers() {
        "what all locks share sees what a real process sees: the Client view and the vocabulary types"},
       {"algorithms/",
        {"algorithms/", "sim/lock/", "sim/model/client.hpp", "sim/model/lease.hpp", "sim/model/request.hpp",
+        "sim/model/lock_notes.hpp",
         "sim/model/server_death.hpp", "sim/model/broken_connection.hpp", "sim/model/router.hpp", "sim/services/sql/errors.hpp",
         "sim/services/redis/requests.hpp", "sim/services/redis/libraries/", "sim/services/etcd/requests.hpp", "sim/services/zookeeper/requests.hpp",
         "sim/services/consul/requests.hpp", "sim/services/chubby/requests.hpp", "sim/services/wlock/requests.hpp", "sim/services/sql/requests.hpp",

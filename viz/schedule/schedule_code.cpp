@@ -32,6 +32,33 @@ void draw_steps_in_a_row(Ui& ui, const schedule::Listing& steps, Colour colour) 
   }
 }
 
+/// Each value follows its line, or stands below it if both do not fit.
+void draw_open_call(Ui& ui, const schedule::Listing& call, Colour colour) {
+  ui.words(call.title + ':', Face::small, ui.look.quiet);
+  const float wide = std::max(ImGui::GetContentRegionAvail().x, ui.em(4));
+  const float size = code_line_height(ui, wide), gap = ui.em(0.8F);
+  ImFont* const mono = ui.fonts.of(Face::mono);
+  ImFont* const strong = ui.fonts.of(Face::strong);
+  const float value_size = ui.fonts.size(Face::strong);
+  ImDrawList& list = *ImGui::GetWindowDrawList();
+  const ImVec2 top = ImGui::GetCursorScreenPos();
+  float y = top.y;
+  for (std::size_t i = 0; i < call.lines.size(); ++i) {
+    const std::string text = ui.fonts.drawable(call.lines[i]), value = ui.fonts.drawable(call.values[i]);
+    const ImVec2 left = mono->CalcTextSizeA(size, FLT_MAX, wide, text.c_str());
+    const ImVec2 right = strong->CalcTextSizeA(value_size, FLT_MAX, wide - gap, value.c_str());
+    const float below = value.empty() || left.x + gap + right.x <= wide ? 0 : left.y;
+    const float high = std::max(left.y, below + right.y);
+    if (static_cast<int>(i) + 1 == call.current)
+      list.AddRectFilled({top.x, y}, {top.x + wide, y + high}, packed(ui.look.fill(colour)));
+    list.AddText(mono, size, {top.x, y}, packed(ui.look.ink), text.c_str(), nullptr, wide);
+    list.AddText(strong, value_size, {top.x + gap + (below > 0 ? 0 : left.x), y + below}, packed(ui.look.ink),
+                 value.c_str(), nullptr, wide - gap);
+    y += high;
+  }
+  ImGui::Dummy({wide, y - top.y});
+}
+
 }  // namespace
 
 float code_line_height(const Ui& ui, float width) {
@@ -71,8 +98,11 @@ void draw_client_code(ScheduleDesk& desk, Ui& ui, const schedule::ClientCode& co
   ui.words(name, Face::strong, ui.look.ink);
   draw_moves(desk, ui, moves, name);
   if (code.steps.lines.empty()) ui.quiet("It takes jobs, and has no steps of its own.");
-  if (code.lua.lines.empty() && lua_lines > 1) return draw_listing(ui, code.steps, lua_lines + 1, colour);
-  draw_steps_in_a_row(ui, code.steps, colour);
+  const bool has_lock_code = !code.lua.lines.empty() || !code.call.lines.empty();
+  if (has_lock_code || lua_lines <= 1) draw_steps_in_a_row(ui, code.steps, colour);
+  if (!code.fence.empty()) ui.words(code.fence, Face::strong, ui.look.ink);
+  if (!code.call.lines.empty()) return draw_open_call(ui, code.call, colour);
+  if (!has_lock_code && lua_lines > 1) return draw_listing(ui, code.steps, lua_lines + 1, colour);
   if (lua_lines > 1 || code.lua.current > 0) draw_listing(ui, code.lua, lua_lines, colour);
 }
 

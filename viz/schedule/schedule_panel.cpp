@@ -79,8 +79,7 @@ class SchedulePanel final : public Panel {
   void draw_wide(const Model& model, Ui& ui, const Area& page) {
     const std::vector<schedule::ClientCode>& all = desk_.situation().code;
     std::size_t lines = 3;
-    for (const schedule::ClientCode& code : all)
-      lines = std::max(lines, code.lua.lines.empty() ? code.steps.lines.size() : code.lua.lines.size() + 3);
+    for (const schedule::ClientCode& code : all) lines = std::max(lines, schedule::lines_for(code));
     const float side = page.right - std::max(ui.em(24), page.width() * 0.29F);
     const float wide = (side - page.left) / static_cast<float>(std::max<std::size_t>(all.size(), 1));
     const float line = code_line_height(ui, wide - ui.em(1));
