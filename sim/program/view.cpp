@@ -62,21 +62,32 @@ Action add_view(CLI::App& app, const CommandContext& context) {
       command->add_option("--course", *folder, "Lesson mode: Lockstep's course, or the one in this folder")
           ->expected(0, 1)
           ->type_name("[FOLDER]");
-  const CLI::Option* const present = command->add_flag("--present")->description("The stage fills the window, and a click injects a fault");
   // The checkout's script acts on it. An installed viewer is optimised anyway.
   command->add_flag("--optimised,--optimized")->description("In a checkout: build and open the viewer that searches faster");
-  auto real = std::make_shared<std::string>();
-  command->add_option("--real", *real, "Compare with this real run of the scenario, from confirm --out")->type_name("FILE");
+  // The viewer checks these. tests/program/view_options_test.sh sees that none is missing.
+  const auto add = [command](const char* name, const char* value, const char* help) {
+    return command->add_option(name)->description(help)->type_name(value);
+  };
   const std::vector<const CLI::Option*> passed_on = {
-      command->add_option("--variant")->description("One run of this variant of the file's experiment")->type_name("NAME"),
-      command->add_option("--with")->description("Override a setting, such as /algorithm/ttl=5s; may be repeated")->type_name("/POINTER=VALUE")->take_all(),
-      command->add_option("--seed")->description("Show the run with this seed")->type_name("N")};
-  return [path, folder, course, present, real, passed_on, context] {
+      command->add_flag("--present")->description("The stage fills the window, and a click injects a fault"),
+      command->add_flag("--choose")->description("Begin with the form \"Which TTL do I need?\""),
+      add("--real", "FILE", "Compare with this real run of the scenario, from confirm --out"),
+      add("--variant", "NAME", "One run of this variant of the file's experiment"),
+      add("--with", "/POINTER=VALUE", "Override a setting, such as /algorithm/ttl=5s; may be repeated")->take_all(),
+      add("--seed", "N", "Show the run with this seed"),
+      add("--at", "TIME", "Initial cursor time"),
+      add("--view,--open", "FILE", "Open a saved view file"),
+      add("--scale", "S", "Display scale, such as 2 for HiDPI (default: the screen's, or 1)"),
+      add("--theme", "NAME", "dark or light"),
+      add("--font", "FILE", "A font file to use instead of Inter"),
+      add("--screenshot", "OUT.png", "Save a screenshot and exit; needs no display"),
+      add("--size", "WxH", "Image size in pixels at scale 1 (default 1600x1000)"),
+      add("--gui-script", "FILE", "Play named actions and gestures from a file, without a window"),
+      command->add_flag("--key-table")->description("Print all keys and gestures as a Markdown table and exit")};
+  return [path, folder, course, passed_on, context] {
     std::vector<std::string> arguments;
     for (const CLI::Option* option : passed_on)
       for (const std::string& value : option->results()) arguments.push_back(option->get_name() + '=' + value);
-    if (!real->empty()) arguments.push_back("--real=" + *real);
-    if (present->count() > 0) arguments.emplace_back("--present");
     if (course->count() > 0) arguments.push_back(folder->empty() ? "--course" : "--course=" + *folder);
     return view_command(*path, std::move(arguments), context);
   };
