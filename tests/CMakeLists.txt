@@ -96,6 +96,9 @@ if(LOCKSTEP_HAS_IMGUI)
                      ${PROJECT_SOURCE_DIR}/scenarios/6-redlock/redlock-pause-after-check.json
                      ${CMAKE_BINARY_DIR}/pictures/window.png)
     set_tests_properties("viz: the window opens, takes keys, idles and closes" PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 120)
+    set(name "viz: the window follows the keyboard's layout and the screen's scale, and sleeps when minimised")
+    add_test(NAME ${name} COMMAND ${CMAKE_CURRENT_SOURCE_DIR}/viz/desktop_test.sh $<TARGET_FILE:lockstep-viz> gc-pause)
+    set_tests_properties(${name} PROPERTIES SKIP_RETURN_CODE 77 TIMEOUT 300)
     foreach(scale 1 2)
       set(name "viz: in the window, at scale ${scale}, a story is read, mended and saved, and the batch tool agrees")
       add_test(NAME ${name}

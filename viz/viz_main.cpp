@@ -161,6 +161,7 @@ int run_viewer(Options& options, const char* called_as) {
   window.scenario = shot.scenario;
   window.changes = shot.changes;
   window.view = shot.view;
+  window.at = shot.at;
   window.real = shot.real;
   window.font = shot.font;
   window.theme = shot.theme;

@@ -259,23 +259,6 @@ TEST_CASE("scripts of 0.6.0 find their actions and controls") {
           .empty());
 }
 
-TEST_CASE("an Enter that is over before the next frame is not lost") {
-  Viewer viewer("gc-pause");
-  viewer.model().open_palette("lab.seed", "7");
-  viewer.frames(4);
-  compat::KeyQueue keys;
-  for (const bool is_down : {true, false}) {
-    keys.add(Key::enter, is_down);
-    compat::set_key(ImGui::GetIO(), Key::enter, is_down);  // as the backend does
-  }
-  for (int frame = 0; frame < 2; ++frame) {
-    keys.feed(ImGui::GetIO());
-    viewer.frames(1);
-  }
-  viewer.settle();
-  CHECK(viewer.model().recording->run.seed == 7);
-}
-
 TEST_CASE("names in other scripts get their own glyphs") {
   Viewer viewer("gc-pause");
   // Cyrillic is in the text's font, and Armenian only in another. Question marks would be equally wide.

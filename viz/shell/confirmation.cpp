@@ -37,6 +37,7 @@ std::string draw_reasons_and_answers(const Confirmation& question, Ui& ui) {
   // The typed letter follows the keyboard's layout. Enter does not confirm, since it ends the dialog before this one.
   const ImVector<ImWchar>& typed = ImGui::GetIO().InputQueueCharacters;
   if (typed.contains('y') || typed.contains('Y')) chosen = "yes";
+  if (!typed.empty() && compat::is_pressed(letter('Y'), false)) chosen = "yes";  // in a layout without Latin letters
   if (compat::is_pressed(Key::escape, false)) chosen = "cancel";
   return chosen;
 }

@@ -2,7 +2,6 @@
 
 #include <imgui_internal.h>
 
-#include <set>
 #include <utility>
 
 namespace lockstep::viz::compat {
@@ -83,7 +82,9 @@ bool is_pressed(Key key, bool repeats) {
 void move_pointer(ImGuiIO& io, float x, float y) { io.AddMousePosEvent(x, y); }
 void set_button(ImGuiIO& io, int button, bool is_down) { io.AddMouseButtonEvent(button, is_down); }
 void turn_wheel(ImGuiIO& io, float x, float y) { io.AddMouseWheelEvent(x, y); }
-void set_key(ImGuiIO& io, Key key, bool is_down) { io.AddKeyEvent(native(key), is_down); }
+void set_key(ImGuiIO& io, Key key, bool is_down) {
+  if (native(key) != ImGuiKey_None) io.AddKeyEvent(native(key), is_down);
+}
 void set_modifiers(ImGuiIO& io, Modifiers m) {
 #if IMGUI_VERSION_NUM >= 18900
   io.AddKeyEvent(ImGuiMod_Ctrl, m.ctrl);
@@ -136,16 +137,6 @@ void set_modifiers(ImGuiIO& io, Modifiers m) {
   io.KeyAlt = m.alt;
 }
 #endif
-
-void KeyQueue::add(Key key, bool is_down) {
-  if (IMGUI_VERSION_NUM < 18700 && key > Key::none && key <= Key::f5) events_.emplace_back(key, is_down);
-}
-
-void KeyQueue::feed(ImGuiIO& io) {
-  for (std::set<Key> changed; !events_.empty() && changed.insert(events_.front().first).second; events_.pop_front())
-    is_down_[events_.front().first] = events_.front().second;
-  for (const auto& [key, is_down] : is_down_) set_key(io, key, is_down);
-}
 
 void merge_font(ImFontAtlas& atlas, std::string& data, float size, const ImWchar* ranges) {
   ImFontConfig config;

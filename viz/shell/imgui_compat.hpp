@@ -4,8 +4,6 @@
 #include <imgui.h>
 
 #include <cstdint>
-#include <deque>
-#include <map>
 #include <string>
 #include <string_view>
 
@@ -65,19 +63,6 @@ void set_button(ImGuiIO& io, int button, bool is_down);
 void turn_wheel(ImGuiIO& io, float x, float y);
 void set_key(ImGuiIO& io, Key key, bool is_down);
 void set_modifiers(ImGuiIO& io, Modifiers modifiers);
-
-/// Before 1.87, a key that goes down and up between two frames is lost. This gives each change of a key a frame.
-class KeyQueue {
- public:
-  void add(Key key, bool is_down);
-  /// Before ImGui::NewFrame.
-  void feed(ImGuiIO& io);
-  bool is_empty() const { return events_.empty(); }
-
- private:
-  std::deque<std::pair<Key, bool>> events_;
-  std::map<Key, bool> is_down_;
-};
 
 /// Into the font that was added last, without a copy of `data`. Needs: both last as long as the atlas has that font.
 void merge_font(ImFontAtlas& atlas, std::string& data, float size, const ImWchar* ranges);

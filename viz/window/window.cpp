@@ -5,7 +5,6 @@
 #include <imgui_impl_opengl3.h>
 
 #include <algorithm>
-#include <array>
 #include <chrono>
 #include <cmath>
 #include <cstdlib>
@@ -20,6 +19,8 @@
 #include "viz/headless/image.hpp"
 #include "viz/shell/errands.hpp"
 #include "viz/shell/redraw.hpp"
+#include "viz/window/keyboard.hpp"
+#include "viz/window/placement.hpp"
 
 namespace lockstep::viz {
 namespace {
@@ -72,24 +73,27 @@ class Window {
 
   int run() {
     glfwSetErrorCallback([](int, const char* words) { std::cerr << "lockstep-viz: " << words << "\n"; });
-    if (glfwInit() == 0) return no_window();
+    if (glfwInit() == 0) return no_window("cannot open a window, since there is no display");
+    scale_ = display_scale(options_.scale);
     const bool has_core_profile = open_with_core_profile();
     if (!has_core_profile) {
       glfwDefaultWindowHints();
       glfwWindowHint(GLFW_CONTEXT_VERSION_MAJOR, 3);
-      open_on_screen();
+      window_ = open_on_screen(window_title(), scale_);
     }
     if (window_ == nullptr) {
       glfwTerminate();
-      return no_window();
+      return no_window("the window needs OpenGL 3.0, which this display's driver does not provide. With Mesa, try\n"
+                       "LIBGL_ALWAYS_SOFTWARE=1");
     }
     glfwMakeContextCurrent(window_);
     glfwSwapInterval(1);
     ImGui::CreateContext();
     ImGui::GetIO().IniFilename = nullptr;
+    ImGui::GetIO().ConfigMacOSXBehaviors = false;  // Command arrives as Ctrl
     {
       Fonts fonts(ImGui::GetIO(), find_fonts(options_.font),
-                  letters_for(std::clamp(options_.scale.value_or(screen_scale()), 0.5F, 4.0F)));
+                  letters_for(std::min(scale_.content * drawn_density(), 4.0F)));
       fonts_ = &fonts;
       glfwSetWindowUserPointer(window_, this);
       glfwSetDropCallback(window_, [](GLFWwindow* w, int count, const char** paths) {
@@ -98,19 +102,9 @@ class Window {
       glfwSetWindowRefreshCallback(window_, [](GLFWwindow* w) {
         static_cast<Window*>(glfwGetWindowUserPointer(w))->on_screen_.clear();
       });
-      glfwSetKeyCallback(window_, [](GLFWwindow* w, int key, int, int what, int mods) {
-        if (what != GLFW_REPEAT) static_cast<Window*>(glfwGetWindowUserPointer(w))->keys_.add(static_cast<Key>(key), what == GLFW_PRESS);
-        if (what == GLFW_RELEASE || key < 0) return;
-        Modifiers held;
-        held.ctrl = (mods & GLFW_MOD_CONTROL) != 0;
-        held.shift = (mods & GLFW_MOD_SHIFT) != 0;
-        held.alt = (mods & GLFW_MOD_ALT) != 0;
-        static_cast<Window*>(glfwGetWindowUserPointer(w))->app_->tell_key({static_cast<Key>(key), held});
-      });
-      ImGui_ImplGlfw_InitForOpenGL(window_, true);
+      connect_input();
       ImGui_ImplOpenGL3_Init(has_core_profile ? "#version 150" : "#version 130");
       App app(fonts);
-      app_ = &app;
       Errands session(app, [this] {
         int width = 0, height = 0;
         glfwGetFramebufferSize(window_, &width, &height);
@@ -151,72 +145,65 @@ class Window {
     glfwWindowHint(GLFW_OPENGL_PROFILE, GLFW_OPENGL_CORE_PROFILE);
     glfwWindowHint(GLFW_OPENGL_FORWARD_COMPAT, GLFW_TRUE);
     const GLFWerrorfun report = glfwSetErrorCallback(nullptr);
-    open_on_screen();
+    window_ = open_on_screen(window_title(), scale_);
     glfwSetErrorCallback(report);
     return window_ != nullptr;
   }
 
-  /// What is left of the screen's scale: on macOS and Wayland, a window's coordinates are scaled already.
-  float screen_scale() const {
-    float scale = 1;
-    int width = 0, pixels_wide = 0;
-    glfwGetWindowContentScale(window_, &scale, nullptr);
-    glfwGetWindowSize(window_, &width, nullptr);
-    glfwGetFramebufferSize(window_, &pixels_wide, nullptr);
-    return pixels_wide > width ? scale * static_cast<float>(width) / static_cast<float>(pixels_wide) : scale;
+  static KeyQueue& keys_of(GLFWwindow* window) { return static_cast<Window*>(glfwGetWindowUserPointer(window))->keys_; }
+
+  /// Dear ImGui's backend keeps the pointer, and calls on what was set before it. It gets keys only from the queue.
+  void connect_input() {
+    glfwSetMouseButtonCallback(window_, [](GLFWwindow* w, int, int, int) { keys_of(w).note_click(); });
+    ImGui_ImplGlfw_InitForOpenGL(window_, true);
+    glfwSetKeyCallback(window_, [](GLFWwindow* w, int key, int scancode, int what, int mods) {
+      if (what != GLFW_RELEASE && key < GLFW_KEY_LEFT_SHIFT) keys_of(w).press(keystroke_of(key, scancode, mods), what == GLFW_REPEAT);
+    });
+    glfwSetCharCallback(window_, [](GLFWwindow* w, unsigned character) { keys_of(w).type(character); });
   }
 
-  /// As large as is comfortable, and no larger than the part of the screen that is free; in its middle.
-  void open_on_screen() {
-    int width = 1600, height = 1000, left = 0, top = 0, free_width = 0, free_height = 0;
-    if (GLFWmonitor* const screen = glfwGetPrimaryMonitor())
-      glfwGetMonitorWorkarea(screen, &left, &top, &free_width, &free_height);
-    constexpr int frame = 40;  // what a window manager adds at the top, about
-    if (free_width > 0 && free_height > frame) {
-      width = std::min(width, free_width);
-      height = std::min(height, free_height - frame);
-    }
-    glfwWindowHint(GLFW_VISIBLE, GLFW_FALSE);  // until it is in its place
-    window_ = glfwCreateWindow(width, height, window_title().c_str(), nullptr, nullptr);
-    if (window_ == nullptr) return;
-    if (free_width > 0)
-      glfwSetWindowPos(window_, left + (free_width - width) / 2, top + frame + (free_height - frame - height) / 2);
-    glfwShowWindow(window_);
+  /// Dear ImGui's units for each of the window's. 1.86 would magnify its letters and blur them, so it works in pixels.
+  float drawn_density() const { return IMGUI_VERSION_NUM < 18700 ? scale_.density : 1; }
+
+  void apply_density(ImGuiIO& io) const {
+    const float density = drawn_density();
+    io.DisplaySize = {io.DisplaySize.x * density, io.DisplaySize.y * density};
+    io.DisplayFramebufferScale = {io.DisplayFramebufferScale.x / density, io.DisplayFramebufferScale.y / density};
+    if (ImGui::IsMousePosValid()) io.MousePos = {io.MousePos.x * density, io.MousePos.y * density};
   }
 
-  void toggle_full_screen() {
-    auto& [left, top, width, height] = windowed_;
-    if (glfwGetWindowMonitor(window_) != nullptr) return glfwSetWindowMonitor(window_, nullptr, left, top, width, height, 0);
-    glfwGetWindowPos(window_, &left, &top);
-    glfwGetWindowSize(window_, &width, &height);
-    // The screen that has the window's middle: for a lecturer, the projector.
-    int count = 0;
-    GLFWmonitor** const screens = glfwGetMonitors(&count);
-    for (int i = 0; i < count; ++i) {
-      int x = 0, y = 0;
-      glfwGetMonitorPos(screens[i], &x, &y);
-      const GLFWvidmode* const mode = glfwGetVideoMode(screens[i]);
-      x = left + width / 2 - x;
-      y = top + height / 2 - y;
-      if (mode != nullptr && x >= 0 && y >= 0 && x < mode->width && y < mode->height)
-        return glfwSetWindowMonitor(window_, screens[i], 0, 0, mode->width, mode->height, mode->refreshRate);
-    }
-  }
-
-  static int no_window() {
-    std::cerr << "lockstep-viz: cannot open a window. Without a display, use: lockstep-viz --screenshot OUT.png "
-                 "SCENARIO\n";
+  static int no_window(const char* reason) {
+    std::cerr << "lockstep-viz: " << reason << ". Without a window, use: lockstep-viz --screenshot OUT.png SCENARIO\n";
     return 2;
   }
+
+  /// A key after an edit or a move is meant for the run that comes of it. But Esc must be able to stop a slow one.
+  void hold_keys_for_run(bool is_running, double now) {
+    constexpr double patience = 1;
+    if (!is_running) {
+      running_since_.reset();
+      return;
+    }
+    if (!running_since_) running_since_ = now;
+    if (!keys_.has_backlog() || compat::wants_letters(ImGui::GetIO()) || now - *running_since_ > patience) return;
+    keys_.hold();
+    std::this_thread::sleep_for(std::chrono::milliseconds(5));
+  }
+
+  bool is_minimised() const { return glfwGetWindowAttrib(window_, GLFW_ICONIFIED) != 0; }
 
   void loop(App& app, Errands& session) {
     double last = glfwGetTime();
     int frames_left = frames_after_event;
     double watched = last;
+    std::optional<std::string> first_cursor = options_.at;
     while (!session.wants_to_quit()) {
       // Nothing moves: sleep until something happens. Work in the background: look again soon.
       constexpr double watch_every = 0.5;
-      if (app.is_moving() || frames_left > 0) {
+      if (is_minimised()) {
+        glfwWaitEventsTimeout(watch_every);
+        frames_left = frames_after_event;  // for when it is restored
+      } else if (app.is_moving() || frames_left > 0) {
         glfwPollEvents();
       } else {
         const double before = glfwGetTime(), timeout = session.is_busy() ? 0.02 : watch_every;
@@ -236,20 +223,24 @@ class Window {
       if (app.is_moving()) frames_left = frames_after_event;
       const bool was_busy = session.is_busy();
       session.work();
-      if (std::exchange(app.model.host_request, "") == "full-screen") toggle_full_screen();
+      if (std::exchange(app.model.host_request, "") == "full-screen") full_screen_.toggle(window_);
       if (was_busy || session.is_busy()) frames_left = std::max(frames_left, 1);
-      if (glfwGetWindowAttrib(window_, GLFW_ICONIFIED) != 0) continue;
+      if (is_minimised()) continue;
       const double now = glfwGetTime();
+      hold_keys_for_run(session.is_busy(), now);
       draw(app, std::clamp(now - last, 1e-4, 0.1));
       last = now;
-      if (has_pending_input() || !keys_.is_empty()) frames_left = frames_after_event;
+      if (first_cursor && app.model.has_run() && !session.is_busy()) {
+        app.perform("cursor.set", std::exchange(first_cursor, std::nullopt).value());
+        frames_left = frames_after_event;
+      }
+      if (has_pending_input() || keys_.needs_frames()) frames_left = frames_after_event;
       if (frames_left > 0) --frames_left;
     }
   }
 
   void draw(App& app, double seconds) {
-    int width = 0, height = 0, pixels_wide = 0, pixels_high = 0;
-    glfwGetWindowSize(window_, &width, &height);
+    int pixels_wide = 0, pixels_high = 0;
     glfwGetFramebufferSize(window_, &pixels_wide, &pixels_high);
     ImGui_ImplOpenGL3_NewFrame();
     if (fonts_->add_glyphs(ImGui::GetIO())) {
@@ -260,20 +251,26 @@ class Window {
 #endif
     }
     ImGui_ImplGlfw_NewFrame();
-    keys_.feed(ImGui::GetIO());
+    ImGuiIO& io = ImGui::GetIO();
+    apply_density(io);
+    if (const std::optional<Chord> chord = keys_.feed(io, held_modifiers(window_))) app.tell_key(*chord);
     ImGui::NewFrame();
-    app.frame(static_cast<float>(width), static_cast<float>(height), seconds);
+    app.frame(io.DisplaySize.x, io.DisplaySize.y, seconds);
     ImGui::Render();
     ground_ = Look(app.model.theme).ground;
+    // It catches up with the keys unseen, but a key that is held must not freeze the screen.
+    if (keys_.has_backlog() && glfwGetTime() - shown_at_ < 0.1) return;
     // Without a graphics card a frame is costly to draw, so one that is on the screen already is left out.
     std::string frame = frame_bytes(*ImGui::GetDrawData(), ground_, pixels_wide, pixels_high);
     if (frame == on_screen_) {
+      if (keys_.has_backlog()) return;
       std::this_thread::sleep_for(std::chrono::milliseconds(16));  // as swapping the buffers would wait for the screen
       return;
     }
     on_screen_ = std::move(frame);
     render(ground_, pixels_wide, pixels_high);
     glfwSwapBuffers(window_);
+    shown_at_ = glfwGetTime();
   }
 
   static void render(Colour ground, int width, int height) {
@@ -287,11 +284,13 @@ class Window {
   const WindowOptions& options_;
   GLFWwindow* window_ = nullptr;
   Fonts* fonts_ = nullptr;
-  compat::KeyQueue keys_;
-  App* app_ = nullptr;
+  KeyQueue keys_;
   Errands* session_ = nullptr;
   Colour ground_;
-  std::array<int, 4> windowed_{};  ///< its place and size before it filled the screen
+  DisplayScale scale_;
+  FullScreen full_screen_;
+  double shown_at_ = 0;
+  std::optional<double> running_since_;
   std::string on_screen_;  ///< frame_bytes() the frame that is shown; empty when the window has lost it
 };
 

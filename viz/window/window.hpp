@@ -23,6 +23,7 @@ struct WindowOptions {
   bool presents = false;
   bool shows_start = false;
   std::optional<float> scale;  ///< instead of what the screen says
+  std::optional<std::string> at;  ///< where the cursor stands at first
   RealRun real;
   Theme theme = Theme::dark;
 };
