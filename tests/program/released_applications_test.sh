@@ -32,3 +32,12 @@ for release in $(releases_with applications); do
     done
   done
 done
+
+PYTHONPATH=$source_folder/adapters/python
+for release in $(releases_with fields); do
+  enter "$release"
+  for saved in fields/*.json; do
+    status 1 $pytest --rootdir . "--lockstep-replay=$saved"
+    says out "Replay    pytest --lockstep-replay="
+  done
+done

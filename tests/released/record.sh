@@ -106,6 +106,14 @@ if [ -d adapters/python/lockstep_pytest ]; then
   pack failures
 fi
 
+# Failures with the optional fields.
+if git -C "$here/../.." merge-base --is-ancestor ebdd6373 "$release"; then
+  mkdir fields
+  /usr/bin/python3 -m pytest -p lockstep_pytest.plugin test_fields.py || [ $? -eq 1 ]
+  mv .lockstep/*.json fields
+  pack fields
+fi
+
 # Failures with SQL and HTTP.
 if [ -d adapters/node/src/application/postgres ]; then
   mkdir services
