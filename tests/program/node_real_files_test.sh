@@ -23,3 +23,20 @@ done
 step env NEEDS_REPLY=1 node hooks.test.js
 says data/early.ini mine
 says log "Lockstep has restored data/early.ini"
+
+# Around ordinary tests, these hooks leave all as it was.
+plant_backups
+describe_files >expected
+mkdir temporary
+for run in "ORDINARY=1 node" node "vitest run --no-cache --globals" ${LOCKSTEP_EXHAUSTIVE:+"jest --runInBand"}; do
+  step env TMPDIR="$PWD/temporary" $run backups.test.js
+  describe_files | diff expected - >&2 || fail "$run: hooks have lost or left files: $(cat log)"
+  if grep "could not restore" log || find temporary | grep lockstep-originals; then fail "$run: expected no such line"; fi
+  case $run in ORDINARY*) continue ;; esac
+  says log "Lockstep has restored data/"
+  says log "afterEach() does not run"
+  case $run in
+    node) says log "after() does not run" ;;
+    vitest*) for text in "onTestFinished()" "a hook returns"; do says log "$text does not run"; done ;;
+  esac
+done

@@ -23,13 +23,20 @@ for runtime in newest ${LOCKSTEP_EXHAUSTIVE:+oldest}; do
     says out "$text"
   done
 done
+
+# Around ordinary tests, these fixtures leave all as it was.
+plant_backups
+describe_files >expected
+status 0 env ORDINARY=1 $pytest --noconftest backups.py -k "$selection"
+describe_files | diff expected - >&2 || fail "the fixtures do not restore their files"
+status 1 $pytest --noconftest backups.py -k "$selection"
+describe_files | diff expected - >&2 || fail "an interrupted fixture has lost or left files: $(cat out)"
+says out "Lockstep has restored data/"
+if grep "could not restore" out; then fail "expected no such line"; fi
 [ -n "${LOCKSTEP_EXHAUSTIVE:-}" ] || exit 0
 
+plant
 describe_files >expected
-status 1 $pytest --noconftest stopped.py -k refused
-describe_files | diff expected - >&2 || fail "a refused teardown has left its files"
-says out "Lockstep has undone"
-
 env --default-signal=INT $pytest --noconftest stopped.py -k interrupted >out 2>&1 &
 within_a_minute test -e searching
 kill -s INT $!

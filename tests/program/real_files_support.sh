@@ -15,5 +15,16 @@ describe_files() {
   { find data -printf '%p %y %m %l\n' && find data -type f -exec cksum {} +; } | sort
 }
 
+# A folder under ./data for each seed of the tests of backups.
+plant_backups() {
+  rm -rf data
+  mkdir -p data/0/folder/inner data/0/folder/empty
+  for name in file folder/a folder/inner/b; do echo "my $name" >"data/0/$name"; done
+  chmod 600 data/0/file
+  chmod 750 data/0/folder/inner
+  ln -s a data/0/folder/link
+  for seed in $(seq $((LOCKSTEP_SEEDS * 3))); do cp -a data/0 "data/$seed"; done
+}
+
 export LOCKSTEP_SEEDS=8
 [ -z "${LOCKSTEP_EXHAUSTIVE:-}" ] || LOCKSTEP_SEEDS=100

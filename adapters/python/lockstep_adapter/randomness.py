@@ -24,6 +24,8 @@ _unseeded: list[random.Random] = []
 drawn_at_import: list[str] = []
 # Each gets every random value.
 observers: list[Callable[[object], object]] = []
+# Each gets the host name, whenever that is asked for.
+host_observers: list[Callable[[str], object]] = []
 
 
 def _asking() -> Process:
@@ -43,6 +45,13 @@ def _observed(value: Any) -> Any:
     for observe in observers:
         observe(value)
     return value
+
+
+def _gethostname() -> str:
+    name = _asking().name
+    for observe in host_observers:
+        observe(name)
+    return name
 
 
 def _urandom(size: int, flags: int = 0) -> bytes:
@@ -74,7 +83,7 @@ def install() -> None:
     replace(random, **{name: _forward(name) for name in functions})
     replace(random.Random, seed=_seed)
     replace(os, urandom=_urandom, getrandom=_urandom, getpid=_getpid)
-    replace(socket, gethostname=lambda: _asking().name, getfqdn=lambda name="": name or _asking().name)
+    replace(socket, gethostname=_gethostname, getfqdn=lambda name="": name or _gethostname())
     replace(
         uuid,
         uuid1=lambda node=None, clock_seq=None: uuid.UUID(bytes=_urandom(16), version=1),

@@ -19,7 +19,7 @@ from lockstep_adapter.errors import is_own_file
 from lockstep_adapter.patching import is_standard
 
 from . import places
-from .probes import OBSERVER, Probe, Prober, Variable, is_assertion, names_in
+from .probes import OBSERVER, Probe, Prober, Variable, is_assertion, names_in, raises
 from .process import ApplicationProcess
 
 _VALUES = (str, bytes, int, float, type(None))
@@ -184,12 +184,17 @@ class Observer:
 
 
 def _statements(block: list[ast.stmt], line: int) -> Iterator[ast.stmt]:
-    """From the one in that line on. A `with` around it is opened."""
+    """From the one in that line on. A `with`, `if` or `try` around it is opened."""
     for node in block:
         if isinstance(node, (ast.With, ast.AsyncWith)) and node.body[0].lineno <= line <= (node.end_lineno or 0):
             yield from (ast.copy_location(ast.Expr(item.optional_vars), node) for item in node.items
                         if item.optional_vars and "raises" in ast.dump(item.context_expr))
             yield from _statements(node.body, line)
+        elif isinstance(node, ast.If) and node.body[0].lineno <= line <= (node.end_lineno or 0):
+            yield from _statements(node.body if line <= (node.body[-1].end_lineno or 0) else node.orelse, line)
+        elif isinstance(node, ast.Try) and node.lineno <= line <= (node.body[-1].end_lineno or 0):
+            yield from [node] if node.handlers else _statements(node.body, line)  # a handler may expect a failure
+            yield from node.finalbody
         elif (node.end_lineno or 0) >= line and not isinstance(node, (ast.FunctionDef, ast.AsyncFunctionDef)):
             yield node
 
@@ -209,7 +214,7 @@ def assertions_after(frame: FrameType) -> Iterator[int]:
 
 
 def _assertions_in(node: ast.AST, file: str) -> Iterator[int]:
-    return (one.lineno for one in ast.walk(node) if isinstance(one, ast.stmt) and is_assertion(one)
+    return (one.lineno for one in ast.walk(node) if isinstance(one, ast.stmt) and (is_assertion(one) or raises(one))
             and "lockstep: ignore" not in linecache.getline(file, one.lineno))
 
 

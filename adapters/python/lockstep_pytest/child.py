@@ -188,7 +188,9 @@ class Child:
 
     def _frames_that_go_on(self, caller: FrameType) -> list[FrameType]:
         """The user's frames around `explore`, and those of the fixtures that have a teardown."""
-        names = getattr(self._items[self._order["test"]], "fixturenames", ())
+        item: Any = self._items[self._order["test"]]
+        definitions = item._fixtureinfo.name2fixturedefs.values()  # a fixture may have another name than its function
+        names = {*item.fixturenames, *(getattr(one.func, "__name__", "") for some in definitions for one in some)}
         fixtures = [found.gi_frame for found in gc.get_objects()
                     if type(found) is GeneratorType and found.gi_frame and found.__name__ in names]
         return list(filter(is_own, [*(frame for frame, _ in traceback.walk_stack(caller)), *fixtures]))
@@ -259,13 +261,13 @@ class Child:
             self._files.begin_test()
             self.process.abort.arm()
         try:
-            reports = runtestprotocol(item, log=False)
+            with self._phases.noting_errors():
+                reports = runtestprotocol(item, log=False)
         finally:
+            if restored := self._files.restore():
+                self._warn("", restored)
             for place, message in self._files.withheld_changes():
                 self._warn(place, message)
-            if self._phases.has_broken_fixture and self._files.undo():
-                self._warn("", "A fixture has not run to its end in the simulation, so Lockstep has undone this "
-                               "test's changes of real files.")
             self.process.abort.end()
         for place in self._teardown.assertions(item):
             self._warn(place, _AFTER_EXPLORE)

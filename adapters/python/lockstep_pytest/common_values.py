@@ -1,4 +1,4 @@
-"""Notices that several processes send a random value of a fixture. Real instances would each have drawn their own."""
+"""Notices that several processes send a fixture's random value or host name. Real instances would have their own."""
 
 import base64
 import linecache
@@ -33,12 +33,17 @@ class CommonValues:
         self._phases = phases
         self._unsent: dict[str, str] = {}  # by spelling, the place of the draw
         randomness.observers.append(self._note_draw)
+        randomness.host_observers.append(lambda name: self._watch([name]))
 
     def _note_draw(self, value: object) -> None:
+        if self._phases.is_in_fixture:
+            self._watch([text for text in _spellings(value) if len(text) >= _LENGTH_MIN])
+
+    def _watch(self, texts: list[str]) -> None:
         if self._phases.is_in_fixture and (place := places.own_place(sys._getframe())) and not any(
                 places.is_own(frame) and "lockstep: ignore" in linecache.getline(frame.f_code.co_filename, line)
                 for frame, line in places.callers()):
-            self._unsent.update({text: place for text in _spellings(value) if len(text) >= _LENGTH_MIN})
+            self._unsent.update(dict.fromkeys(texts, place))
 
     def note_sent(self, name: str, actions: list[Message]) -> None:
         """In a fork."""
@@ -53,6 +58,6 @@ class CommonValues:
             senders[place, text].add(name)
         for (place, _), names in sorted(senders.items()):
             if len(names) > 1:
-                yield place, (f"{' and '.join(sorted(names)[:2])} send the same random value, which a fixture has "
-                              "drawn here. If each instance has its own, the verdict may be wrong: draw it in the "
-                              "process's function. If it is test data, add the comment `lockstep: ignore`.")
+                yield place, (f"{' and '.join(sorted(names)[:2])} send the same random value or host name, which a "
+                              "fixture has got here. If each instance has its own, the verdict may be wrong: get it "
+                              "in the process's function. If it is test data, add the comment `lockstep: ignore`.")

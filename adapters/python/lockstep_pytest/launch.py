@@ -16,8 +16,10 @@ from typing import Any, NamedTuple, Sequence
 
 import pytest
 
+from . import originals
 from .program import find_program
 from .simulation import REDIS_URL
+from .warning import warn
 
 # For native_sockets.py. By a descriptor, since LD_PRELOAD cannot hold a path with a space.
 _PRELOAD = ('if [ "$LOCKSTEP_SOCKETS" ]; then '
@@ -40,12 +42,15 @@ def saved_test(path: str) -> str:
 
 
 def _temporary_folder(stack: ExitStack) -> tuple[Path, int]:
-    """If pytest is killed, a shell removes the folder, once no process has the returned descriptor any more."""
+    """If pytest is killed, a shell removes the folder, once no process has the returned descriptor any more.
+
+    It stays if it has the originals of files that nobody has restored.
+    """
     lifeline = stack.enter_context(ExitStack())
     folder = stack.enter_context(tempfile.TemporaryDirectory(prefix="lockstep-"))
     remover = lifeline.enter_context(subprocess.Popen(
-        ["/bin/sh", "-c", 'read -r _; command -p rm -rf -- "$0"', folder], stdin=subprocess.PIPE,
-        stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, start_new_session=True))
+        ["/bin/sh", "-c", 'read -r _; [ -d "$0/$1/files" ] || command -p rm -rf -- "$0"', folder, originals.FOLDER],
+        stdin=subprocess.PIPE, stdout=subprocess.DEVNULL, stderr=subprocess.DEVNULL, start_new_session=True))
     lifeline.callback(remover.kill)
     assert remover.stdin
     return Path(folder), remover.stdin.fileno()
@@ -107,7 +112,12 @@ def launch(config: pytest.Config, file: Path, test: str, replay: str | None, sha
         # Outside the terminal's session, a debugger in any process may read from it.
         done = subprocess.Popen(command, cwd=here, env=environment, stdin=subprocess.DEVNULL, stdout=subprocess.PIPE,
                                 pass_fds=[lifeline, *terminal], start_new_session=bool(replay))
-        results = [json.loads(line) for line in _output_of(done).splitlines()]
+        try:
+            results = [json.loads(line) for line in _output_of(done).splitlines()]
+        finally:  # if the test's process has died before it could do so
+            (left := originals.Originals(str(folder))).load()
+            if restored := left.restore():
+                warn(config, f"{order['file']}::{test}", f"{file}:1", restored)
         warnings = [warning for result in results for warning in result.get("warnings", ())]
         if (warned := folder / "0.warnings").exists():
             warnings += map(json.loads, warned.read_text().splitlines())

@@ -4,6 +4,7 @@ import hashlib
 import os
 from contextlib import contextmanager
 from typing import Any, Generator, Iterator
+from unittest import SkipTest
 
 import pytest
 
@@ -19,8 +20,9 @@ class Phases:
         self._process, self._order = process, order
         self._repeats = [True]  # of the start-up or the test, and of the fixtures that are running
         self.has_broken_fixture = False  # by the simulation, perhaps
+        self.has_broken_body = False
         self._has_begun = False
-        self._is_in_body = False
+        self.is_in_body = False
         self._requests_of_body = 0
 
     @property
@@ -31,12 +33,12 @@ class Phases:
     @property
     def is_in_fixture(self) -> bool:
         """Or in a hook, setUp or tearDown: code that is written for ordinary tests too."""
-        return self._has_begun and not self._is_in_body and not self._process.imports
+        return self._has_begun and not self.is_in_body and not self._process.imports
 
     @property
     def has_simulated_replies(self) -> bool:
         """Whether such code may take the simulated servers' data for that of the real ones."""
-        return not self._is_in_body and self._process.requests > self._requests_of_body
+        return not self.is_in_body and self._process.requests > self._requests_of_body
 
     def begin_test(self, item: pytest.Item) -> None:
         self._has_begun = True
@@ -44,28 +46,46 @@ class Phases:
         case: Any = getattr(item, "cls", None)
         if hasattr(case, "_callTestMethod"):  # of unittest
             case._callTestMethod = self._body()(case._callTestMethod)
+            for name in ("_callSetUp", "_callTearDown", "_callCleanup"):
+                setattr(case, name, self.noting_errors()(getattr(case, name)))
+
+    def _note_error(self, error: BaseException) -> None:
+        """Any may be due to the simulation, as when a teardown misses the file that a process has written."""
+        if self.has_simulated_replies or not isinstance(error, (pytest.skip.Exception, SkipTest)):
+            self.note_abort()
+
+    @contextmanager
+    def noting_errors(self) -> Iterator[None]:
+        try:
+            yield
+        except BaseException as error:
+            self._note_error(error)
+            raise
 
     @contextmanager
     def _body(self) -> Iterator[None]:
-        self._is_in_body, before = True, self._process.requests
+        self.is_in_body, before = True, self._process.requests
         try:
-            yield
+            with self.noting_errors():
+                yield
         finally:
-            self._is_in_body = False
+            self.is_in_body = False
             self._requests_of_body += self._process.requests - before
 
     @pytest.hookimpl(hookwrapper=True)
     def pytest_pyfunc_call(self) -> Generator[None, Any, None]:
         with self._body():
-            yield
+            if raised := (yield).excinfo:
+                self._note_error(raised[1])
 
     def note_abort(self) -> None:
-        self.has_broken_fixture |= not self._is_in_body
+        self.has_broken_fixture |= not self.is_in_body
+        self.has_broken_body |= self.is_in_body
 
     @pytest.hookimpl(tryfirst=True)
     def pytest_runtest_makereport(self, call: pytest.CallInfo[None]) -> None:
-        if call.when != "call" and call.excinfo and not call.excinfo.errisinstance(pytest.skip.Exception):
-            self.has_broken_fixture |= self.has_simulated_replies
+        if call.when != "call" and call.excinfo:
+            self._note_error(call.excinfo.value)
 
     def _runs_elsewhere(self, fixture: Any, request: Any) -> bool:
         """Of the application tests that share a fixture, the first runs it for the real files."""

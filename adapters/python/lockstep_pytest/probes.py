@@ -50,6 +50,13 @@ def is_assertion(node: ast.AST) -> bool:
                for link in _links(node.value))
 
 
+def raises(node: ast.stmt) -> bool:
+    """Also by a call such as `pytest.fail()`. To pass an exception on does not count."""
+    if isinstance(node, ast.Raise):
+        return node.exc is not None
+    return isinstance(node, ast.Expr) and bool(re.fullmatch(_FAILS, _called(node.value)))
+
+
 def _fails(node: ast.stmt) -> bool:
     value = getattr(node, "test" if isinstance(node, ast.Assert) else "value", None)
     is_false = isinstance(node, (ast.Assert, ast.Return)) and isinstance(value, ast.Constant) and value.value is False

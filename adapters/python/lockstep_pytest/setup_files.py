@@ -16,12 +16,14 @@ from lockstep_adapter.errors import refuse
 from lockstep_adapter.process import IMPORT_AS
 
 from .file_calls import Call, Change, FileCalls
+from .originals import Originals
 from .overlay import LOOK_UPS, Overlay
 from .phases import Phases
 from .places import own_place
 from .private_tree import PrivateTree, is_within
 from .random_names import RandomNames
-from .undo_log import UndoLog
+
+_SQLITE_LOGS = ("-wal", "-journal")
 
 
 def _open_descriptors() -> dict[int, str]:
@@ -37,9 +39,12 @@ class SetupFiles(FileCalls):
         super().__init__(PrivateTree(os.path.realpath(copies)), overlay)
         self.random_names = RandomNames()
         self._phases = phases
-        self._undo_log = UndoLog(self.tree.root + ".backups")
         self._folder = os.path.dirname(self.tree.root)  # with tmp_path, in the system's temporary folder
         self._temporary = {self._folder, os.path.realpath(sys.pycache_prefix or self._folder)}
+        self._originals = Originals(self._folder)
+        self._changed_by_body: set[str] = set()
+        self._destroyed_after_reply: set[str] = set()  # the user's again by then, as after a move aside and back
+        self._databases: set[str] = set()
         self._changed: set[str] = set()  # real files, which the test must be able to restore
         self._created: set[str] = set()  # those of them that hold nothing older than the test
         self._rewritten: set[str] = set()  # copies, by more than an append or an attribute
@@ -81,7 +86,27 @@ class SetupFiles(FileCalls):
             if os.path.exists(path + "-wal"):
                 self._copy(path + "-wal", "other")
                 self.tree.fill(path + "-wal")
+        else:  # the database alone may lack its last transactions
+            for suffix in _SQLITE_LOGS:
+                self._keep(path + suffix, destroys=False)
+            self._databases.add(path)
         return super()._database(path)
+
+    def _open(self, call: Call, path: str, flags: int) -> Any:
+        descriptor = super()._open(call, path, flags)
+        if flags & os.O_APPEND and flags & os.O_RDWR and path in self._changed and not self.tree.is_private(path):
+            self._keep(path, destroys=False)  # it may be read and then truncated
+        return descriptor
+
+    def _keep(self, path: str, destroys: bool = True) -> None:
+        if is_within(path, self._temporary):
+            return
+        is_first = path not in self._originals.kept
+        if destroys and self._phases.has_simulated_replies and (is_first or self._originals.is_intact(path)):
+            self._destroyed_after_reply.add(path)
+        if is_first and self._phases.is_in_body:
+            self._changed_by_body.add(path)
+        self._originals.keep(path)
 
     def _is_protected(self, path: str) -> bool:
         if is_within(path, self._temporary):
@@ -110,8 +135,10 @@ class SetupFiles(FileCalls):
             self.tree.make_private(os.path.dirname(path))
         if self._needs_copy(path, change):
             return self._copy(path, change)
-        if change != "append" and not is_within(path, self._temporary):
-            self._undo_log.before_change(path)
+        if change == "append":
+            self._originals.note_append(path)
+        else:
+            self._keep(path)
         if not os.path.lexists(path):
             self._created.add(path)
         self._changed.add(path)
@@ -124,7 +151,9 @@ class SetupFiles(FileCalls):
         if self._needs_copy(source, "other") or self._needs_copy(target, "other"):
             return self._copy(source, "other"), self._copy(target, "other")
         if not (is_within(source, self._temporary) and is_within(target, self._temporary)):
-            self._undo_log.before_move(source, target)
+            for path in self.tree.below(source):
+                self._keep(path)
+                self._keep(target + path.removeprefix(source))
         self._changed |= {source, target}
         self._created = {path for path in self._created if not is_within(path, {target})}
         return source, target
@@ -170,9 +199,21 @@ class SetupFiles(FileCalls):
         self.tree.forget_content(path)
         os.remove(self.tree.root + path)
 
-    def undo(self) -> bool:
+    def restore(self) -> str:
+        """After the test. Returns a warning or nothing."""
         with self._overlay.bypassed():
-            return self._undo_log.undo()
+            if self._phases.has_broken_fixture:
+                return self._originals.restore()
+            # The line that restores one of these has changed only the copy.
+            diverged = {path for path in self._originals.kept
+                        if self.tree.is_private(path) and not self._is_like_real(path)}
+            unfinished = self._changed_by_body if self._phases.has_broken_body else set()
+            # A database must match its log, which only the restoration of all files would remove.
+            in_use = {path + suffix for path in self._databases if os.path.exists(path + "-wal")
+                      for suffix in ("", *_SQLITE_LOGS)}
+            paths = diverged | unfinished | self._destroyed_after_reply
+            logs = {path + suffix for path in paths & self._databases for suffix in _SQLITE_LOGS}
+            return self._originals.restore((paths | logs).intersection(self._originals.kept) - in_use)
 
     def withheld_changes(self) -> Iterator[tuple[str, str]]:
         """After the test: places and warnings."""

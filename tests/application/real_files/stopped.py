@@ -1,5 +1,4 @@
-"""Tests whose fixture would not reach its last line."""
-import subprocess
+"""A test that gets Ctrl-C."""
 from pathlib import Path
 from typing import Iterator
 
@@ -10,16 +9,9 @@ from lockstep_pytest import Simulation
 
 
 @pytest.fixture
-def settings(request: pytest.FixtureRequest) -> Iterator[None]:
+def settings() -> Iterator[None]:
     with swapped("stopped"):
         yield
-        if "refused" in request.node.name:
-            subprocess.run("true")
-
-
-def test_refused_teardown(sim: Simulation, settings: None) -> None:
-    sim.processes(sim.redis.incr, "n")
-    sim.explore("", max_runs=1)
 
 
 def test_interrupted(sim: Simulation, settings: None) -> None:

@@ -1,8 +1,10 @@
 """Exactly the marked lines get a warning, and only the test with a tearDown fails."""
+import socket
 import time
 import unittest
 import uuid
 from pathlib import Path
+from typing import Iterator
 
 import pytest
 
@@ -21,10 +23,21 @@ def names(request: pytest.FixtureRequest, sim: Simulation) -> list[str]:
     return [instance, order, unsent]
 
 
-def test_what_processes_have_in_common(sim: Simulation, names: list[str]) -> None:
+@pytest.fixture(name="host")
+def host_without_errors(caplog: pytest.LogCaptureFixture) -> Iterator[str]:
+    try:
+        yield socket.gethostname()  # warns
+        for record in caplog.get_records("call"):
+            pytest.fail(record.message)  # warns
+    finally:
+        if caplog.records:
+            raise RuntimeError(caplog.text)  # warns
+
+
+def test_what_processes_have_in_common(sim: Simulation, names: list[str], host: str) -> None:
     def export() -> None:
         Path("export.csv").write_text("a")
-        sim.redis.sadd("names", *names[:2])
+        sim.redis.sadd("names", host, *names[:2])
         Path("export.csv").read_text()  # warns
 
     sim.processes(export, count=2)

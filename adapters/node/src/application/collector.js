@@ -1,9 +1,10 @@
 // Finds the selected test among what a file declares in a simulated process, in the same order as its runner.
 "use strict";
 const { fail } = require("../errors");
+const { lineOf, ownFrames } = require("./frames");
 
 /** @typedef {(test: string) => unknown} Hook */
-/** @typedef {{parent?: Suite, depth: number, deferred: (() => unknown)[], refusal?: string, beforeAll?: Hook[], beforeEach?: Hook[]}} Suite */
+/** @typedef {{parent?: Suite, depth: number, deferred: (() => unknown)[], refusal?: string, warnings?: [string, string][], beforeAll?: Hook[], beforeEach?: Hook[]}} Suite */
 
 class Collector {
   /** @type {Suite} */
@@ -14,8 +15,12 @@ class Collector {
   #found;
   #selection;
 
-  /** @param {import("./launch").Selection} selection */
-  constructor(selection) {
+  /**
+   * @param {import("./launch").Selection} selection
+   * @param {import("./notes").Notes} notes
+   */
+  constructor(selection, notes) {
+    this.warn = (/** @type {string} */ message, at = lineOf(ownFrames())) => notes.add("warning", { at, message });
     this.#selection = selection;
   }
 
@@ -55,6 +60,9 @@ class Collector {
     this.#suite.refusal ??= refusal;
   }
 
+  /** @param {string} message for the tests of the current suite */
+  warnSuite = (message) => void (this.#suite.warnings ??= []).push([message, lineOf(ownFrames())]);
+
   /** @type {(kind: "beforeAll" | "beforeEach", hook: Hook) => void} */
   onHook(kind, hook) {
     (this.#suite[kind] ??= []).push(hook);
@@ -75,6 +83,7 @@ class Collector {
     const suites = [];
     for (let suite = this.#found?.suite; suite; suite = suite.parent) suites.unshift(suite);
     for (const { refusal } of suites) if (refusal) fail(refusal);
+    for (const [message, at] of suites.flatMap((suite) => suite.warnings ?? [])) this.warn(message, at);
     const { names, hooks: areWanted } = this.#selection;
     const hooks = areWanted ? [...suites.flatMap((suite) => suite.beforeAll ?? []), ...suites.flatMap((suite) => suite.beforeEach ?? [])] : [];
     return { body: this.#found?.body, hooks: hooks.map((hook) => () => hook(names[names.length - 1])) };

@@ -13,11 +13,12 @@ const { tmpdir } = builtIn("node:os");
  * @property {import("./files/uses").Use} file
  * @property {import("./hooks/recording").Entry[]} hooks
  * @property {import("./hooks/common-values").Sent} sent
+ * @property {[string, import("./isolation/originals").Original][]} originals
  */
 
 class Notes {
   /** @type {{[Topic in keyof Topics]: Topics[Topic][]}} */
-  #known = { warning: [], file: [], hooks: [], sent: [] };
+  #known = { warning: [], file: [], hooks: [], sent: [], originals: [] };
   /** @type {Set<string>} */
   #lines = new Set();
   #offset = 0;

@@ -46,6 +46,7 @@ class Role {
   #selection;
   #probed;
   #commonValues;
+  #originals;
 
   /**
    * @param {import("../protocol").Start} start
@@ -54,13 +55,14 @@ class Role {
    */
   constructor(start, { selection, notes, fileUses }, probed) {
     this.process = new ApplicationProcess(start);
-    this.collector = new Collector(selection);
+    this.collector = new Collector(selection, notes);
     this.file = selection.file;
     this.hooks = new HookRecording(this.process, start.role === "setup", notes);
     this.#commonValues = new CommonValues(notes);
     if (start.role === "process") this.process.onCommonDraw = (bytes) => this.#commonValues.noteDraw(bytes);
     this.files = this.process.files = new Overlay((kind, path) => probed || fileUses.add(kind, path, { ...start, life: start.restarts ?? 0 }));
     this.state = new SharedState(selection.file, (name) => notes.add("warning", { at: lineOf(this.#declaredAt), message: addsProperties(name) }));
+    this.#originals = notes.all("originals")[0] ?? [];
     this.#probed = probed;
     this.#start = start;
     this.#selection = selection;
@@ -73,6 +75,7 @@ class Role {
       await modules.start();
       const { body, hooks } = await this.collector.find();
       if (!body) fail(`a simulated process did not find the test "${this.#selection.names.join(" > ")}". ${repeatable}`);
+      this.files.showOriginals(this.#originals);
       if (hooks.length > 0) await this.hooks.run(hooks);
       else this.hooks.end();
       await body(new Sim(this));
@@ -119,7 +122,7 @@ class Role {
     const handlers = [...this.process.httpServices.values()].map(({ handler }) => handler);
     if (!this.#probed) this.state.watch(workers, checks, handlers);
     this.process.databases.protect(role === "setup");
-    this.files.hasStarted = true;
+    this.files.start();
     this.#earlierTimers = this.process.timerLines;
     this.#drawsAtStart = this.process.draws;
     if (role === "check") return this.#check(plan);

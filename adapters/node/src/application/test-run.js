@@ -3,6 +3,7 @@ const { setInterval } = require("node:timers");
 const { outsideProcess } = require("./advice");
 const { doubtsAbout } = require("./files/doubts");
 const { warnOfAddons } = require("./isolation/addons");
+const { filesBeforeRepeatedCode } = require("./isolation/restoration");
 const { identify, launch } = require("./launch");
 const { Notes } = require("./notes");
 const { mistake, plainError, unwrap } = require("./results");
@@ -99,6 +100,7 @@ class TestRun {
     const search = this.#results.length + 1;
     const identity = identify(search > 1 ? `${id} > explore #${search}` : id, test.names[test.names.length - 1], this.#runner.command(test.file));
     const notes = new Notes();
+    notes.add("originals", filesBeforeRepeatedCode(hooks));
     const selection = { ...test, earlier: this.#results, shared, hooks, notes: notes.address, outline: outline(plan), explore: { ...identity, options } };
     const size = Object.values(plan).flat().length;
     this.#unexploredPlan = () => Object.values(plan).flat().length > size;

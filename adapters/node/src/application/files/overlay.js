@@ -35,12 +35,35 @@ class Overlay {
   #removedByItself = new Set();
   /** @type {Set<string>} */
   #lookedUp = new Set();
+  /** @type {Set<string>} the originals that it has not changed */
+  #shown = new Set();
   #numbers = 0;
   #onUse;
 
   /** @param {(kind: import("./uses").Kind, path: string) => void} onUse */
   constructor(onUse) {
     this.#onUse = onUse;
+  }
+
+  /**
+   * Code that the test runner has run already must find the files as it did there: it could not rename one twice.
+   * @param {[string, import("../isolation/originals").Original][]} originals
+   */
+  showOriginals(originals) {
+    for (const [path, { mode, copy }] of originals.filter(([path]) => !this.covers(path))) {
+      const [now, copied] = [realStats(path, lstatSync), copy && realStats(copy)];
+      const isFolder = (mode & constants.S_IFMT) === constants.S_IFDIR;
+      if (now?.isSymbolicLink() || (mode && now && !copied && !isFolder)) continue; // An Entry cannot stand for a link or a device.
+      const entry = copy && copied ? Entry.ofReal(copy, copied) : new Entry(0, isFolder, mode);
+      this.#entries.set(path, mode ? Object.assign(entry, { inode: ++this.#numbers, showsReal: Boolean(now?.isDirectory()) }) : undefined);
+      this.#shown.add(path);
+    }
+  }
+
+  /** The process's function begins. It also gets those of the runner's changes that were not repeated. */
+  start() {
+    for (const path of this.#shown) this.#entries.delete(path);
+    this.hasStarted = true;
   }
 
   /**
@@ -88,6 +111,7 @@ class Overlay {
   /** @type {(kind: "write" | "append" | "folder", path: string, entry: Entry | undefined) => void} */
   #change(kind, path, entry) {
     this.#entries.set(path, entry);
+    this.#shown.delete(path);
     if (!this.hasStarted) return;
     if (!entry) this.#removedByItself.add(path);
     this.#onUse(kind, path);

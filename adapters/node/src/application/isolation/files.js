@@ -12,7 +12,8 @@ const { builtIn } = require("../runners/detect");
 const { currentBody, currentHook } = require("../test-context");
 const { isAwake, isBackground, whenAwake } = require("./background");
 const { hasInventedReply, isInIsolatedHook, isIsolated } = require("./hooks");
-const { inUse, keepOriginal, restoration } = require("./originals");
+const { below } = require("./originals");
+const { currentOriginals, isWithin, notePrivateChange, noteUninformedChange, restoration } = require("./restoration");
 const { warnAtOnce } = require("./warnings");
 
 /** @type {Record<string, any>} */
@@ -33,17 +34,21 @@ let overlay;
 /** Some real functions call others. */
 let isNested = false;
 
-/** @type {(given: string | number) => Use} */
-function useOfFlags(given) {
-  const flags = flagsOf(given);
+/** @type {(name: string, args: any[]) => number} 0 if it opens no file to write */
+function flagsOfCall(name, args) {
+  if (name === "open") return flagsOf(args[1] ?? "r");
+  return name === "writeFile" || name === "appendFile" ? flagsOf(args[2]?.flag ?? name[0]) : 0;
+}
+
+/** @type {(flags: number) => Use} */
+function useOfFlags(flags) {
   if (!opensToWrite(flags)) return "read";
   return flags & constants.O_EXCL || (flags & constants.O_APPEND && !(flags & constants.O_TRUNC)) ? "add" : "destroy";
 }
 
 /** @type {(name: string, args: any[]) => Use[]} of the leading arguments */
 function usesOf(name, args) {
-  if (name === "open") return [useOfFlags(args[1] ?? "r")];
-  if (name === "writeFile" || name === "appendFile") return [useOfFlags(args[2]?.flag ?? name[0])];
+  if (flagsOfCall(name, args)) return [useOfFlags(flagsOfCall(name, args))];
   if (name === "rename") return ["destroy", "destroy"];
   if (name === "copyFile" || name === "cp") return ["read", "destroy"];
   if (name === "link" || name === "symlink") return ["read", "add"];
@@ -62,18 +67,46 @@ function fileOf(name, file) {
 }
 
 /** @type {(path: string) => boolean} */
-const isChanged = (path) => changed.has(path) || (path !== "/" && isChanged(dirname(path)));
+const isChanged = (path) => isWithin(path, changed);
 /** @param {string} path */
 const isUsers = (path) => !isChanged(path) && Boolean(realStats(path, lstatSync));
 
-/** @type {(path: string, use: Use, keepsOriginal: boolean) => void} */
-function noteRealChange(path, use, keepsOriginal) {
+/** @type {(path: string, use: Use) => void} */
+function noteRealChange(path, use) {
   if (use === "read" || (use === "add" && realStats(path)?.isDirectory())) return;
-  if (keepsOriginal && use === "destroy" && isUsers(path)) keepOriginal(path);
-  inUse.add(path);
   let outermost = path;
   while (!realStats(dirname(outermost))) outermost = dirname(outermost);
   changed.add(outermost);
+}
+
+/** @type {(path: string) => string[]} the outermost first */
+const missingFolders = (path) => (realStats(path, lstatSync) ? [] : [...missingFolders(dirname(path)), path]);
+
+/** @type {(name: string, paths: string[]) => string[]} all that a call may create, change or remove */
+function affectedBy(name, paths) {
+  const [source, target] = [paths[0], paths[paths.length - 1]];
+  if (name === "mkdir") return missingFolders(target);
+  if (name === "rm" || name === "rmdir") return below(target);
+  if (name !== "rename" && name !== "cp") return [target];
+  const sources = below(source);
+  return [...(name === "rename" ? sources : missingFolders(dirname(target))), ...sources.map((path) => target + path.slice(source.length))];
+}
+
+/** @type {(name: string, args: any[], files: {path: string, use: Use}[], isGuarded: boolean) => void} */
+function keepOriginals(name, args, files, isGuarded) {
+  if (files.every(({ use }) => use === "read")) return;
+  const all = currentOriginals(isGuarded);
+  if ((flagsOfCall(name, args) & (constants.O_APPEND | constants.O_TRUNC | constants.O_RDWR)) === constants.O_APPEND) {
+    return all.forEach((originals) => originals.noteAppend(files[0].path));
+  }
+  const isUninformed = isGuarded && hasInventedReply() && files.some(({ use }) => use === "destroy");
+  // Both ends of a move count even if one is not guarded, or the only copy could be taken for a new file.
+  const paths = name === "rename" ? args.slice(0, 2).map(pathOf) : files.map(({ path }) => path);
+  for (const path of affectedBy(name, paths)) {
+    if (isUninformed && !isWithin(path, created)) noteUninformedChange(path);
+    let copy;
+    for (const originals of all) copy = originals.keep(path, copy);
+  }
 }
 
 function currentOverlay() {
@@ -99,14 +132,18 @@ function isPrivate(name, args) {
     if (spared.length > 0 && !overlay) {
       warnAtOnce(`code that got an empty reply in a server's place has changed only a private copy of ${shorten(spared[0].path)}, and of any other existing file`);
     }
-    if (spared.length > 0 || files.some(({ path }) => (name === "readdir" ? overlay?.hasChangesIn(path) : overlay?.covers(path)))) return true;
+    if (spared.length > 0 || files.some(({ path }) => (name === "readdir" ? overlay?.hasChangesIn(path) : overlay?.covers(path)))) {
+      for (const { path, use } of files) if (use !== "read") notePrivateChange(path);
+      return true;
+    }
   }
+  keepOriginals(name, args, files, isGuarded);
   for (const { path, use } of files) {
     if (name === "rename") created.delete(path);
     else if (use !== "read" && !isChanged(path) && !realStats(path)) created.add(path);
   }
   // Of a folder that exists, these change only a part.
-  for (const { path, use } of files) noteRealChange(path, use === "destroy" && name !== "rename" && realStats(path)?.isDirectory() ? "add" : use, isGuarded);
+  for (const { path, use } of files) noteRealChange(path, use === "destroy" && name !== "rename" && realStats(path)?.isDirectory() ? "add" : use);
   return false;
 }
 
@@ -134,7 +171,11 @@ const callOverlay = (name, args) =>
 
 /** @type {(name: string, result: any) => unknown} */
 function noteResult(name, result) {
-  if (name.startsWith("mkdtemp") && result) changed.add(unguarded(() => pathOf(result.path ?? result)));
+  if (!name.startsWith("mkdtemp") || !result || isNested) return result;
+  const path = unguarded(() => pathOf(result.path ?? result));
+  changed.add(path);
+  created.add(path);
+  for (const originals of currentOriginals(isWithoutServers())) originals.kept.set(path, { mode: 0 });
   return result;
 }
 

@@ -8,7 +8,7 @@ const { simulatedHooks } = require("../advice");
 const { HookContext, currentHook } = require("../test-context");
 const { warnOfAddons } = require("./addons");
 const { rest, wake } = require("./background");
-const { inUse, restoreOriginals } = require("./originals");
+const { noteFailedBody, noteInterruption } = require("./restoration");
 const { warn } = require("./warnings");
 
 /** @typedef {"ordinary" | "application" | "both"} Audience the tests that a hook runs for */
@@ -55,13 +55,13 @@ function withhold(what) {
 function refusal(what) {
   withhold(what);
   hasInvented = true;
+  noteInterruption();
   return new Error(`${what} is not allowed in a hook of an application test`);
 }
 
 /** @param {string} outcome */
 function excuse(outcome) {
   hasExcused = true;
-  restoreOriginals();
   warn(`the application test goes on, although without its server in the test runner a hook ${outcome}`);
 }
 
@@ -96,6 +96,7 @@ async function runIsolated(hook, context = new HookContext(true)) {
     timer = setTimeout(() => {
       if (withheld === before && !hasExcused) return void timer?.refresh().unref();
       context.isAbandoned = true;
+      noteInterruption();
       resolve(excuse(`has not ended within ${patienceMs / 1000} s`));
     }, patienceMs);
   });
@@ -103,6 +104,7 @@ async function runIsolated(hook, context = new HookContext(true)) {
   try {
     return await Promise.race([context.runInAsyncScope(hook), abandoned]);
   } catch (error) {
+    noteInterruption();
     const isSkip = Object(error).code === "VITEST_PENDING";
     if (withheld === 0 || isSkip) throw error;
     return excuse(`has failed: ${String(error).split("\n")[0]}`);
@@ -120,8 +122,10 @@ async function runApplicationTest(test) {
   rest();
   try {
     await test();
+  } catch (error) {
+    noteFailedBody();
+    throw error;
   } finally {
-    inUse.clear();
     await drain();
   }
 }

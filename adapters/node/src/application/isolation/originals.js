@@ -1,42 +1,142 @@
-// A hook that fails without its server may not reach the line that restores a file. The next test would then overwrite the backup.
+// Real files as they were at some moment. Each is copied just before its first change since then.
 "use strict";
-const { shorten } = require("../frames");
+const { dirname, join } = require("node:path");
+const { realStats } = require("../files/overlay");
 const { builtIn } = require("../runners/detect");
-const { whenAwake } = require("./background");
-const { warn } = require("./warnings");
 
-/** @type {typeof import("node:fs")} */
-const { existsSync, lstatSync, readFileSync, writeFileSync } = builtIn("node:fs");
+/** @type {typeof import("node:fs")} a copy, which no mock changes */
+const fs = { ...builtIn("node:fs") };
+const { COPYFILE_FICLONE, S_IFDIR, S_IFMT, S_IWUSR } = fs.constants;
+/** A hook may set TMPDIR to a folder that it removes. */
+const temporary = builtIn("node:os").tmpdir();
 
-/** @type {Map<string, {bytes: Buffer, mode: number}>} */
-const originals = new Map();
-/** @type {Set<string>} those that were changed for a test which has yet to run */
-const inUse = new Set();
-const restoration = { isRunning: false };
+/** @typedef {{mode: number, inode?: number, link?: string, copy?: string}} Original its mode is 0 if there was nothing */
 
-/** @param {string} path that is about to change for the first time */
-function keepOriginal(path) {
+/** @param {Original} original */
+const isFolder = ({ mode }) => (mode & S_IFMT) === S_IFDIR;
+
+/** @type {<T>(action: () => T) => T | undefined} the caller looks at the outcome */
+function attempt(action) {
   try {
-    const stats = lstatSync(path);
-    if (stats.isFile()) originals.set(path, { bytes: readFileSync(path), mode: stats.mode });
-    whenAwake(() => originals.delete(path)); // An ordinary test may change it for good.
+    return action();
   } catch {
-    // This user may remove it, but not read it.
+    return undefined;
   }
 }
 
-function restoreOriginals() {
-  restoration.isRunning = true;
-  for (const [path, { bytes, mode }] of originals) {
-    try {
-      if (inUse.has(path) || (existsSync(path) && bytes.equals(readFileSync(path)))) continue;
-      writeFileSync(path, bytes, { mode });
-      warn(`a hook has not run to its end, so Lockstep has restored ${shorten(path)}`);
-    } catch (error) {
-      warn(`a hook has not run to its end, and ${shorten(path)} could not be restored: ${error}`);
-    }
-  }
-  restoration.isRunning = false;
+/** @type {(path: string) => boolean} what a link in the place of its folder leads to is another file */
+const isDirect = (path) => attempt(() => fs.realpathSync.native(dirname(path))) === dirname(path);
+/** @param {string} path */
+const present = (path) => (isDirect(path) ? realStats(path, fs.lstatSync) : undefined);
+
+/** @type {(path: string) => string[]} with itself, and each folder before what it holds */
+function below(path) {
+  const names = present(path)?.isDirectory() ? attempt(() => fs.readdirSync(path)) : [];
+  return [path, ...(names ?? []).flatMap((name) => below(join(path, name)))];
 }
 
-module.exports = { inUse, keepOriginal, restoration, restoreOriginals };
+/** @type {(from: string, to: string) => void} */
+function copyWithTimes(from, to) {
+  const { atime, mtime } = fs.statSync(from);
+  fs.copyFileSync(from, to, COPYFILE_FICLONE);
+  fs.utimesSync(to, atime, mtime);
+}
+
+/** @type {(path: string, original: Original) => void} */
+function putBack(path, original) {
+  const { mode, inode, link, copy } = original;
+  fs.mkdirSync(dirname(path), { recursive: true });
+  if (!isDirect(path) || !(isFolder(original) || link || (copy && present(copy)))) return;
+  const stats = present(path);
+  // A file that is rewritten stays the one that others have open.
+  const stays = isFolder(original) ? stats?.isDirectory() : copy && stats?.ino === inode && stats?.mode === mode && mode & S_IWUSR;
+  if (stats && !stays) {
+    if (stats.isDirectory()) fs.rmSync(path, { recursive: true });
+    else fs.unlinkSync(path);
+  }
+  if (link) fs.symlinkSync(link, path);
+  else if (copy) copyWithTimes(copy, path);
+  else if (!stays) fs.mkdirSync(path);
+}
+
+class Originals {
+  /** @type {Map<string, Original>} */
+  kept = new Map();
+  /** @type {string | undefined} of the copies */
+  folder;
+  /** @type {Map<string, number | undefined>} before the first append; undefined if that created the file */
+  #sizes = new Map();
+  #hasFailed = false;
+
+  /** @param {string} path of an append. That alone is never undone, since others may write to the same log */
+  noteAppend(path) {
+    if (!this.#sizes.has(path)) this.#sizes.set(path, present(path)?.size);
+  }
+
+  /**
+   * Before any other change. Of a folder, it does not keep what is in it.
+   * @param {string} path
+   * @param {string} [shared] a copy of its present content
+   * @returns {string | undefined} the same, for the next Originals
+   */
+  keep(path, shared) {
+    if (this.kept.has(path)) return shared;
+    const [parent, size] = [this.kept.get(dirname(path)), this.#sizes.get(path)];
+    const isNew = (parent && !isFolder(parent)) || (this.#sizes.has(path) && size === undefined);
+    const stats = isNew ? undefined : present(path);
+    const copy = stats?.isFile() ? attempt(() => this.#copy(path, size, shared)) : undefined;
+    this.kept.set(path, { mode: stats?.mode ?? 0, inode: stats?.ino, copy, link: stats?.isSymbolicLink() ? fs.readlinkSync(path) : undefined });
+    return (size === undefined && copy) || shared;
+  }
+
+  /** @type {(path: string, size?: number, shared?: string) => string} */
+  #copy(path, size, shared) {
+    this.folder ??= fs.realpathSync.native(fs.mkdtempSync(join(temporary, "lockstep-originals-")));
+    const copy = this.folder + path;
+    fs.mkdirSync(dirname(copy), { recursive: true });
+    if (shared && size === undefined) fs.linkSync(shared, copy);
+    else copyWithTimes(path, copy);
+    if (size !== undefined && size < fs.statSync(copy).size) fs.truncateSync(copy, size);
+    return copy;
+  }
+
+  /** @param {string} path */
+  isIntact(path) {
+    const [original, stats] = [this.kept.get(path), present(path)];
+    if (!original) return true;
+    if (original.mode !== (stats?.mode ?? 0)) return false;
+    if (original.link) return original.link === fs.readlinkSync(path);
+    return !stats?.isFile() || Boolean(attempt(() => original.copy && fs.readFileSync(original.copy).equals(fs.readFileSync(path))));
+  }
+
+  /** @param {(path: string) => boolean} isWanted */
+  restore(isWanted) {
+    const changed = [...this.kept].filter(([path, { mode }]) => mode && isWanted(path) && !this.isIntact(path)).sort(([a], [b]) => (a < b ? -1 : 1));
+    for (const [path, original] of changed) attempt(() => putBack(path, original));
+    // At last, since a folder may be read-only.
+    for (const [path, original] of changed) if (isFolder(original) && present(path)?.isDirectory()) attempt(() => fs.chmodSync(path, original.mode));
+    /** @type {{restored: string[], failed: string[]}} */
+    const result = { restored: [], failed: [] };
+    for (const [path] of changed) result[this.isIntact(path) ? "restored" : "failed"].push(path);
+    this.#hasFailed ||= result.failed.length > 0;
+    return result;
+  }
+
+  /** A folder stays if others have put something there. */
+  removeNew() {
+    const paths = [...this.kept].flatMap(([path, { mode }]) => (!mode && present(path) ? [path] : [])).sort();
+    for (const path of [...paths].reverse()) attempt(() => (present(path)?.isDirectory() ? fs.rmdirSync(path) : fs.unlinkSync(path)));
+    return paths.filter((path) => !present(path));
+  }
+
+  /** Begins anew. The copies stay if a file could not be restored. */
+  clear() {
+    if (this.folder && !this.#hasFailed) fs.rmSync(this.folder, { recursive: true, force: true });
+    this.folder = undefined;
+    this.#hasFailed = false;
+    this.kept.clear();
+    this.#sizes.clear();
+  }
+}
+
+module.exports = { Originals, below };

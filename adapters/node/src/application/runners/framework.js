@@ -4,6 +4,7 @@ const { existsSync, readFileSync } = require("node:fs");
 const { ownFrames } = require("../frames");
 const { idleApplication } = require("../idle");
 const { isLoading } = require("../isolation/background");
+const { unrepeatedFiles } = require("../isolation/restoration");
 const { plainError } = require("../results");
 const { currentBody, stemsFromImports, trackContexts } = require("../test-context");
 const { CompilerServer } = require("./compiler-server");
@@ -45,6 +46,7 @@ function flagsOf(program, names) {
 function runnerOf({ api, file, setupFiles, globals, declare, command, compiler, hasEnded }) {
   const server = new CompilerServer(compiler);
   const ended = new AbortController();
+  for (const setupFile of setupFiles) unrepeatedFiles.add(setupFile);
   let isCollecting = true;
   // The hooks of a setup file run before ours, and are not the test file's.
   const isImporting = () => isCollecting && !hasEnded?.() && ownFrames().some((frame) => isLoading() || frame.file === file);

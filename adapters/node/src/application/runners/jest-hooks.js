@@ -3,6 +3,7 @@
 const { callAsJest } = require("../hooks/call");
 const { wake } = require("../isolation/background");
 const { audienceOf, patienceMs, runHook } = require("../isolation/hooks");
+const { beginTest, endFile, endTest } = require("../isolation/restoration");
 const { warn } = require("../isolation/warnings");
 const { longestTimeout, replayTest } = require("./framework");
 
@@ -60,6 +61,22 @@ function isUsers({ asyncError }) {
   return !caller.includes(__dirname) && !/\bjestAdapter \(/.test(caller);
 }
 
+/** @param {Hook[]} hooks of the file, with ours as the first. Jest reads them anew for each test */
+function surroundHooks(hooks) {
+  const [own] = hooks;
+  hooks.unshift({ ...own, type: "beforeEach", fn: () => void (isOfLockstep(state.currentlyRunningTest) && beginTest()) });
+  hooks.push({ ...own, type: "afterEach", fn: endTest });
+}
+
+/** @param {any} api Jest lists the file's afterAll hooks before it runs any hook, so ours must stay the last while others are declared */
+function endAfterAll(api) {
+  api.afterAll(endFile);
+  const last = state.currentDescribeBlock.hooks.pop();
+  const { hooks } = state.rootDescribeBlock;
+  hooks.push(last);
+  hooks.push = (/** @type {Hook} */ hook) => hooks.splice(hook.type === "afterAll" ? hooks.indexOf(last) : hooks.length, 0, hook);
+}
+
 /** @type {(api: any, version: () => string) => void} */
 function guardHooks(api, version) {
   if (!state) return warn("hooks reach real servers, since Jest does not use its default testRunner");
@@ -73,8 +90,10 @@ function guardHooks(api, version) {
     for (const block of blocks) for (const hook of block.hooks?.filter(isUsers) ?? []) guard(hook, block);
     // Earlier versions may run a concurrent test beside any other of the file.
     for (const test of blocks.length > 0 ? entries : []) test.concurrent &&= version().localeCompare("30.5", "en", { numeric: true }) >= 0;
+    surroundHooks(state.rootDescribeBlock.hooks);
   });
   state.rootDescribeBlock.hooks.unshift(state.currentDescribeBlock.hooks.pop()); // before those of the setup files
+  endAfterAll(api);
 }
 
 /** @param {() => void} declare an application test */

@@ -3,8 +3,10 @@
 const { AsyncResource, createHook } = require("node:async_hooks");
 const { setImmediate, setTimeout } = require("node:timers");
 const { untilDone } = require("../hooks/call");
+const { warnOfCheck } = require("../hooks/teardown");
 const { serve } = require("../isolation/background");
 const { audienceOf, patienceMs, runHook } = require("../isolation/hooks");
+const { beginTest, endFile, endTest } = require("../isolation/restoration");
 const { warn } = require("../isolation/warnings");
 
 /** @typedef {any} Test a test, a suite, a hook, or the root */
@@ -71,6 +73,7 @@ function patchHooks(prototype) {
     const ended = runInAsyncScope.call(this, async () => {
       if (this.hookType === "before") await awaitDeclarations();
       const audience = audienceIn(owner);
+      if (audience !== "ordinary" && this.hookType?.startsWith("after")) warnOfCheck(hook, `${this.hookType}()`, warn);
       const run = () => runHook(audience, () => (done ? untilDone((callback) => hook.call(context, first, callback)) : hook.apply(context, args)));
       await (audience === "application" ? run() : serve(run));
     });
@@ -80,8 +83,13 @@ function patchHooks(prototype) {
 
 /** @param {any} prototype of Test */
 function patchRun(prototype) {
-  const { run } = prototype;
+  const { run, postRun } = prototype;
+  prototype.postRun = function (/** @type {unknown[]} */ ...args) {
+    if (isTest(this) && applicationTests.has(this)) endTest();
+    return postRun.apply(this, args);
+  };
   prototype.run = function (/** @type {unknown[]} */ ...args) {
+    if (isTest(this) && applicationTests.has(this)) beginTest();
     const isOrdinary = isTest(this) && !applicationTests.has(this) && !isLeftOut(this);
     return isOrdinary ? serve(() => run.apply(this, args)) : run.apply(this, args);
   };
@@ -124,6 +132,7 @@ function patch(prototype) {
 }
 
 function guardHooks() {
+  process.on("exit", endFile);
   createHook({
     init(id, type, trigger, /** @type {Test} */ resource) {
       if (type !== "Test" || !resource.getRunArgs) return;

@@ -21,7 +21,9 @@ function warningsAbout(file) {
   return [...code.matchAll(calls)].flatMap(({ 0: name, index, groups }) => {
     const line = code.slice(0, index).split("\n").length;
     if (text.split("\n")[line - 1].includes("lockstep: ignore")) return [];
-    if (groups?.hook && !/\b(expect(\(|\.soft|\.poll)|assert)/.test(firstCall(code.slice(index)))) return [];
+    const call = firstCall(code.slice(index));
+    const checks = /\b(expect(\(|\.soft|\.poll)|assert)/.test(call) || (name.startsWith("after") && /\bthrow\b/.test(call));
+    if (groups?.hook && !checks) return [];
     const advice = groups?.hook ? "move its assertions into sim.atEnd()" : "they use the real module, unless the test file imports this file";
     return { at: `${shorten(file)}:${line}`, message: `${name}() in a setup file does not reach the simulated processes: ${advice}` };
   });

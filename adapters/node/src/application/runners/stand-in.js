@@ -3,6 +3,7 @@
 const { wording } = require("../../errors");
 const { Source, useToolchain } = require("../../sources");
 const { callAsJest } = require("../hooks/call");
+const { warnOfCheck } = require("../hooks/teardown");
 const { connectToCompiler } = require("./compiler-client");
 const { watched } = require("./expect");
 const { hoistMocks } = require("./hoisting");
@@ -58,7 +59,7 @@ function hooks(collector, call) {
   const hook = (name) => (/** @type {Function} */ action) => {
     if (name === "beforeAll" || name === "beforeEach") return collector().onHook(name, (test) => call(action, test));
     const isAfter = name.startsWith("after");
-    if (isAfter && !/\b(expect|assert)/.test(String(action))) return;
+    if (isAfter && !/\b(expect|assert)/.test(String(action))) return warnOfCheck(action, `${name}()`, collector().warnSuite);
     collector().refuseSuite(
       `${wording.place()}${name}() does not run in the simulated processes: move its code into ` +
         `${isAfter ? "sim.atEnd()" : "beforeEach()"}, or the hook into a describe() without application tests`,
@@ -75,7 +76,7 @@ async function vitest(file, collector) {
   const describe = describer((declare) => collector().defer(declare));
   const vi = await createVi(file, mocker);
   const api = { assert: watched(assert, file), assertType, chai, describe, expect: watched(expect, file), expectTypeOf, suite: describe, vi, vitest: vi };
-  const afterTest = { onTestFinished() {}, onTestFailed() {} };
+  const afterTest = { onTestFinished: (/** @type {Function} */ action) => warnOfCheck(action, "onTestFinished()", collector().warn), onTestFailed() {} };
   /** @type {(hook: Function, name: string) => unknown} */
   const call = (hook, name) => hook({ task: { name, meta: {} }, expect: api.expect, signal: new AbortController().signal, ...afterTest });
   return { module: "vitest", mocker: vi, api: { ...api, ...afterTest, ...hooks(collector, call) }, reset: () => mocker.restoreAllMocks() };

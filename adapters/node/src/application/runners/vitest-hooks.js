@@ -1,8 +1,11 @@
 // Finds which tests each hook of Vitest runs for. A fixture runs within the hook that asks for it.
 "use strict";
 const { AsyncResource } = require("node:async_hooks");
+const { warnOfCheck } = require("../hooks/teardown");
 const { wake } = require("../isolation/background");
 const { audienceOf, runHook, runIsolated } = require("../isolation/hooks");
+const { beginTest, endFile, endTest } = require("../isolation/restoration");
+const { warn } = require("../isolation/warnings");
 const { HookContext, asRunner } = require("../test-context");
 const { replayTest } = require("./framework");
 
@@ -54,9 +57,13 @@ function onAssigned(owner, name, listener) {
   Object.defineProperty(owner, name, { configurable: true, enumerable: true, get: () => value, set });
 }
 
+/** @type {(result: object, listener: () => void) => void} a task gets its duration after its last hook */
+const onEnded = (result, listener) => onAssigned(result, "duration", listener);
+
 /** @type {(audience: Audience, hook: () => unknown) => Promise<unknown>} */
 async function runWithCleanup(audience, hook) {
   const cleanup = await runHook(audience, hook);
+  if (typeof cleanup === "function") warnOfCheck(cleanup, "the function that a hook returns", warn);
   return typeof cleanup === "function" ? () => runHook(audience, () => cleanup()) : cleanup;
 }
 
@@ -116,6 +123,11 @@ function guardTask(task, hooks) {
     for (const child of task.tasks) guardTask(child, hooks);
     return;
   }
+  onAssigned(task, "result", (result) => {
+    if (result?.state !== "run") return endTest(); // A hook has skipped it.
+    beginTest();
+    onEnded(result, endTest);
+  });
   for (const name of ["onFinished", "onFailed"]) {
     onAssigned(task, name, (list) => {
       if (list) list.push = (/** @type {Function} */ hook) => Array.prototype.push.call(list, (/** @type {unknown} */ context) => runIsolated(() => hook(context)));
@@ -128,7 +140,11 @@ function guardHooks(api, file) {
   const use = weakMapUses("get", () => api.beforeAll(() => {})).find(({ map, key }) => Array.isArray(map.get(key)?.beforeAll));
   if (!use || !file?.tasks) refuseVersion();
   // The file gets a result when its tests have been collected and filtered, before its first hook.
-  onAssigned(file, "result", (result) => result?.state === "run" && guardTask(file, use.map));
+  onAssigned(file, "result", (result) => {
+    if (result?.state !== "run") return;
+    onEnded(result, endFile);
+    guardTask(file, use.map);
+  });
 }
 
 /** @param {() => void} declare an application test */
